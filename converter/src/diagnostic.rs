@@ -38,6 +38,7 @@ pub(crate) struct Diagnostics {
     /// `Fn::ForEach` and YAML aliases repeat a node, and with it its problem.
     seen: HashSet<Diagnostic>,
     errors: usize,
+    conclusion: Option<Diagnostic>,
 }
 
 pub(crate) fn error<'a>(
@@ -83,6 +84,11 @@ impl Diagnostics {
         }
     }
 
+    /// Reports a warning that follows all others, because the user must not miss it.
+    pub fn conclude(&mut self, warning: Diagnostic) {
+        self.conclusion = Some(warning);
+    }
+
     /// Reports the error of `result`, if any.
     pub fn check<T>(&mut self, result: Result<T, Diagnostic>) -> Option<T> {
         result.map_err(|diagnostic| self.report(diagnostic)).ok()
@@ -101,6 +107,7 @@ impl Diagnostics {
     pub fn into_sorted(mut self) -> Vec<Diagnostic> {
         self.reported
             .sort_by_cached_key(|it| (it.severity == Severity::Error, it.location.is_none(), it.location.clone()));
+        self.reported.extend(self.conclusion.filter(|_| self.errors == 0));
         self.reported
     }
 }

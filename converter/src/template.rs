@@ -73,7 +73,7 @@ pub(crate) struct Resource {
     /// The declaration in the template, if this resource is a native equivalent.
     pub origin: Option<Origin>,
     pub condition: Option<Condition>,
-    /// A computed list. There is one instance for each item, named `NAME-0`, `NAME-1`, …; see [`ExprKind::Item`].
+    /// A computed list. There is one instance for each item, named `NAME-ITEM`; see [`ExprKind::Item`].
     pub for_each: Option<Expr>,
     /// With CloudFormation's names.
     pub properties: Vec<(String, Expr)>,

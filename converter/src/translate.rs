@@ -11,6 +11,7 @@ mod eventual;
 mod functions;
 mod lists;
 mod names;
+mod numbers;
 mod program;
 mod references;
 mod resources;

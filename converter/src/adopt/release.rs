@@ -36,7 +36,7 @@ struct Step<'a> {
     template: String,
 }
 
-/// Returns the retaining templates and the script, and shows the script in a warning.
+/// Returns the retaining templates and the script, and shows the script and the import command in warnings.
 pub(super) fn files(stack: &Stack, root: &Deployed, profile: Option<&str>, diagnostics: &mut Diagnostics) -> Project {
     let account = root.description.account();
     let host = format!("https://s3.{}.{}", account.region, url_suffix(&account));
@@ -49,6 +49,13 @@ pub(super) fn files(stack: &Stack, root: &Deployed, profile: Option<&str>, diagn
         &root.template.at,
         format!("CloudFormation manages the resources of `{}` until you release them", root.description.name),
         format!("after `pulumi import` and `pulumi up`, run `{usage}`, which contains these commands:\n\n{commands}"),
+    ));
+    let mut import = format!("--stack {} --region {}", quote(&root.description.name), quote(&account.region));
+    import.extend(profile.map(|profile| format!(" --profile {}", quote(profile))));
+    diagnostics.conclude(warning(
+        &root.template.at,
+        "`pulumi up` before the import would create every resource a second time",
+        format!("set the config, then run `pulumi import --from cloudformation --generate-code=false -- {import}`"),
     ));
     let mut files: Project =
         steps.into_iter().map(|step| (format!("{DIRECTORY}/{}", step.path), step.template)).collect();

@@ -99,8 +99,8 @@ impl Importer<'_> {
                 self.warn(declaration, &name, "the list of its instances is unknown");
                 return Vec::new();
             };
-            items =
-                list.iter().enumerate().map(|(at, it)| (format!("{}-{at}", declaration.name), it.clone())).collect();
+            let keyed = list.iter().filter_map(|item| Some((evaluate::scalar(item)?, item.clone())));
+            items = keyed.map(|(key, item)| (format!("{}-{key}", declaration.name), item)).collect();
         }
         let mut instances = Vec::new();
         for (name, item) in items {

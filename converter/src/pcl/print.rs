@@ -10,7 +10,8 @@ pub(crate) fn print(header: Option<&str>, declarations: &[Declaration]) -> Strin
     let mut follows_local = false;
     for declaration in declarations {
         let is_local = matches!(declaration.body, Body::Local(..));
-        if !printer.text.is_empty() && !(is_local && follows_local && declaration.comments.is_empty()) {
+        let is_grouped = is_local && follows_local && declaration.comments.is_empty();
+        if !printer.text.is_empty() && !is_grouped {
             printer.text.push('\n');
         }
         follows_local = is_local;
@@ -121,6 +122,11 @@ impl Printer {
                 self.text.push_str("[for item in ");
                 self.list(items);
                 self.text.push_str(" : item if item != null]");
+            }
+            Term::Keyed(list) => {
+                self.text.push_str("{ for item in ");
+                self.term(list);
+                self.text.push_str(" : item => item }");
             }
             Term::Matching(list, [key, value], expected) => {
                 self.text.push_str("[for item in ");

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 
 use heck::{ToKebabCase, ToUpperCamelCase};
 
+use super::config::config_value;
 use super::names::{Names, without_hash};
 use super::program::Translator;
 use super::settings::{Purpose, Setting};
@@ -13,11 +14,10 @@ use crate::pcl::{self, Term};
 use crate::template::{Expr, ExprKind, Parameter, Pseudo, Resource, Stack};
 
 /// The inputs and outputs of a component.
-#[derive(Default)]
 pub(super) struct Interface {
     pub directory: String,
-    /// The name of the input for each parameter that the component uses.
-    pub parameters: HashMap<String, String>,
+    /// The name and type of the input for each parameter that the component uses.
+    pub parameters: HashMap<String, (String, Shape)>,
     /// Further inputs, by their names.
     pub settings: Vec<(String, Setting)>,
     /// The name of each output by its name in the template.
@@ -81,9 +81,9 @@ impl<'a> Translator<'a> {
                 let message = format!("`{}` lacks the parameter `{}`", resource.name, parameter.name);
                 self.diagnostics.report(error(&resource.at, message, "add it to `Parameters`"));
             }
-            if let Some(input) = interface.parameters.get(&parameter.name) {
-                let value = argument.map(|argument| self.argument(argument, parameter));
-                inputs.push((input.clone(), value.or_else(|| parameter.default_term()).unwrap_or(Term::Null)));
+            if let Some((input, shape)) = interface.parameters.get(&parameter.name) {
+                let value = argument.map(|argument| self.argument(argument, parameter, shape));
+                inputs.push((input.clone(), value.or_else(|| parameter.default_term(shape)).unwrap_or(Term::Null)));
             }
         }
         for (input, setting) in &interface.settings {
@@ -115,16 +115,16 @@ impl<'a> Translator<'a> {
     }
 
     /// Translates the value for a parameter. CloudFormation passes a list as one string with commas.
-    fn argument(&mut self, value: &'a Expr, parameter: &Parameter) -> Term {
+    fn argument(&mut self, value: &'a Expr, parameter: &Parameter, shape: &Shape) -> Term {
         match &value.kind {
-            ExprKind::NoValue => parameter.default_term().unwrap_or(Term::Null),
+            ExprKind::NoValue => parameter.default_term(shape).unwrap_or(Term::Null),
             ExprKind::If { condition, then, otherwise } => {
-                self.choice(condition, [then, otherwise], |it, branch| it.argument(branch, parameter))
+                self.choice(condition, [then, otherwise], |it, branch| it.argument(branch, parameter, shape))
             }
-            _ if !matches!(parameter.config_shape(), Shape::List(_)) => self.value(value, &parameter.config_shape()),
+            _ if !matches!(shape, Shape::List(_)) => self.value(value, shape),
             ExprKind::Join(separator, list) if separator == "," => self.exact_list(list, &Shape::String),
             _ => match value.constant() {
-                Some(text) => parameter.term(text),
+                Some(text) => config_value(text, shape),
                 None => self.split(",", value),
             },
         }

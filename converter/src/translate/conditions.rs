@@ -78,9 +78,10 @@ impl<'a> Translator<'a> {
 
     fn shape_of(&self, value: &Expr) -> Shape {
         match &value.kind {
-            ExprKind::Parameter(name) => {
-                self.parameters.get(name.as_str()).map_or(Shape::String, |it| it.source.shape())
-            }
+            ExprKind::Parameter(name) => self
+                .parameters
+                .get(name.as_str())
+                .map_or(Shape::String, |it| super::numbers::shape(it.source, &self.known_uses)),
             ExprKind::Length(_) => Shape::Integer,
             ExprKind::List(_) | ExprKind::Split(..) => Shape::strings(),
             _ => Shape::String,

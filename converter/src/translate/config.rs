@@ -4,6 +4,7 @@ use std::collections::HashSet;
 
 use super::eventual::Eventual;
 use super::names::config_key;
+use super::numbers;
 use super::program::Translator;
 use super::shape::Shape;
 use crate::diagnostic::warning;
@@ -14,46 +15,22 @@ use crate::template::{Expr, ExprKind, Parameter};
 const BOOTSTRAP_PARAMETER: &str = "BootstrapVersion";
 
 impl Parameter {
-    /// Returns the type of `Ref`.
-    pub(super) fn shape(&self) -> Shape {
-        // Python would write a `number` as 80.0 in a string.
-        let has_fraction = self.default.iter().chain(&self.allowed_values).any(|it| it.contains(['.', 'e', 'E']));
-        let scalar = match self.is_number && !self.is_ssm_name {
-            true if has_fraction => Shape::Number,
-            true => Shape::Integer,
-            false => Shape::String,
-        };
-        if self.is_list { Shape::List(Box::new(scalar)) } else { scalar }
-    }
-
-    /// Returns the type of the value that users set.
-    pub(super) fn config_shape(&self) -> Shape {
-        if self.is_ssm_name { Shape::String } else { self.shape() }
-    }
-
-    /// Converts a value as CloudFormation receives it.
-    pub(super) fn term(&self, text: &str) -> Term {
-        match self.config_shape() {
-            Shape::List(item) => Term::List(text.split(',').filter_map(|it| item.scalar(it.trim())).collect()),
-            shape => shape.scalar(text).unwrap_or_else(|| Term::string(text)),
-        }
-    }
-
     /// A dynamic reference in the default would reach AWS as text, so the parameter is required instead.
     pub(super) fn has_dynamic_default(&self) -> bool {
         self.default.as_ref().is_some_and(|default| default.contains("{{resolve:"))
     }
 
-    pub(super) fn default_term(&self) -> Option<Term> {
+    pub(super) fn default_term(&self, shape: &Shape) -> Option<Term> {
         match &self.default {
             _ if self.has_dynamic_default() => None,
-            Some(default) => Some(self.term(default)),
+            Some(default) => Some(config_value(default, shape)),
             None => self.is_optional.then_some(Term::Null),
         }
     }
 
     fn help_text(&self) -> String {
         let mut lines = Vec::from_iter(self.description.clone());
+        lines.extend((self.is_list && !self.is_ssm_name).then(|| "A JSON list, not values with commas.".to_owned()));
         lines.extend(self.is_ssm_name.then(|| "The name of an SSM parameter.".to_owned()));
         lines.extend((!self.allowed_values.is_empty()).then(|| format!("One of: {}", self.allowed_values.join(", "))));
         lines.extend(self.constraints.iter().cloned());
@@ -61,10 +38,24 @@ impl Parameter {
     }
 }
 
+/// Converts the value of a parameter as CloudFormation receives it, with commas for a list.
+pub(super) fn config_value(text: &str, shape: &Shape) -> Term {
+    match shape {
+        Shape::List(item) => Term::List(text.split(',').filter_map(|it| item.scalar(it.trim())).collect()),
+        shape => shape.scalar(text).unwrap_or_else(|| Term::string(text)),
+    }
+}
+
 impl<'a> Translator<'a> {
-    pub(super) fn parameter(&mut self, name: &str, expected: &Shape) -> Term {
+    /// Returns the type of the value that users set.
+    pub(super) fn config_shape(&self, parameter: &Parameter) -> Shape {
+        if parameter.is_ssm_name { Shape::String } else { numbers::shape(parameter, &self.known_uses) }
+    }
+
+    pub(super) fn parameter(&mut self, name: &'a str, expected: &Shape) -> Term {
         let Some(variable) = self.parameters.get_mut(name) else { return Term::Null };
         variable.is_used = true;
+        self.uses.entry(name).or_default().add(expected);
         let parameter = variable.source;
         let mut term = Term::name(&variable.name);
         let eventual = self.eventual.get(name).copied();
@@ -80,10 +71,10 @@ impl<'a> Translator<'a> {
             let call = Term::invoke(function, vec![("name", term)]);
             term = self.share_call(&format!("{name} parameter"), call).attribute("value");
         }
-        match (parameter.shape(), expected) {
+        match (numbers::shape(parameter, &self.known_uses), expected) {
             // In free-form JSON, CloudFormation passes every parameter as a string.
             (Shape::Integer | Shape::Number, Shape::Any) => term.into_string(),
-            (Shape::String, Shape::Boolean) => truth(term, parameter),
+            (Shape::String, Shape::Boolean) if !parameter.is_optional => truth(term, parameter),
             _ => term,
         }
     }
@@ -101,7 +92,8 @@ impl<'a> Translator<'a> {
         for parameter in &self.stack.template.parameters {
             let Some(variable) = self.parameters.get(parameter.name.as_str()).filter(|it| it.is_used) else {
                 if parameter.name != BOOTSTRAP_PARAMETER {
-                    let message = format!("the parameter `{}` is not used, so the program omits it", parameter.name);
+                    let message =
+                        format!("the parameter `{}` is omitted, because the program does not read it", parameter.name);
                     self.diagnostics.report(warning(&parameter.at, message, "nothing, unless you expected a use"));
                 }
                 continue;
@@ -109,9 +101,9 @@ impl<'a> Translator<'a> {
             let config = Config {
                 name: variable.name.clone(),
                 key: Some(config_key(&parameter.name)).filter(|key| !self.is_component && keys.insert(key.clone())),
-                shape: parameter.config_shape(),
+                shape: self.config_shape(parameter),
                 description: parameter.help_text(),
-                default: parameter.default_term(),
+                default: parameter.default_term(&self.config_shape(parameter)),
                 is_secret: self.is_secret_config(parameter),
             };
             if parameter.has_dynamic_default() {
@@ -157,17 +149,15 @@ impl<'a> Translator<'a> {
     }
 }
 
-/// Pulumi converts only `true`, so a parameter that is spelled `True` needs its own comparison.
+/// Converts a string to a boolean. Templates also spell it `True`.
 fn truth(term: Term, parameter: &Parameter) -> Term {
-    let values = parameter.default.iter().chain(&parameter.allowed_values);
-    let spelling = values.into_iter().find_map(|value| match value.as_str() {
+    let spelling = parameter.default.iter().chain(&parameter.allowed_values).find_map(|value| match value.as_str() {
         "True" | "False" => Some("True"),
         "TRUE" | "FALSE" => Some("TRUE"),
         _ => None,
     });
-    let Some(spelling) = spelling else { return term };
-    let tests = [spelling, "true"].map(|it| Term::Operation(Operator::Equal, vec![term.clone(), Term::string(it)]));
-    Term::Operation(Operator::Or, tests.into())
+    let equals = |spelling| Term::Operation(Operator::Equal, vec![term.clone(), Term::string(spelling)]);
+    spelling.map_or_else(|| equals("true"), |it| Term::Operation(Operator::Or, vec![equals(it), equals("true")]))
 }
 
 /// Returns the type of a mapping, or `None` if it has dynamic references.

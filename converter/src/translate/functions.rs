@@ -18,7 +18,7 @@ impl<'a> Translator<'a> {
             ExprKind::Ref(name) => self.physical_id(name, &expr.at),
             ExprKind::Attribute(name, attribute) => self.attribute(name, attribute, shape, &expr.at),
             ExprKind::ComputedAttribute(name, attribute) => self.computed_attribute(name, attribute),
-            ExprKind::Item => Term::name("range").attribute("value"),
+            ExprKind::Item => Term::name("range").attribute("key"),
             ExprKind::Concat(parts) => self.concat(parts),
             ExprKind::Join(separator, list) => {
                 let list = self.exact_list(list, &Shape::String);
@@ -146,7 +146,12 @@ impl<'a> Translator<'a> {
 
 /// Derives the name of a variable from the end of a name: `/app/db/password` gives `app db password`.
 pub(super) fn last_words(name: &Expr) -> String {
-    let text = name.to_string().replace("AWS::", "");
+    let mut text = String::new();
+    name.walk(&mut |part| match &part.kind {
+        ExprKind::String(word) | ExprKind::Parameter(word) | ExprKind::Ref(word) => text.extend([" ", word]),
+        ExprKind::Attribute(resource, attribute) => text.extend([" ", resource, " ", attribute]),
+        _ => {}
+    });
     let mut length = 0;
     let words = text.rsplit(|it: char| !it.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
     let mut words: Vec<_> = words

@@ -6,6 +6,7 @@ use super::catalog::{self, Target};
 use super::components::{Interface, Interfaces};
 use super::eventual::Eventual;
 use super::names::{Names, RESERVED_IN_COMPONENTS, without_hash};
+use super::numbers::Uses;
 use super::settings::{Purpose, Setting};
 use super::shape::Shape;
 use super::{Options, RunningStack};
@@ -30,6 +31,9 @@ pub(super) struct Translator<'a> {
     pub mapping_values: HashMap<[&'a str; 3], &'a Expr>,
     pub conditions: HashMap<&'a str, Variable<()>>,
     pub resources: HashMap<&'a str, Variable<(&'a Resource, Target<'a>)>>,
+    /// The uses of each parameter so far, and all of them as an earlier pass found them.
+    pub uses: HashMap<&'a str, Uses>,
+    pub known_uses: HashMap<&'a str, Uses>,
     /// Parameters that a condition compares.
     pub compared: HashSet<&'a str>,
     /// Config that the template has no parameter for, with its name in the program.
@@ -44,6 +48,8 @@ pub(super) struct Translator<'a> {
     pub body: Vec<Declaration>,
     /// Comments for the declaration that is being translated.
     pub notes: Vec<String>,
+    /// The variables with placeholders that this declaration must wait for.
+    pub blockers: Vec<Term>,
     /// The resources that this declaration reads.
     pub read: HashSet<&'a str>,
     /// The condition of this declaration.
@@ -69,32 +75,22 @@ pub(super) fn translate(
     interfaces: &Interfaces,
     diagnostics: &mut Diagnostics,
 ) -> (String, Interface) {
-    let template = &stack.template;
-    let mut translator = Translator::new(stack, options, directory.is_some(), diagnostics);
-    translator.eventual = eventual;
-    translator.declare(interfaces);
-    template.resources.iter().for_each(|resource| translator.resource(resource));
-    let mut output_names = Names::new();
-    let mut interface = Interface { directory: directory.unwrap_or_default().to_owned(), ..Interface::default() };
-    for output in &template.outputs {
-        let name = if directory.is_some() { output_names.add(&output.name, "Output") } else { output.name.clone() };
-        translator.output(output, &name);
-        interface.outputs.insert(output.name.clone(), name);
+    let mut ignored = Diagnostics::default();
+    let mut first_pass = Translator::new(stack, options, directory.is_some(), &mut ignored);
+    if stack.template.parameters.iter().any(|parameter| parameter.is_number) {
+        first_pass.declarations(interfaces);
     }
-    // Each of these steps can use the declarations of the next, so they run in the reverse of the file's order.
-    let body = std::mem::take(&mut translator.body);
-    translator.guards = 1;
-    let conditions = translator.condition_declarations();
-    let mappings = translator.mapping_declarations();
-    let mut declarations = translator.parameter_declarations();
-    declarations.extend(translator.setting_declarations());
-    declarations.append(&mut translator.constants);
-    declarations.extend(mappings.into_iter().chain(conditions).chain(body));
+    let mut translator = Translator::new(stack, options, directory.is_some(), diagnostics);
+    (translator.eventual, translator.known_uses) = (eventual, first_pass.uses);
+    let (declarations, outputs) = translator.declarations(interfaces);
 
-    let used = translator.parameters.into_iter().filter(|(_, variable)| variable.is_used);
-    interface.parameters = used.map(|(name, variable)| (name.to_owned(), variable.name)).collect();
-    interface.settings = translator.settings.into_values().collect();
-    (pcl::print(template.description.as_deref(), &declarations), interface)
+    let mut parameters = HashMap::new();
+    for (name, variable) in translator.parameters.iter().filter(|(_, variable)| variable.is_used) {
+        parameters.insert((*name).to_owned(), (variable.name.clone(), translator.config_shape(variable.source)));
+    }
+    let settings = translator.settings.into_values().collect();
+    let interface = Interface { directory: directory.unwrap_or_default().to_owned(), parameters, settings, outputs };
+    (pcl::print(stack.template.description.as_deref(), &declarations), interface)
 }
 
 impl<'a> Translator<'a> {
@@ -112,6 +108,8 @@ impl<'a> Translator<'a> {
             mapping_values: HashMap::new(),
             conditions: HashMap::new(),
             resources: HashMap::new(),
+            uses: HashMap::new(),
+            known_uses: HashMap::new(),
             compared: super::conditions::compared_parameters(&stack.template),
             settings: BTreeMap::new(),
             output_variables: HashSet::new(),
@@ -119,11 +117,36 @@ impl<'a> Translator<'a> {
             constants: Vec::new(),
             body: Vec::new(),
             notes: Vec::new(),
+            blockers: Vec::new(),
             read: HashSet::new(),
             own_condition: None,
             guards: 0,
             in_condition: false,
         }
+    }
+
+    /// Translates the template. Also returns the name of each output by its name in the template.
+    fn declarations(&mut self, interfaces: &'a Interfaces) -> (Vec<Declaration>, BTreeMap<String, String>) {
+        let template = &self.stack.template;
+        self.declare(interfaces);
+        template.resources.iter().for_each(|resource| self.resource(resource));
+        let (mut outputs, mut names) = (BTreeMap::new(), Names::new());
+        for output in &template.outputs {
+            let name = if self.is_component { names.add(&output.name, "Output") } else { output.name.clone() };
+            self.output(output, &name);
+            outputs.insert(output.name.clone(), name);
+        }
+        let body = std::mem::take(&mut self.body);
+        // The rest precedes the body in the file, so its calls cannot move to variables there.
+        self.guards = 1;
+        // Each of these steps can use the declarations of the next, so they run in the reverse of the file's order.
+        let conditions = self.condition_declarations();
+        let mappings = self.mapping_declarations();
+        let mut declarations = self.parameter_declarations();
+        declarations.extend(self.setting_declarations());
+        declarations.append(&mut self.constants);
+        declarations.extend(mappings.into_iter().chain(conditions).chain(body));
+        (declarations, outputs)
     }
 
     /// Names the template's declarations. Parameters choose first, because users type their names.

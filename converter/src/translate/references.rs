@@ -18,8 +18,7 @@ impl<'a> Translator<'a> {
         let variable = self.resources.get(name)?;
         let (resource, target) = variable.source;
         self.read.insert(name);
-        let term = Term::name(&variable.name);
-        Some((if resource.for_each.is_some() { term.index(Term::Number("0".into())) } else { term }, resource, target))
+        Some((Term::name(&variable.name), resource, target))
     }
 
     pub(super) fn physical_id(&mut self, name: &'a str, at: &Location) -> Term {
@@ -79,6 +78,10 @@ impl<'a> Translator<'a> {
             Some((instance, _, Target::Extension)) => instance.attribute("id"),
             Some((instance, _, Target::Unsupported(_))) => instance,
             // The physical id of a replaced type is an opaque name, so any id serves.
+            Some((_, Resource { for_each: Some(_), .. }, _)) => {
+                self.read.remove(name);
+                Term::string(name)
+            }
             Some((instance, Resource { origin: Some(_), .. }, _)) => instance.attribute("id"),
             Some((instance, resource, Target::Native(native))) => {
                 self.native_physical_id(&instance, resource, native).unwrap_or_else(|| {
@@ -135,7 +138,7 @@ impl<'a> Translator<'a> {
                 self.diagnostics.report(error(at, format!("the nested stack `{name}` has no output `{output}`"), help));
                 Term::Null
             }
-            Target::Native(_) if resource.origin.is_some() && attribute == "Id" => instance.attribute("id"),
+            Target::Native(_) if resource.origin.is_some() && attribute == "Id" => self.unguarded_physical_id(name, at),
             Target::Native(_) if resource.is_nested_stack() && attribute.starts_with("Outputs.") => {
                 stack_output(instance, &attribute["Outputs.".len()..])
             }

@@ -124,24 +124,27 @@ impl<'a> Translator<'a> {
 
     fn range(&mut self, resource: &'a Resource) -> Option<Term> {
         let condition = resource.condition.as_ref().map(|condition| self.condition(condition));
-        let items = resource.for_each.as_ref().map(|list| self.exact_list(list, &Shape::String));
+        let items = resource.for_each.as_ref().map(|list| {
+            // By position, removing the first item would move the others to resources that are then deleted.
+            self.exact_list(list, &Shape::String).in_branches(&|list| Term::Keyed(Box::new(list)))
+        });
         match (condition, items) {
-            (Some(condition), Some(items)) => Some(Term::choice(condition, items, Term::List(Vec::new()))),
+            (Some(condition), Some(items)) => Some(Term::choice(condition, items, Term::Object(Vec::new()))),
             (condition, items) => condition.or(items),
         }
     }
 
-    /// Lists the dependencies that the inputs do not show: `DependsOn`, and references that became config.
+    /// Lists the dependencies that the inputs do not show: `DependsOn`, placeholders, and references that became config.
     fn depends_on(&mut self, resource: &'a Resource) -> Option<Term> {
         let explicit: HashSet<_> = resource.depends_on.iter().map(String::as_str).collect();
-        let (mut terms, mut listed) = (Vec::new(), HashSet::new());
+        let (mut terms, mut listed) = (std::mem::take(&mut self.blockers), HashSet::new());
         // Resources with the same condition share a test, because each further test doubles the list.
         let mut conditional: BTreeMap<&str, Vec<Term>> = BTreeMap::new();
         for name in resource.dependencies() {
             let Some(variable) = self.resources.get(name) else { continue };
-            let (dependency, target) = variable.source;
+            let (dependency, _) = variable.source;
             let is_implied = self.read.contains(name) && !explicit.contains(name);
-            if is_implied || matches!(target, Target::Unsupported(_)) || !listed.insert(name) {
+            if is_implied || !listed.insert(name) {
                 continue;
             }
             let term = Term::name(&variable.name);

@@ -22,6 +22,11 @@ impl<'a> Translator<'a> {
                 format!("`{}` is retained, because Pulumi takes no snapshot before it deletes", resource.name);
             self.diagnostics.report(warning(&resource.at, message, "when you remove it, delete it in AWS yourself"));
         }
+        let [on_delete, on_replace] = policies.map(|policy| policy.as_ref().map_or(Some("Delete"), Expr::constant));
+        if !may_snapshot && on_delete == Some("Delete") && on_replace != Some("Delete") {
+            let message = format!("`{}` is retained on deletion too, not only on replacement", resource.name);
+            self.diagnostics.report(warning(&resource.at, message, "when you remove it, delete it in AWS yourself"));
+        }
         if is_default_snapshot {
             return Some(Term::Boolean(true));
         }

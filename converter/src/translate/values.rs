@@ -134,6 +134,7 @@ impl<'a> Translator<'a> {
         let help = suggest(key, known, "remove it, or check its indentation");
         let placeholder = self.placeholder(&value.at, format!("the schema has no input `{key}` here"), &help);
         let name = self.names.add(&format!("unknown {key}"), "Property");
+        self.blockers.push(Term::name(&name));
         self.body.push(Declaration { comments: Vec::new(), body: Body::Local(name, placeholder) });
     }
 }

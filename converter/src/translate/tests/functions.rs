@@ -108,7 +108,7 @@ Resources:
   Value: {Type: 'AWS::SSM::Parameter', Condition: Both, Properties: {Type: String, Value: !Ref Password}}";
     let expected = [
         r#"config "password" "string" {}"#,
-        r#"hasPassword = password != "" both = hasPassword && (size == 0) && (awsRegion == "eu-west-1")"#,
+        r#"hasPassword = password != "" both = hasPassword && (size == "0") && (awsRegion == "eu-west-1")"#,
         "value = secret(password) options { range = both }",
     ];
     assert!(!check(template, &expected, &["needs the same region"]).contains("Account"));

@@ -26,6 +26,34 @@ Resources:
 }
 
 #[test]
+fn number_parameter_is_text_unless_properties_need_a_number() {
+    let template = "
+Parameters:
+  Version: {Type: Number, Default: '8.0'}
+  Ports: {Type: 'List<Number>', Default: '80,443'}
+  Periods: {Type: Number, Default: 3}
+  Ratio: {Type: Number, Default: 1}
+  Enabled: {Type: String, Default: 'True'}
+Resources:
+  Alarm:
+    Type: AWS::CloudWatch::Alarm
+    Properties:
+      AlarmName: !Sub 'mysql${Version}-${Periods}'
+      AlarmDescription: !Join [',', !Ref Ports]
+      EvaluationPeriods: !Ref Periods
+      Threshold: !Ref Ratio
+      ActionsEnabled: !Ref Enabled";
+    let expected = [
+        r#"config "version" "string" { default = "8.0" }"#,
+        r#"config "ports" "list(string)""#,
+        r#"config "periods" "int" { default = 3 }"#,
+        r#"config "ratio" "number" { default = 1 }"#,
+        r#"actionsEnabled = (enabled == "True") || (enabled == "true")"#,
+    ];
+    check(template, &expected, &[]);
+}
+
+#[test]
 fn json_and_saved_forms_give_the_same_program() {
     let yaml = "Resources:\n  A: &queue\n    Type: AWS::SQS::Queue\n    Properties: {QueueName: 😀/, DelaySeconds: 5}\n  B: {<<: *queue}\n";
     let queue = r#"{"Type": "AWS::SQS::Queue", "Properties": {"QueueName": "\ud83d\ude00\/", "DelaySeconds": 5}}"#;
@@ -61,8 +89,8 @@ Resources:
         r#""aws-native:iam:RolePolicy" { __logicalName = "Logs" roleName = "a" policyName = "logs""#,
         r#""Logs2" roleName = "b""#,
         "range = isOn",
-        r#""aws-native:iam:GroupPolicy" { __logicalName = "LogsGroups" groupName = range.value"#,
-        "range = groups",
+        r#""aws-native:iam:GroupPolicy" { __logicalName = "LogsGroups" groupName = range.key"#,
+        "range = { for item in groups : item => item }",
         "dependsOn = logs2 != null ? [ logs, logsGroups, logs2, ] : [ logs, logsGroups, ]",
         r#""aws-native:sqs:QueueInlinePolicy" { __logicalName = "Access" queue = "url""#,
         r#""aws-native:sns:TopicInlinePolicy" { __logicalName = "Publish" topicArn = "arn""#,
@@ -121,6 +149,7 @@ Outputs:
         "unknownDelaySecond = notImplemented(",
         "// TODO: CreationPolicy has no equivalent (line 8)",
         "queueName = handle fifoQueue = notImplemented(",
+        "dependsOn = [unknownDelaySecond]",
     ];
     let warnings = [
         "t.yaml:2:14: the parameter `Unused`",
@@ -192,7 +221,7 @@ Outputs: {QueueUrl: {Value: !Ref Queue}}";
     root.nested.insert("Web".to_owned(), stack("web.yaml", child.as_bytes(), &mut diagnostics));
     let (project, messages) = finish(&root, diagnostics);
     assert_eq!(messages, "");
-    let inputs = r#"vpcId = vpc.id token = password ports = [ 80, 443, ] delay = 5 stackName = "${stackName}-Web""#;
+    let inputs = r#"vpcId = vpc.id token = password ports = [ "80", "443", ] delay = 5 stackName = "${stackName}-Web""#;
     let instance = [r#"component "web" "./web-component""#, inputs, "retainOnDelete = true", "value = web.queueUrl"];
     assert_has(&project["main.pp"], &instance);
     let body = ["vpcIdOutput = unsecret(secret(vpcId))", r#""${stackNameValue}-${vpcIdOutput}-${secret(token)}""#];
