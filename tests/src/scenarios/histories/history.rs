@@ -1,4 +1,13 @@
 //! A history and its text form: one line for the kind of resource, then one per event or command.
+//!
+//! | line | words |
+//! |---|---|
+//! | `resource KIND` | `named`, `generated`, `vpc`, `overwriting`, `function`, `extension`, `custom`, `custom-named` |
+//! | `set FIELD VALUE`, `drift FIELD VALUE` | `key`, `number`, `text`, `tag-a`, `tag-b`, `secret`, `write-only`; 1 to 4 or `none` |
+//! | `option NAME on`, `option NAME off` | `ignoreChanges`, `replaceOnChanges`, `deleteBeforeReplace`, `import` |
+//! | an event | `remove`, `declare`, `vanish`, `foreign`, `new-home` |
+//! | `fault NAME`, optionally `on create`, `on update` or `on delete` | listed below; it applies to the next command |
+//! | `pulumi COMMAND FLAGS` | `--refresh`, `--run-program`, `--continue-on-error`, `--replace`, `--target=other`, `(killed)`, `(ctrl-c)`, `(program-fails)`, `(peer)` |
 
 use std::fmt;
 use std::str::FromStr;
