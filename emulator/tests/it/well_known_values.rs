@@ -105,6 +105,12 @@ fn omitted_names_are_generated() {
             "Arn",
             "arn:aws:autoscaling:eu-west-1:123456789012:scalingPolicy:*:policyName/cpu",
         ),
+        (
+            "AWS::ApplicationAutoScaling::ScalingPolicy",
+            r#"{"PolicyName":"p","PolicyType":"StepScaling","ScalingTargetId":"service/a/b|ecs:service:DesiredCount|ecs"}"#,
+            "ScalableDimension",
+            "ecs:service:DesiredCount",
+        ),
     ] {
         check(&client, type_name, desired, property, expected);
     }

@@ -29,7 +29,7 @@ impl Template {
 /// The alphabets of random placeholders.
 const ALPHABETS: [&str; 5] = ["hex", "upperhex", "lower", "upper", "digits"];
 /// Placeholder functions, written as `{function:argument}`.
-const FUNCTIONS: [&str; 7] = ["ref", "last", "lowered", "dashed", "count", "table", "zone-id"];
+const FUNCTIONS: [&str; 8] = ["ref", "last", "second", "lowered", "dashed", "count", "table", "zone-id"];
 
 fn check(placeholder: &str) -> Result<(), String> {
     let name = placeholder.trim_start_matches(['?', '/']);

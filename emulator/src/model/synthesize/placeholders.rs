@@ -35,6 +35,7 @@ impl Context<'_> {
             return match what {
                 "ref" => scalar_string(at(model, of)?),
                 "last" => scalar_string(at(model, of)?).map(|text| last(&text).to_owned()),
+                "second" => scalar_string(at(model, of)?)?.split('|').nth(1).map(str::to_owned),
                 "after" => {
                     let (mark, path) = of.rsplit_once(':')?;
                     scalar_string(at(model, path)?)?.split_once(mark).map(|(_, text)| text.to_owned())
