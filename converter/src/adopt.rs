@@ -1,6 +1,6 @@
 //! Adopts a running stack: converts it with its parameter values, lists its imports, and prepares its release.
 //!
-//! Only `cloudformation` and `cloud_control` call AWS, and they only read.
+//! Once credentials are resolved, only `cloudformation` and `cloud_control` call AWS, and they only read.
 //!
 //! | module | purpose |
 //! |---|---|

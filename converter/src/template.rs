@@ -34,7 +34,7 @@ pub(crate) struct Template {
     pub file: String,
     pub description: Option<String>,
     pub parameters: Vec<Parameter>,
-    /// Constant objects with two levels of keys.
+    /// Objects with two levels of keys. A value may use pseudo parameters and lookups, but no declaration.
     pub mappings: Vec<(String, Expr)>,
     /// Each follows those that it uses.
     pub conditions: Vec<(String, Condition)>,
@@ -53,7 +53,7 @@ pub(crate) struct Parameter {
     pub is_list: bool,
     /// The value is the name of an SSM parameter, and `Ref` returns the value of that.
     pub is_ssm_name: bool,
-    /// `NoEcho`.
+    /// `NoEcho`, or a running stack's value that has a dynamic reference.
     pub is_secret: bool,
     pub default: Option<String>,
     /// The default is `!Ref AWS::NoValue`.

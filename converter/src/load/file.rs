@@ -44,7 +44,7 @@ pub(super) fn beside(parent: &str, path: &str) -> String {
     directory.join(path.trim_start_matches("./")).to_string_lossy().into_owned()
 }
 
-/// Returns the canonical path of a template. `at` is the place that refers to it.
+/// Returns the canonical path of a template. `at` is the location that refers to it.
 pub(super) fn locate(directory: &Path, name: &str, at: Option<&Location>) -> Result<PathBuf, Diagnostic> {
     directory.join(name).canonicalize().map_err(|cause| unreadable(name, at, &cause))
 }

@@ -60,7 +60,7 @@ pub(crate) enum ExprKind {
     ToJsonString(Box<Expr>),
     /// `{{resolve:…}}`.
     Dynamic(Box<DynamicReference>),
-    /// A value that has no equivalent, with a note for the reader. Its warning is already reported.
+    /// Stands in for a value that failed to parse. Its error is already reported.
     Placeholder(String),
 }
 

@@ -42,7 +42,7 @@ struct Expander<'n, 'd> {
 }
 
 impl<'n> Expander<'n, '_> {
-    /// Copies a node. `is_sub` marks the argument of `Fn::Sub`, the only string in which variables are replaced.
+    /// Copies a node. `is_sub` marks the argument of `Fn::Sub`, the only string value that may have `${NAME}`.
     fn node(&mut self, node: &'n Node, is_sub: bool) -> Result<Node, Diagnostic> {
         let kind = match &node.kind {
             Kind::String(text) if is_sub => Kind::String(self.substitute(text, true, &node.at)?),

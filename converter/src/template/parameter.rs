@@ -6,7 +6,7 @@ use super::sections::{optional_text, reject_unknown_keys};
 use crate::diagnostic::{error, suggest};
 use crate::document::{Kind, Node, is_number};
 
-/// The keys that restrict a value, and how a description words each.
+/// The keys that restrict a value, each with its label in the config's description.
 const CONSTRAINTS: [(&str, &str); 5] = [
     ("AllowedPattern", "Pattern"),
     ("MinLength", "Minimum length"),

@@ -139,7 +139,7 @@ fn dynamic_reference(at: &Location, mut parts: Vec<Expr>) -> Result<DynamicRefer
     if service != "secretsmanager" {
         return Ok(DynamicReference::Parameter { name: joined(at, parts), is_secure: service == "ssm-secure" });
     }
-    // The id can be an ARN, whose colons are no separators.
+    // The id can be an ARN, whose colons are not separators.
     let mut selector = Vec::new();
     let end_of_id = parts.iter().enumerate().find_map(|(index, part)| {
         let text = part.constant()?;

@@ -42,7 +42,7 @@ pub(super) struct Translator<'a> {
     pub output_variables: HashSet<String>,
     /// The name of each value that has a variable.
     shared: HashMap<Term, String>,
-    /// Variables that need no other declaration, such as the region.
+    /// Variables that need no declaration but config, such as the region.
     pub constants: Vec<Declaration>,
     /// Resources and outputs, each after the variables that it introduced.
     pub body: Vec<Declaration>,
@@ -56,7 +56,7 @@ pub(super) struct Translator<'a> {
     pub own_condition: Option<&'a Condition>,
     /// The number of conditions around the current expression. Under one, a call must not move to a variable.
     pub guards: usize,
-    /// Whether the current expression is part of a condition.
+    /// Whether the current expression is part of a condition or deletion policy, which need plain values.
     pub in_condition: bool,
 }
 
@@ -261,7 +261,7 @@ impl<'a> Translator<'a> {
         })
     }
 
-    /// Returns a variable at the top of the file for a value that needs nothing else and cannot fail.
+    /// Returns a variable at the top of the file for a value that needs only config and cannot fail.
     pub fn share_constant(&mut self, name: &str, value: Term) -> Term {
         let (variable, declaration) = self.intern(name, value);
         self.constants.extend(declaration);

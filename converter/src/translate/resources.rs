@@ -34,7 +34,7 @@ impl<'a> Translator<'a> {
             }
             // An unknown type has its error already.
             Target::Unsupported(_) if self.diagnostics.has_errors() => return,
-            Target::Unsupported(classic) => return self.unsupported(resource, name, classic),
+            Target::Unsupported(aws_token) => return self.unsupported(resource, name, aws_token),
         };
         if name != resource.name {
             inputs.insert(0, ("__logicalName".to_owned(), Term::string(&resource.name)));
@@ -67,8 +67,8 @@ impl<'a> Translator<'a> {
         }
     }
 
-    fn unsupported(&mut self, resource: &'a Resource, name: String, classic: &str) {
-        let help = match classic {
+    fn unsupported(&mut self, resource: &'a Resource, name: String, aws_token: &str) {
+        let help = match aws_token {
             "" => "manage it with another provider, or remove it".to_owned(),
             token => format!("declare it as `{token}` of the `aws` package"),
         };

@@ -6,7 +6,7 @@ use super::{entries_mut, get_mut};
 use crate::diagnostic::Location;
 use crate::document::{Kind, Node};
 
-/// Returns the place of a parameter or resource.
+/// Returns the location of a parameter or resource.
 pub(super) fn declaration<'a>(root: &'a Node, section: &str, name: &str) -> Option<&'a Location> {
     Some(&root.get(section)?.get(name)?.at)
 }

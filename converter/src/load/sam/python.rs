@@ -12,7 +12,7 @@ const DEFAULT_REGION: &str = "us-east-1";
 const PROCESSED_TEMPLATE: &str = "convert the deployed stack with `--stack NAME`, or the output of \
     `aws cloudformation get-template --stack-name NAME --template-stage Processed --query TemplateBody`";
 
-/// Returns the response of the script. `at` is the place of the transform.
+/// Returns the response of the script. `at` is the location of the transform.
 pub(super) fn translate(template: &Node, region: Option<&str>, at: &Location) -> Result<Node, Diagnostic> {
     let output =
         run(template, region).map_err(|cause| missing(at, &format!("failed to run {INTERPRETER}: {cause}")))?;
