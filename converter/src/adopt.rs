@@ -5,7 +5,6 @@
 //! | module | purpose |
 //! |---|---|
 //! | `deployed`, `cloudformation` | a running stack, and the calls that read it |
-//! | `edit` | edits of template documents |
 //! | `parameters` | the deployed parameter values in the templates |
 //! | `evaluate`, `inputs` | the deployed values of expressions; those values as Pulumi inputs |
 //! | `cloud_control` | the resource that has a physical id |
@@ -17,7 +16,6 @@
 mod cloud_control;
 mod cloudformation;
 mod deployed;
-mod edit;
 mod evaluate;
 mod inputs;
 mod parameters;

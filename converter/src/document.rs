@@ -1,14 +1,17 @@
 //! A YAML or JSON file as a tree with locations. Short tags such as `!Ref` are in their long form.
 
+pub(crate) mod edit;
 mod json;
 mod reader;
 mod scalar;
+mod writer;
 mod yaml;
 
 use std::collections::HashSet;
 
-pub(crate) use reader::{Budget, MAX_BYTES, MAX_NODES, read};
+pub(crate) use reader::{BYTES_PER_NODE, Budget, MAX_BYTES, MAX_NODES, read};
 pub(crate) use scalar::is_number;
+pub(crate) use writer::to_json;
 
 use crate::diagnostic::{Diagnostic, Diagnostics, Location, error, warning};
 

@@ -118,9 +118,12 @@ impl Loader<'_> {
         let root = template::expand_loops(&root, diagnostics).map(Cow::into_owned);
         let root = sam::expand(diagnostics.check(root)?, self.region, diagnostics)?;
         let template = Template { file: name.to_owned(), ..template::parse(&root, diagnostics) };
+        let declarations = root.get("Resources").and_then(|it| it.entries().ok()).unwrap_or_default();
+        let declarations: HashMap<_, _> = declarations.iter().map(|(name, node)| (name, node)).collect();
         let mut nested = Vec::new();
         for resource in template.resources.iter().filter(|resource| resource.is_nested_stack()) {
-            nested.extend(self.nested_path(resource, &root, name).map(|path| (resource.name.clone(), path)));
+            let path = self.nested_path(resource, declarations.get(&resource.name).copied(), name);
+            nested.extend(path.map(|path| (resource.name.clone(), path)));
         }
         let mut size = Size::default();
         size.add(&root);
@@ -128,7 +131,7 @@ impl Loader<'_> {
     }
 
     /// Returns the local template of a nested stack. One with a remote or computed URL stays a CloudFormation stack.
-    fn nested_path(&self, stack: &Resource, root: &Node, parent: &str) -> Option<NestedPath> {
+    fn nested_path(&self, stack: &Resource, declaration: Option<&Node>, parent: &str) -> Option<NestedPath> {
         let url = stack.property("TemplateURL")?;
         if let ExprKind::String(path) = &url.kind
             && !path.contains("://")
@@ -136,7 +139,7 @@ impl Loader<'_> {
             return Some(NestedPath { file: file::beside(parent, path), at: url.at.clone() });
         }
         // The CDK writes the URL of its asset bucket, and records the file that it uploads there.
-        let asset = root.get("Resources")?.get(&stack.name)?.get("Metadata")?.get("aws:asset:path")?;
+        let asset = declaration?.get("Metadata")?.get("aws:asset:path")?;
         let file = file::beside(parent, asset.text().ok()?);
         self.directory.join(&file).is_file().then(|| NestedPath { file, at: asset.at.clone() })
     }

@@ -8,7 +8,10 @@ pub(crate) use text::text;
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub(crate) enum Term {
+    /// No value, which a list or an object omits.
     Null,
+    /// A null that is data.
+    JsonNull,
     Boolean(bool),
     Number(String),
     /// Use [`text`] for a string from a template.
@@ -123,7 +126,7 @@ impl Term {
         let children: &[Self] = match self {
             _ if test(self) => return true,
             Self::Object(entries) => return entries.iter().any(|(_, value)| value.any(test)),
-            Self::Null | Self::Boolean(_) | Self::Number(_) | Self::String(_) | Self::Name(_) => &[],
+            Self::Null | Self::JsonNull | Self::Boolean(_) | Self::Number(_) | Self::String(_) | Self::Name(_) => &[],
             Self::Interpolation(terms)
             | Self::List(terms)
             | Self::Call(_, terms)

@@ -119,3 +119,8 @@ impl Resource {
         self.type_name == "AWS::CloudFormation::Stack"
     }
 }
+
+/// Returns the name in the ARN of a stack. A name is returned as it is.
+pub(crate) fn stack_name(id: &str) -> &str {
+    id.split('/').nth(1).unwrap_or(id)
+}

@@ -31,7 +31,7 @@ pub(super) async fn read_stack(client: &CloudFormation, name: &str, region: &str
             false => failure,
         })?;
     if let Some(root) = &description.root {
-        let root = root.split('/').nth(1).unwrap_or(root);
+        let root = crate::template::stack_name(root);
         let message = format!("`{}` is a nested stack, which its parent would still manage", description.name);
         return Err(error(None, message, format!("adopt the whole tree with `--stack {root}`")));
     }

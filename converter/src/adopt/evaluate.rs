@@ -102,9 +102,7 @@ impl<'a> Scope<'a> {
                 apply(&self.operand(list, item), |list| Some(Value::Number(list.as_array()?.len() as f64)))
             }
             ExprKind::ToJsonString(inner) => apply(&self.operand(inner, item), json_text),
-            ExprKind::Dynamic(_) | ExprKind::Cidr(_) | ExprKind::GetAzs(_) | ExprKind::Placeholder(_) => {
-                self.unknown(expr)
-            }
+            ExprKind::Dynamic(_) | ExprKind::Cidr(_) | ExprKind::GetAzs(_) | ExprKind::Invalid => self.unknown(expr),
         })
     }
 

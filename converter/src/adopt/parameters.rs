@@ -4,8 +4,8 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use super::deployed::Deployed;
-use super::edit;
 use crate::diagnostic::{Diagnostic, Diagnostics, warning};
+use crate::document::edit;
 use crate::document::{Kind, Node, is_number};
 use crate::template::{self, Parameter, Stack};
 use crate::translate::config_key;
@@ -19,6 +19,7 @@ pub(super) fn expand_loops(stack: &mut Deployed, diagnostics: &mut Diagnostics) 
     let mut template = stack.template.clone();
     for (name, declaration) in edit::section_mut(&mut template, "Parameters") {
         if let Some(value) = stack.description.resolved.get(name).or(stack.description.parameters.get(name)) {
+            edit::set(declaration, "Type", Kind::String("String".to_owned()));
             edit::set(declaration, "Default", Kind::String(value.clone()));
         }
     }

@@ -29,7 +29,7 @@ pub(super) fn of_file(path: &Path) -> String {
 
 /// Names a project after a stack, given by name or as `arn:…:stack/NAME/ID`.
 pub(super) fn of_stack(stack: &str) -> String {
-    sanitize(stack.split('/').nth(1).unwrap_or(stack))
+    sanitize(crate::template::stack_name(stack))
 }
 
 /// Also replaces periods, which some generators put into package and namespace names.

@@ -16,7 +16,7 @@ pub(crate) const MAX_NODES: usize = 1_000_000;
 const MAX_DEPTH: usize = 100;
 
 /// A long string counts as one node per this many bytes.
-const BYTES_PER_NODE: usize = 64;
+pub(crate) const BYTES_PER_NODE: usize = 64;
 
 /// Reads a YAML or JSON file.
 pub(crate) fn read(file: &str, bytes: &[u8], diagnostics: &mut Diagnostics) -> Result<Node, Diagnostic> {

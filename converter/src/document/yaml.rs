@@ -6,7 +6,7 @@ use std::sync::Arc;
 use granit_parser::{ErrorKind, Event, Marker, Parser, ScalarStyle, ScanError, StrInput, Tag};
 
 use super::reader::too_deep;
-use super::{Budget, Kind, Node, scalar, without_duplicates};
+use super::{BYTES_PER_NODE, Budget, Kind, Node, scalar, without_duplicates};
 use crate::diagnostic::{Diagnostic, Diagnostics, Location, error};
 
 pub(super) fn read(file: &Arc<str>, text: &str, diagnostics: &mut Diagnostics) -> Result<Node, Diagnostic> {
@@ -95,7 +95,7 @@ impl<'t> Reader<'t> {
                 let help = "write a plain key, and put a value that starts with `{{` in quotes";
                 return Err(error(&at, "expected a string as the key", help));
             };
-            self.budget.spend(key.len() / 64, depth, &at)?;
+            self.budget.spend(key.len() / BYTES_PER_NODE, depth, &at)?;
             let Some(value) = self.node(depth + 1)? else { break };
             match value.kind {
                 kind if key != "<<" || style != ScalarStyle::Plain => entries.push((key.to_owned(), Node { at, kind })),

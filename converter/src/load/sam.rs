@@ -5,6 +5,7 @@ mod locations;
 mod python;
 
 use crate::diagnostic::{Diagnostics, Location, error, warning};
+use crate::document::edit::{get_mut, set};
 use crate::document::{Kind, Node};
 
 const TRANSFORM: &str = "AWS::Serverless-2016-10-31";
@@ -36,7 +37,7 @@ pub(super) fn expand(mut root: Node, region: Option<&str>, diagnostics: &mut Dia
     locations::restore(&mut expanded, &root, at);
     // The translator removes the whole section.
     if !other_transforms.is_empty() {
-        set(&mut expanded, "Transform", Node { at: at.clone(), kind: Kind::List(other_transforms) });
+        set(&mut expanded, "Transform", Kind::List(other_transforms));
     }
     Some(expanded)
 }
@@ -56,22 +57,4 @@ fn strings<'a>(response: &'a Node, key: &str) -> impl Iterator<Item = &'a str> {
 
 fn null(at: &Location) -> Node {
     Node { at: at.clone(), kind: Kind::Null }
-}
-
-fn entries_mut(node: &mut Node) -> &mut [(String, Node)] {
-    match &mut node.kind {
-        Kind::Mapping(entries) => entries,
-        _ => &mut [],
-    }
-}
-
-fn get_mut<'a>(node: &'a mut Node, key: &str) -> Option<&'a mut Node> {
-    entries_mut(node).iter_mut().find(|(name, _)| name == key).map(|(_, value)| value)
-}
-
-fn set(node: &mut Node, key: &str, value: Node) {
-    if let Kind::Mapping(entries) = &mut node.kind {
-        entries.retain(|(name, _)| name != key);
-        entries.push((key.to_owned(), value));
-    }
 }

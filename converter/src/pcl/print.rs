@@ -73,7 +73,7 @@ impl Printer {
 
     fn term(&mut self, term: &Term) {
         match term {
-            Term::Null => self.text.push_str("null"),
+            Term::Null | Term::JsonNull => self.text.push_str("null"),
             Term::Boolean(value) => self.text.push_str(if *value { "true" } else { "false" }),
             Term::Number(text) | Term::Name(text) => self.text.push_str(text),
             Term::String(text) => self.quoted(text),

@@ -8,7 +8,7 @@ use std::collections::{HashMap, HashSet};
 use super::functions::Result;
 use super::{Condition, Expr, ExprKind, Origin, Resource};
 use crate::diagnostic::error;
-use crate::document::Budget;
+use crate::document::{BYTES_PER_NODE, Budget};
 
 struct Equivalent {
     source: &'static str,
@@ -105,7 +105,7 @@ fn split(resource: &Resource, taken: &mut HashSet<String>, budget: &mut Budget) 
     shared.origin = Some(Origin { logical_id: resource.name.clone() });
     let mut size = 1 + shared.depends_on.len();
     for (_, value) in &shared.properties {
-        value.walk(&mut |expr| size += 1 + expr.constant().map_or(0, str::len) / 64);
+        value.walk(&mut |expr| size += 1 + expr.constant().map_or(0, str::len) / BYTES_PER_NODE);
     }
     let mut parts = Vec::new();
     for equivalent in &equivalents {

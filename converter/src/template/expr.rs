@@ -60,8 +60,8 @@ pub(crate) enum ExprKind {
     ToJsonString(Box<Expr>),
     /// `{{resolve:…}}`.
     Dynamic(Box<DynamicReference>),
-    /// Stands in for a value that failed to parse. Its error is already reported.
-    Placeholder(String),
+    /// Stands for a value whose error is reported.
+    Invalid,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -178,7 +178,7 @@ impl Expr {
             | ExprKind::Ref(_)
             | ExprKind::Attribute(..)
             | ExprKind::Item
-            | ExprKind::Placeholder(_) => {}
+            | ExprKind::Invalid => {}
         }
     }
 

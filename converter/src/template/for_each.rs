@@ -46,10 +46,17 @@ impl<'n> Expander<'n, '_> {
     fn node(&mut self, node: &'n Node, is_sub: bool) -> Result<Node, Diagnostic> {
         let kind = match &node.kind {
             Kind::String(text) if is_sub => Kind::String(self.substitute(text, true, &node.at)?),
-            Kind::List(items) => {
-                let items = items.iter().enumerate().map(|(index, item)| self.node(item, is_sub && index == 0));
-                Kind::List(items.collect::<Result<_, _>>()?)
-            }
+            Kind::List(items) => match items.as_slice() {
+                [text, own] if is_sub => {
+                    // A variable of `Fn::Sub` hides that of a loop.
+                    let outer = self.variables.clone();
+                    self.variables.retain(|(name, _)| own.get(name).is_none());
+                    let text = self.node(text, true);
+                    self.variables = outer;
+                    Kind::List(vec![text?, self.node(own, false)?])
+                }
+                _ => Kind::List(items.iter().map(|item| self.node(item, is_sub)).collect::<Result<_, _>>()?),
+            },
             Kind::Mapping(entries) => match self.referenced_variable(node) {
                 Some(value) => Kind::String(value.to_owned()),
                 None => {
@@ -139,7 +146,10 @@ impl<'n> Expander<'n, '_> {
             None => Some(node),
             Some(("Ref", name)) => {
                 let name = name.text()?;
-                let default = self.parameters.get(name).and_then(|parameter| parameter.get("Default"));
+                // The default of an SSM-typed parameter is a name, not the value.
+                let is_ssm_name =
+                    |it: &Node| it.get("Type").and_then(|it| it.text().ok()).is_some_and(|it| it.contains("::Value<"));
+                let default = self.parameters.get(name).filter(|it| !is_ssm_name(it)).and_then(|it| it.get("Default"));
                 if default.is_some() {
                     let message = format!("the loop is expanded for the default value of `{name}`");
                     self.diagnostics.report(warning(&node.at, message, "change the default before you convert"));

@@ -5,7 +5,7 @@ use std::collections::{BTreeSet, HashMap};
 use super::strings::{concat, string};
 use super::{Condition, Expr, ExprKind, Pseudo};
 use crate::diagnostic::{Diagnostic, Diagnostics, Location, error, suggest};
-use crate::document::{Budget, Kind, Node};
+use crate::document::{BYTES_PER_NODE, Budget, Kind, Node};
 
 pub(super) type Result<T> = std::result::Result<T, Diagnostic>;
 
@@ -52,7 +52,7 @@ impl Parser<'_> {
 
     /// Reports an error and continues with a stand-in.
     pub fn recover(&mut self, kind: Result<ExprKind>, at: &Location) -> Expr {
-        let kind = self.diagnostics.check(kind).unwrap_or_else(|| ExprKind::Placeholder(String::new()));
+        let kind = self.diagnostics.check(kind).unwrap_or(ExprKind::Invalid);
         Expr { at: at.clone(), kind }
     }
 
@@ -78,7 +78,9 @@ impl Parser<'_> {
     pub fn entries(&mut self, entries: &[(String, Node)]) -> Vec<(String, Expr)> {
         let mut parsed = Vec::new();
         for (key, node) in entries {
-            if key == "Fn::Transform" {
+            if let Err(cause) = single_line(key, &node.at) {
+                self.diagnostics.report(cause);
+            } else if key == "Fn::Transform" {
                 self.diagnostics.report(macro_error(&node.at, node));
             } else if key.starts_with("Fn::") {
                 let message = format!("`{key}` must be the only key of its mapping");
@@ -102,7 +104,7 @@ impl Parser<'_> {
                 let (resource, attribute) = (self.constant(resource)?, self.boxed(attribute));
                 declared("resource", &resource, &self.resources, at)?;
                 match attribute.constant() {
-                    Some(name) => ExprKind::Attribute(resource, name.to_owned()),
+                    Some(name) => self.attribute(&resource, name, at)?,
                     None => ExprKind::ComputedAttribute(resource, attribute),
                 }
             }
@@ -195,14 +197,14 @@ impl Parser<'_> {
 
     pub fn attribute(&self, resource: &str, attribute: &str, at: &Location) -> Result<ExprKind> {
         declared("resource", resource, &self.resources, at)?;
-        Ok(ExprKind::Attribute(resource.to_owned(), attribute.to_owned()))
+        Ok(ExprKind::Attribute(resource.to_owned(), single_line(attribute, at)?.to_owned()))
     }
 
     fn join(&mut self, separator: &Node, list: &Node) -> Result<ExprKind> {
         let (separator, list) = (self.constant(separator)?, self.expr(list));
         match list.kind {
             ExprKind::List(items) if separator.is_empty() || !items.iter().any(Expr::may_be_absent) => {
-                self.budget.spend(items.len().saturating_mul(separator.len()) / 64, 0, &list.at)?;
+                self.budget.spend(items.len().saturating_mul(separator.len()) / BYTES_PER_NODE, 0, &list.at)?;
                 let parts = items.into_iter().flat_map(|item| [string(&list.at, &separator), item]);
                 concat(&list.at, parts.skip(1).collect())
             }
@@ -262,6 +264,14 @@ impl Parser<'_> {
             _ => return Err(invalid()),
         })
     }
+}
+
+/// Checks a key or name. Unlike a value, it cannot be joined from lines, and Pulumi's generators would not escape it.
+pub(super) fn single_line<'t>(text: &'t str, at: &Location) -> Result<&'t str> {
+    if text.contains('\n') {
+        return Err(error(at, format!("`{}` has a line break", text.escape_debug()), "write it on one line"));
+    }
+    Ok(text)
 }
 
 pub(super) fn declared(kind: &str, name: &str, names: &BTreeSet<String>, at: &Location) -> Result<()> {

@@ -1,6 +1,6 @@
 //! Parses the declaration of a resource.
 
-use super::functions::{Parser, Result, declared};
+use super::functions::{Parser, Result, declared, single_line};
 use super::sections::reject_unknown_keys;
 use super::{Condition, Expr, ExprKind, Resource};
 use crate::diagnostic::{error, suggest};
@@ -30,7 +30,7 @@ impl Parser<'_> {
         self.diagnostics.check(reject_unknown_keys(node, &KEYS));
         let missing =
             || error(&node.at, format!("the resource `{name}` has no `Type`"), "add one, or check the indentation");
-        let type_name = node.get("Type").ok_or_else(missing)?.text()?.to_owned();
+        let type_name = single_line(node.get("Type").ok_or_else(missing)?.text()?, &node.at)?.to_owned();
         let mut unsupported = Vec::new();
         for key in ["CreationPolicy", "UpdatePolicy"] {
             unsupported.extend(node.get(key).map(|policy| (key, policy.at.clone())));

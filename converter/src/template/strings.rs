@@ -23,15 +23,17 @@ impl Parser<'_> {
         let at = &argument.at;
         let mut parts = Vec::new();
         let mut rest = text.text()?;
-        while let Some((before, (name, after))) = rest.split_once("${").and_then(|(a, b)| Some((a, b.split_once('}')?)))
-        {
+        while let Some((before, after)) = rest.split_once("${") {
+            // Only the marker is dropped, since the braces may hold a variable: `${!prefix-${Name}}`.
+            if let Some(after) = after.strip_prefix('!') {
+                parts.extend([string(at, before), string(at, "${")]);
+                rest = after;
+                continue;
+            }
+            let Some((name, after)) = after.split_once('}') else { break };
             parts.push(string(at, before));
             rest = after;
-            if name.starts_with('!') {
-                // Only the marker is dropped, since the braces may hold a variable: `${!prefix-${Name}}`.
-                parts.push(string(at, "${"));
-                rest = &text.text()?[text.text()?.len() - after.len() - name.len()..];
-            } else if let Some(value) = variables.get(name.trim()) {
+            if let Some(value) = variables.get(name.trim()) {
                 parts.push(self.expr(value));
             } else {
                 let kind = match name.trim().split_once('.') {

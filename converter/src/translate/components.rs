@@ -133,7 +133,7 @@ impl<'a> Translator<'a> {
     fn inherited_setting(&mut self, setting: &Setting, instance: &Resource, nested: &Stack) -> Term {
         match (&setting.purpose, &nested.id) {
             (Purpose::Pseudo(Pseudo::StackId), Some(id)) => Term::string(id),
-            (Purpose::Pseudo(Pseudo::StackName), Some(id)) => Term::string(super::settings::stack_name(id)),
+            (Purpose::Pseudo(Pseudo::StackName), Some(id)) => Term::string(crate::template::stack_name(id)),
             (Purpose::Pseudo(Pseudo::StackName), None) => {
                 let parent = self.pseudo(Pseudo::StackName, &instance.at);
                 pcl::text(vec![parent, Term::String(format!("-{}", instance.name))])

@@ -37,10 +37,12 @@ impl<'a> Translator<'a> {
             }),
             Condition::Equals(values) => {
                 let [left, right] = &**values;
-                Term::Operation(
-                    Operator::Equal,
-                    vec![self.compared_value(left, right), self.compared_value(right, left)],
-                )
+                let operands = vec![self.compared_value(left, right), self.compared_value(right, left)];
+                if operands.iter().any(|operand| self.has_output(operand)) {
+                    let message = "this condition is not known when the program starts".to_owned();
+                    self.note(&left.at, message, "in languages other than YAML, compare plain config instead");
+                }
+                Term::Operation(Operator::Equal, operands)
             }
             Condition::Not(operand) => self.condition(operand).negated(),
             Condition::And(operands) => self.operation(Operator::And, operands),

@@ -74,7 +74,9 @@ impl<'a> Translator<'a> {
         match (numbers::shape(parameter, &self.known_uses), expected) {
             // In free-form JSON, CloudFormation passes every parameter as a string.
             (Shape::Integer | Shape::Number, Shape::Any) => term.into_string(),
-            (Shape::String, Shape::Boolean) if !parameter.is_optional => truth(term, parameter),
+            (Shape::String, Shape::Boolean) if !parameter.is_optional => {
+                truth(term, parameter.default.iter().chain(&parameter.allowed_values).map(String::as_str))
+            }
             _ => term,
         }
     }
@@ -106,6 +108,11 @@ impl<'a> Translator<'a> {
                 default: parameter.default_term(&self.config_shape(parameter)),
                 is_secret: self.is_secret_config(parameter),
             };
+            if parameter.is_secret && !config.is_secret && !self.is_component {
+                let help = format!("set it with `pulumi config set --secret {}`", config_key(&parameter.name));
+                let message = format!("a condition reads `{}`, so its config is not declared secret", parameter.name);
+                self.diagnostics.report(warning(&parameter.at, message, help));
+            }
             if parameter.has_dynamic_default() {
                 let help = format!("set it with `pulumi config set --secret {}`", config_key(&parameter.name));
                 let message = format!("the default of `{}` is a dynamic reference", parameter.name);
@@ -149,9 +156,9 @@ impl<'a> Translator<'a> {
     }
 }
 
-/// Converts a string to a boolean. Templates also spell it `True`.
-fn truth(term: Term, parameter: &Parameter) -> Term {
-    let spelling = parameter.default.iter().chain(&parameter.allowed_values).find_map(|value| match value.as_str() {
+/// Converts a string to a boolean. Templates also spell it `True`, which its known `values` reveal.
+pub(super) fn truth<'v>(term: Term, mut values: impl Iterator<Item = &'v str>) -> Term {
+    let spelling = values.find_map(|value| match value {
         "True" | "False" => Some("True"),
         "TRUE" | "FALSE" => Some("TRUE"),
         _ => None,

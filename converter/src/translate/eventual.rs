@@ -3,9 +3,9 @@
 //! Pulumi's generators treat the inputs of a component as plain values, so `"${vpcId}-logs"` would print an output
 //! instead of waiting for it. The component therefore converts those inputs to outputs itself.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 
-use crate::template::{DynamicReference, Expr, ExprKind, Resource, Stack};
+use crate::template::{DynamicReference, Expr, ExprKind, Resource, Stack, Template};
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Eventual {
@@ -26,11 +26,19 @@ pub(super) fn parameters<'s>(stacks: impl Iterator<Item = &'s Stack>) -> HashMap
                 own.entry(&parameter.name).or_insert(Eventual::Public);
             }
         }
-        let resources = stack.template.resources.iter().map(|it| (it.name.as_str(), it)).collect();
+        // Resources follow their dependencies, so one pass finds those that a secret reaches through others.
+        let mut tainted = HashSet::new();
         for instance in &stack.template.resources {
+            let mut values = instance.properties.iter().map(|(_, value)| classify(value, &own, &tainted));
+            if instance.is_custom()
+                || values.any(|value| value == Some(Eventual::MaybeSecret))
+                || stack.nested.get(&instance.name).is_some_and(has_secret_source)
+            {
+                tainted.insert(instance.name.as_str());
+            }
             let Some(nested) = stack.nested.get(&instance.name) else { continue };
             for (name, value) in instance.property("Parameters").map(Expr::entries).unwrap_or_default() {
-                if let Some(eventual) = classify(value, &own, &resources) {
+                if let Some(eventual) = classify(value, &own, &tainted) {
                     let known = found.entry(&nested.template.file).or_default().entry(name).or_insert(eventual);
                     *known = eventual.max(*known);
                 }
@@ -40,19 +48,13 @@ pub(super) fn parameters<'s>(stacks: impl Iterator<Item = &'s Stack>) -> HashMap
     found
 }
 
-fn classify(
-    value: &Expr,
-    parameters: &HashMap<&str, Eventual>,
-    resources: &HashMap<&str, &Resource>,
-) -> Option<Eventual> {
+fn classify(value: &Expr, parameters: &HashMap<&str, Eventual>, tainted: &HashSet<&str>) -> Option<Eventual> {
     let mut result = None;
     value.walk(&mut |expr| {
         result = result.max(match &expr.kind {
             ExprKind::Parameter(name) => parameters.get(name.as_str()).copied(),
             // An id is never secret, but an attribute can repeat a secret input or a function's `NoEcho` response.
-            ExprKind::Attribute(name, _) | ExprKind::ComputedAttribute(name, _)
-                if resources.get(name.as_str()).is_none_or(|it| may_hold_secret(it, parameters)) =>
-            {
+            ExprKind::Attribute(name, _) | ExprKind::ComputedAttribute(name, _) if tainted.contains(name.as_str()) => {
                 Some(Eventual::MaybeSecret)
             }
             ExprKind::Dynamic(reference) => Some(secrecy(reference)),
@@ -69,16 +71,14 @@ fn classify(
     result
 }
 
-fn may_hold_secret(resource: &Resource, parameters: &HashMap<&str, Eventual>) -> bool {
-    let mut found = resource.is_custom();
-    for (_, value) in &resource.properties {
-        value.walk(&mut |expr| match &expr.kind {
-            ExprKind::Parameter(name) => found |= parameters.get(name.as_str()) == Some(&Eventual::MaybeSecret),
-            ExprKind::Dynamic(reference) => found |= secrecy(reference) == Eventual::MaybeSecret,
-            _ => {}
-        });
-    }
-    found
+fn has_secret_source(stack: &Stack) -> bool {
+    let Template { parameters, mappings, resources, outputs, .. } = &stack.template;
+    let properties = resources.iter().flat_map(|resource| &resource.properties);
+    let mut values = properties.chain(mappings).map(|(_, value)| value).chain(outputs.iter().map(|it| &it.value));
+    parameters.iter().any(|it| it.is_secret || it.has_dynamic_default())
+        || resources.iter().any(Resource::is_custom)
+        || values.any(|value| classify(value, &HashMap::new(), &HashSet::new()) == Some(Eventual::MaybeSecret))
+        || stack.nested.values().any(has_secret_source)
 }
 
 fn secrecy(reference: &DynamicReference) -> Eventual {

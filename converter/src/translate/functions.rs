@@ -1,5 +1,6 @@
 //! Translates intrinsic functions.
 
+use super::config::truth;
 use super::program::Translator;
 use super::shape::Shape;
 use crate::diagnostic::{error, suggest};
@@ -66,7 +67,7 @@ impl<'a> Translator<'a> {
                 }
                 DynamicReference::Secret { id, selector } => self.secret(id, selector, &expr.at),
             },
-            ExprKind::Placeholder(note) => Term::placeholder(note),
+            ExprKind::Invalid => Term::Null,
             ExprKind::NoValue
             | ExprKind::Null
             | ExprKind::Boolean(_)
@@ -93,10 +94,18 @@ impl<'a> Translator<'a> {
         }
     }
 
+    /// A constant stays whole, because `pcl::text` splits the finished string.
+    fn part(&mut self, part: &'a Expr) -> Term {
+        match part.constant() {
+            Some(text) => self.rejected(part).unwrap_or_else(|| Term::string(text)),
+            None => self.operand(part),
+        }
+    }
+
     fn concat(&mut self, parts: &'a [Expr]) -> Term {
         let mut terms = Vec::new();
         for part in parts {
-            terms.push(match part.constant().map_or_else(|| self.operand(part), Term::string) {
+            terms.push(match self.part(part) {
                 // The generators call `apply` on the result, which a plain branch does not have.
                 choice @ Term::Choice(_) if self.has_output(&choice) => self.all_outputs(choice),
                 term => term,
@@ -139,6 +148,7 @@ impl<'a> Translator<'a> {
         let value = table.index(first).index(second);
         match default {
             Some(default) => Term::Call("try", vec![value, self.value(default, shape)]),
+            None if matches!(shape, Shape::Boolean) => truth(value, self.capitalized_boolean.into_iter()),
             None => value,
         }
     }

@@ -1,4 +1,4 @@
-//! Lists with items that `AWS::NoValue` can remove.
+//! Lists and objects with parts that `AWS::NoValue` can remove.
 //!
 //! | list | PCL | reason |
 //! |---|---|---|
@@ -8,6 +8,7 @@
 
 use super::program::Translator;
 use super::shape::Shape;
+use crate::document::BYTES_PER_NODE;
 use crate::pcl::Term;
 use crate::template::{Expr, ExprKind};
 
@@ -43,7 +44,8 @@ impl<'a> Translator<'a> {
         if !items.iter().any(Expr::may_be_absent) {
             return Term::List(terms);
         }
-        let is_filterable = terms.len() > 1 && !terms.iter().any(|term| self.is_output(term));
+        let is_filterable =
+            terms.len() > 1 && !terms.iter().any(|term| *term == Term::JsonNull || self.is_output(term));
         if is_filterable { Term::Present(terms) } else { without_nulls(terms) }
     }
 
@@ -71,26 +73,40 @@ pub(super) fn without_nulls(items: Vec<Term>) -> Term {
     let mut budget = MAX_EXPANDED_TERMS;
     match items.as_slice() {
         [only] => only.clone().in_branches(&|it| Term::List(Vec::from_iter(Some(it).filter(|it| *it != Term::Null)))),
-        _ => expand(&items, &mut budget).unwrap_or(Term::Present(items)),
+        _ => expand(&items, &list, &mut budget).unwrap_or(Term::Present(items)),
     }
 }
 
-fn expand(items: &[Term], budget: &mut usize) -> Option<Term> {
+/// Writes an object in the same way, or returns `None` if that would be too large.
+pub(super) fn without_null_entries(entries: &[(String, Term)]) -> Option<Term> {
+    let values: Vec<_> = entries.iter().map(|(_, value)| value.clone()).collect();
+    let object = |values: &[Term]| {
+        let present = entries.iter().zip(values).filter(|(_, value)| **value != Term::Null);
+        Term::Object(present.map(|((key, _), value)| (key.clone(), value.clone())).collect())
+    };
+    expand(&values, &object, &mut { MAX_EXPANDED_TERMS })
+}
+
+fn list(items: &[Term]) -> Term {
+    Term::List(items.iter().filter(|item| **item != Term::Null).cloned().collect())
+}
+
+fn expand(items: &[Term], build: &dyn Fn(&[Term]) -> Term, budget: &mut usize) -> Option<Term> {
     let mut size = 0;
     for item in items {
-        item.any(&mut |_| {
-            size += 1;
+        item.any(&mut |term| {
+            size += 1 + if let Term::String(text) = term { text.len() / BYTES_PER_NODE } else { 0 };
             false
         });
     }
     *budget = budget.checked_sub(size)?;
     let Some(Term::Choice(operands)) = items.iter().find(|it| matches!(it, Term::Choice(_)) && has_null_branch(it))
     else {
-        return Some(Term::List(items.iter().filter(|item| **item != Term::Null).cloned().collect()));
+        return Some(build(items));
     };
     let condition = &operands[0];
-    let then = expand(&assume(items, condition, 1), budget)?;
-    Some(Term::choice(condition.clone(), then, expand(&assume(items, condition, 2), budget)?))
+    let then = expand(&assume(items, condition, 1), build, budget)?;
+    Some(Term::choice(condition.clone(), then, expand(&assume(items, condition, 2), build, budget)?))
 }
 
 /// Replaces each choice on `condition` with its operand at `branch`.

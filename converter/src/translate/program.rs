@@ -29,6 +29,8 @@ pub(super) struct Translator<'a> {
     pub mappings: HashMap<&'a str, Variable<&'a Expr>>,
     /// The values of all mappings, by the mapping and both keys.
     pub mapping_values: HashMap<[&'a str; 3], &'a Expr>,
+    /// A boolean that some mapping spells with a capital.
+    pub capitalized_boolean: Option<&'a str>,
     pub conditions: HashMap<&'a str, Variable<()>>,
     pub resources: HashMap<&'a str, Variable<(&'a Resource, Target<'a>)>>,
     /// The uses of each parameter so far, and all of them as an earlier pass found them.
@@ -106,6 +108,7 @@ impl<'a> Translator<'a> {
             parameters: HashMap::new(),
             mappings: HashMap::new(),
             mapping_values: HashMap::new(),
+            capitalized_boolean: None,
             conditions: HashMap::new(),
             resources: HashMap::new(),
             uses: HashMap::new(),
@@ -184,6 +187,8 @@ impl<'a> Translator<'a> {
                 self.mapping_values.extend(values);
             }
         }
+        let values = self.mapping_values.values().filter_map(|value| value.constant());
+        self.capitalized_boolean = values.filter(|text| matches!(*text, "True" | "TRUE")).max();
         for (name, _) in &template.conditions {
             let variable = self.variable(name, "Condition", ());
             self.conditions.insert(name, variable);
@@ -250,7 +255,11 @@ impl<'a> Translator<'a> {
     ///
     /// Under a condition the call stays in place, since an export that only production imports may not exist elsewhere.
     pub fn share_call(&mut self, name: &str, call: Term) -> Term {
-        if self.guards > 0 && !self.shared.contains_key(&call) { call } else { self.share(name, call) }
+        if self.in_condition || (self.guards > 0 && !self.shared.contains_key(&call)) {
+            call
+        } else {
+            self.share(name, call)
+        }
     }
 
     /// Whether a term is or contains a Pulumi output.

@@ -63,7 +63,15 @@ impl<'a> Translator<'a> {
 fn snapshots_by_default(resource: &Resource) -> bool {
     match resource.type_name.as_str() {
         "AWS::RDS::DBCluster" => true,
-        "AWS::RDS::DBInstance" => resource.property("DBClusterIdentifier").is_none_or(Expr::may_be_absent),
+        "AWS::RDS::DBInstance" => !resource.property("DBClusterIdentifier").is_some_and(is_never_empty),
         _ => false,
+    }
+}
+
+fn is_never_empty(value: &Expr) -> bool {
+    match &value.kind {
+        ExprKind::Ref(_) | ExprKind::Attribute(..) | ExprKind::ImportValue(_) => true,
+        ExprKind::Concat(parts) => parts.iter().any(is_never_empty),
+        _ => value.constant().is_some_and(|text| !text.is_empty()),
     }
 }

@@ -8,7 +8,7 @@ use super::program::Translator;
 use super::shape::Shape;
 use crate::diagnostic::{Location, warning};
 use crate::pcl::{self, Declaration, Term};
-use crate::template::{Expr, Pseudo};
+use crate::template::{Condition, Expr, ExprKind, Pseudo, stack_name};
 
 const EXAMPLE_STACK_ID: &str = "arn:aws:cloudformation:REGION:ACCOUNT:stack/NAME/UUID";
 
@@ -96,7 +96,17 @@ impl<'a> Translator<'a> {
         if !id.resources().is_empty() {
             description += " (to create that secret first, set any value and run `pulumi up --target`)";
         }
-        let (purpose, name) = (Purpose::Secret(format!("{id}:{selector}")), format!("{} {key}", last_words(id)));
+        // The description of a function has only its location, which the copies of a loop share.
+        let mut reference = format!("{id}:{selector}");
+        id.walk(&mut |part| match (&part.kind, part.constant()) {
+            (ExprKind::Parameter(name) | ExprKind::Ref(name) | ExprKind::FindInMap { mapping: name, .. }, _) => {
+                reference.extend([" ", name]);
+            }
+            (ExprKind::Attribute(name, attribute), _) => reference.extend([" ", name, " ", attribute]),
+            (ExprKind::If { condition: Condition::Named(name), .. }, _) => reference.extend([" ", name]),
+            (_, text) => reference.extend([" ", text.unwrap_or_default()]),
+        });
+        let (purpose, name) = (Purpose::Secret(reference), format!("{} {key}", last_words(id)));
         let term = self.setting(Setting { purpose, name, at: at.clone(), description, default: None });
         if self.is_component {
             return Term::Call("secret", vec![term]);
@@ -148,9 +158,4 @@ pub(super) fn function(pseudo: Pseudo) -> Option<(&'static str, &'static str)> {
         Pseudo::UrlSuffix => Some(("getUrlSuffix", "urlSuffix")),
         Pseudo::NotificationArns | Pseudo::StackId | Pseudo::StackName => None,
     }
-}
-
-/// Returns the name in the ARN of a stack.
-pub(super) fn stack_name(id: &str) -> &str {
-    id.split('/').nth(1).unwrap_or(id)
 }

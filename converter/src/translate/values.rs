@@ -2,6 +2,7 @@
 
 use metadata::view::Properties;
 
+use super::lists::without_null_entries;
 use super::program::Translator;
 use super::shape::{Shape, find_property};
 use crate::diagnostic::{Location, suggest, warning};
@@ -10,11 +11,11 @@ use crate::template::{Condition, Expr, ExprKind};
 
 impl<'a> Translator<'a> {
     pub(super) fn value(&mut self, expr: &'a Expr, shape: &Shape) -> Term {
-        let counted = self.budget.count(expr.constant().unwrap_or_default(), 0, &expr.at);
-        if self.diagnostics.check(counted).is_none() || self.diagnostics.is_full() {
-            return Term::Null;
+        if let Some(stand_in) = self.rejected(expr) {
+            return stand_in;
         }
         match (&expr.kind, shape.arm(expr)) {
+            (ExprKind::Null, Shape::Any) => Term::JsonNull,
             (ExprKind::NoValue | ExprKind::Null, _) => Term::Null,
             (ExprKind::If { condition, then, otherwise }, _) => {
                 self.choice(condition, [then, otherwise], |it, branch| it.value(branch, shape))
@@ -51,6 +52,19 @@ impl<'a> Translator<'a> {
             }
             _ => self.value(expr, shape),
         }
+    }
+
+    /// Counts a value, and returns a stand-in if it must not reach the program.
+    pub(super) fn rejected(&mut self, expr: &Expr) -> Option<Term> {
+        let text = expr.constant().unwrap_or_default();
+        let counted = self.budget.count(text, 0, &expr.at);
+        if self.diagnostics.check(counted).is_none() || self.diagnostics.is_full() {
+            return Some(Term::Null);
+        }
+        text.contains("{{resolve:").then(|| {
+            let message = "the end of this dynamic reference depends on a function".to_owned();
+            self.placeholder(&expr.at, message, "write a whole reference in each branch")
+        })
     }
 
     pub(super) fn choice(
@@ -90,11 +104,19 @@ impl<'a> Translator<'a> {
 
     pub(super) fn map(&mut self, entries: impl IntoIterator<Item = &'a (String, Expr)>, shape: &Shape) -> Term {
         let mut terms = Vec::new();
+        let mut optional_at = None;
         for (key, value) in entries {
             let term = self.value(value, shape);
+            optional_at = optional_at.or(Some(&value.at).filter(|_| value.may_be_absent()));
             terms.push((key.clone(), if matches!(shape, Shape::Any) { term } else { self.optional(term) }));
         }
-        Term::Object(terms)
+        // In free-form JSON, the provider would send a null as data.
+        let Some(at) = optional_at.filter(|_| matches!(shape, Shape::Any)) else { return Term::Object(terms) };
+        without_null_entries(&terms).unwrap_or_else(|| {
+            let message = "this mapping has too many optional keys, so those without a value are null".to_owned();
+            self.note(at, message, "remove them in the program if the service rejects null");
+            Term::Object(terms)
+        })
     }
 
     /// Translates the properties of a resource or of a typed object.
@@ -117,7 +139,10 @@ impl<'a> Translator<'a> {
             }
             let shape = property.ty().into();
             let term = if property.required() { self.required(value, &shape) } else { self.value(value, &shape) };
-            terms.extend((term != Term::Null).then(|| (property.name().to_owned(), self.optional(term))));
+            terms.extend(
+                (!matches!(term, Term::Null | Term::JsonNull))
+                    .then(|| (property.name().to_owned(), self.optional(term))),
+            );
         }
         for property in properties.iter().filter(|it| it.input() && it.required()) {
             if terms.iter().all(|(name, _)| name != property.name()) {

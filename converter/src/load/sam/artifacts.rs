@@ -1,7 +1,7 @@
 //! Replaces what `sam package` or AWS would resolve before the translator runs with marked placeholders.
 
-use super::{entries_mut, get_mut, set};
 use crate::diagnostic::{Diagnostic, Location, warning};
+use crate::document::edit::{entries_mut, get_mut, set};
 use crate::document::{Kind, Node};
 
 /// Not a valid name of a bucket or registry, so a program that still has it cannot deploy someone else's code.
@@ -75,10 +75,10 @@ fn add_implicit_code(properties: &mut Node, defaults: Option<&Node>, warnings: &
                 message,
                 "push the image and use its URI, or convert the output of `sam package`",
             ));
-            set(properties, "ImageUri", string(&at, PLACEHOLDER));
+            set(properties, "ImageUri", Kind::String(PLACEHOLDER.to_owned()));
         }
     } else if get("CodeUri").or(get("InlineCode")).is_none() {
-        set(properties, "CodeUri", string(&at, "."));
+        set(properties, "CodeUri", Kind::String(".".to_owned()));
     }
 }
 

@@ -2,8 +2,8 @@
 
 use std::collections::HashMap;
 
-use super::{entries_mut, get_mut};
 use crate::diagnostic::Location;
+use crate::document::edit::{entries_mut, get_mut};
 use crate::document::{Kind, Node};
 
 /// Returns the location of a parameter or resource.

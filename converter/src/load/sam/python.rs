@@ -4,7 +4,7 @@ use std::io::{self, Seek as _, Write as _};
 use std::process::{Command, Output};
 
 use crate::diagnostic::{Diagnostic, Location, error};
-use crate::document::{self, Kind, Node};
+use crate::document::{self, Node};
 
 const SCRIPT: &str = include_str!("expand.py");
 const INTERPRETER: &str = if cfg!(windows) { "python" } else { "python3" };
@@ -48,9 +48,7 @@ fn missing(at: &Location, cause: &str) -> Diagnostic {
 fn run(template: &Node, region: Option<&str>) -> io::Result<Output> {
     // Unlike a pipe, a file cannot block this thread if the script ends early.
     let mut input = tempfile::tempfile()?;
-    let mut json = String::new();
-    write_json(template, &mut json);
-    input.write_all(json.as_bytes())?;
+    input.write_all(document::to_json(template, false).as_bytes())?;
     input.rewind()?;
     // The translator creates a boto3 session only for its region, which must not depend on the user's profile.
     Command::new(INTERPRETER)
@@ -60,35 +58,4 @@ fn run(template: &Node, region: Option<&str>) -> io::Result<Output> {
         .env_remove("AWS_DEFAULT_PROFILE")
         .stdin(input)
         .output()
-}
-
-fn write_json(node: &Node, json: &mut String) {
-    match &node.kind {
-        Kind::Null => json.push_str("null"),
-        Kind::Boolean(value) => json.push_str(if *value { "true" } else { "false" }),
-        Kind::Number(digits) => json.push_str(digits),
-        Kind::String(text) => write_string(text, json),
-        Kind::List(items) => {
-            json.push('[');
-            for (index, item) in items.iter().enumerate() {
-                json.push_str(if index == 0 { "" } else { "," });
-                write_json(item, json);
-            }
-            json.push(']');
-        }
-        Kind::Mapping(entries) => {
-            json.push('{');
-            for (index, (key, value)) in entries.iter().enumerate() {
-                json.push_str(if index == 0 { "" } else { "," });
-                write_string(key, json);
-                json.push(':');
-                write_json(value, json);
-            }
-            json.push('}');
-        }
-    }
-}
-
-fn write_string(text: &str, json: &mut String) {
-    json.push_str(&serde_json::Value::from(text).to_string());
 }

@@ -111,7 +111,9 @@ Resources:
         r#"hasPassword = password != "" both = hasPassword && (size == "0") && (awsRegion == "eu-west-1")"#,
         "value = secret(password) options { range = both }",
     ];
-    assert!(!check(template, &expected, &["needs the same region"]).contains("Account"));
+    assert!(
+        !check(template, &expected, &["a condition reads `Password`", "needs the same region"]).contains("Account")
+    );
 }
 
 #[test]
@@ -128,11 +130,13 @@ Resources:
       ManagedPolicyArns: [a, !If [IsOn, b, !Ref 'AWS::NoValue']]
       AssumeRolePolicyDocument:
         Statement: [{Sid: a}, !If [IsOn, {Sid: b}, !Ref 'AWS::NoValue']]
+        Condition: {A: null, B: !If [IsOn, b, !Ref 'AWS::NoValue']}
         Resource: [!Ref Topic, !If [IsOn, c, !Ref 'AWS::NoValue']]";
     let expected = [
         r#"__logicalName = "Topic" }"#,
         r#"path = isOn ? "/a/" : noValue managedPolicyArns = [ "a", isOn ? "b" : noValue, ]"#,
         "Statement = [for item in [",
+        r#"Condition = isOn ? { A = null B = "b" } : { A = null }"#,
         r#"Resource = isOn ? [ topic.id, "c", ] : [topic.id]"#,
     ];
     check(template, &expected, &[]);
@@ -151,4 +155,31 @@ Outputs:
   Fn::ForEach::Arns: [Name, [b], {'Arn${Name}': {Value: {Ref: !Sub 'Topic${Name}'}}}]";
     let expected = [r#""Topica1" topicName = "x-a-1" displayName = "a-1""#, r#"output "Arnb" { value = topicb.id }"#];
     check(template, &expected, &[]);
+}
+
+#[test]
+fn copies_of_a_loop_keep_their_own_secrets_and_variables() {
+    let template = "
+Mappings: {Secrets: {a: {Id: first}, b: {Id: second}}}
+Resources: {}
+Outputs:
+  Fn::ForEach::L:
+    - Name
+    - [a, b]
+    - Key${Name}: {Value: !Join ['', ['{{resolve:secretsmanager:', !FindInMap [Secrets, !Ref Name, Id], '}}']]}
+      Own${Name}: {Value: !Sub ['${Name}', {Name: local}]}";
+    check(template, &["value = aId", r#"value = "local""#, "value = bId"], &["--secret aId", "--secret bId"]);
+}
+
+#[test]
+fn values_that_would_be_wrong_get_a_warning_or_a_conversion() {
+    let reference = "!Join [':', ['{{resolve:ssm:a', !If [IsProd, '1', !Ref 'AWS::NoValue'], '}}']]";
+    check_value(reference, &["notImplemented(\"the end of this dynamic reference"]);
+    let template = "
+Parameters: {Stage: {Type: 'AWS::SSM::Parameter::Value<String>'}, Size: {Type: String}}
+Mappings: {Sizes: {small: {Fifo: 'True'}}}
+Conditions: {IsProd: !Equals [!Ref Stage, prod]}
+Resources:
+  Queue: {Type: 'AWS::SQS::Queue', Condition: IsProd, Properties: {FifoQueue: !FindInMap [Sizes, !Ref Size, Fifo]}}";
+    check(template, &[r#"fifoQueue = (sizes[size]["Fifo"] == "True") ||"#], &["not known when the program starts"]);
 }

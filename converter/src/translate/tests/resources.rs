@@ -118,6 +118,7 @@ fn whatever_cloudformation_would_keep_is_retained() {
         (cluster, "DeletionPolicy: Delete", None),
         ("Type: 'AWS::RDS::DBInstance'", "", Some("true")),
         ("Type: 'AWS::RDS::DBInstance', Properties: {DBClusterIdentifier: c}", "", None),
+        ("Type: 'AWS::RDS::DBInstance', Properties: {DBClusterIdentifier: !Ref Policy}", "", Some("true")),
     ] {
         let header = "Parameters: {Policy: {Type: String}}\nConditions: {IsOn: !Equals [!Ref Policy, a]}";
         let (program, messages) = convert(format!("{header}\nResources: {{Kept: {{{declaration}, {attributes}}}}}"));
@@ -227,4 +228,28 @@ Outputs: {QueueUrl: {Value: !Ref Queue}}";
     let body = ["vpcIdOutput = unsecret(secret(vpcId))", r#""${stackNameValue}-${vpcIdOutput}-${secret(token)}""#];
     assert_has(&project["web-component/main.pp"], &body);
     assert_eq!(super::super::component_tokens(&root)["web.yaml"], "components:index:WebComponent");
+}
+
+#[test]
+fn secret_stays_marked_on_its_way_into_a_component() {
+    let parent = "
+Parameters: {Password: {Type: String, NoEcho: true}}
+Resources:
+  First: {Type: 'AWS::SSM::Parameter', Properties: {Type: String, Value: !Ref Password}}
+  Second: {Type: 'AWS::SSM::Parameter', Properties: {Type: String, Value: !GetAtt First.Value}}
+  Source: {Type: 'AWS::CloudFormation::Stack'}
+  Sink:
+    Type: AWS::CloudFormation::Stack
+    Properties: {Parameters: {Copied: !GetAtt Second.Value, Returned: !GetAtt Source.Outputs.Key}}";
+    let source =
+        "Parameters: {Key: {Type: String, NoEcho: true, Default: k}}\nResources: {}\nOutputs: {Key: {Value: !Ref Key}}";
+    let sink = "
+Parameters: {Copied: {Type: String}, Returned: {Type: String}}
+Resources: {Queue: {Type: 'AWS::SQS::Queue', Properties: {QueueName: !Sub '${Copied}-${Returned}'}}}";
+    let mut diagnostics = Diagnostics::default();
+    let mut root = stack("t.yaml", parent.as_bytes(), &mut diagnostics);
+    for (name, text) in [("Source", source), ("Sink", sink)] {
+        root.nested.insert(name.to_owned(), stack(name, text.as_bytes(), &mut diagnostics));
+    }
+    assert_has(&finish(&root, diagnostics).0["sink-component/main.pp"], &["${secret(copied)}-${secret(returned)}"]);
 }

@@ -1,18 +1,18 @@
 //! Edits template documents in place, so that the order of keys and the digits of numbers stay as they are.
 
-use crate::document::{Kind, Node};
+use super::{Kind, Node};
 
 /// Returns the entries of a section, such as `Resources`.
-pub(super) fn section_mut<'a>(template: &'a mut Node, name: &str) -> &'a mut [(String, Node)] {
+pub(crate) fn section_mut<'a>(template: &'a mut Node, name: &str) -> &'a mut [(String, Node)] {
     get_mut(template, name).map(entries_mut).unwrap_or_default()
 }
 
-pub(super) fn get_mut<'a>(node: &'a mut Node, key: &str) -> Option<&'a mut Node> {
+pub(crate) fn get_mut<'a>(node: &'a mut Node, key: &str) -> Option<&'a mut Node> {
     entries_mut(node).iter_mut().find(|(name, _)| name == key).map(|(_, value)| value)
 }
 
 /// Replaces or appends an entry of a mapping.
-pub(super) fn set(node: &mut Node, key: &str, kind: Kind) {
+pub(crate) fn set(node: &mut Node, key: &str, kind: Kind) {
     if let Some(value) = get_mut(node, key) {
         value.kind = kind;
     } else if let Kind::Mapping(entries) = &mut node.kind {
@@ -20,13 +20,13 @@ pub(super) fn set(node: &mut Node, key: &str, kind: Kind) {
     }
 }
 
-pub(super) fn remove(node: &mut Node, keys: &[&str]) {
+pub(crate) fn remove(node: &mut Node, keys: &[&str]) {
     if let Kind::Mapping(entries) = &mut node.kind {
         entries.retain(|(key, _)| !keys.contains(&key.as_str()));
     }
 }
 
-fn entries_mut(node: &mut Node) -> &mut [(String, Node)] {
+pub(crate) fn entries_mut(node: &mut Node) -> &mut [(String, Node)] {
     match &mut node.kind {
         Kind::Mapping(entries) => entries,
         _ => &mut [],
