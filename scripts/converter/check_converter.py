@@ -116,8 +116,10 @@ class Check:
         passed = len(set(cases) - {failure.case for failure in not_compiled})
         compiles = meets_floor("TypeScript type-checks and Python compiles", passed, len(cases), COMPILE_FLOOR)
         print_by_cause(not_run)
-        passed = len(set(cases) - {failure.case for failure in not_run})
-        return meets_floor("both run under mocks and send the same inputs", passed, len(cases), RUN_FLOOR) and compiles
+        runnable = set(filter(languages.is_runnable, cases))
+        passed = len(runnable - {failure.case for failure in not_run})
+        label = "of those that import no export, both run under mocks and send the same inputs"
+        return meets_floor(label, passed, len(runnable), RUN_FLOOR) and compiles
 
     def _export(self, document: str) -> Path:
         """Returns the file with the package's schema or metadata."""

@@ -44,8 +44,13 @@ def check(cases: Sequence[Case], binaries: Path, work: Path) -> tuple[list[Failu
     not_compiled += _compile_typescript(generated, work)
     not_compiled += [failure for case in generated if (failure := _compile_python(case))]
     package = json.loads(schema.read_text())
-    results = in_parallel("running", lambda case: _run_both(case, package, work), generated)
+    results = in_parallel("running", lambda case: _run_both(case, package, work), list(filter(is_runnable, generated)))
     return not_compiled, [failure for failure in results if failure]
+
+
+def is_runnable(case: Case) -> bool:
+    """Python cannot call `importValue`: the SDK's result class, like the published one, accepts only a dict as its value."""
+    return ":importValue" not in case.sources()
 
 
 def registered(case: Case, language: str) -> dict[str, Any]:
