@@ -344,7 +344,7 @@ bench-ubx: build pulumi ## Measure the overhead of Compile and Apply [COUNT=1000
 
 .PHONY: bench-converter
 bench-converter: build ## Measure the converter's CPU time on 500 and 5,000 resources
-	@python3 -B scripts/converter/bench.py bin/pulumi-converter-cloudformation
+	@python3 -B scripts/converter/bench_converter.py bin/pulumi-converter-cloudformation
 
 .PHONY: bench-emulator
 bench-emulator: generate ## Measure the emulator's throughput, latency and memory

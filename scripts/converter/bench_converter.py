@@ -1,6 +1,6 @@
 """Measures the converter's CPU time on generated templates of 500 and 5,000 resources.
 
-usage: bench.py CONVERTER
+usage: bench_converter.py CONVERTER
 """
 
 import resource
