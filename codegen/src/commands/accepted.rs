@@ -15,7 +15,7 @@ use super::files::read_optional;
 use super::pipeline::Run;
 use super::swap::Journal;
 use super::workspace::{DIGESTS, INVENTORY, NAMES, Workspace};
-use super::{inventory, names};
+use super::{InputArgs, inventory, names};
 
 /// The behavior file in an inventory folder.
 const BEHAVIOR: &str = "_behavior.json";
@@ -23,23 +23,44 @@ const BEHAVIOR: &str = "_behavior.json";
 pub const RESTORE: &str = "restore both from version control (`git checkout -- cf-schemas/inventory cf-schemas/names.lock`); \
                            docs/dev/names.md explains merges and how to start over";
 
-/// Fails after an interrupted run, or unless the inventory and the lock have the same names or are both missing.
-pub fn verify(workspace: &Workspace) -> Result<()> {
-    let folder = workspace.generated();
-    if let Some(journal) = Journal::find(&folder)? {
-        bail!(
-            "{}: an interrupted run left {} files to be replaced or removed; run `make generate` to finish it",
-            folder.display(),
-            journal.len()
-        );
-    }
-    agree(workspace, &names::read(workspace)?)
+/// The part of the accepted state that a run preserves. It is empty with `--without-lock`.
+#[derive(Debug, Default)]
+pub struct Accepted {
+    pub names: Option<NameLock>,
+    /// Also `None` in a checkout that has accepted nothing yet.
+    pub inventory: Option<Inventory>,
 }
 
-/// Fails unless the inventory can be read and has the names of this lock.
-pub fn agree(workspace: &Workspace, names: &NameLock) -> Result<()> {
-    let inventory = inventory::read(&workspace.inventory())?.unwrap_or_default();
-    names.agrees_with(&inventory).with_context(|| format!("{INVENTORY} and {NAMES} are inconsistent; {RESTORE}"))
+impl Accepted {
+    pub fn load(workspace: &Workspace, input: &InputArgs) -> Result<Self> {
+        if input.without_lock {
+            return Ok(Self::default());
+        }
+        Ok(Self { names: Some(names::read(workspace)?), inventory: inventory::read(&workspace.inventory())? })
+    }
+
+    /// Like [`Self::load`], but fails after an interrupted run or on an inconsistent state.
+    pub fn load_verified(workspace: &Workspace, input: &InputArgs) -> Result<Self> {
+        let folder = workspace.generated();
+        if let Some(journal) = Journal::find(&folder)? {
+            bail!(
+                "{}: an interrupted run left {} files to be replaced or removed; run `make generate` to finish it",
+                folder.display(),
+                journal.len()
+            );
+        }
+        let accepted = Self::load(workspace, input)?;
+        accepted.require_consistent()?;
+        Ok(accepted)
+    }
+
+    /// Fails unless the inventory and the lock have the same names or are both missing.
+    pub fn require_consistent(&self) -> Result<()> {
+        let Some(names) = &self.names else { return Ok(()) };
+        names
+            .agrees_with(self.inventory.as_ref().unwrap_or(&Inventory::default()))
+            .with_context(|| format!("{INVENTORY} and {NAMES} are inconsistent; {RESTORE}"))
+    }
 }
 
 /// Reads the behavior recorded in an inventory folder. Older inventories have none.

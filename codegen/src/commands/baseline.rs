@@ -1,21 +1,13 @@
-//! Loads the released API and adds the resources that left the schemas.
+//! Adds the released resources that left the schemas.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use anyhow::Result;
 use codegen::compat::baseline::Baseline;
-use codegen::compat::names::NameLock;
 use codegen::{Input, Source};
 
 use super::schemas::Document;
-use super::workspace::{INVENTORY, Workspace};
-use super::{accepted, inventory};
-
-/// Reads the accepted inventory, limited to the names in `lock`.
-pub fn load(workspace: &Workspace, lock: &NameLock) -> Result<Baseline> {
-    let folder = workspace.inventory();
-    Ok(Baseline::new(inventory::read(&folder)?.unwrap_or_default(), accepted::behavior(&folder)?, lock))
-}
+use super::workspace::INVENTORY;
 
 /// Adds a rebuilt schema for each released type that is missing from `input` or has lost the handlers that it needs.
 /// Returns the names of those types.

@@ -8,10 +8,11 @@ use clap::ValueEnum;
 use codegen::compat::changes::{Base, Changes, Impact, Review};
 use codegen::compat::inventory::{Inventory, package_schema};
 
+use super::accepted::{self, Accepted};
 use super::console::{Console, counted};
 use super::pipeline::Run;
 use super::workspace::Workspace;
-use super::{InputArgs, Outcome, accepted, inventory, names, pipeline, swap};
+use super::{InputArgs, Outcome, inventory, names, pipeline, swap};
 
 /// Decompression limit for a package schema.
 const MAX_SCHEMA_BYTES: usize = 1 << 30;
@@ -36,13 +37,21 @@ pub struct Options<'a> {
 /// Prints the API changes between a baseline and the current inputs.
 pub fn report(workspace: &Workspace, console: &Console, input: &InputArgs, options: &Options<'_>) -> Result<Outcome> {
     let committed = workspace.inventory();
-    if options.against.is_none() && !input.without_lock {
-        accepted::verify(workspace)?;
-    }
+    let is_against_accepted = options.against.is_none() && !input.without_lock;
+    let accepted = if is_against_accepted {
+        Accepted::load_verified(workspace, input)?
+    } else {
+        Accepted::load(workspace, input)?
+    };
     // Read the baseline first so that a wrong path fails quickly.
     let path = options.against.unwrap_or(&committed);
-    let (base, before) = read_base(path)?;
-    let run = pipeline::run(workspace, console, input, pipeline::Keep::default())?;
+    let (base, before) = match &accepted.inventory {
+        Some(inventory) if is_against_accepted && !inventory.resources.is_empty() => {
+            (Base::Inventory, inventory.clone())
+        }
+        _ => read_base(path)?,
+    };
+    let run = pipeline::run(workspace, console, input, accepted, pipeline::Keep::default())?;
     let changes = review(base, path, &before, &run, &run.inventory())?;
     let text = match options.json {
         true => serde_json::to_string_pretty(&changes)? + "\n",
@@ -107,10 +116,16 @@ fn unpack(bytes: &[u8]) -> std::io::Result<Vec<u8>> {
 }
 
 /// Returns a run's inventory and, unless nothing was ever accepted, its comparison with the accepted state.
-pub fn since_accepted(workspace: &Workspace, run: &Run) -> Result<(Inventory, Option<Review>)> {
+/// Takes the accepted inventory out of the run.
+pub fn since_accepted(workspace: &Workspace, run: &mut Run) -> Result<(Inventory, Option<Review>)> {
     let folder = workspace.inventory();
-    let (after, before) = pipeline::join(|| run.inventory(), || inventory::read(&folder));
-    let review = before?.map(|before| review(Base::Inventory, &folder, &before, run, &after)).transpose()?;
+    let before = match run.accepted_inventory.take() {
+        Some(before) => Some(before),
+        // A run with `--without-lock` has not read it.
+        None => inventory::read(&folder)?,
+    };
+    let after = run.inventory();
+    let review = before.map(|before| review(Base::Inventory, &folder, &before, run, &after)).transpose()?;
     Ok((after, review))
 }
 

@@ -5,12 +5,13 @@ use std::path::Path;
 use anyhow::{Result, bail};
 use codegen::emit::report;
 
+use super::accepted::{self, Accepted};
 use super::console::{Console, counted};
 use super::output::{Committed, Differences};
 use super::swap::Journal;
 use super::timing::Stages;
 use super::workspace::Workspace;
-use super::{InputArgs, accepted, changes, ownership, pipeline};
+use super::{InputArgs, changes, ownership, pipeline};
 
 /// Fails with the stale paths. Waits for a concurrent run and ignores the stamp.
 pub fn check(workspace: &Workspace, console: &Console, input: &InputArgs, out: Option<&Path>) -> Result<()> {
@@ -19,12 +20,14 @@ pub fn check(workspace: &Workspace, console: &Console, input: &InputArgs, out: O
     let mut fix_command = fix_command(input, out);
     // Do not create a lock file in a folder that the generator has never written to.
     let lock = || folder.join("report").is_dir().then(|| ownership::lock(folder, console)).transpose();
-    if input.is_default() && out.is_none() {
+    let accepted = if input.is_default() && out.is_none() {
         let _lock = lock()?;
-        accepted::verify(workspace)?;
-    }
-    let mut run = pipeline::run(workspace, console, input, pipeline::Keep::default())?;
-    let (inventory, review) = changes::since_accepted(workspace, &run)?;
+        Accepted::load_verified(workspace, input)?
+    } else {
+        Accepted::load(workspace, input)?
+    };
+    let mut run = pipeline::run(workspace, console, input, accepted, pipeline::Keep::default())?;
+    let (inventory, review) = changes::since_accepted(workspace, &mut run)?;
     let changes = report::review(review.as_ref())?;
     let mut committed = Vec::new();
     if input.is_default() && out.is_none() {

@@ -6,9 +6,9 @@ use std::path::PathBuf;
 use anyhow::{Context, Result, bail};
 use clap::Args;
 use codegen::compat::changes::{Impact, Review};
-use codegen::compat::names::NameLock;
 use codegen::emit::{OutputFile, report};
 
+use super::accepted::{self, Accepted};
 use super::cache::Cache;
 use super::console::{Console, counted};
 use super::documentation::{self, Documentation};
@@ -19,11 +19,12 @@ use super::summary::Summary;
 use super::swap::{self, Destination, Journal};
 use super::timing::Stages;
 use super::workspace::{NAMES, Workspace};
-use super::{InputArgs, accepted, changes, names, ownership, pipeline};
+use super::{InputArgs, changes, names, ownership, pipeline};
 
 #[derive(Debug, Default, Args)]
 pub struct Options {
-    /// Fail on a defective schema and, with the pinned schemas, on an unaccepted breaking change or unused entry
+    /// Fail on a defective schema or missing documentation and, with the pinned schemas, on an overlay that does not
+    /// apply, an unused semantics entry or an unaccepted breaking change
     #[arg(long)]
     strict: bool,
     /// List every skipped schema and every warning
@@ -156,10 +157,10 @@ impl Job<'_> {
 
     fn run(&self, documentation: Documentation, cache: Cache<'_>) -> Result<()> {
         let Self { workspace, console, input, options, dest, stages } = self;
-        let (mut names, names_digest) = self.load_names()?;
-        let forgotten = names.as_mut().map(|names| names::forget(names, &options.forget_names)).transpose()?;
-        let mut run = pipeline::run_timed(workspace, console, input, documentation, names, stages)?;
-        let compare = || changes::since_accepted(workspace, &run);
+        let (mut accepted, names_digest) = self.load_accepted()?;
+        let forgotten = accepted.names.as_mut().map(|names| names::forget(names, &options.forget_names)).transpose()?;
+        let mut run = pipeline::run_timed(workspace, console, input, documentation, accepted, stages)?;
+        let compare = || changes::since_accepted(workspace, &mut run);
         let (inventory, mut review) = stages.stage("inventory and change report", compare, |_| 0)?;
         self.enforce(&run, review.as_ref())?;
 
@@ -220,15 +221,15 @@ impl Job<'_> {
         Ok(())
     }
 
-    /// Reads the name lock and, for the pinned schemas, verifies it. Its digest detects a concurrent `accept`.
-    fn load_names(&self) -> Result<(Option<NameLock>, Option<names::Digest>)> {
+    /// Reads the accepted state and, for the pinned schemas, verifies it. The digest detects a concurrent `accept`.
+    fn load_accepted(&self) -> Result<(Accepted, Option<names::Digest>)> {
         let may_race = self.writes_checkout() && self.dest.folder.join("report").is_dir();
         let _lock = may_race.then(|| ownership::lock(self.dest.folder, self.console)).transpose()?;
-        let names = names::load(self.workspace, self.input)?;
-        if let Some(names) = names.as_ref().filter(|_| self.input.is_pinned_package()) {
-            accepted::agree(self.workspace, names)?;
+        let accepted = Accepted::load(self.workspace, self.input)?;
+        if self.input.is_pinned_package() {
+            accepted.require_consistent()?;
         }
-        Ok((names, names::digest(self.workspace)?))
+        Ok((accepted, names::digest(self.workspace)?))
     }
 
     fn lock_and_recover(&self) -> Result<File> {

@@ -10,12 +10,8 @@ use sha2::{Digest as _, Sha256};
 use super::accepted::RESTORE;
 use super::console::counted;
 use super::files::read_optional;
+use super::inventory;
 use super::workspace::{NAMES, Workspace};
-use super::{InputArgs, inventory};
-
-pub fn load(workspace: &Workspace, input: &InputArgs) -> Result<Option<NameLock>> {
-    if input.without_lock { Ok(None) } else { read(workspace).map(Some) }
-}
 
 /// Reads the checkout's lock. It may be missing only if there is no inventory either.
 pub fn read(workspace: &Workspace) -> Result<NameLock> {

@@ -5,9 +5,9 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::{Context, Result, bail};
+use codegen::compat::baseline::Baseline;
 use codegen::compat::behavior::Behavior;
 use codegen::compat::inventory::Inventory;
-use codegen::compat::names::NameLock;
 use codegen::emit::{self, OutputFile, report};
 use codegen::fetch::aws::{self, Arrival, Site};
 use codegen::fetch::{contents::Need, download, lock::Lock, providers, source::schema_files};
@@ -15,13 +15,14 @@ use codegen::generate::generate_compatible;
 use codegen::source::overlay::Overlays;
 use codegen::{Availability, Input, Output, SkipReason, Supported};
 
+use super::accepted::{self, Accepted};
 use super::console::Console;
 use super::documentation::{self, Documentation};
 use super::schemas::{self, Document, Files};
 use super::selection::Selection;
 use super::timing::Stages;
 use super::workspace::{PINS, Workspace};
-use super::{InputArgs, accepted, baseline, manifest, names, unsupported_types};
+use super::{InputArgs, baseline, manifest, unsupported_types};
 
 /// Whether an input was cached or had to be downloaded or unpacked.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -37,6 +38,8 @@ pub struct Run {
     pub remarks: Vec<String>,
     pub output: Output,
     pub behavior: Behavior,
+    /// The accepted inventory, if the run has read it.
+    pub accepted_inventory: Option<Inventory>,
     /// The patched schemas, by type name.
     documents: BTreeMap<String, Document>,
     /// The overlays that were applied.
@@ -95,13 +98,12 @@ pub struct Keep {
 }
 
 /// Fetches the selected inputs and runs the generator.
-pub fn run(workspace: &Workspace, console: &Console, input: &InputArgs, keep: Keep) -> Result<Run> {
+pub fn run(workspace: &Workspace, console: &Console, input: &InputArgs, accepted: Accepted, keep: Keep) -> Result<Run> {
     let selection = Selection::of(input, workspace)?;
     fetch_aws(workspace, console, &selection)?;
     ensure_pinned(workspace, console, &selection)?;
     let documentation = documentation::load(workspace, console, input)?;
-    let names = names::load(workspace, input)?;
-    let run = run_stages(workspace, console, input, documentation, names, &Stages::start(), keep)?;
+    let run = run_stages(workspace, console, input, documentation, accepted, &Stages::start(), keep)?;
     run.messages(false).iter().for_each(|line| console.summary(line));
     Ok(run)
 }
@@ -112,10 +114,10 @@ pub fn run_timed(
     console: &Console,
     args: &InputArgs,
     documentation: Documentation,
-    names: Option<NameLock>,
+    accepted: Accepted,
     stages: &Stages,
 ) -> Result<Run> {
-    run_stages(workspace, console, args, documentation, names, stages, Keep::default())
+    run_stages(workspace, console, args, documentation, accepted, stages, Keep::default())
 }
 
 fn run_stages(
@@ -123,7 +125,7 @@ fn run_stages(
     console: &Console,
     args: &InputArgs,
     documentation: Documentation,
-    names: Option<NameLock>,
+    accepted: Accepted,
     stages: &Stages,
     keep: Keep,
 ) -> Result<Run> {
@@ -143,18 +145,19 @@ fn run_stages(
     let (overlays, semantics) = (workspace.overlays()?, workspace.semantics()?);
     let bar = console.bar("reading schemas", sources.iter().map(|source| source.files.len()).sum());
     let load = || schemas::load(sources, &overlays, &bar);
-    let (schemas, baseline) = join(
-        || stages.stage("read and patch schemas", load, |schemas| schemas.as_ref().map_or(0, |schemas| schemas.bytes)),
-        || names.as_ref().map(|lock| baseline::load(workspace, lock)).transpose(),
-    );
+    let schemas =
+        stages.stage("read and patch schemas", load, |schemas| schemas.as_ref().map_or(0, |schemas| schemas.bytes));
     bar.finish_and_clear();
     let mut schemas = schemas?;
+    let Accepted { names, inventory: accepted_inventory } = accepted;
+    let needs_behavior = selection.is_pinned() || names.is_some();
+    let accepted_behavior = if needs_behavior { accepted::behavior(&workspace.inventory())? } else { None };
     let mut version = String::new();
     if selection.is_pinned() {
         version = Lock::read(&workspace.lock())?.version;
         schemas.stale_overlays.extend(overlays.check_types(|name| schemas.documents.contains_key(name)).err());
         // Overlays can only be repaired once the new schemas are in place, so they may fail until those are accepted.
-        let is_accepted = accepted::behavior(&workspace.inventory())?.is_some_and(|old| old.schemas() == version);
+        let is_accepted = accepted_behavior.as_ref().is_some_and(|old| old.schemas() == version);
         if is_accepted && args.add.is_empty() && !schemas.stale_overlays.is_empty() {
             return Err(schemas.stale_overlays.swap_remove(0).into());
         }
@@ -190,7 +193,8 @@ fn run_stages(
     if let Some(list) = &args.supported {
         input.supported = supported(list, &schemas.documents, &mut remarks)?;
     }
-    let baseline = baseline?;
+    let baseline = (input.names.as_ref())
+        .map(|names| Baseline::new(accepted_inventory.clone().unwrap_or_default(), accepted_behavior, names));
     // A folder, an archive or `--supported` may omit types on purpose.
     let has_all_types = args.supported.is_none() && (selection.is_pinned() || !selection.aws_regions().is_empty());
     let retired = match &baseline {
@@ -212,15 +216,7 @@ fn run_stages(
     let behavior =
         Behavior::new(version, &output.resources, &retired).with_getter_outputs(&output.resources, &output.package);
     let failed_overlays = schemas.stale_overlays.len();
-    Ok(Run { remarks, output, behavior, documents: schemas.documents, overlays, failed_overlays })
-}
-
-/// Runs `background` on a second thread while `foreground` runs.
-pub fn join<A, B: Send>(foreground: impl FnOnce() -> A, background: impl FnOnce() -> B + Send) -> (A, B) {
-    std::thread::scope(|scope| {
-        let background = scope.spawn(background);
-        (foreground(), background.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)))
-    })
+    Ok(Run { remarks, output, behavior, accepted_inventory, documents: schemas.documents, overlays, failed_overlays })
 }
 
 /// Reads the `--supported` list and warns about names without a schema.
