@@ -1,23 +1,20 @@
 //! Errors from lowering a schema.
 
-/// Hint for a schema that exceeds a limit.
-const REMEDY: &str = "simplify it upstream or with an overlay";
+use std::fmt;
 
 /// A well-formed schema that cannot be lowered to a resource. [`crate::Skip`] adds the type name.
+///
+/// The message ends with where to make the fix. The alternate form, `{:#}`, is for a user's own schema, which has no
+/// overlay.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum LowerError {
     /// A definition is recursive without an intervening object. In a package schema, only object types can be
     /// recursive.
-    #[error(
-        "#/definitions/{definition} refers to itself without an object in between, which a package schema cannot \
-         express; wrap it in an object, or allow any value (`{{}}`), upstream or with an overlay"
-    )]
     Circular {
         /// The definition's name.
         definition: String,
     },
     /// References and inline schemas nest too deeply.
-    #[error("{pointer}: types nest deeper than {limit} levels; {REMEDY}")]
     TooDeep {
         /// JSON pointer to the property or definition that was followed last.
         pointer: String,
@@ -25,7 +22,6 @@ pub enum LowerError {
         limit: usize,
     },
     /// The schema expands to an unreasonable number of types.
-    #[error("{pointer}: the schema expands to more than {limit} nodes; {REMEDY}")]
     TooLarge {
         /// JSON pointer to the property at which the limit was exceeded.
         pointer: String,
@@ -33,10 +29,6 @@ pub enum LowerError {
         limit: usize,
     },
     /// A property or type name is not a valid identifier.
-    #[error(
-        "{pointer}: {name:?} is not a valid SDK identifier (an ASCII letter, then letters, digits and `_`); rename it \
-         upstream or with an overlay"
-    )]
     Name {
         /// JSON pointer to the property or definition.
         pointer: String,
@@ -44,10 +36,6 @@ pub enum LowerError {
         name: String,
     },
     /// Two properties map to the same SDK name.
-    #[error(
-        "{pointer}: {first} and {second} of {place} both become {sdk_name}; remove or rename one of them upstream or \
-         with an overlay"
-    )]
     NameCollision {
         /// JSON pointer to the second property, or `#` if it was merged from several nodes.
         pointer: String,
@@ -60,4 +48,32 @@ pub enum LowerError {
         /// The SDK name of both.
         sdk_name: String,
     },
+}
+
+impl fmt::Display for LowerError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Circular { definition } => write!(
+                f,
+                "#/definitions/{definition} refers to itself without an object in between, which a package schema \
+                 cannot express; wrap it in an object, or allow any value (`{{}}`),"
+            ),
+            Self::TooDeep { pointer, limit } => {
+                write!(f, "{pointer}: types nest deeper than {limit} levels; simplify it")
+            }
+            Self::TooLarge { pointer, limit } => {
+                write!(f, "{pointer}: the schema expands to more than {limit} nodes; simplify it")
+            }
+            Self::Name { pointer, name } => write!(
+                f,
+                "{pointer}: {name:?} is not a valid SDK identifier (an ASCII letter, then letters, digits and `_`); \
+                 rename it"
+            ),
+            Self::NameCollision { pointer, place, first, second, sdk_name } => write!(
+                f,
+                "{pointer}: {first} and {second} of {place} both become {sdk_name}; remove or rename one of them"
+            ),
+        }?;
+        f.write_str(if f.alternate() { " in the file" } else { " upstream or with an overlay" })
+    }
 }

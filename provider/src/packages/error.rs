@@ -6,9 +6,6 @@ use lowering::{Skip, SkipReason};
 
 use super::{MAX_PARAMETER_BYTES, MAX_SCHEMA_BYTES, MIB};
 
-/// Part of the generator's advice. Packages have no overlays.
-const OVERLAY_HINT: &str = " upstream or with an overlay";
-
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum PackageError {
     /// The argument parser's message, or the help.
@@ -65,8 +62,9 @@ impl From<Vec<Skip>> for PackageError {
         let line = |Skip { type_name, file, reason }| match (reason, type_name) {
             // The parser's error names the type.
             (SkipReason::Unreadable(error), _) => format!("  {file}: {error}"),
-            (reason, type_name) => format!("  {file}: {}: {reason}", type_name.unwrap_or_default()),
+            // The alternate form does not advise an overlay.
+            (reason, type_name) => format!("  {file}: {}: {reason:#}", type_name.unwrap_or_default()),
         };
-        Self::Schemas(skips.into_iter().map(line).collect::<Vec<_>>().join("\n").replace(OVERLAY_HINT, " in the file"))
+        Self::Schemas(skips.into_iter().map(line).collect::<Vec<_>>().join("\n"))
     }
 }
