@@ -3,7 +3,7 @@
 //! A value that cannot be read back, such as a `NoEcho` parameter or a dynamic reference, is unknown. Secrets and unknowns
 //! spread to every value that is computed from them.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, HashMap, HashSet};
 
 use base64::Engine as _;
 use serde_json::Value as Json;
@@ -11,7 +11,7 @@ use value::{Map, Unknown, Value};
 
 use super::deployed::{Deployed, url_suffix};
 use super::parameters::is_unset;
-use crate::template::{Condition, DynamicReference, Expr, ExprKind, Parameter, Pseudo, Stack};
+use crate::template::{Condition, DynamicReference, Expr, ExprKind, Parameter, Pseudo, Stack, Template};
 
 pub(super) const UNKNOWN: Value = Value::Unknown(Unknown::String);
 
@@ -76,7 +76,9 @@ impl<'a> Scope<'a> {
             ExprKind::Pseudo(pseudo) => self.pseudo(*pseudo),
             ExprKind::Ref(name) => string(self.deployed.resources.get(name).map(|member| &member.physical_id)),
             ExprKind::ComputedAttribute(..) => UNKNOWN,
-            ExprKind::Attribute(name, attribute) => self.attribute(name, attribute).unwrap_or(UNKNOWN),
+            ExprKind::Attribute(name, attribute) => {
+                self.marked(expr, self.attribute(name, attribute).unwrap_or(UNKNOWN))
+            }
             ExprKind::Item => item.clone(),
             ExprKind::Concat(parts) => join("", &parts.iter().filter_map(|it| self.value(it, item)).collect()),
             ExprKind::Join(separator, list) => join(separator, &self.operand(list, item)),
@@ -86,7 +88,7 @@ impl<'a> Scope<'a> {
             ExprKind::Select { index, list } => select(&self.operand(index, item), &self.operand(list, item)),
             ExprKind::If { condition, then, otherwise } => match self.holds(condition) {
                 Some(holds) => return self.value(if holds { then } else { otherwise }, item),
-                None => self.unknown(expr),
+                None => self.marked(expr, UNKNOWN),
             },
             ExprKind::FindInMap { mapping, keys, default } => {
                 let keys: Value = keys.iter().map(|key| self.operand(key, item)).collect();
@@ -102,7 +104,9 @@ impl<'a> Scope<'a> {
                 apply(&self.operand(list, item), |list| Some(Value::Number(list.as_array()?.len() as f64)))
             }
             ExprKind::ToJsonString(inner) => apply(&self.operand(inner, item), json_text),
-            ExprKind::Dynamic(_) | ExprKind::Cidr(_) | ExprKind::GetAzs(_) | ExprKind::Invalid => self.unknown(expr),
+            ExprKind::Dynamic(_) | ExprKind::Cidr(_) | ExprKind::GetAzs(_) | ExprKind::Invalid => {
+                self.marked(expr, UNKNOWN)
+            }
         })
     }
 
@@ -110,10 +114,11 @@ impl<'a> Scope<'a> {
         self.value(expr, item).unwrap_or_else(|| "".into())
     }
 
-    /// Returns an unknown that is secret if anything in the expression is.
-    fn unknown(&self, expr: &Expr) -> Value {
-        let is_secret = has_secret(expr, &|name| self.parameters.get(name).is_some_and(Value::is_secret));
-        if is_secret { Value::secret(UNKNOWN) } else { UNKNOWN }
+    /// Marks the value of `expr` as secret if anything in the expression is.
+    fn marked(&self, expr: &Expr, value: Value) -> Value {
+        let is_secret =
+            has_secret(expr, &self.stack.template, &|name| self.parameters.get(name).is_some_and(Value::is_secret));
+        if is_secret { Value::secret(value) } else { value }
     }
 
     /// One operand with the result `wanted` decides, even if the others are unknown.
@@ -141,8 +146,9 @@ impl<'a> Scope<'a> {
             let value = string(child.description.outputs.get(key));
             let template = &self.stack.nested.get(name)?.template;
             let output = template.outputs.iter().find(|output| output.name == key)?;
-            let is_secret =
-                has_secret(&output.value, &|name| template.parameters.iter().any(|it| it.is_secret && it.name == name));
+            let is_secret = has_secret(&output.value, template, &|name| {
+                template.parameters.iter().any(|it| it.is_secret && it.name == name)
+            });
             return Some(if is_secret { Value::secret(UNKNOWN) } else { value });
         }
         let model = self.models.get(name)?;
@@ -151,9 +157,9 @@ impl<'a> Scope<'a> {
     }
 
     fn find_in_map(&self, mapping: &str, keys: &Value, default: Option<&Expr>) -> Option<Value> {
-        let Some(texts) = texts(keys) else { return Some(apply(keys, |_| None)) };
+        let Some(path) = scalars(keys) else { return Some(apply(keys, |_| None)) };
         let mut found = entry(&self.stack.template.mappings, mapping);
-        for key in &texts {
+        for key in &path {
             found = match found.map(|expr| &expr.kind) {
                 Some(ExprKind::Object(entries)) => entry(entries, key),
                 _ => None,
@@ -217,12 +223,26 @@ pub(super) fn parts(expr: &Expr) -> Vec<&Expr> {
     parts
 }
 
-fn has_secret(expr: &Expr, is_secret_parameter: &dyn Fn(&str) -> bool) -> bool {
-    parts(expr).into_iter().any(|part| match &part.kind {
-        ExprKind::Parameter(name) => is_secret_parameter(name),
-        ExprKind::Dynamic(reference) => !matches!(**reference, DynamicReference::Parameter { is_secure: false, .. }),
-        _ => false,
-    })
+/// An attribute that repeats a property, such as the `Value` of an SSM parameter, is as secret as that property.
+fn has_secret(expr: &Expr, template: &Template, is_secret_parameter: &dyn Fn(&str) -> bool) -> bool {
+    let (mut pending, mut followed) = (parts(expr), HashSet::new());
+    while let Some(part) = pending.pop() {
+        match &part.kind {
+            ExprKind::Parameter(name) if is_secret_parameter(name) => return true,
+            ExprKind::Dynamic(reference)
+                if !matches!(**reference, DynamicReference::Parameter { is_secure: false, .. }) =>
+            {
+                return true;
+            }
+            ExprKind::Attribute(name, attribute) if followed.insert((name, attribute)) => {
+                let resource = template.resources.iter().find(|resource| resource.name == *name);
+                let property = attribute.split('.').next().and_then(|root| resource?.property(root));
+                pending.extend(property.into_iter().flat_map(parts));
+            }
+            _ => {}
+        }
+    }
+    false
 }
 
 /// `1.10` stays text, because as a number it would print as `1.1`.
@@ -238,16 +258,16 @@ fn string(text: Option<&String>) -> Value {
     text.map_or(UNKNOWN, |text| text.as_str().into())
 }
 
-fn texts(list: &Value) -> Option<Vec<String>> {
+fn scalars(list: &Value) -> Option<Vec<String>> {
     list.unsecret().as_array()?.iter().map(scalar).collect()
 }
 
 fn comparable(value: &Value) -> Option<String> {
-    scalar(value).or_else(|| Some(texts(value)?.join(",")))
+    scalar(value).or_else(|| Some(scalars(value)?.join(",")))
 }
 
 fn join(separator: &str, list: &Value) -> Value {
-    apply(list, |list| Some(texts(list)?.join(separator).into()))
+    apply(list, |list| Some(scalars(list)?.join(separator).into()))
 }
 
 fn select(index: &Value, list: &Value) -> Value {

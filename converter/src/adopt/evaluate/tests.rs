@@ -19,6 +19,8 @@ Conditions:
   Both: !And [!Condition HasPassword, !Condition IsProd]
 Resources:
   Db: {Type: AWS::RDS::DBInstance}
+  Stored: {Type: AWS::SSM::Parameter, Properties: {Type: String, Value: !Ref Password}}
+  Copy: {Type: AWS::SSM::Parameter, Properties: {Type: String, Value: !GetAtt Stored.Value}}
   Net: {Type: AWS::CloudFormation::Stack, Properties: {TemplateURL: 'https://example.com/t'}}
 Outputs:
   Result:
@@ -45,6 +47,9 @@ fn evaluate(source: &str) -> Value {
     let exports = BTreeMap::from([("prod-vpc".to_owned(), "vpc-2".to_owned())]);
     let mut scope = Scope::new(&stack, &deployed, &exports, &Map::new());
     scope.models.insert("Db".to_owned(), json!({"Endpoint": {"Port": "5432"}}));
+    for name in ["Stored", "Copy"] {
+        scope.models.insert(name.to_owned(), json!({"Type": "String", "Value": "hunter2"}));
+    }
     scope.value(&stack.template.outputs[0].value, &UNKNOWN).unwrap()
 }
 
@@ -96,4 +101,11 @@ fn secrets_spread_and_never_take_the_default() {
     ] {
         assert_eq!(evaluate(source), Value::secret(UNKNOWN), "{source}");
     }
+}
+
+#[test]
+fn an_attribute_is_as_secret_as_the_property_that_it_repeats() {
+    assert_eq!(evaluate("!GetAtt Stored.Value"), Value::secret("hunter2"));
+    assert_eq!(evaluate("!Sub 'a-${Copy.Value}'"), Value::secret("a-hunter2"));
+    assert_eq!(evaluate("!GetAtt Stored.Type"), Value::from("String"));
 }
