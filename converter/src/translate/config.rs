@@ -1,6 +1,6 @@
 //! Parameters and mappings, which become config.
 
-use std::collections::HashSet;
+use std::collections::{BTreeSet, HashSet};
 
 use super::eventual::Eventual;
 use super::names::config_key;
@@ -156,15 +156,19 @@ impl<'a> Translator<'a> {
     }
 }
 
-/// Converts a string to a boolean. Templates also spell it `True`, which its known `values` reveal.
-pub(super) fn truth<'v>(term: Term, mut values: impl Iterator<Item = &'v str>) -> Term {
-    let spelling = values.find_map(|value| match value {
+/// Converts a string to a boolean. Templates also spell it `True` or `TRUE`, which its known `values` reveal.
+pub(super) fn truth<'v>(term: Term, values: impl Iterator<Item = &'v str>) -> Term {
+    let capitalized = values.filter_map(|value| match value {
         "True" | "False" => Some("True"),
         "TRUE" | "FALSE" => Some("TRUE"),
         _ => None,
     });
     let equals = |spelling| Term::Operation(Operator::Equal, vec![term.clone(), Term::string(spelling)]);
-    spelling.map_or_else(|| equals("true"), |it| Term::Operation(Operator::Or, vec![equals(it), equals("true")]))
+    let mut test = equals("true");
+    for spelling in BTreeSet::from_iter(capitalized) {
+        test = Term::Operation(Operator::Or, vec![equals(spelling), test]);
+    }
+    test
 }
 
 /// Returns the type of a mapping, or `None` if it has dynamic references.

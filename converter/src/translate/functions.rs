@@ -148,7 +148,7 @@ impl<'a> Translator<'a> {
         let value = table.index(first).index(second);
         match default {
             Some(default) => Term::Call("try", vec![value, self.value(default, shape)]),
-            None if matches!(shape, Shape::Boolean) => truth(value, self.capitalized_boolean.into_iter()),
+            None if matches!(shape, Shape::Boolean) => truth(value, self.true_spellings.iter().copied()),
             None => value,
         }
     }

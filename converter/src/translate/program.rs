@@ -1,6 +1,6 @@
 //! Translates one template to one PCL file, and holds the state of that translation.
 
-use std::collections::{BTreeMap, HashMap, HashSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
 use super::catalog::{self, Target};
 use super::components::{Interface, Interfaces};
@@ -22,15 +22,15 @@ pub(super) struct Translator<'a> {
     /// The parameters of a component that an instance passes an output for.
     pub eventual: HashMap<&'a str, Eventual>,
     pub diagnostics: &'a mut Diagnostics,
-    /// A value of a mapping is copied for each use with constant keys.
+    /// Limits the size of the program, because a value of a mapping is copied for each use with constant keys.
     pub budget: Budget,
     pub names: Names,
     pub parameters: HashMap<&'a str, Variable<&'a Parameter>>,
     pub mappings: HashMap<&'a str, Variable<&'a Expr>>,
     /// The values of all mappings, by the mapping and both keys.
     pub mapping_values: HashMap<[&'a str; 3], &'a Expr>,
-    /// A boolean that some mapping spells with a capital.
-    pub capitalized_boolean: Option<&'a str>,
+    /// `True` and `TRUE`, if some mapping spells true that way.
+    pub true_spellings: BTreeSet<&'a str>,
     pub conditions: HashMap<&'a str, Variable<()>>,
     pub resources: HashMap<&'a str, Variable<(&'a Resource, Target<'a>)>>,
     /// The uses of each parameter so far, and all of them as an earlier pass found them.
@@ -108,7 +108,7 @@ impl<'a> Translator<'a> {
             parameters: HashMap::new(),
             mappings: HashMap::new(),
             mapping_values: HashMap::new(),
-            capitalized_boolean: None,
+            true_spellings: BTreeSet::new(),
             conditions: HashMap::new(),
             resources: HashMap::new(),
             uses: HashMap::new(),
@@ -188,7 +188,7 @@ impl<'a> Translator<'a> {
             }
         }
         let values = self.mapping_values.values().filter_map(|value| value.constant());
-        self.capitalized_boolean = values.filter(|text| matches!(*text, "True" | "TRUE")).max();
+        self.true_spellings = values.filter(|text| matches!(*text, "True" | "TRUE")).collect();
         for (name, _) in &template.conditions {
             let variable = self.variable(name, "Condition", ());
             self.conditions.insert(name, variable);

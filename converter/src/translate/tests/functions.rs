@@ -172,6 +172,16 @@ Outputs:
 }
 
 #[test]
+fn every_spelling_of_true_in_a_mapping_is_tested() {
+    let template = "
+Parameters: {Size: {Type: String}}
+Mappings: {Sizes: {small: {Fifo: 'True'}, large: {Fifo: 'TRUE'}}}
+Resources:
+  Queue: {Type: 'AWS::SQS::Queue', Properties: {FifoQueue: !FindInMap [Sizes, !Ref Size, Fifo]}}";
+    check(template, &[r#"== "True")"#, r#"== "TRUE")"#, r#"== "true")"#], &[]);
+}
+
+#[test]
 fn values_that_would_be_wrong_get_a_warning_or_a_conversion() {
     let reference = "!Join [':', ['{{resolve:ssm:a', !If [IsProd, '1', !Ref 'AWS::NoValue'], '}}']]";
     check_value(reference, &["notImplemented(\"the end of this dynamic reference"]);
