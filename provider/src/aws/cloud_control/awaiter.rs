@@ -14,7 +14,7 @@ use crate::aws::identity::codes::Kind;
 /// How long polls may keep failing before the wait ends.
 const POLL_FAILURE_TIMEOUT: Duration = Duration::from_secs(300);
 
-/// The number of consecutive failed polls at which a malformed or unknown-token response ends the wait. A proxy may
+/// The number of malformed or unknown-token responses since the last successful poll that ends the wait. A proxy may
 /// briefly return an error page, and a new token may not have propagated yet.
 const MAX_INVALID_POLLS: u32 = 3;
 
@@ -68,6 +68,8 @@ pub struct Awaiter {
     polls: u32,
     /// The number of consecutive failed polls.
     failures: u32,
+    /// How many of those count toward [`MAX_INVALID_POLLS`].
+    invalid_polls: u32,
     /// The time spent in consecutive failed polls and the delays between them.
     failing_for: Duration,
     /// Whether hook results have been requested.
@@ -88,6 +90,7 @@ impl Awaiter {
             last: first,
             polls: 0,
             failures: 0,
+            invalid_polls: 0,
             failing_for: Duration::ZERO,
             hooks_known: false,
             named_running,
@@ -151,6 +154,7 @@ impl Awaiter {
         self.hooks_known = true;
         self.polls += 1;
         self.failures = 0;
+        self.invalid_polls = 0;
         self.failing_for = Duration::ZERO;
         self.named_running = named_running(&event).or_else(|| self.named_running.take());
         if let (Some(previous), Some(current)) = (&self.last.identifier, &event.identifier)
@@ -182,11 +186,9 @@ impl Awaiter {
             // Throttling can last long under high parallelism. Only the deadline limits it.
             self.failing_for = Duration::ZERO;
         }
-        let is_permanent = match error.kind {
-            CloudErrorKind::Malformed if !error.transient => self.failures >= MAX_INVALID_POLLS,
-            _ if error.is_unknown_request() => self.failures >= MAX_INVALID_POLLS,
-            _ => !error.transient,
-        };
+        let is_invalid = error.is_unknown_request() || (error.kind == CloudErrorKind::Malformed && !error.transient);
+        self.invalid_polls += u32::from(is_invalid);
+        let is_permanent = if is_invalid { self.invalid_polls >= MAX_INVALID_POLLS } else { !error.transient };
         if is_permanent || self.failing_for >= POLL_FAILURE_TIMEOUT {
             self.lost = Some(error);
         }

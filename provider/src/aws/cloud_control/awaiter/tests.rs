@@ -93,6 +93,8 @@ fn scripts() {
         // A brief proxy error is tolerated; a persistent one is not.
         ("IN_PROGRESS@a unreadable unreadable SUCCESS", &[500, 1000, 2000], "Succeeded", Some("a")),
         ("IN_PROGRESS@a unreadable unreadable unreadable", &[500, 1000, 2000], "lost", Some("a")),
+        // Transient failures do not use up that tolerance.
+        ("IN_PROGRESS@a transient transient unreadable SUCCESS", &[500, 1000, 2000, 4000], "Succeeded", Some("a")),
     ] {
         assert_eq!(play(script), (pauses.to_vec(), end.to_owned(), identifier.map(str::to_owned)), "script {script:?}");
     }
