@@ -18,13 +18,18 @@ impl Set {
     }
 
     pub(super) fn contains(&self, point: u32) -> bool {
-        let is_member = self.ranges.iter().any(|(first, last)| (*first..=*last).contains(&point))
-            || self.nested.iter().any(|set| set.contains(point));
-        (is_member && self.and.iter().all(|set| set.contains(point))) != self.is_negated
+        self.contains_spelling(&[point])
     }
 
     pub(super) fn contains_ignore_case(&self, point: u32) -> bool {
-        cases(point).into_iter().any(|point| self.contains(point))
+        self.contains_spelling(&cases(point))
+    }
+
+    /// Tests the spellings of one character together, before any negation, so that `(?i)[^a]` rejects both `a` and `A`.
+    fn contains_spelling(&self, spellings: &[u32]) -> bool {
+        let is_member = spellings.iter().any(|point| in_ranges(&self.ranges, *point))
+            || self.nested.iter().any(|set| set.contains_spelling(spellings));
+        (is_member && self.and.iter().all(|set| set.contains_spelling(spellings))) != self.is_negated
     }
 }
 

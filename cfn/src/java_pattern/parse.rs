@@ -114,8 +114,11 @@ impl Parser<'_> {
                 },
                 '[' => Node::One(Arc::new(self.set(depth)?), self.flags.ignores_case),
                 '\\' if self.eat("Q") => {
-                    nodes.extend(self.quoted());
-                    continue;
+                    // A quantifier applies to the last quoted character.
+                    let mut quoted = self.quoted();
+                    let Some(last) = quoted.pop() else { continue };
+                    nodes.extend(quoted);
+                    last
                 }
                 '\\' => self.escaped()?,
                 '*' | '+' | '?' => return None,
@@ -260,12 +263,24 @@ impl Parser<'_> {
             'f' => 0x0C,
             'a' => 0x07,
             'e' => 0x1B,
-            '0' => 0,
+            '0' => self.octal(),
+            'c' => u32::from(self.next()?) ^ 0x40,
             'x' if self.eat("{") => u32::from_str_radix(&self.until('}')?, 16).ok()?,
             'x' => self.hex(2)?,
             'u' => self.utf16()?,
             literal => literal.into(),
         }))
+    }
+
+    /// Parses up to three digits after `\0`, as long as their value fits in a byte.
+    fn octal(&mut self) -> u32 {
+        let mut point = 0;
+        for _ in 0..3 {
+            let Some(digit) = self.peek().and_then(|next| next.to_digit(8)).filter(|_| point < 0o40) else { break };
+            point = point * 8 + digit;
+            self.at += 1;
+        }
+        point
     }
 
     fn hex(&mut self, length: usize) -> Option<u32> {
