@@ -32,8 +32,8 @@ type failure struct {
 func collect(spec *schema.PackageSpec) ([]example, []failure) {
 	tokens := make([]string, 0, len(spec.Resources))
 	for token, resource := range spec.Resources {
-		// An overlay resource only keeps types in the SDKs, and cannot be created.
-		if !resource.IsOverlay {
+		// UntypedUnionArms only keeps types in the SDKs, and cannot be created.
+		if !resource.IsOverlay || !strings.HasSuffix(token, ":UntypedUnionArms") {
 			tokens = append(tokens, token)
 		}
 	}
