@@ -65,7 +65,7 @@ pub(crate) struct Parameter {
 
 #[derive(Debug, Clone)]
 pub(crate) struct Resource {
-    /// The logical name in Pulumi. It is the logical id, with a suffix if one resource became several.
+    /// The logical name in Pulumi. It is the logical id. If one resource became several, all but the first add a suffix.
     pub name: String,
     pub at: Location,
     /// The CloudFormation type name, after replacement by a native equivalent.

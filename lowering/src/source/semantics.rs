@@ -1,4 +1,4 @@
-//! Service behavior that the schemas omit, from `cf-schemas/semantics/*.yaml`.
+//! Service behavior that the schemas omit, from the [`FILES`] in `cf-schemas/semantics/`.
 //!
 //! It affects only the runtime metadata. An entry without effect is reported as [`Unused`], so that it is removed once
 //! the schemas catch up.

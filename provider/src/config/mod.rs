@@ -51,7 +51,7 @@ pub struct Configuration {
     pub region: Option<String>,
     /// The source of base credentials.
     pub credentials: Credentials,
-    /// `sharedCredentialsFile`, with the home directory expanded.
+    /// `sharedCredentialsFile` or else `AWS_SHARED_CREDENTIALS_FILE`, with the home directory expanded.
     pub shared_credentials_file: Option<String>,
     /// Endpoints per service.
     pub endpoints: Endpoints,
@@ -80,8 +80,8 @@ impl Configuration {
 
 /// Parses Configure's typed `args` and string `variables` (`aws-native:config:<key>`).
 ///
-/// `args` takes precedence. Null and empty strings count as unset, and compound values may be JSON strings. Unknown
-/// keys are ignored, so that a stack written by another version can be destroyed.
+/// An argument that is not null takes precedence. An empty string then counts as unset, and compound values may be JSON
+/// strings. Unknown keys are ignored, so that a stack written by another version can be destroyed.
 ///
 /// # Errors
 ///

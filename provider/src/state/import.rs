@@ -136,7 +136,7 @@ fn is_empty(value: &Value) -> bool {
     }
 }
 
-/// Returns the paths of the write-only inputs that are missing from `live`.
+/// Returns the paths of the write-only inputs that are missing from `live`, and of all those inside lists.
 pub fn unreadable(live: &Map, resource_type: impl Into<ResourceType>) -> Vec<&'static str> {
     let resource_type = resource_type.into();
     let object = Object::of(resource_type);

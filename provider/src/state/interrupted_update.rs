@@ -1,11 +1,12 @@
 //! Inputs that may have been applied by an update whose outcome is unknown.
 //!
-//! The provider uses only `sent`, the added inputs that a read can show; see `stored::transitions`. The rest is released API,
-//! which adjusts a checkpoint so that the plan after a refresh is correct whether or not the update was applied:
+//! The provider uses `add_missing` and, after an open or failed create, `sent`; see `stored::transitions`. The rest is
+//! released API, which adjusts a checkpoint so that the plan after a refresh is correct whether or not the update was
+//! applied:
 //!
 //! | input | checkpoint |
 //! |---|---|
-//! | readable and newly added | included, also in the outputs; the refresh drops it if AWS lacks it |
+//! | readable, updatable and newly added | included, also in the outputs; the refresh drops it if AWS lacks it |
 //! | write-only, updatable and changed | omitted, so that the program's next value is sent |
 //! | anything else | unchanged |
 //!
@@ -25,7 +26,7 @@ use crate::model::place::{Object, Place, Shape};
 pub struct InterruptedUpdate {
     /// The inputs to put into the checkpoint.
     pub inputs: Map,
-    /// The newly added inputs, which the outputs may lack.
+    /// The newly added inputs that an update can set and a read can confirm, which the outputs may lack.
     pub sent: Map,
 }
 
@@ -49,7 +50,7 @@ impl InterruptedUpdate {
         for (name, new) in new.iter().filter(|(name, _)| !old.contains_key(*name)) {
             let (property, place) = object.member(name);
             if let (None, Some(new)) = place.sides(None, Some(new))
-                && let Some(new) = readable(new, place, property)
+                && let Some(new) = confirmable(new, place, property)
             {
                 update.put(name, (new.clone(), Some(new)));
             }
@@ -89,8 +90,8 @@ fn combine(old: &Value, new: &Value, place: Place) -> Option<(Value, Option<Valu
     Some((wrapped(inputs), (!sent.is_empty()).then(|| wrapped(sent))))
 }
 
-/// Returns the part of an input that a read could confirm.
-fn readable(input: &Value, place: Place, property: Option<Property>) -> Option<Value> {
+/// Returns the part of an input that an update could set and a read confirm, without empty and default values.
+fn confirmable(input: &Value, place: Place, property: Option<Property>) -> Option<Value> {
     if place.hidden() || place.marks.covered(Mark::ReadOnly) || place.marks.covered(Mark::CreateOnly) {
         return None;
     }

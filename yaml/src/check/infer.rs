@@ -40,7 +40,7 @@ impl Inferred<'_> {
 impl<'a> Checker<'a> {
     /// Infers and records the types of an expression and of those inside it.
     pub(super) fn infer_tree(&mut self, expr: &'a Expr) {
-        // Operators and loops infer their children themselves, in another scope.
+        // Loops infer their children with their locals in scope, and operators with `in_attempt` set as needed.
         if !matches!(expr.kind, ExprKind::Operation(..) | ExprKind::For(_)) {
             expr.children().into_iter().for_each(|child| self.infer_tree(child));
         }

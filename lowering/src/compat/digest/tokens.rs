@@ -17,7 +17,7 @@ const PREFIX: &str = "aws-native:";
 /// Length of a digest.
 const DIGITS: usize = 8;
 
-/// Descriptions, and property keys that the fact lines already cover.
+/// Descriptions, and property keys that the fact lines cover (`replaceOnChanges` only on outputs and object types).
 const IGNORED_KEYS: &[&str] =
     &["$ref", "additionalProperties", "description", "items", "oneOf", "replaceOnChanges", "type"];
 

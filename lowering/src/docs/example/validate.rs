@@ -25,8 +25,8 @@ pub(crate) struct Violation {
     pub(crate) rule: &'static str,
 }
 
-/// Returns all violations, or `None` if the work limit is reached. Top-level `required` is ignored because of
-/// auto-naming.
+/// Returns the violations, or `None` if the work limit is reached. Top-level `required` is ignored because of
+/// auto-naming. `dependencies`, `dependentExcluded`, `format`, `contains` and `if` are not checked.
 pub(crate) fn violations(schema: &ResourceSchema, inputs: &Value) -> Option<Vec<Violation>> {
     let steps = Cell::new(0);
     let mut check = Check { schema, violations: Vec::new(), steps: &steps };

@@ -57,7 +57,7 @@ impl<'a> NodeIndex<'a> {
                 if let Some(index) = node.and_then(|node| node.required.iter().position(|name| name == cfn_name)) {
                     return Some(format!("{pointer}/required/{index}"));
                 }
-                enclosing = alternative_of(pointer);
+                enclosing = enclosing_union(pointer);
             }
             None
         })
@@ -65,7 +65,7 @@ impl<'a> NodeIndex<'a> {
 }
 
 /// Returns the pointer of the enclosing union.
-fn alternative_of(pointer: &str) -> Option<&str> {
+fn enclosing_union(pointer: &str) -> Option<&str> {
     let (list, _) = pointer.rsplit_once('/')?;
     ["/anyOf", "/oneOf", "/allOf"].iter().find_map(|keyword| list.strip_suffix(keyword))
 }

@@ -35,7 +35,9 @@ use locate::Leaf;
 use split::Alternative;
 use unknowns::Unknowns;
 
-/// Whether to accept results that do not depend on the value: constants and unanchored patterns.
+/// Whether to accept results that do not depend on the value: constants, and patterns that start with `.*`.
+///
+/// `Allowed` also tells the comparison that the inputs are unchanged, which enables further equivalences.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Constants {
     /// Reject them, because they could hide a change in the program.
@@ -179,8 +181,8 @@ impl<'a> Transforms<'a> {
         match (outcome, live) {
             // An unchanged input is a literal, not a pattern.
             (Json::String(pattern), Json::String(text)) if outcome != desired => {
-                let is_unanchored = pattern.starts_with(".*");
-                (self.constants == Constants::Allowed || !is_unanchored) && matches_pattern(pattern, text)
+                let starts_with_wildcard = pattern.starts_with(".*");
+                (self.constants == Constants::Allowed || !starts_with_wildcard) && matches_pattern(pattern, text)
             }
             _ => false,
         }

@@ -186,7 +186,7 @@ fn to_number<'e>(value: &Operand<'e>) -> Evaluated<'e> {
 /// Rounds a number and formats it in a base from 2 to 36.
 fn in_base(number: f64, base: f64) -> Result<String, String> {
     if !(2.0..=36.0).contains(&base) || number.abs() >= 9e15 {
-        return Err("$formatBase expects a base from 2 to 36".to_owned());
+        return Err("$formatBase expects a number below 9e15 and a base from 2 to 36".to_owned());
     }
     let (base, mut rest) = (base as u64, number.round().abs() as u64);
     let mut digits = Vec::new();
