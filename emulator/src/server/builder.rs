@@ -43,14 +43,15 @@ impl EmulatorBuilder {
         self
     }
 
-    /// Sets the seed for generated values. Defaults to 1.
+    /// Sets the seed for generated values. Defaults to the profile's seed, then the state directory's, then 1.
     pub fn seed(mut self, seed: u64) -> EmulatorBuilder {
         self.options.seed = seed;
         self.options.is_seed_kept = false;
         self
     }
 
-    /// Sets the profile and applies its switches. An invalid switch is reported at start-up.
+    /// Sets the profile and applies its switches, and its seed unless one is already set. An invalid switch is reported
+    /// at start-up.
     pub fn profile(mut self, profile: Profile) -> EmulatorBuilder {
         self.problem = profile.apply(&mut self.options.switches).err();
         if let Some(seed) = profile.seed.filter(|_| self.options.is_seed_kept) {

@@ -45,7 +45,7 @@ pub(crate) struct Connection(Arc<Mutex<ConnectionState>>);
 #[derive(Debug, Default)]
 struct ConnectionState {
     end: Option<Termination>,
-    /// Tasks blocked on reading or writing.
+    /// Tasks that have polled the stream, to be woken on termination.
     waiting: Vec<Waker>,
 }
 

@@ -42,7 +42,7 @@ impl Emulator {
         format!("{}://{}", self.scheme, self.address)
     }
 
-    /// Returns the base URL of the admin endpoints.
+    /// Returns the base URL of the admin endpoints, without `/_emu`.
     pub fn admin_url(&self) -> String {
         format!("{}://{}", self.scheme, self.admin_address.unwrap_or(self.address))
     }

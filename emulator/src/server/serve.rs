@@ -11,7 +11,7 @@ use crate::engine::core::Core;
 use crate::server::http;
 use crate::server::listener::{Connection, Listener};
 
-/// The time that open connections get to finish on shutdown.
+/// The time that open connections to the main port get to finish on shutdown.
 const DRAIN_TIMEOUT: Duration = Duration::from_secs(4);
 
 /// The additional time that running handlers get before they are abandoned.
@@ -20,7 +20,7 @@ const SHUTDOWN_TIMEOUT: Duration = Duration::from_millis(500);
 /// The interval at which requests advance while there are subscribers.
 const TICK_INTERVAL: Duration = Duration::from_millis(100);
 
-/// Serves until stopped, then drains connections.
+/// Serves until stopped, then drains the connections to the main port.
 ///
 /// The timeout runs on this thread because all runtime workers may be busy.
 pub(super) fn run(

@@ -8,7 +8,7 @@ use crate::engine::store::Txn;
 
 const MAX_NAME_LENGTH: usize = 255;
 
-/// Checks that CloudFormation could hold the export and that an XML response can carry it.
+/// Checks that the name follows CloudFormation's rules and that the value is non-empty and has no control characters.
 pub(crate) fn validate(name: &str, value: &str) -> Result<(), String> {
     let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || b":-".contains(&byte);
     if name.is_empty() || name.len() > MAX_NAME_LENGTH || !name.bytes().all(is_allowed) {

@@ -92,7 +92,7 @@ pub(crate) trait Service: Send + Sync {
     /// The supported operations.
     fn operations(&self) -> &'static [&'static str];
 
-    /// Returns the request's operation name, or a description if the operation is unknown.
+    /// Returns the request's operation name. REST services return a description if they do not recognize it.
     fn operation(&self, request: &ServiceRequest<'_>) -> String {
         let target = request.parts.headers.get("x-amz-target").and_then(|target| target.to_str().ok());
         let from_target = target.and_then(|target| target.split_once('.')).map(|(_, operation)| operation.to_owned());
@@ -152,9 +152,9 @@ pub(crate) fn serve(core: &Arc<Core>, service: &dyn Service, request: &ServiceRe
     let code = outcome.as_ref().err().map_or("", |error| &*error.code);
     let known = if is_supported { &*operation } else { "unknown" };
     tracing::debug!(service = service.name(), operation, code, "handled call");
-    let of = [("service", service.name()), ("operation", known)];
-    core.metrics.count("emulator_calls_total", &[of[0], of[1], ("code", code)]);
-    core.metrics.observe("emulator_call_seconds", &of, began.elapsed());
+    let labels = [("service", service.name()), ("operation", known)];
+    core.metrics.count("emulator_calls_total", &[labels[0], labels[1], ("code", code)]);
+    core.metrics.observe("emulator_call_seconds", &labels, began.elapsed());
     let required_version = trace.required_version();
     match outcome {
         Ok(Reply::Now(response)) => Reply::Now(Response { required_version, fault, ..response }),
@@ -176,13 +176,13 @@ fn unsupported(call: &ServiceCall<'_>, service: &dyn Service) -> ServiceError {
 fn execute(call: &ServiceCall<'_>, service: &dyn Service) -> (Option<ConnectionFault>, Result<Reply, ServiceError>) {
     let operation = format!("{}:{}", service.name(), call.operation);
     let body = String::from_utf8_lossy(call.request.body);
-    let query = call.request.parts.uri.path_and_query().map(|path| path.as_str()).unwrap_or_default();
+    let target = call.request.parts.uri.path_and_query().map(|path| path.as_str()).unwrap_or_default();
     let subject = Subject {
         operation: &operation,
         type_name: "",
         scope: &call.request.caller.scope,
         identifier: None,
-        digest: digest(&[&operation, query, &body]),
+        digest: digest(&[&operation, target, &body]),
         now: call.core.now(),
     };
     let mut txn = call.core.txn_for(call.trace);

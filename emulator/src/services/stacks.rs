@@ -73,7 +73,7 @@ impl Resource {
     }
 }
 
-/// Checks that the names are valid and that no stack is nested in itself.
+/// Checks that the names are valid and that no stack is among its own ancestors.
 pub(crate) fn validate(stacks: &Stacks) -> Result<(), String> {
     for name in stacks.keys() {
         let is_valid = name.starts_with(|first: char| first.is_ascii_alphabetic())
@@ -119,6 +119,7 @@ pub(super) fn ancestors<'s>(stacks: &'s Stacks, name: &str) -> Vec<&'s str> {
     found
 }
 
+/// Returns the first stack, in order of name, that contains `name`.
 fn parent<'s>(stacks: &'s Stacks, name: &str) -> Option<&'s str> {
     for (candidate, stack) in stacks {
         if stack.resources.values().any(|resource| resource.nested_stack(stacks) == Some(name)) {

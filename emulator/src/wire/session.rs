@@ -94,7 +94,7 @@ fn expire(txn: &mut Txn<'_>, now: u64) {
     }
 }
 
-/// Builds a key ID from an account and a 23-bit serial number.
+/// Builds a key ID from an account and a 23-bit random number.
 fn key_of(account: &str, number: u32, seed: u64) -> String {
     let account: u64 = account.parse().unwrap_or_default();
     let head = (account & 0xff_ffff_ffff) << 7 | u64::from(number >> 16 & 0x7f);

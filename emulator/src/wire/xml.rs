@@ -18,13 +18,13 @@ pub(crate) fn result(operation: &str, namespace: &str, result: &str, request_id:
 }
 
 /// Builds a Query error response.
-pub(crate) fn error(status: u16, namespace: &str, hmac: &str, message: &str, request_id: &str) -> Response {
+pub(crate) fn error(status: u16, namespace: &str, code: &str, message: &str, request_id: &str) -> Response {
     let side = if status < 500 { "Sender" } else { "Receiver" };
     let message = escape(message);
     document(
         status,
         format!(
-            "<ErrorResponse xmlns=\"{namespace}\"><Error><Type>{side}</Type><Code>{hmac}</Code>\
+            "<ErrorResponse xmlns=\"{namespace}\"><Error><Type>{side}</Type><Code>{code}</Code>\
              <Message>{message}</Message></Error><RequestId>{request_id}</RequestId></ErrorResponse>"
         ),
     )

@@ -18,7 +18,7 @@ pub(super) fn remove(admin: &Admin, filter: &ResourceFilter) -> Result<Value, Ad
     Ok(json!({"identifier": removed.identifier, "model": removed.model}))
 }
 
-/// Handles `POST drift` with the body `{"type", "identifier", "patch"}`.
+/// Handles `POST drift` with the body `{"account"?, "region"?, "type", "identifier", "patch"}`.
 pub(super) fn change(admin: &Admin, check: Check, body: &[u8]) -> Result<Value, AdminError> {
     #[derive(Deserialize)]
     struct Body {

@@ -20,7 +20,7 @@ pub(super) fn add_rules(admin: &Admin, body: &[u8]) -> Result<Value, AdminError>
     Ok(if warnings.is_empty() { json!({"ids": ids}) } else { json!({"ids": ids, "warnings": warnings}) })
 }
 
-/// Replays call log entries given as a JSON array or as newline-delimited JSON.
+/// Adds rules that repeat the faults in call log entries, given as a JSON array or as newline-delimited JSON.
 pub(super) fn replay(admin: &Admin, body: &[u8]) -> Result<Value, AdminError> {
     let malformed = |cause: &str| invalid(&format!("expected an array of log entries or one entry per line: {cause}"));
     let text = utf8(body)?;

@@ -5,8 +5,8 @@ use serde_json::{Value, json};
 use crate::admin::{Admin, AdminError};
 use crate::engine::core::Core;
 
-/// Lists types, replaced types, skipped files, and skipped or aborted patterns. `details` adds a report per type, which
-/// parses every schema.
+/// Lists types, replaced types, skipped files and the patterns skipped so far, and counts aborted pattern searches.
+/// `details` adds a report per type, which parses every schema.
 pub(super) fn list(admin: &Admin, core: &Core, details: bool) -> Value {
     let library = core.library();
     let skipped: Vec<Value> =

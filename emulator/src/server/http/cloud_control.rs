@@ -78,7 +78,7 @@ fn record(core: &Core, entry: Entry, type_name: &str, outcome: &Result<Value, Ap
     tracing::debug!(operation, account, region, status = entry.status, code, "handled call");
     let known = crate::api::NAMES.iter().find(|name| **name == operation);
     let labels = [("service", "cloudcontrol"), ("operation", known.copied().unwrap_or("unknown"))];
-    // Only known types become labels, which bounds their cardinality.
+    // Only the namespaces of known types become labels, which bounds their cardinality.
     let is_known = !type_name.is_empty() && core.library().get(type_name).is_some();
     let namespace = type_name.rsplit_once("::").filter(|_| is_known).map_or("", |(namespace, _)| namespace);
     core.metrics.count("emulator_calls_total", &[labels[0], labels[1], ("namespace", namespace), ("code", code)]);

@@ -47,7 +47,7 @@ pub(super) async fn respond(
             if let Ok(length) = HeaderValue::from_str(&length.to_string()) {
                 response.headers_mut().insert("content-length", length);
             }
-            *response.body_mut() = Body::new(TruncatedBody { part: Some(part), is_sent: false, connection });
+            *response.body_mut() = Body::new(TruncatedBody { part: Some(part), has_yielded: false, connection });
             response
         }
     }
@@ -66,7 +66,7 @@ async fn sleep_unless_stopping(core: &Core, wait: Duration) {
 struct TruncatedBody {
     part: Option<Bytes>,
     /// Whether the connection has had a chance to send the part.
-    is_sent: bool,
+    has_yielded: bool,
     connection: Connection,
 }
 
@@ -81,11 +81,11 @@ impl HttpBody for TruncatedBody {
         if let Some(part) = self.part.take().filter(|part| !part.is_empty()) {
             return Poll::Ready(Some(Ok(Frame::data(part))));
         }
-        if self.is_sent {
+        if self.has_yielded {
             self.connection.close();
         } else {
             // Yield once, so that buffered data is flushed first.
-            self.is_sent = true;
+            self.has_yielded = true;
             context.waker().wake_by_ref();
         }
         Poll::Pending

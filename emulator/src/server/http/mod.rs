@@ -1,4 +1,4 @@
-//! The request pipeline: read the body, check the signature, route, catch panics and wait for durability.
+//! The request pipeline: read the body, route, check the signature, catch panics and wait for durability.
 
 mod aws_json;
 mod cloud_control;
@@ -104,7 +104,7 @@ fn latest_version(core: &Core) -> RequiredVersion {
     txn.finish()
 }
 
-/// Authorizes and handles an admin request.
+/// Authorizes and handles an admin or metrics request.
 fn endpoint(core: &Arc<Core>, parts: &Parts, body: &[u8], target: &Target) -> Reply {
     if !admin_routes::is_allowed(core, parts, target) {
         let rejection = serde_json::json!({"error": "this endpoint requires the header Authorization: Bearer TOKEN"});

@@ -19,7 +19,7 @@ pub(crate) enum Target {
     Unsupported {
         service: String,
         operation: String,
-        /// Whether the caller expects XML.
+        /// Whether the call uses the Query protocol, whose errors are XML.
         is_query: bool,
     },
 }
@@ -51,7 +51,7 @@ pub(crate) fn route(parts: &Parts, caller: &Caller, body: &[u8]) -> Target {
     }
 }
 
-/// Returns the target if the request is for an admin endpoint.
+/// Returns the target if the request is for an admin endpoint or `/metrics`.
 pub(crate) fn endpoint(parts: &Parts) -> Option<Target> {
     let path = parts.uri.path();
     let endpoint = path.strip_prefix("/_emu/").map(|endpoint| Target::Admin(endpoint.to_owned()));

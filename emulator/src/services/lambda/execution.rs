@@ -60,7 +60,7 @@ pub(crate) fn set(txn: &mut Txn<'_>, rules: &[FunctionRule]) {
     txn.put_blob(Table::Functions, RULES, (!rules.is_empty()).then_some(record));
 }
 
-/// Returns the action of the first applicable rule and, if it has `times`, counts its use.
+/// Returns the action of the first matching rule that is not used up and, if it has `times`, counts its use.
 pub(super) fn next(txn: &mut Txn<'_>, name: &str) -> Option<FunctionAction> {
     let rules = rules(txn);
     for (number, rule) in rules.into_iter().enumerate().filter(|(_, rule)| rule.applies_to(name)) {

@@ -69,7 +69,8 @@ pub(super) async fn call(
     tokio::time::timeout(FORWARD_TIMEOUT, work).await.map_err(|_| describe(&"timed out"))?
 }
 
-/// Sends a PUT. URLs of S3 or of the emulator are handled in process; any other must be on the loopback interface.
+/// Sends a PUT. URLs of the emulator or of S3, including `*.localhost` on any port, are handled in process; any other
+/// must be on the loopback interface.
 pub(super) async fn put(core: &Arc<Core>, dispatch: Dispatch, url: &str, body: Vec<u8>) -> Result<(), String> {
     let uri: Uri = url.parse().map_err(|_| "invalid URL".to_owned())?;
     let redacted_url = redacted(&uri);

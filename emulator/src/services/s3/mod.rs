@@ -1,7 +1,7 @@
 //! S3: object operations in buckets created through Cloud Control.
 //!
-//! With `--s3-auto-bucket=on` every bucket exists. Buckets are reachable from any region. ETags are opaque, not MD5
-//! digests.
+//! With `--s3-auto-bucket=on` every bucket exists. Buckets are reachable from any account and region. ETags are opaque,
+//! not MD5 digests.
 
 mod chunked;
 mod listing;
@@ -19,11 +19,12 @@ use crate::engine::store::Txn;
 use crate::wire::response::{Reply, Response};
 use crate::wire::xml;
 
+/// The limit for one PutObject or UploadPart call. A multipart object can be larger.
 const MAX_OBJECT_BYTES: usize = 16 << 20;
 
 const MAX_KEY_BYTES: usize = 1_024;
 
-/// Request headers that are stored and returned with the object.
+/// Request headers that are stored and returned with the object, in addition to `x-amz-meta-*`.
 const STORED_HEADERS: [&str; 8] = [
     "content-type",
     "content-encoding",
@@ -185,7 +186,7 @@ fn store(
     Ok(response)
 }
 
-/// Evaluates `If-Match` and `If-None-Match` for a write or a delete.
+/// Evaluates `If-Match` and `If-None-Match` for a write or a delete. Any `If-None-Match` value counts as `*`.
 fn check_conditions(
     call: &ServiceCall<'_>,
     txn: &Txn<'_>,

@@ -13,7 +13,7 @@ pub(super) struct Metadata {
     /// Seconds since 1970.
     pub(super) modified: u64,
     pub(super) size: u64,
-    /// Content headers and user metadata.
+    /// The request headers that are returned with the object.
     pub(super) headers: Vec<(String, String)>,
 }
 

@@ -49,7 +49,7 @@ fn find_public(txn: &Txn<'_>, scope: &Scope, name: &str) -> Option<Parameter> {
     Some(Parameter { kind, value, data_type: "text".to_owned(), version: 1, modified: 0 })
 }
 
-/// Converts a resource to a parameter. Updates are not counted, so the version is 1, or 2 after any update.
+/// Converts a resource to a parameter. Updates are not counted, so the version is 1, or 2 after a later change.
 fn from_resource(resource: &Resource) -> Parameter {
     let model = json::stored(&resource.model);
     let text = |name: &str| model.get(name).and_then(Value::as_str).map(str::to_owned);

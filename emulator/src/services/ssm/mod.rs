@@ -61,7 +61,7 @@ impl Service for Ssm {
 fn get(call: &ServiceCall<'_>, request: &Value) -> Result<Value, ServiceError> {
     let name = member(request, "Name").ok_or_else(|| missing("name"))?;
     let found = resolve(call, &call.txn(), name)?;
-    Ok(json!({"Parameter": describe(call, &found, is_set(request, "WithDecryption"))}))
+    Ok(json!({"Parameter": describe(call, &found, is_true(request, "WithDecryption"))}))
 }
 
 fn get_many(call: &ServiceCall<'_>, request: &Value) -> Result<Value, ServiceError> {
@@ -76,7 +76,7 @@ fn get_many(call: &ServiceCall<'_>, request: &Value) -> Result<Value, ServiceErr
     let txn = call.txn();
     for name in names {
         match name.as_str().map(|name| resolve(call, &txn, name)) {
-            Some(Ok(parameter)) => found.push(describe(call, &parameter, is_set(request, "WithDecryption"))),
+            Some(Ok(parameter)) => found.push(describe(call, &parameter, is_true(request, "WithDecryption"))),
             _ => invalid.push(name.clone()),
         }
     }
@@ -104,10 +104,10 @@ fn get_by_path(call: &ServiceCall<'_>, request: &Value) -> Result<Value, Service
     };
     let (scope, table) = (&call.request.caller.scope, call.core.table_key(&call.request.caller.scope, TYPE));
     let txn = call.txn();
-    let names = lookup::below(&txn, scope, &table, path, is_set(request, "Recursive"));
+    let names = lookup::below(&txn, scope, &table, path, is_true(request, "Recursive"));
     let mut rest = names.into_iter().filter(|name| *name > from);
     let page: Vec<String> = rest.by_ref().take(max).collect();
-    let is_decrypted = is_set(request, "WithDecryption");
+    let is_decrypted = is_true(request, "WithDecryption");
     let found = page.iter().filter_map(|name| resolve(call, &txn, name).ok());
     let found: Vec<Value> = found.map(|found| describe(call, &found, is_decrypted)).collect();
     let mut response = json!({"Parameters": found});
@@ -137,7 +137,7 @@ fn put(call: &ServiceCall<'_>, request: &Value) -> Result<Value, ServiceError> {
     let (scope, table) = (&call.request.caller.scope, call.core.table_key(&call.request.caller.scope, TYPE));
     let mut txn = call.txn();
     let before = lookup::find(&txn, scope, &table, name);
-    if before.is_some() && !is_set(request, "Overwrite") {
+    if before.is_some() && !is_true(request, "Overwrite") {
         let text =
             "The parameter already exists. To overwrite this value, set the overwrite option in the request to true.";
         return Err(ServiceError::new(400, "ParameterAlreadyExists", text));
@@ -238,7 +238,7 @@ fn member<'v>(request: &'v Value, name: &str) -> Option<&'v str> {
     request.get(name).and_then(Value::as_str)
 }
 
-fn is_set(request: &Value, name: &str) -> bool {
+fn is_true(request: &Value, name: &str) -> bool {
     request.get(name).and_then(Value::as_bool).unwrap_or_default()
 }
 

@@ -1,4 +1,4 @@
-//! Public parameters: names that every account can read, from `data/ssm-public.yaml`.
+//! Public parameters: names that every account can read, from `data/ssm-public.yaml` and the list of regions.
 
 use std::sync::LazyLock;
 
@@ -51,7 +51,7 @@ pub(super) fn value(regions: &Regions, scope: &Scope, seed: u64, name: &str) -> 
     }
 }
 
-/// Lists the public parameters under a path, except those defined with wildcards.
+/// Lists the public parameters whose names start with `path`, except those defined with wildcards.
 pub(super) fn below(regions: &Regions, scope: &Scope, path: &str) -> Vec<String> {
     let recommended = PUBLIC.recommended.iter().map(|name| format!("{name}/recommended"));
     let ids = recommended.clone().map(|name| format!("{name}/image_id"));

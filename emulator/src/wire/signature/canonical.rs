@@ -8,7 +8,7 @@ use crate::wire::host;
 
 /// Service-specific canonicalization options.
 pub(super) struct CanonicalOptions {
-    /// S3 signs the decoded path without normalization; other services encode the path again.
+    /// S3 signs the path encoded once and not normalized; other services normalize it and encode it again.
     pub(super) is_s3: bool,
     pub(super) is_presigned: bool,
 }

@@ -28,7 +28,7 @@ pub(crate) enum SignatureError {
     Missing,
     /// The signature is malformed.
     Incomplete(String),
-    /// The key is unknown or the session token does not match it.
+    /// No secret is known for the key, or the session token does not match it.
     Unrecognized,
     /// The session or presigned URL has expired.
     Expired(String),
