@@ -1,4 +1,4 @@
-//! A compressed archive of all resource schemas, with random access by type name.
+//! A compressed archive of resource schemas, with random access by type name.
 //!
 //! The file is a valid zstd stream: `zstd -dc resource-schemas.zst` prints one schema per line, sorted by type name. A
 //! skippable frame holds the index, followed by data frames of about [`FRAME_BYTES`] each. The index has one
@@ -10,7 +10,8 @@ use std::io::Read;
 use serde::ser::{Serialize, SerializeMap, SerializeSeq, Serializer};
 use serde_json::Value;
 
-/// Uncompressed frame size: large enough to compress well, small enough to read a schema in under a millisecond.
+/// Target size of an uncompressed frame: large enough to compress well, small enough to read a schema in under a
+/// millisecond.
 pub const FRAME_BYTES: usize = 256 << 10;
 
 /// zstd's magic number of a skippable frame.
@@ -120,7 +121,7 @@ impl<'a> Bundle<'a> {
     ///
     /// # Errors
     ///
-    /// [`BundleError::Damaged`] or [`BundleError::Compression`] if the bundle is corrupt.
+    /// [`BundleError::Damaged`] or [`BundleError::Compression`] if corruption is detected. Frames have no checksum.
     pub fn read(self, wanted: &str) -> Result<Option<String>, BundleError> {
         let Some(line) = self.find(wanted) else { return Ok(None) };
         let damaged = |reason| BundleError::Damaged { reason };

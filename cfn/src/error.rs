@@ -33,7 +33,7 @@ pub enum SchemaError {
         /// The actual value as truncated JSON, or `nothing`.
         found: String,
     },
-    /// A keyword has an invalid value.
+    /// A keyword has an invalid value, or a subschema is deeper than [`crate::schema::MAX_DEPTH`].
     #[error("{type_name} at {pointer}: {reason}")]
     Keyword {
         /// The type the document describes.

@@ -7,7 +7,7 @@
 //! | `path` | property paths such as `/properties/Rules/*/Id` |
 //! | `java_pattern`, `pattern` | matching regular expressions; generating strings that match them |
 //! | `schema`, `list_inputs` | the parsed schema; inputs of list handlers |
-//! | `bundle` | a compressed archive of all schemas |
+//! | `bundle` | a compressed archive of schemas |
 
 pub mod bundle;
 pub mod error;

@@ -22,7 +22,7 @@ pub struct ListProperty {
     /// The input's description.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub description: Option<String>,
-    /// Its JSON type, where one is known.
+    /// Its JSON type, if known; the first one if the referenced schema has several.
     #[serde(rename = "type", skip_serializing_if = "Option::is_none")]
     pub ty: Option<String>,
 }
@@ -47,7 +47,8 @@ impl ListHandlerSchema {
             let reference = input.get("$ref").and_then(Value::as_str);
             let mut property = from_inline(input);
             if property.is_unknown() {
-                // An input with no type or description inherits them from its `$ref` or the same-named property.
+                // With neither a type nor a description, an input takes both from its `$ref` or, if it has no `$ref`,
+                // from the same-named property.
                 let node = reference.map_or_else(|| schema.properties.get(name), |reference| target(schema, reference));
                 property = node.map(|node| from_node(schema, node, clean)).unwrap_or_default();
             }

@@ -22,13 +22,13 @@ const MAX_LENGTH: usize = 4096;
 /// Work limit, for repetitions that produce no output.
 const MAX_STEPS: usize = 16 * MAX_LENGTH;
 const MAX_DEPTH: usize = 32;
-/// Characters used for `.` and negated classes.
+/// Characters used for negated classes. `.` uses the lowercase letters and digits at the start.
 const POOL: &str = "abcdefghijklmnopqrstuvwxyz0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ-_/.: ";
 
-/// Generates candidate strings, roughly shortest first. Returns none for invalid or unsupported patterns.
+/// Generates candidate strings, roughly shortest first. Returns none if the pattern cannot be parsed.
 ///
-/// `min` is the preferred minimum length. `random` creates the random source for each numbered attempt; given `n`, the
-/// source returns an index below `n`.
+/// The last two candidates aim for the length `min`; the others ignore it. `random` creates the random source for each
+/// numbered attempt; given `n`, the source returns an index below `n`.
 pub fn samples<D: FnMut(usize) -> usize>(pattern: &str, min: usize, random: impl Fn(usize) -> D) -> Vec<String> {
     let mut parser = Parser { rest: pattern.chars().peekable() };
     let Some(node) = parser.choice(0) else { return Vec::new() };

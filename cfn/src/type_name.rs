@@ -32,7 +32,7 @@ impl TypeName {
         &self.text
     }
 
-    /// The first part, `AWS` for everything that AWS publishes.
+    /// The first part, for example `AWS`.
     pub fn organization(&self) -> &str {
         self.text.get(..self.service_at.saturating_sub(2)).unwrap_or_default()
     }

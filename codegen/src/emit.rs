@@ -64,10 +64,10 @@ impl<'a> Input<'a> {
     }
 }
 
-/// One file of the `generated` crate.
+/// A generated file.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct OutputFile {
-    /// Path relative to the crate's folder, with `/`.
+    /// Path with `/`, relative to the `generated` crate or, for a version-controlled file, to the checkout.
     pub path: String,
     /// Its contents.
     pub bytes: Vec<u8>,
@@ -82,7 +82,7 @@ impl OutputFile {
     }
 }
 
-/// A failure to render the output, caused by a generator bug or an overlay.
+/// A failure to render the output.
 #[derive(Debug, thiserror::Error)]
 pub enum EmitError {
     /// A model cannot be encoded.
@@ -138,7 +138,7 @@ pub type Around<'a> = &'a (dyn Fn(&'static str, &mut dyn FnMut() -> usize) + Syn
 /// Type name and compact JSON text ([`bundle::compact`]) of a schema to bundle.
 pub type SchemaText = (String, String);
 
-/// Renders all files of the `generated` crate, sorted by path. `schemas` must be sorted by type name.
+/// Renders the output files of the `generated` crate, sorted by path. `schemas` must be sorted by type name.
 ///
 /// # Errors
 ///

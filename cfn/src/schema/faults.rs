@@ -40,7 +40,9 @@ const SCHEMA: &[&str] = &[
     "uniqueItems", "uniqueKeys", "writeOnly",
 ];
 
-/// Returns all lint findings, those in `definitions` last.
+/// Returns the lint findings, those in `definitions` last.
+///
+/// Subschemas that the parser does not read, such as those under `if` or `contains`, are not checked.
 pub fn faults(document: &Value) -> Vec<Fault> {
     let mut linter = Linter { document, faults: Vec::new(), pointer: "#".to_owned() };
     let Value::Object(root) = document else { return Vec::new() };

@@ -242,7 +242,7 @@ impl Node {
         }
     }
 
-    /// The name of the root definition that `$ref` points to; other references are returned whole.
+    /// `$ref` without a leading `#/definitions/`, which is normally the name of a root definition.
     pub fn definition(&self) -> Option<&str> {
         let reference = self.reference.as_deref()?;
         Some(reference.strip_prefix("#/definitions/").unwrap_or(reference))

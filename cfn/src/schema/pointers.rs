@@ -2,7 +2,7 @@
 //!
 //! AWS schemas contain malformed pointers: `EncryptionConfiguration.KeyArn` (dot for slash), `Rules/Id` (missing `*`)
 //! and `Rules/items/properties/Id` (a schema path). Each token is interpreted using the subschema at that point. From
-//! the first token that cannot be resolved, tokens are treated as names.
+//! the first token that cannot be resolved, tokens other than `*` and `properties` are treated as names.
 
 use super::node::{AdditionalProperties, Node};
 use super::node_map::NodeMap;

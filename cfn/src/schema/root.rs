@@ -10,7 +10,7 @@ use crate::path::PropertyPath;
 use crate::type_name::TypeName;
 use serde_json::{Map, Value};
 
-/// Root keywords that constrain combinations of properties.
+/// The root keywords that are parsed into [`ResourceSchema::rules`].
 const RULES: &[&str] = &[
     "allOf",
     "anyOf",
@@ -39,7 +39,7 @@ pub struct ResourceSchema {
     pub definitions: NodeMap,
     /// `required`
     pub required: Vec<String>,
-    /// Root-level constraints such as `oneOf`. They do not affect types, so they are dropped if malformed.
+    /// Root-level constraints such as `oneOf`. They do not affect types, so all are dropped if one fails to parse.
     pub rules: Box<Node>,
     /// `readOnlyProperties`: set by the service.
     pub read_only: Vec<PropertyPath>,
@@ -81,7 +81,7 @@ pub struct Handlers {
 }
 
 impl Handlers {
-    /// Whether the type supports create, read and delete, as a Pulumi resource must.
+    /// Whether the type supports create, read and delete.
     pub fn is_provisionable(&self) -> bool {
         self.create.is_some() && self.read.is_some() && self.delete.is_some()
     }
@@ -197,7 +197,7 @@ impl ResourceSchema {
         self.definitions.get(node.definition()?)
     }
 
-    /// Follows a chain of `$ref`s. Returns `None` for a dangling or circular reference.
+    /// Follows a chain of `$ref`s. Returns `None` if it is circular or leads to anything but a root definition.
     pub fn resolve<'a>(&'a self, node: &'a Node) -> Option<&'a Node> {
         let mut node = node;
         // A chain longer than the number of definitions visits one of them twice.

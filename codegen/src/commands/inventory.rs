@@ -1,4 +1,4 @@
-//! Reads and writes `cf-schemas/inventory/`.
+//! Reads and renders the `.tsv` files of an inventory such as `cf-schemas/inventory/`.
 
 use std::collections::BTreeMap;
 use std::fs;

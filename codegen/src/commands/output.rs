@@ -15,10 +15,10 @@ use super::files::list_folder;
 use super::ownership::{Ownership, STATE};
 use super::swap::{self, Destination, Journal};
 
-/// Folders of the `generated` crate that contain only output.
+/// Folders of the `generated` crate that are reserved for outputs and bookkeeping files.
 pub const OUTPUT_FOLDERS: [&str; 3] = ["src/services", "src/types", "report"];
 
-/// Version-controlled folders that contain only [`Committed`] files.
+/// Version-controlled folders in which a `.tsv` file that is no longer an output is removed.
 const COMMITTED_FOLDERS: [&str; 1] = [super::workspace::INVENTORY];
 
 /// The differences between the outputs and a folder. Paths are relative to the folder.
@@ -26,7 +26,7 @@ const COMMITTED_FOLDERS: [&str; 1] = [super::workspace::INVENTORY];
 pub struct Differences {
     /// Indices of missing or changed outputs.
     pub stale: Vec<usize>,
-    /// Files in output folders that are no longer outputs.
+    /// Entries of the output folders that are not outputs, including foreign ones.
     pub orphans: Vec<String>,
     /// Conflicting files that the generator did not write.
     pub foreign: Vec<String>,
@@ -85,7 +85,8 @@ impl Differences {
         paths
     }
 
-    /// Writes `files` to the output folder and `committed` to the checkout. The caller must hold the folder's lock.
+    /// Writes the stale files and removes the orphans, in the output folder and the checkout. The caller must hold the
+    /// folder's lock.
     pub fn apply(&self, files: &[OutputFile], committed: &Committed<'_>, dest: Destination<'_>) -> Result<()> {
         self.reject_foreign(dest.folder)?;
         let mut stale: Vec<&OutputFile> = self.stale.iter().filter_map(|position| files.get(*position)).collect();

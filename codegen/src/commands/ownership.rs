@@ -1,4 +1,4 @@
-//! Protects foreign files in an output folder and serializes concurrent runs.
+//! Protects foreign files in an output folder and serializes the writes of concurrent runs.
 //!
 //! `--out` may be any folder, so only the generator's own files are replaced or removed: those with the marker line,
 //! those in [`LIST`], and, if the folder's index is generated, those at output paths.
@@ -25,7 +25,8 @@ const INDEX: &str = "src/index.rs";
 /// The folders that contain outputs.
 const FOLDERS: [&str; 4] = ["src", "src/services", "src/types", "report"];
 
-/// Rejects the checkout's root, `cf-schemas`, crates other than `generated`, and symbolic links out of the folder.
+/// Rejects the checkout's root, and anything in its `cf-schemas` or its crates except `generated` itself. Also rejects
+/// a folder in which one of `FOLDERS` is a symbolic link that leads out of it.
 pub fn validate_output_folder(folder: &Path, root: &Path) -> Result<()> {
     let (real, checkout) = (real_path(folder), real_path(root));
     let hint = "choose a dedicated folder with --out, or omit it to use `generated`";

@@ -13,7 +13,7 @@ use super::workspace::Workspace;
 /// The schemas that a command reads.
 #[derive(Debug)]
 pub enum Selection {
-    /// The pinned package.
+    /// The pinned package, plus any `--add` paths.
     Pinned,
     /// Sources given on the command line.
     Named {

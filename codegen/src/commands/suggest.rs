@@ -1,12 +1,12 @@
 //! Suggests names for "did you mean" messages.
 
 const MAX_SUGGESTIONS: usize = 5;
-/// Minimum similarity, from 0 to 1, of names where neither contains the other.
+/// Minimum similarity, from 0 to 1, of names where neither last part contains the other.
 const MIN_SIMILARITY: f64 = 0.8;
 /// A lower threshold for single words, which are short.
 const MIN_WORD_SIMILARITY: f64 = 0.6;
 
-/// Returns the closest names in the same notation (CloudFormation or token), best first.
+/// Returns the closest names, best first: tokens if `wanted` is a token, otherwise CloudFormation names.
 pub fn similar<'a>(wanted: &str, names: impl Iterator<Item = &'a str>) -> Vec<&'a str> {
     let lower = wanted.to_lowercase();
     let is_token = wanted.contains(':') && !wanted.contains("::");

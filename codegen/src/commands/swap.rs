@@ -4,8 +4,8 @@
 //! 2. A journal is renamed into place. This is the commit point.
 //! 3. The journal's idempotent [`Step`]s run, and the journal is removed.
 //!
-//! A run that finds a journal replays it first. [`SEAL`] is absent while crate files change, so a mix of old and new
-//! files does not compile.
+//! `generate` and `accept` first replay any journal that they find. [`SEAL`] is absent while crate files change, so a
+//! mix of old and new files does not compile.
 
 use std::fs;
 use std::io;
@@ -27,7 +27,7 @@ const SEAL: &str = "src/services/mod.rs";
 const COMMITTED: &str = ".committed";
 /// Staging location of an unchanged [`SEAL`].
 const OLD_SEAL: &str = ".seal";
-/// Paths that a journal may modify in the output folder.
+/// Paths that a replayed journal may modify in the output folder.
 const OUTPUT_PATHS: [&str; 7] = [
     "report/",
     "src/services/",
@@ -37,7 +37,7 @@ const OUTPUT_PATHS: [&str; 7] = [
     "schema.json.zst",
     "resource-schemas.zst",
 ];
-/// Paths that a journal may modify in the checkout.
+/// Paths that a replayed journal may modify in the checkout.
 const COMMITTED_PATHS: [&str; 6] = [INVENTORY_FILES, NAMES, MANIFEST, PINS, DIGESTS, UNSUPPORTED_TYPES];
 
 /// The only part of the checkout in which a journal may remove files.

@@ -1,4 +1,4 @@
-//! Measures the time, output size and peak memory of each stage.
+//! Measures the time and output size of each stage, and the process's peak memory up to the stage's end.
 
 use std::fmt::Write as _;
 use std::fs;
@@ -17,7 +17,7 @@ struct Stage {
     name: &'static str,
     time: Duration,
     bytes: usize,
-    /// Peak resident set size in KiB, if the platform reports it.
+    /// The process's peak resident set size so far, in KiB, if the platform reports it.
     peak: Option<u64>,
 }
 

@@ -1,4 +1,4 @@
-//! Maintains the provider's table of types that Cloud Control does not manage.
+//! Maintains the table of types that Cloud Control does not manage, which the provider and the converter embed.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;

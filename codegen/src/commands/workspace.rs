@@ -17,7 +17,7 @@ pub const PINS: &str = "cf-schemas/lock.json";
 /// The accepted token digests, relative to the checkout.
 pub const DIGESTS: &str = "codegen/compat/digests.tsv";
 
-/// The provider's table of unsupported types, relative to the checkout.
+/// The table of unsupported types, relative to the checkout.
 pub const UNSUPPORTED_TYPES: &str = "cf-schemas/semantics/unsupported-types.tsv";
 
 /// The name lock, relative to the checkout.
@@ -108,7 +108,7 @@ impl Workspace {
         self.root.join("cf-schemas/semantics")
     }
 
-    /// Reads the semantics. The folder is optional, but must be complete if it exists.
+    /// Reads [`semantics::FILES`], a subset of the semantics folder. They are required if the folder exists.
     pub fn semantics(&self) -> Result<Semantics> {
         let folder = self.semantics_folder();
         if !folder.is_dir() {
