@@ -1,10 +1,10 @@
-//! Errors and warnings. A run collects them, so that it reports all problems of a template together.
+//! Errors and warnings. A run collects them, so that it can report several problems of a template together.
 
 use std::collections::HashSet;
 use std::fmt;
 use std::sync::Arc;
 
-/// The most errors that one run reports. Warnings have no limit, because each names something that the program lacks.
+/// The most errors that one run reports. Warnings have no limit: each may name something that the program lacks.
 const MAX_ERRORS: usize = 50;
 
 /// A position in a template. Lines and columns count from 1.
@@ -84,7 +84,7 @@ impl Diagnostics {
         }
     }
 
-    /// Reports a warning that follows all others, because the user must not miss it.
+    /// Sets the one warning that follows all others, because the user must not miss it. An error suppresses it.
     pub fn conclude(&mut self, warning: Diagnostic) {
         self.conclusion = Some(warning);
     }
@@ -103,7 +103,7 @@ impl Diagnostics {
         self.errors >= MAX_ERRORS
     }
 
-    /// Returns warnings and then errors, each in the order of their locations.
+    /// Returns warnings and then errors, each in the order of their locations. The conclusion comes last.
     pub fn into_sorted(mut self) -> Vec<Diagnostic> {
         self.reported
             .sort_by_cached_key(|it| (it.severity == Severity::Error, it.location.is_none(), it.location.clone()));

@@ -64,7 +64,7 @@ struct Size {
 }
 
 impl Loader<'_> {
-    /// `at` is the `TemplateURL` of a nested stack.
+    /// `at` is the location that names the file, if the stack is nested.
     fn stack(&mut self, name: &str, at: Option<&Location>, diagnostics: &mut Diagnostics) -> Option<Stack> {
         if self.total.is_excessive() || diagnostics.is_full() {
             return None;
@@ -130,7 +130,7 @@ impl Loader<'_> {
         Some(File { template, nested, size })
     }
 
-    /// Returns the local template of a nested stack. One with a remote or computed URL stays a CloudFormation stack.
+    /// Returns the local template of a nested stack. A stack without one stays a CloudFormation stack.
     fn nested_path(&self, stack: &Resource, declaration: Option<&Node>, parent: &str) -> Option<NestedPath> {
         let url = stack.property("TemplateURL")?;
         if let ExprKind::String(path) = &url.kind

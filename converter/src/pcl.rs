@@ -8,7 +8,7 @@ pub(crate) use text::text;
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub(crate) enum Term {
-    /// No value, which a list or an object omits.
+    /// No value, which the translator may omit from a list or an object. It prints as `null`.
     Null,
     /// A null that is data.
     JsonNull,

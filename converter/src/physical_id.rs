@@ -73,9 +73,9 @@ pub(crate) fn identifiers(
 
 /// Whether a listed resource is the one with this physical id.
 ///
-/// False if resources under different parents can share the physical id, as the stages `prod` of two APIs do.
-/// The name of a security group is the exception, since there is no other way to find one. It is unique only in its
-/// VPC, so the caller must reject more than one match.
+/// A physical id that differs from `identifier` never matches if resources under different parents can share it, as the
+/// stages `prod` of two APIs do. The name of a security group is the exception, since there is no other way to find
+/// one. It is unique only in its VPC, so the caller must reject more than one match.
 pub(crate) fn matches(resource: Resource, physical_id: &str, identifier: &str, model: &Json) -> bool {
     if physical_id == identifier {
         return true;
@@ -122,7 +122,7 @@ fn evaluate(resource: Resource, parts: &[Part], identifier: &str, model: &Json) 
     Some(physical_id)
 }
 
-/// Returns the string or number at a dotted path.
+/// Returns the non-empty string or the number at a dotted path.
 fn scalar(model: &Json, path: &str) -> Option<String> {
     match path.split('.').try_fold(model, |value, name| value.get(name))? {
         Json::String(text) if !text.is_empty() => Some(text.clone()),

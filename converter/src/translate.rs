@@ -1,7 +1,7 @@
 //! Translates a template and its nested stacks to a Pulumi project in PCL.
 //!
-//! Resources and outputs are translated first. Config, conditions and helper variables are declared only if those use
-//! them, so the program has nothing unused.
+//! Resources and outputs are translated first, so that the config, conditions and helper variables that they do not
+//! need can be omitted.
 
 mod catalog;
 mod components;
@@ -48,7 +48,7 @@ pub(crate) struct RunningStack {
     pub notification_arns: Vec<String>,
 }
 
-/// The text of each file by its relative path: `Pulumi.yaml`, `main.pp`, and a directory for each component.
+/// The text of each file by its relative path, such as `Pulumi.yaml`, `main.pp` or a component's `DIRECTORY/main.pp`.
 pub(crate) type Project = BTreeMap<String, String>;
 
 /// Translates a stack. The result is incomplete if `diagnostics` has errors afterwards.

@@ -53,7 +53,7 @@ pub(super) async fn prepare(resource: Resource, found: &Created, program: &Map) 
     Some(if outputs == imported.properties { prepared } else { Prepared { inputs, outputs, ..prepared } })
 }
 
-/// Removes unknown values, and immutable ones that AWS does not return.
+/// Removes unknown values, and immutable ones that AWS does not return. A list that would lose an item is removed.
 ///
 /// The provider accepts any such immutable value after an import. If one were recorded, the least difference from the
 /// program's spelling would replace the resource. An updatable write-only value is the exception: it is sent whole if any

@@ -54,7 +54,7 @@ pub(crate) fn print(message: &impl ToString) {
     let _ = writeln!(io::stderr().lock(), "{}", printable(&message.to_string()));
 }
 
-/// Escapes control characters, with which a name in a template could command the terminal.
+/// Escapes control characters other than `\n`, with which a name in a template could command the terminal.
 pub(crate) fn printable(text: &str) -> String {
     let mut escaped = String::with_capacity(text.len());
     for character in text.chars() {

@@ -12,7 +12,7 @@ pub(crate) const MAX_BYTES: usize = 16 << 20;
 /// The most nodes in a template, after aliases and loops are expanded.
 pub(crate) const MAX_NODES: usize = 1_000_000;
 
-/// The deepest nesting of a template. It bounds the recursion of all later stages.
+/// The deepest nesting of a template. It bounds the recursion over values in later stages.
 const MAX_DEPTH: usize = 100;
 
 /// A long string counts as one node per this many bytes.
@@ -45,7 +45,7 @@ fn end_of(file: &Arc<str>, text: &str) -> Location {
     Location { file: file.clone(), line: text.matches('\n').count() + 1, column: last_line.chars().count() + 1 }
 }
 
-/// Counts the nodes of a document while it is read or expanded.
+/// Counts the nodes that one stage, such as reading or translating, produces from a template.
 #[derive(Default)]
 pub(crate) struct Budget {
     pub used: usize,

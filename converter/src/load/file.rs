@@ -28,7 +28,7 @@ pub(crate) fn find_template(directory: &Path) -> Result<String, Diagnostic> {
     Err(error(None, message, "name a template, or a running stack with `--stack NAME`; with Pulumi, these follow `--`"))
 }
 
-/// Looks only at the text, so that a template with a syntax error is found and its error reported.
+/// Does not parse the file, so that a template with a syntax error is found and its error reported.
 fn is_template(directory: &Path, name: &str) -> bool {
     if !EXTENSIONS.iter().any(|extension| name.ends_with(extension)) {
         return false;

@@ -16,12 +16,12 @@ use super::Term;
 pub(crate) fn text(parts: Vec<Term>) -> Term {
     let is_multiline = literals(&parts).any(|literal| literal.contains('\n'));
     if !is_multiline {
-        return line(parts);
+        return concatenate(parts);
     }
     let ends_in_quote = matches!(parts.last(), Some(Term::String(last)) if last.ends_with('"'));
     let needs_escapes = literals(&parts).any(|literal| literal.contains(['\\', '$']) || literal.contains("\"\"\""));
     if !ends_in_quote && !needs_escapes && can_interpolate(&parts) {
-        return line(parts);
+        return concatenate(parts);
     }
     let (mut lines, mut current) = (Vec::new(), Vec::new());
     for part in parts {
@@ -31,16 +31,16 @@ pub(crate) fn text(parts: Vec<Term>) -> Term {
         };
         for (index, piece) in literal.split('\n').enumerate() {
             if index > 0 {
-                lines.push(line(std::mem::take(&mut current)));
+                lines.push(concatenate(std::mem::take(&mut current)));
             }
             current.push(Term::string(piece));
         }
     }
-    lines.push(line(current));
+    lines.push(concatenate(current));
     join("\n", lines)
 }
 
-fn line(mut parts: Vec<Term>) -> Term {
+fn concatenate(mut parts: Vec<Term>) -> Term {
     parts.retain(|part| !matches!(part, Term::String(literal) if literal.is_empty()));
     match parts.as_slice() {
         [] => Term::string(""),

@@ -2,6 +2,8 @@
 //!
 //! Each of them applies to a list, and its equivalent to one item. A policy `Logs` with `Roles: [!Ref A, !Ref B]` becomes
 //! the role policies `Logs` and `LogsB`. The first keeps the logical id, so references to it stay valid.
+//!
+//! The CDK's metadata resource and filler resources are removed.
 
 use std::collections::{HashMap, HashSet};
 
@@ -131,7 +133,7 @@ fn split(resource: &Resource, taken: &mut HashSet<String>, budget: &mut Budget) 
     Ok(parts)
 }
 
-/// Lists the members of a list or item, with those of both branches of each `Fn::If` that decides whether one exists.
+/// Lists the members of a list or item. An `Fn::If` may contribute those of both branches, each with its condition.
 fn collect<'e>(value: &'e Expr, is_list: bool, conditions: Vec<Condition>, members: &mut Vec<Member<'e>>) {
     match &value.kind {
         ExprKind::NoValue | ExprKind::Null => {}

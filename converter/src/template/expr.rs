@@ -31,9 +31,9 @@ pub(crate) enum ExprKind {
     ComputedAttribute(String, Box<Expr>),
     /// The current item of [`super::Resource::for_each`].
     Item,
-    /// Strings without a separator: `Fn::Sub`, `Fn::Join` of a written list, or text around a dynamic reference.
+    /// Strings without a separator, as from `Fn::Sub`, `Fn::Join` of a written list or text around a dynamic reference.
     Concat(Vec<Expr>),
-    /// `Fn::Join` of a list that is computed or has conditional items.
+    /// `Fn::Join` of a list that is computed or has items that may be absent.
     Join(String, Box<Expr>),
     Split(String, Box<Expr>),
     Select {
@@ -131,7 +131,7 @@ impl Expr {
         if let ExprKind::Object(entries) = &self.kind { entries } else { &[] }
     }
 
-    /// Whether the value can be `AWS::NoValue`.
+    /// Whether the value is `AWS::NoValue`, or has it as a branch or a lookup's default. A parameter does not count.
     pub fn may_be_absent(&self) -> bool {
         match &self.kind {
             ExprKind::NoValue => true,

@@ -36,7 +36,7 @@ pub(super) struct Parser<'d> {
     pub mappings: BTreeSet<String>,
     pub conditions: BTreeSet<String>,
     pub resources: BTreeSet<String>,
-    /// Conditions whose value is the same in every deployment.
+    /// The conditions so far that were parsed to a constant.
     pub constant_conditions: HashMap<String, bool>,
     pub needs_all_mappings: bool,
     /// A variable of `Fn::Sub` is copied for each use, so nested uses multiply.
@@ -295,7 +295,7 @@ fn wrong_call(name: &str, at: &Location) -> Diagnostic {
     }
 }
 
-/// Reports a macro, which is a name or a mapping with a `Name`.
+/// Returns the error for a macro, which is a name or a mapping with a `Name`.
 pub(super) fn macro_error(at: &Location, transform: &Node) -> Diagnostic {
     let name = transform.get("Name").unwrap_or(transform).text().map(|name| format!(" `{name}`")).unwrap_or_default();
     let help = "convert the running stack with `--stack NAME`, or the output of \

@@ -1,4 +1,4 @@
-//! Nested stacks, which become components.
+//! Nested stacks, which become components if their templates are available.
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
@@ -36,7 +36,7 @@ pub(crate) fn component_tokens(stack: &Stack) -> BTreeMap<String, String> {
     tokens
 }
 
-/// Lists each nested template once, after those inside it, with a directory that is named after its first instance.
+/// Lists each nested template once, after those inside it, with a directory that is named after one of its instances.
 pub(super) fn directories(stack: &Stack) -> Vec<(&Stack, String)> {
     let mut found = Vec::new();
     collect(stack, &mut HashSet::new(), &mut Names::new(), &mut found);

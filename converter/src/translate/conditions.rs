@@ -1,7 +1,7 @@
 //! Translates conditions.
 //!
 //! Pulumi's generators can only make a resource conditional on a plain value: with an output, they create it in a
-//! callback, after its dependents. Inside a condition the region is therefore config, not the result of a function.
+//! callback, after its dependents. Inside a condition, pseudo parameters are therefore config, not function results.
 
 use std::collections::HashSet;
 

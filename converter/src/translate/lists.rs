@@ -2,8 +2,10 @@
 //!
 //! | list | PCL | reason |
 //! |---|---|---|
+//! | with one item | `c ? [a] : []` | |
 //! | of a typed property | `[a, c ? b : noValue]` | the provider drops null items, and a filter would lose the types |
 //! | with outputs as items | `c ? [a, b] : [a]` | Pulumi's generators cannot filter outputs |
+//! | with a null that is data | `c ? [null, b] : [null]` | a filter would drop it |
 //! | any other | `[for item in [a, c ? b : null] : item if item != null]` | |
 
 use super::program::Translator;
@@ -12,7 +14,7 @@ use crate::document::BYTES_PER_NODE;
 use crate::pcl::Term;
 use crate::template::{Expr, ExprKind};
 
-/// The most terms that writing a list once for each combination of conditions may produce.
+/// The most terms that writing a list or object once for each combination of conditions may produce.
 const MAX_EXPANDED_TERMS: usize = 2000;
 
 impl<'a> Translator<'a> {
@@ -69,6 +71,7 @@ impl<'a> Translator<'a> {
 }
 
 /// Writes a list once for each combination of the conditions that decide whether an item is null.
+/// Falls back to a filter if that would be too large.
 pub(super) fn without_nulls(items: Vec<Term>) -> Term {
     let mut budget = MAX_EXPANDED_TERMS;
     match items.as_slice() {

@@ -13,11 +13,11 @@ const RESERVED: &str = "awsnative base64 buffer config ctx element entries err f
 /// The parameters of a component's constructor.
 pub(super) const RESERVED_IN_COMPONENTS: [&str; 4] = ["args", "name", "opts", "self"];
 
-/// Every logical id from the CDK ends in a hash of its path. Deployments and versions add one of their content.
+/// Most logical ids from the CDK end in a hash of their path. Deployments and versions add one of their content.
 const PATH_HASH_LENGTH: usize = 8;
 const CONTENT_HASH_LENGTH: usize = 32;
 
-/// Returns the key of a parameter in the stack's config.
+/// Returns the key of a parameter in the stack's config. If two share it, the second uses its variable's name instead.
 pub(crate) fn config_key(parameter: &str) -> String {
     parameter.to_lower_camel_case()
 }

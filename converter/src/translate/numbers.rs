@@ -1,7 +1,7 @@
 //! Chooses the config type of each `Number` parameter from its uses.
 //!
 //! For CloudFormation such a value is text: `!Sub mysql${Version}` with 8.0 is `mysql8.0`, which a number would turn into
-//! `mysql8`. A parameter is therefore a string unless properties need it as a number.
+//! `mysql8`. A parameter is therefore a string unless a use needs a number and the conversion is safe for all uses.
 
 use std::collections::HashMap;
 

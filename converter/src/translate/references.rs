@@ -41,7 +41,7 @@ impl<'a> Translator<'a> {
         }
     }
 
-    /// Looks the name up among all string properties of the type.
+    /// Looks `attribute` up among the top-level string properties of the resource, which do not include enums.
     pub(super) fn computed_attribute(&mut self, name: &'a str, attribute: &'a Expr) -> Term {
         let Some((instance, _, Target::Native(native))) = self.instance(name) else {
             return self.placeholder(

@@ -134,7 +134,7 @@ impl<'a> Translator<'a> {
         }
     }
 
-    /// Lists the dependencies that the inputs do not show: `DependsOn`, placeholders, and references that became config.
+    /// Lists `DependsOn`, the placeholders of unknown properties, and references that the translated inputs have lost.
     fn depends_on(&mut self, resource: &'a Resource) -> Option<Term> {
         let explicit: HashSet<_> = resource.depends_on.iter().map(String::as_str).collect();
         let (mut terms, mut listed) = (std::mem::take(&mut self.blockers), HashSet::new());

@@ -1,4 +1,4 @@
-//! Deletion policies. A resource that CloudFormation would retain or snapshot is never deleted by the program.
+//! Deletion policies. A resource that CloudFormation would retain or snapshot gets `retainOnDelete`.
 //!
 //! Pulumi has one option for both deletion and replacement, and takes no snapshots, so any such policy retains.
 
@@ -8,7 +8,7 @@ use crate::pcl::{Operator, Term};
 use crate::template::{Expr, ExprKind, Resource};
 
 impl<'a> Translator<'a> {
-    /// Returns the value of `retainOnDelete`, or `None` if the resource is always deleted.
+    /// Returns the value of `retainOnDelete`, or `None` if the resource's own policies never retain it.
     pub(super) fn retention(&mut self, resource: &'a Resource) -> Option<Term> {
         let policies = [&resource.deletion_policy, &resource.update_replace_policy];
         let is_default_snapshot =

@@ -1,6 +1,6 @@
 //! Values that CloudFormation supplies: pseudo parameters, secrets and the response bucket of custom resources.
 //!
-//! Those without a provider function become config.
+//! They become config if they have no provider function, or if a condition or deletion policy reads them.
 
 use super::config::Config;
 use super::functions::last_words;
@@ -16,7 +16,7 @@ const EXAMPLE_STACK_ID: &str = "arn:aws:cloudformation:REGION:ACCOUNT:stack/NAME
 pub(super) enum Purpose {
     Pseudo(Pseudo),
     ResponseBucket,
-    /// With the text of the dynamic reference.
+    /// With a key that identifies the dynamic reference.
     Secret(String),
 }
 

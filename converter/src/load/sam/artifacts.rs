@@ -7,7 +7,7 @@ use crate::document::{Kind, Node};
 /// Not a valid name of a bucket or registry, so a program that still has it cannot deploy someone else's code.
 const PLACEHOLDER: &str = "TODO_UPLOAD";
 
-/// The properties that may name a local file, by SAM type. `*` is any key.
+/// The properties in which a local path becomes a placeholder, by SAM type. `*` is any key.
 const LOCAL_PATHS: [(&str, &[&str]); 8] = [
     ("Api", &["DefinitionUri"]),
     ("Function", &["CodeUri"]),
