@@ -1,4 +1,4 @@
-//! Translates written values together with the schema, so that only the names of typed properties change.
+//! Translates written values together with the schema, so that typed properties are renamed but other keys are not.
 
 use metadata::view::Properties;
 
@@ -21,7 +21,7 @@ impl<'a> Translator<'a> {
                 self.choice(condition, [then, otherwise], |it, branch| it.value(branch, shape))
             }
             // Some handlers accept one value in place of a list, such as the `TopicARN` of an Auto Scaling group.
-            (_, Shape::List(item)) if matches!(**item, Shape::String) && self.is_string(expr) => {
+            (_, Shape::List(item)) if matches!(**item, Shape::String) && self.is_known_scalar(expr) => {
                 Term::List(vec![self.value(expr, item)])
             }
             (ExprKind::Boolean(value), Shape::Any) => Term::Boolean(*value),
@@ -80,7 +80,7 @@ impl<'a> Translator<'a> {
         Term::choice(condition, then, otherwise)
     }
 
-    fn is_string(&self, expr: &Expr) -> bool {
+    fn is_known_scalar(&self, expr: &Expr) -> bool {
         match &expr.kind {
             ExprKind::Ref(_) | ExprKind::ImportValue(_) | ExprKind::Concat(_) | ExprKind::Join(..) => true,
             ExprKind::Parameter(name) => self.parameters.get(name.as_str()).is_some_and(|it| !it.source.is_list),

@@ -108,7 +108,7 @@ impl Admin {
 
     /// Changes up to `count` mutable properties of the matching resources to other valid values.
     ///
-    /// Write-only properties are skipped, so every change is observable. The seed determines the changes.
+    /// Write-only properties are skipped, because reads do not return them. The seed determines the changes.
     pub fn drift(&self, filter: &ResourceFilter, count: usize, seed: u64) -> Vec<DriftChange> {
         let mut proposals: Vec<(String, DriftChange)> = Vec::new();
         for found in self.unmasked().resources(filter) {
@@ -175,7 +175,7 @@ impl Admin {
         }
     }
 
-    /// Applies a change if a regular update would be allowed to.
+    /// Applies a change unless it touches a read-only or create-only value or makes the model invalid.
     fn try_drift(&self, proposal: &DriftChange) -> bool {
         let filter = ResourceFilter {
             account: Some(proposal.account.clone()),

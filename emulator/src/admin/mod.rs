@@ -38,7 +38,7 @@ use crate::model::synthesize::sample::Size;
 #[derive(Clone)]
 pub struct Admin {
     core: Arc<Core>,
-    /// Whether write-only values are masked in results.
+    /// Whether write-only values are masked in resource views and log entries. Snapshots are never masked.
     masks_secrets: bool,
 }
 
@@ -100,7 +100,7 @@ impl Admin {
         Admin { core, masks_secrets: false }
     }
 
-    /// Creates a handle for the HTTP endpoints, which masks write-only values unless `--show-secrets` is set.
+    /// Creates a handle for the HTTP endpoints, with `masks_secrets` on unless `--show-secrets` is set.
     pub(crate) fn for_http(core: Arc<Core>) -> Admin {
         Admin { masks_secrets: !core.options.secrets_shown, core }
     }

@@ -29,7 +29,8 @@ pub struct RuleView {
 /// A manual action on an unfinished request.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum RequestAction {
-    /// Completes the request successfully.
+    /// Finishes the request now, overriding a planned failure. It can still fail, for example on a duplicate name,
+    /// and one that is being cancelled ends as cancelled.
     Complete,
     /// Fails the request with this code and message. Without a message, the code's default is used.
     Fail(HandlerErrorCode, Option<String>),

@@ -1,7 +1,7 @@
 //! Exports, imports and resets the state.
 //!
-//! A snapshot is sorted, so the same work produces the same bytes regardless of call order. It excludes the call log,
-//! fault rules and companion service data.
+//! A snapshot holds resources, requests, client tokens and occurrence counters. It is sorted, so the same work at the
+//! same clock times produces the same bytes regardless of call order.
 
 use std::collections::BTreeMap;
 
@@ -93,6 +93,8 @@ impl Admin {
 
     /// Replaces the state of one account and region, or all state, with the matching part of a snapshot.
     ///
+    /// Starts with [`Admin::reset`], which also clears data that snapshots do not hold, such as SSM parameters.
+    ///
     /// # Errors
     ///
     /// [`AdminError::Invalid`] for a malformed or inconsistent snapshot; [`AdminError::Taken`] if a globally unique
@@ -152,7 +154,9 @@ impl Admin {
         Ok(imported)
     }
 
-    /// Clears the state of one account and region, or all state.
+    /// Clears the state of one account and region, including the account's global resources, or of all of them.
+    ///
+    /// Fault rules, function rules, type configurations and the call log remain.
     pub fn reset(&self, scope: Option<(&str, &str)>) {
         let scope = scope.map(|(account, region)| Scope::new(account, region));
         self.core.txn().reset(scope.as_ref());

@@ -106,7 +106,7 @@ pub struct RequestView {
     pub accepted: SystemTime,
     /// The current ProgressEvent. Reading it here does not count as a poll.
     pub event: Value,
-    /// The timing and outcome planned at acceptance.
+    /// The planned timing and outcome.
     pub plan: Value,
 }
 
@@ -129,6 +129,6 @@ pub struct CallView {
     pub id: u64,
     /// The HTTP status.
     pub status: u16,
-    /// The full entry: operation, account, region, request members, `outcome`, `result`, `rules` and `retry`.
+    /// The full entry, including operation, account, region, request members, `outcome`, `result`, `rules` and `retry`.
     pub entry: Value,
 }

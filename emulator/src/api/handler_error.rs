@@ -1,6 +1,6 @@
 //! Handler error codes of FAILED events, with their retryability and default messages.
 //!
-//! The messages follow the public handler contract and are checked against `tests/vectors/handler-codes.tsv`.
+//! Most messages follow the public handler contract. All are checked against `tests/vectors/handler-codes.tsv`.
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};

@@ -82,7 +82,7 @@ pub(crate) fn with_defaults(mut command: clap::Command, file: &Path) -> Result<c
             _ if values.len() > 1 => return Err(invalid("expected one value, not a list")),
             _ => values,
         };
-        // clap needs static strings, and the command is built only once.
+        // clap needs static strings, and the file is read only once.
         let values: Vec<&'static str> = values.into_iter().map(|value| &*value.leak()).collect();
         validate_flag(argument, name.clone().leak(), &values).map_err(|reason| invalid(&reason))?;
         let id = argument.get_id().clone();

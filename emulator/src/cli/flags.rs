@@ -36,7 +36,7 @@ fn argument(switch: &'static Switch) -> Arg {
         .long(switch.name)
         .value_name(switch.value_name)
         .help(format!("{} [default: {}]", switch.help, (switch.get)(&Switches::default())))
-        // clap needs static strings, and the command is built only once.
+        // clap needs static strings, and the command is built only at start-up.
         .env(&*variable.leak())
         .hide_env_values(true);
     if switch.values.is_empty() {

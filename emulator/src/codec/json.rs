@@ -34,7 +34,7 @@ impl std::fmt::Display for JsonError {
 
 /// Parses a document. The last of duplicate keys wins.
 ///
-/// Depth is checked first, so no input can overflow the stack here or in later recursion.
+/// Depth is checked first, which bounds the recursion here and in code that walks the value.
 pub(crate) fn parse(text: &str) -> Result<Value, JsonError> {
     if !is_within_depth_limit(text) {
         return Err(JsonError::TooDeep);

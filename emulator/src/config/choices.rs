@@ -100,7 +100,7 @@ choice! {
 choice! {
     /// The defaults that reads return.
     Defaults {
-        /// Schema defaults and documented service defaults.
+        /// Schema defaults, documented service defaults and those of the profile's model facts.
         Full = "full",
         /// Schema defaults only.
         Schema = "schema",
@@ -148,7 +148,7 @@ choice! {
 choice! {
     /// The status of the first event.
     FirstStatus {
-        /// The handler has started.
+        /// The handler has started, unless the `concurrency` limit queues the request.
         InProgress = "IN_PROGRESS",
         /// The handler has not started.
         Pending = "PENDING",

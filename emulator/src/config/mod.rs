@@ -36,17 +36,18 @@ use crate::faults::{Action, Rule, RuleId, Throttling};
 pub struct Options {
     /// The seed for generated values. Defaults to 1.
     pub seed: u64,
-    /// Whether a seed stored in the state directory overrides `seed`. True unless a seed was set explicitly.
+    /// Whether a seed stored in the state directory overrides `seed`. Defaults to true, so clear it when setting
+    /// `seed` directly.
     pub is_seed_kept: bool,
     /// Latency and fault settings. Defaults to [`Profile::test`].
     pub profile: Profile,
     /// Overrides the profile's duration multiplier; 0 disables waiting.
     pub time_scale: Option<f64>,
-    /// The behavior switches, with the profile's values already applied.
+    /// The behavior switches. When setting `profile` directly, apply its values with [`Profile::apply`].
     pub switches: Switches,
     /// The account for access keys that do not identify one. Defaults to 123456789012.
     pub account: String,
-    /// The region for unsigned calls. Defaults to us-east-1.
+    /// The region for calls that do not identify one. Defaults to us-east-1.
     pub region: String,
     /// The time source. Defaults to the system clock.
     pub clock: Clock,
@@ -64,9 +65,9 @@ pub struct Options {
     pub functions: Vec<FunctionRule>,
     /// The TLS certificate and key. If `None`, the emulator serves plain HTTP.
     pub tls: Option<TlsFiles>,
-    /// The bearer token that admin endpoints require, if any.
+    /// The bearer token that admin endpoints other than health checks require, if any.
     pub admin_token: Option<String>,
-    /// Whether admin endpoints return write-only values unmasked. The in-process API always does.
+    /// Whether admin endpoints return write-only values unmasked. Snapshots and the in-process API always do.
     pub secrets_shown: bool,
     /// The address to listen on. Defaults to 127.0.0.1. A non-loopback address requires an admin token or disabled
     /// admin endpoints.

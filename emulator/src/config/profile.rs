@@ -20,7 +20,7 @@ pub struct Profile {
     pub seed: Option<u64>,
     /// The duration multiplier.
     pub time_scale: f64,
-    /// The number of polls required before a request can finish.
+    /// The number of polls that a request waits for, for at most two seconds after its work is done.
     pub looks: u32,
     /// Switch names and values. Later entries win.
     pub switches: Vec<(String, String)>,
@@ -30,7 +30,8 @@ pub struct Profile {
     pub rules: Vec<Rule>,
     /// Lambda function rules, evaluated after those in the options.
     pub functions: Vec<FunctionRule>,
-    /// Recorded service behavior. Its presence also enables the general rules and unique names.
+    /// Recorded service behavior. Its presence also enables general defaults, unique keys and the handler rules that
+    /// are not marked `always`.
     pub(crate) model_facts: Option<Arc<ModelFacts>>,
 }
 

@@ -44,7 +44,7 @@ pub enum ProfileError {
     /// The profile or its facts table is invalid. The message starts with file and line.
     #[error("{0}")]
     Invalid(String),
-    /// The base profile is unknown, or the `extends` chain is cyclic or too long.
+    /// The base of a profile given to [`Profile::parse`] is not built in, or the `extends` chain is cyclic or too long.
     #[error("{file}: {reason}")]
     Extends {
         /// The extending profile.

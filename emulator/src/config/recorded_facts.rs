@@ -12,7 +12,7 @@ use crate::schema::InstancePath;
 /// The table that is built in.
 pub(crate) const EMBEDDED: &str = include_str!("../../data/recorded-facts.tsv");
 
-/// The type name of defaults that hold for every type with the property.
+/// The type name of fallback defaults, for AWS types whose own recordings do not cover the property.
 pub(crate) const ANY_TYPE: &str = "*";
 
 /// Recorded behavior by type name.
@@ -22,7 +22,7 @@ pub(crate) struct ModelFacts(BTreeMap<String, Behavior>);
 /// The recorded behavior of one type.
 #[derive(Debug, Default, PartialEq)]
 pub(crate) struct Behavior {
-    /// In table order: of several additions for one path, the first whose condition holds applies.
+    /// In table order. For each path, the first value and the first `Entries` whose conditions hold apply.
     pub(crate) additions: Vec<ConditionalAddition>,
     /// Top-level properties that the recordings cover, to which no general rule applies.
     pub(crate) covered: BTreeSet<String>,

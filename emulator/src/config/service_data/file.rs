@@ -1,4 +1,4 @@
-//! The format of the files in `data/services/`.
+//! The formats of the files in `data/services/` and of `data/common.yaml`.
 //!
 //! Every type entry cites a public observation in `reason` and, if possible, `link`. Unknown keys are errors.
 

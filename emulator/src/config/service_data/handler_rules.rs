@@ -1,4 +1,4 @@
-//! The format of `data/handlers.yaml`: writes that AWS's handlers reject or ignore although the schema allows them.
+//! The format of `data/handlers.yaml`: behavior of AWS's handlers that the schemas do not describe.
 
 use std::collections::BTreeMap;
 
@@ -20,10 +20,10 @@ pub(crate) struct HandlerRule {
     /// The rule applies to each of these properties.
     #[serde(deserialize_with = "paths")]
     pub(crate) paths: Vec<InstancePath>,
-    /// A pattern that restricts `reject` and `not-found` to some values. Values other than strings are matched as JSON.
+    /// A pattern that restricts `reject`, `not-found` and `contents` to some values. Non-strings are matched as JSON.
     #[serde(default)]
     pub(crate) matching: Option<String>,
-    /// Conditions on other properties, which must all hold.
+    /// Conditions on other properties, which must all hold. `blocks` ignores them.
     #[serde(default)]
     pub(crate) when: Vec<When>,
     pub(crate) then: Action,
@@ -52,7 +52,8 @@ pub(crate) enum Action {
     NotFound,
     /// The property is not in the schema. It stands for contents that only the admin API can see, and blocks a delete.
     Contents { message: String },
-    /// The property identifies a resource of `type`, which cannot be deleted until this one has been gone for a moment.
+    /// The property identifies a resource of `type`, whose delete fails while this one exists, and once more if it is
+    /// attempted shortly after this one's delete.
     Blocks { r#type: String, message: String },
 }
 

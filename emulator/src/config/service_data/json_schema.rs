@@ -1,4 +1,4 @@
-//! JSON schemas of the types that have custom deserializers.
+//! JSON schemas of `Template` and `Detail`, which have custom deserializers.
 
 use std::borrow::Cow;
 
