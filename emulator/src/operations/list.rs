@@ -17,7 +17,7 @@ use crate::model::read;
 use crate::schema::validate::Validator;
 use crate::schema::{Handler, ResourceType};
 
-/// The number of resources scanned per transaction.
+/// The maximum number of resources scanned per transaction.
 const SCAN_BATCH_SIZE: usize = 200;
 
 pub(super) fn list(call: &Call<'_>, members: &Members<'_>) -> Result<Value, ApiError> {
@@ -28,7 +28,7 @@ pub(super) fn list(call: &Call<'_>, members: &Members<'_>) -> Result<Value, ApiE
         return Err(error);
     }
     let table = core.table_key(call.scope, &resource.name);
-    let filters = readable(&resource, inputs(core, &resource, members.optional("ResourceModel"))?);
+    let filters = effective_filters(&resource, inputs(core, &resource, members.optional("ResourceModel"))?);
     let list_key = index_keys::list_key(&resource, &filters);
     let filter = Value::Object(filters.clone()).to_string();
     let paginator = Paginator { operation: call.operation, type_name: &resource.name, filter: &filter };
@@ -109,8 +109,8 @@ fn is_required(resource: &ResourceType, name: &str) -> bool {
     json::strings(resource.list_schema().and_then(|schema| schema.get("required"))).any(|required| required == name)
 }
 
-/// Drops optional write-only inputs, since filtering by them would let a caller guess their values.
-fn readable(resource: &ResourceType, filters: Map<String, Value>) -> Map<String, Value> {
+/// Drops optional inputs that are null or write-only. Filtering by the latter would let a caller guess their values.
+fn effective_filters(resource: &ResourceType, filters: Map<String, Value>) -> Map<String, Value> {
     let (mut retained, mut others) = (Map::new(), Map::new());
     for (name, value) in filters {
         if is_required(resource, &name) {
@@ -186,7 +186,7 @@ mod tests {
             (json!({"Other": 1}), json!({"Other": 1})),
         ] {
             let filters = given.as_object().cloned().unwrap_or_default();
-            assert_eq!(Value::Object(readable(&resource, filters)), expected, "{given}");
+            assert_eq!(Value::Object(effective_filters(&resource, filters)), expected, "{given}");
         }
         assert!(is_write_only(&resource, "Login") && !is_write_only(&resource, "Name"));
     }

@@ -51,7 +51,7 @@ pub(crate) fn prepare(
     prepared
 }
 
-/// Adds the values that the service generates, and those that the profile's model facts call for.
+/// Adds the values that the service generates and, with full defaults, those that the profile's model facts call for.
 pub(crate) fn complete(
     core: &Core,
     resource: &ResourceType,
@@ -70,7 +70,8 @@ pub(crate) fn complete(
     }
 }
 
-/// Adds the defaults that do not conflict with the caller's input.
+/// Adds the schema's defaults, or none of them if the result is invalid. With full defaults, also adds those from
+/// service data that keep the model valid.
 fn add_defaults(core: &Core, resource: &ResourceType, validator: &Validator<'_>, model: &mut Value) {
     let choice = core.options.switches.defaults;
     if choice == Defaults::Off {

@@ -1,4 +1,5 @@
-//! UpdateResource. The patch applies to the readable model, so write-only values are lost unless they are resent.
+//! UpdateResource. The patch applies to the readable model, so by default write-only values are lost unless they are
+//! resent.
 
 use serde_json::Value;
 
@@ -84,7 +85,7 @@ struct Patched {
     rejection: Option<HandlerError>,
 }
 
-/// Patches and validates the readable model of a resource.
+/// Patches and validates the readable model of a resource, and builds the model to store.
 fn patched(
     call: &Call<'_>,
     resource: &ResourceType,
@@ -129,7 +130,7 @@ fn patched(
     crate::model::synthesize::refresh(resource, &core.patterns, &context, &mut model);
     let updated = core.record(resource, &model).map_err(ApiError::validation)?;
     if updated.identifier != found.identifier {
-        // Published schemas prevent this: their identifier parts are read-only or create-only.
+        // Reachable because some schemas have identifier parts that are neither read-only nor create-only.
         return Err(ApiError::new(
             Code::NotUpdatable,
             format!("Invalid patch update: the identifier of {} cannot be updated", found.identifier),
@@ -150,7 +151,7 @@ fn restore_write_only(resource: &ResourceType, stored: &Value, patched: &mut Val
     }
 }
 
-/// Returns the handler's error for an update that passed validation, if any.
+/// Returns the handler's error for invalid tags or a rejected change to a conditional property, if any.
 fn rejection(
     facts: &TypeFacts,
     mode: Conditional,

@@ -18,12 +18,12 @@ pub enum SchemaSource {
     /// The schemas embedded at build time.
     #[default]
     Embedded,
-    /// A directory (searched recursively), a `.zip` archive, a `.json` file or a bundle from `make generate`. File
-    /// names are ignored, and defining a type twice is an error.
+    /// A directory (searched recursively), a `.zip` archive, a `.json` file or a bundle from `make generate`. A
+    /// type is named by its `typeName`, not by its file, and defining it twice is an error.
     Path(PathBuf),
     /// Schema documents as strings.
     Texts(Vec<String>),
-    /// Several sources. Types in later ones override earlier ones.
+    /// Several sources, none of them layered. Types in later ones override earlier ones.
     Layers(Vec<SchemaSource>),
 }
 
@@ -64,7 +64,7 @@ enum Origin {
 pub(crate) struct Library {
     entries: BTreeMap<String, Entry>,
     bundles: Vec<(PathBuf, Cow<'static, [u8]>)>,
-    /// Files that are not resource schemas, with the reason.
+    /// Files that are unreadable, too large or not resource schemas, with the reason.
     skipped: Vec<(String, String)>,
     /// Types overridden by a later source.
     replaced: Vec<String>,
@@ -116,7 +116,7 @@ impl Library {
         parsed.clone().ok()
     }
 
-    /// Parses a type without caching it. Errors start with the file name.
+    /// Parses a type without caching it. Parse errors start with the file name.
     pub(crate) fn read(&self, type_name: &str) -> Result<ResourceType, String> {
         let entry = self.entries.get(type_name).ok_or("unknown resource type")?;
         let (location, text) = match &entry.origin {

@@ -14,7 +14,7 @@ pub(crate) struct Patterns {
 }
 
 impl Patterns {
-    /// Searches for a pattern in `text`. Returns true if it does not compile or exceeds the work limit.
+    /// Searches for a pattern in `text`. Returns true if it does not compile or exceeds a size or work limit.
     pub(crate) fn is_found(&self, pattern: &str, text: &str) -> bool {
         let Some(compiled) = self.get(pattern) else { return true };
         compiled.is_found(text).unwrap_or_else(|| {
@@ -37,7 +37,7 @@ impl Patterns {
         result
     }
 
-    /// Returns the number of searches that exceeded the work limit.
+    /// Returns the number of searches that exceeded a size or work limit.
     pub(crate) fn aborted(&self) -> u64 {
         self.aborted.load(Ordering::Relaxed)
     }

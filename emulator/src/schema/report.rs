@@ -29,15 +29,15 @@ pub struct TypeReport {
     pub identifier: Vec<String>,
     /// Property pointers and references that are malformed or do not resolve.
     pub pointer_problems: Vec<String>,
-    /// The number of patterns.
+    /// The number of `pattern` keywords.
     pub patterns: usize,
-    /// Patterns that do not compile and are therefore not enforced.
+    /// `pattern` keywords that do not compile and are therefore not enforced.
     pub pattern_problems: Vec<String>,
     /// The number of property transforms.
     pub transforms: usize,
     /// Transforms that do not parse and are therefore not applied.
     pub transform_problems: Vec<String>,
-    /// Problems that make the type unusable.
+    /// Problems with the schema as a whole, such as a parse error or a missing primary identifier.
     pub problems: Vec<String>,
 }
 
@@ -133,7 +133,7 @@ fn problem(resource: &ResourceType, list: &str, pointer: &str) -> Option<String>
     }
 }
 
-/// Checks all patterns and references. The parser's depth limit bounds the recursion.
+/// Checks the `pattern` and `$ref` keywords. The parser's depth limit bounds the recursion.
 fn walk(resource: &ResourceType, value: &Value, at: &mut String, report: &mut TypeReport) {
     let length = at.len();
     match value {

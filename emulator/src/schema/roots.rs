@@ -30,7 +30,7 @@ pub(super) struct Root {
     pub(super) bundled: Vec<String>,
     /// File name and content by type.
     pub(super) files: BTreeMap<String, (String, Box<str>)>,
-    /// Files that are not resource schemas, with the reason.
+    /// Files that are unreadable, too large or not resource schemas, with the reason.
     pub(super) skipped: Vec<(String, String)>,
 }
 

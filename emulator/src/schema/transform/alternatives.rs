@@ -10,7 +10,7 @@ use super::parser::parse;
 #[derive(Debug)]
 pub(super) struct Alternative {
     expression: Expression,
-    /// Whether the result is a pattern for the stored value rather than the value itself.
+    /// Whether a string result is a pattern for the stored value rather than the value itself. Guessed from literals.
     pub(super) is_pattern: bool,
 }
 
@@ -24,6 +24,7 @@ pub(super) struct Context<'c> {
 /// The result of evaluating an alternative.
 #[derive(Debug, Clone, PartialEq)]
 pub(super) enum Candidate {
+    /// The result is undefined, null or built from missing parts.
     Undefined,
     Value(Value),
     /// A regular expression that the whole stored value matches.

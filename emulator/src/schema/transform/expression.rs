@@ -60,7 +60,7 @@ pub(super) enum Operator {
 }
 
 impl Expression {
-    /// Collects the fields that the expression reads from its input.
+    /// Collects the fields that the expression reads from its input. Misses some, such as `Name` in `$.Name`.
     pub(super) fn input_fields<'e>(&'e self, names: &mut Vec<&'e str>) {
         match self {
             Expression::Name(name) => names.push(name),
@@ -93,7 +93,7 @@ impl Expression {
         }
     }
 
-    /// Collects the string literals that can appear in the result.
+    /// Collects string literals that can appear in the result. Misses some, such as those passed through variables.
     pub(super) fn literals<'e>(&'e self, strings: &mut Vec<&'e str>) {
         match self {
             Expression::String(text) => strings.push(text),

@@ -3,8 +3,9 @@
 //! A transform is a list of JSONata expressions separated by `$OR`. The seed selects one valid result to store.
 //! Identifiers, write-only and read-only properties are never transformed.
 //!
-//! The interpreter covers the subset of JSONata that the schemas use; anything else appears in the schema report. It is
-//! deliberately independent of the library that the provider uses, so that each checks the other.
+//! The interpreter covers the subset of JSONata that the schemas use. Unsupported syntax appears in the schema report,
+//! but an unknown function fails only when it is called. The interpreter is deliberately independent of the library
+//! that the provider uses, so that each checks the other.
 
 mod alternatives;
 mod complete;
@@ -67,7 +68,8 @@ impl Transforms {
             .filter_map(|entry| Some((entry.path.pointer(), entry.alternatives.as_ref().err()?.as_str())))
     }
 
-    /// Transforms the values that differ from `before` and returns the number of failed evaluations.
+    /// Transforms the values that `before` does not have at the same path. Returns the number of failures: values for
+    /// which an alternative failed and no other gave a valid result.
     ///
     /// A failure leaves the value unchanged and does not disable the transform, so one caller's input cannot affect
     /// another's result.

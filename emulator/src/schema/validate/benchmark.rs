@@ -1,5 +1,5 @@
-//! Validates a minimal state of every type. With `EMULATOR_FIGURES` set (`make emulator-types`), also prints time and
-//! memory use.
+//! Validates a minimal state of every type with a create handler. With `EMULATOR_FIGURES` set (`make emulator-types`),
+//! also prints time and memory use.
 
 #![allow(
     clippy::unwrap_used,

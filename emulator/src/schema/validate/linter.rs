@@ -1,4 +1,4 @@
-//! cfn-lint's schema keywords, which AWS ignores. They are enforced only with `linter-keywords`.
+//! cfn-lint's keywords for objects, which AWS ignores. They are enforced only with `linter-keywords`.
 
 use serde_json::{Map, Value};
 

@@ -1,8 +1,8 @@
-//! Validates models with the same verdicts and messages as Cloud Control.
+//! Validates models, imitating Cloud Control's verdicts and messages.
 //!
 //! AWS uses the Java library everit (draft 7, strict types): it collects all violations, patterns are unanchored, `5.0`
 //! is not an integer and unknown formats are ignored. Clients match on its messages. Translating a general validator's
-//! errors would take more code than implementing the few keywords in use.
+//! errors would take more code than implementing the keywords. `propertyNames` and `additionalItems` are not checked.
 
 #[cfg(test)]
 mod benchmark;
@@ -32,7 +32,7 @@ pub(crate) struct Validator<'t> {
     patterns: &'t Patterns,
     /// Whether required read-only properties may be absent.
     exempts_read_only: bool,
-    /// Whether this is the subschema of `if` or `not`, where ignoring a keyword would reject valid models.
+    /// Whether this is within `if` or `not`, where ignoring `enumCaseInsensitive` would reject valid models.
     is_condition: bool,
 }
 
@@ -61,6 +61,7 @@ impl<'t> Validator<'t> {
     }
 
     /// Validates a document against a schema that may reference this type's schema, and returns any violations.
+    /// Unlike in a model, required read-only properties must be present.
     pub(crate) fn against(&self, schema: &Value, document: &Value) -> Option<String> {
         let mut violations = Violations::default();
         let strict = Validator { exempts_read_only: false, ..*self };
@@ -74,7 +75,7 @@ impl<'t> Validator<'t> {
         violations.is_empty()
     }
 
-    /// Adds every violation of `value` against `schema`.
+    /// Adds the violations of `value` against `schema`.
     fn check(
         &self,
         schema: &Value,

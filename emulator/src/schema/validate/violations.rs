@@ -56,7 +56,8 @@ const KEYWORD_BY_MESSAGE: [(&str, &str); 17] = [
     ("failed validation constraint for keyword [", "other"),
 ];
 
-/// Returns the violated keywords in a validation message; empty for other messages.
+/// Returns the violated keywords in a validation message, with `other` for those that are not tracked separately.
+/// Empty for any other kind of message.
 pub(crate) fn keywords(message: &str) -> Vec<&'static str> {
     let Some((_, lines)) = message.split_once("Model validation failed (") else { return Vec::new() };
     let keyword = |line: &str| {

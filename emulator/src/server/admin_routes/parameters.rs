@@ -1,4 +1,5 @@
-//! Validates the parameters of admin requests. Unknown ones are rejected, so a typo never widens a request.
+//! Validates the parameters of admin requests. Unknown query keys are rejected, so that a misspelled filter does not
+//! widen a request.
 
 use super::{form, invalid};
 use crate::admin::AdminError;

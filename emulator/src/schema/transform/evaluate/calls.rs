@@ -48,7 +48,7 @@ impl<'e> Evaluation<'e> {
         self.apply(&callee, &given, input)
     }
 
-    /// Applies a function, ignoring extra arguments.
+    /// Applies a function, ignoring extra arguments. A built-in function gets only the first.
     pub(in crate::schema::transform) fn apply(
         &self,
         function: &Operand<'e>,

@@ -6,7 +6,7 @@ use super::Arguments;
 use crate::schema::transform::operand::{Evaluated, Operand, number};
 use crate::schema::transform::regex::{Match, Regex};
 
-/// The maximum number of matches per call, unless `$match` or `$replace` is given a limit.
+/// The default limit of `$match` and `$replace`, and the maximum number of regular expression matches in `$split`.
 const MAX_MATCHES: usize = 10_000;
 
 /// Calls a string function. `regex` is its second argument if that is a regular expression.

@@ -8,7 +8,7 @@ const MAX_PROGRAM_LENGTH: usize = 4_096;
 const MAX_DEPTH: usize = 32;
 
 impl Regex {
-    /// Compiles a pattern. Backreferences, lookbehind, named groups and word boundaries are unsupported.
+    /// Compiles a pattern. Unsupported syntax includes backreferences, lookbehind, named groups, `\b` and `\u`.
     pub(in crate::schema::transform) fn parse(pattern: &str) -> Result<Regex, String> {
         let mut reader = Reader { characters: pattern.chars().collect(), at: 0, groups: 0, depth: 0, pattern };
         let mut program = reader.alternatives()?;
