@@ -5,7 +5,7 @@ use std::path::PathBuf;
 
 use serde::Serialize;
 
-/// An error from starting or stopping an emulator.
+/// An error from starting or stopping an emulator, or from loading schemas.
 #[derive(Debug, thiserror::Error)]
 pub enum EmulatorError {
     /// Not returned: every build embeds schemas. The variant is part of the released API.
@@ -55,7 +55,7 @@ pub enum EmulatorError {
         /// The cause.
         reason: String,
     },
-    /// A write to the state directory failed. The affected calls received an error.
+    /// A write to the state directory failed.
     #[error("failed to persist state: {reason}")]
     Unkept {
         /// The storage error.
@@ -70,7 +70,7 @@ pub enum EmulatorError {
         #[source]
         source: std::io::Error,
     },
-    /// The server threads could not be started.
+    /// The runtime, server thread or signal handlers could not be set up.
     #[error("cannot start the server: {source}")]
     Runtime {
         /// The operating system error.

@@ -1,4 +1,4 @@
-//! Parsers for switch values.
+//! Parsers for the values of switches and options.
 
 use std::fmt;
 use std::time::Duration;

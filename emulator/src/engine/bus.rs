@@ -18,7 +18,7 @@ const MAX_QUEUED_CHANGES: usize = 10_000;
 pub enum ResourceChange {
     /// The resource was created.
     Created,
-    /// The resource's model changed.
+    /// The resource was stored again, possibly with the same model.
     Updated,
     /// The resource was deleted.
     Deleted,
@@ -28,7 +28,7 @@ pub enum ResourceChange {
 #[derive(Debug, Clone, PartialEq)]
 #[non_exhaustive]
 pub enum Change {
-    /// A resource was created, updated or deleted.
+    /// A resource was created, updated or deleted. Not published for the resources that a snapshot adds.
     Resource {
         /// The time on the emulator's clock.
         at: SystemTime,
@@ -77,7 +77,7 @@ pub enum Change {
         /// A description of the affected call.
         subject: String,
     },
-    /// A call was handled.
+    /// A Cloud Control call was handled.
     Call {
         /// The id of its log entry.
         id: u64,
@@ -86,7 +86,7 @@ pub enum Change {
         /// The HTTP status.
         status: u16,
     },
-    /// The state was reset.
+    /// Never published: a reset appears as the deletion of each resource.
     Reset {
         /// Account and region, `None` for all.
         scope: Option<(String, String)>,

@@ -1,7 +1,7 @@
 //! Looks up service-specific behavior in the embedded `data/` files.
 //!
-//! `data/services/` describes generated values and `data/forms/` describes defaults and normalization. Each has one
-//! file per namespace, parsed on first use.
+//! `data/services/` describes generated values and other behavior, and `data/forms/` adds defaults and normalization.
+//! Each has one file per namespace, parsed on first use.
 
 pub(crate) mod file;
 pub(crate) mod forms;
@@ -88,7 +88,7 @@ impl ServiceData {
         }))
     }
 
-    /// Returns the defaults that the documentation states but the schema does not.
+    /// Returns a type's defaults from `data/documented-defaults.tsv`. Its other defaults are in `for_type`.
     pub(crate) fn documented_defaults(&self, type_name: &str) -> Arc<[DefaultRule]> {
         let documented = self.documented.get_or_init(forms::documented_defaults);
         documented.get(type_name).cloned().unwrap_or_default()
@@ -156,7 +156,7 @@ impl ServiceData {
         type_rule.or_else(|| self.known(parts(type_name)?.0)?.values.get(path.short_name()))
     }
 
-    /// Finds the template that all services use for a property name.
+    /// Finds the fallback template for a property name in `common.yaml`.
     pub(crate) fn common_rule(&self, name: &str) -> Option<&ValueRule> {
         self.common.values.get(name)
     }

@@ -1,10 +1,10 @@
-//! Validates value templates. `model::synthesize::placeholders` expands them.
+//! Checks the syntax of value templates. `model::synthesize::placeholders` expands them.
 
 use std::fmt;
 
 use serde::{Deserialize, Deserializer};
 
-/// A string whose `{placeholders}` have been validated.
+/// A string whose `{placeholders}` are well formed. The names in them may not resolve.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Template(Box<str>);
 
@@ -28,7 +28,7 @@ impl Template {
 
 /// The alphabets of random placeholders.
 const ALPHABETS: [&str; 5] = ["hex", "upperhex", "lower", "upper", "digits"];
-/// Placeholder functions, written as `{function:argument}`.
+/// The placeholder functions whose argument is a single name, written as `{function:name}`.
 const FUNCTIONS: [&str; 8] = ["ref", "last", "second", "lowered", "dashed", "count", "table", "zone-id"];
 
 fn check(placeholder: &str) -> Result<(), String> {

@@ -13,7 +13,7 @@ use super::choices::{
 use super::deny::Denial;
 use super::values::Throttle;
 
-/// Switches that select among behaviors seen on AWS.
+/// Switches that control the emulator's behavior.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Switches {
     /// Enforces requiredXor, requiredOr, dependentRequired and dependentExcluded. Off by default.
@@ -42,7 +42,7 @@ pub struct Switches {
     pub delete_missing: ConflictReporting,
     /// The defaults that reads return.
     pub defaults: Defaults,
-    /// Applies property transforms and service normalization. On by default.
+    /// Applies property transforms and service normalization. On by default. Identifiers are normalized either way.
     pub transforms: bool,
     /// Reorders unordered arrays. Off by default.
     pub reorder: bool,
@@ -60,15 +60,15 @@ pub struct Switches {
     pub refs: References,
     /// The default page size of ListResources. Defaults to 50.
     pub page_size: usize,
-    /// Uses `MaxResults` as the page size. On by default.
+    /// Uses `MaxResults` as the page size of ListResources. On by default.
     pub honour_max_results: bool,
-    /// The status of the first event.
+    /// The status of the first event. A request over the concurrency limit is PENDING regardless.
     pub first_status: FirstStatus,
     /// The maximum number of running requests per account and region. Defaults to 32.
     pub concurrency: usize,
     /// The `RetryAfter` field of events.
     pub retry_after: RetryAfter,
-    /// The probability that a cancelled create leaves a partial resource. Defaults to 0.
+    /// The probability that a create cancelled while running leaves a partial resource. Defaults to 0.
     pub cancel_leaves: f64,
     /// The level of signature checking.
     pub auth: Auth,
@@ -80,7 +80,7 @@ pub struct Switches {
     pub throttle: Option<Throttle>,
     /// The durability of the state directory. Defaults to `os` for the test profile, otherwise `fsync`.
     pub durability: Option<Durability>,
-    /// Treats every S3 bucket as existing. Off by default.
+    /// Treats every bucket as existing in S3 calls. Off by default.
     pub s3_auto_bucket: bool,
 }
 

@@ -13,7 +13,7 @@ use crate::config::values::{Throttle, count, fraction, minutes, on_off, one_of, 
 /// The definition of a switch.
 #[derive(Debug)]
 pub struct Switch {
-    /// The flag without dashes.
+    /// The flag without the leading dashes.
     pub name: &'static str,
     /// The allowed values; empty if they are not enumerated.
     pub values: &'static [&'static str],

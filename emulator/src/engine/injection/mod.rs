@@ -1,7 +1,7 @@
 //! Applies fault rules to calls.
 //!
-//! Rules are evaluated inside the transaction of the call, so their counters are persisted with the state. Random
-//! values derive from the content of the call, so a run is reproducible however its calls interleave.
+//! Rules are evaluated inside transactions, so their counters are persisted with the state. Random values derive from
+//! the content of the call, so they do not depend on how different calls interleave.
 
 mod call_errors;
 mod connection;
@@ -32,7 +32,7 @@ pub(crate) struct Subject<'a> {
     pub(crate) scope: &'a Scope,
     /// The primary identifier if known, otherwise the identifier in the request.
     pub(crate) identifier: Option<&'a str>,
-    /// A digest of the call's content, including its desired state, patch, list inputs or token.
+    /// A digest of the call's content, including its desired state, patch, list inputs or request token.
     pub(crate) digest: Digest,
     pub(crate) now: SystemTime,
 }

@@ -10,7 +10,7 @@ use crate::faults::stage::Stage;
 use crate::model::read;
 use crate::schema::{InstancePath, ResourceType};
 
-/// Evaluates the rules for a resource that a get or list is about to return.
+/// Applies the read lag of a resource that a get or list has found, or else evaluates the read rules.
 pub(crate) fn read_fault(txn: &mut Txn<'_>, subject: &Subject<'_>, resource: &Resource) -> ReadFault {
     if let Some(read_fault) = apply_read_lag(txn, subject, resource) {
         return read_fault;

@@ -1,7 +1,7 @@
 //! Tracks the active fault rules and decides which of them fire on a call.
 //!
 //! A probabilistic decision depends only on the seed, the rule, the call's content and how often that content has
-//! occurred. A program therefore sees the same faults however its calls interleave.
+//! occurred. Per-rule counts, time windows and rates also depend on the order or timing of calls.
 
 use std::collections::HashMap;
 
@@ -38,7 +38,7 @@ pub(crate) struct Rules {
 pub(crate) struct ActiveRule {
     pub(crate) id: RuleId,
     pub(crate) rule: Rule,
-    /// Whether the rule comes from the profile rather than the admin API.
+    /// Whether the rule comes from the profile or other start-up options rather than the admin API.
     pub(crate) is_of_profile: bool,
     /// The time at which the rule was added, in milliseconds.
     since: u64,
@@ -87,8 +87,8 @@ impl Rules {
         before - self.list.len()
     }
 
-    /// Replaces the profile's rules, which precede all others. An unchanged rule keeps its counters, and any other rule
-    /// with one of their ids is removed.
+    /// Replaces the rules from the profile and other start-up options, which precede all others. An unchanged rule
+    /// keeps its counters, and any other rule with one of their ids is removed.
     pub(crate) fn set_profile_rules(&mut self, wanted: Vec<(RuleId, Rule)>, now: u64) {
         let mut known = std::mem::take(&mut self.list);
         for (id, rule) in wanted {

@@ -71,7 +71,8 @@ pub(crate) fn release(txn: &mut Txn<'_>, token: Token) {
     txn.change_at(token, |request| request.plan.stuck = false);
 }
 
-/// Finishes a request now, successfully or with the given failure. A pending cancellation completes instead.
+/// Finishes a request now, with the given failure or else by applying its effect, which can still fail. A pending
+/// cancellation completes instead.
 pub(crate) fn complete(txn: &mut Txn<'_>, token: Token, failure: Option<(HandlerErrorCode, Option<String>)>) {
     let now = txn.now_ms();
     txn.change_at(token, |request| {

@@ -12,6 +12,8 @@ use crate::entropy::Entropy;
 use crate::schema::{InstancePath, ResourceType};
 
 /// Drops the given properties from an effect: a create omits them and an update keeps their old values.
+///
+/// Old values inside arrays or under `*` are removed rather than kept.
 pub(super) fn without(core: &Core, table: &TableKey, effect: Effect, paths: &[String]) -> Effect {
     let paths: Vec<InstancePath> = paths.iter().filter_map(|pointer| InstancePath::parse(pointer)).collect();
     match effect {
@@ -37,9 +39,9 @@ pub(super) fn without(core: &Core, table: &TableKey, effect: Effect, paths: &[St
     }
 }
 
-/// Reduces an effect to a fraction of its top-level properties, selected by the token.
+/// Reduces an effect to a fraction of the top-level properties that it changes, selected by the token.
 ///
-/// A create always includes identifiers and read-only properties. Returns `None` for a delete.
+/// A create always includes identifiers and top-level read-only properties. Returns `None` for a delete.
 pub(super) fn part(
     core: &Core,
     table: &TableKey,

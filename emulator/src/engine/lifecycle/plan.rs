@@ -105,7 +105,7 @@ pub(crate) struct Plan {
     /// The read lag of the resource that the request stores.
     #[serde(rename = "haunt")]
     pub(crate) read_lag: Option<ReadLag>,
-    /// Whether events include only the identifier.
+    /// Whether the model in the SUCCESS event includes only the identifier.
     #[serde(default)]
     pub(crate) is_sparse: bool,
     /// The fault rules that modified this plan.
@@ -162,7 +162,7 @@ pub(crate) struct HookRun {
     pub(crate) message: Option<String>,
 }
 
-/// Plans a request, which succeeds unless its handler rejects it.
+/// Plans a request to succeed unless the submission has a rejection. Applying its effect can still fail.
 pub(crate) fn plan(core: &Core, submission: &Submission<'_>) -> Plan {
     let entropy = submission.entropy(core.options.seed);
     let timing = latency::timing(core, submission, entropy.within("duration"));

@@ -1,4 +1,6 @@
 //! Rejects a create or update whose unique key (see `data/unique.yaml`) belongs to another resource.
+//!
+//! Records have a unique key only if the profile has model facts.
 
 use crate::engine::store::{NewResource, TableKey, Txn};
 

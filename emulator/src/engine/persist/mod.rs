@@ -1,7 +1,7 @@
 //! Persists state as key-value records.
 //!
-//! Calls are served from memory; a [`Backend`] is read only at start-up. A response is held back until everything that
-//! its call read or wrote is durable ([`RequiredVersion`]).
+//! Calls are served from memory; a [`Backend`] is read only at start-up. A response is held back until the version
+//! that its call depends on is committed ([`RequiredVersion`]).
 
 mod disk;
 #[cfg(test)]
@@ -18,7 +18,7 @@ use tokio::sync::watch;
 pub(crate) use self::disk::DiskBackend;
 use crate::engine::store::RequiredVersion;
 
-/// Mutating calls are throttled while more versions than this await a commit.
+/// Mutating Cloud Control calls are throttled while more versions than this await a commit.
 pub(crate) const MAX_BACKLOG: u64 = 10_000;
 
 /// The kinds of records.
@@ -92,7 +92,7 @@ pub(crate) enum PersistError {
     #[error("the record {key} of {table} cannot be read: {reason}")]
     Record {
         table: &'static str,
-        /// The key, with unprintable bytes replaced.
+        /// The key, with NUL bytes and invalid UTF-8 replaced.
         key: String,
         reason: String,
     },
@@ -100,7 +100,7 @@ pub(crate) enum PersistError {
     #[error("{path} {reason}", path = path.display())]
     StateDirectory {
         path: std::path::PathBuf,
-        /// The rest of a sentence that starts with the path.
+        /// Printed after the path.
         reason: String,
     },
     #[error("{0}")]
@@ -119,7 +119,7 @@ fn catch_corruption<T>(work: impl FnOnce() -> T) -> Result<T, PersistError> {
 /// The progress of commits.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Durable {
-    /// The newest durable version.
+    /// The newest committed version. With durability `none`, it may not be on disk yet.
     pub(crate) version: u64,
     /// The error that permanently stopped commits, if any.
     pub(crate) failed: Option<Arc<str>>,

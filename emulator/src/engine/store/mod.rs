@@ -1,4 +1,4 @@
-//! The in-memory store of resources, requests, client tokens and counters. All access goes through [`Txn`].
+//! The in-memory store of resources, requests, client tokens and counters. Calls access it through [`Txn`].
 
 pub(crate) mod record;
 pub(crate) mod request;
@@ -38,9 +38,9 @@ pub(crate) struct RequiredVersion(pub(crate) u64);
 pub enum Cause {
     /// An accepted request.
     Request(Token),
-    /// The admin API.
+    /// The admin API, including the reset that precedes an import.
     Admin,
-    /// A snapshot.
+    /// Never published: the resources that a snapshot adds produce no changes.
     Import,
     /// A companion service.
     Service,

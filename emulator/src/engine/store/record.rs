@@ -1,4 +1,4 @@
-//! Encodes and restores persisted records: JSON values under sortable keys.
+//! Encodes and restores persisted records. Blobs and metadata strings are stored verbatim, other values as JSON.
 //!
 //! A resource's key is its NUL-terminated account, region and type, followed by an eight-byte sequence number. Requests
 //! are keyed by token, and client tokens by account, region and token.
@@ -23,7 +23,7 @@ pub(super) enum Key {
     Rules,
     /// The counters of a rule.
     RuleCount(RuleId),
-    /// The number of times that rules have seen a call's content.
+    /// A counter in `Rules::seen`.
     Seen(Digest),
     Blob(Table, Box<str>),
 }
@@ -34,7 +34,7 @@ pub(super) const COUNTERS: &str = "counters";
 /// The key prefix of rule counters.
 const COUNT: &str = "count/";
 
-/// The key prefix of call content counters.
+/// The key prefix of the counters in `Rules::seen`.
 const SEEN: &str = "seen/";
 
 /// Encodes the current value of a record, or a delete if it no longer exists.

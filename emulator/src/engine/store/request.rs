@@ -96,7 +96,7 @@ pub(crate) struct Request {
     pub(crate) started: Option<u64>,
     /// The time of the last transition.
     pub(crate) event_time: u64,
-    /// The time at which a cancellation completes.
+    /// The earliest time at which a cancellation completes.
     pub(crate) cancel_at: Option<u64>,
     /// The number of polls so far. Not persisted, so it starts at zero after a restart.
     #[serde(skip)]

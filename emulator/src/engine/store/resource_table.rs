@@ -13,7 +13,7 @@ pub(crate) struct ResourceTable {
     by_additional: HashMap<(u8, Digest), u64>,
     /// Used only for types whose list handler has required inputs.
     by_list_key: HashMap<Digest, BTreeSet<u64>>,
-    /// The version of the last removal, on which every not-found result depends.
+    /// The version of the last removal, on which lists and failed lookups depend.
     pub(super) last_removal: u64,
 }
 

@@ -1,4 +1,4 @@
-//! The mutable state of an emulator, accessed only through [`Txn`](super::Txn).
+//! The mutable state of an emulator, accessed after start-up only through [`Txn`](super::Txn).
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet, VecDeque};
 use std::time::Duration;
@@ -23,7 +23,7 @@ pub(crate) struct State {
     pub(super) requests: HashMap<Token, Box<Request>>,
     /// Requests in the order of acceptance.
     pub(super) order: BTreeMap<u64, Token>,
-    /// Unfinished requests by the time of their next transition.
+    /// Unfinished requests by the time of their next transition, if one is scheduled.
     pub(super) due: BTreeSet<(u64, Token)>,
     /// The request that locks each resource.
     pub(super) busy: HashMap<(TableKey, Digest), Token>,
@@ -37,7 +37,7 @@ pub(crate) struct State {
     /// Counters by content digest: of accepted requests, drift creates, STS sessions and `blocks` references.
     pub(super) occurrences: HashMap<Digest, u64>,
     pub(super) rules: Rules,
-    /// The data of companion services.
+    /// The data of companion services, and type configurations.
     pub(super) blobs: HashMap<Table, BTreeMap<Box<str>, Vec<u8>>>,
     /// Metadata such as the seed and clock offset.
     pub(super) meta: BTreeMap<Box<str>, String>,

@@ -1,4 +1,4 @@
-//! Transactional access to client tokens, occurrence counts, fault rules, metadata and companion service data.
+//! Transactional access to client tokens, occurrence counts, fault rules, metadata and blobs.
 
 use super::Txn;
 use crate::api::scope::Scope;
@@ -44,7 +44,7 @@ impl Txn<'_> {
         self.touch(|| Key::Rules);
     }
 
-    /// Increments and returns the number of times that rules have seen a call's content.
+    /// Increments and returns a counter in `Rules::seen`.
     pub(crate) fn count_subject(&mut self, key: Digest) -> u64 {
         self.write();
         let seen = self.state.rules.seen.entry(key).or_default();
@@ -63,29 +63,29 @@ impl Txn<'_> {
         self.touch(|| Key::RuleCount(id.clone()));
     }
 
-    /// Data of a companion service.
+    /// Returns a blob: data of a companion service, or a type configuration.
     pub(crate) fn blob(&self, table: Table, key: &str) -> Option<&[u8]> {
         self.state.blobs.get(&table)?.get(key).map(Vec::as_slice)
     }
 
-    /// The data of a companion service whose keys begin with `prefix`, in order of key.
+    /// The blobs whose keys begin with `prefix`, in order of key.
     pub(crate) fn blobs<'t>(&'t self, table: Table, prefix: &'t str) -> impl Iterator<Item = (&'t str, &'t [u8])> {
         self.blobs_from(table, prefix).take_while(move |(key, _)| key.starts_with(prefix))
     }
 
-    /// The data of a companion service in key order, starting at the key `first`.
+    /// The blobs in key order, starting at the key `first`.
     pub(crate) fn blobs_from<'t>(&'t self, table: Table, first: &'t str) -> impl Iterator<Item = (&'t str, &'t [u8])> {
         let blobs = self.state.blobs.get(&table).into_iter().flat_map(move |blobs| blobs.range(Box::from(first)..));
         blobs.map(|(key, value)| (&**key, value.as_slice()))
     }
 
-    /// Removes the data of a companion service whose keys begin with `prefix`.
+    /// Removes the blobs whose keys begin with `prefix`.
     pub(crate) fn remove_blobs(&mut self, table: Table, prefix: &str) {
         let keys: Vec<String> = self.blobs(table, prefix).map(|(key, _)| key.to_owned()).collect();
         keys.iter().for_each(|key| self.put_blob(table, key, None));
     }
 
-    /// Sets data of a companion service, or removes it.
+    /// Sets a blob, or removes it.
     pub(crate) fn put_blob(&mut self, table: Table, key: &str, value: Option<Vec<u8>>) {
         self.write();
         let blobs = self.state.blobs.entry(table).or_default();

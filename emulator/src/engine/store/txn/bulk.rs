@@ -21,7 +21,7 @@ impl Txn<'_> {
         self.state.occurrences.iter().map(|(key, count)| (*key, *count))
     }
 
-    /// Inserts a resource, preserving its timestamps.
+    /// Inserts a resource, preserving its timestamps. Subscribers are not notified.
     pub(crate) fn import_resource(&mut self, table: &TableKey, mut resource: Resource) {
         resource.version = self.write();
         resource.sequence = self.next_sequence();
@@ -62,8 +62,8 @@ impl Txn<'_> {
 
     /// Removes the resources, requests, client tokens, parameters, exports and stacks of a scope.
     ///
-    /// Without a scope, clears all scopes and also S3 objects, sessions, occurrence counts and rule counters. Rules
-    /// remain.
+    /// Without a scope, clears all scopes and also S3 objects, sessions, occurrence counts and the counters of fault
+    /// rules. Fault rules, function rules with their counters, and type configurations remain.
     pub(crate) fn reset(&mut self, scope: Option<&Scope>) {
         let requests = self.state.requests.values();
         let requests = requests.filter(|request| is_within(scope, &request.scope.account, &request.scope.region));
@@ -87,7 +87,7 @@ impl Txn<'_> {
             self.state.remove_client_token(&of, &token);
             self.touch(|| Key::ClientToken(of.clone(), token.clone()));
         }
-        self.clear_service_data(scope);
+        self.clear_companion_data(scope);
         if scope.is_none() {
             let counted: Vec<Digest> = self.state.occurrences.drain().map(|(key, _)| key).collect();
             for key in counted {
@@ -98,7 +98,7 @@ impl Txn<'_> {
         }
     }
 
-    fn clear_service_data(&mut self, scope: Option<&Scope>) {
+    fn clear_companion_data(&mut self, scope: Option<&Scope>) {
         let prefix = scope.map(|scope| format!("{}\0{}\0", scope.account, scope.region));
         let tables: &[Table] = if scope.is_none() {
             &[Table::Parameters, Table::Exports, Table::Stacks, Table::Objects, Table::Sessions]

@@ -101,7 +101,7 @@ impl Txn<'_> {
         self.state.waiting.keys().cloned().collect()
     }
 
-    /// The requests of a scope that are still running after `at`.
+    /// The requests of a scope that still occupy a worker after `at`.
     pub(crate) fn working(&self, scope: &Scope, at: u64) -> impl Iterator<Item = Token> {
         let working = self.state.working.get(scope).into_iter();
         let after = (at.saturating_add(1), Token::FIRST)..;
@@ -121,6 +121,8 @@ impl Txn<'_> {
     }
 
     /// Removes a bounded batch of expired requests and client tokens.
+    ///
+    /// Requests are removed in acceptance order, so an unfinished one holds back all later ones.
     pub(crate) fn expire(&mut self, request_ttl: Duration, client_token_ttl: Duration) {
         const MAX_EXPIRED_PER_TXN: usize = 1_000;
         let is_old = |at: u64, now: u64, ttl: Duration| Duration::from_millis(now.saturating_sub(at)) > ttl;
