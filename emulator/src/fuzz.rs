@@ -1,4 +1,4 @@
-//! Fuzz targets, one for each kind of external input. None may panic or hang, and most also assert a property.
+//! Fuzz targets for several kinds of external input. None may panic or hang, and most also assert a property.
 
 use std::cell::Cell;
 use std::sync::{Arc, LazyLock};
@@ -20,7 +20,7 @@ use crate::operations::Call;
 use crate::schema::ResourceType;
 use crate::schema::library::SchemaSource;
 
-/// A schema that uses every property class.
+/// A schema with a composite identifier and read-only, create-only and write-only properties.
 static SCHEMA: LazyLock<Value> = LazyLock::new(|| {
     let text = json!({"type": "string", "maxLength": 64});
     json!({
@@ -80,7 +80,7 @@ pub fn request_body(text: &str) {
     }
 }
 
-/// Applies a patch document. It must succeed or return an error, and top-level replacements must be idempotent.
+/// Applies and masks a patch document. Errors must have the usual prefix, and top-level replacements be idempotent.
 pub fn patch_document(text: &str) {
     let model = json!({"Name": "n", "Count": 1, "List": [{"Key": "a"}, {"Key": "b"}], "Free": {"a": {"b": null}}});
     match patch::apply(text, &model) {
@@ -100,7 +100,7 @@ pub fn patch_document(text: &str) {
     crate::model::mask::document(Some(&resource()), &mut masked);
 }
 
-/// Parses an identifier. An identifier built from a model must round-trip.
+/// Parses an identifier. An unambiguous identifier built from a model must round-trip.
 pub fn identifier(text: &str) {
     let resource = resource();
     let known = |_: &str| Some(json!({"Name": "n", "Part": text}));

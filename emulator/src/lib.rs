@@ -9,7 +9,7 @@
 //! # }
 //! ```
 //!
-//! A module imports only from modules listed before it.
+//! Except in tests, a module imports only from modules listed before it.
 //!
 //! | layer | purpose |
 //! |---|---|
@@ -26,7 +26,7 @@
 //! | `released` | aliases for renamed public items |
 //! | `cli` | the command line, part of the binary only |
 //!
-//! Type-specific Cloud Control behavior is data in `data/`, where each entry states its reason.
+//! Type-specific Cloud Control behavior is data in `data/`.
 
 mod admin;
 mod api;

@@ -15,7 +15,7 @@ impl Rule {
     ///
     /// # Errors
     ///
-    /// Returns a message that starts with the name of the invalid setting.
+    /// Returns a message that starts with the name of the invalid condition or action.
     pub fn check(&self) -> Result<(), String> {
         let when = &self.when;
         ensure(when.nth != Some(0), "nth: must be at least 1")?;

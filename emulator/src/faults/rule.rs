@@ -32,7 +32,7 @@ impl Rule {
         Rule { id: None, when: Selector::default(), then }
     }
 
-    /// Parses one rule or a list of rules from YAML or JSON.
+    /// Parses one rule or a list of rules from YAML or JSON. The text is a list if it starts with `-` or `[`.
     ///
     /// # Errors
     ///

@@ -7,7 +7,8 @@ use crate::schema::ResourceType;
 /// Bounds the traversal of recursive definitions.
 const MAX_DEPTH: usize = 64;
 
-/// Converts scalars to their schema types where possible. Validation reports the rest.
+/// Converts scalars to their schema types where possible, ignoring `oneOf` and similar branches. Validation reports the
+/// rest.
 pub(crate) fn apply(resource: &ResourceType, model: &mut Value) {
     at(resource, &resource.schema, model, 0);
 }

@@ -1,4 +1,4 @@
-//! Protects read-only and create-only properties from updates.
+//! Protects read-only and create-only properties from updates, and finds read-only values in a desired state.
 
 use serde_json::Value;
 

@@ -5,7 +5,7 @@ use serde_json::Value;
 use crate::codec::json;
 use crate::schema::ResourceType;
 
-/// Removes write-only values, the properties that this leaves empty, and nulls.
+/// Removes write-only values, null properties and the properties that this leaves empty.
 pub(crate) fn visible(resource: &ResourceType, model: &Value) -> Value {
     let mut visible = model.clone();
     for path in &resource.write_only {

@@ -79,7 +79,8 @@ fn general(
     additions
 }
 
-/// AWS usually returns omitted lists and maps as empty and booleans as false, and names an unnamed resource.
+/// AWS usually returns omitted lists and maps as empty, booleans as false and enums as a neutral member, and names an
+/// unnamed resource.
 fn from_schema(generator: &Generator<'_>, name: &str, node: &Value) -> Option<Addition> {
     let keyword = |keyword: &str| generator.resource.keyword(node, keyword);
     let value = match keyword("type")?.as_str()? {
@@ -146,7 +147,7 @@ fn append_missing(entries: &Entries, added: &[Value], list: &mut Vec<Value>) {
 
 /// Expands the placeholders in all strings of a value; `None` if it refers to a property that the model lacks.
 ///
-/// Other braces are literal, as in a JSON document or the log format `${version}`.
+/// A string with other braces is left as it is, such as a JSON document or the log format `${version}`.
 fn expand(generator: &Generator<'_>, value: &Value, model: &Value, entropy: &mut Entropy) -> Option<Value> {
     match value {
         Value::String(template) if !template.contains("${") && Template::parse(template).is_ok() => {

@@ -14,7 +14,8 @@ const MAX_DEPTH: usize = 16;
 /// Sorts tags by key and other unordered arrays by a seeded hash of their elements.
 ///
 /// An array is unordered if it has `insertionOrder: false` or is listed in `unordered`. If hashing preserves the input
-/// order, the array is rotated by one. Arrays that are unchanged from `before` are skipped.
+/// order, the array is rotated by one. Arrays that are unchanged from `before` are skipped, unless they are inside a
+/// changed array.
 pub(crate) fn apply(
     resource: &ResourceType,
     unordered: &[InstancePath],

@@ -1,4 +1,4 @@
-//! System tags (`aws:*`), which callers cannot set or remove.
+//! Locates the tags of a model and handles system tags (`aws:*`), which callers cannot set or remove.
 
 use serde_json::{Map, Value, json};
 
@@ -19,7 +19,7 @@ pub(crate) fn location(resource: &ResourceType) -> Option<InstancePath> {
     resource.node(&path).is_some().then_some(path)
 }
 
-fn has_system_tags(resource: &ResourceType) -> bool {
+fn supports_system_tags(resource: &ResourceType) -> bool {
     resource.schema.get("tagging").and_then(|tagging| tagging.get("cloudFormationSystemTags"))
         == Some(&Value::Bool(true))
 }
@@ -55,7 +55,7 @@ pub(crate) fn sets_reserved(resource: &ResourceType, known: &Value, model: &Valu
 
 /// Adds the emulator's system tag, if the type supports system tags in a map or a list of `Key` and `Value`.
 pub(crate) fn add_system_tag(resource: &ResourceType, model: &mut Value, request: &str) {
-    let Some(path) = location(resource).filter(|_| has_system_tags(resource)) else { return };
+    let Some(path) = location(resource).filter(|_| supports_system_tags(resource)) else { return };
     let is_list = resource.node(&path).and_then(|node| resource.keyword(node, "type")) == Some(&json!("array"));
     if is_list && !has_key_and_value(resource, &path) {
         return;

@@ -1,4 +1,4 @@
-//! Settings of faults that make reads differ from what was written.
+//! Settings of faults that make reads differ from what was written, and of `reject-readback`.
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};

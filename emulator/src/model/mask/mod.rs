@@ -1,4 +1,4 @@
-//! Masks write-only values in models and patches before they leave the process.
+//! Masks write-only values in models and patches for the call log and the admin API's resource views.
 
 pub(crate) mod request;
 
@@ -90,7 +90,8 @@ fn member_node<'n>(resource: &'n ResourceType, node: &'n Value, name: &str, dept
     own.or_else(|| branches.flatten().find_map(|branch| member_node(resource, branch, name, depth + 1)))
 }
 
-/// Masks write-only values and unknown fields in a patch. A malformed patch is masked entirely.
+/// Masks write-only values and unknown fields in a patch. Masks all of it if it is not an array or the resource type is
+/// unknown.
 pub(crate) fn document(resource: Option<&ResourceType>, document: &mut Value) {
     let (Some(resource), Value::Array(operations)) = (resource, &mut *document) else {
         *document = Value::from(MASK);

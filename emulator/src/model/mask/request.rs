@@ -1,4 +1,4 @@
-//! Masks request members for the call log.
+//! Masks request members for the call log, and identifiers for error messages.
 //!
 //! A misspelled or misplaced member can contain secrets, so everything not known to be safe is masked.
 

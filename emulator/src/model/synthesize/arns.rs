@@ -1,7 +1,8 @@
 //! Builds resource ARNs from the formats in the Service Authorization Reference.
 //!
 //! Its placeholders rarely match property names: `${DbInstanceName}` is `DBInstanceIdentifier`. Each is resolved by
-//! name, then by likely synonyms, then by position in the primary identifier, and otherwise filled with a random ID.
+//! name, then by likely synonyms, then by position in the primary identifier. The last one may fall back to the
+//! resource's own name or ID. The rest get a random ID.
 
 use serde_json::{Map, Value};
 
@@ -10,7 +11,8 @@ use super::placeholders::{last, scalar_string};
 use crate::entropy::Entropy;
 use crate::schema::InstancePath;
 
-/// Returns the resource's own ARN, or `None` if `path` is another ARN or no format satisfies the schema.
+/// Returns the resource's own ARN, or `None` if `path` is another property, the type has no ARN format or the schema
+/// rejects every candidate.
 pub(super) fn own(generator: &Generator<'_>, path: &InstancePath, model: &Value) -> Option<Value> {
     let resource = generator.resource;
     let is_identifier = resource.is_primary_identifier(path);
@@ -121,7 +123,7 @@ fn segment(generator: &Generator<'_>, fields: &Map<String, Value>, placeholder: 
         let part = parts
             .get(placeholder.index)
             .filter(|part| parts.len() == placeholder.count && part.segments().len() == 1)?;
-        // An ARN in the identifier is the value being generated.
+        // An ARN in the identifier may be the value being generated.
         property(part.short_name()).filter(|_| !part.short_name().to_ascii_lowercase().ends_with("arn"))
     };
     // The last placeholder stands for the resource itself, and earlier ones for its parents.

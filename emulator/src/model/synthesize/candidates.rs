@@ -103,20 +103,20 @@ pub(super) fn strings(
             context.service_data.id_prefix("EC2", kind, "Id").map(|prefix| format!("{prefix}-{}", source.hex(17))),
         );
     }
-    let mut tail = entropy.within("fallback");
+    let mut fallback = entropy.within("fallback");
     if min > 4 {
         let mut exact = entropy.within("exact");
         strings.extend([exact.lower(min), exact.hex(min), exact.digits(min), exact.upper(min)]);
     }
     let kind = context.kind.to_ascii_lowercase();
     strings.extend([
-        format!("{kind}-{}", tail.lower(12)),
-        tail.lower(12),
-        tail.hex(32),
-        tail.digits(12),
-        tail.upper(8),
-        tail.lower(3),
-        tail.lower(64),
+        format!("{kind}-{}", fallback.lower(12)),
+        fallback.lower(12),
+        fallback.hex(32),
+        fallback.digits(12),
+        fallback.upper(8),
+        fallback.lower(3),
+        fallback.lower(64),
     ]);
     strings.extend(
         ["10.0.0.0/16", "10.0.0.1", "2026-01-01T00:00:00Z", "12:00", "a", "{}", "https://example.com/", "rate(1 day)"]
@@ -145,7 +145,7 @@ pub(super) fn names(context: &Context<'_>, hints: &Hints<'_>, entropy: &Entropy)
     strings
 }
 
-/// Generates strings that match a pattern.
+/// Proposes strings for a pattern. They are not checked against it.
 pub(super) fn from_pattern(pattern: &str, min: usize, entropy: &Entropy) -> Vec<String> {
     cfn::pattern::samples(pattern, min, |attempt| {
         let mut entropy = entropy.within(&attempt.to_string());

@@ -24,8 +24,8 @@ pub(crate) struct Context<'c> {
 }
 
 impl<'c> Context<'c> {
-    /// `key` is the seed, the desired state and the number of earlier identical creates. The count gives a replacement
-    /// different IDs from the original.
+    /// `key` is the seed, a value and a count. A create passes its desired state and the number of earlier identical
+    /// creates, which gives a replacement different IDs from the original. An update passes the identifier and 0.
     pub(crate) fn new(
         service_data: &'c ServiceData,
         scope: &'c Scope,
@@ -53,7 +53,7 @@ impl<'c> Context<'c> {
         }
     }
 
-    /// Returns a generator shared by all resources in this account and region.
+    /// Returns the random generator for `what`, shared by all resources in this account and region.
     pub(crate) fn shared(&self, what: &str) -> Entropy {
         Entropy::new(&["shared", &self.seed.to_string(), &self.scope.account, &self.scope.region, what])
     }

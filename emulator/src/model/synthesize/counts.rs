@@ -2,7 +2,7 @@
 
 use serde_json::{Map, Value};
 
-/// Returns the length of `Rules` for `NumberOfRules`, `RuleCount` or `RulesCount`, if that list is present.
+/// Returns the length of `Rules` for `NumberOfRules`, `RuleCount` or `RulesCount`, if that top-level list exists.
 pub(super) fn count(name: &str, model: &Value) -> Option<u64> {
     let counted = name.strip_prefix("NumberOf").or_else(|| name.strip_suffix("Count"))?;
     let fields = model.as_object()?;

@@ -29,7 +29,7 @@ impl Generator<'_> {
         self.value_at(node, name, entropy, 0)
     }
 
-    /// Generates an optional value, at most four levels deep.
+    /// Like `value`, but with at most four levels of nesting.
     pub(crate) fn shallow(&self, node: &Value, name: &str, entropy: &Entropy) -> Option<Value> {
         self.value_at(node, name, entropy, MAX_DEPTH - 4)
     }

@@ -1,6 +1,6 @@
 //! Generates the values that a service assigns: names, IDs, ARNs, endpoints, timestamps and statuses.
 //!
-//! Random values depend only on the seed, scope, type, desired state and number of earlier identical creates.
+//! Random values are reproducible: they derive from the `Context` and the model.
 
 mod arns;
 mod candidates;
@@ -30,10 +30,10 @@ use crate::schema::patterns::Patterns;
 use crate::schema::validate::Validator;
 use crate::schema::{InstancePath, ResourceType};
 
-/// Adds missing service-generated values to a model, and removes those whose source property is gone.
+/// Adds missing service-generated values to a model, and removes those whose `{?Name}` condition no longer holds.
 ///
-/// Omitted identifiers and names used in the ARN are generated. Nested read-only values are added only if their parent
-/// exists. Optional lists and failure details are omitted, as for a healthy resource.
+/// Omitted identifiers and names used in the ARN are generated. Of the other read-only values without a template,
+/// nested ones are added only if their parent exists, and optional lists and failure details are omitted.
 pub(crate) fn complete(resource: &ResourceType, patterns: &Patterns, context: &Context<'_>, model: &mut Value) {
     let mut generator = generator(resource, patterns, context);
     for path in &resource.primary_identifier {
@@ -46,7 +46,7 @@ pub(crate) fn complete(resource: &ResourceType, patterns: &Patterns, context: &C
             path.set(model, value);
         }
     }
-    name_by_template(&generator, model);
+    add_templated_inputs(&generator, model);
     name_by_arn(&generator, model);
     generator.own_name = own_name(resource, context, model);
     // Generate IDs and names first, because ARNs and endpoints contain them.
@@ -111,8 +111,8 @@ fn from_service_data(generator: &Generator<'_>, path: &InstancePath, model: &Val
     }
 }
 
-/// Generates omitted writable properties that have a template, since other values may depend on them.
-fn name_by_template(generator: &Generator<'_>, model: &mut Value) {
+/// Generates omitted top-level writable properties that have a template, since other values may depend on them.
+fn add_templated_inputs(generator: &Generator<'_>, model: &mut Value) {
     let facts = generator.context.service_data.for_type(&generator.resource.name);
     let paths = facts.values.keys().filter_map(|pointer| InstancePath::parse(pointer));
     for path in paths.filter(|path| path.segments().len() == 1 && !path.has_wildcard()) {
@@ -183,8 +183,8 @@ fn own_name(resource: &ResourceType, context: &Context<'_>, model: &Value) -> St
     .unwrap_or_else(|| context.entropy.within("own name").lower(12))
 }
 
-/// Generates one read-only property, or removes it if it is obsolete. In the last round, the values that it may depend
-/// on are present.
+/// Generates one read-only property, or removes it if it is obsolete. An identifier whose template cannot be expanded
+/// yet is left for the last round.
 fn add(generator: &Generator<'_>, path: &InstancePath, model: &mut Value, is_last_round: bool) {
     let resource = generator.resource;
     let is_identifier = resource.is_primary_identifier(path);
@@ -248,8 +248,8 @@ fn add(generator: &Generator<'_>, path: &InstancePath, model: &mut Value, is_las
     });
 }
 
-/// Returns the random generator for a path. Inside lists it is keyed by the resource's identifier, so generated values
-/// stay stable when an update resends the elements.
+/// Returns the random generator for a path. If the path has a `*`, it is keyed by the resource's identifier, so
+/// generated values stay stable when an update resends the elements.
 fn base_entropy(generator: &Generator<'_>, path: &InstancePath, model: &Value) -> Entropy {
     let context = generator.context;
     let identifier = identifier::from_model(generator.resource, model).filter(|_| path.has_wildcard());
@@ -259,7 +259,7 @@ fn base_entropy(generator: &Generator<'_>, path: &InstancePath, model: &Value) -
     }
 }
 
-/// Whether a generated value must be removed because the property that it depends on is gone.
+/// Whether a generated value must be removed because its template starts with `{?Name}` and cannot be expanded.
 fn is_obsolete(generator: &Generator<'_>, path: &InstancePath, model: &Value) -> bool {
     let rule = generator.context.service_data.value_rule(&generator.resource.name, path);
     let is_conditional = rule.is_some_and(|rule| match rule {

@@ -26,7 +26,7 @@ const VERSIONS: [&str; 10] = [
 const CHANGE_TOKENS: [&str; 6] =
     ["revisionid", "statemachinerevisionid", "etag", "locktoken", "versiontoken", "updatetoken"];
 
-/// Refreshes read-only values other than identifiers.
+/// Refreshes existing read-only strings and numbers, except identifiers and those inside lists.
 pub(super) fn refresh(generator: &Generator<'_>, model: &mut Value) {
     let resource = generator.resource;
     let is_part = |path: &InstancePath| resource.identifier_paths().any(|part| part.segments() == path.segments());

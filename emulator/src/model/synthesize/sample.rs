@@ -1,4 +1,4 @@
-//! Generates valid desired states for tests.
+//! Generates valid desired states, for the admin API and for tests.
 
 use serde_json::{Map, Value};
 
@@ -17,8 +17,8 @@ pub enum Size {
     /// Required properties only, or a few levels of optional ones if that is not valid.
     #[default]
     Minimal,
-    /// As many writable, non-deprecated properties as are compatible, down to six levels of objects and lists. Lists
-    /// have one element unless the schema requires more.
+    /// As many writable properties as are compatible, except deprecated top-level ones, down to at most six levels of
+    /// objects and lists. Lists have one element unless the schema requires more.
     Maximal,
 }
 
@@ -70,7 +70,7 @@ impl Generator<'_> {
                 .filter(|generated| !json::is_empty(generated))
                 .or_else(free_form);
         };
-        let wanted = properties.keys().filter(|name| !self.is_deprecated(node, name)).take(MAX_PROPERTIES);
+        let wanted = properties.keys().filter(|name| !self.is_top_level_deprecated(node, name)).take(MAX_PROPERTIES);
         let mut more: Map<String, Value> = Map::new();
         for name in wanted {
             if let Some(generated) = self.fields(node, &[name.as_str()], entropy, depth) {
@@ -108,7 +108,7 @@ impl Generator<'_> {
         Value::Object(fields)
     }
 
-    fn is_deprecated(&self, node: &Value, name: &str) -> bool {
+    fn is_top_level_deprecated(&self, node: &Value, name: &str) -> bool {
         let mut listed = json::strings(self.resource.schema.get("deprecatedProperties"));
         std::ptr::eq(node, &self.resource.schema)
             && listed.any(|pointer| pointer.strip_prefix("/properties/") == Some(name))
