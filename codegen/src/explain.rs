@@ -1,6 +1,6 @@
 //! Explains how a name or type was derived.
 //!
-//! Explanations come from [`lowering::lower::trace`] and the finished package; no rule is evaluated again.
+//! Explanations come from [`lowering::lower::trace`], the finished package and the overlays.
 
 mod corrections;
 mod marks;
@@ -54,7 +54,7 @@ pub struct Explanation {
     /// Its properties or enum members.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub members: Vec<String>,
-    /// Other resource types that share the type. The last in name order determines its contents.
+    /// The resource types other than `cfn_type` that share the nested type.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub shared_with: Vec<String>,
     /// Additional notes.

@@ -1,4 +1,4 @@
-//! Derives `docs/schemas/*.schema.json`, which editors use to validate the hand-written input files.
+//! Derives `docs/schemas/*.schema.json`, which editors use to validate some of the hand-written input files.
 
 use schemars::{JsonSchema, SchemaGenerator, generate::SchemaSettings};
 

@@ -7,18 +7,19 @@
 //! | `emit` | contents of the `generated` crate |
 //! | `explain` | derivation of a name or type |
 //! | `fetch` | schema downloads and archives |
-//! | `json_schemas` | JSON Schemas of the hand-written input files |
+//! | `json_schemas` | JSON Schemas of some hand-written input files |
 //! | `commands` | subcommands of the binary, which read and write the checkout |
 //!
 //! Known gaps:
 //!
 //! - An enum beside a type of the same name plus `Input` or `Output` breaks the Go SDK. `make check-sdk` detects this.
 //! - The change report does not cover list ordering or name constraints.
-//! - Examples ignore `if`/`then` and property dependencies; `generated/report/examples.json` lists invalid ones.
+//! - Examples ignore `if`/`then`, `dependencies` and `dependentExcluded`, and so does their validation in
+//!   `generated/report/examples.json`.
 //! - There is no warning if `required` or `createOnlyProperties` names a missing property, or if a zip archive repeats an entry.
 //! - `names.lock` is checked against the inventory by name only, not by owner.
 //! - Overlay `copy` operations, shared descriptions and pattern alternatives have no size limit.
-//! - The metadata omits `taggable: false`, and `explain` does not show what an overlay removed.
+//! - The metadata omits `taggable: false`, and `explain` does not show the value that an overlay removed.
 
 // Internal. A plain `doc(hidden)` would also turn off the `missing_docs` lint.
 #![cfg_attr(doc, doc(hidden))]

@@ -1,4 +1,4 @@
-//! The `pulumi-gen-aws-native` binary. The commands do the I/O; the library does the conversion.
+//! The `pulumi-gen-aws-native` binary. The commands read and write the checkout; the library fetches and converts.
 
 mod commands;
 

@@ -40,7 +40,7 @@ use crate::diagnostic::{Diagnostic, Diagnostics, Severity, error};
 use crate::template::{ExprKind, Stack};
 use crate::translate::{self, Options, Project, RunningStack};
 
-/// The running stack to read. The provider's resolution supplies a region or profile that is not given.
+/// The running stack to read. An omitted region comes from the ARN, or else, like the profile, as in the provider.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Request {
     /// The name or ARN of a root stack.

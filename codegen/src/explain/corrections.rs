@@ -61,7 +61,7 @@ fn values<'o>(operations: &[Correction<'o>], index: usize) -> Vec<&'o Value> {
     tested.into_iter().chain(written).collect()
 }
 
-/// Whether a value of a list, or a whole list, names the property.
+/// Whether a list entry, alone or in a whole list, is a path that ends in `cfn_name`, at any depth.
 fn mentions(cfn_name: &str, values: Vec<&Value>) -> bool {
     values.into_iter().any(|value| match value {
         Value::String(text) => cfn::path::strip(text) == cfn_name || text.ends_with(&format!("/{cfn_name}")),

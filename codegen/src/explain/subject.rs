@@ -59,7 +59,7 @@ pub enum ExplainError {
     /// The item has no such property or member.
     #[error("{of} has no {name}")]
     UnknownMember {
-        /// A token.
+        /// A token or `TOKEN.property`.
         of: String,
         /// The requested name.
         name: String,
@@ -297,7 +297,7 @@ fn objects(output: &Output, spec: &TypeSpec) -> Vec<String> {
 fn at_pointer<'o>(output: &'o Output, trace: &'o ResourceTrace, pointer: &str) -> Result<Subject<'o>, ExplainError> {
     let full = format!("#{pointer}");
     let is_target = |pointer: &str| pointer == full;
-    // A definition resolves to the type that it was lowered to.
+    // A definition that was lowered to an object type resolves to that type.
     let registered = trace.registered.iter().rev().find(|(_, step)| {
         let target = trace.steps.get(*step).and_then(|step| step.target.as_deref());
         target.is_some_and(is_target)

@@ -77,7 +77,7 @@ pub(super) fn with_scratch_folder<T>(
     result
 }
 
-/// Joins the names of a folder's entries.
+/// Joins the names of a folder's entries. Without any, returns `nothing`.
 pub(super) fn names_in(folder: &Path) -> String {
     let entries = fs::read_dir(folder).into_iter().flatten().filter_map(Result::ok);
     let mut names: Vec<String> = entries.map(|entry| entry.file_name().to_string_lossy().into_owned()).collect();
@@ -105,7 +105,7 @@ pub(super) fn download(requirement: &str, folder: &Path) -> Result<(), FetchErro
     }
 }
 
-/// Checks the package at `archive_path` against the lock and replaces the files of `folder` with its contents.
+/// Checks the package at `archive_path` against the lock, and replaces `resources` and `providers` in `folder`.
 ///
 /// # Errors
 ///

@@ -54,7 +54,7 @@ pub enum FetchError {
         #[source]
         source: io::Error,
     },
-    /// pip failed.
+    /// pip failed or downloaded no usable wheel.
     #[error(
         "pip could not download {requirement}: {output}; check the version, the network and pip's configuration, or \
          use local schemas with --source"
@@ -62,7 +62,7 @@ pub enum FetchError {
     Pip {
         /// The requested package.
         requirement: String,
-        /// The last lines that pip printed.
+        /// The last lines that pip printed, or a description of the problem.
         output: String,
     },
     /// npm cannot be started.
@@ -77,7 +77,7 @@ pub enum FetchError {
     Npm {
         /// The requested package.
         package: String,
-        /// The last lines that npm printed.
+        /// The last lines that npm printed, or a description of the problem.
         output: String,
     },
     /// The downloaded package is not the pinned one.
@@ -93,7 +93,7 @@ pub enum FetchError {
         /// Integrity of the package.
         found: String,
     },
-    /// A package lacks the file that the lock names.
+    /// A package lacks the file that the lock names, or a readable `package.json`.
     #[error("{}: there is no {file} in it; fix cf-schemas/lock.json, or use --without-docs", path.display())]
     NotInPackage {
         /// The package.
@@ -160,10 +160,10 @@ pub enum FetchError {
         /// The file.
         path: PathBuf,
     },
-    /// A file exceeds the size limit.
+    /// A file, a download or an archive's unpacked content exceeds its size limit.
     #[error("{what} is larger than {limit} bytes and was ignored")]
     TooLarge {
-        /// The file, or the archive and its entry.
+        /// The file, the URL, or the archive and the part that is too large.
         what: String,
         /// The limit in bytes.
         limit: u64,

@@ -17,7 +17,7 @@ use super::download::{lock_folder, with_scratch_folder};
 use super::lock::{PLAIN, check_fields, is_plain};
 use super::{FetchError, tool};
 
-/// The cached package, verified on every run.
+/// The cached package, verified each time that it is read.
 pub const ARCHIVE: &str = "documentation.tgz";
 
 /// Decompression limit.
@@ -109,7 +109,7 @@ impl NpmPackage {
 ///
 /// # Errors
 ///
-/// [`FetchError::is_unavailable`] identifies a missing npm or network.
+/// [`FetchError::is_unavailable`] identifies a missing npm or a failed download.
 pub fn ensure(package: &NpmPackage, folder: &Path, starting: impl FnOnce()) -> Result<Vec<u8>, FetchError> {
     let path = folder.join(ARCHIVE);
     if let Some(tar) = read_cached(package, &path)? {
@@ -127,7 +127,7 @@ pub fn ensure(package: &NpmPackage, folder: &Path, starting: impl FnOnce()) -> R
         fs::rename(&downloaded, &path).map_err(FetchError::file("replace", &path))?;
         Ok(archive)
     })?;
-    pinned_file(package, &unpack(&archive, &path)?, &path)
+    pinned_file(package, &decompress(&archive, &path)?, &path)
 }
 
 /// Downloads the newest version of the package into the cache `folder` and returns its pin.
@@ -135,7 +135,7 @@ pub(super) fn resolve_latest(current: &NpmPackage, folder: &Path) -> Result<NpmP
     with_scratch_folder(&folder.join("partial-documentation"), |partial| {
         let path = download(&NpmPackage { version: "latest".to_owned(), ..current.clone() }, partial)?;
         let archive = fs::read(&path).map_err(FetchError::file("read", &path))?;
-        let Some(Manifest { version, .. }) = manifest(&unpack(&archive, &path)?) else {
+        let Some(Manifest { version, .. }) = manifest(&decompress(&archive, &path)?) else {
             return Err(FetchError::NotInPackage { path, file: "package.json".to_owned() });
         };
         if version == current.version {
@@ -157,7 +157,7 @@ fn read_cached(package: &NpmPackage, path: &Path) -> Result<Option<Vec<u8>>, Fet
     if integrity(&archive) != package.integrity {
         return Ok(None);
     }
-    let tar = unpack(&archive, path)?;
+    let tar = decompress(&archive, path)?;
     let is_other =
         manifest(&tar).is_some_and(|found| found.name != package.package || found.version != package.version);
     Ok((!is_other).then_some(tar))
@@ -200,7 +200,7 @@ fn check(package: &NpmPackage, archive: &[u8]) -> Result<(), FetchError> {
     Err(FetchError::Integrity { package: package.specifier(), expected: package.integrity.clone(), found })
 }
 
-fn unpack(archive: &[u8], path: &Path) -> Result<Vec<u8>, FetchError> {
+fn decompress(archive: &[u8], path: &Path) -> Result<Vec<u8>, FetchError> {
     let mut tar = Vec::new();
     let mut decoder = GzDecoder::new(archive).take(MAX_BYTES);
     decoder.read_to_end(&mut tar).map_err(FetchError::file("unpack", path))?;

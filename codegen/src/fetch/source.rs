@@ -14,7 +14,7 @@ use super::FetchError;
 
 /// Over twenty times the size of the largest published schema.
 pub const MAX_FILE_BYTES: u64 = 16 << 20;
-/// About fifteen times the size of all published schemas.
+/// Limits the bytes unpacked from one archive. Over fifty times the size of all pinned schemas.
 pub const MAX_ARCHIVE_BYTES: u64 = 1 << 30;
 
 /// A schema file, not yet read.

@@ -17,7 +17,7 @@ use super::evaluate::scalar;
 use crate::physical_id::{self, Account};
 
 const MAX_LIST_PAGES: usize = 200;
-/// A list handler may return only identifiers. Up to this many resources are then read one by one.
+/// A list handler may return only identifiers. A list of at most this length is then read resource by resource.
 const MAX_LISTED_READS: usize = 200;
 
 /// A resource of a stack, with its evaluated properties under CloudFormation's names.
@@ -28,13 +28,13 @@ pub(super) struct Wanted {
 }
 
 pub(super) enum Miss {
-    /// AWS responded, and no single resource matches.
+    /// No single resource could be identified. The import continues without it.
     NotFound(String),
-    /// The resource may well exist, so an import without it would lead to a duplicate.
+    /// A call failed. The resource may well exist, so an import without it would lead to a duplicate.
     Failed { message: String, help: String },
 }
 
-/// Confirms each candidate identifier with a read, and then searches the list of the type.
+/// Returns the first candidate identifier that a read confirms, or else searches the list of the type.
 pub(super) async fn find(client: &Client, wanted: &Wanted, account: &Account) -> Result<Created, Miss> {
     let zone_id = hosted_zone_id(client, wanted).await?;
     let candidates = wanted.candidates(zone_id.as_ref(), account);

@@ -10,7 +10,7 @@ use super::deployed::{Deployed, Description, Member};
 use crate::diagnostic::{Diagnostic, error};
 use crate::document;
 
-/// CloudFormation allows 2,500 resources in one tree of stacks.
+/// CloudFormation allows 2,500 resources in one operation on a tree of stacks.
 const MAX_STACKS: usize = 2500;
 const MAX_NESTING: usize = 16;
 const MAX_PAGES: usize = 1000;

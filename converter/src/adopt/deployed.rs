@@ -32,7 +32,7 @@ pub(super) struct Description {
     pub is_protected: bool,
     /// The value of a `NoEcho` parameter is a mask.
     pub parameters: BTreeMap<String, String>,
-    /// The values that SSM-typed parameters had at the last deployment.
+    /// The values that SSM-typed parameters had at the last deployment. `pin` removes those that it does not pin.
     pub resolved: BTreeMap<String, String>,
     pub outputs: BTreeMap<String, String>,
     pub exports: Vec<String>,
@@ -63,7 +63,7 @@ impl Description {
         Account { partition, region: fields.nth(1).unwrap_or_default(), id: fields.next().unwrap_or_default() }
     }
 
-    /// Fails unless the template describes the resources that exist.
+    /// Fails if the status means that the template may not describe the resources. Does not detect drift.
     pub fn check_status(&self) -> Result<(), Diagnostic> {
         let (problem, help) = match self.status.as_str() {
             "CREATE_COMPLETE"

@@ -6,7 +6,8 @@ use value::{Map, Value};
 
 use super::evaluate::{apply, json_text, plain_json, scalar};
 
-/// Renames declared properties, and converts scalars as CloudFormation does. Keys of maps and documents stay.
+/// Renames declared properties, drops null and undeclared ones, and converts scalars as CloudFormation does. Keys of
+/// maps and documents stay.
 pub(super) fn from_properties(values: &Map, properties: Properties) -> Map {
     let mut inputs = Map::new();
     for (name, value) in values.iter().filter(|(_, value)| !value.is_null()) {

@@ -32,7 +32,7 @@ pub(super) fn expand_loops(stack: &mut Deployed, diagnostics: &mut Diagnostics) 
     stack.nested.values_mut().try_for_each(|child| expand_loops(child, diagnostics))
 }
 
-/// Turns each SSM-typed parameter into a plain one whose default is the value that was deployed.
+/// Turns each SSM-typed parameter without `NoEcho` into a plain one whose default is the value that was deployed.
 ///
 /// Both the program and the update that releases the stack would otherwise read today's value. For a parameter such as
 /// the latest AMI, that replaces the instance.
@@ -62,7 +62,7 @@ pub(super) fn pin(stack: &mut Deployed) {
     }
 }
 
-/// Parses the templates after [`pin`]. The values of the root stack become the defaults of its parameters.
+/// Parses the templates after [`pin`]. The non-secret values of the root stack become the defaults of its parameters.
 pub(super) fn parse(root: &Deployed, diagnostics: &mut Diagnostics) -> Stack {
     let mut stack = parse_tree(root, diagnostics);
     for parameter in &mut stack.template.parameters {
@@ -106,8 +106,8 @@ fn report_pinned(stack: &Stack, deployed: &Deployed, diagnostics: &mut Diagnosti
     let description = &deployed.description;
     for Parameter { name, at, .. } in &stack.template.parameters {
         // The CDK's parameter only feeds a rule, so it does not reach the program.
-        let is_pinned = description.resolved.contains_key(name) && name != "BootstrapVersion";
-        if let Some(source) = description.parameters.get(name).filter(|_| is_pinned) {
+        let is_reported = description.resolved.contains_key(name) && name != "BootstrapVersion";
+        if let Some(source) = description.parameters.get(name).filter(|_| is_reported) {
             diagnostics.report(warning(
                 at,
                 format!("`{name}` keeps its deployed value and no longer follows the SSM parameter `{source}`"),

@@ -72,7 +72,7 @@ impl Importer<'_> {
         }
     }
 
-    /// Returns nothing for a resource that is not deployed, or that [`risks`] reports as impossible to import.
+    /// Returns nothing for a resource that is not deployed or not importable, or whose `for_each` list is unknown.
     fn instances<'r>(
         &mut self,
         declaration: &'r Resource,
@@ -185,7 +185,7 @@ fn levels(template: &Template) -> Vec<Vec<&Resource>> {
     levels
 }
 
-/// Returns all expressions that the inputs of a resource are computed from.
+/// Returns the expressions in the properties and the `for_each` of a resource, with their parts.
 pub(super) fn expressions(resource: &Resource) -> impl Iterator<Item = &Expr> {
     resource.properties.iter().map(|(_, value)| value).chain(&resource.for_each).flat_map(evaluate::parts)
 }

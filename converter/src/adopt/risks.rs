@@ -44,12 +44,12 @@ pub(super) fn logical_id(resource: &Resource) -> &str {
 /// Reports the resources of a stack and its nested stacks that are not imported, or that the first `up` may replace.
 pub(super) fn report(stack: &Stack, deployed: &Deployed, parent: Option<&str>, diagnostics: &mut Diagnostics) {
     let resources = stack.template.resources.iter().filter(|it| deployed.resources.contains_key(logical_id(it)));
-    let mut recreated = HashMap::new();
+    let mut not_imported = HashMap::new();
     for resource in resources {
         let name = qualified(parent, &resource.name);
         let (cause, help) = match importable(resource) {
             Ok(found) => {
-                report_unstable(resource, found, &name, &recreated, diagnostics);
+                report_unstable(resource, found, &name, &not_imported, diagnostics);
                 continue;
             }
             Err(Obstacle::NestedStack) => {
@@ -79,7 +79,7 @@ pub(super) fn report(stack: &Stack, deployed: &Deployed, parent: Option<&str>, d
         };
         let message = format!("`{name}` ({}) cannot be imported: {cause}", resource.type_name);
         diagnostics.report(warning(&resource.at, message, help));
-        recreated.insert(resource.name.as_str(), name);
+        not_imported.insert(resource.name.as_str(), name);
     }
     let declared: HashSet<&str> = stack.template.resources.iter().map(logical_id).collect();
     for (name, member) in deployed.resources.iter().filter(|(name, _)| !declared.contains(name.as_str())) {
@@ -121,7 +121,7 @@ fn report_unstable(
     resource: &Resource,
     found: view::Resource,
     name: &str,
-    recreated: &HashMap<&str, String>,
+    not_imported: &HashMap<&str, String>,
     diagnostics: &mut Diagnostics,
 ) {
     for (key, value) in &resource.properties {
@@ -132,7 +132,7 @@ fn report_unstable(
             ExprKind::Dynamic(_) => Some("a dynamic reference".to_owned()),
             ExprKind::GetAzs(_) => Some("the list of availability zones".to_owned()),
             ExprKind::Ref(name) | ExprKind::Attribute(name, _) => {
-                recreated.get(name.as_str()).map(|name| format!("`{name}`, which is not imported,"))
+                not_imported.get(name.as_str()).map(|name| format!("`{name}`, which is not imported,"))
             }
             _ => None,
         });
@@ -146,7 +146,7 @@ fn report_unstable(
     }
 }
 
-/// Collects the parts that are immutable and that AWS returns. The provider does not compare the others after an import.
+/// Collects the parts that are immutable and that AWS returns. After an import, write-only ones cause no replacement.
 fn immutable_parts<'a>(expr: &'a Expr, place: Place, found: &mut Vec<&'a Expr>) {
     if place.hidden() {
         return;

@@ -19,7 +19,7 @@ pub(super) struct Module<'a> {
     pub token: &'a str,
     /// The struct of the resource itself.
     pub resource: String,
-    /// The resource first, then each type after its first use.
+    /// The resource first, then the types that it uses.
     pub items: Vec<Item<'a>>,
 }
 
@@ -220,7 +220,7 @@ impl<'a> Planner<'a> {
         doc
     }
 
-    /// Returns the runtime and SDK types that a property had before it was widened, so that its Rust type is stable.
+    /// Returns a property's runtime and SDK types. A widened union gives its first arm, so the Rust type is stable.
     fn without_widening(
         &self,
         owner: Option<u32>,
@@ -289,7 +289,7 @@ impl<'a> Planner<'a> {
     }
 
     fn enumeration(&mut self, values: &'a [String], site: &Site<'a>) -> RustType {
-        // Use the package's name unless the enum belongs to another resource, which may change it independently.
+        // Use the package's name only if it has this resource's prefix; another resource may change its enum.
         let token = site.spec.and_then(|spec| match spec {
             TypeSpec::Union(open_enum) => open_enum.first()?.token(),
             other => other.token(),
