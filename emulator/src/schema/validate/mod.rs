@@ -98,7 +98,7 @@ impl<'t> Validator<'t> {
         }
         self.check_type(keywords.get("type"), value, location, violations);
         match value {
-            Value::Object(fields) => self.check_object(keywords, fields, location, violations),
+            Value::Object(fields) => self.check_object(keywords, fields, location, indirections, violations),
             Value::Array(items) => self.check_array(keywords, items, location, violations),
             Value::String(text) => scalar::check_string(keywords, text, self.patterns, location, violations),
             Value::Number(number) => scalar::check_number(keywords, number, location, violations),

@@ -14,6 +14,7 @@ impl Validator<'_> {
         keywords: &Map<String, Value>,
         fields: &Map<String, Value>,
         location: &mut Location,
+        indirections: usize,
         violations: &mut Violations,
     ) {
         for name in json::strings(keywords.get("required")) {
@@ -28,7 +29,7 @@ impl Validator<'_> {
         if let Some(max) = scalar::bound(keywords, "maxProperties").filter(|max| size > *max) {
             violations.add(location, format_args!("maximum size: [{max}], found: [{size}]"));
         }
-        self.check_dependencies(keywords, fields, location, violations);
+        self.check_dependencies(keywords, fields, location, indirections, violations);
         if self.resource.is_linted {
             linter::check(keywords, fields, location, violations);
         }
@@ -78,6 +79,7 @@ impl Validator<'_> {
         keywords: &Map<String, Value>,
         fields: &Map<String, Value>,
         location: &mut Location,
+        indirections: usize,
         violations: &mut Violations,
     ) {
         let dependencies = keywords.get("dependencies").and_then(Value::as_object).into_iter().flatten();
@@ -88,7 +90,7 @@ impl Validator<'_> {
                         violations.add(location, format_args!("property [{name}] is required"));
                     }
                 }
-                schema => self.check(schema, &Value::Object(fields.clone()), location, 1, violations),
+                schema => self.check(schema, &Value::Object(fields.clone()), location, indirections + 1, violations),
             }
         }
     }

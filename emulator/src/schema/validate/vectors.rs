@@ -44,3 +44,11 @@ fn violations_match_everit() {
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
+
+#[test]
+fn circular_dependency_schema_ends() {
+    let schema = serde_json::json!({"dependencies": {"A": {"$ref": "#"}}});
+    let resource = ResourceType::new("Test::Vector::Thing".to_owned(), schema);
+    let found = Validator::new(&resource, &Patterns::default()).model(&serde_json::json!({"A": 1}));
+    assert!(found.is_ok());
+}
