@@ -32,14 +32,16 @@ impl Rule {
         Rule { id: None, when: Selector::default(), then }
     }
 
-    /// Parses one rule or a list of rules from YAML or JSON. The text is a list if it starts with `-` or `[`.
+    /// Parses one rule or a list of rules from YAML or JSON.
     ///
     /// # Errors
     ///
     /// Returns the parse error with its line and column.
     pub fn read(text: &str) -> Result<Vec<Rule>, String> {
         let text = text.trim_start_matches('\u{feff}');
-        let is_list = text.trim_start().starts_with(['-', '[']);
+        let mut content = text.lines().map(|line| line.strip_prefix("---").unwrap_or(line).trim_start());
+        let first_line = content.find(|line| !line.is_empty() && !line.starts_with('#'));
+        let is_list = first_line.is_some_and(|line| line.starts_with(['-', '[']));
         let from_yaml =
             || if is_list { yaml::read("rules", text) } else { yaml::read("rule", text).map(|rule| vec![rule]) };
         if json::parse(text).is_err() {
@@ -271,7 +273,9 @@ mod tests {
         assert_eq!(Rule::read(&json).unwrap(), rules, "{json}");
         assert!(rules[0].when.operation.contains("CreateResource"));
         assert!(!rules[0].when.operation.contains("GetResource"));
-        assert_eq!(Rule::read("then: twice").unwrap(), [Rule::new(Action::Twice)]);
+        for text in ["then: twice", "---\nthen: twice", "# comment\r\n\r\n- then: twice", "--- [{then: twice}]"] {
+            assert_eq!(Rule::read(text).unwrap(), [Rule::new(Action::Twice)], "{text}");
+        }
         let odd = Rule { id: Some("\u{fffe}\u{7f}\u{0}~".to_owned()), ..Rule::new(Action::Twice) };
         assert_eq!(Rule::read(&serde_json::to_string(&odd).unwrap()).unwrap(), [odd]);
     }
