@@ -49,7 +49,7 @@ pub struct Measurement {
     pub cost: Cost,
     /// Cloud Control requests, including retries.
     pub requests: usize,
-    /// The requests that got an HTTP error, which these scenarios cause by throttling.
+    /// The requests that a fault rule rejected, which these scenarios use only to throttle.
     pub throttled: usize,
     command: &'static str,
     /// The total duration of the stack's operations so far.
@@ -147,7 +147,7 @@ impl Stack {
         Ok(Measurement {
             cost,
             requests: requests.len(),
-            throttled: requests.iter().filter(|request| request.is_refused).count(),
+            throttled: requests.iter().filter(|request| request.is_refused && !request.met.is_empty()).count(),
             command,
             handler_seconds: self.cloud.accepted()?.iter().filter_map(duration).sum(),
         })
