@@ -1,7 +1,7 @@
 //! Generator output: runtime metadata, the Pulumi package schema and the CloudFormation resource schemas.
 //!
-//! Only this file, `typed`, `build.rs` and `Cargo.toml` (except its feature list) are hand-written. Nothing is parsed,
-//! allocated or relocated at start: [`metadata::view`] reads the records in place.
+//! In `src`, only this file and `typed` are hand-written; the service features in `Cargo.toml` are generated too.
+//! Nothing is parsed, allocated or relocated at start: [`metadata::view`] reads the records in place.
 //!
 //! Enable a service's feature to get its resources as structs in `types`.
 

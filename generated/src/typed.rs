@@ -3,7 +3,7 @@
 //! - Every field is optional, because responses omit write-only properties. Field docs state which are required.
 //! - Deserialization is lossless. Unknown properties and unexpected nulls go to `other`, unknown enum values go to
 //!   `Other`, and integers stay integers.
-//! - A value of the wrong type is an error that includes its path.
+//! - A value of the wrong type is an error that includes its path, except in a union, where it goes to `Other`.
 
 #[allow(unused_macros, reason = "which of these are used depends on the services that are turned on")]
 mod macros;

@@ -46,7 +46,7 @@ pub trait Read: Sized {
     fn read(value: Value, mode: Mode) -> Result<Self, Mismatch>;
 }
 
-/// A type mismatch.
+/// A value of the wrong type or, in [`Mode::Refuse`], one that is not in the schema.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Mismatch {
     /// JSON pointer to the value; empty for the root.

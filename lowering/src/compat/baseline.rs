@@ -61,7 +61,7 @@ impl Baseline {
         self.resources.get(token)
     }
 
-    /// Whether the released getter of a resource returns the property.
+    /// Whether the released getter of a resource returns the property. Does not check that there was a getter.
     pub(crate) fn getter_returns(&self, token: &str, name: &str) -> bool {
         let Some(facts) = self.resource(token).filter(|facts| facts.properties.contains_key(name)) else {
             return false;
@@ -114,6 +114,7 @@ fn retain_locked<T>(members: &mut litemap::LiteMap<String, T>, locked: &LockedMe
 }
 
 /// Returns the released type of a property, without the arm that widening adds after lowering.
+/// The elements of a list or map keep that arm.
 pub(crate) fn property_type(owner: &str, name: &str, facts: &PropertyFacts) -> Option<TypeSpec> {
     let ty = parse_type(&mut facts.ty.as_str(), 0)?;
     match (widened::find(owner, name), ty) {

@@ -23,7 +23,7 @@ pub struct Behavior {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
 pub(crate) struct ResourceBehavior {
-    /// The type has left the schemas, so the other fields are unknown.
+    /// The type has left the schemas or lost required handlers. Its handlers and replacement behavior are not recorded.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub retired: bool,
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
@@ -38,7 +38,8 @@ pub(crate) struct ResourceBehavior {
 }
 
 impl Behavior {
-    /// Collects the behavior of `resources`. `retired` holds the CloudFormation types that have left the schemas.
+    /// Collects the behavior of `resources`. `retired` holds the CloudFormation types that have left the schemas or
+    /// lost required handlers.
     pub fn new(schemas: String, resources: &[model::Resource], retired: &BTreeSet<String>) -> Self {
         let resources = resources.iter().filter_map(|resource| {
             let behavior = match retired.contains(&resource.cfn_type) {

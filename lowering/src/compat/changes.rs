@@ -110,7 +110,7 @@ pub struct Changes {
     /// See [`Base::limits`].
     #[serde(skip_serializing_if = "Option::is_none")]
     pub limits: Option<&'static str>,
-    /// The changes in order of module, breaking ones first.
+    /// The changes in order of module, with breaking ones first within each module.
     pub changes: Vec<Change>,
 }
 

@@ -13,6 +13,8 @@ use std::collections::{BTreeMap, BTreeSet};
 pub type Members = LiteMap<String, PropertyFacts>;
 
 /// The API of one version of the package.
+///
+/// An inventory built from a package schema or a name lock has default values for the facts that its source lacks.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Inventory {
     /// Resources by token.

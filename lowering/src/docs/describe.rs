@@ -72,7 +72,7 @@ pub(crate) struct Siblings {
 }
 
 impl Siblings {
-    /// Adds a schema's descriptions. The first one for a property wins.
+    /// Adds the property descriptions of a schema's definitions. The first one for a property wins.
     pub(crate) fn add(&mut self, schema: &ResourceSchema) {
         let service = service(schema);
         for (definition, node) in schema.definitions.iter() {
@@ -113,7 +113,7 @@ pub(crate) fn describe(schema: &mut ResourceSchema, all_docs: &Docs, siblings: &
     for (name, node) in schema.definitions.iter_mut() {
         describer.children(name, node);
     }
-    // Revisit properties that were seen before their type had a description.
+    // Revisit properties that were seen before their type had a description. The name is the last resort.
     let (definitions, references) = (&describer.of_definitions, &describer.of_references);
     let described = |name: &str| definitions.get(name).or_else(|| references.get(name)).cloned();
     let members = schema.definitions.iter_mut().flat_map(|(_, node)| node.properties.iter_mut());

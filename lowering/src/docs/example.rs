@@ -22,7 +22,7 @@ use values::TooLarge;
 /// Inputs for an example.
 pub(crate) struct Example {
     pub(crate) inputs: Value,
-    /// Schema violations, or `None` if there was no schema or validation was too expensive.
+    /// Schema violations, or `None` if the inputs were not generated from a schema or validation was too expensive.
     pub(crate) violations: Option<Vec<Violation>>,
 }
 
@@ -30,7 +30,7 @@ pub(crate) struct Example {
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Examples {
-    /// Number of examples that satisfy their schema.
+    /// Number of examples in which validation found no violation.
     pub valid: usize,
     /// Property paths of examples that violate only patterns.
     pub break_patterns: BTreeMap<String, Vec<String>>,
@@ -62,8 +62,8 @@ impl Examples {
     }
 }
 
-/// Returns the `Example Usage` section, in Pulumi's documentation shortcodes, and its inputs. Fails if no example
-/// type-checks.
+/// Returns the `Example Usage` section, in Pulumi's documentation shortcodes, and its inputs. Fails if the example
+/// is too large or none type-checks.
 pub(crate) fn section(
     package: &Package,
     token: &str,

@@ -1,4 +1,4 @@
-//! Detects changes to handlers and replacement behavior.
+//! Detects retired and restored resources, and changes to handlers and replacement behavior.
 
 use metadata::model::ReplacementStrategy;
 use serde::Serialize;

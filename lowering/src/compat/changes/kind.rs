@@ -22,7 +22,7 @@ macro_rules! kinds {
         }
 
         impl Kind {
-            /// All kinds, in the order of the report.
+            /// All kinds, breaking ones first.
             pub const ALL: &[Kind] = &[$(Kind::$name,)*];
 
             /// Whether programs break. A `Retyped` change that only widens the type overrides this.

@@ -72,7 +72,7 @@ fn item(text: &mut String, entry: &Entry) {
     };
 }
 
-/// Formats any string as inline code.
+/// Formats a string as inline code.
 fn code(text: &str) -> String {
     let text = text.replace(['\n', '\r'], " ");
     match text.contains('`') {

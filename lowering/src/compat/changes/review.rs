@@ -10,7 +10,7 @@ use crate::compat::behavior::Behavior;
 use crate::compat::inventory::Inventory;
 use crate::compat::names::Claims;
 
-/// Changes that can destroy or strand resources, then those that fail deployments. The rest only fail compilation.
+/// Changes that can destroy or strand resources, then those that fail deployments. Unlisted kinds sort after them.
 const WORST_FIRST: &[Category] = &[
     Category::Api(Kind::ResourceRemoved),
     Category::Api(Kind::ResourceRenamed),
@@ -38,7 +38,7 @@ pub struct Review {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) limits: Option<&'static str>,
     pub(super) changes: Vec<Entry>,
-    /// The resource token of each added type.
+    /// The token of the first resource that owns each added type.
     #[serde(skip)]
     pub(super) owners: BTreeMap<String, String>,
 }
@@ -79,7 +79,7 @@ impl Review {
         review
     }
 
-    /// Adds the changes to handlers and replacement behavior.
+    /// Adds the behavior changes, and drops newly create-only paths of resources that had no update handler.
     pub fn add_behavior(&mut self, before: (&Inventory, &Behavior), after: (&Inventory, &Behavior)) {
         self.extend(behavior::changes(before, after));
         // Without an update handler, every change already replaced the resource.

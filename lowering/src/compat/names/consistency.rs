@@ -17,7 +17,7 @@ pub struct Disagreement {
 }
 
 impl NameLock {
-    /// Compares the lock's current names with the inventory's.
+    /// Compares the lock's current names, except getters, with the inventory's.
     ///
     /// # Errors
     ///

@@ -22,7 +22,7 @@
 //!   is not `gone`.
 //! - An enum member has its value, then its name.
 //! - A type belongs to the preceding resource, or to those on its line. `RESOURCE=NAME` records a preferred name that
-//!   was taken. Types before the first resource are hand-written.
+//!   was taken. Types before the first resource are hand-written, unless their line names an owner.
 
 use super::{Claim, Claims, LockedMembers, LockedModule, LockedResource, LockedType, Member, NameLock, TypeKind};
 use crate::compat::tsv::{escape, unescape};

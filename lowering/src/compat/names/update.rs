@@ -11,12 +11,14 @@ use std::collections::BTreeMap;
 pub struct Forgotten {
     /// Number of names dropped from the lock.
     pub names: usize,
-    /// The dropped names that were already unpublished, and are therefore recorded nowhere else.
+    /// The dropped names that were marked as removed, and are therefore recorded nowhere else.
     pub gone: Vec<String>,
 }
 
 impl NameLock {
-    /// Adds the names in `inventory` and marks all others as removed. No name leaves the lock.
+    /// Adds the names in `inventory` and marks the others as removed. No name leaves the lock.
+    ///
+    /// Removing a token does not mark its members.
     pub fn after(mut self, claims: &BTreeMap<String, Claims>, inventory: &Inventory) -> NameLock {
         for module in self.modules.values_mut() {
             module.functions.values_mut().for_each(|gone| *gone = true);
@@ -101,7 +103,7 @@ impl NameLock {
         gone
     }
 
-    /// Returns the published names as an inventory without types or flags.
+    /// Returns the published names as an inventory without property types or flags.
     pub fn inventory(&self) -> Inventory {
         let mut inventory = Inventory::default();
         for (module_name, module) in &self.modules {

@@ -1,4 +1,4 @@
-//! Selects property names that satisfy an object's `oneOf`, `anyOf` and dependency constraints.
+//! Selects property names that satisfy an object's presence constraints, such as `oneOf`, `anyOf` and dependencies.
 
 use std::cell::Cell;
 use std::collections::BTreeSet;
@@ -18,7 +18,8 @@ const MAX_STEPS: usize = 10_000;
 type Names<'n> = BTreeSet<&'n str>;
 
 /// Returns `always` plus the properties of the first combination of alternatives that satisfies all groups. Falls back
-/// to the first combination whose properties are available, then to just `always`.
+/// to the first combination whose properties are available, then to just `always`. A combination is filled up to
+/// `minProperties` with other available properties.
 pub(crate) fn members<'n>(
     schema: &'n ResourceSchema,
     node: &'n Node,
@@ -56,7 +57,7 @@ impl<'n> Groups<'n> {
         self.steps.get() <= MAX_STEPS
     }
 
-    /// Extends each set in every way that satisfies the node's groups.
+    /// Extends each set with names that the node's groups require. The results are candidates for `satisfies`.
     fn extended(&self, mut sets: Vec<Names<'n>>, node: &'n Node, depth: usize) -> Vec<Names<'n>> {
         if depth > MAX_DEPTH || !self.step(1) {
             return sets;
@@ -104,7 +105,7 @@ impl<'n> Groups<'n> {
         options
     }
 
-    /// Whether a set of names satisfies the node's presence constraints.
+    /// Whether a set of names satisfies the node's presence constraints. True beyond the depth or work limit.
     fn satisfies(&self, node: &'n Node, set: &Names<'n>, depth: usize) -> bool {
         let has = |name: &String| set.contains(name.as_str());
         if depth > MAX_DEPTH || !self.step(1) {

@@ -1,4 +1,4 @@
-//! Generates example strings that satisfy length and pattern constraints.
+//! Generates example strings that satisfy length and pattern constraints where possible.
 
 use cfn::{Node, java_pattern};
 use serde_json::Value;
@@ -138,7 +138,7 @@ fn best(rules: &Rules<'_>, candidates: impl Iterator<Item = &'static str>) -> St
     sampled.or(first).unwrap_or_default()
 }
 
-/// Varies a string to make list elements distinct.
+/// Replaces the final digit, or appends one, to vary list elements. The result can equal `text`.
 pub(super) fn another(text: &str, number: u64) -> String {
     match text.char_indices().next_back() {
         Some((at, last)) if last.is_ascii_digit() => {
