@@ -10,7 +10,7 @@ use super::{Against, Hidden};
 /// Whether two values, each a JSON string or a structured value, are the same known document.
 ///
 /// Formatting, key order and secretness are ignored. Null differs from absent (`"ResultPath": null` matters to a state
-/// machine), except in a refresh of a structured value, because stored outputs may lack their nulls.
+/// machine), except for a structured value under [`Hidden::Assumed`], because stored outputs may lack their nulls.
 pub fn equivalent(one: &Value, other: &Value, against: Against) -> bool {
     if let (Value::String(one), Value::String(other)) = (one.unsecret(), other.unsecret()) {
         // Compare as JSON, because `Value` would round large integers.

@@ -25,8 +25,8 @@ impl Comparison {
         if hint == Some(EqualityHint::ArnOrId) && self.is_unchanged(at) && may_be_key_alias(first, second) {
             return true;
         }
-        let is_undeclared = self.against.is_live() && matches!(place.ty, Type::Any);
-        if is_undeclared && hints::as_text(first).is_some_and(|text| hints::as_text(second) == Some(text)) {
+        let is_free_form = self.against.is_live() && matches!(place.ty, Type::Any);
+        if is_free_form && hints::as_text(first).is_some_and(|text| hints::as_text(second) == Some(text)) {
             return true;
         }
         if let Some(rule) = place.marks.rewrite()
@@ -85,7 +85,7 @@ impl Comparison {
             && at.first.transforms_and_steps().is_some_and(|(transforms, _)| !transforms.rejects_constants())
     }
 
-    /// Whether the property transform maps one value to the other.
+    /// Whether the property transform maps the input to the live value, or two desired values to the same result.
     fn rule_explains(&self, rule: Rule, second: &Value, place: Place, at: At<'_>) -> bool {
         let Some((transforms, steps)) = at.first.transforms_and_steps() else { return false };
         if self.against.is_live() && !self.names_match_arns {

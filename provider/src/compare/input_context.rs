@@ -25,7 +25,7 @@ enum Path<'p> {
 }
 
 impl<'p> InputPath<'p> {
-    /// The position of a value that is not an input.
+    /// No position: the value is not an input, or is compared without property transforms.
     pub const NOWHERE: InputPath<'static> = InputPath { transforms: None, path: Path::From(&[]) };
 
     /// The root of inputs.

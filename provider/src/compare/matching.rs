@@ -54,7 +54,7 @@ pub fn pair(
     add_maximum_matching(&mut partners, (&left, &right), budget, &eq);
     let found = partners.iter().flatten().count();
     if found < first.len().min(second.len()) {
-        // Where absence equals a default, an equal partner may have been the wrong one.
+        // A greedy pass may have taken the wrong partner, even an equal one where absence equals a default.
         let all_left: Vec<usize> = (0..first.len()).filter(|index| known(&first[*index])).collect();
         let all_right: Vec<usize> = (0..second.len()).filter(|index| known(&second[*index])).collect();
         let mut rematched = vec![None; first.len()];
@@ -84,7 +84,8 @@ fn add_maximum_matching(
     }
 }
 
-/// Matches each right-hand element using augmenting paths. `fits[l]` lists the candidates of `l`.
+/// Returns the partner of each right-hand element, if any, using augmenting paths. `fits[l]` lists the candidates of
+/// the left-hand element `l`.
 fn maximum_matching(fits: &[Vec<usize>], right_length: usize) -> Vec<Option<usize>> {
     let mut owners: Vec<Option<usize>> = vec![None; right_length];
     for start in 0..fits.len() {
@@ -113,7 +114,7 @@ fn maximum_matching(fits: &[Vec<usize>], right_length: usize) -> Vec<Option<usiz
     owners
 }
 
-/// Hashes a value, ignoring secretness and list order.
+/// Hashes a value, ignoring secretness, list order and null properties.
 pub fn hash(value: &Value) -> u64 {
     let mut hasher = DefaultHasher::new();
     match value.unsecret() {

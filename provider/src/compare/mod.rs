@@ -1,8 +1,8 @@
-//! Semantic equality of property values, shared by Diff, Read and patch generation.
+//! Semantic equality of property values, shared by Diff, Read, patch generation and `findResources`.
 //!
-//! Unordered lists compare as multisets and tags as a set. An absent property equals null and its default, but in
-//! free-form JSON null is a value. Values that still differ go through the rules in [`equivalence`], which account for
-//! normalization by AWS.
+//! Unordered lists and tag lists compare as multisets. An absent property equals null, but in free-form JSON null is a
+//! value. A default in the first value matches an absent property in the second. Values that still differ go through
+//! the rules in [`equivalence`], which account for normalization by AWS.
 
 pub mod arn;
 mod candidates;
@@ -32,7 +32,7 @@ pub use defaults::is_default;
 pub enum Against {
     /// Another desired value, which must have the same properties.
     Desired,
-    /// A live value, which may have extra properties and lacks write-only ones.
+    /// A live value, which may have extra properties (but not extra map entries) and lacks write-only ones.
     Live(Hidden),
     /// A live value that must have the same properties.
     Exactly,
@@ -110,7 +110,7 @@ impl Comparison {
         self.matches_at(first, second, place, At::NOWHERE)
     }
 
-    /// Like [`Self::matches`], and applies property transforms at the given positions.
+    /// Like [`Self::matches`], and applies the rules that need the positions, such as property transforms.
     pub fn matches_at(&self, first: &Value, second: &Value, place: Place, at: At<'_>) -> bool {
         if self.secrecy == Secrecy::Counts && first.is_secret() != second.is_secret() {
             return false;
@@ -156,12 +156,12 @@ impl Comparison {
         is_default(value, place, property)
             || match self.against {
                 Against::Desired | Against::Exactly => false,
-                Against::Live(hidden) => self.is_never_returned(value, place, hidden),
+                Against::Live(hidden) => self.may_be_omitted(value, place, hidden),
             }
     }
 
-    /// Whether the service would omit `value` from its model even if it is set.
-    fn is_never_returned(&self, value: &Value, place: Place, hidden: Hidden) -> bool {
+    /// Whether a live model may lack `value` and still match. `hidden` decides for write-only and empty values.
+    fn may_be_omitted(&self, value: &Value, place: Place, hidden: Hidden) -> bool {
         if place.hidden() {
             return hidden == Hidden::Assumed;
         }

@@ -22,7 +22,7 @@ pub fn equivalent(one: &Value, other: &Value) -> Option<bool> {
     Some(partitions_match && one.canonical == other.canonical)
 }
 
-/// A string that is equal for statements with the same meaning; `None` for anything but a known object.
+/// A string that is equal only for statements with the same meaning; `None` for anything but a known object.
 pub(crate) fn statement_key(value: &Value) -> Option<String> {
     let Json::Object(members) = json(value).filter(|_| !value.contains_unknown())? else { return None };
     let mut partitions = BTreeSet::new();

@@ -3,11 +3,10 @@
 use super::error::ConfigError;
 use super::parse::Reader;
 
-/// Attempts per request and per operation when `maxRetries` is not set.
+/// Attempts per request and per operation when neither `maxRetries` nor `AWS_MAX_ATTEMPTS` is set.
 pub const DEFAULT_MAX_ATTEMPTS: u32 = 25;
 
-/// Reads `maxRetries`, which counts attempts. Zero means one attempt. Negative values are rejected, because a delete
-/// that is never attempted would report success.
+/// Reads `maxRetries`, which counts attempts. Zero means one attempt. Negative values are rejected.
 pub(super) fn read(reader: &Reader<'_>) -> Result<Option<u32>, ConfigError> {
     match reader.integer("maxRetries")? {
         None => Ok(None),

@@ -1,4 +1,4 @@
-//! CheckConfig: reports, per key, the values that Configure would reject.
+//! CheckConfig: reports invalid values and some unknown keys. Conflicts between settings are left to Configure.
 //!
 //! The engine does not check a provider that it loads from state, so safety must not depend on these checks.
 
@@ -11,7 +11,7 @@ use super::{
 };
 use crate::model::requests::CheckFailure;
 
-/// Settings without effect: the provider never does what they skip.
+/// Settings that are accepted and ignored.
 const NO_OP_KEYS: [&str; 3] = ["skipGetEc2Platforms", "skipMetadataApiCheck", "skipRegionValidation"];
 
 /// Returns the failures in `news`, sorted by key.
@@ -39,7 +39,7 @@ pub(super) fn rejects_unknown(news: &Map, key: &str) -> bool {
         || Reader::new(news).boolean("strictValidation") == Ok(Some(true))
 }
 
-/// Returns the error that Configure would report for a known key. Unknown values pass.
+/// Parses one known key on its own and returns the error, if any. Unknown values pass.
 fn value_error(key: &str, value: &Value) -> Option<String> {
     let values = Map::from([(key.to_owned(), value.clone())]);
     let reader = Reader::new(&values);

@@ -61,7 +61,7 @@ pub(crate) fn home_directory(environment: Environment<'_>) -> Option<String> {
     names.into_iter().filter_map(environment).find(|path| !path.is_empty())
 }
 
-/// Replaces a leading `~` or `%USERPROFILE%` with the home directory, if that is known.
+/// Replaces a leading `~` or `%USERPROFILE%` before a path separator with the home directory, if that is known.
 pub(crate) fn expand_home(path: &str, home: Option<&str>) -> String {
     let rest = ["~", "%USERPROFILE%"].iter().find_map(|prefix| path.strip_prefix(prefix)?.strip_prefix(['/', '\\']));
     let rest = rest.map(|rest| rest.replace('\\', "/"));

@@ -59,7 +59,7 @@ impl Endpoints {
     }
 }
 
-/// The SDK identifiers of the services that the provider calls.
+/// The SDK identifiers of the services whose endpoints can be configured.
 pub const SERVICES: [&str; 9] =
     ["cloudcontrol", "cloudformation", "ec2", "lambda", "s3", "ssm", "sso", "sso oidc", "sts"];
 

@@ -65,7 +65,7 @@ const ROLE_PROPERTIES: &[&str] = &[
 ];
 
 /// Whether the tables above list `key` under `parent` (empty at the top level), or have no table for `parent`. Every
-/// read asserts this in a debug build, and a test compares the tables with the package schema.
+/// lookup by key asserts this in a debug build, and a test compares the tables with the package schema.
 pub(super) fn is_declared(parent: &str, key: &str) -> bool {
     match PROPERTIES.iter().find(|(name, _)| *name == parent) {
         Some((_, properties)) => properties.contains(&key),

@@ -3,7 +3,8 @@
 /// The error for a key that is not [`sendable`].
 pub const NOT_SENDABLE: &str = "contains whitespace or another character that is invalid in an AWS key";
 
-/// Whether a key is valid in an HTTP header. The usual problem is a trailing newline.
+/// Whether a key has only visible ASCII characters, so that an HTTP header can carry it. The usual problem is a
+/// trailing newline.
 pub fn sendable(key: &str) -> bool {
     key.bytes().all(|byte| byte.is_ascii_graphic())
 }

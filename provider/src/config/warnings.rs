@@ -1,4 +1,4 @@
-//! Warnings about valid but suspicious provider settings.
+//! Warnings about provider settings that are suspicious but not errors.
 
 use value::Map;
 
@@ -6,7 +6,7 @@ use super::parse::Reader;
 use super::{ConfigError, check, keys, region, tags};
 use crate::diagnostics::suggest;
 
-/// Returns all warnings. Values of the wrong type are left for Configure to reject.
+/// Returns the warnings that follow from `news` alone. Values of the wrong type are skipped.
 pub fn warnings(news: &Map) -> Vec<String> {
     let reader = Reader::new(news);
     let mut warnings = tags::warnings(news);

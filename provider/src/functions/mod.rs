@@ -1,7 +1,7 @@
 //! Implements the package's functions, which the engine calls with Invoke.
 //!
-//! Two rules apply to all of them: an unknown argument gives an empty result without a call to AWS, and a secret argument
-//! makes every value of the result secret.
+//! Two rules apply to all of them: an argument whose value is unknown gives an empty result without a call to AWS, and
+//! a secret argument makes every value of the result secret.
 
 use metadata::view::Resource;
 use value::{Map, Value};

@@ -19,7 +19,7 @@ const OPERATIONS: [(&str, Operation); 5] = [
     ("list", Operation::List),
 ];
 
-/// The provider uses these to resume an interrupted change and to cancel one that timed out.
+/// The provider uses these to resume an interrupted change and to cancel one that it stops waiting for.
 const RECOVERY_ACTIONS: [&str; 2] = ["cloudformation:CancelResourceRequest", "cloudformation:ListResourceRequests"];
 
 pub(super) fn policy(arguments: Arguments<'_>, context: &Context<'_>) -> Result<Map, Failure> {

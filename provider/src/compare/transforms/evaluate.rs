@@ -118,6 +118,7 @@ fn with_explicit_context(expression: &str) -> String {
 }
 
 /// Implements `$match`, with empty strings for unmatched groups. The evaluator omits them, which shifts the indexes.
+/// Unlike in JSONata, `index` counts the matches and is not an offset.
 fn groups<'a>(context: FunctionContext<'a, '_>, arguments: &[&'a Value<'a>]) -> jsonata_rs::Result<&'a Value<'a>> {
     let (Some(Value::String(text)), Some(Value::Regex(pattern))) = (arguments.first(), arguments.get(1)) else {
         return Ok(Value::undefined());

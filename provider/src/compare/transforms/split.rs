@@ -19,7 +19,7 @@ impl<'e> Alternative<'e> {
         Self { text, code: std::mem::take(code) }
     }
 
-    /// Whether the expression reads this property.
+    /// Whether the expression may read this property: its name occurs outside literals, ignoring case.
     pub fn reads(&self, name: &str) -> bool {
         self.spelling(name).is_some()
     }

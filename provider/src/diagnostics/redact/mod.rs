@@ -8,7 +8,7 @@
 //! | placeholder | `[secret]` | `[secret N]`, so that equal values stay equal |
 //! | very short secrets | redacted between quotes | redacted as whole strings |
 //! | booleans | redacted in documents | preserved, so that values keep their type |
-//! | inside a secret JSON string | long strings | every leaf |
+//! | inside a secret JSON string | long strings | all strings and numbers |
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -35,7 +35,7 @@ const PLACEHOLDER: &str = "[secret]";
 pub struct Secrets {
     /// Strings and numbers to redact wherever they occur. `None` if there are no secrets.
     matcher: Option<Arc<SecretMatcher>>,
-    /// Every secret scalar as unquoted JSON, for exact matches.
+    /// The secret scalars as unescaped strings, for exact matches.
     scalars: BTreeSet<String>,
 }
 
@@ -49,7 +49,7 @@ impl Secrets {
     /// The empty set.
     pub const NONE: Self = Self { matcher: None, scalars: BTreeSet::new() };
 
-    /// Collects the scalars inside secret values. The checkpoint's own secret wrapper does not count.
+    /// Collects the scalars inside secret values. Wrappers that the provider adds to its state keys do not count.
     #[must_use]
     pub fn of<'a>(maps: impl IntoIterator<Item = &'a Map>) -> Self {
         let mut found = BTreeSet::new();
@@ -92,7 +92,8 @@ impl Secrets {
         }
     }
 
-    /// Redacts secrets, also in common encodings. Very short secrets are redacted only between quotes.
+    /// Redacts secrets, also in common encodings. Very short secrets are redacted only between quotes, and booleans
+    /// not at all.
     #[must_use]
     pub fn hide(&self, mut text: String) -> String {
         if let Some(replaced) = self.matcher.as_ref().and_then(|matcher| matcher.replaced(&text, MIN_SECRET_LENGTH)) {

@@ -1,6 +1,6 @@
 //! Finds the text that a pattern requires at the start and the end of a name.
 //!
-//! The result is only a guess, because every name built from it is then matched against the pattern.
+//! The result is only a guess, so a name built from it may still not match the pattern.
 
 /// Returns `alias/` for `^(?!aws)(alias/)[a-z]+$`. Of alternatives in a group, the first is taken.
 pub(super) fn prefix(pattern: &str) -> String {

@@ -1,4 +1,4 @@
-//! Preserves a name that was generated under a schema in which another property, or none, is now autonamed.
+//! Preserves a name that was generated under an earlier schema, if another property, or none, is now autonamed.
 //!
 //! For example, a type with a generated `widgetName` gains an optional `name`, which then takes precedence. The program
 //! never set `widgetName`, so dropping it would replace the resource.
@@ -9,7 +9,7 @@ use super::looks_generated;
 use crate::model::place::Object;
 use crate::model::resource_type::ResourceType;
 
-/// Copies such a name from `olds` to `news`.
+/// Copies such a name from `olds` to `news`, if its property is immutable.
 pub(crate) fn preserve(resource_type: ResourceType, urn: &Urn, olds: &Map, news: &mut Map) {
     for (name, old) in olds {
         if !news.contains_key(name)

@@ -227,15 +227,18 @@ fn trim_middle(name: &str, budget: usize) -> String {
 
 /// Whether `name` looks generated from `logical_name`.
 ///
-/// The test is conservative: a false positive makes a replacement fail, while a false negative only deletes first
-/// unnecessarily. Engine patterns other than `${name}-${hex(n)}` are not recognized, because `bucket-backup` would
-/// match `${name}-${alphanum(6)}`.
+/// Engine patterns other than `${name}-${hex(n)}` are not recognized, because `bucket-backup` would match
+/// `${name}-${alphanum(6)}`.
 pub fn looks_generated(logical_name: &str, name: &str) -> bool {
     let name = name.strip_suffix(".fifo").unwrap_or(name);
     random_parts(NameForm::default(), logical_name, name).into_iter().any(looks_random)
 }
 
-/// Like [`looks_generated`], and accepts other suffix lengths if the name is at one of its length limits.
+/// Like [`looks_generated`], with the type's case, separator and suffix. Also accepts a random part that a length limit
+/// of the name may have shortened or extended.
+///
+/// The test is conservative: in a replacement, a false positive makes it fail, while a false negative only deletes
+/// first unnecessarily.
 pub fn looks_generated_by(spec: AutoName, logical_name: &str, name: &str) -> bool {
     let is_limit = |length: u32| length as usize == name.len();
     let without_suffix = spec.suffix_rule.and_then(|rule| name.strip_suffix(rule.suffix)).unwrap_or(name);
@@ -273,8 +276,8 @@ fn random_part<'n>(form: NameForm, logical_name: &str, name: &'n str) -> Option<
     (is_hex && !random.is_empty()).then_some(random)
 }
 
-/// Whether a hexadecimal suffix looks random: seven characters, or more that mix digits and letters. This excludes
-/// dates, account IDs and words.
+/// Whether a hexadecimal suffix looks random: seven characters, or more that mix digits and letters. The mix excludes
+/// eight-digit dates, account IDs and long words.
 pub fn looks_random(random: &str) -> bool {
     let digits = random.bytes().filter(u8::is_ascii_digit).count();
     match random.len() {
