@@ -1,4 +1,4 @@
-//! Compiles the provider's tables in `cf-schemas/semantics/` to Rust constants, and records the git commit.
+//! Compiles some of the tables in `cf-schemas/semantics/` to Rust constants, and records the git commit.
 #![allow(clippy::disallowed_methods, reason = "a build script reads Cargo's environment")]
 
 use std::collections::BTreeMap;

@@ -20,7 +20,7 @@ impl EngineClient {
     ///
     /// # Errors
     ///
-    /// `Unavailable` if the engine is unreachable. The engine reports an undefined variable as another error.
+    /// `Unavailable` if the engine is unreachable. Other errors, as for an undefined variable, give `Ok(None)`.
     pub async fn read_location(&self, token: &str) -> Result<Option<String>, tonic::Status> {
         let Some(channel) = self.current().and_then(|engine| engine.channel()) else { return Ok(None) };
         let response = Client::new(channel).read_location(ReadLocationRequest { token: token.to_owned() }).await;

@@ -10,11 +10,11 @@ use std::fmt::Write as _;
 pub struct Arguments {
     /// `host:port` of the engine; without one, an engine will attach later.
     pub engine: Option<String>,
-    /// Whether logs go to stderr (`-logtostderr` or `-alsologtostderr`).
+    /// The value of `-logtostderr` or `-alsologtostderr`. The plugins ignore it.
     pub log_to_stderr: bool,
     /// The log level (`-v`).
     pub verbosity: u8,
-    /// The tracing endpoint (`-tracing`).
+    /// The tracing endpoint (`-tracing`). The plugins ignore it.
     pub tracing: Option<String>,
 }
 
@@ -63,7 +63,7 @@ impl ArgumentError {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum FlagType {
-    /// Takes a value only after `=`, and defaults to true.
+    /// Takes a value only after `=`. The flag alone means true.
     Bool,
     Int,
     String,
@@ -96,8 +96,8 @@ impl Arguments {
         while let Some(argument) = arguments.next() {
             let flag = argument.strip_prefix("--").or_else(|| argument.strip_prefix('-'));
             match flag {
-                // A lone dash is a positional argument.
                 None => addresses.push(argument),
+                // A lone dash is a positional argument.
                 Some("") if argument == "-" => addresses.push(argument),
                 Some("") => addresses.extend(arguments.by_ref()),
                 Some(flag) => parsed.read_flag(flag, &mut arguments)?,

@@ -27,7 +27,7 @@ pub struct Plugin {
 /// Runs a plugin on a single-threaded runtime and reports errors on stderr.
 ///
 /// `start` builds the service before the port is announced, so it should be fast. After a signal or a failed
-/// health check of the engine, the process exits successfully within three seconds.
+/// health check of the engine, it returns success within three seconds.
 pub fn main<S: GrpcService>(program: &str, start: impl FnOnce(Plugin) -> S) -> ExitCode {
     let arguments = env::args_os().skip(1).map(|argument| argument.to_string_lossy().into_owned());
     main_with_arguments(program, arguments, start)
@@ -42,7 +42,7 @@ pub fn main_with_arguments<S: GrpcService>(
     main_with_access(program, arguments, Access::ANYONE, start)
 }
 
-/// Like [`main_with_arguments`], but accepts only this process's user, or the token in `token_variable` if that is set.
+/// Like [`main_with_arguments`], but restricts callers with [`Access::new`] and the token in `token_variable`.
 #[allow(clippy::disallowed_methods, reason = "this is the edge of every plugin program")]
 pub fn main_restricted<S: GrpcService>(
     program: &str,

@@ -30,7 +30,7 @@ pub(super) enum Adoption {
 }
 
 impl Adoption {
-    /// Whether this has not been tried yet. A request that conflicts twice falls back to normal backoff.
+    /// Whether this differs from the last action of its kind. A repeated conflict falls back to the retry rules.
     pub(super) fn is_new(&self, followed: Option<&str>, waited_for: Option<&str>) -> bool {
         match self {
             Self::Follow { request_token } => followed != Some(request_token),

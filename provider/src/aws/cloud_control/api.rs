@@ -94,7 +94,7 @@ impl RequestError {
         Self { kind, call, message: message.into(), request_id: None, transient: false, request_token: None }
     }
 
-    /// The error code of the service, if it gave one.
+    /// The code of a [`CloudErrorKind::Service`] error.
     pub fn code(&self) -> Option<&str> {
         match &self.kind {
             CloudErrorKind::Service { code } => Some(code),
@@ -177,7 +177,7 @@ pub trait Api: Send + Sync {
         async move { Ok((None, self.get(type_name, identifier).await?)) }
     }
 
-    /// Lists up to a few hundred requests in progress. The call only explains conflicts, so it is not retried.
+    /// Lists up to a few hundred requests in progress. The call only helps to resolve conflicts and is not retried.
     ///
     /// # Errors
     ///

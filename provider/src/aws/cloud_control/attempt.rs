@@ -229,7 +229,7 @@ impl<A: Api> Client<A> {
         self.journal.begin(entry);
     }
 
-    /// Forwards an event to the observer and the journal.
+    /// Forwards an event to the observer and, for a create, to the journal.
     pub(super) fn record_event(&self, watch: &Watch<'_>, event: &Event) {
         self.notices.observed(watch.operation.urn, event);
         if let Mutation::Create { .. } = watch.mutation {

@@ -19,15 +19,16 @@ pub fn poll_delay(index: u32, retry_after: Option<Duration>) -> Duration {
     Duration::from_secs_f64((MIN_POLL_DELAY.as_secs_f64() * 1.5f64.powi(index.min(16).cast_signed())).min(5.0))
 }
 
-/// Limits [`poll_delay`] to an eighth of the time `waited`, so that little time is lost after the operation ends. The
-/// limit is at least 0.5 s, and higher with many concurrent `waits`, because more polls would be throttled.
+/// Returns the limit of a [`poll_delay`] without RetryAfter: an eighth of the time `waited`, so that little time is
+/// lost after the operation ends. The limit is at least 0.5 s, and higher with many concurrent `waits`, because more
+/// polls would be throttled.
 pub(super) fn max_poll_delay(waited: Duration, waits: usize) -> Duration {
     let load_floor = POLL_DELAY_PER_WAIT.saturating_mul(waits.try_into().unwrap_or(u32::MAX));
     (waited / 8).max(load_floor).max(MIN_POLL_DELAY)
 }
 
-/// Returns the delay after the one-based failure `attempt`: RetryAfter, or `jitter` (in 0..1) times 2, 4, 8 and 16 s,
-/// then 20 s.
+/// Returns the delay after the one-based failure `attempt`: RetryAfter (clamped), or `jitter` (in 0..1) times 2, 4, 8
+/// and 16 s, then 20 s.
 pub fn retry_delay(attempt: u32, jitter: f64, retry_after: Option<Duration>) -> Duration {
     if let Some(requested) = retry_after.filter(|requested| !requested.is_zero()) {
         return requested.clamp(MIN_RETRY_AFTER, MAX_RETRY_AFTER);

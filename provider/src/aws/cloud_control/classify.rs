@@ -132,7 +132,7 @@ impl ErrorClass {
         }
     }
 
-    /// Returns the known codes, without the `Exception` suffix, and their classes.
+    /// Returns this module's codes, without the `Exception` suffix, and their classes. [`Self::of`] recognizes more.
     pub fn known() -> impl Iterator<Item = (&'static str, Self)> {
         CODES.into_iter()
     }

@@ -1,6 +1,6 @@
 //! Implements [`CloudControl`] over an [`Api`], adding polling, retries and read-after-write.
 //!
-//! The decisions are pure functions in [`super::awaiter`], [`super::backoff`], [`super::retry`] and `ownership`.
+//! Pure decision logic is in [`super::awaiter`], [`super::backoff`], [`super::retry`], `adopt` and `ownership`.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -63,6 +63,7 @@ pub struct Client<A> {
 
 impl<A: Api> Client<A> {
     /// A client that works in `location` and tries every operation at most `max_attempts` times (at least once).
+    /// Following or waiting for a conflicting request does not use up an attempt.
     pub fn new(
         api: A,
         location: Location,
@@ -97,7 +98,7 @@ impl<A: Api> Client<A> {
         Self { verify_deletes, ..self }
     }
 
-    /// Sets the lookup of resource types by CloudFormation name, from which handler timeouts are taken.
+    /// Sets the lookup of resource types by CloudFormation name, for handler timeouts and the read before a create.
     #[must_use]
     pub fn with_types(self, types: impl Fn(&str) -> Option<Resource> + Send + Sync + 'static) -> Self {
         Self { types: Box::new(types), ..self }
@@ -126,7 +127,7 @@ impl<A: Api> Client<A> {
         Self { shutdown, ..self }
     }
 
-    /// Shares the process's set of warnings that were already shown.
+    /// Shares the run's set of warnings that were already shown.
     #[must_use]
     pub fn with_warning_filter(self, once: Arc<Once>) -> Self {
         Self { once, ..self }

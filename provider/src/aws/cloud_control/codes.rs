@@ -21,7 +21,7 @@ impl Conflict {
     }
 }
 
-/// Converts an exception name to its handler error code.
+/// Strips the `Exception` suffix, except from `GeneralServiceException`, which is itself a handler error code.
 pub(super) fn handler_code(code: &str) -> &str {
     match code {
         "GeneralServiceException" => code,

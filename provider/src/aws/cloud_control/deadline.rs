@@ -13,7 +13,7 @@ use super::client::Client;
 pub const DEFAULT_DEADLINE: Duration = Duration::from_secs(2 * 60 * 60);
 /// The longest timeout that a schema can specify; applies to types whose schema is unknown.
 const MAX_HANDLER_TIMEOUT: Duration = Duration::from_secs(36 * 60 * 60);
-/// The [`Operation::deadline`] of a call without a custom timeout.
+/// The [`Operation::deadline`] of a mutation without a custom timeout.
 pub(crate) const UNBOUNDED: Duration = Duration::MAX;
 /// Added to a handler's timeout: that does not include queueing and hooks, and AWS reports its expiry itself.
 const QUEUE_MARGIN: Duration = Duration::from_secs(10 * 60);

@@ -14,7 +14,7 @@ use super::tracking::RecordedCreate;
 use super::{CloudControl as _, CloudError, CloudErrorKind, Operation};
 
 impl<A: Api> Client<A> {
-    /// Deletes the resource, unless the state still needs it or this stack never created it.
+    /// Deletes the resource, unless the state still needs it or its interrupted create failed with AlreadyExists.
     pub(super) async fn delete_owned(
         &self,
         operation: &Operation<'_>,
@@ -108,7 +108,7 @@ impl<A: Api> Client<A> {
     }
 }
 
-/// Whether the service itself failed the deletion, and no other request is running that could still create the resource.
+/// Whether AWS returned an error other than ConcurrentOperation, whose other request could still create the resource.
 fn read_is_conclusive(failure: &OperationFailure) -> bool {
     matches!(&failure.error.kind, CloudErrorKind::Service { code } if Conflict::of(code) != Some(Conflict::Concurrent))
 }

@@ -6,7 +6,7 @@ use super::{Model, Redacted};
 
 /// A failed request or operation.
 ///
-/// The message has the AWS error and its context, but never a desired state or credentials.
+/// The message has the AWS error and its context. It is not redacted yet, and AWS may quote secret inputs.
 /// [`crate::lifecycle::advice`] adds the next step.
 #[derive(Debug, Clone, thiserror::Error)]
 #[error("{message}")]
@@ -17,14 +17,14 @@ pub struct CloudError {
     pub message: String,
     /// The identifier of a resource that may exist outside the state and could be imported.
     pub existing: Option<Box<str>>,
-    /// Whether AWS accepted the operation and it may have had effects.
+    /// Whether AWS is known to have accepted the operation and it may have had effects.
     pub accepted: bool,
     /// Whether the request is journaled, so that the next run resumes it.
     pub kept: bool,
 }
 
 impl CloudError {
-    /// Creates an error for a request that had no effects.
+    /// Creates an error that is neither `accepted` nor `kept`.
     pub fn new(kind: CloudErrorKind, message: impl Into<String>) -> Self {
         Self { kind, message: message.into(), existing: None, accepted: false, kept: false }
     }
@@ -51,7 +51,7 @@ pub enum CloudErrorKind {
     Canceled,
     /// Cancel, a signal or the deadline came before the request was sent.
     NotStarted,
-    /// The response could not be parsed.
+    /// The response could not be parsed, was incomplete or had an unknown status.
     Malformed,
     /// An interrupted run created the resource with different inputs.
     MadeBefore,
@@ -67,7 +67,7 @@ impl CloudErrorKind {
 /// A failed create. `Debug` omits the model.
 #[derive(Clone, thiserror::Error)]
 pub enum CreateFailure {
-    /// The create owns no resource.
+    /// No resource is proven to belong to the create, although one may exist.
     #[error("{0}")]
     Nothing(CloudError),
     /// The create owns a resource that probably exists.

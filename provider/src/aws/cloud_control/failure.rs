@@ -112,7 +112,7 @@ impl Context<'_> {
 
 const CONTEXT_PREFIX: &str = "\n  type: ";
 
-/// Returns a message without its context line.
+/// Returns a message without its context line and anything after it.
 pub fn summary(message: &str) -> &str {
     message.split_once(CONTEXT_PREFIX).map_or(message, |(summary, _)| summary)
 }

@@ -1,6 +1,6 @@
 //! The Cloud Control client. Every wait is bounded and cancelable.
 //!
-//! `lifecycle` is generic over [`CloudControl`]. [`client`] implements it for AWS, and tests use fakes.
+//! `lifecycle` is generic over [`CloudControl`] and `Tracking`. [`client`] implements them for AWS; tests use fakes.
 
 use std::fmt;
 use std::time::Duration;
@@ -102,7 +102,7 @@ impl fmt::Debug for Redacted {
 
 /// Cloud Control operations, including polling, retries and read-after-write.
 ///
-/// Every method returns within a second of process-wide cancellation, except that after the engine's Cancel a create
+/// Every method returns within a second of cancellation, except that after the engine's Cancel a create
 /// may wait until its resource can be recorded.
 pub trait CloudControl: Send + Sync {
     /// Creates a resource from `desired` and reads it back.
@@ -157,6 +157,8 @@ pub trait CloudControl: Send + Sync {
 
     /// Deletes the resource. Deleting a missing resource succeeds.
     ///
+    /// [`client::Client`] warns and succeeds without deleting if the state still needs the resource or never owned it.
+    ///
     /// # Errors
     ///
     /// The delete failed, timed out or was canceled.
@@ -169,7 +171,7 @@ pub trait CloudControl: Send + Sync {
     /// Shows a warning on the resource in the engine's display.
     fn warn(&self, urn: &str, message: &str) -> impl Future<Output = ()> + Send;
 
-    /// Like [`Self::warn`], but [`client::Client`] shows each message at most once per process.
+    /// Like [`Self::warn`], but [`client::Client`] shows each message at most once per run.
     fn warn_once(&self, urn: &str, message: &str) -> impl Future<Output = ()> + Send {
         self.warn(urn, message)
     }

@@ -1,7 +1,7 @@
 //! The read before a create whose identifier the program chose.
 //!
 //! AWS repeats such an identifier in every response, whether or not this request created the resource. If it did
-//! not exist before and exists after a failure, the request created it.
+//! not exist before and exists after a failure other than a collision, the request created it.
 
 use std::collections::HashSet;
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -22,7 +22,7 @@ use crate::model::writes;
 /// The result of reading, before the create, the identifier that the desired state specifies.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(super) enum NameCheck {
-    /// The desired state specifies no identifier, the identifier needs no check, or the read failed.
+    /// There was no read, or it failed.
     #[default]
     Unknown,
     Free(String),
@@ -56,6 +56,7 @@ impl<A: Api> Client<A> {
     }
 
     /// Whether the resource existed before its latest create, which may have succeeded by overwriting it.
+    /// Always false unless rollbacks are enabled.
     pub(crate) fn existed_before(&self, type_name: &str, identifier: &str) -> bool {
         let key = (type_name.to_owned(), identifier.to_owned());
         self.rollbacks.as_ref().is_some_and(|rollbacks| rollbacks.taken().contains(&key))
@@ -74,8 +75,9 @@ impl<A: Api> Client<A> {
     ///
     /// # Errors
     ///
-    /// The resource exists, and the handler would overwrite it. For other types AWS decides: a read can be stale, and
-    /// some types return a model for a resource that was never created.
+    /// In a deployment or with rollbacks: the resource exists, this run has not deleted it, and the handler would
+    /// overwrite it. For other types AWS decides: a read can be stale, and some types return a model for a resource
+    /// that was never created.
     pub(super) async fn check_name(
         &self,
         operation: &Operation<'_>,

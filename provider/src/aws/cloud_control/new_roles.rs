@@ -15,7 +15,7 @@ const MAX_AGE: Duration = Duration::from_secs(120);
 pub(super) struct NewRoles(Mutex<HashMap<String, Instant>>);
 
 impl NewRoles {
-    /// Records a write of an IAM resource. For a policy, the roles in its identifier or in `desired` have changed too.
+    /// Records a write of any IAM resource. Each part of its identifier and each of its `Roles` counts as a principal.
     pub(super) fn record(&self, type_name: &str, identifier: &str, desired: &Json) {
         if !type_name.starts_with("AWS::IAM::") {
             return;

@@ -39,7 +39,7 @@ pub trait Notices: Send + Sync {
         text: &'a str,
     ) -> Pin<Box<dyn Future<Output = ()> + Send + 'a>>;
 
-    /// Receives each progress event, so that interrupted operations can be reported.
+    /// Receives the progress events of an operation's own requests, so that interrupted operations can be reported.
     fn observed(&self, _urn: &str, _event: &Event) {}
 }
 

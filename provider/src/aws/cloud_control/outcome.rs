@@ -83,7 +83,7 @@ impl OperationFailure {
         }
     }
 
-    /// The resource that a create reported or, if AWS accepted it and named none, the one that its inputs name.
+    /// The resource that a create reported or, if AWS accepted it and named none, the one whose identifier was free.
     pub(super) fn resource(&self, free_identifier: Option<&str>) -> Option<ReportedResource> {
         self.reported.clone().or_else(|| {
             let identifier = free_identifier.filter(|_| self.error.accepted)?.to_owned();

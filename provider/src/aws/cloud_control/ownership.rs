@@ -14,6 +14,8 @@
 //! | the identifier contains a part that the service generated for this request | ours |
 //! | anything else, including any number of IN_PROGRESS events | unproven |
 //!
+//! `client` is stricter if the caller rolls back, or if a deployment found the identifier taken before the create.
+//!
 //! An unproven resource is named in the error but not recorded. An unfinished request stays in the journal, so the next
 //! run can get the proof from its final status.
 //!
@@ -73,7 +75,7 @@ pub(super) enum Claim {
     Unproven,
 }
 
-/// Whether one identifier is the other in a longer form: a name in an ARN, a part of a composite one.
+/// Whether the identifiers are equal or either contains the other: a name in an ARN, a part of a composite one.
 pub(super) fn is_longer_form(one: &str, other: &str) -> bool {
     let (short, long) = if one.len() < other.len() { (one, other) } else { (other, one) };
     let is_boundary = |c: Option<char>| c.is_none_or(|c| matches!(c, '|' | ':' | '/'));

@@ -11,7 +11,7 @@
 //! A forced replacement skips that comparison. If its create fails, `--continue-on-error` still deletes the old states, and
 //! nothing shows whether one of them has the current identifier. Such a delete fails, so that the next run decides.
 //!
-//! Types that are known to overwrite never get this far; see `name_check`.
+//! For types that are known to overwrite, `name_check` usually rejects a deployment's create first.
 
 use std::collections::{HashMap, HashSet};
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -25,9 +25,9 @@ pub(crate) struct Replacements(Mutex<Run>);
 #[derive(Debug, Default)]
 struct Run {
     is_deployment: bool,
-    /// URN and identifier of resources in the caller's state.
+    /// Outside a deployment, URN and identifier of the resources that a Diff carried.
     existing: HashSet<(String, String)>,
-    /// Scope (usually the type name) and identifier of new resources that must not be deleted.
+    /// Type name and identifier of new resources that must not be deleted.
     protected: HashSet<(String, String)>,
     /// By type name and identifier, the latest creation time in the states that the engine has compared.
     creation_times: HashMap<(String, String), f64>,
@@ -68,11 +68,11 @@ impl Replacements {
         self.run().unknown.contains(urn)
     }
 
-    /// Records that a create returned this identifier, which is unique within `scope` (usually the type name).
-    pub(crate) fn created(&self, urn: &str, scope: &str, identifier: &str) {
+    /// Records that a create returned this identifier.
+    pub(crate) fn created(&self, urn: &str, type_name: &str, identifier: &str) {
         let mut run = self.run();
         if run.is_deployment || run.existing.remove(&key(urn, identifier)) {
-            run.protected.insert(key(scope, identifier));
+            run.protected.insert(key(type_name, identifier));
         }
     }
 
@@ -84,8 +84,8 @@ impl Replacements {
     }
 
     /// Whether this deletion must be skipped. Outside a deployment that applies once: the next one is for the new resource.
-    pub(crate) fn retains(&self, scope: &str, identifier: &str) -> bool {
-        let (mut run, key) = (self.run(), key(scope, identifier));
+    pub(crate) fn retains(&self, type_name: &str, identifier: &str) -> bool {
+        let (mut run, key) = (self.run(), key(type_name, identifier));
         if run.is_deployment { run.protected.contains(&key) } else { run.protected.remove(&key) }
     }
 

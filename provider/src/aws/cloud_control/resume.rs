@@ -8,12 +8,13 @@
 //! | running or succeeded | continue normally |
 //! | succeeded, but the resource no longer exists | send a new request |
 //! | failed or canceled, leaving a resource that it owns | report a partial create |
-//! | failed or canceled otherwise | send a new request |
+//! | failed otherwise, or canceled without leaving a resource | send a new request |
+//! | canceled otherwise | fail |
 //! | ClientTokenConflict | warn, then send a new request |
 //!
-//! A journaled create with a different desired state is awaited, and its resource is recorded as a partial create for
-//! the next run to update. If its outcome is unknown, or its type or account differs, the provider warns and sends a
-//! new request.
+//! A journaled create with a different desired state is awaited. If it succeeded, its resource is recorded as a partial
+//! create for the next run to update. Otherwise, or if its type or account differs, the provider warns about a possible
+//! orphan and sends a new request.
 //!
 //! For example, a run is killed while AWS creates a queue, and the user changes `delaySeconds` before the next run. The
 //! old client token is only valid for the old desired state, and a new token would create a second queue or collide
@@ -46,7 +47,7 @@ struct Restart;
 
 /// The effect of an earlier process's create.
 enum EarlierCreate {
-    /// Nothing that conflicts with a new request.
+    /// Nothing to resume or record.
     Nothing,
     /// A create with different inputs that left no provable resource. Holds the outline of those inputs.
     Unknown(Outline),
@@ -145,7 +146,7 @@ impl<A: Api> Client<A> {
                 new.name = name.map_err(CreateFailure::Nothing)?;
             }
             if let Ok(outcome) = self.create_once(&operation.since(started), new, resumed.take()).await {
-                // Both requests have the same name, so the resource that a failure leaves can be the earlier one's.
+                // Both requests may have the same name, so the resource that a failure leaves can be the earlier one's.
                 if !new.receipt.succeeded {
                     new.receipt.earlier_inputs =
                         unresolved_inputs.zip(new.sent).map(|(earlier, sent)| earlier.union(sent));
@@ -244,7 +245,7 @@ impl<A: Api> Client<A> {
         Ok(failure)
     }
 
-    /// Looks up an interrupted create, and warns about one that cannot be resumed.
+    /// Looks up an interrupted create. Waits for one with different inputs, and warns about one that cannot be resumed.
     async fn unfinished(&self, operation: &Operation<'_>, document: &str, deadline: Instant) -> EarlierCreate {
         if let Some(entry) = self.journal.entry_of_other_provider(operation.urn) {
             self.warn(operation.urn, &decide::other_provider_warning(&entry)).await;
@@ -321,7 +322,7 @@ impl<A: Api> Client<A> {
         self.interruptible(until, self.api.status(token)).await.ok()?.ok()
     }
 
-    /// Warns that an earlier create may have orphaned a resource. `event` is its last known event.
+    /// Warns if an earlier create may have orphaned a resource. `event` is its last known event.
     async fn warn_about_earlier_create(&self, operation: &Operation<'_>, entry: &Entry, event: Option<Event>) {
         if event.as_ref().is_some_and(Event::is_collision) {
             return;

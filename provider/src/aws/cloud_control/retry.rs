@@ -15,9 +15,9 @@ use crate::aws::identity::retry::MAX_HANDLER_CRASHES;
 pub enum Retry {
     /// Do not retry: the failure is permanent, or a retry is unsafe.
     No,
-    /// Up to `maxRetries` attempts.
+    /// Up to `maxRetries` attempts, or fewer if the handler keeps crashing.
     Attempts,
-    /// Retry for this long after the first such failure.
+    /// Retry for this long after the first such failure, up to `maxRetries` attempts.
     Within(Duration),
 }
 
@@ -32,7 +32,7 @@ impl Retry {
     }
 }
 
-/// The maximum propagation delay of a new IAM principal or another change.
+/// The retry window for the propagation of a new IAM principal or another change.
 pub(super) const PROPAGATION_WINDOW: Duration = Duration::from_secs(90);
 
 /// The retry window for failures that are as likely to be permanent as temporary.
@@ -118,7 +118,8 @@ fn is_delete(mutation: Mutation<'_>) -> bool {
 
 /// Returns the policy for a failure. `named` is whether the attempt reported a resource that may exist.
 ///
-/// Such a create is retried only after throttling or a concurrent operation, to avoid creating a duplicate.
+/// To avoid a duplicate, such a create gets [`Retry::No`] except after Throttling or ConcurrentOperation. The caller
+/// may still retry it if a read finds no resource.
 pub fn verdict(mutation: Mutation<'_>, code: &str, message: &str, named: bool) -> Retry {
     let may_exist = is_create(mutation) && named;
     let unknown_role = || !is_delete(mutation) && contains_any(message, ROLE_NOT_PROPAGATED);
