@@ -171,7 +171,7 @@ impl<A: Api> Client<A> {
         }
     }
 
-    /// Whether a failure calls for a new request, which cannot duplicate or collide with what the failed one created.
+    /// Whether a failure calls for a new request. For a create, that depends on what the failed one may have created.
     async fn may_retry(
         &self,
         operation: &Operation<'_>,

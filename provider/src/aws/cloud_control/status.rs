@@ -3,8 +3,8 @@
 //! The engine never retries. It treats `UNKNOWN`, `INTERNAL` and `DATA_LOSS` as "the resource may have changed" and all
 //! other codes as "nothing happened", so an accepted operation always maps to `UNKNOWN`.
 //!
-//! A request whose response was lost may also have been accepted. The code does not matter then: a create is resumed by
-//! its client token, an update is recorded as interrupted, and a delete can be repeated.
+//! A request whose response was lost may also have been accepted. The code does not matter then: a journaled create is
+//! resumed by its client token, an update is recorded as interrupted, and a delete can be repeated.
 
 use crate::aws::cloud_control::classify::ErrorClass;
 use crate::aws::cloud_control::{CloudError, CloudErrorKind};

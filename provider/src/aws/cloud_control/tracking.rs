@@ -25,7 +25,7 @@ pub(crate) struct Receipt {
     pub(crate) succeeded: bool,
     /// An earlier run sent the request.
     pub(crate) resumed: bool,
-    /// The paths that an earlier run sent, if its inputs were different.
+    /// The paths that an earlier run sent, if its inputs were different, plus those of this run's request if it failed.
     pub(crate) earlier_inputs: Option<Outline>,
     /// The time in Unix milliseconds, if another state may have the same identifier.
     pub(crate) created_at: Option<f64>,
@@ -163,7 +163,7 @@ impl<A: Api> Tracking for Client<A> {
     }
 
     async fn may_read_again(&self, repeats: usize) -> bool {
-        // Only a deployment stores the read and shows the warning, so other callers are not made to wait.
+        // Only a deployment is made to wait. Other callers get one immediate repeat.
         let pauses = if self.replacements.is_deployment() { &backoff::READ_WINDOW[..2] } else { &[Duration::ZERO] };
         let Some(pause) = pauses.get(repeats) else { return false };
         self.cancellation.run_until_cancelled(sleep(*pause)).await.is_some()
@@ -190,7 +190,7 @@ impl<A: Api> Client<A> {
             let name = if handler == Handler::Create { "create" } else { "update" };
             let text = format!("waiting for an interrupted {name} (request token {token})");
             self.show_status(operation, deadline, &text).await;
-            // An interruption of this wait also ends the caller's next request.
+            // If the wait is interrupted, the caller gets the last event that was seen.
             let _ = self.wait(&mut awaiter, deadline, None).await;
         } else if awaiter.last().status == Status::CancelInProgress {
             // It is about to end, and a run that knows the result can create the resource again instead of failing.

@@ -19,12 +19,12 @@ use super::notices::NoticeKind;
 use super::outcome::Interrupt;
 use super::ownership::{Claim, ReportedResource};
 
-/// The timeout of the final poll and CancelResourceRequest after an interruption.
+/// The timeout of the status line, the final poll and CancelResourceRequest after an interruption.
 const CANCEL_GRACE: Duration = Duration::from_millis(400);
 
 impl<A: Api> Client<A> {
-    /// Follows a create until it can be recorded. After Cancel, also cancels the request in AWS, unless its final status
-    /// is needed to prove ownership.
+    /// Follows a create until it can be recorded. After Cancel, also cancels the request in AWS, unless a later run
+    /// can use its final status to prove ownership.
     pub(super) async fn wind_down(
         &self,
         watch: &Watch<'_>,

@@ -29,7 +29,7 @@ pub enum IdentityError {
     Account {
         /// The cause and the next step.
         message: String,
-        /// Whether the cause is the credentials rather than the connection.
+        /// Whether the cause is the credentials rather than the connection or the service.
         credentials: bool,
     },
 }

@@ -1,4 +1,4 @@
-//! Classifies the error codes common to all AWS services.
+//! Classifies AWS error codes, regardless of the service that returned them.
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Kind {

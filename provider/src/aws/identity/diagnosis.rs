@@ -1,6 +1,6 @@
 //! The explanation for missing or unusable AWS credentials.
 
-/// The cause of missing credentials and the next step.
+/// A problem with the credentials, the shared AWS files or the CA bundle, and the next step.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("{what}; {next}")]
 pub struct MissingCredentials {

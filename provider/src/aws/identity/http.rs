@@ -19,7 +19,7 @@ use super::causes::{causes, root};
 use super::{Proxies, Transport, Trust, process_variable};
 use crate::config;
 
-/// Generous: Cloud Control limits models to 256 Ki characters.
+/// Must leave room for one range of an S3 download (`RANGE_BYTES`). Cloud Control limits models to 256 Ki characters.
 const MAX_BODY_BYTES: usize = 16 * 1024 * 1024;
 
 /// A response that was rejected before parsing.
@@ -94,9 +94,9 @@ impl HttpConnector for GuardedConnector {
     }
 }
 
-/// Buffers and checks the body. All responses are small, so streaming is unnecessary.
+/// Buffers and checks the body. Large S3 objects are read in ranges, so streaming is unnecessary.
 async fn guard(mut response: HttpResponse, reads_object: bool) -> Result<HttpResponse, ConnectorError> {
-    // An S3 object is never parsed, and may well be an HTML page.
+    // An S3 object that is read with HEAD or a range is not parsed, and may well be an HTML page.
     let is_parsed = !(reads_object && response.status().is_success());
     let reject = |error: RejectedResponse| ConnectorError::other(error.into(), None);
     if is_parsed && response.headers().get("content-type").is_some_and(|kind| kind.starts_with("text/html")) {
@@ -140,7 +140,7 @@ pub fn never_connected(error: &(dyn StdError + 'static)) -> bool {
     })
 }
 
-/// Describes a request that got no response, naming the endpoint if known.
+/// Describes a failed request by its innermost cause. A failure to connect names the endpoint, if known.
 pub fn describe_transport_error(error: &(dyn StdError + 'static)) -> String {
     let root = root(error);
     match causes(error).find_map(|cause| cause.downcast_ref::<ConnectError>()) {
@@ -150,8 +150,7 @@ pub fn describe_transport_error(error: &(dyn StdError + 'static)) -> String {
     }
 }
 
-/// Forbids retries of requests that never connected, for clients that must fail at once. Service clients use the policy in
-/// `retry` instead.
+/// Forbids retries of requests that never connected. None of the provider's clients uses it; see `retry` instead.
 #[derive(Debug)]
 pub struct ConnectionClassifier;
 

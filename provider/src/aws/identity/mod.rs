@@ -1,6 +1,6 @@
 //! Resolves credentials, region and account, and builds the SDK clients.
 //!
-//! [`connect`] runs during Configure, so that process startup does no I/O.
+//! The provider calls `connect_with` during Configure, so that process startup does not read the AWS files.
 
 use std::time::Duration;
 
@@ -134,7 +134,7 @@ fn base_config(
         .service_config(resolver.service_urls(&configuration.endpoints))
         .retry_config(retry_config(configuration))
         .timeout_config(timeouts.build())
-        // Responses are small and every attempt has a timeout, so watching each stream gains nothing.
+        // Every attempt has a timeout, so watching each stream gains nothing.
         .stalled_stream_protection(StalledStreamProtectionConfig::disabled())
         .identity_cache(cache.build());
     builder.set_endpoint_url(resolver.base_url());

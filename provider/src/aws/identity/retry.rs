@@ -2,7 +2,7 @@
 //!
 //! | failure | retried |
 //! |---|---|
-//! | no response from the service, which has responded before or for which `maxRetries` is set | up to `maxRetries` attempts |
+//! | no response, if the client has had one before or `maxRetries` is set | up to `maxRetries` attempts |
 //! | no response otherwise: the endpoint is probably wrong | for [`FIRST_CONTACT_WINDOW`] |
 //! | a temporary failure to renew credentials | up to `maxRetries` attempts |
 //! | HTTP status 429 | up to `maxRetries` attempts |
@@ -30,7 +30,7 @@ use crate::config::Configuration;
 
 /// Consecutive attempts that may end with a handler's InternalFailure, which is usually deterministic.
 pub(crate) const MAX_HANDLER_CRASHES: u32 = 4;
-/// How long an endpoint that has never responded is retried.
+/// How long a client that has never had a response retries a call, unless `maxRetries` is set.
 const FIRST_CONTACT_WINDOW: Duration = Duration::from_secs(5);
 /// The longest pause within that window.
 const FIRST_CONTACT_BACKOFF: Duration = Duration::from_secs(1);

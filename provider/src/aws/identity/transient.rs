@@ -17,7 +17,7 @@ use super::http::RejectedResponse;
 #[error("{0}")]
 struct Transient(#[source] MissingCredentials);
 
-/// Whether `error` was caused by a credential source that is unreachable, throttled or responding with 5xx.
+/// Whether `error` was caused by a failure that a credential source marked as transient.
 pub(crate) fn is_transient(error: &(dyn Error + 'static)) -> bool {
     causes(error).any(|cause| cause.is::<Transient>())
 }

@@ -38,7 +38,7 @@ pub(super) struct Tracked {
     pub(super) elsewhere: bool,
     /// It has been persisted.
     pub(super) written: bool,
-    /// It was loaded from an earlier process and has not been resumed.
+    /// It comes from another process and has not been resumed, or an earlier run of this process answered it.
     pub(super) inherited: bool,
 }
 

@@ -13,7 +13,7 @@ pub enum Resume {
     Fresh,
     /// Resubmit with the entry's client token, because the desired state is identical.
     SameRequest(Entry),
-    /// Adopt the entry's resource, if it exists. It was created with different inputs.
+    /// Await the entry's request, which had different inputs, and adopt its resource if it succeeded.
     OtherInputs(Entry),
     /// Warn about the entry, which has another type or account, and send a new request.
     Other(Entry),

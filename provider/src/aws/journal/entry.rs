@@ -9,7 +9,7 @@ const FORMAT: u32 = 1;
 /// The lifetime of an entry in seconds: an hour less than that of a client token in AWS.
 pub const LIFETIME: u64 = 35 * 60 * 60;
 
-/// A create whose resource is not yet known to be in the state.
+/// A create, or an event of a custom resource (see `events`), whose resource is not yet known to be in the state.
 ///
 /// The desired state may contain secrets, so only a short digest is stored.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -91,8 +91,8 @@ pub(super) struct Line {
     /// The client token of entries to remove, regardless of their file and time.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) gone: Option<String>,
-    /// A create whose result the engine received. Its token is also in `gone`, so that versions without this field do not
-    /// resume it either. A `gone` line without this field removes it.
+    /// A create whose result is being returned to the engine. Its token is also in `gone`, so that versions without
+    /// this field do not resume it either. A `gone` line without this field removes it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) answered: Option<Entry>,
 }
@@ -143,7 +143,7 @@ pub fn next_token(client_token: &str) -> String {
     uuid::Builder::from_random_bytes(bytes).into_uuid().to_string()
 }
 
-/// Two hash bytes almost always detect a changed program but cannot confirm a guessed secret. After a collision, AWS
+/// Two hash bytes almost always detect a changed program but reveal little about a secret. After a collision, AWS
 /// rejects the token and a new request is sent.
 fn digest(client_token: &str, desired: &str) -> u64 {
     let hash = Sha256::new().chain_update(client_token.as_bytes()).chain_update(desired.as_bytes()).finalize();

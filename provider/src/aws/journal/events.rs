@@ -2,7 +2,7 @@
 //!
 //! A function has no client token, so an event cannot be resumed. But if the process dies before it responds to the
 //! engine, the function may create a resource that no state lists. The next run reports the entry once, with the
-//! response's location.
+//! physical id or else the response's location.
 
 use super::{Entry, Journal, Outcome};
 

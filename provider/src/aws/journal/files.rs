@@ -19,7 +19,7 @@ const JOURNAL_EXTENSION: &str = "jsonl";
 /// The extension of a new file until it is locked.
 const TEMP_EXTENSION: &str = "part";
 const TEMP_FILE_TTL_SECS: u64 = 60;
-/// A thousand creates use about 1% of this.
+/// The limit for reading one file. A create writes a few lines, typically of less than a kilobyte each.
 const MAX_FILE_BYTES: u64 = 64 * 1024 * 1024;
 
 /// One program's journal files in a directory.
@@ -50,7 +50,7 @@ impl Files {
         Self { folder, key, own: None, lock_target: Target::NATIVE, torn: false }
     }
 
-    /// Reads all files and removes expired ones.
+    /// Reads this program's files, and removes the expired files of any program.
     pub(super) fn read(&self, now: Duration) -> Scan {
         let mut moved = false;
         let found = self.scan(now, &mut moved);

@@ -18,7 +18,7 @@ pub struct Place {
     pub backend: String,
     /// The region.
     pub region: String,
-    /// The custom Cloud Control endpoint, if any.
+    /// The custom Cloud Control endpoint, if the configuration or the environment specifies one.
     pub endpoint: String,
     /// The ID of the provider resource, which is unique per stack. A stack can replace its provider, so this is stored
     /// in entries rather than file names.

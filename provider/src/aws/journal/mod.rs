@@ -9,11 +9,12 @@
 //!
 //! | entry state | entered | a create of its URN |
 //! |---|---|---|
-//! | open | before the first request | resumes the request |
+//! | open | before the first request | resumes or awaits the request; see `decide` |
 //! | answered | before the resource is returned to the engine | sends a new request; see `unconfirmed` |
 //! | removed | when a call carries its identifier, the create fails permanently, or it expires | sends a new request |
 //!
-//! A Read that finds nothing and a failed Delete do not remove an open entry: the create may still be running.
+//! A Read that finds nothing and a failed Delete do not remove an open entry: the create may still be running. Nor does
+//! a Diff or Read of a state that is older than the entry.
 //!
 //! Journal I/O errors never fail an operation.
 
@@ -45,7 +46,7 @@ pub(crate) mod uploads;
 /// The result of a create, for its journal entry.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Outcome {
-    /// Nothing was created.
+    /// There is no resource to record and no request to resume.
     Nothing,
     /// The resource is being returned to the engine.
     Made {
@@ -222,7 +223,7 @@ impl Journal {
         }
     }
 
-    /// Removes the answered creates of a resource that the engine is known to have.
+    /// Removes the answered creates of a resource that the engine is known to have, or that no longer exists.
     pub(crate) fn confirm(&self, urn: &str, identifier: &str) {
         if let Some(mut cache) = self.cache() {
             self.remove_answered(&mut cache, urn, identifier);
@@ -236,7 +237,7 @@ impl Journal {
         }
     }
 
-    /// Ends the run, at Cancel and at shutdown. Returns warnings about resources that the state may lack, each once.
+    /// Ends the run. Returns warnings about resources that the state may lack, each once.
     pub(crate) fn finish(&self) -> Vec<String> {
         let Some(mut cache) = self.cache() else { return Vec::new() };
         let was_finished = std::mem::replace(&mut cache.finished, true);
@@ -278,7 +279,8 @@ impl Journal {
         }
     }
 
-    /// Returns this stack's interrupted creates that were not resumed. The program may have removed or renamed them.
+    /// Returns the interrupted creates and events under this stack's name that were not resumed, including those of
+    /// other provider resources. The program may have removed or renamed them.
     pub fn abandoned(&self) -> Vec<Entry> {
         let Some(cache) = self.cache() else { return Vec::new() };
         let of_stack =

@@ -1,4 +1,4 @@
-//! Captures the [`Api`] calls and engine messages of one RPC for the RPC log.
+//! Captures the [`Api`] calls, status lines and warnings of one RPC for the RPC log.
 //!
 //! Capturing is active only inside [`observing`]; otherwise it costs one task-local lookup. Documents are captured with
 //! their secrets, which the log redacts.
@@ -21,7 +21,7 @@ tokio::task_local! {
 #[derive(Clone, Default)]
 pub struct Observed(Arc<Mutex<Seen>>);
 
-/// Requests to Cloud Control and messages to the engine, each in order.
+/// The captured [`Api`] calls and messages to the engine, each in order.
 #[derive(Clone, Default)]
 pub struct Seen {
     /// One object per call: `op`, the request fields, and `answer` or `error` once it has finished.

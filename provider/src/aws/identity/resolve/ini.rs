@@ -32,7 +32,7 @@ pub(crate) fn decode(bytes: &[u8]) -> String {
     text.replace('\u{feff}', "")
 }
 
-/// Parses `text`. A malformed line does not affect the other lines.
+/// Parses `text`, skipping malformed lines. The properties after a malformed header stay in the previous section.
 pub(super) fn parse(text: &str) -> Document {
     let mut document = Document::default();
     let mut section: Option<&mut Section> = None;

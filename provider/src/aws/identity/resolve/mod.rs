@@ -1,4 +1,4 @@
-//! Resolves region, credential source, CA bundle, proxies and endpoints as the AWS SDK for Go v2 does.
+//! Resolves region, credential source, CA bundle, proxies and endpoints, modeled on the AWS SDK for Go v2.
 //!
 //! The Rust SDK orders the sources differently and ignores several settings, so its loader could select another account
 //! than the Go provider. This module reads the shared files and sends no request; [`super::sources`] fetches credentials.
