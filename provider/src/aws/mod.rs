@@ -1,4 +1,4 @@
-//! Clients for AWS, their credentials, and the journal of unfinished creates.
+//! Clients for AWS, their credentials, and the journal of unfinished creates, events and uploads.
 
 pub mod cloud_control;
 pub mod identity;

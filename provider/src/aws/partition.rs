@@ -8,7 +8,7 @@ pub(crate) struct Partition {
     pub dual_stack_dns_suffix: &'static str,
 }
 
-/// Partitions by region prefix. The AWS SDK has the same data but does not export it; a test compares the two.
+/// Partitions by region prefix. The AWS SDK has the same data but does not export it; a test compares the domains.
 const BY_PREFIX: [(&str, Partition); 7] = [
     ("cn-", Partition::new("aws-cn", "amazonaws.com.cn", "api.amazonwebservices.com.cn")),
     ("eu-isoe-", Partition::new("aws-iso-e", "cloud.adc-e.uk", "api.cloud-aws.adc-e.uk")),

@@ -1,4 +1,4 @@
-//! Finds the inputs for which no valid update exists, without calling AWS.
+//! Finds inputs for which no valid update exists, without calling AWS.
 
 use std::collections::BTreeSet;
 
@@ -30,8 +30,8 @@ pub(crate) fn unchangeable(resource: Resource, plan: &Plan) -> Vec<String> {
     found
 }
 
-/// The nested inputs that are required, write-only and create-only, in objects that every update contains. Cloud Control
-/// rejects such an object both without the input and with it.
+/// The nested inputs that are required, write-only and create-only, in objects that every update contains. Cloud
+/// Control rejects such an object both without the input and with it.
 pub(crate) fn nested_unpatchable(resource: Resource, inputs: &Map) -> BTreeSet<String> {
     let (object, mut found) = (Object::of(resource), BTreeSet::new());
     if may_have_any(object.marks()) {

@@ -1,4 +1,4 @@
-//! The `doctor` command. It resolves settings as Configure does and sends only read-only requests.
+//! The `doctor` command. It resolves settings as Configure does and changes no AWS resources.
 
 use std::collections::BTreeMap;
 use std::io::Write;

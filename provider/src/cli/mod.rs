@@ -70,7 +70,8 @@ enum Command {
     },
 }
 
-/// Whether the first argument selects a command. The engine passes only logging flags and a `host:port` address.
+/// Whether the first argument is any word, or the help or version flag. The engine passes only other flags and a
+/// `host:port` address.
 #[must_use]
 pub fn is_command(argument: &OsStr) -> bool {
     argument.to_str().is_some_and(|argument| {

@@ -70,7 +70,7 @@ impl Lookup {
         plugins.filter_map(|plugin| plugin.version.as_ref()).collect::<BTreeSet<_>>().into_iter().rev().collect()
     }
 
-    /// The plugin for a program that requests this version or no version. `None` if the engine would download one.
+    /// The plugin for a program that requests this version or no version. `None` if no plugin matches.
     pub(super) fn resolve(&self, requested: Option<&Version>) -> Option<&Plugin> {
         // `None` if the plugin or the request has no version, which counts as a match.
         let order = |plugin: &Plugin| Some(plugin.version.as_ref()?.cmp_precedence(requested?));

@@ -61,7 +61,7 @@ fn describe(Plugin { origin, binary, .. }: &Plugin) -> Result<String> {
     Ok(format!("{provider}, from {from} ({})", binary.display()))
 }
 
-/// Warnings about programs that will not get the versions that were just installed or removed.
+/// Warnings after `changed` was installed or removed, such as about plugins that take precedence over the cache.
 pub(super) fn warnings(changed: &[Version], is_installed: bool) -> Vec<String> {
     let lookup = match Project::find().and_then(|project| Lookup::new(project.as_ref())) {
         Ok(lookup) => lookup,

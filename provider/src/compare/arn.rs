@@ -5,10 +5,10 @@ use std::collections::{HashMap, HashSet};
 
 use value::Value;
 
-/// Whether one string is an ARN that ends in the other.
+/// Whether one string is an ARN that ends in the other, after a `/` or `:`.
 ///
 /// Services may return an ID for an ARN and vice versa. Two different ARNs never match, because their account or region
-/// may differ. Use this only against live values: changing an input from a name to an ARN is a change.
+/// may differ. A diff uses this only against live values: changing an input from a name to an ARN is a change.
 pub fn same_resource(one: &str, other: &str) -> bool {
     ends_in(one, other) || ends_in(other, one)
 }

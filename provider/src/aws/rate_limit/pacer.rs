@@ -1,7 +1,8 @@
 //! Estimates the rate at which AWS accepts one API call, and spaces requests accordingly.
 //!
-//! Throttling lowers the rate by a tenth. Each accepted request raises it, by more the longer none has been throttled.
-//! The two balance when about one request in fifty is throttled. Rates are in requests per second.
+//! Throttling lowers the rate to nine tenths of the one in use. Each accepted request raises it, by more the longer
+//! none has been throttled. The two balance when about one request in fifty is throttled. Rates are in requests per
+//! second.
 
 use std::time::Duration;
 

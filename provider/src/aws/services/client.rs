@@ -34,7 +34,7 @@ use crate::config::Configuration;
 /// The slowest transfer, in bytes per second, that does not time out.
 const MIN_TRANSFER_RATE: u64 = 16 * 1024;
 
-/// The client for SSM, EC2, CloudFormation, Lambda and S3. It holds only settings; nothing is set up before a call.
+/// The client for SSM, EC2, CloudFormation, Lambda and S3. Nothing is set up before a call.
 pub(crate) struct Services {
     pub(super) sdk_config: SdkConfig,
     pub(super) region: String,
@@ -51,7 +51,7 @@ pub(crate) struct Services {
 #[derive(Clone)]
 pub(super) struct Request {
     pub service: Service,
-    /// The operation's name, which for most is also that of its IAM action.
+    /// The name of the operation, or of its IAM action, as in `InvokeFunction`.
     pub action: &'static str,
     pub region: String,
     pub base_url: String,

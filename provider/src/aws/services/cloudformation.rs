@@ -1,4 +1,4 @@
-//! Reads stack exports and registry schemas from CloudFormation.
+//! Reads stack exports and registry schemas from CloudFormation, and sends the converter's requests to it.
 
 use std::collections::HashSet;
 

@@ -49,7 +49,7 @@ impl ServiceError {
         matches!(self.request.kind, CloudErrorKind::Credentials { .. })
     }
 
-    /// Whether Lambda certainly did not act. A lost response or its internal error leaves that open.
+    /// Whether Lambda did not act on the last attempt. A lost response or its internal error leaves that open.
     pub(crate) fn had_no_effect(&self) -> bool {
         self.is_unauthenticated() || self.code().is_some_and(|code| code != "ServiceException")
     }
@@ -123,7 +123,7 @@ pub(super) fn parse(response: &HttpResponse) -> ErrorMetadata {
     metadata.build()
 }
 
-/// Returns the next step if the cause of an error is the region of the request.
+/// Returns the next step if the cause of an error may be the region of the request.
 pub(super) fn region_advice(response: &HttpResponse, region: &str, provider_region: &str) -> Option<String> {
     if let Some(actual) = response.headers().get("x-amz-bucket-region").filter(|actual| *actual != region) {
         return Some(format!("the bucket is in {actual}; use a bucket in the provider's region, {region}"));

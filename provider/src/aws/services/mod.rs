@@ -1,7 +1,7 @@
-//! Calls to AWS services other than Cloud Control and STS.
+//! Calls to CloudFormation, EC2, Lambda, S3 and SSM.
 //!
-//! The provider needs only a few operations of each service, so it builds their requests itself and sends them through the
-//! AWS SDK's runtime. Credentials, signing, retries, timeouts and the HTTP client are those of the session.
+//! The provider needs only a few operations of each service, so it builds their requests itself and sends them through
+//! the AWS SDK's runtime. Credentials, signing, retries, timeouts and the HTTP client are those of the session.
 
 mod client;
 mod clock;

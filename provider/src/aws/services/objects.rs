@@ -1,4 +1,4 @@
-//! Inspects S3 objects, and writes and deletes them conditionally.
+//! Inspects S3 objects, writes them conditionally, and deletes them by ETag or version.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -9,7 +9,7 @@ use super::client::{Request, Response};
 use super::endpoint::{Service, escape};
 use super::{ObjectLocation, ServiceError, Services};
 
-/// The maximum number of bytes that one request downloads.
+/// The maximum number of bytes that one range request downloads.
 pub(super) const RANGE_BYTES: u64 = 8 << 20;
 
 const OWNER: &str = "x-amz-meta-pulumi-owner";

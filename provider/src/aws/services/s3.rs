@@ -87,6 +87,7 @@ impl Services {
         Ok(format!("{url}?{query}"))
     }
 
+    /// Reloads the cached credentials if they expire soon. The new ones are used whatever their lifetime.
     async fn long_lived_credentials(&self) -> Result<Credentials, BoxError> {
         let mut cached = self.presigning_credentials.lock().await;
         let needed_until = self.clock.now() + MIN_CREDENTIALS_LIFETIME;

@@ -25,6 +25,7 @@ const REFERENCE_SUFFIXES: [&str; 4] = ["OwnerId", "Id", "Name", "Arn"];
 const SELECTOR_SUFFIXES: [&str; 4] = ["Type", "Mode", "Protocol", "Field"];
 
 /// Whether a live property of a list element, which the program does not give, is derived from one that it gives.
+/// If a selector changes, every removable property counts as derived.
 pub(super) fn is_derived(object: Object, added: Property, given: &Map, live: &Map) -> bool {
     let Some(value) = live.get(added.name()).filter(|_| is_removable(object.place(added))) else { return false };
     is_redundant_encoding(added.name(), given, live)
@@ -82,7 +83,7 @@ fn repeats((source, actual): (Property, &Value), (added, value): (Property, &Val
     }
 }
 
-/// Removes the derived properties that the operations so far leave in the model.
+/// Removes the other encodings and stale references that the operations so far leave in the model.
 pub(super) fn remove_from_model(patch: &mut Patch, object: Object, given: &Map, actual: LiveObject<'_>) {
     let is_nested = !patch.is_at_root();
     let written: Vec<Property> = (sources(object, given).map(|(source, _)| source))

@@ -1,13 +1,13 @@
-//! Builds the minimal JSON patch that turns the live model into the desired state.
+//! Builds the JSON patch that turns the live model into the desired state.
 //!
 //! Cloud Control applies a patch to the model that a read returns, so every operation is based on that model:
 //!
-//! - Objects and maps are patched per key. Lists are replaced as a whole.
+//! - Objects and maps are usually patched per key. A changed list is replaced as a whole.
 //! - `replace` and `remove` target only existing paths. A missing path is added at its first missing ancestor.
 //! - `remove` targets only former inputs, properties that AWS derives from inputs, and values that no program wrote and
 //!   that make the result invalid.
-//! - Create-only values are never changed. Read-only values are sent only if the program sets them, because schemas
-//!   mark some writable properties read-only.
+//! - Create-only values are never changed. Read-only values are changed only if the program sets them, because
+//!   schemas mark some writable properties read-only.
 //! - Write-only values are resent with every change, unless that does harm.
 //!
 //! The old and new inputs decide what to change, and the model decides how. For example, the inputs change from

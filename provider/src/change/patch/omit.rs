@@ -19,7 +19,7 @@ pub(super) enum Verdict {
     SendEmpty,
 }
 
-/// The verdicts by JSON pointer.
+/// The verdicts by row path, which is a JSON pointer without the leading `/`.
 pub(super) struct Verdicts(Vec<(&'static str, Verdict)>);
 
 impl Verdicts {

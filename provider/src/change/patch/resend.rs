@@ -3,8 +3,8 @@
 //! Cloud Control patches the readable model, so a write-only value that is not in the patch is lost. Such values are
 //! sent with `add`, unless they are create-only or [`super::omit`] has a verdict against it.
 //!
-//! Conditionally create-only values are not resent either. The handler's previous model lacks them, so it would see a
-//! change and reject the update, as for the snapshot that a database was restored from.
+//! Conditionally create-only values are not resent without a verdict for it. The handler's previous model lacks them,
+//! so it would see a change and reject the update, as for the snapshot that a database was restored from.
 
 use serde_json::Value as Json;
 use value::{Map, Value};
@@ -102,7 +102,7 @@ fn value(
     }
 }
 
-/// Whether the value contains an updatable write-only value.
+/// Whether the value contains a write-only value that is resent by default.
 fn has_resendable_value(value: &Value, place: Place) -> bool {
     if place.marks.covered(Mark::CreateOnly) || place.marks.covered(Mark::ReadOnly) || value.is_null() {
         return false;

@@ -1,6 +1,6 @@
-//! Checks that a patch applies to the live model before it is sent.
+//! Applies a patch locally, for example to check it before it is sent.
 //!
-//! A failure means that the model changed concurrently or that the provider has a bug.
+//! If a patch does not apply to the model that it was built from, the provider has a bug.
 
 use json_patch::PatchOperation;
 use serde::Deserialize as _;

@@ -1,6 +1,7 @@
-//! Builds values that a patch replaces as a whole: lists, and values whose type changes.
+//! Builds values that a patch replaces as a whole, such as lists and values whose type changes.
 //!
-//! The replacement preserves ignored tags, properties that AWS added to elements, and live create-only values.
+//! The replacement preserves the ignored tags of a list, live create-only values, and the properties that AWS added to
+//! elements unless they are derived from another property.
 
 use metadata::view::Type;
 use serde_json::{Map as JsonMap, Value as Json};

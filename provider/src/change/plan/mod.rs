@@ -26,7 +26,7 @@ pub struct Recorded<'a> {
     pub inputs: Option<&'a Map>,
     /// The outputs of the last operation.
     pub outputs: &'a Map,
-    /// The state comes from an import that no update has followed.
+    /// Write-only values may be set in AWS although the inputs lack them, as after an import.
     pub imported: bool,
 }
 

@@ -1,7 +1,8 @@
 //! Diffs unordered lists.
 //!
 //! Matched elements are unchanged, regardless of position. As the engine expects, deletions use their old index and
-//! additions their new one. After an import, elements are matched by their readable values.
+//! additions their new one; where the two coincide, the elements are diffed. After an import, elements whose readable
+//! values match are also diffed with each other.
 
 use std::collections::{BTreeSet, HashMap};
 

@@ -1,8 +1,8 @@
 //! Traverses old inputs, new inputs and stored outputs to find changes.
 //!
-//! A difference between `old` and `new` is a change unless `live` shows that it is already applied. Even then it needs an
-//! update, which reads the resource and stores the input: `live` is only the last read, and a checkpoint that stays at 7
-//! while the program says 30 would hide a later edit back to 7.
+//! A difference between `old` and `new` is not a change if they are equivalent or `live` shows that it is already
+//! applied. An applied edit usually still needs an update, which reads the resource and stores the input: `live` is
+//! only the last read, and a checkpoint that stays at 7 while the program says 30 would hide a later edit back to 7.
 
 use metadata::view::Property;
 use value::{Map, Value};
@@ -175,8 +175,8 @@ impl<'a> Walk<'a> {
         applied
     }
 
-    /// Requests an update for an edit that the stored outputs already show, unless the old input is just AWS's form of the
-    /// new one, as `13.7` is of `13`.
+    /// Requests an update for an edit that the stored outputs already show, unless the old input is just AWS's form of
+    /// the new one, as `13.7` is of `13`. A value with a secret always needs the update.
     fn record_applied(&mut self, old: Option<&Value>, new: &Value, place: Place) {
         let at = At::live(self.new_position());
         let is_respelled = old.is_some_and(|old| Comparison::exactly().matches_at(new, old, place, at));

@@ -1,7 +1,7 @@
 //! Keeps nulls in free-form JSON from replacing a resource.
 //!
-//! The Go provider and earlier releases dropped those nulls, so their state differs from an unchanged program. An update
-//! can send them, but in a create-only value they wait until the resource is replaced for another reason.
+//! The Go provider and earlier releases dropped those nulls, so their state differs from an unchanged program. An
+//! update can send them, but in a create-only value they wait until the resource is replaced for another reason.
 
 use value::{Map, Value};
 
@@ -10,8 +10,8 @@ use crate::model::nulls::{has_null, remove_inside};
 use crate::model::place::{Object, Place, Shape};
 use crate::model::resource_type::ResourceType;
 
-/// Returns `news` without the nulls that are the only change to an immutable value, and the top-level properties that had
-/// them. Returns `None` if there are none.
+/// Returns `news` without the nulls that are the only change to an immutable value, and the top-level properties that
+/// had them. Returns `None` if there are none.
 pub(crate) fn nulls(resource_type: ResourceType, olds: &Map, news: &Map) -> Option<(Map, Vec<String>)> {
     let mut result: Option<(Map, Vec<String>)> = None;
     for (name, new) in news.iter().filter(|(_, new)| has_null(new)) {

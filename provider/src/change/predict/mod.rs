@@ -1,7 +1,8 @@
 //! Predicts outputs for a preview.
 //!
-//! Read-only outputs are unknown unless they are [`stable`]. Optional values that AWS may fill in are omitted, because
-//! SDKs treat an absent output as unknown. Create-only values that AWS chose are preserved.
+//! Read-only outputs are unknown unless the program sets them or they are [`stable`] in an update. Optional values that
+//! AWS may fill in are omitted, because SDKs treat an absent output as unknown. Create-only values that AWS chose are
+//! preserved.
 
 pub mod stable;
 

@@ -49,6 +49,8 @@ impl Stable {
     }
 
     /// Whether the property `name` of the object at `path` (empty, or ending in `/`) is stable.
+    ///
+    /// Does not check whether the program changes the property itself.
     pub fn contains(&self, path: &str, name: &str) -> bool {
         let by_path = match path {
             "" => {
