@@ -138,7 +138,7 @@ pub struct Output {
     pub traces: Vec<ResourceTrace>,
     /// Semantics entries that had no effect, sorted by location.
     pub unused: Vec<Unused>,
-    /// Owners of each generated type, by token.
+    /// Owners of the types derived from schemas, by token. Restoring a type from the baseline adds no claim.
     pub claims: BTreeMap<String, Claims>,
     /// The input's name lock. [`NameLock::after`] updates it.
     pub names: Option<NameLock>,
@@ -146,8 +146,8 @@ pub struct Output {
 
 /// Generates the package.
 ///
-/// Schemas are processed in type name order, because the last one wins when two resources define the same nested type.
-/// An unusable schema is recorded in [`Output::skips`] and has no other effect.
+/// Schemas are processed in type name order, because a later resource can overwrite an earlier one's object type.
+/// An unusable schema is recorded in [`Output::skips`] and does not stop the run.
 pub fn generate(input: Input) -> Output {
     lower_all(input, &Baseline::default(), is_first_party)
 }
@@ -173,7 +173,7 @@ pub(crate) fn lower_all(mut input: Input, baseline: &Baseline, shares_types: fn(
         }
         source
     };
-    // Descriptions are a third of the work, and the only part that does not depend on earlier schemas.
+    // Descriptions are a third of the work and do not depend on how earlier schemas were lowered.
     let run = std::thread::scope(|scope| {
         let (sender, described) = std::sync::mpsc::sync_channel(MAX_QUEUED_SCHEMAS);
         scope.spawn(move || sources.into_iter().map(describe).all(|source| sender.send(source).is_ok()));

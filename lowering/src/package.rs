@@ -155,7 +155,7 @@ pub struct ResourceSpec {
     pub list_inputs: Option<FunctionObject>,
     /// Output properties.
     pub properties: Properties,
-    /// Names of the outputs that always have a value.
+    /// Names of the outputs that SDKs declare as always present.
     pub required: Vec<String>,
     /// Whether to emit `type: object`, as generated resources do.
     pub typed: bool,

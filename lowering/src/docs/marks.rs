@@ -13,10 +13,10 @@ use crate::package::text::{value_text, visible};
 /// The placeholder for an undocumented property.
 pub const UNDESCRIBED: &str = "AWS publishes no description of this property.";
 
-/// Allowed values beyond this number are counted only.
+/// Allowed values beyond this number are only counted, unless just one remains.
 const MAX_VALUES: usize = 12;
 
-/// Maximum length of the list of allowed values.
+/// The same applies once the list of allowed values exceeds this length in bytes.
 const MAX_VALUES_LENGTH: usize = 400;
 
 /// Larger enums are not searched for in the description.
@@ -149,7 +149,7 @@ fn code(value: &str) -> String {
     }
 }
 
-/// Describes length and pattern, unless they are too large or already mentioned.
+/// Describes a string's length range and pattern, unless they are too large or `text` has the word for them.
 fn limits(schema: &ResourceSchema, node: &Node, text: &str) -> Option<String> {
     let node = schema.resolve(node)?;
     if node.completed_types().only() != Some(JsonType::String) || !node.enumeration.is_empty() {

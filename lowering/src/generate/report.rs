@@ -20,9 +20,9 @@ pub struct Report {
     pub missed_autonaming: BTreeMap<String, MissedAutonaming>,
     /// SDK paths of tags properties that have an unknown shape or are not at the top level.
     pub unexpected_tag_shapes: BTreeMap<String, String>,
-    /// Create-only paths that the package schema cannot express. The provider still honors them.
+    /// Create-only paths that could not be marked `replaceOnChanges`. The provider still honors them.
     pub unmarked_create_only: BTreeMap<String, Vec<String>>,
-    /// Types renamed to avoid a collision, from preferred token to actual token.
+    /// Types renamed to avoid a collision or to preserve a released name, from preferred token to actual token.
     pub renamed_types: BTreeMap<String, String>,
     /// Non-fatal schema problems by resource.
     pub warnings: BTreeMap<String, Vec<String>>,
@@ -59,7 +59,7 @@ pub struct Counts {
     pub object_types: usize,
     /// Enum types.
     pub enum_types: usize,
-    /// Schemas of types that Cloud Control does not manage.
+    /// Schemas of types that Cloud Control does not manage, or that the list of supported types omits.
     pub not_provisionable: usize,
     /// Defective schemas.
     pub defective: usize,

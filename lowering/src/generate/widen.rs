@@ -65,7 +65,7 @@ fn widen_view(ty: &mut Type, widening: &Widening) {
             *ty = Type::Union(vec![ty.clone(), map, Type::Map(Box::new(Type::Any))]);
         }
         Type::Array(element) | Type::Map(element) if extra == Type::String => widen_view(element, widening),
-        // The provider only warns about an unknown enum value.
+        // A runtime enum already accepts any string; an unknown value is a warning by default.
         Type::Enum(_) if extra == Type::String => {}
         Type::Union(arms) => *arms = with_arm(std::mem::take(arms), extra, widening),
         _ if *ty == extra => {}

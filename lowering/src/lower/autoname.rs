@@ -43,7 +43,7 @@ pub(crate) struct Rules {
     pub published: AutoName,
     /// Constraints used at run time, which add the referenced definition, the pattern and the whole limit.
     pub complete: AutoName,
-    /// Messages about parts of the limit that have no effect.
+    /// Messages about parts of the limit that repeat the schema or are wrongly listed as `stated`.
     pub faults: Vec<String>,
 }
 

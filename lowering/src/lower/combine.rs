@@ -139,7 +139,7 @@ pub(crate) fn merge_object_union(definition: &Node) -> Option<Node> {
 
 /// Adds the properties that only the node's alternatives declare, as optional. Conflicting declarations become a union.
 ///
-/// A node without properties of its own is a plain union and is returned unchanged.
+/// The parts of `allOf` count as alternatives. A node without properties of its own is returned unchanged.
 pub(crate) fn with_members_of_alternatives<'n>(node: &'n Node, schema: &'n ResourceSchema) -> Cow<'n, Node> {
     if node.properties.is_empty() {
         return Cow::Borrowed(node);
@@ -190,6 +190,7 @@ fn members_of_alternatives<'n>(node: &'n Node, schema: &'n ResourceSchema) -> BT
     found
 }
 
+/// Includes the parts of `allOf`.
 fn alternatives(node: &Node) -> impl DoubleEndedIterator<Item = &Node> {
     node.any_of.iter().chain(&node.one_of).chain(&node.all_of)
 }

@@ -6,8 +6,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 type Types = BTreeMap<Token, Registered>;
 
-/// Marks the target of each create-only path. Returns the paths that cannot be marked because they cross a map, union
-/// or shared tag type, or name a missing property.
+/// Marks the target of each create-only path. Returns the paths that cannot be marked, such as those that cross a map,
+/// union or shared tag type, and `id`, whose output is named `awsId`.
 pub(crate) fn mark(paths: &BTreeSet<String>, outputs: &mut Properties, types: &mut Types) -> Vec<String> {
     paths.iter().filter(|path| mark_path(path, outputs, types).is_none()).cloned().collect()
 }

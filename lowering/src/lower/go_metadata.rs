@@ -28,10 +28,10 @@ pub struct RuntimeResource {
     /// Whether resources can be listed.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub has_list_handler: bool,
-    /// Top-level CloudFormation names that cannot be derived from their SDK names.
+    /// Top-level CloudFormation names that have an acronym or cannot be derived from their SDK names.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub irreversible_names: BTreeMap<String, String>,
-    /// The same for list inputs.
+    /// CloudFormation names of list inputs that cannot be derived from their SDK names.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub list_irreversible_names: BTreeMap<String, String>,
     /// List inputs by CloudFormation name.

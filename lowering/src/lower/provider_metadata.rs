@@ -18,7 +18,7 @@ pub(crate) struct Parts<'p, 'a> {
     pub types: Vec<model::ObjectType>,
     pub required_inputs: &'p [String],
     pub unordered: &'p [PropertyPath],
-    /// Arrays that match `sets.yaml`.
+    /// Further unordered arrays, from `sets.yaml`.
     pub sets: &'p [PropertyPath],
     pub equality: BTreeMap<String, model::EqualityHint>,
     pub tags: Option<&'p TagsProperty>,

@@ -42,13 +42,15 @@ pub(crate) struct Resource {
     pub spec: ResourceSpec,
     pub getter: Option<FunctionSpec>,
     pub types: BTreeMap<Token, Registered>,
+    /// The provider's runtime metadata.
     pub model: model::Resource,
+    /// Metadata in the Go provider's format.
     pub runtime: RuntimeResource,
     pub findings: Findings,
     pub trace: Option<ResourceTrace>,
     /// Ownership of the nested types.
     pub claims: BTreeMap<String, Claims>,
-    /// Object types renamed because another resource owns their preferred name.
+    /// Tokens given to object types whose preferred name is locked or reserved for another type.
     pub substitutes: Vec<Token>,
 }
 
@@ -190,7 +192,7 @@ fn is_output_only(cfn_name: &str, paths: &Paths, listed: &Listed<'_>) -> bool {
     listed.read_only.contains(cfn_name) && !paths.create_only.contains(&to_sdk(cfn_name))
 }
 
-/// The resource's claims on the types that it registered, by token.
+/// The resource's claims on the types derived from its schema, by token.
 fn own_claims(names: &Names, claims: BTreeMap<Token, BTreeSet<Token>>) -> BTreeMap<String, Claims> {
     let claim = |token: &Token, wanted: &Token| Claim {
         resource: names.resource.clone(),

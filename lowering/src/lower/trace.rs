@@ -1,6 +1,6 @@
 //! Optional trace of lowering decisions, which the generator's `explain` command presents.
 //!
-//! A [`ResourceTrace`] has one [`Step`] per visited schema node.
+//! A [`ResourceTrace`] has one [`Step`] per visit to a schema node.
 
 mod node_index;
 mod recorder;
@@ -63,7 +63,7 @@ impl ResourceTrace {
 pub struct Step {
     /// The enclosing step.
     pub parent: Option<usize>,
-    /// JSON pointer into the patched document. For a merged node, that of its parent.
+    /// JSON pointer into the patched document. For a merged node, that of the enclosing definition or node.
     pub pointer: String,
     /// JSON pointer of the definition that the node refers to.
     pub target: Option<String>,
@@ -90,7 +90,7 @@ pub struct Member {
     pub sdk_name: String,
     /// The rule that gave it that name.
     pub rule: Rule,
-    /// JSON pointer of its `required` entry.
+    /// JSON pointer of its `required` entry. Always `None` for a top-level property.
     pub required_at: Option<String>,
 }
 
@@ -155,9 +155,10 @@ pub struct ListedPath {
     pub pointer: String,
     /// The entry's text.
     pub text: String,
-    /// The target property: its type's token (`None` for the resource) and its SDK name.
+    /// The target property: its type's token (`None` for the resource) and its SDK name. `None` if the path leads
+    /// to no property that can be marked.
     pub place: Option<(Option<Token>, String)>,
-    /// Whether `replaceOnChanges` was set on the target.
+    /// Whether this entry set `replaceOnChanges` on the target. Building the getter may clear it again.
     pub marked: bool,
 }
 

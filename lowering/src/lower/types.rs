@@ -146,9 +146,9 @@ pub(crate) struct TypeBuilder<'a> {
     pub(crate) renamed: Vec<(String, String)>,
     /// Preferred tokens by actual token.
     pub(crate) claims: BTreeMap<Token, BTreeSet<Token>>,
-    /// Substitutes for preferred tokens that another resource owns.
+    /// Substitutes for preferred tokens that are locked or reserved for another type.
     pub(crate) substitutes: BTreeMap<Token, Token>,
-    /// Definitions being inlined since the nearest enclosing object, for cycle detection.
+    /// Definitions being inlined since the nearest enclosing object definition, for cycle detection.
     inlining: Vec<&'a str>,
     depth: usize,
     nodes: usize,
@@ -349,7 +349,7 @@ impl<'a> TypeBuilder<'a> {
         (cfn::naming::lower_acronyms(name).into_owned(), rule)
     }
 
-    /// Returns a node's JSON pointer for error messages, or the current definition's for a merged node.
+    /// Returns a node's JSON pointer for error messages. For a merged node, the inlined definition's or the root's.
     fn pointer(&self, node: &Node) -> String {
         let nodes = NodeIndex::new(self.schema);
         nodes.find(node, &[], None).map_or_else(|| self.definition_pointer(), str::to_owned)

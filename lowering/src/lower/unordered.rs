@@ -22,7 +22,7 @@ const MAX_DEPTH: usize = 100;
 pub(crate) struct Found {
     /// Arrays with `insertionOrder: false`.
     pub unordered: Vec<PropertyPath>,
-    /// Arrays that match `sets.yaml`.
+    /// Other arrays that match `sets.yaml`.
     pub sets: Vec<PropertyPath>,
     /// Equality hints by SDK path.
     pub equality: BTreeMap<String, EqualityHint>,
@@ -106,7 +106,7 @@ impl<'a> Walk<'a> {
         if elements.is_empty() { Ok(()) } else { self.descend("*", elements) }
     }
 
-    /// Records the current list as a set if a rule matches it.
+    /// Records the current list as a set if a rule matches it and no exception does.
     fn look_up_set(&mut self, branches: &[Branch<'_, 'a>]) {
         if branches.is_empty() || branches.iter().any(|branch| branch.node.items.is_empty()) {
             return;
@@ -134,7 +134,7 @@ impl<'a> Walk<'a> {
         }
     }
 
-    /// Records the current path's equality hint, from a rule or from a case-insensitive enum.
+    /// Records the equality hint of the current path if it is in an input, from a rule or from a case-insensitive enum.
     fn look_up_equality(&mut self, branches: &[Branch<'_, 'a>]) {
         let rules = &self.semantics.equality.entries;
         let Some((rule, position, hint)) = equality::rule(rules, self.schema.type_name.as_str(), &self.path) else {

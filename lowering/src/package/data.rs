@@ -14,7 +14,7 @@ pub struct Region {
     pub description: String,
 }
 
-/// All regions of all partitions.
+/// The regions in `regions.json`, of all partitions. The schemas may name newer ones.
 pub fn regions() -> Vec<Region> {
     #[derive(Deserialize)]
     struct File {
@@ -32,7 +32,7 @@ pub fn supported_extras() -> BTreeSet<String> {
     read::<File>(include_str!("../../data/supported-extras.json")).types.into_keys().collect()
 }
 
-/// Returns the meaning of `Ref` for each CloudFormation type, in the Go provider's format.
+/// Returns the meaning of `Ref` by CloudFormation type, in the Go provider's format. Most types have no entry.
 pub(crate) fn references() -> &'static BTreeMap<String, Value> {
     #[derive(Deserialize)]
     struct File {

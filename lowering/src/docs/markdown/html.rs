@@ -29,7 +29,7 @@ const ENTITIES: &[(&str, char)] = &[
     ("&amp;", '&'),
 ];
 
-/// Converts the tags and entities outside code spans.
+/// Converts `<code>` elements, then the other tags and the entities outside code spans.
 pub(super) fn to_markdown(text: &str) -> String {
     if !text.contains(['<', '&']) {
         return text.to_owned();

@@ -133,7 +133,7 @@ fn code(span: &str) -> Cow<'_, str> {
     }
 }
 
-/// Makes links absolute, or removes those whose base is unknown.
+/// Makes links absolute, or reduces those whose base is unknown to their label.
 fn links(text: &str) -> Cow<'_, str> {
     if !text.contains("](") {
         return Cow::Borrowed(text);
@@ -191,7 +191,7 @@ impl LinkBuffer {
     }
 }
 
-/// Appends prose, removing spaces before punctuation and escaping comment terminators.
+/// Appends prose, removing stray spaces before punctuation and escaping comment terminators.
 fn prose(text: &str, out: &mut String) {
     let mut characters = text.chars().peekable();
     while let Some(character) = characters.next() {

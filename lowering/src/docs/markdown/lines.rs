@@ -1,6 +1,6 @@
 //! Normalizes paragraphs, lists and blank lines.
 
-/// Trims lines and separates blocks with exactly one blank line.
+/// Trims line ends, converts `+` items to `-`, and starts paragraphs and lists after exactly one blank line.
 pub(super) fn tidy(text: &str) -> String {
     let mut out = String::with_capacity(text.len() + 8);
     let mut previous = Kind::Blank;

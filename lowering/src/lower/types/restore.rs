@@ -1,4 +1,4 @@
-//! Rebuilds released types that the schema no longer describes.
+//! Rebuilds released types that the schema no longer describes, or now describes differently.
 
 use super::{TypeBuilder, Typed};
 use crate::compat::inventory::{Members, TypeFacts};
@@ -82,7 +82,7 @@ impl TypeBuilder<'_> {
         Ok(index)
     }
 
-    /// Registers a type unless a schema still describes it.
+    /// Registers a type unless this or an earlier resource already has.
     fn register_restored(&mut self, token: &Token, definition: TypeDefinition) {
         if self.lookup(token).is_none() {
             self.registered.insert(token.clone(), Registered { definition, inline: false });

@@ -71,7 +71,7 @@ impl TypeBuilder<'_> {
         }
     }
 
-    /// Rewrites a node to an equivalent one that lowers to the same kind of type as `released`.
+    /// Rewrites a node so that it lowers to the same kind of type as `released`. The result may accept more values.
     fn reshape(&self, released: &TypeSpec, parent: &str, node: &Node) -> Option<Node> {
         let is_typed = |node: &Node| node.reference.is_some() || node.is_union() || !node.completed_types().is_empty();
         match released {
@@ -139,7 +139,7 @@ impl TypeBuilder<'_> {
         Some(token)
     }
 
-    /// Returns the released token of the current enum, and adds the released values that `values` lacks.
+    /// If the current enum was released with one owner, returns its token and adds the values that `values` lacks.
     pub(super) fn released_enum(&self, values: &mut Vec<String>) -> Option<Token> {
         let token = self.baseline.enum_token(self.released.as_ref()?)?;
         let TypeFacts::Enum(released) = self.baseline.unshared_type(token)? else { return None };

@@ -20,8 +20,8 @@ use std::collections::HashSet;
 impl TypeBuilder<'_> {
     /// Lowers `anyOf` or `oneOf`.
     ///
-    /// Alternatives are named by index. If only one is a named type, it is lowered again without the index. The
-    /// numbered type stays registered because published SDKs have it.
+    /// Inline alternatives are named by number. If only one has such a name, it is lowered again without the number.
+    /// The numbered type stays registered because published SDKs have it.
     pub(super) fn union(&mut self, parent: &str, node: &Node) -> Result<Typed, LowerError> {
         let mut branches = self.number_branches(parent, flatten(node));
         branches.sort_by_key(|(number, _)| *number);
@@ -33,17 +33,17 @@ impl TypeBuilder<'_> {
                 arms.push(arm);
             }
         }
-        let mut named_arms = arms.iter().enumerate().filter(|(number, arm)| {
+        let mut numbered_arms = arms.iter().enumerate().filter(|(index, arm)| {
             let token = arm.spec.token();
-            token.is_some_and(|token| token.ends_with("Properties") || token.ends_with(&format!("{parent}{number}")))
+            token.is_some_and(|token| token.ends_with("Properties") || token.ends_with(&format!("{parent}{index}")))
         });
-        if let (Some((number, _)), None) = (named_arms.next(), named_arms.next()) {
+        if let (Some((index, _)), None) = (numbered_arms.next(), numbered_arms.next()) {
             // The index counts distinct types but selects from all branches, so it is off after a duplicate branch.
             // Published types depend on this behavior.
-            if let Some((_, branch)) = branches.get(number) {
+            if let Some((_, branch)) = branches.get(index) {
                 self.note(Rule::RenamedAlternative);
                 let renamed = self.type_as(self.released_arm(branch), parent, branch)?;
-                if let Some(arm) = arms.get_mut(number) {
+                if let Some(arm) = arms.get_mut(index) {
                     *arm = renamed;
                 }
             }

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
-/// Returns the `language` block, with a C# namespace for every module.
+/// Returns the `language` block. `namespaces` holds C# namespaces by module.
 pub(crate) fn block(namespaces: &BTreeMap<String, String>) -> Value {
     let mut namespaces = namespaces.clone();
     namespaces.insert("aws-native".to_owned(), "AwsNative".to_owned());
