@@ -86,7 +86,7 @@ pub(crate) async fn create_with(
     Err(Failure::InitFailed { id, properties, inputs, message: format!("creating resource: {message}") })
 }
 
-/// The state of a resource that exists but did not finish creating.
+/// The state after a create that owns a resource but failed, may still be running, or has no usable read.
 fn partial_state(resource_type: ResourceType, inputs: &Map, live: Option<Map>, receipt: Receipt) -> StoredState {
     let creation = match (receipt.succeeded, &receipt.open_request) {
         (true, _) => Creation::Unread,

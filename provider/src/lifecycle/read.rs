@@ -15,9 +15,9 @@ use crate::model::resource_type::ResourceType;
 use crate::state::import;
 use crate::state::stored::{Creation, StoredState};
 
-/// Reads the resource, returning `None` if it does not exist.
+/// Reads the resource, returning `None` if it does not exist or an interrupted create turns out not to own it.
 ///
-/// With a checkpoint or stored inputs this is a refresh, which updates only the inputs that the program set. Otherwise
+/// With a checkpoint or stored inputs this is a refresh, which corrects those inputs from the read. Otherwise
 /// it is an import.
 ///
 /// # Errors

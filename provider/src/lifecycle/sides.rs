@@ -19,15 +19,16 @@ pub(super) struct Sides<'a> {
     pub(super) state: StoredState,
     /// For an unsettled state, the inputs that its outputs show to be applied.
     applied: Option<Map>,
-    /// The new inputs, without ignored changes and without a name that was generated for the existing resource.
+    /// The new inputs, without ignored or withheld changes, and without an automatic name that would rename a resource
+    /// whose stored inputs have none.
     pub(super) news: Cow<'a, Map>,
-    /// Set if the recorded inputs come from an import and not from a program.
+    /// Set if imported inputs were narrowed to those that the program takes over.
     pub(super) adoption: Option<Adoption>,
-    /// The immutable properties from which `news` omits the program's nulls.
+    /// The top-level properties in whose immutable values `news` omits the program's nulls.
     pub(super) withheld_nulls: Vec<String>,
     /// The keys of the default tags whose changes `news` omits, because the tags are immutable.
     pub(super) withheld_tags: BTreeSet<String>,
-    /// Whether the new inputs differ from those of the engine's last run.
+    /// Whether the new inputs differ from those of the engine's last run, or those are not available.
     is_edit: bool,
 }
 

@@ -21,7 +21,7 @@ use crate::state::outline::Outline;
 pub(super) struct ReadFallback<'a, C> {
     cloud: &'a C,
     resource_type: ResourceType,
-    /// `None` for an import, which needs a real read.
+    /// `None` if the type declares a read handler or the state has no inputs. Nothing is substituted then.
     inputs: Option<&'a Map>,
     /// Whether AWS has rejected a read as unsupported. An extension resource declares no handlers, but usually has one.
     is_unreadable: AtomicBool,

@@ -1,9 +1,10 @@
 //! Update, and its preview.
 //!
 //! The stored outputs are only the last read, and a failed write leaves even the stored inputs in doubt. An update
-//! therefore waits for any open request, reads the resource, patches what differs from that read, and records what the
-//! read afterward shows. For example, if a create failed before it applied `kmsKeyId`, the patch adds the key although
-//! the program did not change.
+//! therefore waits for any open request, reads the resource, bases the patch on that read, and records what the read
+//! afterward shows. The patch holds the changes since the stored inputs or, after a failed write, since the inputs that
+//! the read shows to be applied. For example, if a create failed before it applied `kmsKeyId`, the patch adds the key
+//! although the program did not change.
 
 use std::collections::BTreeSet;
 use std::sync::{Mutex, PoisonError};
@@ -40,8 +41,8 @@ use crate::state::{self, checkpoint};
 ///
 /// # Errors
 ///
-/// [`Failure::Refused`] if the resource is unchanged. [`Failure::InitFailed`], with fresh outputs and the inputs that are
-/// known to be applied, if it may have changed.
+/// [`Failure::InitFailed`], with the latest read and the inputs that are known to be applied, if a failed request may
+/// have changed the resource. Otherwise [`Failure::Refused`].
 pub async fn update<C: CloudControl>(
     resource_type: impl Into<ResourceType>,
     request: UpdateRequest,
@@ -168,7 +169,8 @@ impl<T: Tracking> Updater<'_, T> {
         let with_tags = state.last_write(before).with_unowned_tags(resource_type, applied, news, before);
         let resend = if state.has_unsent_values() { Resend::Always } else { Resend::WithChanges };
         let options = Options { resend, schema: self.schema, ignore_changes: &self.request.ignore_changes };
-        // Only this task uses the set, but a `RefCell` would keep the future from being `Send`.
+        // The property transforms that failed to parse. Only this task uses the set, but a `RefCell` would keep the
+        // future from being `Send`.
         let unreadable = Mutex::new(BTreeSet::new());
         let patch = |model: &Model| {
             let update = Update { old: Some(applied), new: with_tags.as_ref().unwrap_or(news), model };

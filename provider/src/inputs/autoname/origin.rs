@@ -2,8 +2,8 @@
 //!
 //! Checked inputs do not record that, and the spelling can mislead: a program may pin `web-dd5306f`, and a
 //! `pulumi:autonaming` pattern may propose `web`. Check sees the program, and the engine sends every request of one
-//! step to one process, so Check passes its result to that step's Diff, Update or Create. Nothing is carried from one
-//! run to the next.
+//! step to one process, so Check passes its result to that step's Diff, Update or Create. The origin is not carried
+//! from one run to the next.
 
 use std::collections::HashMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -20,7 +20,7 @@ pub(crate) enum NameOrigin {
     Program,
     /// Check took it from the old inputs, or the engine enforced it.
     Supplied,
-    /// Check generated it for a new resource.
+    /// Check chose it for a new resource, possibly from the engine's proposal or the journal of an interrupted create.
     Generated,
 }
 
@@ -67,7 +67,7 @@ impl CheckedNames {
         }
     }
 
-    /// The generated name, if no other resource can have it. An engine's pattern may have no random part.
+    /// The generated name, if it has a recognizable random suffix. An engine's pattern may have no random part.
     pub(crate) fn random(&self, urn: &str) -> Option<String> {
         self.generated(urn).map(|(_, name)| name).filter(|name| is_random(name, urn))
     }
@@ -77,8 +77,8 @@ impl CheckedNames {
     }
 }
 
-/// Whether a name is the resource's logical name, possibly sanitized, followed by a random suffix. Trimmed names are not
-/// recognized.
+/// Whether a name, or a part of it between `|`, `:` or `/`, is the resource's logical name, possibly sanitized,
+/// followed by a random suffix. Trimmed names are not recognized.
 fn is_random(name: &str, urn: &str) -> bool {
     let Ok(urn) = Urn::parse(urn) else { return false };
     let separators = [(Separator::Dash, '-'), (Separator::Underscore, '_')];

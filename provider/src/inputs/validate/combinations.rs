@@ -172,7 +172,7 @@ pub(super) fn required<'v>(
     validity
 }
 
-/// Reports violations of `requiredXor`, `requiredOr` and the dependency keywords.
+/// Reports violations of `requiredXor`, `requiredOr` and the dependency keywords, except schemas under `dependencies`.
 pub(super) fn groups<'v>(
     node: Node<'v>,
     members: &Members<'_>,

@@ -1,8 +1,9 @@
 //! Omits imported inputs that exclude each other, so that the program could also create the resource.
 //!
 //! A read returns both `AvailabilityZone` and `AvailabilityZoneId`, although a create accepts only one. Of such a group,
-//! a scalar stays, such as `SubnetId` beside the `NetworkInterfaces` that AWS made from it. Otherwise the property with the
-//! most values stays: `SubnetMappings` if it has addresses beside the subnets, else `Subnets`.
+//! required properties and selectors come first. Next is a scalar, such as `SubnetId` beside the `NetworkInterfaces`
+//! that AWS made from it. Otherwise the property with the most values stays: `SubnetMappings` if it has addresses
+//! beside the subnets, else `Subnets`.
 
 use std::cmp::Reverse;
 
@@ -16,7 +17,7 @@ use super::path::Step;
 use super::schema::{Node, Schema, names};
 use super::walk::is_plausible;
 
-/// Removes all but one property of each exclusive group, at any depth.
+/// Removes all but one property of each exclusive group, at any depth. Required properties always stay.
 pub(crate) fn keep_one(resource: Resource, schema: &Schema, inputs: &mut Map) {
     let Some(root) = schema.root() else { return };
     let original = inputs.clone();
@@ -92,7 +93,7 @@ fn surplus<'a>(evaluator: &Evaluator, instance: &Instance<'a>, members: &Members
     if kept_conflicts < initial { surplus } else { Vec::new() }
 }
 
-/// Returns the properties that a conflict must not be blamed on: those whose value a condition tests, such as a type, and
+/// Returns the properties to prefer in a conflict: those whose value a condition tests, such as a type, and
 /// those that several alternatives require.
 fn selectors(node: Node<'_>) -> Vec<&str> {
     let rules = node.nodes("allOf").chain([node]).filter_map(Node::resolved);

@@ -40,7 +40,8 @@ pub(super) fn type_mismatch<'v>(node: Node<'v>, instance: &Instance<'_>) -> Viol
     Violation::Kind { found, allowed: kinds.and_then(Json::as_str).into_iter().chain(names(kinds)).collect() }
 }
 
-/// Appends the value's violations to `found`, without descending into children.
+/// Appends the value's own violations to `found`. `type`, required properties, combinators and the schemas of children
+/// are left to the caller.
 pub(super) fn check<'v>(node: Node<'v>, instance: &Instance<'v>, found: &mut Vec<Violation<'v>>) -> Validity {
     let before = found.len();
     let mut undecided = false;

@@ -1,6 +1,6 @@
 //! Validates required properties, types and property names against the metadata, at every depth.
 //!
-//! Enum mismatches are only warnings, because services accept values that are newer than their schemas.
+//! Enum mismatches are warnings by default, because services accept values that are newer than their schemas.
 
 use metadata::view::{Properties, Property, Resource, StrList, Type};
 use value::{Map, Value};
@@ -13,7 +13,7 @@ use crate::model::convert::{MAX_EXACT_INTEGER, kind_name};
 use crate::model::requests::CheckFailure;
 use crate::model::union;
 
-/// Inside a union or a secret, required properties are left for the service to check.
+/// Inside a union or a secret, this module does not check required properties.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Strictness {
     Full,

@@ -1,8 +1,9 @@
 //! Validates inputs against the metadata and the CloudFormation schema.
 //!
 //! Wrong types, missing required properties and unknown names are failures. Other schema violations are warnings unless
-//! `strictValidation` is set, because schemas lag behind services. Secrets are validated but never quoted, and unknowns
-//! pass. The `format` keyword is ignored, because services accept more than it allows.
+//! `strictValidation` is set, because schemas lag behind services. Secret values are validated but not quoted; the keys
+//! inside a secret do appear in paths. Unknowns pass. The `format` keyword is ignored, because services accept more
+//! than it allows.
 
 use std::collections::HashSet;
 
@@ -34,7 +35,7 @@ mod tests;
 pub struct Validation {
     /// Failures, in no particular order.
     pub failures: Vec<CheckFailure>,
-    /// Schema violations in input order, then tolerated failures. They are warnings unless `strictValidation` is set.
+    /// Schema violations, then tolerated failures. They are warnings unless `strictValidation` is set.
     pub doubts: Vec<CheckFailure>,
 }
 
@@ -43,7 +44,7 @@ pub struct Validation {
 pub struct Given<'a> {
     /// The type's schema. Without it, only the metadata is used.
     pub schema: Option<&'a Schema>,
-    /// The autonamed property, which is not validated against the schema.
+    /// The autonamed property, if the program does not set it. Its value is not validated against the schema.
     pub generated: Option<&'a str>,
 }
 
@@ -57,7 +58,7 @@ impl Validation {
         found
     }
 
-    /// Turns a missing nested property into a warning if the existing resource lacks it too. Imports produce such inputs
+    /// Turns a missing nested property into a warning if the old inputs lack it too. Imports produce such inputs
     /// when a read omits what the schema requires, and the Go provider accepts them.
     pub(crate) fn tolerating(mut self, resource: Resource, olds: &Map) -> Self {
         if self.failures.is_empty() {

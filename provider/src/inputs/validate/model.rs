@@ -2,8 +2,8 @@
 //!
 //! Cloud Control validates every updated model with the keywords that resource schemas may use. The pinned source adds
 //! `if`, `not`, `requiredXor` and `dependentExcluded`, which describe service calls. AWS itself returns models that
-//! violate those, such as a load balancer with both `Subnets` and `SubnetMappings`, so they exclude a property only if
-//! the input that they depend on changes.
+//! violate those, such as a load balancer with both `Subnets` and `SubnetMappings`, so they exclude a non-empty
+//! property only if the update changes the input that they depend on or, for `not`, any input of the object.
 
 use std::collections::BTreeSet;
 
@@ -28,7 +28,7 @@ pub(crate) struct Rules<'s>(Vec<Node<'s>>);
 pub(crate) struct Written<'a> {
     /// The properties that the program sets.
     pub all: BTreeSet<&'a str>,
-    /// Those of them that the update changes.
+    /// Those of them that the update changes, except write-only ones.
     pub changed: BTreeSet<&'a str>,
 }
 
@@ -72,7 +72,7 @@ impl<'s> Rules<'s> {
         self.0.iter().any(|node| evaluate(&value, *node) == Validity::No || own_keywords(*node) == Validity::No)
     }
 
-    /// The properties of `object` that the written ones exclude, whatever their values.
+    /// The properties of `object` that the program does not set and that the written ones exclude.
     pub(crate) fn excluded(&self, object: &JsonMap<String, Json>, written: &Written<'_>) -> BTreeSet<&'s str> {
         let mut excluded = BTreeSet::new();
         if written.all.is_empty() || written.all.len() == object.len() {

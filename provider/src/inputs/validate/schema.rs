@@ -104,7 +104,8 @@ impl<'s> Node<'s> {
         Some(Self { schema, keywords: json.as_object()? })
     }
 
-    /// Follows `$ref`. Returns `None` for a dangling or circular reference.
+    /// Follows `$ref`, dropping the keywords beside it. Returns `None` for a reference that is dangling, circular or
+    /// not to `#/definitions/`.
     pub(super) fn resolved(self) -> Option<Self> {
         let mut node = self;
         for _ in 0..Self::MAX_REF_CHAIN {

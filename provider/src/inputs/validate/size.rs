@@ -19,7 +19,7 @@ pub(crate) fn warning(inputs: &Map) -> Option<String> {
     ))
 }
 
-/// The length as compact JSON. SDK and CloudFormation property names are equally long, with few exceptions.
+/// Estimates the length as compact JSON. SDK and CloudFormation property names are equally long, with few exceptions.
 fn length(value: &Value) -> usize {
     match value.unsecret() {
         Value::String(text) => string_length(text),

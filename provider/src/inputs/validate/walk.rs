@@ -14,7 +14,7 @@ use super::path::{Path, Step};
 use super::schema::{Node, Schema};
 use crate::model::requests::CheckFailure;
 
-/// Returns the violations in input order, skipping the `generated` property.
+/// Returns the violations, skipping the value of the `generated` property.
 pub(super) fn walk(resource: Resource, inputs: &Map, schema: &Schema, generated: Option<&str>) -> Vec<CheckFailure> {
     let Some(root) = schema.root() else { return Vec::new() };
     let instance = Instance::root(inputs, resource.properties());
@@ -177,7 +177,8 @@ fn groups_of_names(node: Node<'_>, keyword: &str, instance: &Instance<'_>) -> Op
     arms.collect()
 }
 
-/// Whether the value has the arm's type, all its required properties and no forbidden ones.
+/// Whether the value has the arm's type, may have all its required properties, and has none that
+/// `additionalProperties: false` rejects.
 pub(super) fn is_plausible(arm: Node<'_>, instance: &Instance<'_>) -> bool {
     keywords::has_type(arm, instance)
         && match &instance.shape {

@@ -57,7 +57,7 @@ fn describe_actions(resource: Resource, operation: Operation) -> String {
     format!("{} (other operations also need {})", actions.join(", "), other_calls.join(", "))
 }
 
-/// Returns the IAM actions for an operation and any read after it: Cloud Control's, then the handlers'.
+/// Returns the IAM actions for an operation and the read after a create or update: Cloud Control's, then the handlers'.
 pub(crate) fn actions(resource: Resource, operation: Operation) -> Vec<&'static str> {
     const READ: &str = "cloudformation:GetResource";
     const WAIT: &str = "cloudformation:GetResourceRequestStatus";

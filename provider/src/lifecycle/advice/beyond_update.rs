@@ -1,7 +1,7 @@
 //! Recognizes changes and resources that no update can handle.
 //!
-//! A replacement destroys data, so it is advised only if a changed input explains the rejection, or if no update of the
-//! resource can succeed.
+//! A replacement destroys data, so it is advised only if a changed input may explain the rejection, or if every
+//! update of the resource is likely to fail.
 
 use metadata::view::{Operation, Resource};
 use value::{Map, Urn};
@@ -59,7 +59,7 @@ pub(super) fn next_step(resource: Resource, plan: &Plan, urn: &Urn, error: &Clou
     }
 }
 
-/// The changed inputs that explain a rejection.
+/// The changed inputs that may explain a rejection.
 fn causes<'p>(resource: Resource, plan: &'p Plan, message: &str, is_not_updatable: bool) -> Vec<&'p str> {
     let mut suspects: Vec<&str> = plan.conditional.iter().map(String::as_str).collect();
     suspects.extend(plan.tags.as_deref().filter(|_| resource.tags().is_some_and(|tags| !tags.updatable)));
@@ -134,7 +134,7 @@ pub(in crate::lifecycle) fn unapplied_create_only(
     })
 }
 
-/// The paths in the error message whose marks satisfy `is_selected`.
+/// Of the first few paths in the error message, those whose marks satisfy `is_selected`.
 fn mentioned(resource: Resource, error: &CloudError, is_selected: impl Fn(Cursor) -> bool) -> Vec<String> {
     let mut paths = mentions::properties(resource, &error.message);
     paths.retain(|path| is_selected(path.split('.').fold(Cursor::root(resource), Cursor::enter)));

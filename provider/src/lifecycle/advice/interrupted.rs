@@ -1,6 +1,6 @@
 //! Next steps after an interrupted operation.
 //!
-//! The operation's error and the provider's shutdown warning share them, because only one may reach the user.
+//! The operation's error and the provider's shutdown warning share them, because the user may see only one.
 
 use crate::diagnostics::hints::import_command;
 

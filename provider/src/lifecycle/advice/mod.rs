@@ -1,6 +1,6 @@
-//! Adds a "next step" line to Cloud Control errors.
+//! Adds a "next step" line to Cloud Control errors. Also checks IDs and formats warnings.
 //!
-//! This is done here rather than in the client, because the advice depends on the resource, its inputs and the plan.
+//! The next step is added here rather than in the client, because it depends on the resource, its inputs and the plan.
 
 use metadata::view::{Operation, Resource};
 use value::{Map, Urn, Value};
@@ -216,8 +216,8 @@ pub fn unsettled_update(resource: Resource, plan: &Plan, urn: &Urn, error: &Clou
     }
 }
 
-/// Returns the required, write-only, create-only properties. Neither the live model nor a patch contains them, so Cloud
-/// Control may reject every update.
+/// Returns the required, write-only, create-only top-level properties. Neither the live model nor a patch contains
+/// them, so Cloud Control may reject every update.
 pub fn unpatchable_properties(resource: Resource) -> Vec<&'static str> {
     let object = Object::of(resource);
     let properties = resource.properties().iter().filter(|property| property.required()).filter(|property| {
@@ -257,7 +257,7 @@ pub fn no_update(resource: Resource, urn: &Urn) -> Failure {
     Failure::Refused { code: Code::Unimplemented, message }
 }
 
-/// Returns a type's ID format: CloudFormation names joined by `|`.
+/// Returns a type's ID format: CloudFormation names joined by `|`. A nested part has its top-level property's name.
 pub fn id_format(resource: Resource) -> String {
     let parts = resource.primary_identifier().iter().map(|path| {
         let mut names = path.split('/');
@@ -271,7 +271,7 @@ pub fn id_format(resource: Resource) -> String {
 ///
 /// # Errors
 ///
-/// The ID has too few parts.
+/// The ID is empty or has too few parts.
 pub fn check_id(resource: Resource, id: &str) -> Result<(), Failure> {
     let expected = resource.primary_identifier().len();
     let parts = id.split('|').count();
@@ -300,7 +300,7 @@ pub fn check_recorded_id(resource: Resource, id: &str) -> Result<(), Failure> {
     if id.is_empty() { check_id(resource, id) } else { Ok(()) }
 }
 
-/// The identifier that the inputs determine, if they determine all of it and none of it is secret.
+/// The identifier that the inputs determine, if they have every part and no part is itself marked secret.
 fn printable_identifier(resource: Resource, inputs: &Map) -> Option<String> {
     let parts = resource.primary_identifier();
     let parts = parts.iter().map(|path| match lookup(inputs, path)? {

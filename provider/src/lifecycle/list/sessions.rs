@@ -11,7 +11,7 @@ use crate::model::requests::Failure;
 
 const IDLE_TIMEOUT: Duration = Duration::from_secs(5 * 60);
 const MAX_POSITIONS: usize = 1024;
-/// The latest responses are repeated from memory. An older page is requested from AWS again.
+/// The latest responses are repeated from memory. An older page is rebuilt from its position, which may call AWS.
 const MAX_RESPONSES: usize = 16;
 
 /// The positions and latest responses of listings.
