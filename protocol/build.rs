@@ -3,7 +3,7 @@
 use std::error::Error;
 use std::path::Path;
 
-/// Every file that is the root of a generated package; imports follow.
+/// The files to compile. Their imports are compiled too.
 const FILES: [&str; 9] = [
     "pulumi/provider.proto",
     "pulumi/engine.proto",

@@ -1,6 +1,6 @@
 //! Generator inputs besides the schemas, and the reasons for skipping a schema.
 //!
-//! These modules parse strings; the command reads the files.
+//! These modules do no I/O; the command reads the files.
 
 pub mod availability;
 pub(crate) mod error;

@@ -1,7 +1,8 @@
 //! Builds a package with its own name from a user's schemas.
 //!
-//! The schemas are lowered like built-in ones, and the tokens are then moved to the new package. There is no name lock,
-//! so the naming rules alone decide the names that stacks record.
+//! The schemas are lowered under the built-in package's name, and the tokens are then moved to the new package.
+//! Resources never overwrite each other's nested types. There is no name lock, so the naming rules alone decide the
+//! names that stacks record.
 
 use std::collections::BTreeMap;
 
@@ -130,7 +131,7 @@ fn without_built_ins(mut package: Package) -> Package {
     let built_in = header::package(&[]);
     package.resources.retain(|token, _| !built_in.resources.contains_key(token));
     package.functions.retain(|token, _| !built_in.functions.contains_key(token));
-    // The region can also come from the built-in package's configuration.
+    // `defaults` lists the required variables. The region can also come from the built-in package's configuration.
     package.config.defaults.clear();
     for settings in [&mut package.config.variables, &mut package.provider.inputs, &mut package.provider.properties] {
         if let Some(region) = settings.get_mut("region") {

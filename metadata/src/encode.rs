@@ -25,8 +25,8 @@ impl Encoded {
 ///
 /// # Errors
 ///
-/// [`EncodeError`] when properties are not sorted by SDK name, a CloudFormation name is repeated, an object type index
-/// is out of range, a type nests too deeply, or the result exceeds 2^28 words or 2^32 bytes of text.
+/// [`EncodeError`] when properties are not sorted by SDK name, a name is repeated, an object type index is out of
+/// range, a type nests too deeply, or the resource does not fit the format (2^28 words, 2^32 bytes of text).
 pub fn encode(resource: &model::Resource) -> Result<Encoded, EncodeError> {
     let mut encoder = Encoder::new(resource);
     encoder.resource()?;

@@ -1,6 +1,6 @@
 //! Encoding errors.
 
-/// An error encoding a model, which indicates a generator bug.
+/// An error encoding a model.
 #[derive(Debug, thiserror::Error, PartialEq, Eq)]
 pub enum EncodeError {
     /// SDK names are unsorted or duplicated.

@@ -52,7 +52,7 @@ pub(crate) const TAGS: usize = 11;
 pub(crate) const AUTO_NAME: usize = 12;
 /// Offset: property transforms.
 pub(crate) const PROPERTY_TRANSFORMS: usize = 13;
-/// Offset of the first of five handlers, in the order of [`crate::view::Operation`].
+/// The first of five words, each the offset of a handler, in the order of [`crate::view::Operation`].
 pub(crate) const HANDLERS: usize = 14;
 /// Replacement strategy: 0 = none stated, else [`DELETE_THEN_CREATE`] or [`CREATE_THEN_DELETE`].
 pub(crate) const REPLACEMENT_STRATEGY: usize = 19;

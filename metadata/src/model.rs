@@ -17,7 +17,7 @@ pub struct Resource {
     pub cfn_type: String,
     /// All top-level properties, inputs and outputs together, sorted by SDK name.
     pub properties: Vec<Property>,
-    /// The object types that `properties` reach, in order of first visit; [`Type::Object`] holds an index into it.
+    /// The object types, in order of first visit; [`Type::Object`] holds an index into it. Some may be unreferenced.
     pub types: Vec<ObjectType>,
     /// Paths that may only be given at creation; changing one replaces the resource.
     pub create_only: Vec<String>,
@@ -59,7 +59,7 @@ pub struct Property {
     pub ty: Type,
     /// Whether a program may set it. Always true for nested properties.
     pub input: bool,
-    /// Whether it is a required input. False for the auto-named property.
+    /// Whether SDKs require it as an input. False for the auto-named property and for one released as optional.
     pub required: bool,
     /// The schema's scalar `default` as JSON text, when there is one.
     pub default: Option<String>,
@@ -96,14 +96,14 @@ pub enum Type {
     Map(Box<Type>),
     /// The object type at this index of [`Resource::types`].
     Object(u32),
-    /// One of several types, in package schema order.
+    /// One of several types, in package schema order. It can have arms that the package schema omits.
     Union(Vec<Type>),
 }
 
 /// Tagging of a resource.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Tags {
-    /// SDK name of the property that holds the tags.
+    /// SDK path of the tags property. If `style` is `Unknown`, it may be nested or not exist.
     pub property: String,
     /// Shape of the property.
     pub style: TagsStyle,
@@ -241,6 +241,6 @@ pub enum ReplacementStrategy {
 pub struct Getter {
     /// Function token, for example `aws-native:s3:getBucket`.
     pub token: String,
-    /// SDK names of the identifier inputs, in identifier order.
+    /// Names of the function's inputs, in identifier order. `Id` is `id` here, not `awsId`.
     pub ids: Vec<String>,
 }

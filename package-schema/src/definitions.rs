@@ -44,7 +44,7 @@ pub struct Object {
 pub struct Resource {
     /// The input properties.
     pub inputs: Object,
-    /// The output properties, without `id` and `urn`.
+    /// The declared output properties. The implicit `id` and `urn` are not added.
     pub outputs: Object,
     /// Whether the resource is a component.
     pub is_component: bool,

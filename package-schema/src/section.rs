@@ -74,6 +74,8 @@ impl<T: DeserializeOwned> Section<T> {
     }
 
     /// Suggests a token for one that does not resolve: a similar one, or the same name in another module.
+    ///
+    /// The suggestion is not always canonical: its module may omit the file part.
     pub fn suggest(&self, written: &str) -> Option<&str> {
         let (package, module, name) = split_token(written)?;
         let spellings = self.spellings().normalized.iter().filter(|(_, token)| token.is_some());

@@ -5,7 +5,7 @@ const MAX_NAME_BYTES: usize = 256;
 
 /// Returns the candidate that `name` most likely misspells, ignoring case. Ties go to the alphabetically first.
 ///
-/// One edit is allowed per three characters, and at least one, not counting the package and module of a token.
+/// Allows one edit per three bytes after the last `:` of `name`, and at least one. The edits may be anywhere.
 pub fn closest<'a>(name: &str, candidates: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
     if name.len() > MAX_NAME_BYTES {
         return None;

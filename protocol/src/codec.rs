@@ -1,7 +1,7 @@
 //! Encodes and decodes property values as `google.protobuf.Struct`.
 //!
 //! The codec converts directly between bytes and [`Value`](value::Value). Generated message types are slower and
-//! overflow the stack on deeply nested input. Depth is limited to [`value::MAX_DEPTH`].
+//! overflow the stack on deeply nested input. Decoding limits the depth to [`value::MAX_DEPTH`].
 
 mod decode;
 mod encode;

@@ -1,4 +1,4 @@
-//! Rust identifiers of resources. Lowering uses them to detect names that differ only in case.
+//! Rust identifiers of resources. Lowering uses them to detect resources whose identifiers would collide.
 
 use heck::ToShoutySnakeCase;
 

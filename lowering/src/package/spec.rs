@@ -28,7 +28,7 @@ pub enum TypeSpec {
     Array(Box<TypeSpec>),
     /// A map with string keys.
     Map(Box<TypeSpec>),
-    /// One of several types.
+    /// One of several types. It is serialized as `Any` if an arm is a list.
     Union(Vec<TypeSpec>),
 }
 

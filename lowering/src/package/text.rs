@@ -4,7 +4,7 @@ use crate::package::Text;
 use serde_json::Value;
 use std::borrow::Cow;
 
-/// Straightens curly quotes and turns Unicode line separators into line feeds; some SDK generators break on them.
+/// Straightens curly double quotes and turns Unicode line separators into line feeds; both break some SDK generators.
 pub(crate) fn clean(text: &str) -> Cow<'_, str> {
     if !text.contains(['\u{201c}', '\u{201d}', '\u{2028}', '\u{2029}']) {
         return Cow::Borrowed(text);
@@ -23,7 +23,7 @@ pub(crate) fn shared(text: Option<&str>) -> Option<Text> {
     Some(Text::from(&*clean(text)))
 }
 
-/// Escapes line breaks, bidirectional controls and invisible characters.
+/// Escapes control characters, line separators, bidirectional controls and common zero-width characters.
 pub fn visible(text: &str) -> Cow<'_, str> {
     if !text.contains(is_invisible) {
         return Cow::Borrowed(text);

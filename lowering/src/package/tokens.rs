@@ -34,7 +34,7 @@ pub struct Names {
 }
 
 impl Names {
-    /// The names of a CloudFormation type.
+    /// The default names of a CloudFormation type. The name lock can override them.
     pub fn new(type_name: &TypeName) -> Names {
         let (display_module, _) = module_name(type_name);
         let module = display_module.to_lowercase();
@@ -48,7 +48,7 @@ impl Names {
         }
     }
 
-    /// Returns the rules that determine the type's token.
+    /// Returns the rules that determine the type's default token.
     pub(crate) fn rules(type_name: &TypeName) -> Vec<Rule> {
         let (_, module) = module_name(type_name);
         let (_, resource) = resource_name(type_name);

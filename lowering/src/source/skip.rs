@@ -29,10 +29,10 @@ pub enum SkipReason {
     /// Another file describes the same type.
     #[error("#/typeName: {first} describes the same type; remove one of the two files")]
     Duplicate {
-        /// The file that was used.
+        /// The file that came first.
         first: String,
     },
-    /// Another resource has the same name, ignoring case.
+    /// The resource's token, its getter's token or its Rust identifier is already in use.
     #[error("{first} has the name {name} already")]
     NameTaken {
         /// The token.

@@ -135,7 +135,7 @@ impl Property {
         self.flags() & 1 == 1
     }
 
-    /// Whether it is a required input. False for the auto-named property.
+    /// Whether SDKs require it as an input. False for the auto-named property and for one released as optional.
     #[inline]
     #[must_use]
     pub fn required(self) -> bool {

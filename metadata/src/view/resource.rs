@@ -40,7 +40,7 @@ impl Operation {
 /// Tagging of a resource.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Tags {
-    /// SDK name of the property that holds the tags.
+    /// SDK path of the tags property. If `style` is `Unknown`, it may be nested or not exist.
     pub property: &'static str,
     /// Shape of the property.
     pub style: model::TagsStyle,
@@ -88,7 +88,7 @@ pub struct Handler {
 pub struct Getter {
     /// Function token, for example `aws-native:s3:getBucket`.
     pub token: &'static str,
-    /// SDK names of the identifier inputs, in identifier order.
+    /// Names of the function's inputs, in identifier order. `Id` is `id` here, not `awsId`.
     pub ids: StrList,
 }
 
@@ -117,7 +117,7 @@ impl Resource {
         Properties::at(self.record, self.record.offset(layout::PROPERTIES))
     }
 
-    /// The object types that the properties reach, in order of first visit.
+    /// The object types, in order of first visit. Some may be unreferenced.
     #[must_use]
     pub fn object_types(self) -> ObjectTypes {
         ObjectTypes::of(self.record)

@@ -26,7 +26,7 @@ pub enum Type {
     Map(TypeRef),
     /// An object.
     Object(ObjectType),
-    /// One of several types, in package schema order.
+    /// One of several types, in package schema order. It can have arms that the package schema omits.
     Union(TypeList),
 }
 

@@ -11,8 +11,8 @@ use super::wire::{Reader, Reason, WireType, tag};
 
 /// Decodes a `google.protobuf.Struct`.
 ///
-/// The last duplicate key wins, and unknown fields are skipped. Outputs are flattened to their values and resource
-/// references to their IDs, or to their URNs if they have none.
+/// The last duplicate key wins, and unrecognized protobuf fields are skipped. Outputs are flattened to their values and
+/// resource references to their IDs, or to their URNs if they have none.
 ///
 /// # Errors
 ///
@@ -34,7 +34,7 @@ pub fn decode_lossless(bytes: &[u8]) -> Result<Map, CodecError> {
     read_struct::<true>(bytes, DecodeOptions::KEEP, None).map(|object| object.fields).map_err(|error| *error)
 }
 
-/// Reads a `google.protobuf.Value`. In messages, the value is called `value`.
+/// Reads a `google.protobuf.Value`. In error messages, the value is called `value`.
 ///
 /// # Errors
 ///

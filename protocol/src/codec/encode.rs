@@ -10,7 +10,7 @@ use super::envelope::{
 use super::options::{EncodeOptions, Nulls, Secrets, Unknowns};
 use super::wire::{Writer, tag};
 
-/// Encodes a `google.protobuf.Struct`, with sorted keys and without nested secret wrappers.
+/// Encodes a `google.protobuf.Struct`. Object keys are sorted, and a secret that directly wraps another becomes one.
 ///
 /// Send the result as `Some` even if it is empty: an empty struct differs from an absent one.
 pub fn encode(members: &Map, options: EncodeOptions) -> Bytes {
@@ -153,7 +153,7 @@ fn write_reference(writer: &mut Writer, reference: &Reference, options: EncodeOp
         write_string_entry(writer, "packageVersion", reference.package_version.as_deref().unwrap_or_default());
         match &reference.id {
             None => {}
-            // All SDKs encode an unknown ID as an empty string.
+            // An empty string stands for an unknown ID.
             Some(Value::Unknown(Unknown::String)) => write_entry(writer, "id", |writer| write_string(writer, "")),
             Some(id) => write_entry(writer, "id", |writer| write_item(writer, id, options)),
         }

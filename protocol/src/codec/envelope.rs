@@ -1,4 +1,4 @@
-//! Decodes envelopes: objects whose signature key marks them as a secret, output, asset, archive or reference.
+//! Decodes envelopes: objects whose signature marks them as a secret, output, asset, archive, reference or byte string.
 //!
 //! An output is flattened to its value or an unknown. A reference is flattened to its ID, or its URN if it has no ID.
 
@@ -52,7 +52,7 @@ pub(super) fn open(mut members: Map, options: DecodeOptions, location: &Location
     }
 }
 
-/// Marks a value as secret, except an unknown that the caller must recognize and drop.
+/// Marks a value as secret, unless secrets are unwrapped or it is an unknown that the caller must recognize and drop.
 fn mark_secret(value: Value, options: DecodeOptions) -> Value {
     match (options.secrets, options.unknowns, &value) {
         (Secrets::Unwrap, _, _) | (_, Unknowns::Drop, Value::Unknown(_)) => value,

@@ -1,6 +1,6 @@
 //! Decoding errors.
 
-/// An error decoding a property value. Messages that quote a `key` match the Go provider's.
+/// An error decoding a property value. Messages that quote a `key` start like the Go provider's.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum CodecError {
     /// The value is nested too deeply.

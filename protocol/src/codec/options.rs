@@ -40,7 +40,7 @@ pub enum Assets {
     Reject,
 }
 
-/// Decoding options. The default preserves everything.
+/// Decoding options. The default is [`DecodeOptions::KEEP`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct DecodeOptions {
     /// Handling of unknowns.
@@ -54,21 +54,21 @@ pub struct DecodeOptions {
 }
 
 impl DecodeOptions {
-    /// Keeps and allows everything.
+    /// Keeps unknowns, secrets and nulls, and allows assets.
     pub const KEEP: Self =
         Self { unknowns: Unknowns::Keep, secrets: Secrets::Keep, nulls: Nulls::Keep, assets: Assets::Allow };
 
-    /// Rejects assets. Used for new inputs and the values they are compared with.
+    /// Rejects assets and archives.
     pub const KEEP_REJECT_ASSETS: Self = Self { assets: Assets::Reject, ..Self::KEEP };
 
-    /// Skips nulls. Used for stored outputs.
+    /// Skips nulls.
     pub const SKIP_NULLS: Self = Self { nulls: Nulls::Skip, ..Self::KEEP };
 
     /// Drops unknowns and nulls and unwraps secrets.
     pub const PLAIN: Self =
         Self { unknowns: Unknowns::Drop, secrets: Secrets::Unwrap, nulls: Nulls::Skip, assets: Assets::Allow };
 
-    /// Unwraps secrets. Used for provider configuration.
+    /// Unwraps secrets.
     pub const UNWRAP_SECRETS: Self = Self { secrets: Secrets::Unwrap, ..Self::KEEP };
 }
 
@@ -84,7 +84,7 @@ pub struct EncodeOptions {
 }
 
 impl EncodeOptions {
-    /// Keeps everything. Used for checked inputs and function results.
+    /// Keeps everything.
     pub const KEEP: Self = Self { unknowns: Unknowns::Keep, secrets: Secrets::Keep, nulls: Nulls::Keep };
 
     /// Skips nulls.
