@@ -27,6 +27,15 @@
 //! | `cli` | the command line, part of the binary only |
 //!
 //! Type-specific Cloud Control behavior is data in `data/`.
+//!
+//! Known gaps:
+//!
+//! - A `stuck` request keeps all later requests from expiring.
+//! - With `role-switches-account`, a request that was made in another account cannot be polled.
+//! - Random drift skips the handler rules, and `drift set` inserts at a list index instead of replacing.
+//! - A `drop` rule whose path crosses a list makes an update delete the old values.
+//! - GetFunction returns `Layers` as strings, and S3 selects an operation by the first query key that it does not know.
+//! - A profile's `time-scale` is not limited like the flag.
 
 mod admin;
 mod api;
