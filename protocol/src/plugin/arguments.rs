@@ -71,14 +71,14 @@ enum FlagType {
 
 /// The name, type and help of every flag.
 const FLAGS: [(&str, FlagType, &str); 10] = [
-    ("alsologtostderr", FlagType::Bool, "log to standard error as well as files"),
+    ("alsologtostderr", FlagType::Bool, "accepted and ignored"),
     ("log_backtrace_at", FlagType::String, "accepted and ignored"),
     ("log_dir", FlagType::String, "accepted and ignored"),
     ("log_link", FlagType::String, "accepted and ignored"),
     ("logbuflevel", FlagType::Int, "accepted and ignored"),
-    ("logtostderr", FlagType::Bool, "log to standard error instead of files"),
+    ("logtostderr", FlagType::Bool, "accepted and ignored"),
     ("stderrthreshold", FlagType::String, "accepted and ignored"),
-    ("tracing", FlagType::String, "emit tracing to a Zipkin-compatible endpoint"),
+    ("tracing", FlagType::String, "accepted and ignored"),
     ("v", FlagType::Int, "log level"),
     ("vmodule", FlagType::String, "accepted and ignored"),
 ];
