@@ -85,7 +85,7 @@ impl Configuration {
 ///
 /// # Errors
 ///
-/// A setting is invalid. The error names its key and never contains a secret.
+/// A setting is invalid. The error names its key.
 pub fn read(
     args: &Map,
     variables: &BTreeMap<String, String>,
@@ -279,6 +279,22 @@ mod tests {
             "invalid config value for 'roleArn': the secret value is not an ARN; expected \
              arn:aws:iam::123456789012:role/NAME"
         );
+    }
+
+    #[test]
+    fn invalid_secret_values_are_not_quoted() {
+        for (key, text) in [
+            ("maxRetries", "canary"),
+            ("autoNaming", r#"{"autoTrim": "canary"}"#),
+            ("assumeRole", r#"{"roleArn": "canary"}"#),
+            ("assumeRoles", r#"[{"roleArn": "canary"}]"#),
+        ] {
+            let args = Map::from([(key.to_owned(), Value::secret(text))]);
+            let variables = BTreeMap::new();
+            let error = read(&args, &variables, &|_| None).err().or_else(|| Connection::read(&args, &variables).err());
+            let message = error.map(|error| error.to_string()).unwrap_or_default();
+            assert!(message.contains("secret") && !message.contains("canary"), "{key}: {message}");
+        }
     }
 
     #[test]

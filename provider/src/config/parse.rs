@@ -57,8 +57,13 @@ impl<'a> Reader<'a> {
         ConfigError::Shape { key: self.path(key), reason: format!("expected {expected}, got {}", kind(found)) }
     }
 
+    /// Returns `text`, the value of `key`, as an error may quote it.
+    fn shown(&self, key: &str, text: String) -> String {
+        if self.is_secret(key) { "[secret]".to_owned() } else { text }
+    }
+
     pub(super) fn bad_integer(&self, key: &str, text: String, reason: &str) -> ConfigError {
-        ConfigError::Integer { key: self.path(key), text, reason: reason.to_owned() }
+        ConfigError::Integer { key: self.path(key), text: self.shown(key, text), reason: reason.to_owned() }
     }
 
     /// Reads a string. Numbers and booleans are stringified.
@@ -107,7 +112,7 @@ impl<'a> Reader<'a> {
             Some(Value::Bool(boolean)) => Ok(Some(*boolean)),
             Some(Value::String(text)) => match parse_boolean(text) {
                 Some(boolean) => Ok(Some(boolean)),
-                None => Err(ConfigError::Boolean { key: self.path(key), text: text.clone() }),
+                None => Err(ConfigError::Boolean { key: self.path(key), text: self.shown(key, text.clone()) }),
             },
             Some(other) => Err(self.type_error(key, "true or false", other)),
         }
@@ -141,7 +146,7 @@ impl<'a> Reader<'a> {
     pub(super) fn object(&self, key: &str) -> Result<Option<Map>, ConfigError> {
         match self.compound(key, "an object")? {
             None => Ok(None),
-            Some(Value::Object(object)) => Ok(Some(object)),
+            Some(Value::Object(object)) => Ok(Some(inherit_secrecy(object, self.is_secret(key)))),
             Some(other) => Err(self.type_error(key, "an object", &other)),
         }
     }
@@ -150,7 +155,7 @@ impl<'a> Reader<'a> {
     pub(super) fn objects(&self, key: &str) -> Result<Vec<Map>, ConfigError> {
         const EXPECTED: &str = "an object or a list of objects";
         let to_object = |value: &Value| match value.unsecret() {
-            Value::Object(object) => Ok(object.clone()),
+            Value::Object(object) => Ok(inherit_secrecy(object.clone(), self.is_secret(key) || value.is_secret())),
             Value::Unknown(_) => Err(ConfigError::Unknown { key: self.path(key) }),
             other => Err(self.type_error(key, EXPECTED, other)),
         };
@@ -213,6 +218,11 @@ pub(super) fn merge(args: &Map, variables: &BTreeMap<String, String>) -> Map {
         }
     }
     values
+}
+
+/// Marks the members of a secret object, so that a nested reader knows that they are secret.
+fn inherit_secrecy(object: Map, is_secret: bool) -> Map {
+    if is_secret { object.into_iter().map(|(name, member)| (name, Value::secret(member))).collect() } else { object }
 }
 
 /// Accepts the same spellings as Pulumi's own tools.

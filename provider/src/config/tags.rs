@@ -9,13 +9,12 @@ use crate::model::tags::{DefaultTags, TagRules, is_managed};
 pub(super) fn defaults(reader: &Reader<'_>) -> Result<DefaultTags, ConfigError> {
     let Some(object) = reader.object("defaultTags")? else { return Ok(DefaultTags::new()) };
     let given = Reader::nested(&object, "defaultTags").get("tags");
-    let (tags, is_inner_secret) = match given.map(Value::unsecret) {
+    let (tags, all_secret) = match given.map(Value::unsecret) {
         Some(Value::Object(tags)) => (tags, given.is_some_and(Value::is_secret)),
         Some(Value::Null) if object.len() == 1 => return Ok(DefaultTags::new()),
         Some(Value::Unknown(_)) => return Err(ConfigError::Unknown { key: "defaultTags.tags".to_owned() }),
         _ => (&object, false),
     };
-    let all_secret = is_inner_secret || reader.is_secret("defaultTags");
     let string_map = Reader::nested(tags, "defaultTags").string_map()?;
     let mut defaults = DefaultTags::new();
     for key in tags.keys() {

@@ -117,7 +117,7 @@ impl Secrets {
 
 /// Parses a string that contains a JSON object or array.
 pub(crate) fn document(text: &str) -> Option<Json> {
-    let looks_like_json = text.starts_with(['{', '[']) && depth(text.as_bytes()) <= MAX_JSON_DEPTH;
+    let looks_like_json = text.trim_start().starts_with(['{', '[']) && depth(text.as_bytes()) <= MAX_JSON_DEPTH;
     looks_like_json.then(|| serde_json::from_str(text).ok()).flatten()
 }
 
@@ -241,6 +241,12 @@ mod tests {
         let header = aws_smithy_types::base64::encode("u:p w/ü=1\n");
         let hidden = secrets.hide(format!("Authorization: Basic {header}"));
         assert!(hidden.contains("[secret]") && !hidden.contains(&header), "{hidden}");
+    }
+
+    #[test]
+    fn secret_document_may_start_with_whitespace() {
+        let inputs = map(&[("a", secret("\n  {\"password\": \"inner-canary\"}"))]);
+        assert_eq!(Secrets::of([&inputs]).hide("bad inner-canary".to_owned()), "bad [secret]");
     }
 
     #[test]
