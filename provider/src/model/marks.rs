@@ -209,7 +209,7 @@ impl Cursor {
         Self { marks: self.marks, node: child, covered: self.covered | (here & INHERITED) }
     }
 
-    /// Whether the path, or a path above it, carries the mark.
+    /// Whether the path, or a path above it, carries the mark. Always false for [`Mark::Unordered`].
     pub fn covered(self, mark: Mark) -> bool {
         self.covered & mark as u8 != 0
     }

@@ -31,7 +31,7 @@ impl NameRule {
         pattern.as_ref().and_then(|pattern| pattern.is_found(name)) != Some(false)
     }
 
-    /// Whether an input rules out a generated name, or may do so once it is known.
+    /// Whether an input rules out a generated name. An unknown counts as set, but does not match a `NAME=VALUE` rule.
     pub(crate) fn is_excluded(&self, inputs: &Map) -> bool {
         self.excluded_by.iter().chain(&self.nested).any(|input| match input.split_once('=') {
             Some((path, expected)) => value_at(inputs, path).and_then(Value::as_str) == Some(expected),

@@ -109,7 +109,7 @@ impl UnsetRemover {
         }
     }
 
-    /// Whether the property, if it is untyped, holds tags, a policy or another value in which null cannot be valid.
+    /// Whether the property is untyped and holds tags, a policy or another value in which null cannot be valid.
     fn rejects_nulls(self, property: Property, value: &Value) -> bool {
         let name = property.name();
         let is_untyped = match property.ty() {

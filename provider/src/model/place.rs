@@ -183,7 +183,7 @@ impl Place {
         }
     }
 
-    /// Returns `value` without ignored tags.
+    /// Returns `value` without ignored tags. If any are removed, a secret around the collection is dropped too.
     pub fn visible(self, value: &Value) -> Cow<'_, Value> {
         match value.unsecret() {
             Value::Object(tags) if tags.keys().any(|key| !self.shows(key)) => {
@@ -207,7 +207,7 @@ impl Place {
         self.marks.covered(Mark::CreateOnly) || !self.marks.updatable()
     }
 
-    /// Whether values here must be compared as a whole: documents and values with a property transform.
+    /// Whether values here can be equivalent despite a different structure, and so need a comparison as a whole.
     pub fn is_document(self) -> bool {
         self.marks.hint() == Some(EqualityHint::JsonDocument)
             || self.marks.rewrite().is_some()
@@ -215,7 +215,7 @@ impl Place {
             || self.accepts_cfn_names()
     }
 
-    /// Whether this is an untyped value that also has a typed arm, so that keys may be CloudFormation or SDK names.
+    /// Whether this is a union whose first arm is untyped, so that keys may be CloudFormation or SDK names.
     pub(crate) fn accepts_cfn_names(self) -> bool {
         matches!(self.ty, Type::Union(arms) if matches!(arms.iter().next(), Some(Type::Any)))
     }

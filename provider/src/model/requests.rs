@@ -7,7 +7,7 @@ use value::{Map, Urn};
 /// A failed lifecycle request.
 #[derive(Debug, Clone, thiserror::Error)]
 pub enum Failure {
-    /// The request was rejected or failed. The state is unchanged.
+    /// The request was rejected or failed. The stored state is unchanged.
     #[error("{message}")]
     Refused {
         /// The gRPC status code.
@@ -15,7 +15,7 @@ pub enum Failure {
         /// The error message.
         message: String,
     },
-    /// The resource exists but failed to initialize. The engine must record `id` and `properties`.
+    /// A create or update did not complete, but may have taken effect. The engine must record `id` and `properties`.
     #[error("{message}")]
     InitFailed {
         /// The identifier, never empty.
@@ -42,14 +42,14 @@ impl From<CheckFailure> for Failure {
     }
 }
 
-/// The gRPC status codes that the provider returns.
+/// The gRPC status code of a [`Failure::Refused`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Code {
     /// The operation failed and may have had effects.
     Unknown,
     /// The request is invalid.
     InvalidArgument,
-    /// The type, function or resource does not exist.
+    /// The resource, or something that the request refers to, does not exist.
     NotFound,
     /// A resource with this identifier exists.
     AlreadyExists,
@@ -57,7 +57,7 @@ pub enum Code {
     PermissionDenied,
     /// The request was throttled or exceeded a quota.
     ResourceExhausted,
-    /// Another operation is in progress.
+    /// The request was aborted, usually because of a concurrent operation or change.
     Aborted,
     /// A prerequisite, such as Configure, is missing.
     FailedPrecondition,
@@ -78,7 +78,7 @@ pub enum Code {
 pub struct Settings {
     /// `autoNaming`, if configured.
     pub auto_naming: Option<AutoNamingSettings>,
-    /// `defaultTags`: tags to add to every taggable resource.
+    /// `defaultTags`: tags to add to resources whose tag format is supported.
     pub default_tags: crate::model::tags::DefaultTags,
     /// `ignoreTags`: tags that are managed elsewhere.
     pub ignore_tags: crate::model::tags::TagRules,
@@ -93,7 +93,7 @@ pub struct Settings {
 pub struct AutoNamingSettings {
     /// Shorten the logical name when the generated name would be too long.
     pub auto_trim: bool,
-    /// The minimum number of random characters. 0 counts as 1.
+    /// The minimum number of random characters, unless the name has no room for them. 0 counts as 1.
     pub random_suffix_min_length: usize,
 }
 
@@ -109,7 +109,7 @@ pub struct EngineNaming {
 /// Modes of [`EngineNaming`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum EngineNamingMode {
-    /// A proposal: a suffix may be added, lengths are checked.
+    /// A proposal, which may be adapted to the type's naming rules. Its length is checked.
     Propose,
     /// Use the name unchanged.
     Enforce,
@@ -184,7 +184,7 @@ pub struct DiffResult {
     pub stables: Vec<String>,
     /// Warnings for the engine to display.
     pub warnings: Vec<String>,
-    /// Warnings about the type, to display once per process.
+    /// Warnings about the type, to display once per run.
     pub warnings_once: Vec<String>,
 }
 

@@ -50,7 +50,8 @@ pub(crate) fn overwrites(cfn_type: &str) -> bool {
     OVERWRITING.contains(&cfn_type)
 }
 
-/// Whether AWS may store another value than it was given for a property with this SDK name, at any depth.
+/// Whether AWS may store another value than it was given for a number, boolean or enum with this SDK name, at any
+/// depth.
 pub(crate) fn is_adjusted(cfn_type: &str, property: &str) -> bool {
     has_entry(&ADJUSTED, cfn_type, property)
 }

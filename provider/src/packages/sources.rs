@@ -94,7 +94,7 @@ impl Sources {
         Ok(())
     }
 
-    /// Reads the schemas of an archive's projects, or all its JSON files if it has no project.
+    /// Reads the schemas of an archive's projects, or its JSON files if no project has a schema.
     fn add_archive(&mut self, path: &Path) -> Result<(), PackageError> {
         let failed = |error| PackageError::unreadable(path.display(), error);
         let mut archive = zip::ZipArchive::new(BufReader::new(open(path)?)).map_err(failed)?;

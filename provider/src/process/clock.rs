@@ -1,4 +1,4 @@
-//! The wall clock, for timestamps that outlive the process. Waits use tokio's clock.
+//! The wall clock, for timestamps and expiry times. Waits use tokio's clock.
 
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 

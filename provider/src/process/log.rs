@@ -1,4 +1,4 @@
-//! Logging to stderr, at the level set by `-v`.
+//! Logging at the level set by `-v`: to stderr, or to stdout for the 2017 engine.
 //!
 //! Events of the AWS SDK and the HTTP stack are never logged: they include bodies and headers, which contain secrets.
 

@@ -1,4 +1,4 @@
-//! The names of this package that the published SDK lacks. `make check-published` verifies the table.
+//! The resources, inputs and enums that the published SDK lacks. `make check-published` verifies the table.
 
 use std::collections::BTreeMap;
 

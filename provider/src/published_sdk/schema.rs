@@ -21,7 +21,7 @@ struct Sections<'a> {
     types: BTreeMap<&'a str, &'a RawValue>,
 }
 
-/// Replacements for the few entries of a schema that change, in order of position.
+/// Replacements for the entries of a schema that change, in order of position.
 pub(crate) struct Edits(VecDeque<Edit>);
 
 struct Edit {

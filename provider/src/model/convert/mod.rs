@@ -14,7 +14,7 @@ pub const MAX_DEPTH: usize = value::MAX_DEPTH;
 /// A value that cannot be converted.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum ConvertError {
-    /// The value's type differs from the schema's.
+    /// The value's type differs from the schema's, or a list that stands for a map lacks distinct keys.
     #[error("{path}: expected {expected}, found {found}")]
     Kind {
         /// The `/`-separated property path.

@@ -25,12 +25,12 @@ pub enum Select {
 ///
 /// # Errors
 ///
-/// A value has the wrong type, has no JSON representation, or would lose precision.
+/// A value has the wrong type, has no JSON representation, would lose precision, or is nested too deeply.
 pub fn to_cfn(members: &Map, object: Object) -> Result<Json, ConvertError> {
     Ok(Json::Object(declared(members, object, Select::All, MAX_DEPTH)?))
 }
 
-/// Converts one value. Returns `None` if `select` excludes all of it.
+/// Converts one value. Returns `None` if it is null or `select` excludes all of it.
 ///
 /// # Errors
 ///
@@ -107,7 +107,7 @@ fn convert(value: &Value, place: Place, select: Select, depth: usize) -> Result<
     Ok(Some(json))
 }
 
-/// Returns the placeholder for an excluded element, so that its array keeps its length.
+/// Returns the placeholder for a null or excluded element, so that its array keeps its length.
 pub(crate) fn empty_like(item: &Value) -> Json {
     match item.unsecret() {
         Value::Object(_) => Json::Object(JsonMap::new()),

@@ -1,4 +1,4 @@
-//! Merges default tags into the inputs during Check, after which they are ordinary inputs.
+//! Merges default tags into the inputs during Check.
 //!
 //! The program's tags take precedence and keep their order; defaults follow, sorted by key. Secrets stay secret.
 //! Unknown tags and unsupported tag formats are left unchanged.
@@ -20,7 +20,7 @@ pub struct TagsError {
     found: String,
 }
 
-/// Adds the default tags whose keys are not in `inputs`.
+/// Adds the default tags whose keys are not in `inputs`, if the type declares its tags as a map or a key-value list.
 ///
 /// # Errors
 ///
@@ -75,7 +75,7 @@ struct TagFormat {
     keys: &'static [&'static str],
     /// The names of the key and the value in the elements that are added.
     names: (&'static str, &'static str),
-    /// Whether elements require `propagateAtLaunch`. Default tags always propagate.
+    /// Whether elements declare `propagateAtLaunch`. Default tags always propagate.
     propagates: bool,
 }
 
@@ -165,7 +165,8 @@ fn unsecret_mut(value: &mut Value) -> &mut Value {
     }
 }
 
-/// Warns when tags alone force a replacement. Removing a default tag can cause that if the state has no record of it.
+/// Returns a warning if tags alone force a replacement. Removing a default tag can cause that if the state has no
+/// record of it.
 pub fn replacement_warning(resource: Resource, replaces: &[String]) -> Option<String> {
     let tags = resource.tags()?.property;
     (replaces == [tags]).then(|| {

@@ -1,6 +1,6 @@
 //! Keeps default tags from replacing a resource whose tags cannot be updated.
 //!
-//! Check merges the default tags into every resource's inputs, because it cannot always see whether the resource
+//! Check merges the default tags even into such a resource's inputs, because it cannot always see whether it
 //! exists. Diff and Update then put back the tags that it was created with, wherever only `defaultTags` explains a
 //! difference. That happens when the setting changes, and when a type becomes taggable in a newer schema. The engine
 //! checks a replacement's inputs again, so it gets the current default tags.
@@ -97,7 +97,7 @@ pub(crate) fn withhold(
     Some(Withheld { news, keys })
 }
 
-/// The tags property, if it takes default tags and a change of it replaces the resource.
+/// The tags property, if its format is known and a change in it can replace the resource.
 fn property(resource_type: ResourceType) -> Option<&'static str> {
     let tags = resource_type.resource.tags().filter(|tags| tags.style != TagsStyle::Unknown)?;
     let place = Object::of(resource_type).member(tags.property).1;

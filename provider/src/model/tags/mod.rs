@@ -12,7 +12,7 @@ pub(crate) mod immutable;
 mod names;
 mod rules;
 
-/// Tags to add to every resource. Values are strings and may be secret.
+/// The tags of `defaultTags`. Values are strings and may be secret.
 pub type DefaultTags = BTreeMap<String, Value>;
 
 /// Returns the key of a tag list element in any format, if it is a known string.

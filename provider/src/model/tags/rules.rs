@@ -1,4 +1,4 @@
-//! Ignored tags, which are never imported, compared or removed.
+//! Rules for ignored tags, which are not imported, compared or removed if they are in a top-level tags property.
 
 use value::Value;
 

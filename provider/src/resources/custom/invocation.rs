@@ -29,7 +29,7 @@ pub(super) struct Call<'a> {
     pub clients: CustomResource<'a>,
     pub urn: &'a Urn,
     secrets: Secrets,
-    /// The end of the program's custom timeout. Without one, each event gets the default timeout.
+    /// The end of the timeout for the whole call. Without one, each event gets the default timeout.
     deadline: Option<Instant>,
     /// The request ids of the events in the journal.
     journaled: Mutex<Vec<String>>,
@@ -176,7 +176,7 @@ impl<'a> Call<'a> {
             Err(error) if error.is_transient() || error.is_unauthenticated() => {
                 Err(error.into_failure(&format!("reading {object}")))
             }
-            // The object is too large to read.
+            // A failure without an AWS error code, such as an object that is too large, counts as an invalid response.
             Err(error) if error.code().is_none() => Ok(Some(Response::default())),
             Err(_) => Ok(None),
         }

@@ -9,7 +9,7 @@ use crate::model::names::value_at;
 /// Returns the CloudFormation paths of the identifier's parts whose value in `news` matches neither the old inputs nor
 /// the outputs.
 ///
-/// An `ExtensionResource` has no equality rules, so a value that may only be reformatted stays an update.
+/// An `ExtensionResource` lacks the type's equality rules, so a value that may only be reformatted stays an update.
 pub(super) fn changed_parts(built_in: Resource, olds: [&Map; 2], news: &Map) -> Vec<String> {
     let identifier = built_in.primary_identifier();
     let paths = identifier.iter().filter_map(|path| cfn_path(built_in, path));

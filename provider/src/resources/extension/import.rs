@@ -31,7 +31,7 @@ impl Extension {
         let live = found.properties.get(super::OUTPUTS).and_then(Value::as_object).cloned().unwrap_or_default();
 
         let (mut read_only, mut validator) = (Vec::new(), None);
-        match self.registry_schema(type_name, services).await {
+        match self.type_schema(type_name, services).await {
             Ok((schema, json)) => {
                 validator = Schema::parse(&json);
                 let paths =
@@ -72,7 +72,7 @@ impl Extension {
     }
 
     /// Returns the type's schema from the account's registry, or else the embedded one, which may be older.
-    async fn registry_schema(self, type_name: &str, services: &Services) -> Result<(ResourceSchema, String), String> {
+    async fn type_schema(self, type_name: &str, services: &Services) -> Result<(ResourceSchema, String), String> {
         let json = services.describe_type(type_name).await;
         let json = json.or_else(|error| (self.embedded_schema)(type_name).ok_or_else(|| error.to_string()))?;
         Ok((ResourceSchema::from_slice(json.as_bytes()).map_err(|error| error.to_string())?, json))

@@ -1,6 +1,6 @@
 //! Implements `ExtensionResource`, which manages any registry type by its raw CloudFormation properties.
 //!
-//! Each call builds metadata from the inputs and runs the lifecycle of standard resources with it.
+//! It builds metadata from the inputs and runs the lifecycle of standard resources with it.
 
 use metadata::view::Resource;
 use value::{Map, Unknown, Value};
@@ -44,6 +44,7 @@ pub(crate) struct Extension {
 
 impl Extension {
     /// Validates the settings, then runs `check_standard` on the properties to add a name and default tags.
+    /// The second step is skipped while a setting or `properties` as a whole is unknown.
     pub(crate) fn check(
         self,
         request: CheckRequest,

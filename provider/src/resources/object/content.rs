@@ -205,7 +205,7 @@ impl Write for Parts<'_> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         if self.buffer.len() == self.part_size && !bytes.is_empty() {
             let part = Part { content: std::mem::take(&mut self.buffer).into(), percent: (self.percent)() };
-            // The task is stopped when the receiver is gone. An error here would make `ZipWriter` print to stderr.
+            // The caller drops the task along with the receiver. An error here would make `ZipWriter` print to stderr.
             let _ = self.sender.blocking_send(part);
             self.buffer.reserve_exact(self.part_size);
         }

@@ -1,4 +1,4 @@
-//! Deletes the versions of an object that this resource wrote.
+//! Deletes the versions of an object that this resource wrote. An imported object is deleted by key instead.
 
 use value::Map;
 

@@ -34,7 +34,7 @@ pub(super) struct State {
     creation: Creation,
     /// The id of the Create request. It distinguishes a resource from a replacement with the same physical id.
     create_request: Option<String>,
-    /// The last Update, if it did not succeed. The function may have applied any part of it.
+    /// The Update that remains to be undone or retried. The function may have applied any part of it.
     failed_update: Option<Request>,
     /// Updates whose response may still arrive and name another physical resource.
     unanswered: Vec<Request>,

@@ -83,15 +83,16 @@ impl State {
         }
     }
 
-    /// Records the response to one of [`Self::open_requests`]. A successful update counts if the program still wants it.
+    /// Records the response to one of [`Self::open_requests`]. A successful update counts if it is the one that
+    /// remains to be undone or retried, and the program still wants it.
     pub(crate) fn answered_late(&mut self, request: Request, response: &Response, wanted: Option<&Map>) {
         if self.creation == Creation::Unanswered && request.id == self.physical_id() {
             return self.create_answered(response);
         }
         self.unanswered.retain(|open| open.id != request.id);
-        let is_latest = self.failed_update.as_ref().is_some_and(|latest| latest.id == request.id);
+        let is_failed_update = self.failed_update.as_ref().is_some_and(|failed| failed.id == request.id);
         let is_wanted = wanted.is_some_and(|wanted| is_same(&INPUTS, &request.inputs, wanted));
-        if response.status == Status::Success && is_latest && is_wanted {
+        if response.status == Status::Success && is_failed_update && is_wanted {
             return self.accept(request, response);
         }
         self.abandon(&request, response);
@@ -102,7 +103,7 @@ impl State {
         }
     }
 
-    /// Forgets the requests whose response URL has expired.
+    /// Forgets the requests that are older than the maximum validity of a response URL.
     pub(crate) fn expire(&mut self, now: u64) {
         self.unanswered.retain(|request| now.saturating_sub(request.sent) <= MAX_URL_VALIDITY.as_secs());
     }
@@ -177,7 +178,7 @@ fn is_log_stream(id: &str) -> bool {
     rest.contains('[') && [year, month, day].iter().all(|part| part.parse::<u16>().is_ok())
 }
 
-/// Marks every string or number that contains a secret input.
+/// Marks the strings and numbers in which [`Secrets::hide_json`] finds a secret input.
 fn mark_echoed_secrets(value: &mut Value, secrets: &Secrets) {
     let scalar = match value {
         Value::String(string) => serde_json::Value::from(string.as_str()),
