@@ -211,3 +211,24 @@ impl crate::rpc::Provider {
         self.with_knowledge(knowledge)
     }
 }
+
+#[doc(hidden)]
+impl crate::model::place::Place {
+    pub fn hidden(self) -> bool {
+        self.is_write_only()
+    }
+}
+
+#[doc(hidden)]
+impl crate::inputs::validate::NamePattern<'_> {
+    pub fn take(self, text: &str) -> bool {
+        self.matches(text)
+    }
+}
+
+#[doc(hidden)]
+impl crate::inputs::validate::Schema {
+    pub fn characters(&self, cfn_name: &str) -> Option<crate::inputs::validate::NamePattern<'_>> {
+        self.name_pattern(cfn_name)
+    }
+}

@@ -148,7 +148,7 @@ fn report_unstable(
 
 /// Collects the parts that are immutable and that AWS returns. After an import, write-only ones cause no replacement.
 fn immutable_parts<'a>(expr: &'a Expr, place: Place, found: &mut Vec<&'a Expr>) {
-    if place.hidden() {
+    if place.is_write_only() {
         return;
     }
     if state::is_immutable(place) {

@@ -59,11 +59,11 @@ pub(super) async fn prepare(resource: Resource, found: &Created, program: &Map) 
 /// program's spelling would replace the resource. An updatable write-only value is the exception: it is sent whole if any
 /// part is missing, so it keeps its immutable parts, as a pipe's `sourceParameters` keep their `startingPosition`.
 fn recordable(value: &Value, place: Place) -> Option<Value> {
-    if value.unsecret().is_unknown() || (place.hidden() && is_immutable(place)) {
+    if value.unsecret().is_unknown() || (place.is_write_only() && is_immutable(place)) {
         return None;
     }
     match (value, place.shape(value)) {
-        _ if place.hidden() && !value.contains_unknown() => Some(value.clone()),
+        _ if place.is_write_only() && !value.contains_unknown() => Some(value.clone()),
         (Value::Secret(inner), _) => recordable(inner, place).map(Value::secret),
         (Value::Object(entries), Shape::Declared(object)) => Some(
             entries.iter().filter_map(|(key, it)| Some((key.clone(), recordable(it, object.member(key).1)?))).collect(),
@@ -82,7 +82,7 @@ fn is_resent(value: &Value, place: Place) -> bool {
     if !value.contains_unknown() || is_immutable(place) {
         return false;
     }
-    place.hidden() || place.parts(value).any(|(part, place)| is_resent(part, place))
+    place.is_write_only() || place.parts(value).any(|(part, place)| is_resent(part, place))
 }
 
 pub(super) fn is_immutable(place: Place) -> bool {

@@ -19,7 +19,7 @@ pub(crate) fn lower(handler: Option<&ListHandlerSchema>) -> FunctionObject {
             Some("array") => TypeSpec::array(TypeSpec::Any),
             Some(_) | None => TypeSpec::Any,
         });
-        spec.description = text::shared(property.description.as_deref());
+        spec.description = text::description(property.description.as_deref());
         inputs.properties.insert(to_sdk(cfn_name), spec);
     }
     inputs.required = handler.required.iter().map(|name| to_sdk(name)).collect();

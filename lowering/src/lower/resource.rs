@@ -88,7 +88,7 @@ pub(crate) fn assemble(
     let naming = auto_name(schema, &properties, semantics, &mut found.effects);
     let list_schema = list_inputs::ListHandlerSchema::of(schema, |description| text::clean(description).into_owned());
     let mut spec = ResourceSpec {
-        description: text::shared(schema.description.as_deref()),
+        description: text::description(schema.description.as_deref()),
         list_inputs: schema.handlers.list.as_ref().map(|_| list_inputs::lower(list_schema.as_ref())),
         typed: true,
         ..ResourceSpec::default()

@@ -18,7 +18,7 @@ pub(crate) fn clean(text: &str) -> Cow<'_, str> {
 }
 
 /// Cleans a description. Returns `None` if it is absent or empty.
-pub(crate) fn shared(text: Option<&str>) -> Option<Text> {
+pub(crate) fn description(text: Option<&str>) -> Option<Text> {
     let text = text.filter(|text| !text.is_empty())?;
     Some(Text::from(&*clean(text)))
 }
@@ -71,7 +71,7 @@ mod tests {
     fn quotes_and_separators_are_straightened() {
         assert_eq!(clean("\u{201c}a\u{201d}\u{2028}b\u{2029}"), "\"a\"\nb\n");
         assert!(matches!(clean("plain"), Cow::Borrowed("plain")));
-        assert_eq!(shared(Some("")), None);
+        assert_eq!(description(Some("")), None);
     }
 
     #[test]

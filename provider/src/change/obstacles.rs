@@ -19,7 +19,7 @@ pub(crate) fn unchangeable(resource: Resource, plan: &Plan) -> Vec<String> {
         let path = target.path.replace('/', ".");
         let is_changed = plan.detailed.iter().any(|(changed, kind)| match changed.strip_prefix(&path) {
             // Removing a write-only value sends nothing.
-            Some("") => !(target.place.hidden() && *kind == ChangeKind::Delete),
+            Some("") => !(target.place.is_write_only() && *kind == ChangeKind::Delete),
             Some(rest) => rest.starts_with(['.', '[']),
             None => false,
         });
@@ -60,12 +60,13 @@ fn collect(place: Place, input: &Value, path: &str, found: &mut BTreeSet<String>
         return;
     };
     // An update omits a write-only object whose properties are all create-only.
-    let is_sent = !place.hidden() || members.keys().any(|name| !object.member(name).1.marks.covered(Mark::CreateOnly));
+    let is_sent =
+        !place.is_write_only() || members.keys().any(|name| !object.member(name).1.marks.covered(Mark::CreateOnly));
     for property in object.properties.iter() {
         let Some(member) = present(members.get(property.name())) else { continue };
         let (place, path) = (object.place(property), format!("{path}.{}", property.name()));
         collect(place, member, &path, found);
-        if is_sent && property.required() && place.hidden() && place.marks.covered(Mark::CreateOnly) {
+        if is_sent && property.required() && place.is_write_only() && place.marks.covered(Mark::CreateOnly) {
             found.insert(path);
         }
     }

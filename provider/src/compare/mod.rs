@@ -162,7 +162,7 @@ impl Comparison {
 
     /// Whether a live model may lack `value` and still match. `hidden` decides for write-only and empty values.
     fn may_be_omitted(&self, value: &Value, place: Place, hidden: Hidden) -> bool {
-        if place.hidden() {
+        if place.is_write_only() {
             return hidden == Hidden::Assumed;
         }
         let value = value.unsecret();
@@ -187,7 +187,7 @@ impl Comparison {
             let place = entries.entry(key);
             match (entries.get(second, key), self.against) {
                 (Some(other), _) => self.matches_at(value, other, place, at.key(key)),
-                (None, Against::Live(Hidden::Assumed)) => place.hidden(),
+                (None, Against::Live(Hidden::Assumed)) => place.is_write_only(),
                 (None, Against::Live(Hidden::Missing) | Against::Desired | Against::Exactly) => false,
             }
         });

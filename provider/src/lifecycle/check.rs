@@ -70,7 +70,7 @@ pub fn check_with(
             characters: facts
                 .schema
                 .zip(resource_type.properties().get(spec.property))
-                .and_then(|(schema, property)| schema.characters(property.cfn_name())),
+                .and_then(|(schema, property)| schema.name_pattern(property.cfn_name())),
         };
         naming
             .apply_with(NameRule::of(resource_type.resource), &olds, &mut news)

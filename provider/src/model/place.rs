@@ -198,7 +198,7 @@ impl Place {
     }
 
     /// Whether a value here is write-only, and so hidden from every read.
-    pub fn hidden(self) -> bool {
+    pub fn is_write_only(self) -> bool {
         self.marks.covered(Mark::WriteOnly)
     }
 

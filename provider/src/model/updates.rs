@@ -78,7 +78,11 @@ mod tests {
         for row in NOT_RESENT.iter().chain(&RESENT) {
             for path in row.paths {
                 let place = target(row, path).place;
-                assert!(place.hidden() || place.marks.below(Mark::WriteOnly), "{} {path} is readable", row.cfn_type);
+                assert!(
+                    place.is_write_only() || place.marks.below(Mark::WriteOnly),
+                    "{} {path} is readable",
+                    row.cfn_type
+                );
             }
         }
         for row in &EXCLUDED {

@@ -77,7 +77,7 @@ mod tests {
         for row in DELETE_ONLY.iter().chain(&UNREADABLE) {
             let resource = generated::resource_by_cfn(row.cfn_type).unwrap_or_else(|| unreachable!("{row:?}"));
             let (property, place) = crate::model::place::Object::of(resource).member(row.property);
-            assert!(property.is_some() && place.hidden() == DELETE_ONLY.contains(row), "{row:?}");
+            assert!(property.is_some() && place.is_write_only() == DELETE_ONLY.contains(row), "{row:?}");
         }
         for (name, properties) in ADJUSTED.into_iter().chain(EXTENDED) {
             let resource = generated::resource_by_cfn(name).unwrap_or_else(|| unreachable!("{name}"));

@@ -124,7 +124,9 @@ fn is_another_choice(actual: &Value, desired: &Value, place: Place) -> bool {
             one.len() == 1
                 && other.len() == 1
                 && one.keys().ne(other.keys())
-                && place.parts(desired).all(|(part, place)| !place.hidden() && part.unsecret().as_object().is_some())
+                && place
+                    .parts(desired)
+                    .all(|(part, place)| !place.is_write_only() && part.unsecret().as_object().is_some())
         }
         _ => false,
     }

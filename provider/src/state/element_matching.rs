@@ -220,7 +220,7 @@ fn pair_by_create_only(inputs: &[Value], live: &[Value], element: Place, found: 
 
 /// Whether all create-only values of the input match. Returns `None` if none is readable.
 fn create_only_matches(own: &Value, live: &Value, place: Place) -> Option<bool> {
-    if place.hidden() {
+    if place.is_write_only() {
         return None;
     }
     if place.marks.covered(Mark::CreateOnly) {
@@ -236,7 +236,7 @@ fn create_only_matches(own: &Value, live: &Value, place: Place) -> Option<bool> 
         let (_, place) = object.member(name);
         let alike = match present(actual.get(name)) {
             Some(actual) => create_only_matches(member, actual, place),
-            None => (place.marks.covered(Mark::CreateOnly) && !place.hidden()).then_some(false),
+            None => (place.marks.covered(Mark::CreateOnly) && !place.is_write_only()).then_some(false),
         };
         match alike {
             Some(false) => return Some(false),

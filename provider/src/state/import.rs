@@ -39,7 +39,7 @@ fn members(live: &Map, object: Object, include: impl Fn(&Value) -> bool) -> Map 
 /// An empty container of the same kind, for a required property of which nothing else is left.
 fn emptied(value: &Value, place: Place) -> Option<Value> {
     match value.unsecret() {
-        _ if place.hidden() || place.marks.covered(Mark::ReadOnly) => None,
+        _ if place.is_write_only() || place.marks.covered(Mark::ReadOnly) => None,
         Value::Object(_) => Some(Map::new().into()),
         Value::Array(_) => Some(Vec::new().into()),
         _ => None,
@@ -56,7 +56,8 @@ pub(super) fn is_placeholder(value: &Value, place: Place) -> bool {
             let mut required = object.properties.iter().filter(|property| property.required());
             required.any(|property| {
                 let place = object.place(property);
-                !place.hidden() && members.get(property.name()).is_none_or(|member| is_placeholder(member, place))
+                !place.is_write_only()
+                    && members.get(property.name()).is_none_or(|member| is_placeholder(member, place))
             })
         }
         _ => false,
@@ -65,7 +66,7 @@ pub(super) fn is_placeholder(value: &Value, place: Place) -> bool {
 
 /// Applies [`project`] to one value. Returns `None` if that empties it.
 pub fn project_value(value: &Value, place: Place) -> Option<Value> {
-    if place.marks.covered(Mark::ReadOnly) || place.hidden() || value.is_null() {
+    if place.marks.covered(Mark::ReadOnly) || place.is_write_only() || value.is_null() {
         return None;
     }
     let plain = value.unsecret();

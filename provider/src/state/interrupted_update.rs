@@ -76,7 +76,7 @@ fn combine(old: &Value, new: &Value, place: Place) -> Option<(Value, Option<Valu
     if old == new {
         return Some((old.clone(), None));
     }
-    if place.hidden() {
+    if place.is_write_only() {
         // An update cannot have changed a create-only value.
         return place.marks.covered(Mark::CreateOnly).then(|| (old.clone(), None));
     }
@@ -92,7 +92,7 @@ fn combine(old: &Value, new: &Value, place: Place) -> Option<(Value, Option<Valu
 
 /// Returns the part of an input that an update could set and a read confirm, without empty and default values.
 fn confirmable(input: &Value, place: Place, property: Option<Property>) -> Option<Value> {
-    if place.hidden() || place.marks.covered(Mark::ReadOnly) || place.marks.covered(Mark::CreateOnly) {
+    if place.is_write_only() || place.marks.covered(Mark::ReadOnly) || place.marks.covered(Mark::CreateOnly) {
         return None;
     }
     let plain = input.unsecret();

@@ -99,7 +99,7 @@ fn absent(
     let plain = input.unsecret();
     // The absence of a value that was never returned is not drift.
     let never_seen = observed.before.is_none();
-    if place.hidden() || is_empty(plain) || never_seen || is_default(input, place, property) {
+    if place.is_write_only() || is_empty(plain) || never_seen || is_default(input, place, property) {
         return Some(input.clone());
     }
     // AWS may omit an object that contains only write-only values.
@@ -155,7 +155,7 @@ fn differing(input: &Value, live: &Value, before: Option<&Value>, place: Place, 
             for (key, own) in inner.iter().filter(|(key, _)| !actual.contains_key(*key)) {
                 // AWS may never have returned a null.
                 let never_seen = own.unsecret().is_null() && before.is_none_or(|before| before.get(key).is_none());
-                if entries.entry(key).hidden() || (never_seen && entries.admits_null()) {
+                if entries.entry(key).is_write_only() || (never_seen && entries.admits_null()) {
                     refreshed.insert(key.clone(), own.clone());
                 }
             }
@@ -175,7 +175,7 @@ fn differing(input: &Value, live: &Value, before: Option<&Value>, place: Place, 
 /// Replaces an input as a whole with the live value.
 fn replaced(input: &Value, live: &Value, place: Place) -> Option<Value> {
     // A write-only value that AWS does return is refreshed like any other.
-    let mut actual = if place.hidden() { live.clone() } else { project_value(live, place)? };
+    let mut actual = if place.is_write_only() { live.clone() } else { project_value(live, place)? };
     mark_value(input, &mut actual, place);
     Some(actual)
 }

@@ -83,7 +83,7 @@ impl Unapplied {
     fn value(&mut self, versions: Versions<'_>, place: Place, property: Option<Property>, path: &PropertyPath) {
         let Versions { old, new, applied, live } = versions;
         let is_unchanged = old.zip(new).is_some_and(|(old, new)| equal_ignoring_secrets(old, new));
-        if is_unchanged || place.hidden() || place.marks.covered(Mark::ReadOnly) {
+        if is_unchanged || place.is_write_only() || place.marks.covered(Mark::ReadOnly) {
             return;
         }
         // The keys of a secret object stay out of messages, because it does not match these patterns.

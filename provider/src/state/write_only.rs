@@ -17,7 +17,7 @@ pub fn carry(inputs: &Map, live: &mut Map, object: Object) {
     }
     for (name, value) in inputs {
         let place = object.member(name).1;
-        let may_have_write_only = place.hidden() || place.marks.below(Mark::WriteOnly);
+        let may_have_write_only = place.is_write_only() || place.marks.below(Mark::WriteOnly);
         if !may_have_write_only || value.is_null() {
             continue;
         }
@@ -33,7 +33,7 @@ pub fn carry(inputs: &Map, live: &mut Map, object: Object) {
 }
 
 fn carry_value(input: &Value, live: &mut Value, place: Place) {
-    if place.hidden() {
+    if place.is_write_only() {
         return;
     }
     if let Value::Secret(inner) = live {
@@ -64,7 +64,7 @@ fn carry_value(input: &Value, live: &mut Value, place: Place) {
 
 /// Whether a value is made of write-only values only.
 pub(super) fn is_all_write_only(value: &Value, place: Place) -> bool {
-    if place.hidden() {
+    if place.is_write_only() {
         return true;
     }
     if !place.marks.below(Mark::WriteOnly) {

@@ -70,8 +70,8 @@ fn named(resource: metadata::view::Resource, schema: &Schema, logical_name: &str
         response.inputs[spec.property].as_str().unwrap().to_owned()
     };
     let (name, published) = (made(Some(schema)), made(None));
-    let taken = schema.characters(property.cfn_name()).is_none_or(|characters| characters.take(&name));
-    Some((name, published, taken))
+    let is_accepted = schema.name_pattern(property.cfn_name()).is_none_or(|pattern| pattern.matches(&name));
+    Some((name, published, is_accepted))
 }
 
 #[test]
@@ -81,7 +81,7 @@ fn c38_generated_names_use_allowed_characters_for_every_type() {
     for resource in generated::resources() {
         let schema = Schema::parse(&schemas.read(resource.cfn_type()).unwrap().unwrap()).unwrap();
         // A simple name must keep the Go provider's format.
-        let Some((name, published, taken)) = named(resource, &schema, "MyName") else { continue };
+        let Some((name, published, is_accepted)) = named(resource, &schema, "MyName") else { continue };
         if name != published {
             decided.push(format!("{} {name}", resource.cfn_type()));
         }
@@ -89,7 +89,7 @@ fn c38_generated_names_use_allowed_characters_for_every_type() {
         for logical_name in ["my_name", "my.name", "my name", "My:Na/me", "mein_näme"] {
             let (name, published, fits) = named(resource, &schema, logical_name).unwrap();
             changed += usize::from(name != published);
-            if taken && !fits {
+            if is_accepted && !fits {
                 rejected.push(format!("{} {name}", resource.cfn_type()));
             }
         }

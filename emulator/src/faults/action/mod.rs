@@ -42,7 +42,7 @@ pub enum Action {
     RejectReadback(Readback),
     /// Returns only the identifier in reads, lists and events.
     Sparse,
-    /// Reverses unordered arrays in reads.
+    /// Reverses top-level unordered arrays in reads.
     Reorder,
     /// Changes the letter case of strings in reads.
     Recase(Recase),

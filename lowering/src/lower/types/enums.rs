@@ -75,7 +75,7 @@ impl TypeBuilder<'_> {
                 strings.push((*value).to_owned());
             }
         }
-        let description = text::shared(node.description.as_deref());
+        let description = text::description(node.description.as_deref());
         let released = self.released_enum(&mut strings);
         let token = self.register_enum(&name, token, released.as_deref(), &strings, description);
         Ok(Typed::new(TypeSpec::Ref(token), model::Type::Enum(strings)))

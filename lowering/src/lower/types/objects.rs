@@ -141,7 +141,8 @@ impl<'a> TypeBuilder<'a> {
         for cfn_name in retired::missing_properties(released, &node.properties, to_sdk) {
             node.to_mut().properties.insert(cfn_name, retired::placeholder());
         }
-        let mut object = ObjectType { description: text::shared(node.description.as_deref()), ..ObjectType::default() };
+        let mut object =
+            ObjectType { description: text::description(node.description.as_deref()), ..ObjectType::default() };
         let mut members = Vec::with_capacity(node.properties.len());
         let mut cfn_names = BTreeMap::new();
         let all_required: HashSet<&str> = node.required.iter().map(String::as_str).collect();

@@ -14,7 +14,7 @@ use crate::source::yaml::Located;
 pub struct EqualityRule {
     /// The comparison.
     pub hint: Hint,
-    /// Exact CloudFormation property names. They match at any depth if the hint applies to their type.
+    /// Exact CloudFormation property names. They match at any depth outside maps if the hint applies to their type.
     #[serde(default)]
     pub names: Vec<Located<String>>,
     /// Individual properties.

@@ -13,9 +13,9 @@ pub struct NameLimit {
     pub cfn_type: String,
     /// CloudFormation name of the property that gets a generated name.
     pub property: String,
-    /// Minimum length in characters.
+    /// Minimum length in bytes.
     pub min: Option<u32>,
-    /// Maximum length in characters.
+    /// Maximum length in bytes.
     pub max: Option<u32>,
     /// `lower` if the service rejects uppercase letters.
     pub letters: Option<Letters>,

@@ -16,7 +16,7 @@ pub struct SetRules {
     pub exceptions: Vec<Located<SetException>>,
 }
 
-/// Lists with these names are sets, at any depth.
+/// Lists with these names are sets, at any depth outside maps.
 #[derive(Debug, Clone, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct SetRule {

@@ -50,7 +50,7 @@ impl ServiceError {
     }
 
     /// Whether Lambda did not act on the last attempt. A lost response or its internal error leaves that open.
-    pub(crate) fn had_no_effect(&self) -> bool {
+    pub(crate) fn last_attempt_had_no_effect(&self) -> bool {
         self.is_unauthenticated() || self.code().is_some_and(|code| code != "ServiceException")
     }
 

@@ -87,7 +87,7 @@ fn repeats((source, actual): (Property, &Value), (added, value): (Property, &Val
 pub(super) fn remove_from_model(patch: &mut Patch, object: Object, given: &Map, actual: LiveObject<'_>) {
     let is_nested = !patch.is_at_root();
     let written: Vec<Property> = (sources(object, given).map(|(source, _)| source))
-        .filter(|source| is_nested && !object.place(*source).hidden())
+        .filter(|source| is_nested && !object.place(*source).is_write_only())
         .filter(|source| patch.at(source.cfn_name(), |patch| patch.is_set()))
         .collect();
     for property in actual.live.keys().filter_map(|name| object.properties.get(name)) {

@@ -108,7 +108,7 @@ impl Repair<'_> {
             return false;
         }
         // An empty object may stand for write-only values, which its removal would reset.
-        if json.is_object() && (place.hidden() || place.marks.below(Mark::WriteOnly)) {
+        if json.is_object() && (place.is_write_only() || place.marks.below(Mark::WriteOnly)) {
             return false;
         }
         match json {
@@ -232,7 +232,8 @@ fn written(object: Object, site: &Site<'_>, members: &JsonMap<String, Json>, giv
         let Some(json) = members.get(cfn_name) else { continue };
         written.all.insert(cfn_name);
         // A write-only value always differs from the live model.
-        if !object.place(property).hidden() && site.before.and_then(|before| before.get(cfn_name)) != Some(json) {
+        if !object.place(property).is_write_only() && site.before.and_then(|before| before.get(cfn_name)) != Some(json)
+        {
             written.changed.insert(cfn_name);
         }
     }

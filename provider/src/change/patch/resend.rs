@@ -71,7 +71,7 @@ fn value(
         }
         return Ok(());
     };
-    if place.hidden() {
+    if place.is_write_only() {
         // AWS returned the value, so it will not be lost.
         return Ok(());
     }
@@ -107,7 +107,7 @@ fn has_resendable_value(value: &Value, place: Place) -> bool {
     if place.marks.covered(Mark::CreateOnly) || place.marks.covered(Mark::ReadOnly) || value.is_null() {
         return false;
     }
-    if place.hidden() {
+    if place.is_write_only() {
         return !place.marks.covered(Mark::Conditional);
     }
     place.marks.below(Mark::WriteOnly) && place.parts(value).any(|(part, place)| has_resendable_value(part, place))

@@ -131,7 +131,7 @@ fn set(
     if let Some(json) = whole::merged(place, (old, new), model, live, at.second)?
         && !same_json(&json, model, place)
     {
-        match place.hidden() {
+        match place.is_write_only() {
             true => patch.add(json),
             // Some types reject an empty tag list.
             false if place.tags.is_some() && is_empty_list(&json) => patch.remove(),
@@ -191,7 +191,7 @@ fn is_applied(place: Place, old: Option<&Value>, new: &Value, live: &Value, at: 
 /// Whether `new` is a subset of the readable object `old`.
 fn is_subset(old: &Value, new: &Value, place: Place, at: At<'_>) -> bool {
     let (Value::Object(old), Value::Object(desired)) = (old.unsecret(), new.unsecret()) else { return false };
-    if place.hidden() || place.marks.below(Mark::WriteOnly) {
+    if place.is_write_only() || place.marks.below(Mark::WriteOnly) {
         return false;
     }
     let shape = place.shape(new.unsecret());

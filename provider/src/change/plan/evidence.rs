@@ -39,10 +39,10 @@ impl<'a> Live<'a> {
 /// Whether the entire value is both write-only and immutable.
 pub(super) fn is_unreadable(value: &Value, place: Place) -> bool {
     let immutable = place.is_immutable();
-    if place.hidden() && immutable {
+    if place.is_write_only() && immutable {
         return true;
     }
-    let hides = place.hidden() || place.marks.below(Mark::WriteOnly);
+    let hides = place.is_write_only() || place.marks.below(Mark::WriteOnly);
     if !hides || !(immutable || place.marks.below(Mark::CreateOnly)) {
         return false;
     }
@@ -52,7 +52,7 @@ pub(super) fn is_unreadable(value: &Value, place: Place) -> bool {
 
 /// Whether the value contains anything that is immutable and readable.
 pub(super) fn has_readable_immutable(value: &Value, place: Place) -> bool {
-    if place.hidden() || value.unsecret().is_null() {
+    if place.is_write_only() || value.unsecret().is_null() {
         return false;
     }
     let immutable = place.is_immutable();

@@ -307,7 +307,7 @@ impl<'a> Walk<'a> {
             self.plan.record_only = true;
             return;
         }
-        if matches!(live, Live::Absent) && !place.hidden() && !place.marks.below(Mark::WriteOnly) {
+        if matches!(live, Live::Absent) && !place.is_write_only() && !place.marks.below(Mark::WriteOnly) {
             // The value is already absent, so only the state changes.
             self.plan.record_only = true;
             return;

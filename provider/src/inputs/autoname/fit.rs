@@ -68,7 +68,7 @@ impl Fit<'_> {
         self.rule.is_none_or(|rule| rule.accepts(name))
             && self.naming.characters.is_none_or(|pattern| {
                 (starts_with_letter || !LEADING_LETTER.iter().any(|start| pattern.text().starts_with(start)))
-                    && pattern.take(name)
+                    && pattern.matches(name)
             })
     }
 

@@ -305,7 +305,7 @@ fn c38_rejected_characters_are_removed() {
         let schema = serde_json::json!({ "properties": { "Name": { "$ref": "#/definitions/Name" } },
             "definitions": { "Name": { "type": "string", "pattern": pattern } } });
         let schema = crate::inputs::validate::Schema::parse(&schema.to_string()).unwrap();
-        let naming = Naming { characters: schema.characters("Name"), ..naming(spec(0, 0), logical_name, None) };
+        let naming = Naming { characters: schema.name_pattern("Name"), ..naming(spec(0, 0), logical_name, None) };
         assert_eq!(apply(naming, &Map::new(), &[]).unwrap(), Some(expected.into()), "{pattern} {logical_name}");
         assert!(looks_generated_by(spec(0, 0), logical_name, expected), "{expected}");
         // Proposed names are sanitized; enforced names are not.

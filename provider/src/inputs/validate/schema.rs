@@ -30,7 +30,7 @@ pub struct NamePattern<'s> {
 
 impl NamePattern<'_> {
     /// Whether `text` matches. A pattern that cannot be evaluated accepts everything.
-    pub fn take(self, text: &str) -> bool {
+    pub fn matches(self, text: &str) -> bool {
         self.node.text("pattern").and_then(|pattern| self.node.finds(pattern, text)) != Some(false)
     }
 }
@@ -49,7 +49,7 @@ impl Schema {
     }
 
     /// Returns the pattern of a top-level string property, if it has one.
-    pub fn characters(&self, cfn_name: &str) -> Option<NamePattern<'_>> {
+    pub fn name_pattern(&self, cfn_name: &str) -> Option<NamePattern<'_>> {
         let node = self.root()?.below("properties", cfn_name)?;
         let has_pattern = |node: Node<'_>| node.text("pattern").is_some();
         [Some(node), node.resolved()]

@@ -121,7 +121,7 @@ pub(in crate::lifecycle) fn unapplied_create_only(
     let unapplied = absent.filter(|property| {
         let place = object.place(*property);
         let is_create_only = |input| place.is_immutable() || place.touches(input, Mark::CreateOnly);
-        !place.hidden() && inputs.get(property.name()).is_some_and(is_create_only)
+        !place.is_write_only() && inputs.get(property.name()).is_some_and(is_create_only)
     });
     let names: Vec<_> = unapplied.map(|property| property.name()).collect();
     (!names.is_empty() && matches!(error.kind, CloudErrorKind::Service { .. })).then(|| {

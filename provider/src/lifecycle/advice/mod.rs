@@ -222,7 +222,7 @@ pub fn unpatchable_properties(resource: Resource) -> Vec<&'static str> {
     let object = Object::of(resource);
     let properties = resource.properties().iter().filter(|property| property.required()).filter(|property| {
         let place = object.place(*property);
-        place.hidden() && place.marks.covered(Mark::CreateOnly)
+        place.is_write_only() && place.marks.covered(Mark::CreateOnly)
     });
     properties.map(metadata::view::Property::name).collect()
 }

@@ -76,7 +76,7 @@ fn convert(value: &Value, place: Place, select: Select, depth: usize) -> Result<
                 let is_create_only = object.place(property).marks.covered(Mark::CreateOnly);
                 property.required() && is_create_only && members.contains_key(property.name())
             };
-            match select == Select::Updatable && place.hidden() && object.properties.iter().any(is_pruned) {
+            match select == Select::Updatable && place.is_write_only() && object.properties.iter().any(is_pruned) {
                 true => Json::Object(declared(members, object, Select::All, depth)?),
                 false => Json::Object(converted),
             }

@@ -124,7 +124,7 @@ impl<'a> Call<'a> {
         }
         let exchange = async {
             let payload = event.to_json(self.urn, inputs, request_id, &url).to_string();
-            self.send(function, &payload).await.map_err(|error| match error.had_no_effect() {
+            self.send(function, &payload).await.map_err(|error| match error.last_attempt_had_no_effect() {
                 true => EventError::rejected(error, &format!("invoking {function}")),
                 false => no_response(error.to_string()),
             })?;

@@ -47,7 +47,8 @@ impl Resource {
         let (mut added, mut unmanaged) = (Vec::new(), Vec::new());
         if is_adopted {
             let adoption = olds::adopt(self.metadata, &olds, &news);
-            let is_added = |key: &&String| Object::of(self.metadata).member(key).1.hidden() && !olds.contains_key(*key);
+            let is_added =
+                |key: &&String| Object::of(self.metadata).member(key).1.is_write_only() && !olds.contains_key(*key);
             added.extend(news.keys().filter(is_added).cloned());
             unmanaged.extend(adoption.unmanaged);
             olds = adoption.inputs;

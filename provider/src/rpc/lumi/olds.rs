@@ -35,7 +35,7 @@ pub(super) fn adopt(resource_type: ResourceType, olds: &Map, news: &Map) -> Adop
     for (key, old) in olds {
         let place = object.member(key).1;
         // The projection drops write-only values at any depth, and empty containers.
-        if place.hidden() || news.get(key) == Some(old) {
+        if place.is_write_only() || news.get(key) == Some(old) {
             adoption.inputs.insert(key.clone(), old.clone());
             continue;
         }

@@ -17,7 +17,7 @@ use crate::state::secrets::secret_if;
 ///
 /// Write-only values are exempt. So are immutable ones: as drift, they would replace the resource after every refresh.
 pub(super) fn plausible(resource_type: ResourceType, input: &Value, output: &Value, place: Place) -> Value {
-    if place.is_immutable() || place.hidden() {
+    if place.is_immutable() || place.is_write_only() {
         return output.clone();
     }
     let plain = input.unsecret();

@@ -139,7 +139,7 @@ fn c09_no_import_plans_a_replacement_of_any_type() {
             let is_hidden = |path: &&String| {
                 let name = path.split(['.', '[']).next().unwrap_or(path);
                 let place = object.member(name).1;
-                place.hidden() || place.marks.below(Mark::WriteOnly)
+                place.is_write_only() || place.marks.below(Mark::WriteOnly)
             };
             same("changes", response.detailed.keys().filter(|path| !is_hidden(path)).collect(), Vec::<&String>::new())?;
             if response.detailed.is_empty() && response.record_only {

@@ -109,10 +109,10 @@ fn every_type_gets_a_name_that_matches_its_pattern() {
             continue;
         };
         let schema = Schema::parse(&served::schema(resource.cfn_type()).unwrap()).unwrap();
-        let Some(pattern) = schema.characters(property.cfn_name()) else { continue };
+        let Some(pattern) = schema.name_pattern(property.cfn_name()) else { continue };
         for logical in ["1A", "_a--b"] {
             let name = name_with(resource, &schema, logical, (json!({}), json!({}))).unwrap();
-            rejected.extend((!pattern.take(name.as_str().unwrap())).then(|| resource.cfn_type()));
+            rejected.extend((!pattern.matches(name.as_str().unwrap())).then(|| resource.cfn_type()));
         }
     }
     // Domain names, a choice of two names, and zonal names, which need another input.

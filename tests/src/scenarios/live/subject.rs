@@ -78,7 +78,7 @@ impl Testbed for Subject<'_> {
 
     /// The models are written as AWS returns them, and Cloud Control returns no write-only values.
     fn program(&self, inputs: Map) -> Result<Program> {
-        Ok(Program { reference: edits::without(self.resource, &inputs, Place::hidden), inputs })
+        Ok(Program { reference: edits::without(self.resource, &inputs, Place::is_write_only), inputs })
     }
 
     fn changed(&self, program: &Program, change: Change) -> Result<Option<Program>> {

@@ -119,7 +119,7 @@ pub fn with_required_write_only(resource: Resource, inputs: &Map) -> Map {
 
 /// Removes the values that are both write-only and create-only.
 pub(super) fn without_unpatchable(resource: Resource, inputs: &Map) -> Map {
-    without(resource, inputs, |place| place.hidden() && place.marks.covered(Mark::CreateOnly))
+    without(resource, inputs, |place| place.is_write_only() && place.marks.covered(Mark::CreateOnly))
 }
 
 /// Removes the values at the selected places, at any depth.

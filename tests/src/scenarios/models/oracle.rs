@@ -62,12 +62,12 @@ pub fn ensure_unchanged(before: &Map, after: &Map) -> Result<()> {
 
 pub fn has_write_only_part(resource: Resource, name: &str) -> bool {
     let place = Object::of(resource).member(name).1;
-    place.hidden() || place.marks.below(Mark::WriteOnly)
+    place.is_write_only() || place.marks.below(Mark::WriteOnly)
 }
 
 /// Compares only the fields that `input` has: the service generates different values for the others.
 fn is_applied(input: &Value, expected: Option<&Value>, actual: Option<&Value>, place: Place, write: Write) -> bool {
-    if write == Write::Update && place.hidden() && place.marks.covered(Mark::CreateOnly) {
+    if write == Write::Update && place.is_write_only() && place.marks.covered(Mark::CreateOnly) {
         return true;
     }
     match (input, expected, place.shape(input)) {
