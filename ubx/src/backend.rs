@@ -57,7 +57,7 @@ pub(crate) fn from_ir(backend: &Backend, stack_dir: &Path) -> Result<Option<Stri
     validate("backend", url.as_str()).map(Some)
 }
 
-/// Applies a request's `backend_uri`. If it names the location of `configured`, the options of that URL are preserved.
+/// Applies a request's `backend_uri`. If it equals `configured` without the options, those options are preserved.
 pub(crate) fn select(backend_uri: &str, configured: Option<String>, stack_dir: &Path) -> Result<Option<String>> {
     if backend_uri.is_empty() {
         return Ok(configured);

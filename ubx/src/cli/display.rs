@@ -13,6 +13,7 @@ pub(super) struct Display {
     json: bool,
     spinner: ProgressBar,
     pending: BTreeSet<String>,
+    /// Includes failed operations.
     changed: usize,
     unchanged: usize,
 }

@@ -1,4 +1,4 @@
-//! Moves every literal that contributes to a secret out of the program text.
+//! Moves the non-null scalars of secrets, and of the variables that they use, out of the program text. Keys stay.
 
 use std::collections::BTreeMap;
 
@@ -8,7 +8,7 @@ use crate::program::{Expr, Program};
 
 struct Extractor<'a> {
     secrets: &'a mut BTreeMap<String, Json>,
-    /// By node, whether a secret refers to it.
+    /// By node, whether it is a variable that a secret uses.
     used_in_secret: Vec<bool>,
 }
 

@@ -37,7 +37,7 @@ pub struct Response {
 }
 
 impl Response {
-    /// The reason why AWS rejected the content of the request, if it did. Fails after a denial, a quota or an outage.
+    /// The reason why AWS rejected the content of the request, if it did. Any other failure is an error.
     pub fn rejection(&self) -> Result<Option<String>> {
         match &self.failure {
             None => Ok(None),

@@ -20,7 +20,7 @@ struct Entry {
     case: String,
     resource: Resource,
     desired: Model,
-    /// Unknown while the create is in progress, and after a failure that returned none.
+    /// Unknown while the create is in progress, and possibly after it failed.
     id: Option<String>,
     stage: Stage,
     /// The reason why the last clean-up failed.

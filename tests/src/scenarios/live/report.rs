@@ -28,7 +28,7 @@ pub struct Report<'a> {
     pub rows: &'a [Row],
     pub results: &'a Results,
     pub leftovers: &'a [String],
-    /// Every message passes through it. The rest of the report comes from this repository.
+    /// Every message passes through it. The region and the names of types and rows do not.
     pub redactor: &'a Redactor,
 }
 

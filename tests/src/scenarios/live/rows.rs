@@ -1,4 +1,4 @@
-//! Reads the rows of `cf-schemas/semantics/` that were not seen on AWS.
+//! Reads the inferred rows of `cf-schemas/semantics/`.
 
 use std::fmt;
 use std::path::Path;
@@ -41,7 +41,7 @@ impl fmt::Display for Row {
     }
 }
 
-/// Reads every YAML file in `directory`, so that a new file or section is at least reported as not tested.
+/// Reads every YAML file in `directory`, so that inferred rows without a probe are at least reported as not tested.
 pub fn inferred(directory: &Path) -> Result<Vec<Row>> {
     let entries = std::fs::read_dir(directory).with_context(|| format!("reading {}", directory.display()))?;
     let mut paths = entries.map(|entry| Ok(entry?.path())).collect::<Result<Vec<_>>>()?;

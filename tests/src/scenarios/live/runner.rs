@@ -28,7 +28,7 @@ pub struct Runner {
     pub ledger: Ledger,
     pub groups: Vec<Vec<Case>>,
     pub rows: Vec<Row>,
-    /// After this, no step starts. Steps in progress finish, so that every create reports its identifier.
+    /// After this, no step starts. Requests in progress finish, so that every create reports its identifier.
     pub stop: CancellationToken,
     pub progress: ProgressBar,
     pub results: Mutex<Results>,

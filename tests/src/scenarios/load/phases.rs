@@ -82,7 +82,7 @@ impl Load {
         Ok((latencies, identifiers))
     }
 
-    /// Polls each request `times` times. Returns the distinct identifiers, with `None` for unfinished polls.
+    /// Polls each request `times` times. Returns the distinct identifiers, and one `None` unless all were `SUCCESS`.
     pub async fn look(self, tokens: Vec<String>, times: usize) -> Result<(Latencies, Vec<Option<String>>)> {
         let (count, tokens) = (tokens.len() * times, Arc::new(tokens));
         // Poll round-robin.

@@ -1,4 +1,4 @@
-//! The types that do not pass, with reasons. A listed type that passes, or fails differently, fails the matrix.
+//! The types with a failing step, with reasons. A listed type that passes, or fails differently, fails the matrix.
 
 use super::report::Step;
 

@@ -166,13 +166,13 @@ impl Lifecycle<'_> {
         if unreadable.is_empty() || self.engine.check(&imported, &generated, LATER_SEED).is_ok() {
             return self.empty_diff(&imported, &generated);
         }
-        // The user has to complete the program, after which only those values may differ.
+        // The user has to complete the program, after which only inputs with a write-only part may differ.
         generated.extend(unreadable);
         self.ensure_adopts(&imported, &generated)?;
         Ok(Outcome::NotApplicable("a required input is write-only"))
     }
 
-    /// The `import` option: the original program must remove nothing and change only write-only values.
+    /// The `import` option: the original program must remove nothing and change only inputs with a write-only part.
     fn adopt(&self) -> Result<Outcome> {
         let Some(imported) = self.imported()? else { return Ok(Outcome::NotApplicable("no read handler")) };
         self.ensure_adopts(&imported, &self.program.inputs)

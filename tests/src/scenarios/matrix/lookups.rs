@@ -42,7 +42,8 @@ pub fn list_inputs(resource: Resource) -> Result<Json> {
     Ok(schema.parse::<Json>()?["handlers"]["list"]["handlerSchema"].clone())
 }
 
-/// Takes all inputs of a list handler from the model, but only one of its alternatives.
+/// Takes from the model the inputs that a list handler and one of its alternatives require. Without alternatives, it
+/// also takes the optional inputs that the model has.
 fn query(handler: &Json, live: &Map) -> Option<Map> {
     let input = |name: &str| {
         let referenced =

@@ -109,7 +109,7 @@ impl TypeReport {
 pub struct Report(pub(super) Vec<TypeReport>);
 
 impl Report {
-    /// Describes the failures that are not expected, and the expected failures that did not occur. After a run of all
+    /// Describes each type's first unexpected failure, and the expected failures that did not occur. After a run of all
     /// types, it also describes the steps that too few models passed.
     #[must_use]
     pub fn unexpected(&self) -> Vec<String> {

@@ -19,13 +19,13 @@ pub trait Testbed {
     /// Pairs inputs with the model that the cloud must then have.
     fn program(&self, inputs: Map) -> Result<Program>;
 
-    /// Returns `None` if there is no valid change of this kind.
+    /// Returns `None` if no valid change of this kind is found.
     fn changed(&self, program: &Program, change: Change) -> Result<Option<Program>>;
 
     /// Whether Cloud Control can update the resource at all.
     fn is_patchable(&self, program: &Program) -> Result<bool>;
 
-    /// Whether the account has other resources of the type.
+    /// Whether the account may have other resources of the type.
     fn is_shared(&self) -> bool {
         false
     }

@@ -34,7 +34,7 @@ pub(super) fn apply(inputs: &Map, edits: &[Edit]) -> Result<Map> {
 
 /// Returns the edits that change one scalar of `inputs` or add one property of `maximal`.
 ///
-/// Names and identifiers come last, because a replacement that keeps them can collide with the old resource.
+/// Names and identifiers come last, to prefer a replacement that keeps them and so can collide with the old resource.
 pub(super) fn candidates(resource: Resource, inputs: &Map, maximal: &Map, change: Change) -> Vec<Edit> {
     let applies = |node: &Node<'_>| node.change() == change && !node.place.name.is_some_and(blocks_deletion);
     let present = properties(resource, inputs).flat_map(Node::descendants).filter(applies);

@@ -67,7 +67,7 @@ impl Models {
         variants.filter_map(|inputs| self.if_valid(resource, inputs).transpose()).collect()
     }
 
-    /// Changes `program`, taking additional properties from `maximal`. Returns `None` if there is no valid change.
+    /// Changes `program`, taking additional properties from `maximal`. Returns `None` if no valid change is found.
     ///
     /// An update changes as many top-level properties as possible, and a replacement changes one value.
     pub fn changed(

@@ -75,7 +75,7 @@ fn unescaped(expression: &str) -> String {
 }
 
 /// Returns the variants that differ from `program`: one with letter case swapped, then one per case of the largest
-/// rule.
+/// rule, up to `MAX_VARIANTS` in all.
 pub fn variants_of(rewrites: &Rewrites, resource: Resource, program: &Map) -> Vec<Map> {
     let mut found: Vec<(Vec<String>, Vec<Value>)> = Vec::new();
     for (path, expression) in resource.property_transforms() {
@@ -121,14 +121,14 @@ fn affected_values(to: &Json) -> Vec<Value> {
     strings.iter().map(|text| Value::from(*text)).collect()
 }
 
-/// Finds a property at any depth, ignoring case.
+/// Finds a property by its lowercased name, in nested objects but not in lists.
 fn field<'j>(json: &'j Json, name: &str) -> Option<&'j Json> {
     let fields = json.as_object()?;
     let own = fields.iter().find(|(other, _)| other.to_lowercase() == name).map(|(_, field)| field);
     own.or_else(|| fields.values().find_map(|inner| field(inner, name)))
 }
 
-/// Replaces the value at this path, in every list element.
+/// Replaces the existing values at this path, in which `*` is any list element or map value.
 fn put(value: &mut Value, steps: &[String], replacement: &impl Fn(&Value) -> Option<Value>) {
     match (steps.split_first(), value) {
         (None, value) => {

@@ -35,7 +35,7 @@ pub fn adjusted(probe: &Probe<'_>) -> Result<Verdict> {
     Ok(Verdict::Confirmed(observations.join("; ")))
 }
 
-/// The values at any depth of the property `key` that have this SDK name.
+/// The non-null scalars at any depth of the property `key` that have this SDK name.
 fn named<'a>(key: &str, value: &'a Json, name: &str) -> Vec<&'a Json> {
     match value {
         Json::Array(items) => items.iter().flat_map(|item| named(key, item, name)).collect(),

@@ -1,7 +1,7 @@
 //! Tests what a row claims about AWS.
 //!
-//! A probe first creates a resource through the provider, which shows that the model is valid. It then calls Cloud Control
-//! directly, because the provider believes the row. A rejection counts only if a control request succeeds.
+//! A probe first creates a resource through the provider, which shows that the model is valid. It then calls Cloud
+//! Control directly, because the provider believes the row. A rejected update counts only if a control update succeeds.
 
 mod creates;
 mod names;
