@@ -36,7 +36,7 @@ impl Display {
             Event::Resource(resource) => self.resource(resource),
             Event::Diagnostic { severity: Severity::Info, message } => self.print(message),
             Event::Diagnostic { severity: Severity::Warning, message } => self.print(&format!("warning: {message}")),
-            // The summary repeats the errors, and the command prints it to stderr.
+            // The summary repeats the first errors, and the command prints it to stderr.
             Event::Diagnostic { severity: Severity::Error, .. } | Event::Summary { success: false, .. } => {}
             Event::Summary { duration_ms, .. } => {
                 self.print(&format!(
