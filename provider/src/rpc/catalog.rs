@@ -56,7 +56,7 @@ impl Kind {
         if matches!(self, Self::Custom) { DecodeOptions::SKIP_NULLS } else { DecodeOptions::KEEP }
     }
 
-    /// The options for the inputs and state of Diff, Create and Update. Elsewhere, Check has inlined all assets.
+    /// The options for the inputs and state of Diff, Create and Update. Check inlines assets, except for `Object`.
     pub(super) fn input_decoding(self) -> DecodeOptions {
         if matches!(self, Self::Object) { DecodeOptions::KEEP } else { super::decode::INPUTS }
     }

@@ -28,7 +28,7 @@ impl Provider {
         let mut check = CheckRequest {
             urn,
             olds: match (kind, decode::field(&request.olds, decode::RECORDED, "malformed old inputs")) {
-                // A standard type needs old inputs only where they supply a generated name.
+                // Malformed old inputs fail a standard type only if they may hold a generated name.
                 (Kind::Standard(resource_type), olds) if resource_type.auto_name().is_none() => {
                     olds.unwrap_or_default()
                 }

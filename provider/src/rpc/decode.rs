@@ -7,7 +7,7 @@
 //! | DiffConfig news | keep | unwrap | keep | reject |
 //! | Check news | keep | keep | keep | inline |
 //! | Diff; Create; Update; Invoke; List | keep | keep | keep | reject |
-//! | Read properties and inputs; Diff, Create and Update of a `BucketObject` | keep | keep | keep | allow |
+//! | Read properties and inputs; Check news, Diff, Create and Update of a `BucketObject` | keep | keep | keep | allow |
 //! | Check olds; Delete; Read of a custom resource | keep | keep | skip | allow |
 
 use std::time::Duration;

@@ -54,7 +54,7 @@ impl InFlight {
         list.running.values().map(|running| running.shutdown_warning(resumes(&running.urn))).collect()
     }
 
-    /// Ends the run in the journal. The first call warns about resources that the state may lack: on stderr, and through the
+    /// Ends the run in the journal. Warns once about each resource that the state may lack: on stderr, and through the
     /// engine, which does not display a plugin's stderr.
     pub async fn finish_run(&self, engine: &EngineClient) {
         let journal = self.lock().journal.clone();
@@ -91,7 +91,7 @@ impl InFlight {
         self.lock().journal = Some(journal);
     }
 
-    /// Ends and drops the journal of a run whose engine is gone.
+    /// Ends and drops the journal of a run that was canceled or whose engine has exited.
     pub(super) fn release_journal(&self, journal: &Arc<Journal>) {
         self.lock().journal.take_if(|current| Arc::ptr_eq(current, journal));
         for warning in journal.finish() {

@@ -1,4 +1,6 @@
-//! The gRPC service: decodes requests, calls [`crate::lifecycle`] and encodes the results. It has no resource rules.
+//! The gRPC service: decodes requests, calls [`crate::lifecycle`] or another implementation, and encodes the results.
+//!
+//! Apart from the [`lumi`] adapter, it has no resource rules.
 
 use std::sync::Arc;
 

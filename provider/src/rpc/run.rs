@@ -16,10 +16,10 @@ use crate::resources::custom::Owners;
 /// Windows takes two seconds to reject a connection.
 const PROBE_TIMEOUT: Duration = Duration::from_secs(3);
 
-/// Everything that must not outlive a run. A call that is still winding down keeps the run in which it began.
+/// Everything that must not outlive a run. A call that is still winding down may hold an ended one.
 #[derive(Default)]
 pub(super) struct Run {
-    /// Ends every wait on Cancel or shutdown.
+    /// Stops the run's calls on Cancel, on shutdown, or when its engine is found to have exited.
     pub(super) operations: CancellationToken,
     pub(super) configured: configured::Slot,
     pub(super) packages: Packages,

@@ -21,7 +21,7 @@ pub fn open(frame: &'static [u8], request: &GetSchemaRequest) -> Result<SchemaTe
     Ok(SchemaText::new(length, decoder))
 }
 
-/// Decompresses the whole schema, for in-process callers.
+/// Decompresses the whole schema into memory.
 pub(super) fn read(frame: &'static [u8], request: &GetSchemaRequest) -> Result<bytes::Bytes, Status> {
     let (length, mut decoder) = decoder(frame, request)?;
     let mut text = Vec::with_capacity(length);
@@ -29,7 +29,7 @@ pub(super) fn read(frame: &'static [u8], request: &GetSchemaRequest) -> Result<b
     Ok(text.into())
 }
 
-/// Like [`open`], with only the enums that the published SDK has.
+/// Like [`open`], with strings in place of references to the enums that the published SDK lacks.
 pub(super) fn for_published_sdk(frame: &'static [u8], request: &GetSchemaRequest) -> Result<SchemaText, Status> {
     let edits = Edits::of(&read(frame, request)?).map_err(|_| Status::internal(DAMAGED))?;
     // Decompressing again costs less than holding the schema while the engine reads it.

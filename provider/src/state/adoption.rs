@@ -1,7 +1,7 @@
 //! The first comparison of an imported resource with a program.
 //!
-//! An import records everything that AWS returned as inputs, defaults included. No program wrote those values, so omitting
-//! one must not remove it. Narrowing the imported inputs to what the program mentions lets the usual rules apply.
+//! An import records the inputs that AWS returned, defaults included. No program wrote those values, so omitting a
+//! property must not remove it. Narrowing the imported inputs to what the program mentions lets the usual rules apply.
 //!
 //! For example, an import records `{queueName: q, delaySeconds: 0, visibilityTimeout: 30}`, and the program declares
 //! `{queueName: q, visibilityTimeout: 60}`. The narrowed inputs lack `delaySeconds`, so the plan changes the timeout
@@ -24,12 +24,12 @@ use crate::model::place::{Object, Place, Shape, present};
 use crate::model::resource_type::ResourceType;
 use crate::model::union;
 
-/// The difference between a program and the imported inputs that does not request a change.
+/// The difference between a program and the imported inputs that narrowing removes.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Gap {
     #[default]
     None,
-    /// The program omits only entries of updatable lists and maps.
+    /// The program omits only entries of updatable lists and maps. Callers may treat those as removed by the user.
     Entries,
     /// The program omits properties, or spells an immutable value differently.
     Properties,
@@ -45,7 +45,7 @@ pub(crate) struct Adoption {
 }
 
 impl Adoption {
-    /// `live` is the read of the import. It also has the alternatives that the import omitted and the program may use.
+    /// `live` is the latest read. It also has the alternatives that the import omitted and the program may use.
     pub(crate) fn of_import(resource_type: ResourceType, imported: &Map, live: &Map, program: &Map) -> Self {
         let mut adoption = Self::new(resource_type, imported, program);
         let complete = with_alternatives(imported, live, Object::of(resource_type));
@@ -78,7 +78,8 @@ impl Adoption {
     }
 }
 
-/// Returns the part of `imported` that `desired` mentions, and raises `gap` for the rest.
+/// Returns the part of `imported` that `desired` takes over, and raises `gap` for the rest. A JSON document or another
+/// alternative is taken over whole, and an equivalent value gets the spelling of `desired`.
 fn narrow(imported: &Value, desired: &Value, place: Place, path: InputPath<'_>, gap: &mut Gap) -> Value {
     let (actual, plain) = (imported.unsecret(), desired.unsecret());
     let is_document = place.may_hold_policy() || place.marks.hint() == Some(EqualityHint::JsonDocument);

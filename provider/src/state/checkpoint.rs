@@ -22,7 +22,7 @@ pub fn inputs(state: &Map) -> Option<&Map> {
     state.get(INPUTS)?.unsecret().as_object()
 }
 
-/// Whether the state comes from an import that no update has followed.
+/// Whether the state is marked as an import whose write-only values are unknown. A successful update removes the mark.
 pub fn is_imported(state: &Map) -> bool {
     has_flag(state, IMPORTED)
 }

@@ -26,7 +26,7 @@ const KEYS: [&str; 6] = ["key", "Key", "id", "name", "arn", "type"];
 /// Suffixes of properties that may identify an element, such as `indexName`.
 const KEY_SUFFIXES: [&str; 6] = ["name", "identifier", "id", "arn", "key", "region"];
 
-/// Bounds the pairwise comparisons of elements.
+/// Pairing by similarity or by create-only values is skipped if it would compare more pairs than this.
 const MAX_PAIRS: usize = 65_536;
 
 /// The heuristics to use. Each level includes the previous ones.
@@ -199,7 +199,7 @@ fn pair_by_index(live_length: usize, found: &mut [Option<usize>]) {
     }
 }
 
-/// Pairs elements that uniquely match in their create-only values.
+/// Pairs each input, in order, with the only unpaired live element that has its create-only values.
 fn pair_by_create_only(inputs: &[Value], live: &[Value], element: Place, found: &mut [Option<usize>]) {
     if !element.marks.below(Mark::CreateOnly) {
         return;

@@ -27,7 +27,7 @@ pub(super) struct Inputs {
     pub key: Option<String>,
     /// `None` if it is absent or unknown.
     pub source: Option<Source>,
-    /// `None` if there is no source.
+    /// `None` if the source is absent, and [`UNKNOWN`] if Check has not computed it.
     pub digest: Option<String>,
     pub settings: Settings,
     pub secrecy: Secrecy,

@@ -65,7 +65,7 @@ pub(super) fn key_prefix(name: &str, owner: &str) -> String {
     format!("{}-{owner:.16}-", safe.take(MAX_NAME_LENGTH).collect::<String>())
 }
 
-/// Returns a generated key. It ends with the source's extension, by which Glue and others recognize a file's type.
+/// Returns a generated key. It ends with the upload's extension, if any, by which Glue and others recognize its type.
 pub(super) fn generated_key(prefix: &str, hash: &str, source: &Source) -> String {
     let extension = match source {
         Source::Asset(asset) => match &asset.source {

@@ -66,7 +66,7 @@ fn refresh(record: &mut Record, inputs: &mut Map, live: &LiveObject) {
     if record.overwritten {
         return;
     }
-    // Only the settings that the program wrote can drift.
+    // Only the settings that the program wrote or an import recorded can drift.
     let (written, live_attributes) = (record.settings.clone(), &live.attributes);
     if written.content_type.is_some() {
         record.settings.content_type.clone_from(&live_attributes.content_type);

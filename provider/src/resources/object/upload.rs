@@ -86,7 +86,8 @@ impl Call<'_> {
         Err(failure)
     }
 
-    /// Aborts the upload, unless it has succeeded: a request can fail because an earlier attempt of it took effect.
+    /// Aborts the multipart upload, if any. Returns the object if it was created anyway: a request can fail because an
+    /// earlier attempt of it took effect.
     async fn clean_up(&self, upload: &Upload<'_>, attempt: &Attempt) -> Result<Option<Uploaded>, ServiceError> {
         let services = self.clients.services;
         let aborted = match &attempt.record.entry.upload_id {

@@ -36,7 +36,7 @@ impl Change {
 impl Resource {
     /// Checks both sides of a change, so that both have the default tags.
     pub(super) async fn change(&self, id: String, mut olds: Map, news: Map) -> Result<Change, Status> {
-        let is_adopted = olds::include_outputs(*self.metadata, &olds);
+        let is_adopted = olds::has_outputs(*self.metadata, &olds);
         olds.retain(|key, _| self.is_input(key));
         // Check generates a name if the old inputs are empty, so they get a placeholder.
         let existing =

@@ -13,11 +13,11 @@ use crate::model::writes;
 use crate::state::adoption::{Adoption, Gap};
 use crate::state::import;
 
-/// Added to the result of Get for a type without a string output. No type has a property of this name.
+/// Added to a result of Get that has no string output. No type has a property of this name.
 pub(super) const ID: &str = "id";
 
 /// Whether the properties include a result of Get. An output that has no value yet is stored as an object or not at all.
-pub(super) fn include_outputs(resource: Resource, properties: &Map) -> bool {
+pub(super) fn has_outputs(resource: Resource, properties: &Map) -> bool {
     properties.iter().any(|(key, value)| {
         let is_output = key == ID || resource.properties().get(key).is_some_and(|property| !property.input());
         is_output && key != super::resource::NAME && value.as_str().is_some_and(|text| !text.is_empty())

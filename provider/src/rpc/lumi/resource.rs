@@ -80,7 +80,7 @@ impl Resource {
         Err(Status::new(error.code(), status::truncate(message)))
     }
 
-    /// Deletes the resource of a failed Create and describes the outcome.
+    /// Deletes the resource of a failed or abandoned Create, unless it existed before, and describes the outcome.
     pub(super) async fn roll_back(&self, id: &str) -> String {
         let resource = format!("{} {id:?}", self.metadata.token());
         if self
@@ -111,7 +111,7 @@ impl Resource {
         properties.retain(|key, value| {
             self.metadata.properties().get(key).is_some() && !value.as_object().is_some_and(Map::is_empty)
         });
-        if !olds::include_outputs(*self.metadata, &properties) {
+        if !olds::has_outputs(*self.metadata, &properties) {
             properties.insert(olds::ID.to_owned(), id.into());
         }
         Ok(Some(properties))

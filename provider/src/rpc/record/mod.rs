@@ -9,9 +9,10 @@
 //! | `rpc`, `req` | the method and the request |
 //! | `res` | `{"ok": response}`, `{"error": {code, text, detail?}}`, or `{"dropped": true}` if the caller disconnected |
 //! | `aws` | Cloud Control calls in order, each with its `answer` or `error` |
-//! | `log` | messages to the engine: severity and text |
+//! | `log` | status lines and warnings for the engine: severity and text |
 //!
-//! Secrets are redacted. The file is readable only by its owner, and lines of different processes do not interleave.
+//! Secrets are redacted. On Unix, a new file is readable only by its owner. Lines of different processes do not
+//! interleave.
 
 use std::fs::File;
 use std::io::Write as _;

@@ -2,7 +2,7 @@
 //!
 //! A value keeps its number for the life of the process, so the log can be replayed. Secret strings and numbers, the
 //! leaves of secret JSON strings, and configured credentials are redacted. Keys, booleans and nulls are not secrets,
-//! and the checkpoint's wrapper does not count. See also [`crate::diagnostics::redact`].
+//! and the wrappers of reserved keys such as the checkpoint do not count. See also [`crate::diagnostics::redact`].
 
 use std::collections::HashMap;
 
@@ -127,7 +127,7 @@ pub(super) fn secret_content(json: &Json) -> Option<&Json> {
     (signature == SECRET_SIGNATURE).then(|| json.get("value")).flatten()
 }
 
-/// A checkpoint without its wrappers.
+/// Returns a value without its outer secret envelopes.
 pub(super) fn unwrapped(mut json: &Json) -> &Json {
     while let Some(content) = secret_content(json) {
         json = content;

@@ -32,7 +32,7 @@ pub(super) fn learn_live_values(line: &mut Json, redactor: &mut Redactor) {
     line["aws"] = calls;
 }
 
-/// The secrets that an unfinished update sent. The state has only their paths, so empty secrets stand in for them.
+/// The secrets that a failed or unfinished update sent. The state has only their paths, so empty secrets stand in.
 fn sent_secrets(state: &Json) -> Json {
     fn stand_in(paths: &Json) -> Json {
         match paths {

@@ -66,7 +66,7 @@ fn structure(bytes: &[u8]) -> Json {
     }
 }
 
-/// Formats a value with its wire envelopes.
+/// Formats a value, with secrets and unknowns as they are on the wire.
 fn enveloped(value: &Value) -> Json {
     match value {
         Value::Secret(inner) => json!({ SIGNATURE_KEY: SECRET_SIGNATURE, "value": enveloped(inner) }),
