@@ -1,4 +1,4 @@
-//! Reads the settings that the server shares with the engine.
+//! Reads the server's surroundings: environment variables, installed programs, paths, the host name and the clock.
 #![allow(clippy::disallowed_methods, reason = "this is the only module that reads the environment")]
 
 use std::env::{self, consts::EXE_SUFFIX};

@@ -8,7 +8,7 @@ pub(crate) type Result<T, E = Error> = std::result::Result<T, E>;
 
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum Error {
-    /// `location` is a request field or a path in the IR.
+    /// `location` names the culprit, such as a request field, a path in the IR, a CLI flag or a provider.
     #[error("{location}: {reason}")]
     Invalid { location: String, reason: String },
     #[error("cannot access {}: {cause}", path.display())]

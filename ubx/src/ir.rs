@@ -228,7 +228,7 @@ impl Ir {
     }
 }
 
-/// Describes JSON of the wrong shape. A misplaced string may be a secret, so it is not quoted.
+/// Describes JSON of the wrong shape. A string where another type is expected may be a secret, so it is not quoted.
 pub(crate) fn shape_error(error: &serde_json::Error) -> String {
     let mut message = error.to_string();
     if let Some((start, end)) = message.find(": string \"").zip(message.rfind("\", expected"))

@@ -10,7 +10,7 @@ use serde_json::Value as Json;
 use crate::artifact::{Settings, digest};
 use crate::error::{Error, Result};
 
-/// Each provider has a stack tag with this prefix and the value `ACCOUNT/REGION`.
+/// The stack tag of an AWS provider has this prefix and the value `ACCOUNT/REGION`.
 pub(crate) const TAG_PREFIX: &str = "ubx:location:";
 
 /// A part is `None` if it is unknown.
@@ -31,7 +31,7 @@ impl Location {
         format!("{}/{}", self.account.as_deref().unwrap_or_default(), self.region.as_deref().unwrap_or_default())
     }
 
-    /// Infers the location of a stack without tags. One ARN that agrees with `current` suffices, because global
+    /// Infers the location of a provider without a tag. One ARN that agrees with `current` suffices, because global
     /// services have theirs in a fixed region.
     pub(crate) fn from_arns(arns: &[String], current: &Self) -> Self {
         let is_account = |part: &String| part.len() == 12 && part.bytes().all(|byte| byte.is_ascii_digit());
@@ -73,8 +73,8 @@ impl fmt::Display for Location {
     }
 }
 
-/// Returns a provider's tag. It depends on the configured region, because two providers of one name are in the state
-/// while a change of that region replaces the resources.
+/// Returns the name of a provider's tag. It depends on the configured region, because two providers of one name are in
+/// the state while a change of that region replaces the resources.
 pub(crate) fn tag(provider: &str, settings: &Settings) -> String {
     format!("{TAG_PREFIX}{:.16}", digest([provider, &configured_region(settings).unwrap_or_default()]))
 }

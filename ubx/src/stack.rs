@@ -59,7 +59,7 @@ impl StoredProvider<'_> {
         self.resources.iter().filter_map(|resource| resource.urn.splitn(4, "::").last())
     }
 
-    /// Returns the ARNs that AWS assigned to the resources. An input may refer to another account or region.
+    /// Returns the ARNs in outputs named `arn` or `…Arn`. Inputs are skipped: they may name another account or region.
     pub(crate) fn arns(&self) -> Vec<String> {
         let mut arns = Vec::new();
         for resource in &self.resources {
@@ -114,7 +114,8 @@ impl State {
 }
 
 impl Stack {
-    /// Rejects an artifact from another folder, and may return a warning. A stack without resources has no owner.
+    /// Rejects an artifact from another folder, unless `moved_from` allows it, and may return a warning.
+    /// A stack without cloud resources has no owner.
     pub(crate) fn check_folder(&self, manifest: &Manifest) -> Result<Option<String>> {
         let Some(owner) = self.folder.as_deref().filter(|_| !self.state.is_empty()) else { return Ok(None) };
         let (stack, moved_from) = (&manifest.stack, manifest.moved_from.as_deref());

@@ -24,7 +24,7 @@ pub fn asset_hash(asset: &Asset) -> Option<String> {
 
 /// Returns the hex hash of an archive of text assets, or the stored hash of a path, URI or elided archive.
 ///
-/// Returns `None` if a member is not text, or its name is non-ASCII or longer than 100 bytes.
+/// Returns `None` if a file at any depth is not a text asset, or its path is non-ASCII or longer than 100 bytes.
 #[must_use]
 pub fn archive_hash(archive: &Archive) -> Option<String> {
     let ArchiveSource::Members(_) = &archive.source else { return archive.hash.clone() };

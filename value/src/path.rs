@@ -143,7 +143,7 @@ impl PropertyPath {
         }
     }
 
-    /// Whether this path is a prefix of `other`. `*` matches any one segment.
+    /// Whether this path is a prefix of `other`. A `*` in this path matches any one segment.
     pub fn contains(&self, other: &Self) -> bool {
         let matches = |(own, other): (&Segment, &Segment)| match own {
             Segment::Key(key) if key == "*" => true,

@@ -41,7 +41,7 @@ pub enum Value {
 }
 
 impl Value {
-    /// Marks a value as secret, unless it already is.
+    /// Wraps a value in [`Value::Secret`], unless it already is one.
     pub fn secret(value: impl Into<Self>) -> Self {
         match value.into() {
             secret @ Self::Secret(_) => secret,

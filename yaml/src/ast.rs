@@ -14,7 +14,7 @@ pub(crate) use repetition::{MAX_INSTANCES, Repetition};
 
 use crate::diagnostic::{Result, Span, error};
 
-/// The package in the token of a component that a program declares. Pulumi's code generators use the same.
+/// The default package in the token of a component that a program declares. Pulumi's code generators use the same.
 pub(crate) const LOCAL_PACKAGE: &str = "components";
 
 /// A string and its location.
@@ -37,7 +37,7 @@ pub(crate) struct Program {
     pub local_components: Vec<Component>,
     /// The paths in `fn::pulumi:include`, until `project` has merged their files.
     pub includes: Vec<Name>,
-    /// The top-level keys that are not sections.
+    /// The top-level keys that the parser does not know.
     pub other_keys: Vec<Name>,
 }
 
@@ -97,7 +97,7 @@ pub(crate) enum ConfigType {
 
 pub(crate) struct Resource {
     pub target: Target,
-    /// The name in the URN.
+    /// The name in the URN, before a component's prefix and an instance's key are added.
     pub logical_name: String,
     /// `properties`, or `get.state` if `get_id` is set.
     pub properties: Option<Expr>,

@@ -1,6 +1,7 @@
 //! Type checking against package schemas.
 //!
-//! A program that the reference host runs must keep running, so checks that it lacks only produce warnings.
+//! A program that the reference host runs must keep running, so in such a program, checks that it lacks only produce
+//! warnings.
 
 mod assign;
 mod infer;
@@ -69,7 +70,7 @@ struct Checker<'a> {
     failed_packages: HashSet<(&'a str, Pin)>,
     /// The loop variables in scope, innermost last.
     locals: Vec<(&'a str, Inferred<'a>)>,
-    /// `try` or `can` catches the errors of the current expression, so they are warnings.
+    /// `try` or `can` catches the errors of the current expression, so type mismatches and bad accesses are warnings.
     in_attempt: bool,
     /// A large variable is searched once per kind of type, not once per resource that uses it.
     searched_for_nulls: RefCell<HashSet<(*const Expr, Discriminant<Ty>)>>,

@@ -1,7 +1,7 @@
 //! Checks values against declared types and package schemas.
 //!
-//! This pass also normalizes property names, marks the properties that a schema declares secret, and formats numbers and
-//! booleans where a string is expected. Unions and enum values are left to the provider.
+//! This pass also normalizes property names, marks the properties that a schema declares secret, and formats numbers
+//! and booleans where a string is expected. Unions and enum values are left to the provider.
 
 use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
@@ -127,7 +127,7 @@ impl Checker<'_> {
         Ok(())
     }
 
-    /// Checks the contents of a variable. Returns the variable, or a copy if the check has changed them.
+    /// Checks the contents of a variable. Returns its definition, or a copy if the check has changed them.
     fn conform(&mut self, id: NodeId, ty: &Type, expected: ValueType, package: &Package, at: &str) -> Result<NodeId> {
         let id = self.variables.definition(id);
         let key = (id, format!("{} {ty:?}", package.header.name));
@@ -223,7 +223,7 @@ fn add_required(entries: &mut BTreeMap<String, Expr>, object: &Object, at: &str)
     Ok(())
 }
 
-/// Finds a property by its name in camelCase or snake_case.
+/// Finds a property by its exact name, or else ignoring case and the underscores in `key`, which allows snake_case.
 fn property<'a>(object: &'a Object, key: &str, at: &str) -> Result<(&'a String, &'a Property)> {
     let by_snake_case = || {
         let joined = key.replace('_', "");

@@ -1,7 +1,7 @@
 //! Copies inputs and locals whose value depends on the property that uses them.
 //!
-//! One map of tags can be a list in one resource and a map in another, so each expected type gets a copy. The copies
-//! share their literals: if one of them becomes secret, none keeps the literal in plaintext.
+//! One map of tags can be a list in one resource and a map in another, so each expected type that changes it gets a
+//! copy. The copies share their literals: if one of them becomes secret, none keeps the literal in plaintext.
 
 use serde_json::Value as Json;
 

@@ -19,6 +19,7 @@ impl Engine<'_> {
     /// Rejects a run in another location. Returns the reason if a refresh is unsafe because the location is unknown.
     ///
     /// A refresh and Destroy use the provider settings in the state, and the rest of a run uses those of the IR.
+    /// For Apply, this also updates the stack's location tags.
     pub(super) async fn check_locations(
         &self,
         action: Action,
@@ -110,7 +111,7 @@ fn merge(tags: &mut BTreeMap<String, Location>, tag: String, location: Location)
     *entry = location.or(entry);
 }
 
-/// Fails if a recorded account could not be compared. Without a record, STS may never have been reachable.
+/// Fails if the probe failed and an account is recorded. Without a record, STS may never have been reachable.
 fn confirm(recorded: &Location, probe: &Probe, provider: &str) -> Result<()> {
     match probe.failure.as_ref().filter(|_| recorded.account.is_some()) {
         Some(cause) => Err(Error::invalid(

@@ -63,7 +63,7 @@ impl Spool {
 
 /// A shell that sends the engine one SIGINT when its stdin closes: on request, or because the server was killed.
 ///
-/// Without signals the engine runs to completion, because killing it could orphan resources.
+/// On a platform without signals, the engine runs to completion, because killing it could orphan resources.
 pub(super) struct Interrupter {
     shell: Option<Child>,
     is_armed: bool,
@@ -119,7 +119,8 @@ async fn read_all(stream: Option<impl AsyncRead + Unpin>) -> String {
 
 /// Returns a command that ignores SIGINT except while the program handles it.
 ///
-/// The engine holds the stack's lock for longer than it handles the signal, and would otherwise die without releasing it.
+/// The engine holds the stack's lock for longer than it handles the signal, and would otherwise die without releasing
+/// it.
 pub(super) fn interruptible(program: &Path) -> Command {
     let mut command = Command::new(if cfg!(unix) { Path::new("/bin/sh") } else { program });
     if cfg!(unix) {

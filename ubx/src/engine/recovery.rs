@@ -1,6 +1,7 @@
 //! Removes the lock and the partly written files that a killed engine leaves in the backend.
 //!
-//! This runs under the workspace's engine lock, so no engine that this store started for the stack is alive.
+//! This runs under the workspace's engine lock, so on Unix no engine that this store started can still be
+//! deploying the stack.
 
 use std::fs::{self, File};
 use std::io::Write as _;
@@ -15,7 +16,7 @@ use crate::environment;
 use crate::error::{Error, Result};
 use crate::report::engine_event::EngineEvent;
 
-/// One line of JSON for each engine that was started since the last one succeeded.
+/// One line of JSON for each locking command that was started since the last one succeeded.
 const STARTED_FILE: &str = "engines.jsonl";
 
 impl Engine<'_> {

@@ -8,7 +8,7 @@ use value::{PropertyPath, Value};
 use super::engine_event::{EngineEvent, STACK_TYPE, State, Step, display, is_masked};
 use super::targets::Targets;
 
-/// The engine's operations that change a resource, and their symbols.
+/// The engine's operations that the summary lists as changes, and their symbols.
 const OPERATIONS: [(&str, &str); 4] = [("create", "+"), ("update", "~"), ("replace", "+-"), ("delete", "-")];
 
 #[derive(Default)]

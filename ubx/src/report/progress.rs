@@ -103,7 +103,7 @@ impl Progress {
         }
     }
 
-    /// Returns the final events: the end of each unfinished operation, the stack outputs and the summary.
+    /// Returns the final events: the end of each unfinished operation, skipped resources, outputs and the summary.
     ///
     /// After a successful run, an unfinished operation is a replacement that an earlier run started.
     pub(crate) fn finish(self, error: Option<String>, now_ms: i64) -> Vec<Event> {
@@ -143,7 +143,8 @@ impl Pending {
     }
 }
 
-/// Returns `None` for internal steps and those that the protocol cannot express, such as a refresh.
+/// Returns `None` for internal steps and those that the protocol cannot express, such as a refresh. Also for `replace`,
+/// which only marks the point between a replacement's two steps.
 fn operation(step: &Step) -> Option<Operation> {
     match step.op.as_str() {
         _ if step.is_internal() => None,

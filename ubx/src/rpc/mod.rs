@@ -1,4 +1,4 @@
-//! The gRPC layer, and the only one that uses protobuf types.
+//! The gRPC server and client of `UbxPlugin`.
 
 pub(crate) mod client;
 mod convert;

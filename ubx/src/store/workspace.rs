@@ -28,7 +28,8 @@ pub(crate) struct Workspace<'a> {
     pub backend: String,
     /// Whether the backend is the one in the store.
     pub has_own_backend: bool,
-    /// A second lock, which each engine inherits. It is never unlocked, only closed, so it outlasts a killed server.
+    /// A second lock, which the engine inherits except in short commands. It is never unlocked, only closed, so it
+    /// outlasts a killed server.
     pub engine_lock: File,
     lock: File,
     holders: &'a Holders,
@@ -37,7 +38,7 @@ pub(crate) struct Workspace<'a> {
 impl Store {
     /// Locks the stack and copies the artifact into its folder.
     ///
-    /// Fails if another operation has the lock, unless that was canceled: then it waits for the engine to stop.
+    /// Fails if another operation has the lock, unless this process canceled it: then it waits for the engine to stop.
     /// `backend` is `None` for the store's own.
     pub(crate) async fn workspace(
         &self,

@@ -78,7 +78,7 @@ fn index_or_wildcard(text: &str) -> Result<Segment, &'static str> {
 
 /// Formats the path so that [`PropertyPath::parse`] round-trips it.
 ///
-/// The syntax cannot represent a key that ends in a backslash and contains a dot or bracket. That backslash is dropped,
+/// The syntax cannot represent a key that ends in a backslash and contains `.` or `[`. That backslash is dropped,
 /// because an unparsable path would fail the whole deployment.
 impl fmt::Display for PropertyPath {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

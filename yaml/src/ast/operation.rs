@@ -4,7 +4,7 @@ use std::ops::RangeInclusive;
 
 use super::{Expr, Name};
 
-/// The prefix of every extension. A plain `fn::if` would be data to the reference host, which would deploy it.
+/// The prefix of the extension functions. A plain `fn::if` would be data to the reference host, which would deploy it.
 /// With this prefix it is a function of the built-in package, and that host fails because it cannot find it.
 pub(crate) const EXTENSION_PREFIX: &str = "fn::pulumi:";
 
