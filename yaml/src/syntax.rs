@@ -25,7 +25,7 @@ pub(crate) enum NodeKind {
     Number(f64),
     String(Rc<str>),
     List(Rc<[Node]>),
-    /// Entries in file order, including duplicates.
+    /// Entries in file order, including duplicates, followed by those that `<<` merges in.
     Mapping(Rc<[Entry]>),
 }
 

@@ -25,7 +25,7 @@ impl Parser<'_> {
         self.diagnostics.recover(kind).map_or_else(|| null(node.span), |kind| Expr { span: node.span, kind })
     }
 
-    /// Parses a mapping of property names, which is never a function call, or a reference to one.
+    /// Parses a mapping with literal keys, which is never a function call. Any other node is an ordinary expression.
     pub(super) fn properties(&self, entry: &Entry) -> Expr {
         let NodeKind::Mapping(entries) = &entry.value.kind else { return self.expr(&entry.value) };
         let fields =

@@ -9,7 +9,7 @@ use crate::ast::{ExprKind, Name};
 use crate::diagnostic::{Diagnostic, Result, Severity, error, warning};
 use crate::syntax::{Entry, Node, NodeKind};
 
-/// The fields in which null is a value. Any other field is absent if it is null, which the reference host rejects.
+/// `match_fields` records null in any other field as an extension, because the reference host rejects it.
 const NULLABLE_FIELDS: &[&str] = &["default", "properties", "replacementTrigger", "value"];
 
 #[derive(Default)]

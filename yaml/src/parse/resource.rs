@@ -13,7 +13,8 @@ const FIELDS: &[&str] = &["type", "name", "properties", "options", "get", "defau
 const REPETITION_KEYS: &[&str] = &["count", "for", "forEach", "for_each", "if", "range"];
 
 impl Parser<'_> {
-    /// Parses the fields in `node` of the resource that `entry` declares. Only with a `body` can it be a default provider.
+    /// Parses the fields in `node` of the resource that `entry` declares.
+    /// Only with a `body` can it be a default provider.
     pub(super) fn resource(&self, entry: &Entry, node: &Node, body: Option<&mut Body>) -> Result<Resource> {
         let record = self.match_fields(node.entries()?, FIELDS, Severity::Warning);
         record.unknown.iter().for_each(|entry| self.diagnostics.report(misplaced(entry)));

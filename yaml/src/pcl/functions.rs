@@ -8,7 +8,8 @@ use super::traversal::index;
 use crate::diagnostic::{Result, warning};
 use crate::packages::types::Ty;
 
-/// The functions of one argument: the PCL name, the YAML name, whether the argument is a string, and the result.
+/// The functions of one argument that translate directly: the PCL name, the name after `fn::`, whether the argument is
+/// a string, and the result.
 const UNARY: &[(&str, &str, bool, Kind)] = &[
     ("assetArchive", "assetArchive", false, Kind::Unknown),
     ("entries", "pulumi:entries", false, Kind::Unknown),

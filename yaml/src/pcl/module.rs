@@ -139,7 +139,7 @@ impl Translator<'_> {
                     sections.settings.push(("requiredVersion".to_owned(), self.item(block, range, comment)));
                 }
             }
-            // `packages` turns these into declaration files.
+            // `packages::declared` reads these in the root directory of a project.
             ("package", 0 | 1) => {}
             ("config" | "resource" | "read" | "component" | "output" | "pulumi" | "package", _) => {
                 let invalid = self.error(block, format!("wrong number of labels for `{}`", block.ident.as_str()));

@@ -13,7 +13,7 @@ pub(super) struct Names {
     /// The YAML key and the kind of each PCL name.
     declared: HashMap<String, (String, Kind)>,
     taken: HashSet<String>,
-    /// The next suffix to try for a name, which keeps many uses of one name linear.
+    /// The last suffix tried for a name, which keeps many uses of one name linear.
     suffixes: HashMap<String, usize>,
     /// The variable that holds each spelling of `fn::`. An object key with that prefix is written `${keyPrefix}rest`,
     /// so that it is not read as a function.
@@ -119,7 +119,7 @@ impl Translator<'_> {
         name
     }
 
-    /// Returns `term` as a reference if it is one or can move to a variable.
+    /// Replaces a call, list or object with a reference to a new variable, if it can move. Other terms are unchanged.
     pub(super) fn reference(&mut self, term: Term, origin: &impl hcl_edit::Span) -> Term {
         match term {
             Term::Other(_, kind) if self.movable => {

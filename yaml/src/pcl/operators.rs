@@ -1,4 +1,4 @@
-//! Operators, conditionals and `for` expressions, which all need extensions.
+//! Operators, conditionals and `for` expressions. YAML has them only as extensions.
 
 use hcl_edit::expr::{BinaryOp, BinaryOperator, Conditional, Expression, ForExpr, UnaryOp, UnaryOperator};
 use hcl_edit::{Decorated, Ident};
@@ -111,7 +111,7 @@ impl Translator<'_> {
     }
 }
 
-/// Builds a conditional. As in PCL, a string in one branch makes the other a string.
+/// Builds a conditional. As in PCL, a string in one branch converts a known number or boolean in the other.
 pub(super) fn choice(condition: Term, mut then: Term, mut otherwise: Term) -> Term {
     if then.kind() == Kind::String || otherwise.kind() == Kind::String {
         (then, otherwise) = (then.convert(&Ty::String), otherwise.convert(&Ty::String));

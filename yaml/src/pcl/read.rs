@@ -19,11 +19,11 @@ pub(crate) struct File {
 
 /// The directories of a PCL program.
 pub(crate) trait Tree {
-    /// Parses the files that are directly in `directory`, a relative path without `.` and `..`.
+    /// Parses the PCL files that are directly in `directory`, a relative path without `.` and `..`.
     fn read(&self, directory: &str) -> Result<Vec<File>>;
 }
 
-/// Counts the input of one conversion.
+/// Parses the files of one conversion, and limits their total size.
 #[derive(Default)]
 pub(crate) struct Reader {
     bytes: Cell<usize>,

@@ -1,4 +1,4 @@
-//! Looks up the types that expressions are converted to. A failed lookup gives no type; the later check reports it.
+//! Looks up types and positional parameters in schemas. A failed lookup gives no type; the later check reports it.
 
 use std::cell::RefCell;
 use std::collections::{BTreeMap, HashMap};

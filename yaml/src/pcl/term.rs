@@ -56,7 +56,7 @@ impl Term {
         }
     }
 
-    /// Applies PCL's implicit conversions between strings, numbers and booleans.
+    /// Applies PCL's implicit conversions: of a known number or boolean to a string, and of a constant string back.
     pub fn convert(self, expected: &Ty) -> Self {
         match (self, expected) {
             (term, Ty::Enum(enumeration)) => term.convert(&enumeration.base),

@@ -69,7 +69,7 @@ impl Translator<'_> {
                 *path += &subscript;
                 continue;
             }
-            // A missing attribute is an unset optional property, whereas a missing key is an error.
+            // A missing last attribute is an unset optional property, whereas a missing key is an error.
             let is_optional = operators.is_empty()
                 && matches!(operator.value(), Operator::GetAttr(name) if !matches!(name.as_str(), "id" | "urn"));
             value = self.step(value, &mut keys, key, is_optional, origin);

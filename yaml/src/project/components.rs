@@ -8,7 +8,7 @@ use crate::diagnostic::{Diagnostics, Result, error};
 /// Bounds the recursion of the evaluator.
 const MAX_DEPTH: usize = 32;
 
-/// Makes the components of a program local, and reports those that contain themselves.
+/// Makes the components of a program local, and reports invalid names, cycles and excessive nesting.
 pub(super) fn link(program: &mut Program, diagnostics: &Diagnostics) {
     let mut components = std::mem::take(&mut program.components);
     let indexes: HashMap<_, _> = components.iter().map(Component::local_token).zip(0..).collect();
@@ -29,7 +29,8 @@ pub(super) fn link(program: &mut Program, diagnostics: &Diagnostics) {
     program.local_components = components;
 }
 
-/// A component's type is `components:index:NAME`. The module can be omitted, and the project's name can be the package.
+/// A component's type is its name if that is a whole token, or else `components:index:NAME`. In the latter, the module
+/// can be omitted, and the project's name can be the package.
 fn link_body(body: &mut Body, project: Option<&str>, indexes: &HashMap<String, usize>, diagnostics: &Diagnostics) {
     for declaration in &mut body.declarations {
         let DeclarationKind::Resource(resource) = &mut declaration.kind else { continue };

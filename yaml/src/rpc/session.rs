@@ -63,7 +63,7 @@ impl Launch {
     }
 }
 
-/// Runs a program. Any failure sets `bail`, because the engine deletes whatever a successful run did not register.
+/// Runs a program. Its failure sets `bail`, because the engine deletes whatever a successful run did not register.
 pub(super) async fn run(launch: Launch, request: wire::RunRequest) -> Result<wire::RunResponse, Status> {
     let environment = vec![
         ("PULUMI_ORGANIZATION", request.organization.clone()),

@@ -22,8 +22,8 @@ struct Verifier<'a> {
     diagnostics: &'a Diagnostics,
 }
 
-/// Returns the text of a valid program. Names and types are only checked if `packages` is given, with the severity of
-/// type errors.
+/// Returns the text of the program, unless there are errors. Names and types are only checked if `packages` is given,
+/// with the severity of type errors.
 pub(super) fn verify(
     document: Document,
     packages: Option<(Packages<'_>, Severity)>,
