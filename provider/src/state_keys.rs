@@ -1,4 +1,5 @@
-//! Reserved keys in a resource's stored outputs. `docs/dev/stored-state.md` describes their values.
+//! Reserved keys in a resource's stored outputs. `docs/dev/stored-state.md` describes those of Cloud Control
+//! resources. Custom resources define further keys in `resources::custom::state`.
 
 /// The key of the input checkpoint. The engine hides keys that start with two underscores from users.
 pub const INPUTS: &str = "__inputs";

@@ -1,11 +1,12 @@
 //! Updates stored inputs from the live model during a refresh.
 //!
-//! Declared objects never gain properties. Lists and free-form maps are owned as a whole, so entries added outside
-//! Pulumi appear as drift. An equivalent live value leaves the input's format and order unchanged.
+//! Declared objects gain no properties, unless a union has switched arms. Lists and free-form maps are owned as a
+//! whole, so entries added outside Pulumi appear as drift. An equivalent live value leaves the input's format and order
+//! unchanged.
 //!
-//! A read is not the inputs: it adds defaults and omits values that AWS never returns. An absent value is therefore
-//! drift only if an earlier read had it. For example, take the inputs `{size: 1, key: k}` and the read `{size: 2, arn:
-//! x}`. The result is `{size: 2}` if the stored outputs have `key`, and `{size: 2, key: k}` if they do not.
+//! A read is not the inputs: it adds defaults and omits values that AWS never returns. An absent property is therefore
+//! drift only if an earlier read had it or should have had it. For example, take the inputs `{size: 1, key: k}` and the
+//! read `{size: 2, arn: x}`. The result is `{size: 2}` if AWS is known to return `key`, and `{size: 2, key: k}` if not.
 
 use metadata::view::{Property, Type};
 use value::{Map, Value};
@@ -26,7 +27,7 @@ use crate::model::union;
 #[derive(Clone, Copy)]
 struct Observed<'a> {
     live: Option<&'a Value>,
-    /// The previously stored output.
+    /// The value that an earlier read had or should have had.
     before: Option<&'a Value>,
 }
 
@@ -41,7 +42,7 @@ pub struct Refreshed {
     pub rules_ended: bool,
 }
 
-/// Refreshes `inputs` from `live`. `before` holds the previously stored outputs.
+/// Refreshes `inputs` from `live`. `before` holds the values that earlier reads had or should have had.
 pub fn refresh(resource_type: impl Into<ResourceType>, inputs: &Map, live: &Map, before: &Map) -> Refreshed {
     let resource_type = resource_type.into();
     let observed = |name: &str| Observed { live: present(live.get(name)), before: present(before.get(name)) };

@@ -1,4 +1,4 @@
-//! Copies write-only values from inputs to outputs, because AWS never returns them.
+//! Copies write-only values from inputs to outputs, because AWS normally does not return them.
 
 use value::{Map, Value};
 

@@ -1,4 +1,5 @@
-//! A provider that only echoes its inputs. `make bench` uses it to measure what the engine and gRPC alone cost.
+//! A provider that serves our schema and echoes its inputs. `make bench` uses it to measure what the engine and gRPC
+//! alone cost.
 //!
 //! If `NULL_PROVIDER_ENDPOINT` is set, Create also creates a log group there with a plain AWS SDK client, which adds the
 //! cost of the SDK.
@@ -21,7 +22,7 @@ use tower::service_fn;
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
-/// The provider's shortest delay between polls.
+/// The provider's shortest delay between polls, which applies when RetryAfter is imminent.
 const POLL_DELAY: Duration = Duration::from_millis(50);
 
 #[allow(clippy::disallowed_methods, reason = "the edge of the program")]

@@ -1,6 +1,6 @@
 //! The dependency rules of ARCHITECTURE.md, which `tests/it/architecture.rs` enforces.
 
-/// Each crate and the workspace crates that it may depend on, apart from dev-dependencies.
+/// Each crate and the workspace crates that it may depend on, apart from dev- and build-dependencies.
 pub const ALLOWED: &[(&str, &[&str])] = &[
     ("cfn", &[]),
     ("codegen", &["cfn", "lowering", "metadata"]),
@@ -25,6 +25,6 @@ pub const PURE: &[&str] = &["cfn", "lowering", "metadata", "package-schema", "va
 pub const IMPURE_DEPENDENCIES: &[&str] =
     &["axum", "prost", "prost-types", "reqwest", "tokio", "tonic", "tonic-prost", "ureq"];
 
-/// The only folders whose sources may name protobuf types.
+/// The path prefixes of sources that may name protobuf types. The test also exempts ubx's provider client.
 pub const WIRE_FOLDERS: &[&str] =
     &["converter/src/rpc", "protocol/", "provider/src/rpc/", "tests/", "ubx/src/rpc/", "yaml/src/rpc"];

@@ -1,4 +1,4 @@
-//! Extracts string literals from Rust sources, excluding tests and comments.
+//! Extracts string literals from Rust sources. Skips line comments, and all code after a file's first `#[cfg(test)]`.
 
 use std::path::Path;
 

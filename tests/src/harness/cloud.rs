@@ -58,11 +58,11 @@ pub enum Fault {
 /// Injected faults by kind.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct FaultCounts {
-    /// Throttled calls.
+    /// Throttled calls other than status polls.
     pub throttled: usize,
     /// Operations that were accepted and failed.
     pub failed: usize,
-    /// Failed status polls.
+    /// Failed or throttled status polls.
     pub polls_failed: usize,
     /// Reads that missed an existing resource.
     pub not_found: usize,
@@ -142,7 +142,7 @@ impl Cloud {
         &self.url
     }
 
-    /// Every Cloud Control call since the start or the last [`Cloud::clear_log`], in order.
+    /// The Cloud Control calls since the start or the last [`Cloud::clear_log`], in order, up to the log's size limit.
     pub fn requests(&self) -> Result<Vec<LoggedCall>> {
         Ok(self.admin_list("log", "requests")?.iter().map(parse_call).collect())
     }

@@ -27,7 +27,7 @@ pub struct Engine {
 impl Engine {
     /// Starts the CLI in its own process group, so that group signals do not reach the test.
     pub fn start(sandbox: &Sandbox, arguments: &[&str]) -> Result<Self> {
-        // In append mode, reading does not move the position at which the CLI writes.
+        // `out` is in append mode, so reading it does not move the position at which the CLI writes.
         let (out, err) = (tempfile::Builder::new().append(true).tempfile()?.into_file(), tempfile::tempfile()?);
         let mut command = sandbox.command(arguments)?;
         #[cfg(unix)]

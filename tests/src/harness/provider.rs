@@ -1,4 +1,4 @@
-//! Runs a provider process without an engine and connects to it over gRPC.
+//! Runs a provider process without a real engine and connects to it over gRPC.
 
 use std::io::{BufRead as _, BufReader, Read as _, Seek as _};
 use std::path::Path;

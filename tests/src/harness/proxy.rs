@@ -1,4 +1,5 @@
-//! An HTTP proxy that lets a test observe or drop each Cloud Control call at three phases.
+//! An HTTP proxy that lets a test observe or drop each Cloud Control call at three phases, and a server whose
+//! responses a callback supplies.
 
 use std::io::{BufRead as _, BufReader, Read as _, Write as _};
 use std::net::{SocketAddr, TcpListener, TcpStream};

@@ -1,6 +1,7 @@
 //! Black-box benchmarks of a provider and a generator.
 //!
-//! Our binaries and the Go ones run alternately, so ratios are robust to noise.
+//! Repeated measurements alternate between our binaries and the Go ones, so their ratios are robust to noise. Whole
+//! Pulumi commands are measured once.
 
 pub mod commands;
 pub mod generator;

@@ -1,7 +1,7 @@
 //! Decides which parts of the read after an update are AWS's form of the new inputs.
 //!
-//! Only a path that the update wrote and that reads differently afterward qualifies. A path that was not written may
-//! contain drift. A path that reads as before is a stale read or a change that the service ignored.
+//! A path qualifies if the update wrote it and it reads differently afterward. A path that was not written may contain
+//! drift. A changed input that reads as before is usually a stale read or a change that the service ignored.
 //!
 //! For example, an update changes the map `{a: "1"}` to `{a: "1", b: "ON"}`, and the read changes from `{a: "2"}` to
 //! `{a: "2", b: "on"}`. The record gets `on` as AWS's form of `b`. For `a` it keeps `1`, so the next refresh still
@@ -132,7 +132,8 @@ fn confirmed_members(inputs: &Map, outputs: &Map, before: Before<'_>, shape: Sha
 /// The elements of the read after the update, except that a removal or addition without effect still differs.
 ///
 /// For example, the input `[a, b]` was read as `[x, a, b]` and changes to `[a, c]`. If the read does not change, the
-/// result is `[x, a, c]`: `x` is the service's, `b` should have gone, and `c` should have appeared.
+/// result is `[x, c, a]`: `x` is the service's, `b` should have gone, and the missing `c` is inserted at its index in
+/// the input.
 fn confirmed_list(inputs: &[Value], outputs: &[Value], before: Before<'_>, element: Place) -> Vec<Value> {
     let (old_inputs, old_live) = (items(before.input), items(before.live));
     // There are four lists: the inputs and the read, each before and after the update. `x_of_y[i]` is the index in `x`

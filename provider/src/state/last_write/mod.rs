@@ -6,8 +6,9 @@
 //! For example, a target group is written with one attribute and reads back with thirteen. While it has those thirteen, a
 //! refresh keeps the one. If a fourteenth appears, the inputs become the program's attribute and the new one.
 //!
-//! Outputs that the Go provider stored, or that were read after a failure, may contain drift, so their form is only
-//! tentative. A refresh reports it, and the update that follows decides: what that write does not change is AWS's form.
+//! Outputs that the Go provider stored, or that were read after a failure, may contain drift, so the form of an
+//! updatable property is only tentative. A refresh reports it, and the update that follows decides: what that write
+//! does not change is AWS's form.
 
 mod confirm;
 mod respelling;
@@ -56,7 +57,7 @@ impl Forms<'_> {
 }
 
 impl FormTable {
-    /// Records `outputs` as AWS's form of `inputs`, for the properties that a refresh would otherwise report.
+    /// Records the plausible parts of `outputs` as AWS's form of `inputs`, where a refresh would otherwise report them.
     fn capture(resource_type: ResourceType, inputs: &Map, outputs: &Map) -> Self {
         let object = Object::of(resource_type);
         let mut refreshed = None;
@@ -111,7 +112,7 @@ impl FormTable {
 }
 
 impl LastWrite {
-    /// The record after a successful create.
+    /// The record for outputs that are trusted to contain no drift, as after a successful create.
     pub(crate) fn capture(resource_type: ResourceType, inputs: &Map, outputs: &Map) -> Self {
         Self { confirmed: FormTable::capture(resource_type, inputs, outputs), tentative: FormTable::default() }
     }
@@ -128,7 +129,7 @@ impl LastWrite {
         }
     }
 
-    /// Adds the forms of updatable properties in a read that followed a failed write.
+    /// Adds the forms of updatable properties in a read that may contain drift, as after a failed write or an import.
     pub(crate) fn with_tentative(mut self, resource_type: ResourceType, inputs: &Map, outputs: &Map) -> Self {
         for (name, forms) in Self::implied(resource_type, inputs, outputs).tentative.iter() {
             self.tentative.insert(name, forms);

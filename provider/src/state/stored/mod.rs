@@ -1,7 +1,7 @@
-//! The stored state of one resource, with its only parser and serializer.
+//! The stored state of one Cloud Control resource, with its parser and serializer.
 //!
 //! Any command can follow any other, on another machine and after a failure, so whatever a later run must know has to be
-//! in the outputs that the engine stores. [`transitions`] holds every change of that state, and
+//! in the outputs that the engine stores. [`transitions`] holds the effects of operations on that state, and
 //! `docs/dev/stored-state.md` has the format and a worked example.
 
 #[cfg(test)]
@@ -37,7 +37,7 @@ pub(crate) struct StoredState {
     /// engine have any.
     inputs: Option<Map>,
     origin: Origin,
-    /// `None` if no write of this provider has recorded AWS's form of the inputs.
+    /// AWS's form of the inputs. `None` if the state has no record, which includes an empty one that was omitted.
     last_write: Option<LastWrite>,
     /// Values whose absence from a read is drift, although `outputs` lacks them too.
     expected: Map,
@@ -68,7 +68,7 @@ struct Pending {
     creation: Creation,
     /// The token of a request that may still be running: the create if that is open, otherwise an update.
     request: Option<String>,
-    /// The paths that a failed or unfinished write sent beyond the stored inputs.
+    /// The paths in the top-level inputs that a failed or unfinished update added or changed.
     sent: Option<Outline>,
 }
 
@@ -86,7 +86,8 @@ pub(crate) enum Creation {
 }
 
 impl StoredState {
-    /// Reads the outputs and inputs that the engine sends. A malformed reserved key never hides a change.
+    /// Reads the outputs and inputs that the engine sends. A malformed `__pending` counts as an unfinished write, and
+    /// any other malformed reserved key as absent or empty.
     pub(crate) fn parse(resource_type: ResourceType, stored: &Map, engine_inputs: Option<&Map>) -> Self {
         let object = Object::of(resource_type);
         let engine_inputs = engine_inputs.map(|inputs| checkpoint::canonical_inputs(inputs, object));
@@ -153,7 +154,7 @@ impl StoredState {
         stored
     }
 
-    /// Whether `stored` needs no update for these inputs. Most resources are unchanged, and this avoids parsing them.
+    /// Whether `stored` is settled with exactly these inputs. Most resources are, and this avoids parsing them.
     pub(crate) fn is_current(stored: &Map, news: &Map) -> bool {
         checkpoint::inputs(stored) == Some(news) && !stored.contains_key(PENDING) && !stored.contains_key(UNSENT)
     }

@@ -1,8 +1,8 @@
-//! Every change of a [`StoredState`], as pure functions of the state and of what AWS returned.
+//! The transitions of a [`StoredState`], as pure functions of the state and of what AWS returned.
 //!
-//! The stored inputs never claim more than is known. For example, after an update that adds `kmsKeyId` is interrupted,
-//! they lack the key and `sent` names it. If a later read has the key, it joins the inputs, so reverting the program
-//! removes it. If not, the program's value is still a difference.
+//! A failed update adds no more to the stored inputs than is known. For example, after an update that adds `kmsKeyId`
+//! is interrupted, they lack the key and `sent` names it. If a later read has the key, it joins the inputs, so
+//! reverting the program removes it. If not, the program's value is still a difference.
 
 use value::{Map, Value};
 
@@ -113,8 +113,8 @@ impl StoredState {
         Self { origin: Origin::Import, default_tags: None, ..Self::new(self.resource_type, inputs, live) }
     }
 
-    /// Narrows imported inputs to those that the program takes over. Returns no [`Adoption`] if the inputs stay as they
-    /// are.
+    /// Narrows imported inputs to those that the program takes over. Returns no [`Adoption`] if there is no unclaimed
+    /// import, or if the entries that the program omits count as removals.
     pub(crate) fn claimed_by(self, news: &Map) -> (Self, Option<Adoption>) {
         let Some(imported) = self.inputs.as_ref().filter(|_| self.origin == Origin::Import) else {
             return (self, None);
@@ -142,7 +142,8 @@ impl StoredState {
         self
     }
 
-    /// The engine has recorded a failure that the state does not show, as after a failed create of the Go provider.
+    /// Makes the next update compare every input with AWS, as is needed after a failed create of the Go provider, which
+    /// the state does not show.
     pub(crate) fn with_unknown_failure(mut self) -> Self {
         self.expected = self.inputs.clone().unwrap_or_default();
         self.pending.sent = Some(Outline::default());

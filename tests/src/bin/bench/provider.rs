@@ -1,4 +1,4 @@
-//! Compares provider processes over gRPC. Each function takes our binary, followed by the Go provider's if there is one.
+//! Compares provider processes over gRPC. `providers` is our binary, followed by the Go provider's if there is one.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};

@@ -1,4 +1,4 @@
-//! Admin API calls for resources, fault rules and snapshots.
+//! Admin API calls for resources, requests, fault rules, stacks and snapshots.
 
 use anyhow::{Context, Result};
 use serde_json::Value as Json;
@@ -43,13 +43,13 @@ impl Cloud {
         Ok(())
     }
 
-    /// Removes all added rules.
+    /// Removes all fault rules, including those of the profile.
     pub fn clear_rules(&self) -> Result<()> {
         ureq::delete(format!("{}/_emu/rules", self.url)).call()?;
         Ok(())
     }
 
-    /// The whole state as one document.
+    /// The Cloud Control state as one document, without fault rules or the data of other services.
     pub fn snapshot(&self) -> Result<Json> {
         Ok(ureq::get(format!("{}/_emu/snapshot", self.url)).call()?.body_mut().read_json()?)
     }
@@ -60,7 +60,7 @@ impl Cloud {
         Ok(())
     }
 
-    /// Removes all resources and requests.
+    /// Removes all resources and requests, and the data of other services. Fault rules and the call log remain.
     pub fn reset(&self) -> Result<()> {
         ureq::post(format!("{}/_emu/reset", self.url)).send_empty()?;
         Ok(())
