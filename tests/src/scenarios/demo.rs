@@ -1,6 +1,6 @@
 //! The scenario behind `make demo`: one stack from creation to destruction.
 //!
-//! Every step verifies what it prints. Results are collected as [`Evidence`], so tests can inspect them without
+//! Every step verifies its effect. Results are collected as [`Evidence`], so tests can inspect them without
 //! rerunning the engine.
 
 mod commands;
@@ -24,7 +24,7 @@ pub const DB_PASSWORD: &str = "canary-db-password-c04d2e";
 pub struct Evidence {
     /// The plan of each step that had a preview, by step.
     pub plans: Vec<(&'static str, Plan)>,
-    /// The mutating Cloud Control calls of each step.
+    /// The mutating Cloud Control calls of each `up` and `destroy`, by step.
     pub mutations: Vec<(&'static str, Vec<LoggedCall>)>,
     /// The exported state after each `up`, by step.
     pub exports: Vec<(&'static str, Json)>,
@@ -32,7 +32,7 @@ pub struct Evidence {
     pub said: String,
     /// The injected faults of each `up`, `refresh` and `destroy`.
     pub weather: Vec<FaultCounts>,
-    /// The number of retried commands.
+    /// The number of retries, summed over all commands.
     pub repeated: usize,
 }
 
@@ -55,7 +55,7 @@ pub struct Demo<'a> {
     cloud: Cloud,
     sandbox: Sandbox,
     evidence: Evidence,
-    /// Maximum attempts per command.
+    /// Maximum attempts per `up`, `refresh` or `destroy`.
     attempts: usize,
     listener: &'a mut dyn FnMut(&str),
 }
@@ -68,8 +68,8 @@ pub fn run(listener: &mut dyn FnMut(&str)) -> Result<Evidence> {
 /// Retries per command under fault injection.
 const MAX_RETRIES: usize = 3;
 
-/// Runs the demo with an emulator profile and seed. Failed commands are retried, unless the profile is `test`, `fast`
-/// or `realistic`.
+/// Runs the demo with an emulator profile and seed. A failed `up`, `refresh` or `destroy` is retried, unless the
+/// profile is `test`, `fast` or `realistic`.
 pub fn run_with_profile(profile: &str, seed: u64, listener: &mut dyn FnMut(&str)) -> Result<Evidence> {
     run_steps(&STEPS, profile, seed, listener)
 }
@@ -95,7 +95,7 @@ fn run_steps(steps: &[Step], profile: &str, seed: u64, listener: &mut dyn FnMut(
     Ok(demo.evidence)
 }
 
-/// The URN, ID, inputs and outputs of each resource in an exported state.
+/// The URN, ID, inputs and outputs of each resource in an exported state, without the ciphertexts of secrets.
 #[must_use]
 pub fn resources(export: &Json) -> Vec<Json> {
     let resources = export["deployment"]["resources"].as_array().map(Vec::as_slice).unwrap_or_default();

@@ -124,7 +124,7 @@ impl<'a> Interop<'a> {
         self.ensure_no_changes("this provider, after the repair")
     }
 
-    /// Destroys the stack and checks that no resource remains.
+    /// Destroys the stack and checks that no resource remains. `provider` only labels the output.
     pub fn destroy(&mut self, provider: &str) -> Result<()> {
         self.sandbox.succeed(&["destroy", "--yes", "--skip-preview"])?;
         let left = self.cloud.all_resources()?;
@@ -142,6 +142,7 @@ impl<'a> Interop<'a> {
         self.sandbox.use_plugin(env!("CARGO_PKG_VERSION"), &built("pulumi-resource-aws-native")?)
     }
 
+    /// Runs `up`. If `label` starts with "this provider", also checks that the state has no plaintext secret.
     fn up(&mut self, label: &str) -> Result<()> {
         self.sandbox.up().context(label.to_owned())?;
         if label.starts_with("this provider") {
@@ -152,7 +153,7 @@ impl<'a> Interop<'a> {
         Ok(())
     }
 
-    /// Checks that preview, refresh and another preview find no changes.
+    /// Checks that preview, refresh and another preview find no changes. `provider` only labels the output.
     fn ensure_no_changes(&mut self, provider: &str) -> Result<()> {
         let plan = self.sandbox.preview()?;
         ensure!(plan.is_empty(), "{provider}: unexpected plan: {plan:#?}");
@@ -204,7 +205,7 @@ fn pretty(json: &Json) -> Result<String> {
     Ok(format!("{}\n", serde_json::to_string_pretty(json)?))
 }
 
-/// Removes timestamps and source positions.
+/// Removes each resource's timestamps, source position and stack trace.
 fn strip_volatile_fields(state: &mut Json) {
     let Some(resources) = state["deployment"]["resources"].as_array_mut() else { return };
     for field in ["created", "modified", "sourcePosition", "stackTrace"] {

@@ -1,4 +1,4 @@
-//! The table that `make bench` prints.
+//! The tables of single metrics that `make bench` prints.
 
 /// One measurement.
 #[derive(Debug, Clone)]

@@ -4,7 +4,7 @@ use protocol::codec::{Assets, DecodeOptions, EncodeOptions, decode, decode_value
 
 use super::{feature, size};
 
-/// Decodes the bytes with several option sets. Panics if a decoded struct does not round-trip.
+/// Decodes the bytes with several option sets. Panics if a decoded struct does not round-trip under `KEEP`.
 pub fn run(data: &[u8]) -> u64 {
     let option_sets = [
         DecodeOptions::PLAIN,

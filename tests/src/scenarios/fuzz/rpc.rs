@@ -70,7 +70,8 @@ pub fn run(data: &[u8]) -> u64 {
 
 const METHODS: u8 = 15;
 
-/// Sends a request and returns the response's size bucket, or `None` if the bytes do not decode.
+/// Sends a request, or returns `None` if the bytes do not decode. The result is the response's size bucket for a Check
+/// or Diff built from JSON, and otherwise 0.
 async fn send(provider: &Provider, method: u8, message: &[u8]) -> Option<Result<u32, Status>> {
     fn read<M: Message + Default>(message: &[u8]) -> Option<Request<M>> {
         M::decode(message).ok().map(Request::new)
@@ -96,7 +97,7 @@ async fn send(provider: &Provider, method: u8, message: &[u8]) -> Option<Result<
             provider.diff(Request::new(DiffInputs::of(message)?.diff())).await.map(|response| paths(response.get_ref()))
         }
         14 => provider.update(Request::new(DiffInputs::of(message)?.update())).await.map(|_| 0),
-        // Configure fails, because it is invalid or comes second.
+        // The provider is already configured, so Configure fails unless it repeats the same settings.
         _ => provider.configure(read(message)?).await.map(|_| 0),
     })
 }

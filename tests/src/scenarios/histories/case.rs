@@ -53,7 +53,7 @@ impl<'a> Case<'a> {
         steps.iter().filter_map(|step| if let Step::Run(command, _) = step { Some(command) } else { None })
     }
 
-    /// Applies the events up to the next command, or up to the end.
+    /// Applies the events up to the next command or the end. Takes that command's step too, and sets `selection`.
     pub(super) fn advance(&mut self, ledger: &mut Ledger, cloud: &Cloud, pulumi: &Pulumi<'_>) -> Result<()> {
         while let Some(step) = self.history.steps.get(self.position) {
             self.position += 1;
@@ -93,7 +93,7 @@ impl<'a> Case<'a> {
         Ok(())
     }
 
-    /// Adds the resource to the arguments of a command.
+    /// Adds the resource to the arguments of a command, and records a planned import in the ledger and the oracle.
     pub(super) fn prepare(&mut self, command: &Command, ledger: &mut Ledger, scope: &mut Scope) {
         let (kind, name) = (self.subject.kind, self.subject.name());
         let is_included = self.selection != Selection::Skipped;

@@ -1,7 +1,7 @@
 //! Draws random histories.
 //!
 //! The histories of a stack share their commands. Each stack and each history uses only a random subset of the commands
-//! and events, because a fault often needs a long stretch without, for example, a refresh.
+//! and events, because a bug often needs a long stretch without, for example, a refresh.
 
 use super::history::{Action, Command, Event, Fault, Flag, History, Selection, Setting, Step, Verb};
 use super::kind::{Field, Kind, MAX_VALUE, Values};
@@ -107,7 +107,7 @@ fn history(random: &mut Random, rounds: &[Round]) -> History {
     let (mut is_declared, mut was_faulty, mut skipped) = (true, false, 0);
     for (index, round) in rounds.iter().enumerate() {
         let Round { command, is_targeted, .. } = round;
-        // Most faults show in the command after trouble, and the worst trouble is an interrupted create.
+        // Most bugs show in the command after trouble, and the worst trouble is an interrupted create.
         let boost = if index > 0 && rounds[index - 1].command.is_interrupted() || was_faulty { 20 } else { 0 };
         let is_before_interruption = rounds.get(index + 1).is_some_and(|next| next.command.is_interrupted());
         if chance(
@@ -182,7 +182,7 @@ struct Writer {
     kind: Kind,
     steps: Vec<Step>,
     values: Values,
-    /// Values that the program or the cloud had before. Edits prefer them, to revert a change or to accept drift.
+    /// The program's earlier values, and drifted values. Some edits reuse them, to revert a change or to accept drift.
     earlier: Vec<(Field, u8)>,
 }
 

@@ -54,7 +54,10 @@ words! {
 }
 
 words! {
-    /// What happens to the resource's first request in the next command.
+    /// What happens to the resource's first matching request in the next command.
+    ///
+    /// Not every fault affects every kind. For a custom resource, the last three all take effect and withhold the
+    /// response.
     Fault {
         /// The handler fails without an effect.
         Fail = "fail",
@@ -69,7 +72,7 @@ words! {
         /// The handler succeeds without applying the field.
         IgnoreNumber = "ignore-number",
         IgnoreText = "ignore-text",
-        /// The first read after the request shows the resource as it was before.
+        /// The first read after a create or update shows the resource as it was before.
         StaleRead = "stale-read",
         /// The first read of a resource that the state does not list is denied.
         DenyRead = "deny-read",
@@ -133,7 +136,7 @@ words! {
         Declare = "declare",
         /// Someone deletes the resource in AWS.
         Vanish = "vanish",
-        /// Someone creates a resource with the program's name.
+        /// Someone creates a resource of this kind, with the program's `key` if the kind has one.
         Foreign = "foreign",
         /// The Pulumi home forgets the resource.
         NewHome = "new-home",

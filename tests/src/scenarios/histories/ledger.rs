@@ -1,4 +1,4 @@
-//! The truth about one history's resources in the cloud: who made each, what it holds, and who changed it last.
+//! The truth about one history's resources in the cloud: who owns each, what it holds, and the writes to it.
 
 use std::collections::BTreeSet;
 use std::mem::take;
@@ -20,7 +20,8 @@ pub(super) struct Object {
     pub(super) exists: bool,
     /// Someone else made it, and the user has not imported it.
     pub(super) is_foreign: bool,
-    /// The fields whose value only a refresh can reveal to the provider, or that it has reported to the user.
+    /// The fields that may differ from the program: only a refresh can reveal their value to the provider, it has
+    /// reported them to the user, or `ignoreChanges` covered them.
     pub(super) excused: BTreeSet<Field>,
     /// Values of fields that no read has shown since the create, and whose write warned of them. AWS never returns some
     /// applied values, so a provider cannot call these a difference.
@@ -32,7 +33,7 @@ pub(super) struct Object {
     pub(super) tokens: Vec<String>,
     /// Only the journal can know of it, because its create was killed or not answered.
     pub(super) is_unconfirmed: bool,
-    /// A message has named it since the state last listed it, or nothing could have.
+    /// A message has named it since the state last listed it, nothing could have, or the user tried to import it.
     pub(super) is_accounted_for: bool,
     /// Its create failed, and no run has dealt with that yet.
     pub(super) has_failed: bool,
@@ -56,7 +57,7 @@ pub(super) struct Write {
 pub(super) struct Ledger {
     pub(super) subject: Subject,
     pub(super) objects: Vec<Object>,
-    /// The ids in the state before the current command.
+    /// The ids in the state when it was last observed.
     pub(super) listed: Vec<String>,
     pub(super) armed: Option<(Fault, Option<Action>)>,
     pub(super) fired: Option<Fault>,
@@ -198,6 +199,7 @@ impl Ledger {
     }
 
     /// The resource outside the state that a user with this program would import: preferably their own.
+    /// `None` for a custom kind, or while the state lists a resource of this history.
     pub(super) fn importable(&self, program: &Values) -> Option<&Object> {
         let fits = |object: &&Object| {
             object.exists && !object.is_unreadable && object.values.get(&Field::Key) == program.get(&Field::Key)

@@ -34,7 +34,7 @@ pub(super) struct Seen {
     pub(super) operations: Vec<String>,
     /// Whether the engine has finished the resource's registration without an error.
     pub(super) has_succeeded: bool,
-    /// The ids whose delete step succeeded.
+    /// The engine ids whose delete step succeeded.
     pub(super) deleted: Vec<String>,
     /// Its warnings and errors.
     pub(super) messages: String,
@@ -44,7 +44,7 @@ pub(super) struct Seen {
 
 pub(super) struct Observation {
     pub(super) has_succeeded: bool,
-    /// By position in the stack.
+    /// By position in the stack. Everything that belongs to no history is under `usize::MAX`.
     pub(super) resources: BTreeMap<usize, Seen>,
     /// Every line of a message that stays on the screen.
     pub(super) messages: Vec<String>,

@@ -55,6 +55,7 @@ impl Turn<'_> {
         self.seen.entries.iter().find(|entry| entry.is_current())
     }
 
+    /// A command that the Go provider runs counts as a refresh too.
     fn refreshes(&self) -> bool {
         let command = self.command;
         self.is_included && (command.verb == Verb::Refresh || command.has(Flag::Refresh) || command.has(Flag::Peer))

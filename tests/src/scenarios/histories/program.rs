@@ -18,7 +18,7 @@ pub(super) struct Program {
     pub(super) is_declared: bool,
     pub(super) values: Values,
     pub(super) settings: BTreeSet<Setting>,
-    /// The fields that the program has ever had.
+    /// The fields that a `set` has ever given a value, or that `ignoreChanges` has ever covered.
     pub(super) written: BTreeSet<Field>,
 }
 

@@ -24,7 +24,7 @@ const TICK: Duration = Duration::from_millis(20);
 const QUIET: Duration = Duration::from_millis(200);
 /// A command that has been idle for this long with a stalled request is ready to be interrupted.
 const IDLE: Duration = Duration::from_secs(2);
-/// Requests stay stalled for this long after Ctrl-C.
+/// Requests stay stalled for up to this long after Ctrl-C.
 const STALL_AFTER_INTERRUPT: Duration = Duration::from_millis(1500);
 /// A command that has been idle for this long hangs.
 const HANG: Duration = Duration::from_secs(120);
@@ -126,13 +126,13 @@ impl<'a> Pulumi<'a> {
             if last != (printed, world.activity) {
                 (last, since) = ((printed, world.activity), Instant::now());
             }
-            let is_waiting = |resource: &RegisterResourceRequest| {
+            let is_stalled_or_done = |resource: &RegisterResourceRequest| {
                 let is_stalled = Subject::index_in(&resource.name).is_some_and(|index| world.ledgers[index].is_stalled);
                 is_stalled || program.results.contains_key(&resource.name)
             };
             let is_idle = since.elapsed() > IDLE && world.ledgers.iter().any(|ledger| ledger.is_stalled);
             if verb.is_some() && is_idle
-                || verb == Some(Verb::Up) && printed > 0 && program.resources.iter().all(is_waiting)
+                || verb == Some(Verb::Up) && printed > 0 && program.resources.iter().all(is_stalled_or_done)
             {
                 return Ok(true);
             }

@@ -49,7 +49,7 @@ impl Report {
         self.results.get(position).map(|(_, outcome)| outcome.transcript.join("\n")).unwrap_or_default()
     }
 
-    /// The history at `position`, without the steps after its failure.
+    /// The history at `position`, without the steps after its failure, or its shrunk version if there is one.
     #[must_use]
     pub fn history(&self, position: usize) -> Option<History> {
         let (history, outcome) = self.results.get(position)?;

@@ -1,4 +1,4 @@
-//! Shortens failing histories. The candidates of all histories run together, so a round costs about one stack.
+//! Shortens failing histories. The candidates of all histories run together, in as few stacks as possible.
 
 use anyhow::Result;
 
@@ -96,7 +96,8 @@ fn changed(history: &History, changes: &[Change]) -> History {
     History { kind: history.kind, steps: steps.into_iter().flatten().collect() }
 }
 
-/// The command without its optional flags or, if it has none, without its `--replace` or `--target`.
+/// The command without `--refresh`, `--run-program` and `(program-fails)` or, if it has none of them, without its
+/// `--replace` or `--target`.
 fn simplified(step: &Step) -> Option<Step> {
     let Step::Run(command, selection) = step else { return None };
     let mut flags = command.flags.clone();

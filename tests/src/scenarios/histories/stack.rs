@@ -72,7 +72,7 @@ impl<'a> Stack<'a> {
         self.cases.iter_mut().filter(|case| !case.is_retired)
     }
 
-    /// Runs a command for the selected histories and checks all of them.
+    /// Runs a command for the selected histories, and checks the skipped ones too.
     fn execute(&mut self, command: &Command) -> Result<()> {
         self.retire()?;
         let is_targeted = self.active().any(|case| case.selection == Selection::Skipped);
@@ -112,7 +112,7 @@ impl<'a> Stack<'a> {
         if names.is_empty() { Ok(()) } else { self.pulumi.forget_in_state(&names) }
     }
 
-    /// Runs `up --refresh` and follows the advice in its errors, until the cloud satisfies every program.
+    /// Runs `up --refresh` and follows the advice in its errors, until each history has recovered or failed.
     fn recover(&mut self) -> Result<()> {
         let command = Command::new(Verb::Up, &[Flag::Refresh, Flag::ContinueOnError]);
         let mut attempts = vec![0; self.cases.len()];

@@ -34,8 +34,8 @@ const KILLS_PER_COLLISION: usize = 4;
 ///
 /// # Errors
 ///
-/// Fails if the harness fails, a foreign resource is touched, or a stack cannot recover. Lost resources are counted in
-/// the tally instead.
+/// Fails if the harness fails, a foreign resource is touched, or a stack cannot recover. Untracked resources and wrong
+/// state entries are counted in the tally instead, and excuse a rerun that keeps failing.
 pub fn run(count: usize, seed: u64, listener: &mut dyn FnMut(&str)) -> Result<Tally> {
     ensure!(cfg!(target_os = "linux"), "the kill tests require Linux, because they find processes through /proc");
     let mut profile = tempfile::Builder::new().suffix(".yaml").tempfile()?;
@@ -60,7 +60,7 @@ pub fn run(count: usize, seed: u64, listener: &mut dyn FnMut(&str)) -> Result<Ta
     }
     for number in 0..count.div_ceil(KILLS_PER_COLLISION) {
         cloud.reset()?;
-        // A run that collides ends early. A stride of 5 varies both the victim and the moment from run to run.
+        // A run that collides ends early. A stride of 5 varies both the victim and the moment every second run.
         let point = Point::draw(&mut random, Step::Create, calls[Step::Create as usize].div_ceil(2), number / 2 * 5);
         let (graceful, edited) = (number % 2 == 0, number % 3 == 1);
         let case = format!("foreign names, {point:?}, graceful: {graceful}, edited: {edited}");

@@ -111,7 +111,7 @@ impl Request {
     }
 }
 
-/// Types with an explicit name in the program, which must never be duplicated.
+/// Types whose identifier is an explicit name in the program, which must never be duplicated.
 pub const EXPLICITLY_NAMED: [&str; 3] = ["AWS::S3::Bucket", "AWS::DynamoDB::Table", "AWS::SSM::Parameter"];
 
 /// The number of resources in `programs/kills`.

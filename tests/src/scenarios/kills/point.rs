@@ -20,7 +20,7 @@ pub enum Victim {
 pub enum Step {
     /// `up` of a new stack.
     Create,
-    /// `up` after a change of every resource.
+    /// `up` after a change of nearly every resource.
     Update,
     /// `destroy`.
     Delete,

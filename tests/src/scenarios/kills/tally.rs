@@ -10,7 +10,7 @@ use super::point::{Step, Victim};
 pub enum Outcome {
     /// The command finished before the kill point.
     NotReached,
-    /// No request was in progress.
+    /// The state reflected every request of the step that AWS had accepted and that had not failed.
     NothingCutOff,
     /// The interrupted work was completed and saved to the state.
     PickedUp,

@@ -119,7 +119,7 @@ impl World {
             Some(Fault::ThrottleCall) => return Ok(Some(error("ThrottlingException", "Rate exceeded"))),
             _ => {}
         }
-        // AWS repeats the name of a create at once, even if it is someone else's.
+        // AWS returns the requested name as a create's identifier at once, even if it is someone else's.
         let desired = desired(call);
         let name = ledger.subject.kind.name_property().and_then(|property| desired[property].as_str());
         let position = self.requests.len();

@@ -58,7 +58,7 @@ impl World {
     }
 }
 
-/// Handles an event as a well-behaved function does: Create overwrites, and Delete accepts any id.
+/// Handles an event as a well-behaved function does, apart from `fault`: Create overwrites, and Delete accepts any id.
 fn respond(ledger: &mut Ledger, action: Action, fault: Option<Fault>, event: &Json) -> Json {
     let subject = ledger.subject;
     let old_id = event["PhysicalResourceId"].as_str().unwrap_or(CREATE_FAILED);
