@@ -27,7 +27,9 @@ pub(crate) struct Inputs {
 }
 
 impl Inputs {
-    /// Converts declared keys by their type and undeclared keys by their spelling. Reports missing and invalid values.
+    /// Converts values by their declared type, or else by their spelling. Reports missing and invalid values.
+    ///
+    /// With `legacy_values`, the type is ignored for a key that is set under its declared name.
     pub fn from_stack(
         project: &str,
         stack: &BTreeMap<String, RawConfig>,

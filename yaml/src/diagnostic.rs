@@ -1,6 +1,6 @@
 //! Errors and warnings with source locations.
 //!
-//! Messages name the kind of a run-time value, not its content, which may be secret.
+//! Messages must not show the content of a secret, so most name only the kind of a run-time value.
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -27,7 +27,7 @@ pub(crate) struct Span {
 /// The content of one file.
 pub(crate) struct Source {
     id: usize,
-    /// The path relative to the program directory.
+    /// The name in messages, usually the path relative to the program directory.
     pub name: String,
     pub text: String,
     line_starts: Vec<usize>,
@@ -174,7 +174,7 @@ impl Diagnostics {
         self.count(Severity::Error) > 0
     }
 
-    /// Whether further errors are dropped. Callers then skip the search for suggestions, which would be quadratic.
+    /// Whether further errors are dropped. Callers then stop checking or skip suggestions, which would be quadratic.
     pub fn is_full(&self) -> bool {
         self.count(Severity::Error) > MAX_REPORTED
     }

@@ -130,7 +130,7 @@ struct Run<'a> {
     inputs: HashMap<&'a str, Shared>,
     /// The outputs that have been read, by URN and name, so that all uses share them.
     outputs: RefCell<HashMap<(String, String), Shared>>,
-    /// Whether a resource of this body is yet to be created.
+    /// Whether this body has declared or fetched a resource that is yet to be created.
     has_pending: Cell<bool>,
 }
 
@@ -232,7 +232,7 @@ impl<'a> Evaluator<'a> {
                 return Err(missing.help("set it in the component's `properties`, or add a `default`").into());
             }
         };
-        // Like typed stack config, a typed input converts to the type of the property that it is passed to.
+        // Like typed stack config, a typed input of a local component converts to the type of the receiving property.
         let typed = self.ctx.root.is_local
             && matches!(config.ty, ConfigType::Boolean | ConfigType::Integer | ConfigType::Number);
         Ok(value.marked(Marks { secret: config.secret, typed, ..Marks::default() }))

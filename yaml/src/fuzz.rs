@@ -1,4 +1,4 @@
-//! Seeded mutation fuzzing, starting from the golden programs. `FUZZ_SECONDS` and `FUZZ_SEED` extend the search.
+//! Seeded fuzzing with mutated test programs and generated ones. `FUZZ_SECONDS` and `FUZZ_SEED` extend the search.
 
 mod operators;
 mod pcl;

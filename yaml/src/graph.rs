@@ -26,7 +26,7 @@ pub(crate) struct Graph<'a> {
     pub body: &'a Body,
     pub inputs: &'a Inputs,
     names: HashMap<&'a str, usize>,
-    /// For each declaration, those that it waits for, with the location of the first reference.
+    /// For each declaration, those that it waits for, with the location at which to report a cycle.
     pub dependencies: Vec<BTreeMap<usize, Span>>,
     /// All declarations, dependencies first.
     pub order: Vec<usize>,
@@ -39,7 +39,7 @@ impl<'a> Graph<'a> {
         for index in 0..body.declarations.len() {
             graph.declare(index, diagnostics);
         }
-        graph.dependencies = body.declarations.iter().map(|it| graph.references(it, diagnostics)).collect();
+        graph.dependencies = body.declarations.iter().map(|it| graph.direct_dependencies(it, diagnostics)).collect();
         graph.add_implicit_dependencies();
         graph.order = graph.sort(diagnostics);
         graph
@@ -82,7 +82,8 @@ impl<'a> Graph<'a> {
         diagnostics.report(error(*span, format!("the name `{text}` {conflict}")).help(help));
     }
 
-    fn references(&self, declaration: &Declaration, diagnostics: &Diagnostics) -> BTreeMap<usize, Span> {
+    /// Returns the declarations that `declaration` refers to, and the default provider of a resource.
+    fn direct_dependencies(&self, declaration: &Declaration, diagnostics: &Diagnostics) -> BTreeMap<usize, Span> {
         let mut dependencies = BTreeMap::new();
         if self.is_supplied(declaration) {
             return dependencies;
@@ -108,7 +109,8 @@ impl<'a> Graph<'a> {
             .suggest(name.text.trim(), candidates.chain(["pulumi"]))
     }
 
-    /// Makes invokes and local components wait for their default providers, and everything for the check of the CLI version.
+    /// Makes invokes and local components wait for their default providers, and everything for the check of the CLI
+    /// version. Declarations that the provider or the check itself depends on are exempt.
     fn add_implicit_dependencies(&mut self) {
         let body = self.body;
         for provider in body.default_providers.values().map(|provider| provider.declaration) {

@@ -12,7 +12,7 @@
 //! | `marks`, `config` | secrets and dependencies of values; stack configuration |
 //! | `graph`, `check` | name resolution and ordering; type checking |
 //! | `eval` | evaluation against a resource monitor |
-//! | `component_schema`, `pcl` | the schema of a component plugin; translation of PCL for `pulumi convert` and `pulumi import` |
+//! | `component_schema`, `pcl` | schemas of components; translation of PCL for `pulumi convert` and `pulumi import` |
 //! | `project` | programs, package declarations and data files on disk |
 //! | `rpc` | gRPC services and clients |
 //! | `cli` | the command line |

@@ -36,7 +36,7 @@ const ROOT_FIELDS: &[&str] = &[
 ];
 const COMPONENT_FIELDS: &[&str] = &["name", "description", "pulumi", "inputs", "variables", "resources", "outputs"];
 
-/// Parses one file. Fails only if it is not a YAML mapping; other errors go to `diagnostics`.
+/// Parses one file. Fails only if it cannot be read as a YAML mapping; other errors go to `diagnostics`.
 pub(crate) fn parse(source: &Source, diagnostics: &Diagnostics) -> Result<Program> {
     let root = reader::read(source, diagnostics)?;
     Ok(Parser { source, diagnostics, locals: RefCell::default() }.program(root.entries()?))

@@ -13,7 +13,8 @@ use crate::diagnostic::warning;
 use crate::packages::types::Ty;
 
 impl<'a> Checker<'a> {
-    /// Warns about each `key: null` that is written in a free-form part of `properties`, or in a variable used there.
+    /// Warns about `key: null` in a free-form part of `properties`, or in a variable used there. Objects with computed
+    /// keys are not searched.
     pub(super) fn warn_about_dropped_nulls(&self, properties: &Expr, ty: Ty) {
         let mut visited = self.searched_for_nulls.borrow_mut();
         let mut pending = vec![(self.type_of(properties), ty)];

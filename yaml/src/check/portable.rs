@@ -1,4 +1,5 @@
-//! Finds expressions in places where the reference host accepts only some. The parser records all other extensions.
+//! Finds expressions in places where the reference host accepts only some.
+//! Other extensions are recorded while the program is loaded and type-checked.
 
 use std::collections::HashSet;
 

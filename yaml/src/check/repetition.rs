@@ -8,7 +8,7 @@ use crate::ast::{Expr, ExprKind, OptionName, Repetition};
 use crate::diagnostic::Severity;
 use crate::packages::types::Ty;
 
-/// The levels of lists and objects that are checked around the resources in `dependsOn`.
+/// The levels of lists and objects that are checked around the resources in `dependsOn` and `replaceWith`.
 const CHECKED_LEVELS: usize = 4;
 
 impl<'a> Checker<'a> {

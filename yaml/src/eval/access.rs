@@ -70,6 +70,7 @@ impl Evaluator<'_> {
     }
 
     /// Returns an item or property of an unmarked value, or `None` if it has no such key.
+    /// A null output of a resource counts as missing.
     async fn child(&self, parent: &Shared, step: &Step, marks: &mut Marks) -> Outcome<Option<Shared>> {
         let message = match (parent.kind(), &step.accessor) {
             (Kind::Leaf(Value::Unknown(_)), _) => return Ok(Some(parent.clone())),

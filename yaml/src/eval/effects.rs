@@ -66,7 +66,7 @@ pub(crate) struct FilePath<'a> {
 #[derive(Clone, Default)]
 pub(crate) struct Route {
     pub token: String,
-    /// `URN::ID`, or `None` for the engine's default provider.
+    /// `URN::ID`, or `None` to let the engine choose.
     pub provider: Option<String>,
     pub package_ref: Option<String>,
     pub pin: Pin,
@@ -109,7 +109,8 @@ pub(crate) struct Options {
     pub protect: Option<bool>,
     /// The package and reference of `provider` or the default provider. It handles the resource itself.
     pub provider: Option<(String, String)>,
-    /// Provider references by package, including inherited ones. They handle the children.
+    /// Provider references by package, including inherited ones. They handle the children, and the resource itself if
+    /// `provider` does not.
     pub providers: BTreeMap<String, String>,
     pub replace_on_changes: Vec<String>,
     pub replace_with: Vec<String>,
@@ -139,7 +140,7 @@ pub(crate) struct Alias {
 
 pub(crate) struct ResourceResponse {
     pub urn: String,
-    /// Empty if the resource has no ID or it is unknown.
+    /// Empty if the resource has no ID. An unknown ID is empty or the unknown sentinel.
     pub id: String,
     pub outputs: Map,
     /// The engine skipped the step.

@@ -1,4 +1,5 @@
 //! Values as text and JSON. The output matches the reference host's, because a different string is a diff.
+//! The exception is the exponent notation of interpolated numbers, which matches only with `legacy_values`.
 
 use std::ops::Range;
 

@@ -15,9 +15,9 @@ use crate::packages::types::{ObjectType, Ty};
 /// How the dependencies of a value are sent.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Tracking {
-    /// Per top-level property, for custom resources and stack outputs.
+    /// Per top-level property, as for custom resources, local components and stack outputs.
     PerProperty,
-    /// Also inside the value, for components. A resource reference is then not a dependency.
+    /// Also inside the value, for remote components and methods. A resource reference is then not a dependency.
     PerValue,
 }
 
@@ -76,7 +76,7 @@ impl Evaluator<'_> {
         Ok(properties.into_iter().map(|(key, value)| (key, marks.clone().apply(value))).collect())
     }
 
-    /// Converts scalars to the schema's types, at every depth.
+    /// Converts scalars, including nested ones, to the schema's types. Values of a union type are not converted.
     ///
     /// Schema defaults are not added: the reference host omits them, so they would be a diff after switching hosts.
     pub(super) fn conform_object(&self, fields: &mut Map, ty: &ObjectType) {

@@ -36,7 +36,7 @@ impl Evaluator<'_> {
         Ok(marks.apply(select_result(invoke, function.result.as_ref(), response)?))
     }
 
-    /// Whether the configuration of an explicit provider can be unknown. That of a default provider never is.
+    /// Whether the configuration of an explicit provider can be unknown. That of the engine's default one never is.
     fn may_be_unconfigured(&self, provider: &str, invoke: &Invoke) -> bool {
         let Ok(provider) = ProviderReference::parse(provider) else { return false };
         let has_unknown_inputs = match self.stored(provider.urn.as_str()) {

@@ -1,7 +1,7 @@
 //! Iteration over lists, objects and counts.
 //!
-//! The marks of the collection, the filter and the keys apply to the whole result, because they decide its shape.
-//! Each item keeps its own.
+//! The marks of the collection, the filter and the keys apply to the whole result of a comprehension, because they
+//! decide its shape. Each item keeps its own.
 
 use std::collections::BTreeMap;
 
@@ -128,7 +128,7 @@ impl<'a> Evaluator<'a> {
     }
 }
 
-/// Returns the keys and items of an unmarked collection, which are none if it is unknown.
+/// Returns the keys and items of an unmarked collection: empty if it is unknown, `None` if it is not a collection.
 fn pairs(collection: &Shared) -> Option<Vec<(Value, &Shared)>> {
     Some(match collection.kind() {
         Kind::Leaf(Value::Unknown(_)) => Vec::new(),

@@ -115,7 +115,7 @@ impl Evaluator<'_> {
 
     /// Returns the value of `expr`, or `None` if it fails, and the marks of everything that it evaluated.
     ///
-    /// They are unknown if it succeeds with an unknown part, because that part may fail once it is known.
+    /// They are unknown if it succeeds with an unknown subexpression, because it may fail once that is known.
     async fn attempt(&self, expr: &Expr) -> Outcome<(Option<Shared>, Marks)> {
         let reads = Rc::default();
         let mut inner = self.clone();

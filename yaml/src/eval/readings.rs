@@ -27,12 +27,12 @@ pub(super) fn share_inputs(inputs: &Inputs) -> HashMap<&str, Shared> {
 }
 
 impl Shared {
-    /// Returns the reading of an unmarked value that is not text, if it has two.
+    /// Returns the non-text reading of an unmarked value that has two, and any other value unchanged.
     pub(super) fn structured(&self) -> &Self {
         self.other_reading().filter(|_| self.is_string()).map_or(self, |other| &other.value)
     }
 
-    /// Returns the reading of an unmarked value that is text, if it has two.
+    /// Returns the text reading of an unmarked value that has two, and any other value unchanged.
     pub(super) fn textual(&self) -> &Self {
         self.other_reading().filter(|_| !self.is_string()).map_or(self, |other| &other.value)
     }

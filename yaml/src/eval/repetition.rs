@@ -105,9 +105,9 @@ impl<'a> Evaluator<'a> {
                 collection = Value::Number(u8::from(exists).into()).into();
             }
         }
-        let mut filter_marks = Marks::default();
-        let iterations = self.iterate_over(header, collection.marked(marks.clone()), &mut filter_marks).await?;
-        if filter_marks.unknown {
+        let mut header_marks = Marks::default();
+        let iterations = self.iterate_over(header, collection.marked(marks.clone()), &mut header_marks).await?;
+        if header_marks.unknown {
             return Ok(None);
         }
         let mut keys = HashSet::new();

@@ -138,8 +138,8 @@ impl Evaluator<'_> {
 
     /// The reference host gives the reference to a component an empty ID. Pulumi's SDKs, and this host, give it none.
     fn warn_about_component_inputs(&self, resource: &Resource, inputs: &Map) {
-        let is_portable = self.ctx.components.is_empty() && resource.repetition.is_none();
-        let Some(properties) = resource.properties.as_ref().filter(|_| is_portable) else { return };
+        let may_be_portable = self.ctx.components.is_empty() && resource.repetition.is_none();
+        let Some(properties) = resource.properties.as_ref().filter(|_| may_be_portable) else { return };
         let is_component = |part: &Value| matches!(part, Value::Reference(reference) if reference.id.is_none());
         for (key, _) in inputs.iter().filter(|(_, value)| value.any(&is_component)) {
             let field = if let ExprKind::Object(object) = &properties.kind { object.fields.get(key) } else { None };

@@ -1,6 +1,6 @@
 //! The lexical context of an expression: local variables, and the enclosing loop and attempt.
 //!
-//! A scope is immutable and belongs to a clone of the evaluator, so iterations can run concurrently.
+//! Each iteration has its own scope in a clone of the evaluator, so iterations can run concurrently.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -11,9 +11,9 @@ use super::shared::Shared;
 #[derive(Clone, Default)]
 pub(super) struct Scope {
     locals: Option<Rc<Local>>,
-    /// The values that the innermost `try` or `can` has evaluated so far.
+    /// The values with marks or unknowns that the innermost `try` or `can` has evaluated so far.
     pub attempt: Option<Rc<RefCell<Vec<Shared>>>>,
-    /// The iterations of the outermost comprehension and of all those inside it.
+    /// The number of iterations of the outermost comprehension and of all those inside it.
     pub iterations: Option<Rc<Cell<usize>>>,
 }
 

@@ -24,11 +24,11 @@ struct Node {
 
 #[derive(Clone)]
 pub(super) enum Kind {
-    /// A scalar, asset, archive, resource or unknown.
+    /// A scalar, binary data, asset, archive, resource or unknown.
     Leaf(Value),
     List(Vec<Shared>),
     Object(BTreeMap<String, Shared>),
-    /// A secret or an output. The inner value is not marked itself, but its parts can be.
+    /// A secret or typed value, such as an output. The inner value is not marked itself, but its parts can be.
     Marked(Box<Marks>, Shared),
 }
 

@@ -10,7 +10,7 @@ use crate::project::convert::generate_fragment;
 
 #[test]
 fn mutated_pcl_gives_a_readable_program_or_a_located_error() {
-    // Single declarations, because a mutation anywhere in a long file is usually a syntax error.
+    // Also single declarations, because a mutation anywhere in a long file is usually a syntax error.
     let files = first_files("tests/pcl");
     let mut corpus = files.clone();
     corpus.extend(files.iter().flat_map(|file| file.split_inclusive("\n}\n")).map(str::to_owned));

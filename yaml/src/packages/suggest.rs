@@ -18,7 +18,7 @@ pub(super) fn alternatives<'s>(
     related
 }
 
-/// Returns the tokens of the module whose names have all words of the written name, such as `iam:RolePolicy` for
+/// Returns a few tokens of the module whose names have all words of the written name, such as `iam:RolePolicy` for
 /// `iam:Policy`. If there are none, returns those with the most of its words and no others: `RecordSet` for
 /// `RecordSetGroup`.
 fn related<'s>(written: &str, tokens: impl Iterator<Item = &'s str>) -> Vec<&'s str> {
