@@ -16,6 +16,9 @@ pub(crate) struct Plan {
     /// Descriptions by resource name and URN, so that the order does not depend on the engine's scheduling.
     changes: BTreeMap<(String, String), String>,
     counts: BTreeMap<String, usize>,
+    /// The `delete-replaced` steps of a resource minus its `replace` steps, by name, type and URN. A surplus deletes what
+    /// an interrupted replacement left behind.
+    leftovers: BTreeMap<[String; 3], isize>,
     outputs: Vec<String>,
     warnings: BTreeSet<String>,
     targets: Targets,
@@ -42,6 +45,10 @@ impl Plan {
             return;
         }
         *self.counts.entry(step.op.clone()).or_default() += 1;
+        if matches!(step.op.as_str(), "delete-replaced" | "replace") {
+            let key = [step.name(), &step.token, &step.urn].map(str::to_owned);
+            *self.leftovers.entry(key).or_default() += if step.op == "replace" { -1 } else { 1 };
+        }
         let Some((operation, symbol)) = OPERATIONS.iter().find(|(operation, _)| *operation == step.op) else { return };
         let mut text = format!("{symbol:>2} {operation} {} ({})", step.name(), step.token);
         if step.op == "replace" {
@@ -54,14 +61,21 @@ impl Plan {
 
 impl fmt::Display for Plan {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let count = |operation| self.counts.get(operation).unwrap_or(&0);
-        if self.changes.is_empty() && self.outputs.is_empty() {
+        let mut leftovers = Vec::new();
+        for ([name, token, _], surplus) in &self.leftovers {
+            let text = format!(" - delete {name} ({token}), the old resource of an earlier replacement");
+            leftovers.extend((0..*surplus).map(|_| text.clone()));
+        }
+        let count = |operation| {
+            self.counts.get(operation).unwrap_or(&0) + if operation == "delete" { leftovers.len() } else { 0 }
+        };
+        if self.changes.is_empty() && leftovers.is_empty() && self.outputs.is_empty() {
             write!(f, "No changes: {} unchanged.", count("same"))?;
         } else {
             let counts = OPERATIONS.map(|(operation, _)| format!("{} to {operation}", count(operation)));
             writeln!(f, "Plan: {}, {} unchanged.", counts.join(", "), count("same"))?;
         }
-        self.changes.values().chain(&self.outputs).try_for_each(|change| write!(f, "\n{change}"))?;
+        self.changes.values().chain(&leftovers).chain(&self.outputs).try_for_each(|change| write!(f, "\n{change}"))?;
         self.targets.message().iter().try_for_each(|skipped| write!(f, "\n{skipped}"))?;
         self.warnings.iter().try_for_each(|warning| write!(f, "\nwarning: {warning}"))
     }

@@ -2,6 +2,7 @@
 
 mod backends;
 mod compiler;
+mod plan;
 mod progress;
 mod recovery;
 mod store;
