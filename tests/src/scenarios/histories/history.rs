@@ -274,7 +274,7 @@ fn step(kind: Kind, words: &[&str]) -> Result<Step> {
             Step::Run(Command::new(Verb::parse(verb)?, &flags), selection)
         }
         [event] => Step::Event(Event::parse(event)?),
-        _ => bail!("{:?} is no event or command; docs/dev/testing.md lists them", words.join(" ")),
+        _ => bail!("{:?} is no event or command; tests/src/scenarios/histories/history.rs lists them", words.join(" ")),
     })
 }
 
