@@ -37,8 +37,8 @@ pub struct Options<'a> {
 /// Prints the API changes between a baseline and the current inputs.
 pub fn report(workspace: &Workspace, console: &Console, input: &InputArgs, options: &Options<'_>) -> Result<Outcome> {
     let committed = workspace.inventory();
-    let is_against_accepted = options.against.is_none() && !input.without_lock;
-    let accepted = if is_against_accepted {
+    let uses_verified_inventory = options.against.is_none() && !input.without_lock;
+    let accepted = if uses_verified_inventory {
         Accepted::load_verified(workspace, input)?
     } else {
         Accepted::load(workspace, input)?
@@ -46,7 +46,7 @@ pub fn report(workspace: &Workspace, console: &Console, input: &InputArgs, optio
     // Read the baseline first so that a wrong path fails quickly.
     let path = options.against.unwrap_or(&committed);
     let (base, before) = match &accepted.inventory {
-        Some(inventory) if is_against_accepted && !inventory.resources.is_empty() => {
+        Some(inventory) if uses_verified_inventory && !inventory.resources.is_empty() => {
             (Base::Inventory, inventory.clone())
         }
         _ => read_base(path)?,

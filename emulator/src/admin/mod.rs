@@ -206,7 +206,7 @@ impl Admin {
         self.core.metrics.render(&gauges, &counters)
     }
 
-    /// Subscribes to all future changes.
+    /// Subscribes to future changes; [`Change`] says which are published.
     pub fn subscribe(&self) -> Subscription {
         self.core.bus.subscribe()
     }

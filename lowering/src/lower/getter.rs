@@ -25,7 +25,7 @@ pub enum NoGetter {
     NothingToReturn,
 }
 
-/// SDK names of the identifier's parts, in order.
+/// Names of the getter's inputs, in identifier order. `Id` is `id` here, not `awsId`.
 pub(crate) fn identifier_names(schema: &ResourceSchema) -> Vec<String> {
     schema.primary_identifier.iter().map(|path| to_sdk(path.stripped())).collect()
 }

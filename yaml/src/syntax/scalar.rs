@@ -1,6 +1,6 @@
 //! The types of unquoted scalars.
 //!
-//! The rules are those of the reference host's YAML library: YAML 1.2, plus the octal numbers and digit
+//! The rules are those of the reference host's YAML library: YAML 1.2, plus the octal and binary numbers and digit
 //! separators of YAML 1.1. Dates, `yes` and `no` are strings.
 
 use super::NodeKind;

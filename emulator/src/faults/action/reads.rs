@@ -12,7 +12,7 @@ pub struct Lag {
     /// The emulator time after SUCCESS during which reads miss the resource.
     #[serde(rename = "for")]
     pub lasting: Span,
-    /// The number of reads that miss the resource, regardless of time.
+    /// The minimum number of reads that miss the resource, even after `for` has passed.
     pub reads: u32,
     /// The emulator time after SUCCESS during which lists omit the resource.
     pub list_for: Span,

@@ -96,7 +96,7 @@ impl TypeBuilder<'_> {
         }
     }
 
-    /// Records that the current node became a named type.
+    /// Records that the current step registered a named type.
     pub(crate) fn trace_registered(&mut self, token: &Token) {
         let Some(trace) = &mut self.trace else { return };
         let Some((index, step)) = trace.current() else { return };

@@ -240,7 +240,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn nothing_is_captured_outside_a_scope() {
+    async fn calls_succeed_outside_a_scope() {
         record_message("info", "not captured");
         assert!(Tapped(FixedApi).get("A::B::C", "i").await.is_ok());
     }
