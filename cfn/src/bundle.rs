@@ -307,7 +307,7 @@ mod tests {
     }
 
     #[test]
-    fn corrupt_bundle_is_an_error() {
+    fn truncation_is_an_error_and_corruption_does_not_panic() {
         let schemas = sample(3);
         let bytes = pack(&schemas);
         for end in 0..bytes.len() {

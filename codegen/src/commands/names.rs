@@ -1,4 +1,4 @@
-//! Reads and writes `cf-schemas/names.lock`.
+//! Reads and renders `cf-schemas/names.lock`.
 
 use std::path::Path;
 

@@ -42,7 +42,7 @@ pub struct Run {
     pub accepted_inventory: Option<Inventory>,
     /// The patched schemas, by type name.
     documents: BTreeMap<String, Document>,
-    /// The overlays that were applied.
+    /// The loaded overlays, except those whose patch failed.
     pub overlays: Overlays,
     pub failed_overlays: usize,
 }
@@ -270,7 +270,8 @@ impl Run {
         Ok(files?)
     }
 
-    /// Returns the version-controlled files that every run maintains. Their paths must be allowed in [`super::swap`].
+    /// Returns the version-controlled files that are maintained even without `accept`. Their paths must be allowed in
+    /// [`super::swap`].
     pub fn committed(&self, workspace: &Workspace) -> Result<Vec<OutputFile>> {
         let mut files = Vec::from_iter(manifest::manifest(workspace, &self.output.resources)?);
         files.extend(unsupported_types::table(workspace, &self.output.skips)?);

@@ -24,11 +24,11 @@ struct SkipEntry<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     file: Option<&'a str>,
     reason: String,
-    /// Whether the schema is defective, as opposed to unsupported by Cloud Control.
+    /// Whether the schema is defective, as opposed to unlisted or unsupported by Cloud Control.
     defect: bool,
 }
 
-/// Renders `report/*`: JSON files and a Markdown summary.
+/// Renders the generator report: JSON files and a Markdown summary in `report/`.
 ///
 /// # Errors
 ///
