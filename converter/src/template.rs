@@ -34,7 +34,7 @@ pub(crate) struct Template {
     pub file: String,
     pub description: Option<String>,
     pub parameters: Vec<Parameter>,
-    /// Objects with two levels of keys. A value may use pseudo parameters and lookups, but no declaration.
+    /// Objects with two levels of keys. A value may use pseudo parameters and some functions, but no declaration.
     pub mappings: Vec<(String, Expr)>,
     /// Each follows those that it uses.
     pub conditions: Vec<(String, Condition)>,
@@ -105,7 +105,7 @@ impl Resource {
         self.properties.iter().find(|(key, _)| key == name).map(|(_, value)| value)
     }
 
-    /// Returns the names of the resources in `DependsOn` and in the properties, with repetitions.
+    /// Returns the names of the resources in `for_each`, the properties and `DependsOn`, with repetitions.
     pub fn dependencies(&self) -> Vec<&str> {
         let values = self.for_each.iter().chain(self.properties.iter().map(|(_, value)| value));
         values.flat_map(Expr::resources).chain(self.depends_on.iter().map(String::as_str)).collect()

@@ -25,7 +25,7 @@ impl Mark {
     }
 }
 
-/// Finds a property of the nested type `owner`, or else of the resource.
+/// Finds a property of the nested type `owner`, or of the resource if `owner` is `None`.
 pub(super) fn spec<'o>(
     output: &'o Output,
     owner: Option<&str>,

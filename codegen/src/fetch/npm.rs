@@ -151,7 +151,7 @@ fn manifest(tar: &[u8]) -> Option<Manifest> {
     serde_json::from_slice(tar_entry(tar, "package/package.json")?).ok()
 }
 
-/// Decompresses the cached archive if its integrity, name and version all match the pin.
+/// Decompresses the cached archive, unless its integrity, name or version differs from the pin.
 fn read_cached(package: &NpmPackage, path: &Path) -> Result<Option<Vec<u8>>, FetchError> {
     let Ok(archive) = fs::read(path) else { return Ok(None) };
     if integrity(&archive) != package.integrity {

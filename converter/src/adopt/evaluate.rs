@@ -1,7 +1,7 @@
 //! Computes the values that CloudFormation gave the expressions of a running stack.
 //!
-//! A value that cannot be read back, such as a `NoEcho` parameter or a dynamic reference, is unknown. Secrets and unknowns
-//! spread to every value that is computed from them.
+//! A value that cannot be read back, such as a `NoEcho` parameter or a dynamic reference, is unknown. Secrets and
+//! unknowns spread to the values that are computed from them, but a secret in a condition does not mark its branches.
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
@@ -193,7 +193,8 @@ pub(super) fn json_text(value: &Value) -> Option<Value> {
     (!value.contains_unknown()).then(|| plain_json(value).to_string().into())
 }
 
-/// Applies a function to its operand. The result is unknown if the function has none, and secret if the operand is.
+/// Applies a function to its operand. The result is unknown if the function has none, and secret if the operand
+/// contains a secret.
 pub(super) fn apply(operand: &Value, function: impl FnOnce(&Value) -> Option<Value>) -> Value {
     let result = function(operand.unsecret()).unwrap_or(UNKNOWN);
     if operand.contains_secret() { Value::secret(result) } else { result }
@@ -216,7 +217,7 @@ fn parameter(parameter: &Parameter, deployed: &Deployed, passed: Option<&Value>)
     if parameter.is_secret || passed.is_some_and(Value::contains_secret) { Value::secret(value) } else { value }
 }
 
-/// Returns an expression and everything in it.
+/// Returns an expression and those inside it, except in conditions.
 pub(super) fn parts(expr: &Expr) -> Vec<&Expr> {
     let mut parts = Vec::new();
     expr.walk(&mut |part| parts.push(part));
