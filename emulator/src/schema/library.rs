@@ -85,7 +85,7 @@ impl Library {
         Ok(library)
     }
 
-    /// Sets whether cfn-lint's keywords are enforced.
+    /// Sets whether cfn-lint's keywords for objects are enforced.
     pub(crate) fn linted(self, is_linted: bool) -> Library {
         Library { is_linted, ..self }
     }

@@ -56,7 +56,7 @@ pub(crate) struct ResourceType {
     pub(crate) create_only: Vec<InstancePath>,
     pub(crate) write_only: Vec<InstancePath>,
     pub(crate) schema: Value,
-    /// Whether cfn-lint's keywords are enforced.
+    /// Whether cfn-lint's keywords for objects are enforced.
     pub(crate) is_linted: bool,
     transforms: OnceLock<Transforms>,
 }

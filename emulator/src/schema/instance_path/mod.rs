@@ -1,8 +1,8 @@
 //! Matches schema property paths against instance documents.
 //!
-//! Published schemas contain irregular paths: dots for slashes, stray `properties` or `items` tokens, a missing `*`,
-//! pointers into `oneOf` branches. `find`, `remove` and `parent_objects` tolerate these by matching against the
-//! document instead of the schema. `get` and `set` take the segments literally.
+//! Published schemas contain irregular paths: dots for slashes, stray `properties` or `items` tokens, a missing `*`.
+//! `parse` splits at dots. `find`, `remove` and `parent_objects` tolerate the rest by matching against the document
+//! instead of the schema. `get` and `set` take the segments literally.
 
 mod walk;
 

@@ -2,7 +2,8 @@
 //!
 //! AWS uses the Java library everit (draft 7, strict types): it collects all violations, patterns are unanchored, `5.0`
 //! is not an integer and unknown formats are ignored. Clients match on its messages. Translating a general validator's
-//! errors would take more code than implementing the keywords. `propertyNames` and `additionalItems` are not checked.
+//! errors would take more code than implementing the keywords. `propertyNames`, `additionalItems` and formats other
+//! than `date-time` and `uri` are not checked.
 
 #[cfg(test)]
 mod benchmark;
