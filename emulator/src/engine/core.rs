@@ -46,7 +46,7 @@ pub(crate) struct Core {
     pub(crate) backend: Box<dyn Backend>,
     state: Mutex<State>,
     request_ids: AtomicU64,
-    /// Set on shutdown, to wake delayed and hanging calls.
+    /// Set on shutdown, to stop the listeners and wake delayed and hanging calls.
     pub(crate) stopping: tokio::sync::watch::Sender<bool>,
     /// Limits concurrent Lambda invocations.
     pub(crate) invocations: Arc<Semaphore>,
@@ -199,7 +199,7 @@ impl Core {
         }
     }
 
-    /// Builds the stored record of a model. With model facts, its unique key is indexed as a last additional identifier.
+    /// Builds the stored record of a model. With model facts, its unique key becomes the last additional identifier.
     pub(crate) fn record(&self, resource: &ResourceType, model: &Value) -> Result<NewResource, String> {
         let mut record = index_keys::from_model(resource, model)?;
         if self.options.profile.model_facts.is_some()

@@ -49,7 +49,8 @@ impl Entry {
         size_of::<Entry>() + self.operation.len() + self.request.len() + self.result.len() + rules
     }
 
-    /// Formats the entry with embedded documents parsed. If `library` is given, possible secrets are masked.
+    /// Formats the entry, parsing the request's embedded documents. If `library` is given, possible secrets in the
+    /// request are masked.
     pub(crate) fn to_json(&self, library: Option<&Library>) -> Value {
         let mut entry = Map::new();
         let mut set = |name: &str, value: Value| entry.insert(name.to_owned(), value);

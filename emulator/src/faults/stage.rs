@@ -78,7 +78,7 @@ impl Action {
     }
 
     /// Whether the action determines a request's outcome. At most one such action fires.
-    pub(crate) fn ends_request(&self) -> bool {
+    pub(crate) fn decides_outcome(&self) -> bool {
         match self {
             Action::Fail(_) | Action::AlreadyExistsLie(_) | Action::Drop(_) => true,
             Action::Hook(hook) => hook.fails(),

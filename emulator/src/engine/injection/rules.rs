@@ -156,8 +156,8 @@ pub(super) fn evaluate(txn: &mut Txn<'_>, stage: Stage, subject: &Subject<'_>) -
     if !matching.is_empty() {
         let occurrence = txn.count_subject(key);
         for active in matching {
-            let decides_outcome = |fired: &Fired| fired.then.ends_request();
-            if active.rule.then.ends_request() && fired.iter().any(decides_outcome) {
+            let decides_outcome = |fired: &Fired| fired.then.decides_outcome();
+            if active.rule.then.decides_outcome() && fired.iter().any(decides_outcome) {
                 continue;
             }
             let Some(one) = try_fire(txn, subject, active, (key, occurrence)) else { continue };

@@ -58,7 +58,7 @@ fn shows_identifier(request: &Request, now: u64) -> bool {
 /// Builds the `HooksProgressEvent` list.
 pub(crate) fn hooks(request: &Request) -> Value {
     let format = |run: &HookRun| {
-        // If the request will fail, for whatever reason, its hooks appear to be running until it ends.
+        // If the request is planned to fail, by a hook or not, its hooks appear to be running until it ends.
         let (has_begun, fails) = (request.started.is_some(), matches!(request.plan.outcome, Outcome::Failed { .. }));
         let status = match (has_begun, fails && !request.status.is_final()) {
             (false, _) => "HOOK_PENDING",

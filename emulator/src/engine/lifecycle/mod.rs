@@ -1,6 +1,6 @@
 //! The request lifecycle.
 //!
-//! There are no background workers. Each transaction first processes, in order, the transitions that are due.
+//! Requests do not run as background tasks. Each transaction first processes, in order, the transitions that are due.
 
 pub(crate) mod event;
 pub(crate) mod latency;

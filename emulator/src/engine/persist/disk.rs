@@ -202,7 +202,7 @@ mod tests {
     }
 
     #[test]
-    fn corruption_is_reported_at_any_offset() {
+    fn corrupt_pages_cause_errors_rather_than_panics() {
         const PAGE: usize = 4096;
         let directory = tempfile::tempdir().unwrap();
         let backend = DiskBackend::open(directory.path(), Durability::Os).unwrap();

@@ -46,7 +46,7 @@ pub(crate) struct NewResource {
 pub(crate) struct ReadLag {
     /// GetResource misses the resource until this time.
     pub(crate) missing_until: u64,
-    /// The number of further GetResource calls that miss it.
+    /// The minimum number of further GetResource calls that miss it.
     pub(crate) missing_reads: u32,
     /// ListResources omits it until this time.
     pub(crate) unlisted_until: u64,
