@@ -138,7 +138,8 @@ pub struct Output {
     pub traces: Vec<ResourceTrace>,
     /// Semantics entries that had no effect, sorted by location.
     pub unused: Vec<Unused>,
-    /// Owners of the types derived from schemas, by token. Restoring a type from the baseline adds no claim.
+    /// Owners of the types derived from schemas, by token. Restoring a type from the baseline adds no claim, nor does
+    /// giving a renamed object its released token.
     pub claims: BTreeMap<String, Claims>,
     /// The input's name lock. [`NameLock::after`] updates it.
     pub names: Option<NameLock>,

@@ -1,7 +1,7 @@
-//! Converts CloudFormation resource schemas to a Pulumi package schema and the provider's runtime metadata, without I/O.
+//! Converts CloudFormation schemas to a Pulumi package schema and the provider's runtime metadata, without I/O.
 //!
-//! The generator calls [`generate()`] or [`generate::generate_compatible`]. The provider uses [`standalone`] at run
-//! time.
+//! The generator calls [`generate()`] or [`generate::generate_compatible`]. The provider uses [`standalone`] and
+//! [`package::slim`] at run time.
 //! A module imports only from modules listed before it.
 //!
 //! | layer | purpose |

@@ -37,7 +37,7 @@ pub struct RuntimeResource {
     /// List inputs by CloudFormation name.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub list_handler_schema: Option<ListHandlerSchema>,
-    /// SDK names of the identifier's parts.
+    /// The identifier's parts in SDK case. `Id` is `id` here, not `awsId`.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub primary_identifier: Vec<String>,
     /// JSONata expressions by SDK path.

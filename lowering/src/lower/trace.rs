@@ -27,7 +27,7 @@ pub struct ResourceTrace {
     pub getter: String,
     /// The schema's file.
     pub file: String,
-    /// The rules that gave the resource its token.
+    /// The rules that give the resource its default token, which the name lock can override.
     pub names: Vec<Rule>,
     /// `required` of the schema's root.
     pub required: Vec<String>,

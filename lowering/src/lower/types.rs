@@ -136,7 +136,7 @@ pub(crate) struct TypeBuilder<'a> {
     pub(crate) registered: BTreeMap<Token, Registered>,
     /// Object types by the definition that they come from.
     by_definition: HashMap<&'a str, (Token, u32)>,
-    /// Object types by token. The first definition with a token wins.
+    /// Object types from definitions, by token. The first definition with a token wins.
     by_token: HashMap<Token, u32>,
     /// The runtime object types.
     pub(crate) view: Vec<model::ObjectType>,

@@ -52,7 +52,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn tables_parse_and_are_sorted() {
+    fn tables_parse_and_regions_are_sorted() {
         let regions = regions();
         assert!(regions.windows(2).all(|pair| matches!(pair, [a, b] if a.name < b.name)));
         assert!(regions.iter().any(|region| region.name == "us-east-1"));

@@ -1,4 +1,4 @@
-//! Selects property names that satisfy an object's presence constraints, such as `oneOf`, `anyOf` and dependencies.
+//! Selects property names that satisfy an object's presence constraints, such as `oneOf` and `dependentRequired`.
 
 use std::cell::Cell;
 use std::collections::BTreeSet;

@@ -26,7 +26,7 @@ pub(crate) struct Violation {
 }
 
 /// Returns the violations, or `None` if the work limit is reached. Top-level `required` is ignored because of
-/// auto-naming. `dependencies`, `dependentExcluded`, `format`, `contains` and `if` are not checked.
+/// auto-naming. `dependencies`, `format` and keywords that [`Node`] does not hold, such as `if`, are not checked.
 pub(crate) fn violations(schema: &ResourceSchema, inputs: &Value) -> Option<Vec<Violation>> {
     let steps = Cell::new(0);
     let mut check = Check { schema, violations: Vec::new(), steps: &steps };

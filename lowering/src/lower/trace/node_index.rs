@@ -4,7 +4,7 @@ use crate::lower::pointers::{children, members};
 use cfn::{Node, ResourceSchema, escape_token};
 use std::collections::HashMap;
 
-/// An index of all nodes of one schema.
+/// An index of the nodes under one schema's properties and definitions.
 #[derive(Debug)]
 pub(crate) struct NodeIndex<'a> {
     nodes: Vec<(&'a Node, String)>,
@@ -48,7 +48,7 @@ impl<'a> NodeIndex<'a> {
             .map(|(_, pointer)| pointer)
     }
 
-    /// Finds the `required` entry for `cfn_name` in the nodes at `pointers` or in their enclosing unions.
+    /// Finds the `required` entry for `cfn_name` in the nodes at `pointers` or in the nodes composed of them.
     pub(crate) fn required_entry(&self, pointers: &[&str], cfn_name: &str) -> Option<String> {
         pointers.iter().find_map(|pointer| {
             let mut enclosing = Some(*pointer);
@@ -57,15 +57,15 @@ impl<'a> NodeIndex<'a> {
                 if let Some(index) = node.and_then(|node| node.required.iter().position(|name| name == cfn_name)) {
                     return Some(format!("{pointer}/required/{index}"));
                 }
-                enclosing = enclosing_union(pointer);
+                enclosing = enclosing_composition(pointer);
             }
             None
         })
     }
 }
 
-/// Returns the pointer of the enclosing union.
-fn enclosing_union(pointer: &str) -> Option<&str> {
+/// Returns the pointer of the node that lists the one at `pointer` in `anyOf`, `oneOf` or `allOf`.
+fn enclosing_composition(pointer: &str) -> Option<&str> {
     let (list, _) = pointer.rsplit_once('/')?;
     ["/anyOf", "/oneOf", "/allOf"].iter().find_map(|keyword| list.strip_suffix(keyword))
 }

@@ -25,7 +25,7 @@ const CSHARP_NAMES: &[(&str, &str, &str)] =
     &[("ClusterLogging", "ClusterLoggingValue", "the class around it is called ClusterLogging in EKS")];
 
 impl<'a> TypeBuilder<'a> {
-    /// Lowers an object definition. It is registered before its properties so that it can be recursive.
+    /// Lowers an object definition. Its token and slot are assigned before its properties, so it can be recursive.
     pub(super) fn definition_object(
         &mut self,
         definition: &'a str,
@@ -62,7 +62,8 @@ impl<'a> TypeBuilder<'a> {
         Ok(Typed::new(TypeSpec::Ref(token), model::Type::Object(index)))
     }
 
-    /// Lowers an inline object. Its name has no resource prefix, and it overwrites any object type with its token.
+    /// Lowers an inline object. No resource prefix is added to its name, and it overwrites any object type with its
+    /// token.
     pub(super) fn inline_object(&mut self, parent: &str, node: &Node) -> Result<Typed, LowerError> {
         let name = format!("{parent}Properties");
         self.check_name(&name, None)?;
@@ -107,7 +108,7 @@ impl<'a> TypeBuilder<'a> {
         self.resolver.is_token_reserved(token) || self.substitutes.values().any(|substitute| substitute == token)
     }
 
-    /// Returns a stable substitute for a token that another resource owns.
+    /// Returns a stable substitute for a token that is locked or reserved for another type.
     fn substitute(&mut self, name: &str, wanted: &Token) -> Token {
         if let Some(token) = self.substitutes.get(wanted) {
             return token.clone();
@@ -128,7 +129,7 @@ impl<'a> TypeBuilder<'a> {
         token
     }
 
-    /// Lowers the properties of `node` and the `released` ones. `origin` is the schema node that `node` was derived from.
+    /// Lowers the properties of `node` and the `released` ones. `origin` is the schema node behind `node`.
     pub(super) fn object(
         &mut self,
         token: &str,
