@@ -129,7 +129,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn clocks_are_monotonic_and_can_be_advanced() {
+    fn clocks_can_be_advanced() {
         let start = SystemTime::UNIX_EPOCH + Duration::from_secs(1_000);
         for clock in [Clock::system(), Clock::from(start), Clock::manual(start)] {
             let before = clock.now();

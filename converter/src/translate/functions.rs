@@ -7,11 +7,11 @@ use crate::diagnostic::{error, suggest};
 use crate::pcl::{self, Term};
 use crate::template::{DynamicReference, Expr, ExprKind, Pseudo};
 
-/// The longest name of a variable that is derived from a value.
+/// The most letters and digits that `last_words` takes, unless the last word alone is longer.
 const MAX_DERIVED_NAME: usize = 40;
 
 impl<'a> Translator<'a> {
-    /// Translates a value that is not known before the deployment. Pulumi converts scalars to the type of a property.
+    /// Translates a reference or a function. Pulumi converts scalars to the type of a property.
     pub(super) fn computed(&mut self, expr: &'a Expr, shape: &Shape) -> Term {
         match &expr.kind {
             ExprKind::Parameter(name) => self.parameter(name, shape),

@@ -44,7 +44,7 @@ pub(super) struct Translator<'a> {
     pub output_variables: HashSet<String>,
     /// The name of each value that has a variable.
     shared: HashMap<Term, String>,
-    /// Variables that need no declaration but config, such as the region.
+    /// Variables that depend on nothing but config, such as the region.
     pub constants: Vec<Declaration>,
     /// Resources and outputs, each after the variables that it introduced.
     pub body: Vec<Declaration>,

@@ -106,7 +106,7 @@ impl Admin {
         Err(AdminError::Conflict { what: location.type_name.clone() })
     }
 
-    /// Changes up to `count` mutable properties of the matching resources to other valid values.
+    /// Adds, replaces or removes up to `count` mutable values of the matching resources, keeping their models valid.
     ///
     /// Write-only properties are skipped, because reads do not return them. The seed determines the changes.
     pub fn drift(&self, filter: &ResourceFilter, count: usize, seed: u64) -> Vec<DriftChange> {

@@ -131,7 +131,7 @@ impl Admin {
         }
     }
 
-    /// Returns the matching entries of the call log, oldest first.
+    /// Returns the matching entries of the log of Cloud Control calls, oldest first.
     pub fn log(&self, filter: &CallFilter) -> Vec<CallView> {
         let entries = self.core.log.since(filter.since).into_iter().filter(|entry| {
             filter.operation.as_ref().is_none_or(|operation| **operation == *entry.operation)
@@ -206,7 +206,7 @@ impl Admin {
         self.core.metrics.render(&gauges, &counters)
     }
 
-    /// Subscribes to future changes; [`Change`] says which are published.
+    /// Subscribes to future changes; [`Change`](crate::Change) says which are published.
     pub fn subscribe(&self) -> Subscription {
         self.core.bus.subscribe()
     }

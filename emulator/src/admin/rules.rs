@@ -20,7 +20,7 @@ pub struct RuleView {
     /// Whether the rule comes from the profile or the options.
     #[serde(rename = "ofProfile")]
     pub is_of_profile: bool,
-    /// The number of calls that matched, before probability and count conditions.
+    /// The number of matching calls that reached the rule, before probability and count conditions.
     pub matched: u64,
     /// The number of times the rule fired.
     pub fired: u64,

@@ -156,7 +156,8 @@ impl Admin {
 
     /// Clears the state of one account and region, including the account's global resources, or of all of them.
     ///
-    /// Fault rules, function rules, type configurations and the call log remain.
+    /// Fault rules, function rules, type configurations and the call log remain. With a scope, so do S3 objects, STS
+    /// sessions, and the occurrence and fault rule counters.
     pub fn reset(&self, scope: Option<(&str, &str)>) {
         let scope = scope.map(|(account, region)| Scope::new(account, region));
         self.core.txn().reset(scope.as_ref());

@@ -107,7 +107,8 @@ impl Subscription {
         arrived.unwrap_or_else(PoisonError::into_inner).0.changes.pop_front()
     }
 
-    /// Waits for the next change. Returns `None` once the emulator has been dropped and the queue is empty.
+    /// Waits for the next change. Returns `None` once the emulator and its admin handles have been dropped and the
+    /// queue is empty.
     pub async fn recv(&mut self) -> Option<Change> {
         loop {
             let notified = self.queue.notify.notified();
