@@ -93,6 +93,7 @@ impl Standalone {
         moved.collect()
     }
 
+    /// Points references at the new package. One to an object type without properties becomes any value instead.
     fn move_references(&self, value: &mut Value) {
         if let Some(Value::String(reference)) = value.get_mut("$ref") {
             *reference = if self.has_no_properties(reference) { ANY.to_owned() } else { self.token(reference) };

@@ -57,7 +57,7 @@ pub struct Property {
     pub cfn_name: String,
     /// Type of the value.
     pub ty: Type,
-    /// Whether a program may set it. Always true for nested properties.
+    /// Whether a program may set it. Always true for a schema's nested properties.
     pub input: bool,
     /// Whether SDKs require it as an input. False for the auto-named property and for one released as optional.
     pub required: bool,
@@ -111,7 +111,7 @@ pub struct Tags {
     pub updatable: bool,
 }
 
-/// The shape of a tags property (the generator's `tagsStyle`).
+/// The shape of a tags property (`tagsStyle` in the Go provider's metadata).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum TagsStyle {

@@ -1,4 +1,4 @@
-//! Logs messages to the user through the engine.
+//! Logs messages to the user through the engine, and reads variables from the engine of 2017.
 
 use std::sync::{Arc, OnceLock, PoisonError, RwLock};
 use std::time::Duration;

@@ -128,7 +128,7 @@ impl Property {
         Type::read(self.record, self.record.word(self.start + 2))
     }
 
-    /// Whether a program may set it. Always true for nested properties.
+    /// Whether a program may set it. Always true for a schema's nested properties.
     #[inline]
     #[must_use]
     pub fn input(self) -> bool {

@@ -27,7 +27,7 @@ pub struct Plugin {
 /// Runs a plugin on a single-threaded runtime and reports errors on stderr.
 ///
 /// `start` builds the service before the port is announced, so it should be fast. After a signal or a failed
-/// health check of the engine, it returns success within three seconds.
+/// health check of the engine, this function returns success within three seconds.
 pub fn main<S: GrpcService>(program: &str, start: impl FnOnce(Plugin) -> S) -> ExitCode {
     let arguments = env::args_os().skip(1).map(|argument| argument.to_string_lossy().into_owned());
     main_with_arguments(program, arguments, start)

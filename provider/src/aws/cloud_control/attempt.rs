@@ -40,7 +40,7 @@ pub(super) struct Submission {
     pub(super) name: NameCheck,
 }
 
-/// The operation to report progress for.
+/// The operation whose progress is reported and, for a create, journaled.
 pub(super) struct Watch<'a> {
     pub(super) operation: &'a Operation<'a>,
     pub(super) mutation: Mutation<'a>,

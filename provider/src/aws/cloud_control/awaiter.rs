@@ -83,7 +83,7 @@ pub struct Awaiter {
 }
 
 impl Awaiter {
-    /// Starts from the response to the mutating call.
+    /// Starts from the first known event of the request.
     pub fn new(first: Event) -> Self {
         let named_running = named_running(&first);
         Self {
@@ -99,7 +99,7 @@ impl Awaiter {
         }
     }
 
-    /// The latest event, with missing fields filled in from earlier ones.
+    /// The latest event, with a missing identifier or request token filled in from earlier ones.
     pub fn last(&self) -> &Event {
         &self.last
     }

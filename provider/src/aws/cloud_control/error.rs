@@ -33,7 +33,7 @@ impl CloudError {
 /// The kind of a [`CloudError`].
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum CloudErrorKind {
-    /// AWS returned a `HandlerErrorCode` or an exception.
+    /// AWS returned a `HandlerErrorCode` or an exception, or the read before a create found the name taken.
     Service {
         /// For example `NotUpdatable` or `ValidationException`.
         code: String,
