@@ -1,7 +1,7 @@
 //! Serialization support for the generated structs in [`types`](crate::types).
 //!
 //! - Every field is optional, because responses omit write-only properties. Field docs state which are required.
-//! - Deserialization is lossless. Unknown properties and unexpected nulls go to `other`, unknown enum values go to
+//! - Deserialization is lossless. Unknown or unexpectedly null properties go to `other`, unknown enum values go to
 //!   `Other`, and integers stay integers.
 //! - A value of the wrong type is an error that includes its path, except in a union, where it goes to `Other`.
 

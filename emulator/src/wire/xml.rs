@@ -1,4 +1,4 @@
-//! XML responses of the AWS Query protocol.
+//! XML responses and escaping, including the envelopes of the AWS Query protocol.
 
 use super::response::Response;
 

@@ -310,7 +310,7 @@ mod tests {
 
     #[test]
     fn nested_union_selection_is_not_exponential() {
-        // Trying both variants at each level would take 2^60 steps.
+        // Reading the nested value twice at each level would take 2^60 steps.
         let mut value = json!("NEW");
         for _ in 0..60 {
             value = json!({"Target": value});

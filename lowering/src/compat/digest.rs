@@ -1,6 +1,6 @@
 //! Digests for comparing generators or versions without storing their output.
 //!
-//! Each API fact becomes a line, and the sorted lines are hashed. The input is JSON, so any generator's output works.
+//! Each fact in the table becomes a line, and the sorted lines are hashed. The input is JSON, so any generator's output works.
 //!
 //! | kind | line | subject |
 //! |---|---|---|
@@ -49,7 +49,7 @@ impl Line {
     }
 }
 
-/// Returns the sorted facts of a package schema. Any other document has none.
+/// Returns the sorted facts of a package schema. Missing sections are skipped.
 pub fn lines(package: &Value) -> Vec<Line> {
     let mut lines = Vec::new();
     for (token, resource) in members(package, "resources") {

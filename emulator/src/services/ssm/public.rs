@@ -71,7 +71,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn public_parameter_values_depend_on_the_region() {
+    fn public_parameters_are_resolved_and_listed() {
         let scope = Scope::new("123456789012", "eu-west-1");
         let regions = crate::config::service_data::ServiceData::load().map(|known| known.regions).unwrap_or_default();
         let of = |name: &str| value(&regions, &scope, 1, name);

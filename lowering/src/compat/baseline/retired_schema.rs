@@ -16,7 +16,7 @@ impl Baseline {
     fn document(&self, facts: &ResourceFacts) -> Value {
         let mut pending = Vec::new();
         let properties = property_schemas(&facts.properties, &mut pending);
-        // An auto-named property is required by AWS but not as an input, so only `always` reveals it.
+        // An auto-named property that AWS requires is not a required input, so only `always` reveals it.
         let required = facts
             .properties
             .iter()

@@ -16,7 +16,7 @@ use serde_json::Value;
 const PATHS: &[(&str, &str)] =
     &[("CO", "createOnly"), ("RO", "readOnly"), ("WO", "writeOnly"), ("UC", "unorderedCollections")];
 
-/// Returns the sorted facts of the metadata. Any other document has none.
+/// Returns the sorted facts of the metadata. Missing sections are skipped.
 pub fn lines(document: &Value) -> Vec<Line> {
     let mut lines = Vec::new();
     for (token, resource) in members(document, "resources") {

@@ -1,7 +1,7 @@
 //! Per-token digests (`codegen/compat/digests.tsv`), which detect unintended API changes.
 //!
-//! A digest covers the token's [`lines`](super::lines), defaults, secret flags and language overrides, but not
-//! descriptions.
+//! A digest covers the token's [`lines`](super::lines) and the other attributes of its properties, such as defaults,
+//! secret flags and language overrides, but not descriptions.
 
 use super::{Line, digest};
 use serde_json::Value;
@@ -50,7 +50,7 @@ pub fn digests(package: &Value) -> BTreeMap<String, String> {
     rows
 }
 
-/// Appends the attributes that the fact lines do not cover.
+/// Appends the property attributes and a function's `required` lists, which the fact lines do not cover.
 fn extra_attributes(value: &Value, lines: &mut Vec<String>) {
     for list in PROPERTIES {
         let properties = value.pointer(list).and_then(Value::as_object);

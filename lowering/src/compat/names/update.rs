@@ -71,7 +71,7 @@ impl NameLock {
         forgotten
     }
 
-    /// Returns the published names that are missing from `inventory`.
+    /// Returns the published names, except getters, that are missing from `inventory`.
     pub fn gone_from(&self, inventory: &Inventory) -> Vec<String> {
         let mut gone = Vec::new();
         for (module_name, module) in &self.modules {
