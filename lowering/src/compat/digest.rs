@@ -1,6 +1,7 @@
 //! Digests for comparing generators or versions without storing their output.
 //!
-//! Each fact in the table becomes a line, and the sorted lines are hashed. The input is JSON, so any generator's output works.
+//! Each fact in the table becomes a line, and the sorted lines are hashed. The input is JSON, so any generator's output
+//! works.
 //!
 //! | kind | line | subject |
 //! |---|---|---|
