@@ -305,7 +305,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn secrets_never_nest() {
+    fn secret_constructor_does_not_wrap_twice() {
         let secret = Value::secret(Value::secret("x"));
         assert_eq!(secret, Value::Secret(Box::new("x".into())));
         assert_eq!(secret.unsecret(), &Value::from("x"));

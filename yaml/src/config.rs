@@ -95,7 +95,7 @@ impl RawConfig {
         let text = self.text.as_str();
         let default = config.default.as_ref().map(|default| &default.kind);
         let value = match config.ty {
-            // A default stands in for `type`. The CLI passes it as text, so `"1.30"` would become a number.
+            // A string default implies `type`. The CLI passes it as text, so `"1.30"` would become a number.
             ConfigType::Any if matches!(default, Some(ExprKind::Literal(Value::String(_)))) => Some(text.into()),
             ConfigType::Any => return Ok(self.mark(infer(text))),
             ConfigType::String => Some(text.into()),

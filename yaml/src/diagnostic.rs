@@ -8,10 +8,10 @@ use std::rc::Rc;
 
 use annotate_snippets::{AnnotationKind, Group, Level, Renderer, Snippet};
 
-/// The number of errors, and of warnings, that one run reports.
+/// The maximum number of errors, and of warnings, that one run reports.
 const MAX_REPORTED: usize = 50;
 
-/// The number of alternatives that a hint lists.
+/// The maximum number of alternatives that a hint lists.
 const MAX_LISTED: usize = 8;
 
 pub(crate) type Result<T, E = Diagnostic> = std::result::Result<T, E>;

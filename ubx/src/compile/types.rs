@@ -1,7 +1,7 @@
 //! Checks values against declared types and package schemas.
 //!
-//! This pass also normalizes property names, marks the properties that a schema declares secret, and formats numbers
-//! and booleans where a string is expected. Unions and enum values are left to the provider.
+//! This pass also adapts values to the schema. For example, it normalizes property names, marks secret properties,
+//! converts tag maps to lists and fills in required constants. Unions and enum values are left to the provider.
 
 use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;

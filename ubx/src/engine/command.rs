@@ -12,7 +12,7 @@ use crate::environment;
 use crate::error::{Error, Result};
 use crate::report::engine_event::EngineEvent;
 
-/// The number of error diagnostics that the error of a run repeats.
+/// The maximum number of error diagnostics that the error of a run repeats.
 const MAX_ERRORS: usize = 10;
 const POLL_INTERVAL: Duration = Duration::from_millis(10);
 

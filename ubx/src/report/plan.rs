@@ -16,8 +16,8 @@ pub(crate) struct Plan {
     /// Descriptions by resource name and URN, so that the order does not depend on the engine's scheduling.
     changes: BTreeMap<(String, String), String>,
     counts: BTreeMap<String, usize>,
-    /// The `delete-replaced` steps of a resource minus its `replace` steps, by name, type and URN. A surplus deletes what
-    /// an interrupted replacement left behind.
+    /// The `delete-replaced` steps of a resource minus its `replace` steps, by name, type and URN. A surplus deletes
+    /// what an interrupted replacement left behind.
     leftovers: BTreeMap<[String; 3], isize>,
     outputs: Vec<String>,
     warnings: BTreeSet<String>,

@@ -1,4 +1,4 @@
-//! The functions that extend the reference host's language.
+//! Operators and loops, which extend the reference host's language.
 
 use std::ops::RangeInclusive;
 

@@ -90,7 +90,7 @@ impl<'a> Checker<'a> {
         self.selected_result(function.result, invoke.selected.as_ref())
     }
 
-    /// If the type of `self` is only known at run time, so is the method.
+    /// If the receiver's type is only known at run time, so is the method.
     fn method(&self, method: &'a Method) -> Option<Ty> {
         self.expect(&method.receiver, &Ty::AnyResource, Severity::Error);
         let Ty::Resource(resource) = self.type_of(&method.receiver).widen() else { return None };

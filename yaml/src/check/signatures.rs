@@ -22,7 +22,7 @@ pub(crate) fn builtin(builtin: Builtin) -> (Vec<Ty>, Ty) {
         Builtin::FileBase64 | Builtin::FileBase64Sha256 | Builtin::Sha1 | Builtin::ToBase64 => {
             (vec![Ty::String], Ty::String)
         }
-        // The reference host does not type these results, so programs can pass JSON text where a schema wants an object.
+        // The reference host does not type these results, so programs can pass JSON text in place of an object.
         Builtin::FromBase64 | Builtin::ReadFile => (vec![Ty::String], Ty::Any),
     }
 }

@@ -17,7 +17,7 @@ use crate::packages::types::{ObjectType, Ty};
 pub(crate) enum Tracking {
     /// Per top-level property, as for custom resources, local components and stack outputs.
     PerProperty,
-    /// Also inside the value, for remote components and methods. A resource reference is then not a dependency.
+    /// Also inside the value, as for remote components and methods. A resource reference is then not a dependency.
     PerValue,
 }
 
