@@ -52,7 +52,7 @@ fn ensure_count(sandbox: &Sandbox, cloud: &Cloud, count: usize) -> Result<()> {
     Ok(())
 }
 
-/// One line for each command, this provider first; with ratios when there are two.
+/// One line for each command and provider, ours first; with ratios when there are two providers.
 #[must_use]
 pub fn table(count: usize, sides: &[Costs]) -> String {
     let mut text = format!("{count} resources{:>24}{:>12}{:>14}\n", "wall (s)", "CPU (s)", "peak (MiB)");

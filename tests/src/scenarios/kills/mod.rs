@@ -34,8 +34,8 @@ const KILLS_PER_COLLISION: usize = 4;
 ///
 /// # Errors
 ///
-/// Fails if the harness fails, a foreign resource is touched, or a stack cannot recover. Untracked resources and wrong
-/// state entries are counted in the tally instead, and excuse a rerun that keeps failing.
+/// Fails if the harness fails, a foreign resource is touched, or a stack cannot recover. Untracked resources are
+/// counted in the tally instead. They and wrong state entries excuse a rerun that keeps failing.
 pub fn run(count: usize, seed: u64, listener: &mut dyn FnMut(&str)) -> Result<Tally> {
     ensure!(cfg!(target_os = "linux"), "the kill tests require Linux, because they find processes through /proc");
     let mut profile = tempfile::Builder::new().suffix(".yaml").tempfile()?;

@@ -8,7 +8,7 @@ use super::{Probe, Verdict};
 /// The beginnings that some services reserve, and the characters that some reject.
 const BEGINNINGS: [&str; 4] = ["sg-", "aws/", "aws", "ssm"];
 const CHARACTERS: [char; 5] = ['%', ':', '/', '.', '_'];
-/// The number of names that are tried against one pattern.
+/// The maximum number of names that are tried against one pattern.
 const MAX_VIOLATIONS: usize = 3;
 
 /// A description, a model, and whether the row considers its name valid.
