@@ -1,6 +1,6 @@
 //! Translates PCL, the language that `pulumi convert` and `pulumi import` generate code from, into a YAML program.
 //!
-//! Translation follows the syntax. Schemas serve to convert constants, name positional arguments and choose `return`.
+//! Translation follows the syntax. Schemas serve to convert scalars, name positional arguments and choose `return`.
 //! `project::convert` then checks the result like any program, which finds cycles, type errors and extensions.
 
 mod backtracking;

@@ -104,7 +104,7 @@ fn option_fields(options: &[(&'static str, OptionName)]) -> Vec<&'static str> {
     options.iter().map(|(field, _)| *field).chain(["pluginDownloadURL", "version"]).collect()
 }
 
-/// Reports an unknown key of a resource, which is usually indented too little.
+/// Returns the error for an unknown key of a resource, which is usually indented too little.
 fn misplaced(entry: &Entry) -> Diagnostic {
     let unknown = unknown_field(entry, &[]);
     if REPETITION_KEYS.contains(&entry.key.rsplit(':').next().unwrap_or_default()) {

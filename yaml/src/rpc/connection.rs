@@ -1,4 +1,4 @@
-//! Connections to the engine's services.
+//! Connections to the engine and to provider plugins, and delivery of diagnostics.
 
 use std::io::Write as _;
 use std::time::Duration;

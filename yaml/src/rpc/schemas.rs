@@ -22,8 +22,8 @@ use crate::project::plugins;
 
 const PLUGIN_TIMEOUT: Duration = Duration::from_secs(120);
 
-/// Plugins with a large schema that has no `version`. To add one, the engine's loader binds and serializes the whole
-/// schema on every run, which takes longer than the rest of a preview.
+/// Plugins with a large schema that has no `version`. To add that field, the engine's loader binds and serializes the
+/// whole schema on every run, which takes longer than the rest of a preview.
 const UNVERSIONED_PLUGINS: [&str; 1] = ["aws-native"];
 
 /// The source of schemas during a deployment or conversion.

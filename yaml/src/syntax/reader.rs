@@ -8,7 +8,7 @@ use super::lenient::Repaired;
 use super::{Entry, Node, NodeKind, scalar};
 use crate::diagnostic::{Diagnostic, Diagnostics, Result, Source, Span, error, warning};
 
-/// The deepest nesting of a document, with aliases expanded. It bounds the recursion of all later stages.
+/// The deepest nesting of a document, with aliases expanded. It bounds recursion over nodes and expressions.
 const MAX_DEPTH: usize = 400;
 
 /// The most nodes in a document, with aliases expanded.
