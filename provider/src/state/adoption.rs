@@ -31,7 +31,7 @@ pub(crate) enum Gap {
     None,
     /// The program omits only entries of updatable lists and maps. Callers may treat those as removed by the user.
     Entries,
-    /// The program omits properties, or spells an immutable value differently.
+    /// The program omits properties or entries of an immutable value, or spells such a value differently.
     Properties,
 }
 
@@ -154,9 +154,9 @@ fn list(
     let is_satisfied = (desired.iter().zip(&pairs))
         .all(|(item, at)| at.is_some_and(|at| comparison.matches(item, &narrowed[at], element)));
     let has_extras = pairs.iter().flatten().count() < actual.len();
-    let has_fixed_order = place.is_immutable() && !place.is_set() && !pairs.iter().flatten().is_sorted();
+    let changes_fixed_order = place.is_immutable() && !place.is_set() && !pairs.iter().flatten().is_sorted();
     // A list that changes is sent whole, so the plan must show the elements that it loses. Tags are preserved in a patch.
-    if (is_satisfied || place.tags.is_some()) && (has_extras || has_fixed_order) {
+    if (is_satisfied || place.tags.is_some()) && (has_extras || changes_fixed_order) {
         raise_gap_for_entries(place, gap);
         return pairs.into_iter().flatten().map(|at| narrowed[at].clone()).collect();
     }

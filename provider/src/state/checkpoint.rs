@@ -1,4 +1,4 @@
-//! The input checkpoint: the last operation's inputs, stored as a secret in the outputs.
+//! The input checkpoint: the inputs that count as applied, stored as a secret in the outputs.
 //!
 //! The format is the Go provider's, so each provider can read the other's state. [`collapse_secrets`], [`canonical`] and
 //! [`canonical_inputs`] normalize state written by older versions.

@@ -13,8 +13,9 @@ use crate::model::resource_type::ResourceType;
 
 /// Returns the inputs that describe `live`.
 ///
-/// Omits read-only and write-only properties, ignored tags, and containers that this leaves empty. Empty top-level
-/// properties are omitted too, but nested ones can be meaningful (`{"none": {}}`). Required properties are preserved.
+/// Omits read-only and write-only properties, ignored tags, placeholders, redundant encodings, and containers that this
+/// leaves empty. Empty top-level containers are omitted too, but nested ones can be meaningful (`{"none": {}}`).
+/// Required containers stay even if they are empty.
 pub fn project(live: &Map, object: Object) -> Map {
     members(live, object, |value| !is_empty(value))
 }
@@ -97,7 +98,7 @@ pub(super) fn stand_in(item: &Value) -> Value {
     if item.is_null() { Value::Null } else { Map::new().into() }
 }
 
-/// Returns imported inputs with the properties of `live` that the import omitted as alternatives of others.
+/// Returns imported inputs with the input properties of `live` that they lack, such as omitted alternatives.
 pub(super) fn with_alternatives(imported: &Map, live: &Map, object: Object) -> Map {
     let mut inputs = imported.clone();
     restore_members(&mut inputs, &project(live, object), Shape::Declared(object));

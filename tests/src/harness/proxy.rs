@@ -14,7 +14,7 @@ use serde_json::Value as Json;
 pub struct Call {
     /// Counts calls from 1.
     pub number: usize,
-    /// For example `CreateResource`. Empty for other services.
+    /// For example `CreateResource`. Empty if the call has no `X-Amz-Target` header.
     pub operation: String,
     /// For example `AWS::S3::Bucket`, where the call names it.
     pub type_name: String,

@@ -131,9 +131,9 @@ fn confirmed_members(inputs: &Map, outputs: &Map, before: Before<'_>, shape: Sha
 
 /// The elements of the read after the update, except that a removal or addition without effect still differs.
 ///
-/// For example, the input `[a, b]` was read as `[x, a, b]` and changes to `[a, c]`. If the read does not change, the
-/// result is `[x, c, a]`: `x` is the service's, `b` should have gone, and the missing `c` is inserted at its index in
-/// the input.
+/// For example, the input `[a, b, c]` was read as `[x, a, b, c]` and changes to `[a, d]`. If the read becomes
+/// `[x, a, b]`, the result is `[x, d, a]`: `x` is the service's, `b` should have gone, and the missing `d` is inserted
+/// at its index in the input.
 fn confirmed_list(inputs: &[Value], outputs: &[Value], before: Before<'_>, element: Place) -> Vec<Value> {
     let (old_inputs, old_live) = (items(before.input), items(before.live));
     // There are four lists: the inputs and the read, each before and after the update. `x_of_y[i]` is the index in `x`

@@ -164,7 +164,7 @@ impl LastWrite {
         self.confirmed_forms(name).map_or(0, |forms| length(forms.output).saturating_sub(length(forms.input)))
     }
 
-    /// Returns `news` with the live tags that no program wrote, so that sending a changed tag list preserves them.
+    /// Returns `news` with the live tags that AWS's form adds, so that sending a changed tag list preserves them.
     /// Returns `None` if the tags are unchanged, are not a list, or have no confirmed form.
     pub(crate) fn with_unowned_tags(
         &self,
