@@ -116,7 +116,7 @@ mod tests {
     }
 
     #[test]
-    fn only_a_refresh_ignores_nulls_in_structured_values() {
+    fn only_hidden_assumed_ignores_nulls_in_structured_values() {
         let (text, value) = (r#"{"a": null, "b": 1}"#.into(), Value::object([("b", 1.into())]));
         assert!(equivalent(&text, &value, Against::Live(Hidden::Assumed)));
         for against in [LIVE, Against::Exactly, Against::Desired] {

@@ -178,7 +178,7 @@ mod tests {
     }
 
     #[test]
-    fn beyond_the_budget_only_equal_elements_are_paired() {
+    fn bipartite_matching_is_skipped_beyond_the_budget() {
         let any = Value::from(vec!["x".into(), "y".into()]);
         let (first, second) = ([any, "a".into()], ["a".into(), "y".into()]);
         assert_eq!(paired(&first, &second, 1), [Some(1), Some(0)]);

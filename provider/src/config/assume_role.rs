@@ -6,7 +6,7 @@ use std::time::Duration;
 use super::parse::Reader;
 use super::{ConfigError, Secret, formats};
 
-/// A role to assume with the base credentials.
+/// A role to assume with the base credentials, or with those of the previous role in a chain.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct AssumeRole {
     /// ARN of the role.

@@ -1,4 +1,4 @@
-//! Parses `endpoints`: a list of objects in the package schema, a single object in stack configuration.
+//! Parses `endpoints`: a list of objects on an explicit provider, a single object in stack configuration.
 //!
 //! Services without an entry fall back to `AWS_ENDPOINT_URL_<SERVICE>`, `AWS_ENDPOINT_URL` and the profile.
 

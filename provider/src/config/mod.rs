@@ -57,7 +57,7 @@ pub struct Configuration {
     pub endpoints: Endpoints,
     /// The chain of roles to assume.
     pub assume_roles: Vec<AssumeRole>,
-    /// `roleArn`, sent with every Cloud Control operation; unrelated to [`Self::assume_roles`].
+    /// `roleArn`, sent with Cloud Control's resource operations; unrelated to [`Self::assume_roles`].
     pub role_arn: Option<String>,
     /// Attempts per request and per operation, at least 1, by `maxRetries` or `AWS_MAX_ATTEMPTS`.
     pub max_attempts: Option<u32>,

@@ -37,7 +37,7 @@ impl<'a> Live<'a> {
 }
 
 /// Whether the entire value is both write-only and immutable.
-pub(super) fn is_unreadable(value: &Value, place: Place) -> bool {
+pub(super) fn is_unreadable_immutable(value: &Value, place: Place) -> bool {
     let immutable = place.is_immutable();
     if place.is_write_only() && immutable {
         return true;
@@ -47,7 +47,7 @@ pub(super) fn is_unreadable(value: &Value, place: Place) -> bool {
         return false;
     }
     let mut parts = place.parts(value).peekable();
-    parts.peek().is_some() && parts.all(|(part, place)| is_unreadable(part, place))
+    parts.peek().is_some() && parts.all(|(part, place)| is_unreadable_immutable(part, place))
 }
 
 /// Whether the value contains anything that is immutable and readable.

@@ -8,7 +8,7 @@ use metadata::view::Property;
 use value::{Map, Value};
 
 use super::emit::Change;
-use super::evidence::{Live, has_readable_immutable, is_empty_list, is_unreadable, removal_has_no_effect};
+use super::evidence::{Live, has_readable_immutable, is_empty_list, is_unreadable_immutable, removal_has_no_effect};
 use super::{Plan, Recorded};
 use crate::compare::input_context::{At, InputPath, Step};
 use crate::compare::transforms::{Constants, Transforms};
@@ -235,7 +235,7 @@ impl<'a> Walk<'a> {
             Live::Present(_) => false,
         };
         if may_already_be_set && is_invisible {
-            if is_unreadable(new, place) {
+            if is_unreadable_immutable(new, place) {
                 // There is no evidence of a change. A required property must have been set at creation.
                 self.plan.record_only = true;
                 return;

@@ -1,4 +1,4 @@
-//! Bounds the total cost of property transforms in one operation.
+//! Bounds the total cost of property transforms in one pass over the inputs, such as a plan or a patch.
 //!
 //! The budget counts work, so that the same inputs give the same plan on every machine. Using all of it takes a second
 //! or two. The time limit is only a backstop.
@@ -15,7 +15,7 @@ const MAX_WORK: usize = 1 << 20;
 
 const MAX_TIME: Duration = Duration::from_secs(10);
 
-/// The remaining budget of one operation.
+/// The remaining budget of one pass.
 #[derive(Debug)]
 pub struct Budget {
     evaluations: Cell<usize>,

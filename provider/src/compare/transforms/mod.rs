@@ -1,8 +1,8 @@
 //! Applies the schema's `propertyTransform` rules.
 //!
 //! A rule is a JSONata expression over the inputs. The service may store its result instead of the input: lowercased,
-//! expanded to an ARN, or completed to match a regular expression. Rules explain live values but never hide a change in
-//! the program.
+//! expanded to an ARN, or completed to match a regular expression. Rules explain live values, and can make two inputs
+//! with the same result equivalent.
 //!
 //! For example, with the rule `$lowercase(Name)`, the input `Web` explains the live value `web`, so a refresh reports
 //! no drift. Schemas also have rules that ignore the value, such as the constant `"default"`. That would explain the
@@ -86,7 +86,7 @@ impl<'a> Transforms<'a> {
         }
     }
 
-    /// Shares the budget of `other`, which belongs to the same operation.
+    /// Shares the budget of `other`, which belongs to the same pass over the inputs.
     pub fn sharing(self, other: &Transforms<'_>) -> Self {
         Self { budget: Rc::clone(&other.budget), ..self }
     }
@@ -106,7 +106,7 @@ impl<'a> Transforms<'a> {
         self.unreadable.borrow().iter().copied().collect()
     }
 
-    /// Whether `rule` maps the input at `steps` to `live`. False if the rule reads an unknown.
+    /// Whether `rule` maps the input at `steps` to `live`. Alternatives that read an unknown do not count.
     pub(super) fn explains(&self, steps: &[Step<'_>], rule: Rule, live: &Value, place: Place) -> bool {
         let Some(leaf) = self.leaf(steps) else { return false };
         let Some(live) = to_cfn_json(live, place) else { return false };
