@@ -279,7 +279,7 @@ pub fn present(value: Option<&Value>) -> Option<&Value> {
     value.filter(|value| !value.is_null())
 }
 
-/// Returns the non-null value at a `/`-separated path, looking through secrets.
+/// Returns the non-null value at a `/`-separated path, unwrapping its parents' secrets but not its own.
 pub fn lookup<'v>(members: &'v Map, path: &str) -> Option<&'v Value> {
     let mut segments = path.split('/');
     let mut value = members.get(segments.next()?)?;

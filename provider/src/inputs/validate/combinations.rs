@@ -28,7 +28,7 @@ pub(super) struct Evaluator {
 
 impl Evaluator {
     const MAX_STEPS: u32 = 50_000;
-    /// Counts alternatives and references too.
+    /// Counts nested combinators as well as nested values.
     const MAX_DEPTH: usize = 160;
 
     pub(super) fn new() -> Self {

@@ -2,8 +2,8 @@
 //!
 //! Wrong types, missing required properties and unknown names are failures. Other schema violations are warnings unless
 //! `strictValidation` is set, because schemas lag behind services. Secret values are validated but not quoted; the keys
-//! inside a secret do appear in paths. Unknowns pass. The `format` keyword is ignored, because services accept more
-//! than it allows.
+//! inside a secret do appear in paths. Unknowns pass. Not every keyword is checked; `format` is ignored because
+//! services accept more than it allows.
 
 use std::collections::HashSet;
 

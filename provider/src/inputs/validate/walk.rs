@@ -39,7 +39,7 @@ struct Walker<'a> {
     generated: Option<&'a str>,
 }
 
-/// Whether missing required properties are reported here or by `kinds`.
+/// Whether missing required properties are reported here or left to `kinds`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Required {
     Here,
