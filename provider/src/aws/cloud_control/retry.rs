@@ -94,7 +94,7 @@ pub fn blames_a_new_role(mutation: Mutation<'_>, code: &str, message: &str) -> R
     }
 }
 
-/// Whether handlers use this code for an unusable role.
+/// Whether this is one of the codes besides AccessDenied that handlers use for an unusable role.
 fn is_role_error_code(code: &str) -> bool {
     matches!(
         handler_code(code),

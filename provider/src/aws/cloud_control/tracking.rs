@@ -21,7 +21,7 @@ const CANCELLATION_TIMEOUT: Duration = Duration::from_secs(30);
 pub(crate) struct Receipt {
     /// The token of a request that may still be running.
     pub(crate) open_request: Option<String>,
-    /// AWS reported success, even if the read after it failed.
+    /// AWS reported the creation of a resource with this desired state, even if the read after it failed.
     pub(crate) succeeded: bool,
     /// An earlier run sent the request.
     pub(crate) resumed: bool,

@@ -45,7 +45,7 @@ mod transient;
 mod transport;
 pub(crate) mod user_agent;
 
-/// How long credentials without an expiry are cached, so that a `credential_process` prompts only once.
+/// How long credentials without an expiry are cached, so that a `credential_process` does not keep prompting.
 const PERMANENT_CREDENTIALS_TTL: Duration = Duration::from_hours(24 * 365);
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
 /// The timeout of one HTTP request, which may include a resource handler running for up to 30 s.

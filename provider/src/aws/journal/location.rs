@@ -76,7 +76,7 @@ mod tests {
     }
 
     #[test]
-    fn every_field_affects_the_key() {
+    fn every_field_except_the_provider_affects_the_key() {
         let place = Place {
             program: "/p".to_owned(),
             backend: "file:///b".to_owned(),

@@ -26,7 +26,7 @@ const RETRY_DELAYS: [Duration; 2] = [Duration::from_millis(200), Duration::from_
 const CONTAINER_TIMEOUT: Duration = Duration::from_secs(20);
 /// Short, because outside EC2 nothing responds.
 const INSTANCE_TIMEOUT: Duration = Duration::from_secs(1);
-/// How long instance credentials that could not be renewed are reused before the next attempt.
+/// The lifetime given to instance credentials that have expired or have no expiry.
 const INSTANCE_GRACE_PERIOD: Duration = Duration::from_mins(5);
 
 /// The credential endpoint of an ECS task, an EKS pod or a local tool.
