@@ -26,7 +26,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn panic_returns_none_and_is_not_reported() {
+    fn panic_returns_none_and_catching_ends_with_the_call() {
         let empty: &[u8] = &[];
         let at = std::hint::black_box(0);
         assert_eq!(caught(is_caught), Some(true));

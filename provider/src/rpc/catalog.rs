@@ -18,7 +18,7 @@ use crate::model::tags::TagRules;
 use crate::resources::extension::{self, Extension};
 use crate::resources::{custom, object};
 
-/// The types that the provider has, and its package schema.
+/// The generated resource types of the built-in package, and its schema.
 #[derive(Debug, Clone, Copy)]
 pub struct Catalog {
     /// Finds a resource type by its Pulumi token.

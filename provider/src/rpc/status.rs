@@ -18,8 +18,8 @@ const MAX_NOTE_BYTES: usize = 64;
 
 /// Converts a lifecycle failure, redacting the secrets found in the `request` fields.
 ///
-/// `request_inputs` is recorded if a partial failure has no inputs. The engine is asked to refresh such a resource
-/// first, because a canceled request may still complete or remove it.
+/// `request_inputs` is recorded if a partial failure has no inputs. Every partial failure asks the engine to refresh
+/// the resource before its next update, because a canceled request may still complete or remove it.
 pub(super) fn failure(failure: Failure, request_inputs: &Field, request: &[&Field]) -> Status {
     let secrets = secrets(request);
     match failure {

@@ -1,6 +1,6 @@
 //! Implements `CustomResourceEmulator`, which drives a Lambda-backed CloudFormation custom resource.
 //!
-//! Anything that the function may have created stays in the state until the function has been sent a Delete event for it.
+//! A physical resource that the function has named stays in the state until the function is sent a Delete event for it.
 //! [`state`] decides which events are due; `create`, `update` and `delete` send them.
 
 use tokio_util::sync::CancellationToken;

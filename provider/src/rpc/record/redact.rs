@@ -1,4 +1,4 @@
-//! Replaces secrets in the RPC log with `[secret N]`.
+//! Replaces secrets in the RPC log: a string with `[secret N]`, and a number with N.
 //!
 //! A value keeps its number for the life of the process, so the log can be replayed. Secret strings and numbers, the
 //! leaves of secret JSON strings, and configured credentials are redacted. Keys, booleans and nulls are not secrets,
@@ -198,7 +198,7 @@ mod tests {
     }
 
     #[test]
-    fn nested_secret_is_fully_redacted() {
+    fn secret_that_contains_another_is_fully_redacted() {
         let mut redactor = Redactor::default();
         redactor.learn(&json!([secret(json!("abcd")), secret(json!("abcdefgh"))]));
         redactor.learn(&secret(json!("secret")));
