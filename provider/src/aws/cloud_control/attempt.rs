@@ -16,7 +16,7 @@ use super::failure::Context;
 use super::name_check::NameCheck;
 use super::notices::NoticeKind;
 use super::outcome::{Interrupt, OperationFailure, RequestState, interrupted};
-use super::ownership::{ReportedResource, is_longer_form};
+use super::ownership::{ReportedResource, is_same_resource};
 use super::progress::Progress;
 use super::{CloudControl as _, Operation, backoff};
 use crate::aws::journal::Entry;
@@ -143,7 +143,7 @@ impl<A: Api> Client<A> {
         let end = end.or_else(|interrupt| End::of(&awaiter.last().status).ok_or(interrupt));
         let (event, superseded) = awaiter.into_last();
         if let (Mutation::Create { .. }, Some(current)) = (mutation, &event.identifier) {
-            let others = superseded.into_iter().filter(|before| !is_longer_form(before, current));
+            let others = superseded.into_iter().filter(|before| !is_same_resource(before, current));
             earlier.extend(others.map(|identifier| ReportedResource { identifier, ..ReportedResource::default() }));
         }
         let context = Context {

@@ -7,7 +7,7 @@ use super::codes::Conflict;
 use super::error::{CloudError, CloudErrorKind};
 use super::event::Event;
 use super::failure::{Context, seconds};
-use super::ownership::{ReportedResource, is_longer_form};
+use super::ownership::{ReportedResource, is_same_resource};
 
 /// An operation that succeeded.
 pub(super) struct Finished {
@@ -147,7 +147,7 @@ pub(super) fn join_identifiers<'a>(
     let mut names: Vec<&str> = Vec::new();
     for reported in reported {
         let name = reported.identifier.as_str();
-        let is_the_same = except.is_some_and(|except| except == name || is_longer_form(name, except));
+        let is_the_same = except.is_some_and(|except| except == name || is_same_resource(name, except));
         if !is_the_same && !names.contains(&name) {
             names.push(name);
         }

@@ -76,7 +76,7 @@ pub(super) enum Claim {
 }
 
 /// Whether the identifiers are equal or either contains the other: a name in an ARN, a part of a composite one.
-pub(super) fn is_longer_form(one: &str, other: &str) -> bool {
+pub(super) fn is_same_resource(one: &str, other: &str) -> bool {
     let (short, long) = if one.len() < other.len() { (one, other) } else { (other, one) };
     let is_boundary = |c: Option<char>| c.is_none_or(|c| matches!(c, '|' | ':' | '/'));
     !short.is_empty()
@@ -169,7 +169,7 @@ mod tests {
             ("x/y", "z/x/y/w", true),
             ("é", "aé", false),
         ] {
-            assert_eq!((is_longer_form(one, other), is_longer_form(other, one)), (same, same), "{one} {other}");
+            assert_eq!((is_same_resource(one, other), is_same_resource(other, one)), (same, same), "{one} {other}");
         }
     }
 
