@@ -17,7 +17,7 @@ pub struct RuleView {
     /// The rule.
     #[serde(flatten)]
     pub rule: Rule,
-    /// Whether the rule comes from the profile or the options.
+    /// Whether the rule was configured at start-up rather than added through the admin API.
     #[serde(rename = "ofProfile")]
     pub is_of_profile: bool,
     /// The number of matching calls that reached the rule, before probability and count conditions.

@@ -108,7 +108,7 @@ impl<T: Tracking> Updater<'_, T> {
     async fn run(&self, state: StoredState, news: &Map) -> Result<UpdateResult, Failure> {
         let (resource, id) = (self.resource_type.resource, self.calls.identifier);
         let mut state = self.await_open_request(state).await?;
-        // Without a difference, the engine requests an update only to finish a write that failed.
+        // An empty plan finishes a failed write that the state does not record, such as the Go provider's.
         if self.plan.is_empty() {
             state = state.with_unknown_failure();
         }
@@ -178,7 +178,7 @@ impl<T: Tracking> Updater<'_, T> {
                 patch::patch_with(resource_type, update, options).map_err(|error| unconvertible(resource, &error))?;
             unreadable.lock().unwrap_or_else(PoisonError::into_inner).extend(patch.unreadable().iter().copied());
             if !patch.is_empty() && resource.handler(Operation::Update).is_none() {
-                // Write-only values supplied after an import are only recorded.
+                // Without a planned change, values are only recorded, such as write-only ones after an import.
                 return match self.plan.detailed.is_empty() {
                     true => Ok(Vec::new()),
                     false => Err(advice::no_update(resource, &self.request.urn)),

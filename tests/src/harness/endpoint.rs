@@ -37,7 +37,7 @@ impl Endpoint {
         std::thread::spawn(move || {
             let mut silent = Vec::new();
             for mut stream in listener.incoming().filter_map(Result::ok) {
-                // Ignore clients that disconnect mid-request.
+                // Ignore requests with an incomplete head, a read error or invalid UTF-8.
                 let Ok((head, body)) = read_request(&stream) else { continue };
                 counter.fetch_add(1, Ordering::SeqCst);
                 match respond(&head, &body) {

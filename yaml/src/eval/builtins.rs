@@ -90,14 +90,14 @@ fn join(delimiter: Operand<'_>, list: Operand<'_>) -> Outcome<Value> {
     let delimiter = if delimiter.value.is_null() { "" } else { delimiter.string()? };
     let items =
         list.strings().map_err(|cause| cause.help("`fn::join` takes a list of strings; put numbers in quotes"))?;
-    Size::default().reserve(0, delimiter.len().saturating_mul(items.len()), list.span)?;
+    Size::default().check_limits(0, delimiter.len().saturating_mul(items.len()), list.span)?;
     Ok(items.join(delimiter).into())
 }
 
 /// An empty delimiter splits into characters.
 fn split(delimiter: &str, text: Operand<'_>) -> Outcome<Value> {
     let parts = text.string()?.split(delimiter).filter(|part| !(delimiter.is_empty() && part.is_empty()));
-    Size::default().reserve(parts.clone().count(), 0, text.span)?;
+    Size::default().check_limits(parts.clone().count(), 0, text.span)?;
     Ok(parts.map(Value::from).collect())
 }
 

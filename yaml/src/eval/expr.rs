@@ -78,7 +78,7 @@ impl Evaluator<'_> {
                 Part::Text(literal) => text += literal,
                 Part::Access(access) => {
                     text += &self.interpolate(access, &mut marks).await?;
-                    Size::default().reserve(0, text.len(), access.root.span)?;
+                    Size::default().check_limits(0, text.len(), access.root.span)?;
                 }
             }
         }

@@ -212,6 +212,6 @@ pub(super) fn range(start: f64, end: f64, span: Span) -> Outcome<Shared> {
         return Err(reversed.help("limit the number with `fn::pulumi:max`").into());
     }
     let count = (end - start) as usize;
-    Size::default().reserve(count, 0, span)?;
+    Size::default().check_limits(count, 0, span)?;
     Ok(Shared::new(Kind::List((0..count).map(|offset| Value::Number(start + offset as f64).into()).collect())))
 }

@@ -48,11 +48,11 @@ impl Size {
     /// Counts `part` and returns it, unless the total exceeds a limit.
     pub fn admit(&mut self, part: Shared, span: Span) -> Outcome<Shared> {
         self.include(part.size(), 0);
-        self.reserve(0, 0, span).map(|()| part)
+        self.check_limits(0, 0, span).map(|()| part)
     }
 
     /// Checks the limits before an allocation.
-    pub fn reserve(&self, elements: usize, bytes: usize, span: Span) -> Outcome<()> {
+    pub fn check_limits(&self, elements: usize, bytes: usize, span: Span) -> Outcome<()> {
         let exceeded = if self.elements.saturating_add(elements) > MAX_ELEMENTS {
             format!("{MAX_ELEMENTS} elements")
         } else if self.bytes.saturating_add(bytes) > MAX_MEBIBYTES << 20 {

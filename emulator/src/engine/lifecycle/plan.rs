@@ -145,7 +145,7 @@ pub(crate) enum PartialEffect {
 /// Whether a FAILED event includes the identifier. This is the persisted form of `Named`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum EventIdentifier {
-    /// Only if the event would include it without the failure.
+    /// Only if the caller chose it, or the request ran long enough to reveal a generated one.
     AsReal,
     /// Always, even if the resource does not exist.
     Ghost,

@@ -54,7 +54,7 @@ pub enum Remnant {
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, default)]
 pub struct Part {
-    /// The fraction of top-level properties to apply.
+    /// The fraction of changed top-level properties to apply, besides identifiers and read-only ones.
     #[serde(deserialize_with = "fraction")]
     pub fraction: f64,
     /// The value of the resource's status property, if the type has one.
@@ -72,7 +72,7 @@ impl Default for Part {
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum Named {
-    /// Only if the event would include it without the failure.
+    /// Only if the caller chose it, or the request ran long enough to reveal a generated one.
     #[default]
     AsReal,
     /// Always, even if the resource does not exist.

@@ -17,7 +17,7 @@ pub struct Disagreement {
 }
 
 impl NameLock {
-    /// Compares the lock's current names, except getters, with the inventory's.
+    /// Compares the lock's current tokens (except getters), property names and enum values with the inventory's.
     ///
     /// # Errors
     ///

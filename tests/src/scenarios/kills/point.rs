@@ -11,7 +11,7 @@ pub enum Victim {
     Provider,
     /// The CLI, and its plugin with it.
     Engine,
-    /// Only the CLI; its plugin keeps running.
+    /// The CLI and its language host; the plugin keeps running.
     EngineAlone,
 }
 

@@ -113,11 +113,14 @@ impl Matrix {
     fn run_type(&self, resource: Resource, replaced_by: ReplacedBy) -> Result<TypeReport> {
         let mut report = TypeReport { type_name: resource.cfn_type(), runs: Vec::new(), coverage: Coverage::default() };
         let mut programs = vec![("minimal", self.models.minimal(resource)), ("maximal", self.models.maximal(resource))];
-        let maximal = programs.iter().rev().find_map(|(_, program)| program.as_ref().ok()).cloned().unwrap_or_default();
-        programs.extend(self.models.variants(resource, &maximal)?.into_iter().map(|program| ("variant", Ok(program))));
+        let largest_valid =
+            programs.iter().rev().find_map(|(_, program)| program.as_ref().ok()).cloned().unwrap_or_default();
+        programs.extend(
+            self.models.variants(resource, &largest_valid)?.into_iter().map(|program| ("variant", Ok(program))),
+        );
         let urn = format!("urn:pulumi:dev::matrix::{}::thing", resource.token());
         let engine = Engine { runtime: &self.runtime, client: &self.provider.client, urn };
-        let testbed = Emulated { cloud: &self.cloud, models: &self.models, resource, maximal: &maximal };
+        let testbed = Emulated { cloud: &self.cloud, models: &self.models, resource, maximal: &largest_valid };
         for (model, program) in programs {
             let lifecycle = program.map(|program| Lifecycle {
                 engine: &engine,
