@@ -3,7 +3,6 @@
 
 use std::io::Write as _;
 use std::process::Command;
-use std::sync::OnceLock;
 use std::time::Duration;
 
 use aws_sdk_cloudcontrol::Client;
@@ -33,13 +32,10 @@ impl AsyncSleep for NoSleep {
     }
 }
 
-/// Each test uses its own region for isolation.
-fn client(region: &'static str) -> Client {
-    static CLOUD: OnceLock<Cloud> = OnceLock::new();
-    let cloud = CLOUD.get_or_init(|| Cloud::start().unwrap());
+fn client(emulator: &Cloud, region: &'static str) -> Client {
     let config = aws_sdk_cloudcontrol::Config::builder()
         .behavior_version(BehaviorVersion::latest())
-        .endpoint_url(cloud.url())
+        .endpoint_url(emulator.url())
         .region(Region::new(region))
         .credentials_provider(Credentials::new("111122223333", "any", None, None, "test"))
         .http_client(aws_smithy_http_client::Builder::new().build_http())
@@ -67,7 +63,8 @@ async fn wait(cloud: &Client, event: &ProgressEvent) -> ProgressEvent {
 
 #[tokio::test]
 async fn rust_sdk_completes_a_resource_lifecycle() {
-    let cloud = client("eu-west-1");
+    let emulator = Cloud::start().unwrap();
+    let cloud = client(&emulator, "eu-west-1");
     let first = begin(&cloud, "orders").await;
     assert_eq!(first.operation_status, Some(OperationStatus::InProgress));
     assert!(first.event_time.is_some() && first.retry_after.is_some());
@@ -97,7 +94,8 @@ async fn rust_sdk_completes_a_resource_lifecycle() {
 
 #[tokio::test]
 async fn rust_sdk_distinguishes_errors() {
-    let cloud = client("eu-west-2");
+    let emulator = Cloud::start().unwrap();
+    let cloud = client(&emulator, "eu-west-2");
     let create = |type_name: &str, desired: &str| cloud.create_resource().type_name(type_name).desired_state(desired);
     let unknown = create("AWS::None::Such", "{}").send().await.unwrap_err().into_service_error();
     assert!(unknown.is_type_not_found_exception(), "{unknown:?}");
@@ -131,7 +129,8 @@ async fn rust_sdk_distinguishes_errors() {
 
 #[tokio::test]
 async fn rust_sdk_waiter_stops_on_failure_and_cancellation() {
-    let cloud = client("eu-west-3");
+    let emulator = Cloud::start().unwrap();
+    let cloud = client(&emulator, "eu-west-3");
     let end = wait(&cloud, &begin(&cloud, "taken").await).await;
     let second = begin(&cloud, "taken").await;
     let waiter = cloud.wait_until_resource_request_success().request_token(second.request_token().unwrap());
@@ -163,7 +162,8 @@ async fn rust_sdk_waiter_stops_on_failure_and_cancellation() {
 
 #[tokio::test]
 async fn rust_sdk_paginators_return_each_item_once() {
-    let cloud = client("eu-north-1");
+    let emulator = Cloud::start().unwrap();
+    let cloud = client(&emulator, "eu-north-1");
     let mut identifiers = Vec::new();
     for number in 0..5 {
         identifiers.extend(wait(&cloud, &begin(&cloud, &format!("q{number}")).await).await.identifier);
