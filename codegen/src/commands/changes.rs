@@ -51,7 +51,7 @@ pub fn report(workspace: &Workspace, console: &Console, input: &InputArgs, optio
         }
         _ => read_base(path)?,
     };
-    let run = pipeline::run(workspace, console, input, accepted, pipeline::Keep::default())?;
+    let run = pipeline::run_with(workspace, console, input, accepted, pipeline::Keep::default())?;
     let changes = review(base, path, &before, &run, &run.inventory())?;
     let text = match options.json {
         true => serde_json::to_string_pretty(&changes)? + "\n",

@@ -26,7 +26,7 @@ pub fn check(workspace: &Workspace, console: &Console, input: &InputArgs, out: O
     } else {
         Accepted::load(workspace, input)?
     };
-    let mut run = pipeline::run(workspace, console, input, accepted, pipeline::Keep::default())?;
+    let mut run = pipeline::run_with(workspace, console, input, accepted, pipeline::Keep::default())?;
     let (inventory, review) = changes::since_accepted(workspace, &mut run)?;
     let changes = report::review(review.as_ref())?;
     let mut committed = Vec::new();

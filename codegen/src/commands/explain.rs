@@ -3,7 +3,6 @@
 use anyhow::{Context, Result, bail};
 use codegen::explain::{self, ExplainError};
 
-use super::accepted::Accepted;
 use super::console::Console;
 use super::workspace::Workspace;
 use super::{InputArgs, pipeline, suggest};
@@ -12,14 +11,7 @@ pub fn explain(workspace: &Workspace, console: &Console, input: &InputArgs, name
     if name.trim().is_empty() {
         bail!("the name is empty; specify a token or a CloudFormation type, for example AWS::S3::Bucket");
     }
-    let accepted = Accepted::load(workspace, input)?;
-    let run = pipeline::run(
-        workspace,
-        console,
-        input,
-        accepted,
-        pipeline::Keep { traces: true, ..pipeline::Keep::default() },
-    )?;
+    let run = pipeline::run(workspace, console, input, pipeline::Keep { traces: true, ..pipeline::Keep::default() })?;
     let error = match explain::explain(&run.output, &run.overlays, name) {
         Ok(explanation) => {
             let text = match json {

@@ -6,7 +6,6 @@ use anyhow::{Context, Result, ensure};
 use codegen::compat::digest;
 use codegen::package::slim::select_services;
 
-use super::accepted::Accepted;
 use super::console::Console;
 use super::workspace::Workspace;
 use super::{Export, InputArgs, pipeline, swap};
@@ -20,14 +19,7 @@ pub fn export(
     file: Option<&Path>,
 ) -> Result<()> {
     ensure!(services.is_empty() || matches!(what, Export::Schema), "--services applies only to `export schema`");
-    let accepted = Accepted::load(workspace, input)?;
-    let run = pipeline::run(
-        workspace,
-        console,
-        input,
-        accepted,
-        pipeline::Keep { runtime: true, ..pipeline::Keep::default() },
-    )?;
+    let run = pipeline::run(workspace, console, input, pipeline::Keep { runtime: true, ..pipeline::Keep::default() })?;
     let package = || serde_json::to_value(&run.output.package).context("failed to serialize the package schema");
     let metadata = || codegen::metadata_json(&run.output).context("failed to serialize the metadata");
     let mut text = match what {

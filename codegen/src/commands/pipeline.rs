@@ -98,7 +98,18 @@ pub struct Keep {
 }
 
 /// Fetches the selected inputs and runs the generator.
-pub fn run(workspace: &Workspace, console: &Console, input: &InputArgs, accepted: Accepted, keep: Keep) -> Result<Run> {
+pub fn run(workspace: &Workspace, console: &Console, input: &InputArgs, keep: Keep) -> Result<Run> {
+    run_with(workspace, console, input, Accepted::load(workspace, input)?, keep)
+}
+
+/// Like [`run`], for a caller that has loaded the accepted state.
+pub fn run_with(
+    workspace: &Workspace,
+    console: &Console,
+    input: &InputArgs,
+    accepted: Accepted,
+    keep: Keep,
+) -> Result<Run> {
     let selection = Selection::of(input, workspace)?;
     fetch_aws(workspace, console, &selection)?;
     ensure_pinned(workspace, console, &selection)?;

@@ -3,7 +3,6 @@
 use anyhow::{Context, Result, bail};
 use codegen::emit::report;
 
-use super::accepted::Accepted;
 use super::console::Console;
 use super::workspace::Workspace;
 use super::{InputArgs, describe, pipeline, suggest};
@@ -13,8 +12,7 @@ pub fn show(workspace: &Workspace, console: &Console, input: &InputArgs, name: &
     if name.trim().is_empty() {
         bail!("the name is empty; specify a token or a CloudFormation type, for example AWS::S3::Bucket");
     }
-    let accepted = Accepted::load(workspace, input)?;
-    let run = pipeline::run(workspace, console, input, accepted, pipeline::Keep::default())?;
+    let run = pipeline::run(workspace, console, input, pipeline::Keep::default())?;
     let resources = &run.output.resources;
     let same = |one: &str| one.eq_ignore_ascii_case(name);
     if let Some(resource) = resources.iter().find(|resource| same(&resource.token) || same(&resource.cfn_type)) {
