@@ -57,13 +57,13 @@ impl<'a> Reader<'a> {
         ConfigError::Shape { key: self.path(key), reason: format!("expected {expected}, got {}", kind(found)) }
     }
 
-    /// Returns `text`, the value of `key`, as an error may quote it.
-    fn shown(&self, key: &str, text: String) -> String {
-        if self.is_secret(key) { "[secret]".to_owned() } else { text }
+    /// Returns `text`, the value of `key`, as a message may quote it.
+    pub(super) fn shown<'t>(&self, key: &str, text: &'t str) -> &'t str {
+        if self.is_secret(key) { "[secret]" } else { text }
     }
 
     pub(super) fn bad_integer(&self, key: &str, text: String, reason: &str) -> ConfigError {
-        ConfigError::Integer { key: self.path(key), text: self.shown(key, text), reason: reason.to_owned() }
+        ConfigError::Integer { key: self.path(key), text: self.shown(key, &text).to_owned(), reason: reason.to_owned() }
     }
 
     /// Reads a string. Numbers and booleans are stringified.
@@ -112,7 +112,7 @@ impl<'a> Reader<'a> {
             Some(Value::Bool(boolean)) => Ok(Some(*boolean)),
             Some(Value::String(text)) => match parse_boolean(text) {
                 Some(boolean) => Ok(Some(boolean)),
-                None => Err(ConfigError::Boolean { key: self.path(key), text: self.shown(key, text.clone()) }),
+                None => Err(ConfigError::Boolean { key: self.path(key), text: self.shown(key, text).to_owned() }),
             },
             Some(other) => Err(self.type_error(key, "true or false", other)),
         }

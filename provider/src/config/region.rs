@@ -43,7 +43,7 @@ pub(crate) fn change_warning(olds: &Map, news: &Map, fallback: Fallback<'_>) -> 
     }
     let in_effect = |region: Option<String>, inputs| region.or_else(|| Some(fallback(inputs)?.1));
     let (old, new) = (in_effect(old, olds)?, in_effect(new, news)?);
-    let shown = |region, inputs| if Reader::new(inputs).is_secret("region") { "[secret]" } else { region };
+    let shown = |region, inputs| Reader::new(inputs).shown("region", region);
     (!is_same(&old, &new)).then(|| {
         format!(
             "the region in effect changes from {} to {}, but existing resources are not moved and a refresh would \
