@@ -1,0 +1,62 @@
+//! `writes.yaml`.
+
+use std::collections::BTreeMap;
+
+use proc_macro2::TokenStream;
+use quote::quote;
+use serde::Deserialize;
+
+use super::tokens::{array, list, map, option};
+use crate::Evidence;
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields, rename_all = "kebab-case")]
+pub struct Table {
+    overwriting: Vec<OverwritingType>,
+    adjusted: BTreeMap<String, Vec<String>>,
+    extended: BTreeMap<String, Vec<String>>,
+    delete_only: Vec<UnseenInput>,
+    unreadable: Vec<UnseenInput>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct OverwritingType {
+    r#type: String,
+    #[serde(rename = "source")]
+    _source: String,
+    #[serde(rename = "evidence")]
+    _evidence: Evidence,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct UnseenInput {
+    r#type: String,
+    property: String,
+    assumed: Option<String>,
+    advice: String,
+    #[serde(rename = "source")]
+    _source: String,
+    #[serde(rename = "evidence")]
+    _evidence: Evidence,
+}
+
+pub fn emit(table: &Table) -> TokenStream {
+    let overwriting: Vec<_> = table.overwriting.iter().map(|row| row.r#type.clone()).collect();
+    TokenStream::from_iter([
+        list("OVERWRITING", &overwriting),
+        map("ADJUSTED", &table.adjusted),
+        map("EXTENDED", &table.extended),
+        unseen_inputs("DELETE_ONLY", &table.delete_only),
+        unseen_inputs("UNREADABLE", &table.unreadable),
+    ])
+}
+
+fn unseen_inputs(name: &str, rows: &[UnseenInput]) -> TokenStream {
+    let rows = rows.iter().map(|UnseenInput { r#type: cfn_type, property, assumed, advice, .. }| {
+        let assumed = option(assumed.as_ref());
+        quote!(UnseenInput { cfn_type: #cfn_type, property: #property, assumed: #assumed, advice: #advice })
+    });
+    array(name, &quote!(UnseenInput), rows)
+}
