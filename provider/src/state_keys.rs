@@ -1,5 +1,7 @@
 //! Reserved keys in a resource's stored outputs. `docs/dev/stored-state.md` describes those of Cloud Control
 //! resources. Custom resources define further keys in `resources::custom::state`.
+//!
+//! Only `state::stored`, `resources::custom::state` and `resources::object::state` may read or write them.
 
 /// The key of the input checkpoint. The engine hides keys that start with two underscores from users.
 pub const INPUTS: &str = "__inputs";
@@ -36,6 +38,11 @@ pub(crate) const UNFINISHED: &str = "__unfinished";
 
 /// The uploads of a `BucketObject`, by which it recognizes its own object.
 pub(crate) const OBJECT: &str = "__object";
+
+/// Whether an output belongs to the provider rather than to the resource.
+pub(crate) fn is_reserved(key: &str) -> bool {
+    key.starts_with("__")
+}
 
 /// Whether the value under this key is wrapped as a secret by convention, so that only the marks inside it count.
 pub(crate) fn is_envelope(key: &str) -> bool {

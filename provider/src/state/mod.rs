@@ -1,7 +1,6 @@
 //! Builds the inputs and outputs to store after a write, refresh or import.
 
 pub(crate) mod adoption;
-pub mod checkpoint;
 pub mod element_matching;
 mod expected;
 pub mod import;
@@ -11,7 +10,6 @@ pub(crate) mod outline;
 pub mod refresh;
 pub mod secrets;
 pub(crate) mod stored;
-mod suppressed_edits;
 pub(crate) mod unapplied;
 pub mod write_only;
 
@@ -21,6 +19,8 @@ use value::{Map, Value};
 use crate::model::convert::{self, ConvertError};
 use crate::model::place::Object;
 use crate::model::resource_type::ResourceType;
+
+pub use stored::checkpoint;
 
 /// Returns the outputs for a model, with the write-only values and secret marks of `inputs` and the checkpoint.
 ///

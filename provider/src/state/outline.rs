@@ -18,7 +18,7 @@ const MAX_DEPTH: usize = 16;
 
 /// Objects that mirror the inputs. A leaf is a boolean: whether the value contains a secret.
 #[derive(Debug, Clone, Default, PartialEq)]
-pub(crate) struct Outline(Map);
+pub struct Outline(Map);
 
 impl Outline {
     pub(crate) fn of(inputs: &Map, object: Object) -> Self {

@@ -100,3 +100,27 @@ fn scanner_finds_grouped_relative_and_inline_imports() {
     imports.scan(source.parse().unwrap(), Path::new("layer/module"), 2);
     assert_eq!(imports.0.iter().map(|(name, _)| name).collect::<Vec<_>>(), ["a", "b", "c", "d"]);
 }
+
+/// The keys are constants, so a module that reads or writes one has to name it.
+#[test]
+fn only_the_three_state_parsers_name_reserved_keys() {
+    const PARSERS: [&str; 4] = ["state/stored/", "resources/custom/state/", "resources/object/state.rs", "released.rs"];
+    let source = repository().join("provider/src");
+    let (mut pending, mut users) = (vec![source.clone()], Vec::new());
+    while let Some(path) = pending.pop() {
+        if path.is_dir() {
+            pending.extend(fs::read_dir(path).unwrap().map(|entry| entry.unwrap().path()));
+            continue;
+        }
+        let text = fs::read_to_string(&path).unwrap();
+        let code = text.split("#[cfg(test)]\nmod tests {").next().unwrap().lines();
+        let mut uses =
+            code.filter(|line| !line.trim_start().starts_with("//")).filter_map(|line| line.split_once("state_keys::"));
+        if uses.any(|(_, names)| names.split([';', '(']).next().unwrap().contains(char::is_uppercase)) {
+            users.push(path.strip_prefix(&source).unwrap().to_string_lossy().replace('\\', "/"));
+        }
+    }
+    assert!(users.contains(&"state/stored/mod.rs".to_owned()), "{users:?}");
+    users.retain(|user| !PARSERS.iter().any(|parser| user.starts_with(parser)));
+    assert_eq!(users, Vec::<String>::new());
+}

@@ -9,7 +9,8 @@ use super::{OUTPUTS, PROPERTIES};
 use crate::model::requests::Failure;
 use crate::resources::inputs::field;
 use crate::state::checkpoint;
-use crate::state_keys::PENDING;
+use crate::state::stored::StoredState;
+use crate::state_keys::is_reserved;
 
 pub(super) fn flatten_inputs(inputs: &Map) -> Map {
     entries(field(inputs, PROPERTIES))
@@ -27,7 +28,7 @@ pub(super) fn nest_inputs(inputs: &Map, properties: Map) -> Map {
 
 pub(super) fn flatten_state(state: &Map) -> Map {
     let mut flat = entries(state.get(OUTPUTS));
-    flat.extend(state.iter().filter(|(key, _)| is_internal(key)).map(|(key, value)| (key.clone(), value.clone())));
+    flat.extend(state.iter().filter(|(key, _)| is_reserved(key)).map(|(key, value)| (key.clone(), value.clone())));
     if let Some(inputs) = checkpoint::inputs(state) {
         checkpoint::put(&mut flat, flatten_inputs(inputs));
     }
@@ -36,13 +37,13 @@ pub(super) fn flatten_state(state: &Map) -> Map {
 
 /// The properties that an unfinished update sent and that no inputs have. A patch removes only declared properties.
 pub(super) fn dropped_properties(state: &Map, inputs: [&Map; 2]) -> Map {
-    let mut sent = entries(state.get(PENDING).and_then(|pending| pending.unsecret().get("sent")));
+    let mut sent = StoredState::sent_properties(state);
     sent.retain(|name, _| !inputs.iter().any(|inputs| inputs.contains_key(name)));
     sent
 }
 
 pub(super) fn nest_state(inputs: &Map, flat: Map) -> Map {
-    let (mut state, outputs): (Map, Map) = flat.into_iter().partition(|(key, _)| is_internal(key));
+    let (mut state, outputs): (Map, Map) = flat.into_iter().partition(|(key, _)| is_reserved(key));
     let properties = checkpoint::inputs(&state).cloned().unwrap_or_default();
     checkpoint::put(&mut state, nest_inputs(inputs, properties));
     state.insert(OUTPUTS.to_owned(), outputs.into());
@@ -69,8 +70,4 @@ fn entries(object: Option<&Value>) -> Map {
         true => entries.into_iter().map(|(key, value)| (key, Value::secret(value.into_unsecret()))).collect(),
         false => entries,
     }
-}
-
-fn is_internal(key: &str) -> bool {
-    key.starts_with("__")
 }

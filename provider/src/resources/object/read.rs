@@ -11,14 +11,13 @@ use crate::aws::services::{LiveObject, ObjectLocation};
 use crate::diagnostics::redact::Secrets;
 use crate::model::requests::{Failure, ReadFound, ReadRequest, ReadResult};
 use crate::state::secrets::secret_if;
-use crate::state_keys::OBJECT;
 
 impl BucketObject<'_> {
     pub(crate) async fn read(self, request: ReadRequest) -> Result<ReadResult, Failure> {
         let call = Call::new(self, &request.urn, request.timeout, Secrets::default());
         let location = state::parse_id(&request.id)?;
         let Some(live) = call.bounded(call.head(&location)).await? else { return Ok(None) };
-        let (state, inputs) = match request.properties.filter(|outputs| outputs.contains_key(OBJECT)) {
+        let (state, inputs) = match request.properties.filter(State::is_in) {
             Some(outputs) => {
                 let (mut state, mut inputs) =
                     (State::parse(&request.id, &outputs)?, request.inputs.unwrap_or_default());

@@ -103,6 +103,11 @@ impl Record {
 }
 
 impl State {
+    /// Whether the outputs have a record. Those of an import have none.
+    pub(super) fn is_in(outputs: &Map) -> bool {
+        outputs.contains_key(OBJECT)
+    }
+
     pub(super) fn parse(id: &str, outputs: &Map) -> Result<Self, Failure> {
         let json = outputs.get(OBJECT).and_then(|record| value::json::to_json(record.unsecret()).ok());
         let record = json.and_then(|json| serde_json::from_value::<Record>(json).ok());

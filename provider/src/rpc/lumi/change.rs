@@ -10,7 +10,6 @@ use super::resource::{Resource, field, reject_failures, state};
 use crate::model::place::Object;
 use crate::rpc::{Field, decode};
 use crate::state::stored::StoredState;
-use crate::state_keys::IMPORTED;
 
 /// The two sides of a change, after Check.
 pub(super) struct Change {
@@ -28,7 +27,9 @@ pub(super) struct Change {
 impl Change {
     fn state(&self) -> Map {
         let mut state = state(self.olds.clone());
-        state.extend(self.is_adopted.then(|| (IMPORTED.to_owned(), true.into())));
+        if self.is_adopted {
+            StoredState::mark_imported(&mut state);
+        }
         state
     }
 }

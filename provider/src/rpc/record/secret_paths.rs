@@ -6,6 +6,7 @@
 use serde_json::{Value as Json, json};
 
 use super::redact::{Redactor, secret_content, unwrapped};
+use crate::state::stored::logged;
 use crate::state_keys;
 
 /// The properties of `ExtensionResource` that hold its inputs and its outputs.
@@ -18,7 +19,7 @@ pub(super) fn learn_live_values(line: &mut Json, redactor: &mut Redactor) {
         line["req"].as_object().into_iter().flat_map(|request| request.values()).map(sent_secrets).collect();
     let mut known = Vec::new();
     for field in line["req"].as_object().into_iter().flat_map(|request| request.values()) {
-        known.extend([field, unwrapped(&field[state_keys::INPUTS])]);
+        known.extend([field, unwrapped(logged::inputs(field))]);
     }
     if line["req"]["urn"].as_str().is_some_and(|urn| urn.contains(":ExtensionResource::")) {
         known = known.into_iter().flat_map(|field| MODELS.map(|name| &field[name])).collect();
@@ -41,7 +42,7 @@ fn sent_secrets(state: &Json) -> Json {
             _ => Json::Null,
         }
     }
-    stand_in(&state[state_keys::PENDING]["sent"])
+    stand_in(logged::sent(state))
 }
 
 /// Walks a live value together with the request's values at the same path.

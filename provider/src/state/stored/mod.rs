@@ -4,6 +4,9 @@
 //! in the outputs that the engine stores. [`transitions`] holds the effects of operations on that state, and
 //! `docs/dev/stored-state.md` has the format and a worked example.
 
+pub mod checkpoint;
+pub(crate) mod logged;
+mod suppressed_edits;
 #[cfg(test)]
 mod tests;
 mod transitions;
@@ -12,10 +15,9 @@ use std::collections::BTreeSet;
 
 use value::{Map, Value};
 
-use super::checkpoint;
 use super::last_write::LastWrite;
 use super::outline::Outline;
-use super::{secrets, suppressed_edits};
+use super::secrets;
 use crate::model::place::Object;
 use crate::model::resource_type::ResourceType;
 use crate::state_keys::{CREATED, DEFAULT_TAGS, EXPECTED, IMPORTED, INPUTS, LAST_WRITE, PENDING, UNCLAIMED, UNSENT};
@@ -162,6 +164,17 @@ impl StoredState {
     /// The time of a create that may have overwritten another state's resource, without parsing the rest.
     pub(crate) fn creation_time(stored: &Map) -> Option<f64> {
         stored.get(CREATED)?.unsecret().as_number()
+    }
+
+    /// The top-level inputs that a failed or unfinished update sent, as placeholders, without parsing the rest.
+    pub(crate) fn sent_properties(stored: &Map) -> Map {
+        let sent = stored.get(PENDING).and_then(|pending| Pending::parse(pending.unsecret()).sent);
+        into_map(sent.map(Outline::serialize)).unwrap_or_default()
+    }
+
+    /// Records in `stored` that write-only values may be set in AWS although its inputs lack them.
+    pub(crate) fn mark_imported(stored: &mut Map) {
+        stored.insert(IMPORTED.to_owned(), true.into());
     }
 
     /// Adopts secret marks that the engine has but an older checkpoint lacks.

@@ -12,11 +12,11 @@ use value::equality::equal_ignoring_secrets;
 use value::{Map, Value};
 
 use super::checkpoint;
-use super::secrets::secret_if;
 use crate::model::marks::Mark;
 use crate::model::nulls::has_null;
 use crate::model::place::{Object, Place, Shape};
 use crate::model::resource_type::ResourceType;
+use crate::state::secrets::secret_if;
 use crate::state_keys::{IMPORTED, PENDING, UNCLAIMED, UNSENT};
 
 /// Returns `state` with the engine's immutable values in its checkpoint. Both must be canonical.

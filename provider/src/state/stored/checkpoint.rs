@@ -8,14 +8,10 @@ use std::borrow::Cow;
 use metadata::view::Type;
 use value::{Map, Value};
 
-use super::secrets::secret_if;
 use crate::compare::hints;
 use crate::model::place::{Object, Place, Shape};
+use crate::state::secrets::secret_if;
 use crate::state_keys::{IMPORTED, INPUTS};
-
-pub(crate) fn has_flag(state: &Map, key: &str) -> bool {
-    state.get(key).is_some_and(|flag| flag.unsecret().as_bool() == Some(true))
-}
 
 /// Returns the checkpointed inputs under any number of secret wrappers. A non-object counts as absent.
 pub fn inputs(state: &Map) -> Option<&Map> {
@@ -24,7 +20,7 @@ pub fn inputs(state: &Map) -> Option<&Map> {
 
 /// Whether the state is marked as an import whose write-only values are unknown. A successful update removes the mark.
 pub fn is_imported(state: &Map) -> bool {
-    has_flag(state, IMPORTED)
+    state.get(IMPORTED).is_some_and(|flag| flag.unsecret().as_bool() == Some(true))
 }
 
 /// Writes the checkpoint.
