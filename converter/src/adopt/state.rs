@@ -5,15 +5,22 @@
 //! parameter would be in the state in clear. The engine's supplied inputs are not enough for either: they are merged only
 //! at the top level, and the provider compares a program with the checkpoint in the outputs.
 
+use std::sync::LazyLock;
+
+use cfn::bundle::Bundle;
 use metadata::view::Resource;
 use provider::aws::cloud_control::{
     CloudControl, CloudError, CloudErrorKind, CreateFailure, Created, Model, Operation, UpdateFailure,
 };
-use provider::lifecycle::{self, DiffRequest, ReadRequest};
+use provider::inputs::validate::Schemas;
+use provider::lifecycle::{DiffRequest, Lifecycle, ReadRequest};
 use provider::model::marks::Mark;
 use provider::model::place::{Object, Place, Shape};
 use provider::state::{self, secrets, write_only};
 use value::{Map, Urn, Value};
+
+static SCHEMAS: LazyLock<Schemas> =
+    LazyLock::new(|| Schemas::new(|name| Bundle::open(generated::RESOURCE_SCHEMAS_ZST).ok()?.read(name).ok()?));
 
 /// The part of an import that depends on the resource's values.
 #[derive(Default)]
@@ -32,7 +39,8 @@ pub(super) async fn prepare(resource: Resource, found: &Created, program: &Map) 
     let (id, object) = (found.identifier.clone(), Object::of(resource));
     let urn = Urn::new("stack", "project", None, resource.token(), "resource").ok()?;
     let request = ReadRequest { id: id.clone(), urn: urn.clone(), properties: None, inputs: None, timeout: None };
-    let imported = lifecycle::read(resource, request, &Snapshot(&found.model)).await.ok()??;
+    let lifecycle = Lifecycle::new(resource, &*SCHEMAS, None);
+    let imported = lifecycle.read(request, &Snapshot(&found.model)).await.ok()??;
 
     let (mut inputs, mut outputs) = (imported.inputs.clone(), imported.properties.clone());
     let known = program.iter().filter_map(|(name, it)| Some((name.clone(), recordable(it, object.member(name).1)?)));
@@ -49,7 +57,7 @@ pub(super) async fn prepare(resource: Resource, found: &Created, program: &Map) 
     news.retain(|_, value| !value.contains_unknown());
     let old_inputs = Some(inputs.clone());
     let request = DiffRequest { id, urn, olds: outputs.clone(), news, old_inputs, ignore_changes: Vec::new() };
-    let prepared = Prepared { replaces: lifecycle::diff(resource, &request).replaces, resends, ..Prepared::default() };
+    let prepared = Prepared { replaces: lifecycle.diff(&request).replaces, resends, ..Prepared::default() };
     Some(if outputs == imported.properties { prepared } else { Prepared { inputs, outputs, ..prepared } })
 }
 
@@ -147,7 +155,7 @@ mod tests {
         let urn = Urn::new("dev", "shop", None, function.token(), "Orders").unwrap();
         let id = "orders".to_owned();
         let request = DiffRequest { id, urn, olds, news, old_inputs: Some(inputs), ignore_changes: Vec::new() };
-        assert_eq!(lifecycle::diff(function, &request).detailed, Default::default());
+        assert_eq!(Lifecycle::new(function, &*SCHEMAS, None).diff(&request).detailed, Default::default());
     }
 
     #[test]

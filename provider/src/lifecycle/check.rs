@@ -1,6 +1,7 @@
 //! Check: removes unset values, adds a generated name and default tags, and validates the result. It does not call AWS.
 
-use super::{CheckRequest, CheckResult, Failure, Settings, default_tags};
+use super::{CheckRequest, CheckResult, Failure, Lifecycle, Settings, default_tags};
+use crate::aws::journal::names::NameTracker;
 use crate::diagnostics::regions;
 use crate::inputs::autoname::{Naming, former};
 use crate::inputs::python_keys;
@@ -8,15 +9,6 @@ use crate::inputs::validate::{Given, Schema, Validation, size};
 use crate::model::names::NameRule;
 use crate::model::resource_type::ResourceType;
 use crate::model::{nulls, tags};
-
-/// Information about a type beyond its metadata.
-#[derive(Debug, Clone, Copy, Default)]
-pub struct Facts<'a> {
-    /// Its schema.
-    pub schema: Option<&'a Schema>,
-    /// The provider's region, when that is known not to offer the type.
-    pub absent: Option<Absence<'a>>,
-}
 
 /// A region that does not offer a type.
 #[derive(Debug, Clone, Copy)]
@@ -27,31 +19,35 @@ pub struct Absence<'a> {
     pub offered_in: &'a [&'a str],
 }
 
-/// Like [`check_with`], using only the metadata.
-///
-/// # Errors
-///
-/// See [`check_with`].
-pub fn check(
-    resource_type: impl Into<ResourceType>,
-    request: CheckRequest,
-    settings: &Settings,
-) -> Result<CheckResult, Failure> {
-    check_with(resource_type, request, settings, Facts::default())
+impl Lifecycle<'_> {
+    /// Validates and completes the inputs of a resource. It reuses the generated name of an interrupted Create.
+    ///
+    /// # Errors
+    ///
+    /// No name can be generated, or default tags cannot be merged into a mistyped tags property.
+    pub fn check(
+        self,
+        mut request: CheckRequest,
+        settings: &Settings,
+        absent: Option<Absence<'_>>,
+    ) -> Result<CheckResult, Failure> {
+        let named = self.journal.zip(self.resource_type.auto_name());
+        let tracker = named.map(|(journal, name)| NameTracker::begin(journal, name.property, &mut request));
+        let checked = check_inputs(self.resource_type, request, settings, self.schema().as_deref(), absent)?;
+        if let Some(tracker) = tracker {
+            tracker.end(&checked.inputs);
+        }
+        Ok(checked)
+    }
 }
 
-/// Validates and completes the inputs of a resource.
-///
-/// # Errors
-///
-/// No name can be generated, or default tags cannot be merged into a mistyped tags property.
-pub fn check_with(
-    resource_type: impl Into<ResourceType>,
+pub(super) fn check_inputs(
+    resource_type: ResourceType,
     request: CheckRequest,
     settings: &Settings,
-    facts: Facts<'_>,
+    schema: Option<&Schema>,
+    absent: Option<Absence<'_>>,
 ) -> Result<CheckResult, Failure> {
-    let resource_type = resource_type.into();
     let CheckRequest { urn, olds, mut news, random_seed, naming } = request;
     python_keys::translate(resource_type.properties(), &mut news);
     nulls::remove_unset(resource_type.resource, &mut news);
@@ -67,8 +63,7 @@ pub fn check_with(
             engine: naming.as_ref(),
             settings: settings.auto_naming,
             seed: &seed,
-            characters: facts
-                .schema
+            characters: schema
                 .zip(resource_type.properties().get(spec.property))
                 .and_then(|(schema, property)| schema.name_pattern(property.cfn_name())),
         };
@@ -78,9 +73,9 @@ pub fn check_with(
     }
     // Check the program's tags before the defaults are merged in.
     let mut warnings = tags::ignored::warnings(*resource_type, resource_type.tags, &news);
-    let tag_warning = default_tags::apply(resource_type.resource, facts.schema, &settings.default_tags, &mut news);
+    let tag_warning = default_tags::apply(resource_type.resource, schema, &settings.default_tags, &mut news);
     warnings.extend(tag_warning.map_err(|error| Failure::invalid_argument(error.to_string()))?);
-    let given = Given { schema: facts.schema, generated };
+    let given = Given { schema, generated };
     let mut validation = Validation::of(resource_type.resource, &news, given);
     // A schema can forbid the name together with another input. Drop a newly generated name if that only removes
     // violations.
@@ -92,7 +87,7 @@ pub fn check_with(
         let unnamed_validation = Validation::of(resource_type.resource, &unnamed, given);
         if unnamed_validation.doubts.len() < validation.doubts.len()
             && unnamed_validation.doubts.iter().all(|doubt| validation.doubts.contains(doubt))
-            && !facts.schema.is_some_and(|schema| schema.requires(resource_type.resource, property))
+            && !schema.is_some_and(|schema| schema.requires(resource_type.resource, property))
         {
             (news, validation) = (unnamed, unnamed_validation);
         }
@@ -103,7 +98,7 @@ pub fn check_with(
         true => failures.extend(doubts),
         false => warnings.extend(doubts.into_iter().map(|violation| violation.reason)),
     }
-    if let Some(Absence { region, offered_in }) = facts.absent {
+    if let Some(Absence { region, offered_in }) = absent {
         warnings.insert(0, regions::not_offered(resource_type.cfn_type(), region, offered_in));
     }
     failures.sort_by(|one, other| (&one.property, &one.reason).cmp(&(&other.property, &other.reason)));

@@ -6,7 +6,6 @@
 use serde_json::Value as Json;
 use tokio::time::Instant;
 
-use crate::aws::cloud_control::tracking::Tracking;
 use crate::aws::cloud_control::{CloudControl, CloudError, CloudErrorKind, Model, Operation, UpdateFailure};
 use crate::change::patch::verify::{self, PatchError};
 
@@ -43,7 +42,7 @@ pub(super) struct Calls<'a> {
 
 /// Sends the patch that `patch` computes from the live model, which is initially `model`.
 pub(super) async fn converge<E>(
-    cloud: &impl Tracking,
+    cloud: &impl CloudControl,
     calls: &Calls<'_>,
     mut model: Model,
     patch: impl Fn(&Model) -> Result<Vec<Json>, E>,
@@ -59,7 +58,7 @@ pub(super) async fn converge<E>(
                 return Ok(UpdateOutcome::PatchError(patch_error));
             }
             is_first_attempt = false;
-            model = match cloud.find_resource(&calls.read.since(calls.started), calls.identifier).await {
+            model = match cloud.find(&calls.read.since(calls.started), calls.identifier).await {
                 Ok(Some(found)) => found.model,
                 Ok(None) => return Ok(UpdateOutcome::Gone),
                 Err(error) => return Ok(UpdateOutcome::ReadFailed(error)),
@@ -68,7 +67,7 @@ pub(super) async fn converge<E>(
         }
         let document = Json::Array(operations);
         if let Some(text) = log(calls, &document) {
-            cloud.control().debug(calls.update.urn, &text).await;
+            cloud.debug(calls.update.urn, &text).await;
         }
         match cloud.update_tracked(&calls.update.since(calls.started), calls.identifier, &document).await {
             Ok(model) => return Ok(UpdateOutcome::Updated(model)),
@@ -115,7 +114,6 @@ mod tests {
     use serde_json::json;
 
     use super::*;
-    use crate::aws::cloud_control::tracking::Untracked;
     use crate::aws::cloud_control::{CreateFailure, Created};
 
     /// A cloud with scripted reads and updates.
@@ -158,7 +156,7 @@ mod tests {
     async fn run(cloud: &Script, model: Model, patch: impl Fn(&Model) -> Vec<Json>) -> UpdateOutcome {
         let call = || Operation { urn: "u", type_name: "T", deadline: Duration::from_secs(60), secrets: None };
         let calls = Calls { read: call(), update: call(), identifier: "i", started: Instant::now() };
-        converge(&Untracked(cloud), &calls, model, |model| Ok::<_, Infallible>(patch(model))).await.unwrap()
+        converge(cloud, &calls, model, |model| Ok::<_, Infallible>(patch(model))).await.unwrap()
     }
 
     /// Removes `/A` unconditionally, which a real patch never does.
@@ -205,7 +203,7 @@ mod tests {
             cloud.updates.lock().unwrap().push_back(Ok(json!({})));
             let call = || Operation { urn: "u", type_name: "T", deadline: Duration::from_secs(60), secrets };
             let calls = Calls { read: call(), update: call(), identifier: "i", started: Instant::now() };
-            converge(&Untracked(&cloud), &calls, json!({}), patch).await.unwrap();
+            converge(&cloud, &calls, json!({}), patch).await.unwrap();
             assert_eq!(*cloud.logged.lock().unwrap(), logged);
             assert_eq!(cloud.sent.lock().unwrap().len(), 1);
         }

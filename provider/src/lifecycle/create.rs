@@ -9,8 +9,8 @@ use metadata::view::Operation;
 use value::Map;
 
 use super::unreadable::ReadFallback;
-use super::{CreateRequest, CreateResult, Failure, operation, unconvertible};
-use crate::aws::cloud_control::tracking::{Receipt, Tracking, Untracked};
+use super::{CreateRequest, CreateResult, Failure, Lifecycle, operation, unconvertible};
+use crate::aws::cloud_control::tracking::Receipt;
 use crate::aws::cloud_control::{CloudControl, CreateFailure, Created};
 use crate::change::predict;
 use crate::diagnostics::redact::Secrets;
@@ -22,68 +22,58 @@ use crate::state::outline::Outline;
 use crate::state::stored::{Creation, StoredState};
 use crate::state::unapplied::Unapplied;
 
-/// Creates the resource, or previews its outputs.
-///
-/// # Errors
-///
-/// [`Failure::InitFailed`] if the failed create owns a resource, otherwise [`Failure::Refused`].
-pub async fn create<C: CloudControl>(
-    resource_type: impl Into<ResourceType>,
-    request: CreateRequest,
-    cloud: &C,
-) -> Result<CreateResult, Failure> {
-    create_with(resource_type.into(), request, &Untracked(cloud)).await
-}
-
-/// [`create`] on a cloud that tracks requests.
-pub(crate) async fn create_with(
-    resource_type: ResourceType,
-    request: CreateRequest,
-    cloud: &impl Tracking,
-) -> Result<CreateResult, Failure> {
-    let (resource, object) = (resource_type.resource, Object::of(resource_type));
-    let CreateRequest { urn, properties: inputs, timeout, preview, .. } = request;
-    for warning in advice::unseen_inputs::warnings(resource, None, &inputs) {
-        cloud.control().warn(urn.as_str(), &warning).await;
-    }
-    if preview {
-        return Ok(CreateResult { id: String::new(), properties: predict::create(resource_type, &inputs) });
-    }
-    let desired = convert::to_cfn(&inputs, object).map_err(|error| unconvertible(resource, &error))?;
-    let secrets = Secrets::of([&inputs]);
-    let operation = operation(resource, Operation::Create, &urn, timeout, Some(&secrets));
-    let cloud = ReadFallback::new(cloud, resource_type, Some(&inputs));
-    let (result, receipt) = cloud.create_tracked(&operation, &desired, &Outline::of(&inputs, object)).await;
-    let (id, live, message) = match result {
-        Ok(Created { identifier, model }) => match convert::from_cfn(&model, resource.properties()) {
-            Ok(live) => {
-                let transition = if receipt.resumed { StoredState::resumed } else { StoredState::created };
-                let state = transition(resource_type, &inputs, live).with_creation_time(receipt.created_at);
-                for warning in advice::unapplied::warnings(&Unapplied::of_create(&state, resource_type)) {
-                    cloud.control().warn(urn.as_str(), &warning).await;
+impl Lifecycle<'_> {
+    /// Creates the resource, or previews its outputs.
+    ///
+    /// # Errors
+    ///
+    /// [`Failure::InitFailed`] if the failed create owns a resource, otherwise [`Failure::Refused`].
+    pub async fn create(self, request: CreateRequest, cloud: &impl CloudControl) -> Result<CreateResult, Failure> {
+        let resource_type = self.resource_type;
+        let (resource, object) = (resource_type.resource, Object::of(resource_type));
+        let CreateRequest { urn, properties: inputs, timeout, preview, .. } = request;
+        for warning in advice::unseen_inputs::warnings(resource, None, &inputs) {
+            cloud.warn(urn.as_str(), &warning).await;
+        }
+        if preview {
+            return Ok(CreateResult { id: String::new(), properties: predict::create(resource_type, &inputs) });
+        }
+        let desired = convert::to_cfn(&inputs, object).map_err(|error| unconvertible(resource, &error))?;
+        let secrets = Secrets::of([&inputs]);
+        let operation = operation(resource, Operation::Create, &urn, timeout, Some(&secrets));
+        let cloud = ReadFallback::new(cloud, resource_type, Some(&inputs));
+        let (result, receipt) = cloud.create_tracked(&operation, &desired, &Outline::of(&inputs, object)).await;
+        let (id, live, message) = match result {
+            Ok(Created { identifier, model }) => match convert::from_cfn(&model, resource.properties()) {
+                Ok(live) => {
+                    let transition = if receipt.resumed { StoredState::resumed } else { StoredState::created };
+                    let state = transition(resource_type, &inputs, live).with_creation_time(receipt.created_at);
+                    for warning in advice::unapplied::warnings(&Unapplied::of_create(&state, resource_type)) {
+                        cloud.warn(urn.as_str(), &warning).await;
+                    }
+                    return Ok(CreateResult { id: identifier, properties: state.serialize() });
                 }
-                return Ok(CreateResult { id: identifier, properties: state.serialize() });
+                // The resource exists and must be recorded even if its model is invalid.
+                Err(error) => (identifier, None, format!("failed to convert value for {}: {error}", resource.token())),
+            },
+            Err(CreateFailure::Nothing(error)) => {
+                let text = advice::create(resource, &urn, &inputs, &error);
+                return Err(advice::to_failure(&error, format!("creating resource: {text}")));
             }
-            // The resource exists and must be recorded even if its model is invalid.
-            Err(error) => (identifier, None, format!("failed to convert value for {}: {error}", resource.token())),
-        },
-        Err(CreateFailure::Nothing(error)) => {
-            let text = advice::create(resource, &urn, &inputs, &error);
-            return Err(advice::to_failure(&error, format!("creating resource: {text}")));
-        }
-        Err(CreateFailure::Partial { identifier, model, error }) => {
-            let mut text = match receipt.succeeded {
-                true => advice::unread_create(resource, &urn, &inputs, &error),
-                false => advice::partly_created(resource, &urn, &inputs, &error),
-            };
-            if let Some(model) = &model {
-                text.extend(advice::beyond_update::unapplied_create_only(resource, &urn, &inputs, model, &error));
+            Err(CreateFailure::Partial { identifier, model, error }) => {
+                let mut text = match receipt.succeeded {
+                    true => advice::unread_create(resource, &urn, &inputs, &error),
+                    false => advice::partly_created(resource, &urn, &inputs, &error),
+                };
+                if let Some(model) = &model {
+                    text.extend(advice::beyond_update::unapplied_create_only(resource, &urn, &inputs, model, &error));
+                }
+                (identifier, model.and_then(|model| convert::from_cfn(&model, resource.properties()).ok()), text)
             }
-            (identifier, model.and_then(|model| convert::from_cfn(&model, resource.properties()).ok()), text)
-        }
-    };
-    let properties = partial_state(resource_type, &inputs, live, receipt).serialize();
-    Err(Failure::InitFailed { id, properties, inputs, message: format!("creating resource: {message}") })
+        };
+        let properties = partial_state(resource_type, &inputs, live, receipt).serialize();
+        Err(Failure::InitFailed { id, properties, inputs, message: format!("creating resource: {message}") })
+    }
 }
 
 /// The state after a create that owns a resource but failed, may still be running, or has no usable read.

@@ -3,56 +3,44 @@
 use metadata::view::Operation;
 use value::Map;
 
-use super::{DeleteRequest, Failure, operation};
+use super::{DeleteRequest, Failure, Lifecycle, operation};
 use crate::aws::cloud_control::CloudControl;
-use crate::aws::cloud_control::tracking::{RecordedCreate, Tracking, Untracked};
+use crate::aws::cloud_control::tracking::RecordedCreate;
 use crate::lifecycle::advice;
-use crate::model::resource_type::ResourceType;
 use crate::state::stored::{Creation, StoredState};
 
-/// Deletes the resource. Deleting a missing resource succeeds.
-///
-/// # Errors
-///
-/// The ID is empty, or the delete failed, timed out or was canceled. The resource stays in the state.
-pub async fn delete<C: CloudControl>(
-    resource_type: impl Into<ResourceType>,
-    request: DeleteRequest,
-    cloud: &C,
-) -> Result<(), Failure> {
-    delete_with(resource_type.into(), request, &Map::new(), &Untracked(cloud)).await
-}
-
-/// [`delete`] on a cloud that tracks requests, with the resource's stored outputs.
-pub(crate) async fn delete_with(
-    resource_type: ResourceType,
-    request: DeleteRequest,
-    stored: &Map,
-    cloud: &impl Tracking,
-) -> Result<(), Failure> {
-    let resource = resource_type.resource;
-    advice::check_recorded_id(resource, &request.id)?;
-    let state = StoredState::parse(resource_type, stored, None);
-    let create = RecordedCreate {
-        open_request: state.open_request().filter(|_| state.creation() == Creation::Open),
-        created_at: StoredState::creation_time(stored),
-    };
-    let call = operation(resource, Operation::Delete, &request.urn, request.timeout, request.secrets.as_ref());
-    // A handler that cannot read its resource cannot delete it either, and reports NotFound.
-    let is_unreadable =
-        state.creation() == Creation::Unread && matches!(cloud.find_resource(&call, &request.id).await, Ok(None));
-    let ineffective_inputs =
-        state.inputs().map(|inputs| advice::unseen_inputs::of_delete(resource, inputs)).unwrap_or_default();
-    if let Err(error) = cloud.delete_tracked(&call, &request.id, create).await {
-        let mut text = advice::delete(resource, &request.id, &error);
-        text.extend(ineffective_inputs.iter().map(|note| format!("\n  note: {note}")));
-        return Err(advice::to_failure(&error, format!("deleting resource: {text}")));
+impl Lifecycle<'_> {
+    /// Deletes the resource whose outputs are `stored`. Deleting a missing resource succeeds.
+    ///
+    /// # Errors
+    ///
+    /// The ID is empty, or the delete failed, timed out or was canceled. The resource stays in the state.
+    pub async fn delete(self, request: DeleteRequest, stored: &Map, cloud: &impl CloudControl) -> Result<(), Failure> {
+        let resource_type = self.resource_type;
+        let resource = resource_type.resource;
+        advice::check_recorded_id(resource, &request.id)?;
+        let state = StoredState::parse(resource_type, stored, None);
+        let create = RecordedCreate {
+            open_request: state.open_request().filter(|_| state.creation() == Creation::Open),
+            created_at: StoredState::creation_time(stored),
+        };
+        let call = operation(resource, Operation::Delete, &request.urn, request.timeout, request.secrets.as_ref());
+        // A handler that cannot read its resource cannot delete it either, and reports NotFound.
+        let is_unreadable =
+            state.creation() == Creation::Unread && matches!(cloud.find(&call, &request.id).await, Ok(None));
+        let ineffective_inputs =
+            state.inputs().map(|inputs| advice::unseen_inputs::of_delete(resource, inputs)).unwrap_or_default();
+        if let Err(error) = cloud.delete_tracked(&call, &request.id, create).await {
+            let mut text = advice::delete(resource, &request.id, &error);
+            text.extend(ineffective_inputs.iter().map(|note| format!("\n  note: {note}")));
+            return Err(advice::to_failure(&error, format!("deleting resource: {text}")));
+        }
+        for warning in ineffective_inputs {
+            cloud.warn(call.urn, &warning).await;
+        }
+        if is_unreadable {
+            cloud.warn(call.urn, &advice::unfinished::never_read(&request.id)).await;
+        }
+        Ok(())
     }
-    for warning in ineffective_inputs {
-        cloud.control().warn(call.urn, &warning).await;
-    }
-    if is_unreadable {
-        cloud.control().warn(call.urn, &advice::unfinished::never_read(&request.id)).await;
-    }
-    Ok(())
 }

@@ -6,86 +6,80 @@ use metadata::view::Resource;
 use value::Map;
 
 use super::sides::Sides;
-use super::{DiffRequest, DiffResult};
+use super::{DiffRequest, DiffResult, Lifecycle};
 use crate::change::obstacles;
 use crate::change::plan::{Plan, replacement};
 use crate::change::predict::stable::Stable;
 use crate::compare::transforms::report;
 use crate::inputs::autoname::origin::NameOrigin;
 use crate::lifecycle::advice;
-use crate::model::resource_type::ResourceType;
 use crate::state::stored::StoredState;
 
-/// Compares new inputs with the checkpoint, or else with the engine's old inputs, or else with the outputs that the
-/// program mentions.
-pub fn diff(resource_type: impl Into<ResourceType>, request: &DiffRequest) -> DiffResult {
-    diff_with(resource_type.into(), request, None)
-}
-
-/// [`diff`] with the origin of the new name, if Check has found it.
-pub(crate) fn diff_with(
-    resource_type: ResourceType,
-    request: &DiffRequest,
-    name_origin: Option<NameOrigin>,
-) -> DiffResult {
-    let resource = resource_type.resource;
-    if StoredState::is_current(&request.olds, &request.news) {
-        return DiffResult::default();
-    }
-    let old_inputs = request.old_inputs.as_ref();
-    let sides = Sides::new(
-        resource_type,
-        &request.urn,
-        &request.olds,
-        old_inputs,
-        &request.news,
-        name_origin,
-        &request.ignore_changes,
-    );
-    let (olds, news, recorded) = (sides.state.outputs(), &*sides.news, sides.recorded());
-    let plan = sides.plan();
-    let before = recorded.inputs.unwrap_or(olds);
-    // The order of a replacement is computed for every change, because `replaceOnChanges` can turn any into one.
-    let deletes_first = !plan.is_empty() && {
-        // The resource also holds the names and addresses that AWS chose for it.
-        let mut actual = olds.clone();
-        actual.extend(before.clone());
-        // A replacement reuses a name that the program pins, even one that looks generated.
-        let name_of = |properties: &Map| Some(properties.get(resource.auto_name()?.property)?.unsecret().clone());
-        (name_origin == Some(NameOrigin::Program) && name_of(&actual) == name_of(news))
-            || replacement::deletes_first(resource, &request.urn, &actual, news)
-    };
-    let stables = match plan.detailed.is_empty() || !plan.replaces.is_empty() {
-        true => Vec::new(),
-        false => Stable::of(resource, recorded.inputs, news).names(olds, before, news).map(str::to_owned).collect(),
-    };
-    let mut warnings = warnings(resource, &plan, news);
-    warnings.extend(plan.rules_ended.then(|| report::ended(resource)));
-    warnings.extend(unowned_values(&sides, &plan));
-    if plan.replaces.is_empty() && !sides.withheld_nulls.is_empty() {
-        warnings.push(format!(
+impl Lifecycle<'_> {
+    /// Compares new inputs with the checkpoint, or else with the engine's old inputs, or else with the outputs that the
+    /// program mentions.
+    pub fn diff(self, request: &DiffRequest) -> DiffResult {
+        let resource_type = self.resource_type;
+        let resource = resource_type.resource;
+        if StoredState::is_current(&request.olds, &request.news) {
+            return DiffResult::default();
+        }
+        let name_origin = self.name_origin(&request.urn, &request.news);
+        let old_inputs = request.old_inputs.as_ref();
+        let sides = Sides::new(
+            resource_type,
+            &request.urn,
+            &request.olds,
+            old_inputs,
+            &request.news,
+            name_origin,
+            &request.ignore_changes,
+        );
+        let (olds, news, recorded) = (sides.state.outputs(), &*sides.news, sides.recorded());
+        let plan = sides.plan();
+        let before = recorded.inputs.unwrap_or(olds);
+        // The order of a replacement is computed for every change, because `replaceOnChanges` can turn any into one.
+        let deletes_first = !plan.is_empty() && {
+            // The resource also holds the names and addresses that AWS chose for it.
+            let mut actual = olds.clone();
+            actual.extend(before.clone());
+            // A replacement reuses a name that the program pins, even one that looks generated.
+            let name_of = |properties: &Map| Some(properties.get(resource.auto_name()?.property)?.unsecret().clone());
+            (name_origin == Some(NameOrigin::Program) && name_of(&actual) == name_of(news))
+                || replacement::deletes_first(resource, &request.urn, &actual, news)
+        };
+        let stables = match plan.detailed.is_empty() || !plan.replaces.is_empty() {
+            true => Vec::new(),
+            false => Stable::of(resource, recorded.inputs, news).names(olds, before, news).map(str::to_owned).collect(),
+        };
+        let mut warnings = warnings(resource, &plan, news);
+        warnings.extend(plan.rules_ended.then(|| report::ended(resource)));
+        warnings.extend(unowned_values(&sides, &plan));
+        if plan.replaces.is_empty() && !sides.withheld_nulls.is_empty() {
+            warnings.push(format!(
             "the resource was created without the nulls in {}, which cannot be updated; remove them from the program, \
              or apply them with `pulumi up --replace`",
             sides.withheld_nulls.join(", ")
         ));
-    }
-    if plan.replaces.is_empty() && !sides.withheld_tags.is_empty() {
-        warnings.push(format!(
+        }
+        if plan.replaces.is_empty() && !sides.withheld_tags.is_empty() {
+            warnings.push(format!(
             "the resource keeps its tags, which differ from defaultTags in {}: {} accepts tags only at creation; to \
              apply them, replace it with `pulumi up --replace`",
             sides.withheld_tags.iter().map(String::as_str).collect::<Vec<_>>().join(", "),
             resource.cfn_type()
         ));
-    }
-    let warnings_once = report::unreadable(resource, plan.unreadable);
-    DiffResult {
-        detailed: plan.detailed,
-        record_only: plan.record_only,
-        replaces: plan.replaces.into_iter().collect(),
-        delete_before_replace: deletes_first,
-        stables,
-        warnings,
-        warnings_once,
+        }
+        let warnings_once = report::unreadable(resource, plan.unreadable);
+        DiffResult {
+            detailed: plan.detailed,
+            record_only: plan.record_only,
+            replaces: plan.replaces.into_iter().collect(),
+            delete_before_replace: deletes_first,
+            stables,
+            warnings,
+            warnings_once,
+        }
     }
 }
 

@@ -1,4 +1,4 @@
-//! The resource lifecycle as functions over plain values, with one module per operation.
+//! The resource lifecycle over plain values. [`Lifecycle`] is its only entry point, with one module per operation.
 
 pub mod advice;
 mod call;
@@ -10,9 +10,20 @@ mod delete;
 mod diff;
 pub(crate) mod list;
 mod read;
+mod released;
 mod sides;
 mod unreadable;
 mod update;
+
+use std::sync::Arc;
+
+use metadata::view::Resource;
+use value::{Map, Urn};
+
+use crate::aws::journal::Journal;
+use crate::inputs::autoname::origin::NameOrigin;
+use crate::inputs::validate::{Schema, Schemas};
+use crate::model::resource_type::ResourceType;
 
 pub use crate::aws::cloud_control::DEFAULT_DEADLINE;
 pub use crate::model::requests::{
@@ -21,21 +32,54 @@ pub use crate::model::requests::{
     ReadResult, Settings, UpdateRequest, UpdateResult,
 };
 use call::operation;
-// Names from the first release. They cannot live in `released.rs`, because this module kept its path.
-#[doc(hidden)]
-pub use crate::model::requests::{
-    CheckResult as CheckAnswer, CreateResult as CreateAnswer, DiffResult as DiffAnswer, ReadResult as ReadAnswer,
-    UpdateResult as UpdateAnswer,
-};
 pub(crate) use call::unconvertible;
-pub use check::{Absence, Facts, check, check_with};
-pub use create::create;
-pub(crate) use create::create_with;
-pub use delete::delete;
-pub(crate) use delete::delete_with;
-pub use diff::diff;
-pub(crate) use diff::diff_with;
-pub use read::read;
-pub(crate) use read::read_with;
-pub use update::update;
-pub(crate) use update::update_with;
+pub use check::Absence;
+#[doc(hidden)]
+pub use released::*;
+
+/// Check, Diff, Create, Read, Update and Delete for one resource type.
+#[derive(Clone, Copy)]
+pub struct Lifecycle<'a> {
+    resource_type: ResourceType,
+    schemas: &'a dyn SchemaSource,
+    journal: Option<&'a Journal>,
+}
+
+/// Supplies CloudFormation schemas. Parsing one is costly, so only Check, an import and an update request it.
+pub trait SchemaSource: Sync {
+    /// The schema of the type, if it is known.
+    fn schema(&self, resource: Resource) -> Option<Arc<Schema>>;
+}
+
+impl SchemaSource for Schemas {
+    fn schema(&self, resource: Resource) -> Option<Arc<Schema>> {
+        self.get(resource.cfn_type())
+    }
+}
+
+impl SchemaSource for Option<Arc<Schema>> {
+    fn schema(&self, _: Resource) -> Option<Arc<Schema>> {
+        self.clone()
+    }
+}
+
+impl<'a> Lifecycle<'a> {
+    /// `journal` carries generated names from Check to the other operations of a step. A provider has none until it is
+    /// configured.
+    pub fn new(
+        resource_type: impl Into<ResourceType>,
+        schemas: &'a dyn SchemaSource,
+        journal: Option<&'a Journal>,
+    ) -> Self {
+        Self { resource_type: resource_type.into(), schemas, journal }
+    }
+
+    fn schema(self) -> Option<Arc<Schema>> {
+        self.schemas.schema(self.resource_type.resource)
+    }
+
+    /// The origin of the name in `inputs`, if this step's Check has found it.
+    fn name_origin(self, urn: &Urn, inputs: &Map) -> Option<NameOrigin> {
+        self.journal?.names.origin(urn.as_str(), inputs)
+    }
+}

@@ -4,8 +4,8 @@ use metadata::view::Operation;
 use value::Map;
 
 use super::unreadable::ReadFallback;
-use super::{Failure, ReadFound, ReadRequest, ReadResult, operation, unconvertible};
-use crate::aws::cloud_control::tracking::{RequestStatus, Tracking, Untracked};
+use super::{Failure, Lifecycle, ReadFound, ReadRequest, ReadResult, operation, unconvertible};
+use crate::aws::cloud_control::tracking::RequestStatus;
 use crate::aws::cloud_control::{self, CloudControl, Created};
 use crate::compare::transforms::report;
 use crate::inputs::validate::Schema;
@@ -15,50 +15,39 @@ use crate::model::resource_type::ResourceType;
 use crate::state::import;
 use crate::state::stored::{Creation, StoredState};
 
-/// Reads the resource, returning `None` if it does not exist or an interrupted create turns out not to own it.
-///
-/// With a checkpoint or stored inputs this is a refresh, which corrects those inputs from the read. Otherwise
-/// it is an import.
-///
-/// # Errors
-///
-/// The ID is invalid, the read fails, or the model cannot be converted. [`Failure::InitFailed`] carries the refreshed
-/// state after a failed create or during an open request: any other result would erase the engine's record of that.
-pub async fn read<C: CloudControl>(
-    resource_type: impl Into<ResourceType>,
-    request: ReadRequest,
-    cloud: &C,
-) -> Result<ReadResult, Failure> {
-    read_with(resource_type.into(), request, None, &Untracked(cloud)).await
-}
-
-/// [`read`] on a cloud that tracks requests. An import uses `schema` to omit inputs that exclude each other.
-pub(crate) async fn read_with(
-    resource_type: ResourceType,
-    request: ReadRequest,
-    schema: Option<&Schema>,
-    cloud: &impl Tracking,
-) -> Result<ReadResult, Failure> {
-    let ReadRequest { id, urn, properties, inputs, timeout } = request;
-    let mut state = StoredState::parse(resource_type, &properties.unwrap_or_default(), inputs.as_ref());
-    if let Some(inputs) = &inputs {
-        state.mark_secrets(inputs);
-    }
-    let call = operation(resource_type.resource, Operation::Read, &urn, timeout, None);
-    let found = match state.inputs() {
-        Some(_) => refresh(resource_type, state, &call, id, cloud).await?,
-        None => import(resource_type, state, &call, &id, schema, cloud).await?,
-    };
-    let Some((id, state)) = found else { return Ok(None) };
-    let message = match state.open_request() {
-        Some(token) => Some(unfinished::still_running(token)),
-        None => (state.creation() == Creation::Failed).then(|| unfinished::FAILED_CREATE.to_owned()),
-    };
-    let inputs = state.inputs().cloned().unwrap_or_default();
-    let properties = state.serialize();
-    match message {
-        Some(message) => Err(Failure::InitFailed { id, properties, inputs, message }),
-        None => Ok(Some(ReadFound { id, properties, inputs })),
+impl Lifecycle<'_> {
+    /// Reads the resource, returning `None` if it does not exist or an interrupted create turns out not to own it.
+    ///
+    /// With a checkpoint or stored inputs this is a refresh, which corrects those inputs from the read. Otherwise
+    /// it is an import.
+    ///
+    /// # Errors
+    ///
+    /// The ID is invalid, the read fails, or the model cannot be converted. [`Failure::InitFailed`] carries the refreshed
+    /// state after a failed create or during an open request: any other result would erase the engine's record of that.
+    pub async fn read(self, request: ReadRequest, cloud: &impl CloudControl) -> Result<ReadResult, Failure> {
+        let resource_type = self.resource_type;
+        let ReadRequest { id, urn, properties, inputs, timeout } = request;
+        let mut state = StoredState::parse(resource_type, &properties.unwrap_or_default(), inputs.as_ref());
+        if let Some(inputs) = &inputs {
+            state.mark_secrets(inputs);
+        }
+        let call = operation(resource_type.resource, Operation::Read, &urn, timeout, None);
+        let found = match state.inputs() {
+            Some(_) => refresh(resource_type, state, &call, id, cloud).await?,
+            None => import(resource_type, state, &call, &id, self.schema().as_deref(), cloud).await?,
+        };
+        let Some((id, state)) = found else { return Ok(None) };
+        let message = match state.open_request() {
+            Some(token) => Some(unfinished::still_running(token)),
+            None => (state.creation() == Creation::Failed).then(|| unfinished::FAILED_CREATE.to_owned()),
+        };
+        let inputs = state.inputs().cloned().unwrap_or_default();
+        let properties = state.serialize();
+        match message {
+            Some(message) => Err(Failure::InitFailed { id, properties, inputs, message }),
+            None => Ok(Some(ReadFound { id, properties, inputs })),
+        }
     }
 }
 
@@ -68,7 +57,7 @@ async fn import(
     call: &cloud_control::Operation<'_>,
     id: &str,
     schema: Option<&Schema>,
-    cloud: &impl Tracking,
+    cloud: &impl CloudControl,
 ) -> Result<Option<(String, StoredState)>, Failure> {
     advice::check_id(resource_type.resource, id)?;
     // An import may use JSON or a secondary identifier; dependents need the primary one.
@@ -76,7 +65,7 @@ async fn import(
     let write_only = import::unreadable(&live, resource_type);
     if !write_only.is_empty() {
         let message = format!("Can't import write-only properties: {}", write_only.join(", "));
-        cloud.control().warn(call.urn, &message).await;
+        cloud.warn(call.urn, &message).await;
     }
     Ok(Some((id, state.imported(live, schema))))
 }
@@ -86,9 +75,9 @@ async fn refresh(
     mut state: StoredState,
     call: &cloud_control::Operation<'_>,
     id: String,
-    cloud: &impl Tracking,
+    cloud: &impl CloudControl,
 ) -> Result<Option<(String, StoredState)>, Failure> {
-    let (resource, control) = (resource_type.resource, cloud.control());
+    let resource = resource_type.resource;
     advice::check_recorded_id(resource, &id)?;
     let mut may_exist = state.creation() == Creation::Unread;
     if let Some(token) = state.open_request() {
@@ -96,7 +85,7 @@ async fn refresh(
             // A read would show nothing final, and NotFound would drop a resource that is about to appear.
             RequestStatus::Running | RequestStatus::Unavailable => return Ok(Some((id, state))),
             RequestStatus::Collided if state.creation() == Creation::Open => {
-                control.warn(call.urn, &unfinished::collided(&id)).await;
+                cloud.warn(call.urn, &unfinished::collided(&id)).await;
                 return Ok(None);
             }
             status => {
@@ -105,15 +94,15 @@ async fn refresh(
             }
         }
     }
-    let cloud = &ReadFallback::new(cloud, resource_type, state.inputs());
+    let reader = ReadFallback::new(cloud, resource_type, state.inputs());
     let mut repeats = 0;
     let live = loop {
-        match find(resource_type, call, &id, cloud).await? {
+        match find(resource_type, call, &id, &reader).await? {
             Some((_, live)) => break live,
-            None if state.creation() != Creation::Complete && cloud.may_read_again(repeats).await => repeats += 1,
+            None if state.creation() != Creation::Complete && reader.may_read_again(repeats).await => repeats += 1,
             None => {
                 if may_exist {
-                    control.warn(call.urn, &unfinished::never_read(&id)).await;
+                    cloud.warn(call.urn, &unfinished::never_read(&id)).await;
                 }
                 return Ok(None);
             }
@@ -121,10 +110,10 @@ async fn refresh(
     };
     let (state, refreshed) = state.refreshed(live);
     for warning in report::unreadable(resource, refreshed.unreadable) {
-        control.warn_once(call.urn, &warning).await;
+        cloud.warn_once(call.urn, &warning).await;
     }
     if refreshed.rules_ended {
-        control.warn(call.urn, &report::ended(resource)).await;
+        cloud.warn(call.urn, &report::ended(resource)).await;
     }
     Ok(Some((id, state)))
 }
@@ -134,10 +123,10 @@ async fn find(
     resource_type: ResourceType,
     call: &cloud_control::Operation<'_>,
     id: &str,
-    cloud: &impl Tracking,
+    cloud: &impl CloudControl,
 ) -> Result<Option<(String, Map)>, Failure> {
     let resource = resource_type.resource;
-    let found = cloud.find_resource(call, id).await.map_err(|error| {
+    let found = cloud.find(call, id).await.map_err(|error| {
         advice::to_failure(&error, format!("reading resource: {}", advice::read(resource, id, &error)))
     })?;
     let Some(Created { identifier, model }) = found else { return Ok(None) };

@@ -9,8 +9,10 @@ use serde_json::Value as Json;
 use value::Map;
 
 use crate::aws::cloud_control::classify::ErrorClass;
-use crate::aws::cloud_control::tracking::{Receipt, RequestStatus, Tracking};
-use crate::aws::cloud_control::{CloudError, CloudErrorKind, CreateFailure, Created, Model, Operation, UpdateFailure};
+use crate::aws::cloud_control::tracking::{Receipt, RequestStatus};
+use crate::aws::cloud_control::{
+    CloudControl, CloudError, CloudErrorKind, CreateFailure, Created, Model, Operation, UpdateFailure,
+};
 use crate::change::patch::verify;
 use crate::model::convert;
 use crate::model::place::Object;
@@ -61,11 +63,33 @@ fn is_unsupported(error: &CloudError) -> bool {
     matches!(&error.kind, CloudErrorKind::Service { code } if ErrorClass::of(code) == ErrorClass::UnsupportedAction)
 }
 
-impl<C: Tracking> Tracking for ReadFallback<'_, C> {
-    type Control = C::Control;
+impl<C: CloudControl> CloudControl for ReadFallback<'_, C> {
+    async fn create(&self, operation: &Operation<'_>, desired: &Json) -> Result<Created, CreateFailure> {
+        self.create_tracked(operation, desired, &Outline::default()).await.0
+    }
 
-    fn control(&self) -> &C::Control {
-        self.cloud.control()
+    async fn read(&self, operation: &Operation<'_>, identifier: &str) -> Result<Option<Model>, CloudError> {
+        Ok(self.find(operation, identifier).await?.map(|found| found.model))
+    }
+
+    async fn update(&self, operation: &Operation<'_>, identifier: &str, patch: &Json) -> Result<Model, UpdateFailure> {
+        self.update_tracked(operation, identifier, patch).await.map_err(|(failure, _)| failure)
+    }
+
+    async fn delete(&self, operation: &Operation<'_>, identifier: &str) -> Result<(), CloudError> {
+        self.cloud.delete(operation, identifier).await
+    }
+
+    async fn warn(&self, urn: &str, message: &str) {
+        self.cloud.warn(urn, message).await;
+    }
+
+    async fn warn_once(&self, urn: &str, message: &str) {
+        self.cloud.warn_once(urn, message).await;
+    }
+
+    async fn debug(&self, urn: &str, message: &str) {
+        self.cloud.debug(urn, message).await;
     }
 
     async fn create_tracked(
@@ -82,8 +106,8 @@ impl<C: Tracking> Tracking for ReadFallback<'_, C> {
         (result, receipt)
     }
 
-    async fn find_resource(&self, operation: &Operation<'_>, identifier: &str) -> Result<Option<Created>, CloudError> {
-        let found = self.cloud.find_resource(operation, identifier).await;
+    async fn find(&self, operation: &Operation<'_>, identifier: &str) -> Result<Option<Created>, CloudError> {
+        let found = self.cloud.find(operation, identifier).await;
         found.or_else(|error| self.substitute(identifier, &error).map(Some).ok_or(error))
     }
 

@@ -16,8 +16,8 @@ use value::Map;
 use super::converge::{Calls, UpdateOutcome, converge};
 use super::sides::Sides;
 use super::unreadable::ReadFallback;
-use super::{Code, Failure, UpdateRequest, UpdateResult, operation, unconvertible};
-use crate::aws::cloud_control::tracking::{RequestStatus, Tracking, Untracked};
+use super::{Code, Failure, Lifecycle, UpdateRequest, UpdateResult, operation, unconvertible};
+use crate::aws::cloud_control::tracking::RequestStatus;
 use crate::aws::cloud_control::{CloudControl, CloudError, Model, UpdateFailure};
 use crate::change::patch::verify::PatchError;
 use crate::change::patch::{self, Options, Resend, Update};
@@ -25,7 +25,6 @@ use crate::change::plan::{Plan, ignore};
 use crate::change::predict;
 use crate::compare::transforms::report;
 use crate::diagnostics::redact::Secrets;
-use crate::inputs::autoname::origin::NameOrigin;
 use crate::inputs::validate::Schema;
 use crate::lifecycle::advice;
 use crate::model::convert;
@@ -34,64 +33,55 @@ use crate::model::resource_type::ResourceType;
 use crate::state::stored::{Creation, StoredState, Write};
 use crate::state::unapplied::Unapplied;
 use crate::state::{self, checkpoint};
+use crate::state_keys;
 
-/// Updates the resource, or previews its outputs.
-///
-/// The patch is computed from a fresh read. If it is empty, only the state changes.
-///
-/// # Errors
-///
-/// [`Failure::InitFailed`], with the latest read and the inputs that are known to be applied, if a failed request may
-/// have changed the resource. Otherwise [`Failure::Refused`].
-pub async fn update<C: CloudControl>(
-    resource_type: impl Into<ResourceType>,
-    request: UpdateRequest,
-    cloud: &C,
-) -> Result<UpdateResult, Failure> {
-    update_with(resource_type.into(), request, None, None, &Untracked(cloud)).await
-}
-
-/// [`update`] on a cloud that tracks requests. `name` is the origin of the new name, if Check has found it.
-pub(crate) async fn update_with(
-    resource_type: ResourceType,
-    request: UpdateRequest,
-    name: Option<NameOrigin>,
-    schema: Option<&Schema>,
-    cloud: &impl Tracking,
-) -> Result<UpdateResult, Failure> {
-    let resource = resource_type.resource;
-    let old_inputs = request.old_inputs.as_ref();
-    let sides = Sides::new(
-        resource_type,
-        &request.urn,
-        &request.olds,
-        old_inputs,
-        &request.news,
-        name,
-        &request.ignore_changes,
-    );
-    for warning in advice::unseen_inputs::warnings(resource, sides.state.inputs(), &sides.news) {
-        cloud.control().warn(request.urn.as_str(), &warning).await;
+impl Lifecycle<'_> {
+    /// Updates the resource, or previews its outputs.
+    ///
+    /// The patch is computed from a fresh read. If it is empty, only the state changes.
+    ///
+    /// # Errors
+    ///
+    /// [`Failure::InitFailed`], with the latest read and the inputs that are known to be applied, if a failed request may
+    /// have changed the resource. Otherwise [`Failure::Refused`].
+    pub async fn update(self, request: UpdateRequest, cloud: &impl CloudControl) -> Result<UpdateResult, Failure> {
+        let resource_type = self.resource_type;
+        let name = self.name_origin(&request.urn, &request.news);
+        let resource = resource_type.resource;
+        let old_inputs = request.old_inputs.as_ref();
+        let sides = Sides::new(
+            resource_type,
+            &request.urn,
+            &request.olds,
+            old_inputs,
+            &request.news,
+            name,
+            &request.ignore_changes,
+        );
+        for warning in advice::unseen_inputs::warnings(resource, sides.state.inputs(), &sides.news) {
+            cloud.warn(request.urn.as_str(), &warning).await;
+        }
+        if request.preview {
+            return Ok(preview(resource_type, &sides));
+        }
+        advice::check_recorded_id(resource, &request.id)?;
+        let secrets = Secrets::of([&*sides.news, &request.olds].into_iter().chain(&request.old_inputs));
+        let schema = self.schema();
+        let updater = Updater {
+            resource_type,
+            request: &request,
+            schema: schema.as_deref(),
+            plan: sides.plan(),
+            calls: Calls {
+                read: operation(resource, Operation::Read, &request.urn, request.timeout, None),
+                update: operation(resource, Operation::Update, &request.urn, request.timeout, Some(&secrets)),
+                identifier: &request.id,
+                started: Instant::now(),
+            },
+            cloud: ReadFallback::new(cloud, resource_type, sides.state.inputs()),
+        };
+        updater.run(sides.state.clone(), &sides.news).await
     }
-    if request.preview {
-        return Ok(preview(resource_type, &sides));
-    }
-    advice::check_recorded_id(resource, &request.id)?;
-    let secrets = Secrets::of([&*sides.news, &request.olds].into_iter().chain(&request.old_inputs));
-    let updater = Updater {
-        resource_type,
-        request: &request,
-        schema,
-        plan: sides.plan(),
-        calls: Calls {
-            read: operation(resource, Operation::Read, &request.urn, request.timeout, None),
-            update: operation(resource, Operation::Update, &request.urn, request.timeout, Some(&secrets)),
-            identifier: &request.id,
-            started: Instant::now(),
-        },
-        cloud: ReadFallback::new(cloud, resource_type, sides.state.inputs()),
-    };
-    updater.run(sides.state.clone(), &sides.news).await
 }
 
 /// One update of one resource.
@@ -104,7 +94,7 @@ struct Updater<'a, T> {
     cloud: T,
 }
 
-impl<T: Tracking> Updater<'_, T> {
+impl<T: CloudControl> Updater<'_, T> {
     async fn run(&self, state: StoredState, news: &Map) -> Result<UpdateResult, Failure> {
         let (resource, id) = (self.resource_type.resource, self.calls.identifier);
         let mut state = self.await_open_request(state).await?;
@@ -151,7 +141,7 @@ impl<T: Tracking> Updater<'_, T> {
 
     async fn read(&self) -> Result<Model, Failure> {
         let (resource, id) = (self.resource_type.resource, self.calls.identifier);
-        match self.cloud.find_resource(&self.calls.read.since(self.calls.started), id).await {
+        match self.cloud.find(&self.calls.read.since(self.calls.started), id).await {
             Ok(Some(found)) => Ok(found.model),
             Ok(None) => Err(not_found(resource, id)),
             Err(error) => Err(read_failure(resource, id, &error)),
@@ -175,7 +165,7 @@ impl<T: Tracking> Updater<'_, T> {
         let patch = |model: &Model| {
             let update = Update { old: Some(applied), new: with_tags.as_ref().unwrap_or(news), model };
             let patch =
-                patch::patch_with(resource_type, update, options).map_err(|error| unconvertible(resource, &error))?;
+                patch::build(resource_type, update, options).map_err(|error| unconvertible(resource, &error))?;
             unreadable.lock().unwrap_or_else(PoisonError::into_inner).extend(patch.unreadable().iter().copied());
             if !patch.is_empty() && resource.handler(Operation::Update).is_none() {
                 // Without a planned change, values are only recorded, such as write-only ones after an import.
@@ -189,7 +179,7 @@ impl<T: Tracking> Updater<'_, T> {
         let outcome = converge(&self.cloud, &self.calls, model, patch).await?;
         let unreadable = unreadable.into_inner().unwrap_or_else(PoisonError::into_inner);
         for warning in report::unreadable(resource, unreadable) {
-            self.cloud.control().warn_once(self.calls.update.urn, &warning).await;
+            self.cloud.warn_once(self.calls.update.urn, &warning).await;
         }
         Ok(outcome)
     }
@@ -212,7 +202,7 @@ impl<T: Tracking> Updater<'_, T> {
             }
             let warnings = advice::unapplied::warnings(&unapplied);
             for warning in warnings.into_iter().chain(advice::unapplied::own_form(&normalized)) {
-                self.cloud.control().warn(self.calls.update.urn, &warning).await;
+                self.cloud.warn(self.calls.update.urn, &warning).await;
             }
             return updated;
         }
@@ -249,7 +239,7 @@ fn preview(resource_type: ResourceType, sides: &Sides<'_>) -> Map {
     // An update that only corrects the state changes nothing in AWS, so its dependents must not see unknown outputs.
     if plan.detailed.is_empty() && (plan.record_only || sides.adoption.is_some()) && !sides.state.is_unsettled() {
         outputs = state::outputs_of(resource_type, outputs, Map::clone(&sides.news));
-        outputs.retain(|name, _| !name.starts_with("__"));
+        outputs.retain(|name, _| !state_keys::is_reserved(name));
         return outputs;
     }
     if let Some(inputs) = sides.state.inputs() {

@@ -8,11 +8,10 @@ use tonic::Status;
 use value::Map;
 
 use super::configured::Configured;
-use crate::inputs::autoname::origin::NameOrigin;
-
 use super::{Provider, VERSION};
 use crate::diagnostics::unsupported_types;
 use crate::inputs::validate::Schema;
+use crate::lifecycle::{Lifecycle, SchemaSource};
 use crate::model::resource_type::ResourceType;
 use crate::model::tags::TagRules;
 use crate::resources::extension::{self, Extension};
@@ -60,15 +59,6 @@ impl Kind {
     pub(super) fn input_decoding(self) -> DecodeOptions {
         if matches!(self, Self::Object) { DecodeOptions::KEEP } else { super::decode::INPUTS }
     }
-
-    /// The origin of the name in `inputs`, if this step's Check has found it.
-    pub(super) fn name_origin(self, configured: &Configured, urn: &str, inputs: &Map) -> Option<NameOrigin> {
-        match self {
-            Self::Standard(_) => configured.journal.names.origin(urn, inputs),
-            Self::Extension(_) => Extension::name_origin(&configured.journal.names, urn, inputs),
-            Self::Custom | Self::Object => None,
-        }
-    }
 }
 
 impl Provider {
@@ -112,12 +102,12 @@ impl Provider {
         }
     }
 
-    /// Returns a type's CloudFormation schema, parsed for Check.
-    pub(super) fn validator(&self, resource: Resource) -> Option<Arc<Schema>> {
-        match self.run().packages.find_type(resource.token()) {
-            Some(ty) => ty.validator(),
-            None => self.schemas.get(resource.cfn_type()),
-        }
+    pub(super) fn lifecycle<'a>(
+        &'a self,
+        resource_type: ResourceType,
+        configured: Option<&'a Configured>,
+    ) -> Lifecycle<'a> {
+        Lifecycle::new(resource_type, self, configured.map(|configured| &*configured.journal))
     }
 
     pub(super) fn unknown_token(&self, noun: &str, token: &str) -> Status {
@@ -132,5 +122,14 @@ impl Provider {
                  the plugin version that matches the SDK"
             ),
         })
+    }
+}
+
+impl SchemaSource for Provider {
+    fn schema(&self, resource: Resource) -> Option<Arc<Schema>> {
+        match self.run().packages.find_type(resource.token()) {
+            Some(ty) => ty.validator(),
+            None => self.schemas.schema(resource),
+        }
     }
 }

@@ -12,12 +12,8 @@ use value::Value;
 use super::catalog::Kind;
 use super::configuration::check_failure;
 use super::{Provider, decode, pb, status};
-use crate::aws::journal::names::NameTracker;
 use crate::inputs::assets;
-use crate::lifecycle::{
-    self, Absence, CheckRequest, CheckResult, EngineNaming, EngineNamingMode, Facts, Failure, Settings,
-};
-use crate::model::resource_type::ResourceType;
+use crate::lifecycle::{Absence, CheckRequest, CheckResult, EngineNaming, EngineNamingMode, Settings};
 use crate::resources::{custom, object};
 
 impl Provider {
@@ -45,11 +41,20 @@ impl Provider {
         } else {
             Vec::new()
         };
+        let (configured, defaults) = (self.run().configured.get(), Settings::default());
+        let configured = configured.as_deref();
+        let settings = configured.map_or(&defaults, |configured| &configured.configuration.settings);
         let checked = match kind {
             _ if !failures.is_empty() => Ok(CheckResult { inputs: check.news, failures, warnings: Vec::new() }),
-            Kind::Standard(resource_type) => self.check_against_schema(resource_type, check),
+            Kind::Standard(resource_type) => {
+                let region = configured.map(|configured| configured.session.region.as_str());
+                let offered_in = self.knowledge.alternative_regions(*resource_type, region);
+                let absent =
+                    region.zip(offered_in.as_deref()).map(|(region, offered_in)| Absence { region, offered_in });
+                self.lifecycle(resource_type, configured).check(check, settings, absent)
+            }
             Kind::Extension(extension) => {
-                extension.check(check, |resource_type, check| self.check_with(resource_type, check, Facts::default()))
+                extension.check(check, settings, configured.map(|configured| &*configured.journal))
             }
             Kind::Custom => Ok(custom::check(check, &self.run().custom_owners)),
             Kind::Object => Box::pin(self.cancelable(object::check(check))).await,
@@ -59,34 +64,6 @@ impl Provider {
         let failures: Vec<_> = checked.failures.into_iter().map(check_failure).collect();
         let inputs = failures.is_empty().then(|| encode(&checked.inputs, EncodeOptions::KEEP));
         Ok(pb::CheckResponse { inputs, failures })
-    }
-
-    fn check_against_schema(&self, resource_type: ResourceType, check: CheckRequest) -> Result<CheckResult, Failure> {
-        let configured = self.run().configured.get();
-        let schema = self.validator(*resource_type);
-        let region = configured.as_ref().map(|configured| configured.session.region.as_str());
-        let offered_in = self.knowledge.alternative_regions(*resource_type, region);
-        let absent = region.zip(offered_in.as_deref()).map(|(region, offered_in)| Absence { region, offered_in });
-        self.check_with(resource_type, check, Facts { schema: schema.as_deref(), absent })
-    }
-
-    /// Runs Check with the provider's settings, reusing the generated name of an interrupted Create.
-    fn check_with(
-        &self,
-        resource_type: ResourceType,
-        mut check: CheckRequest,
-        facts: Facts<'_>,
-    ) -> Result<CheckResult, Failure> {
-        let Some(configured) = self.run().configured.get() else {
-            return lifecycle::check_with(resource_type, check, &Settings::default(), facts);
-        };
-        let tracker =
-            resource_type.auto_name().map(|name| NameTracker::begin(&configured.journal, name.property, &mut check));
-        let checked = lifecycle::check_with(resource_type, check, &configured.configuration.settings, facts)?;
-        if let Some(tracker) = tracker {
-            tracker.end(&checked.inputs);
-        }
-        Ok(checked)
     }
 }
 

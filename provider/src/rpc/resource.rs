@@ -9,9 +9,7 @@ use super::catalog::Kind;
 use super::configured::Configured;
 use super::run::Run;
 use super::{Field, Provider, decode, diff, pb, status};
-use crate::lifecycle::{
-    self, CreateRequest, DeleteRequest, DiffRequest, Failure, ReadFound, ReadRequest, UpdateRequest,
-};
+use crate::lifecycle::{CreateRequest, DeleteRequest, DiffRequest, Failure, ReadFound, ReadRequest, UpdateRequest};
 use crate::model::tags;
 use crate::published_sdk;
 use crate::resources::custom::{self, CustomResource};
@@ -35,11 +33,11 @@ impl Provider {
                 configured.cloud.replacements.note_creation_time(type_name, &request.id, created_at);
             }
         }
-        let name = configured.as_ref().and_then(|configured| kind.name_origin(configured, &request.urn, &news));
+        let journal = configured.as_ref().map(|configured| &*configured.journal);
         let diff = DiffRequest { id: request.id, urn, olds, news, old_inputs, ignore_changes: request.ignore_changes };
         let result = match kind {
-            Kind::Standard(resource_type) => Ok(lifecycle::diff_with(resource_type, &diff, name)),
-            Kind::Extension(extension) => extension.diff(&diff, name),
+            Kind::Standard(resource_type) => Ok(self.lifecycle(resource_type, configured.as_deref()).diff(&diff)),
+            Kind::Extension(extension) => extension.diff(&diff, journal),
             Kind::Custom => custom::diff(&diff, &self.run().custom_owners),
             Kind::Object => object::diff(&diff),
         };
@@ -70,7 +68,9 @@ impl Provider {
         };
         let _entry = (!request.preview).then(|| self.inflight.enter("Create", &request.urn));
         let result = match kind {
-            Kind::Standard(resource_type) => lifecycle::create_with(resource_type, create, &configured.cloud).await,
+            Kind::Standard(resource_type) => {
+                self.lifecycle(resource_type, Some(&configured)).create(create, &configured.cloud).await
+            }
             Kind::Extension(extension) => Box::pin(extension.create(create, &configured.cloud)).await,
             Kind::Custom => Box::pin(custom_resource(&self.run(), &self.shutdown, &configured).create(create)).await,
             Kind::Object => Box::pin(bucket_object(&self.run(), &configured).create(create)).await,
@@ -100,13 +100,12 @@ impl Provider {
         };
         let requested_id = read.id.clone();
         let created_at = read.properties.as_ref().and_then(StoredState::creation_time);
-        let may_import = read.properties.as_ref().and_then(checkpoint::inputs).is_none();
-        let is_import = may_import && read.inputs.as_ref().is_none_or(Map::is_empty);
+        let is_import = read.properties.as_ref().and_then(checkpoint::inputs).is_none()
+            && read.inputs.as_ref().is_none_or(Map::is_empty);
         let _entry = self.inflight.enter("Read", &request.urn);
         let mut result = match kind {
             Kind::Standard(resource_type) => {
-                let schema = may_import.then(|| self.validator(*resource_type)).flatten();
-                lifecycle::read_with(resource_type, read, schema.as_deref(), &configured.cloud).await
+                self.lifecycle(resource_type, Some(&configured)).read(read, &configured.cloud).await
             }
             Kind::Extension(extension) => {
                 Box::pin(self.cancelable(extension.read(read, &configured.cloud, &configured.services))).await
@@ -149,7 +148,6 @@ impl Provider {
         let kind = self.kind(urn.type_token(), "Resource")?;
         let Sides { olds, old_inputs, news } = Sides::read(kind, &request.olds, &request.old_inputs, &request.news)?;
         configured.journal.settle(&request.urn, &request.id);
-        let name = kind.name_origin(&configured, &request.urn, &news);
         let update = UpdateRequest {
             id: request.id,
             urn,
@@ -164,10 +162,11 @@ impl Provider {
         let _entry = (!request.preview).then(|| self.inflight.enter("Update", &request.urn));
         let result = match kind {
             Kind::Standard(resource_type) => {
-                let schema = if update.preview { None } else { self.validator(*resource_type) };
-                lifecycle::update_with(resource_type, update, name, schema.as_deref(), &configured.cloud).await
+                self.lifecycle(resource_type, Some(&configured)).update(update, &configured.cloud).await
             }
-            Kind::Extension(extension) => Box::pin(extension.update(update, name, &configured.cloud)).await,
+            Kind::Extension(extension) => {
+                Box::pin(extension.update(update, &configured.journal, &configured.cloud)).await
+            }
             Kind::Custom => Box::pin(custom_resource(&self.run(), &self.shutdown, &configured).update(update)).await,
             Kind::Object => Box::pin(bucket_object(&self.run(), &configured).update(update)).await,
         };
@@ -200,7 +199,9 @@ impl Provider {
         let inputs = || decode::field(&request.old_inputs, decode::RECORDED, "malformed recorded inputs");
         let deleted = match kind {
             Kind::Standard(resource_type) => {
-                lifecycle::delete_with(resource_type, delete, &state().unwrap_or_default(), &configured.cloud).await
+                self.lifecycle(resource_type, Some(&configured))
+                    .delete(delete, &state().unwrap_or_default(), &configured.cloud)
+                    .await
             }
             Kind::Extension(extension) => {
                 Box::pin(extension.delete(delete, &state()?, &inputs()?, &configured.cloud)).await

@@ -6,11 +6,12 @@ use std::collections::HashSet;
 use cfn::bundle::Bundle;
 use metadata::model::TagsStyle;
 use metadata::view::{Property, Resource};
-use provider::lifecycle::{CheckRequest, DiffRequest, Settings, check, diff};
+use provider::lifecycle::{CheckRequest, DiffRequest, Settings};
 use provider::model::convert::{from_cfn, to_cfn};
 use provider::model::place::Object;
 use value::{Map, Urn, Value};
 
+use crate::support::lifecycle::{check, diff};
 use crate::support::samples;
 use samples::samples_of;
 

@@ -2,8 +2,7 @@
 #![cfg(feature = "embedded")]
 
 use metadata::view::Resource;
-use provider::change::patch::{Update, patch};
-use provider::lifecycle::{ChangeKind, DiffRequest, DiffResult, diff};
+use provider::lifecycle::{ChangeKind, DiffRequest, DiffResult};
 use provider::model::convert::from_cfn;
 use provider::state::refresh::refresh;
 use serde_json::{Value as Json, json};
@@ -21,6 +20,7 @@ mod served;
 mod stack;
 mod switching;
 mod transforms;
+use crate::support::lifecycle::{diff, patch};
 use crate::support::values;
 
 use values::{props, state, urn};
@@ -52,7 +52,7 @@ fn planned(resource: Resource, old: &Json, new: &Json, model: &Json) -> DiffResu
 
 fn patched(resource: Resource, old: &Json, new: &Json, model: &Json) -> Json {
     let (old, new) = (props(old.clone()), props(new.clone()));
-    Json::Array(patch(resource, Update { old: Some(&old), new: &new, model }).unwrap().into_operations())
+    Json::Array(patch(resource, &old, &new, model))
 }
 
 fn refreshed(resource: Resource, inputs: &Json, model: &Json) -> Json {

@@ -1,20 +1,21 @@
 //! Schema validation and auto-naming of real types. The cases are in `vectors/rules.tsv`.
 #![cfg(feature = "embedded")]
 
+use std::sync::Arc;
+
 use cfn::bundle::Bundle;
 use provider::inputs::validate::Schema;
-use provider::lifecycle::{CheckRequest, CheckResult, Facts, Settings, check_with};
+use provider::lifecycle::{CheckRequest, CheckResult, Settings};
 use value::{Map, Urn};
 
+use crate::support::lifecycle::{check, check_against};
 use crate::support::values;
 
 fn checked(token: &str, news: Map, settings: &Settings) -> CheckResult {
     let resource = generated::resource(token).unwrap_or_else(|| panic!("{token}"));
-    let schemas = Bundle::open(generated::RESOURCE_SCHEMAS_ZST).unwrap();
-    let schema = Schema::parse(&schemas.read(resource.cfn_type()).unwrap().unwrap()).unwrap();
     let urn = Urn::new("dev", "test", None, token, "thing").unwrap();
     let request = CheckRequest { urn, olds: Map::new(), news, random_seed: vec![1; 32], naming: None };
-    check_with(resource, request, settings, Facts { schema: Some(&schema), absent: None }).unwrap()
+    check(resource, request, settings).unwrap()
 }
 
 #[test]
@@ -50,7 +51,11 @@ fn generated_names_produce_no_warnings() {
 }
 
 /// Returns the generated name and whether the schema accepts it.
-fn named(resource: metadata::view::Resource, schema: &Schema, logical_name: &str) -> Option<(String, String, bool)> {
+fn named(
+    resource: metadata::view::Resource,
+    schema: &Arc<Schema>,
+    logical_name: &str,
+) -> Option<(String, String, bool)> {
     let spec = resource.auto_name()?;
     let property = resource.properties().get(spec.property)?;
     let urn = Urn::new("dev", "test", None, resource.token(), logical_name).unwrap();
@@ -66,10 +71,10 @@ fn named(resource: metadata::view::Resource, schema: &Schema, logical_name: &str
             random_seed: vec![1; 32],
             naming: None,
         };
-        let response = check_with(resource, request, &settings, Facts { schema, absent: None }).unwrap();
+        let response = check_against(resource, request, &settings, schema, None);
         response.inputs[spec.property].as_str().unwrap().to_owned()
     };
-    let (name, published) = (made(Some(schema)), made(None));
+    let (name, published) = (made(Some(schema.clone())), made(None));
     let is_accepted = schema.name_pattern(property.cfn_name()).is_none_or(|pattern| pattern.matches(&name));
     Some((name, published, is_accepted))
 }
@@ -79,7 +84,7 @@ fn c38_generated_names_use_allowed_characters_for_every_type() {
     let schemas = Bundle::open(generated::RESOURCE_SCHEMAS_ZST).unwrap();
     let (mut changed, mut rejected, mut decided) = (0, Vec::new(), Vec::new());
     for resource in generated::resources() {
-        let schema = Schema::parse(&schemas.read(resource.cfn_type()).unwrap().unwrap()).unwrap();
+        let schema = Arc::new(Schema::parse(&schemas.read(resource.cfn_type()).unwrap().unwrap()).unwrap());
         // A simple name must keep the Go provider's format.
         let Some((name, published, is_accepted)) = named(resource, &schema, "MyName") else { continue };
         if name != published {

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use cfn::bundle::Bundle;
 use provider::inputs::validate::Schema;
-use provider::lifecycle::{CheckRequest, Facts, Settings, check_with};
+use provider::lifecycle::{CheckRequest, Lifecycle, Settings};
 use serde_json::Value as Json;
 use value::{Map, Urn, Value};
 
@@ -70,8 +70,8 @@ fn diagnostics(token: &str, news: Map) -> Vec<String> {
         random_seed: vec![1; 32],
         naming: None,
     };
-    let facts = Facts { schema: Some(&schema), absent: None };
-    let response = check_with(resource, request, &Settings::default(), facts).unwrap();
+    let schema = Some(std::sync::Arc::new(schema));
+    let response = Lifecycle::new(resource, &schema, None).check(request, &Settings::default(), None).unwrap();
     response.failures.into_iter().map(|failure| failure.reason).chain(response.warnings).collect()
 }
 
@@ -180,8 +180,8 @@ fn agrees_with_json_schema_vectors() {
             random_seed: vec![1; 32],
             naming: None,
         };
-        let facts = Facts { schema: Some(&schema), absent: None };
-        let response = check_with(resource, request, &Settings::default(), facts).unwrap();
+        let schema = Some(std::sync::Arc::new(schema));
+        let response = Lifecycle::new(resource, &schema, None).check(request, &Settings::default(), None).unwrap();
         count += 1;
         if response.warnings.is_empty() != row.texts.is_empty() {
             wrong.push(format!("{}: {:?}, not {:?}", row.about, response.warnings, row.texts));

@@ -5,7 +5,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use metadata::view::Resource;
+use metadata::view::{Operation as Handler, Resource};
 use serde_json::Value as Json;
 use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
@@ -23,10 +23,11 @@ use super::outcome::{Finished, OperationFailure, RequestState, read_interrupted}
 use super::ownership::{Claim, Origin, ReportedResource, claim};
 use super::read_back::{ReadBackError, malformed};
 use super::replacement::Replacements;
-use super::tracking::RecordedCreate;
+use super::tracking::{Receipt, RecordedCreate, RequestStatus};
 use super::{CloudControl, Created, Model, Operation, model};
 use crate::aws::journal::Journal;
 use crate::aws::rate_limit::{self, RateLimiter};
+use crate::state::outline::Outline;
 
 /// The timeout of optional calls, such as a read after a failure or a cancellation after the deadline.
 pub(super) const BEST_EFFORT_TIMEOUT: Duration = Duration::from_secs(5);
@@ -211,7 +212,7 @@ impl<A: Api> Client<A> {
         CreateFailure::Nothing(error)
     }
 
-    /// See [`super::tracking::Tracking::update_tracked`].
+    /// See [`CloudControl::update_tracked`].
     pub(super) async fn update_resource(
         &self,
         operation: &Operation<'_>,
@@ -315,6 +316,41 @@ impl<A: Api> CloudControl for Client<A> {
 
     async fn debug(&self, urn: &str, message: &str) {
         self.show(NoticeKind::Debug, urn, message).await;
+    }
+
+    async fn create_tracked(
+        &self,
+        operation: &Operation<'_>,
+        desired: &Json,
+        sent: &Outline,
+    ) -> (Result<Created, CreateFailure>, Receipt) {
+        self.create_resource(operation, desired, Some(sent)).await
+    }
+
+    async fn update_tracked(
+        &self,
+        operation: &Operation<'_>,
+        identifier: &str,
+        patch: &Json,
+    ) -> Result<Model, (UpdateFailure, Option<String>)> {
+        self.update_resource(operation, identifier, patch).await
+    }
+
+    async fn delete_tracked(
+        &self,
+        operation: &Operation<'_>,
+        identifier: &str,
+        create: RecordedCreate<'_>,
+    ) -> Result<(), CloudError> {
+        self.delete_owned(operation, identifier, create).await
+    }
+
+    async fn request_status(&self, operation: &Operation<'_>, token: &str, wait: Option<Handler>) -> RequestStatus {
+        self.status_of(operation, token, wait).await
+    }
+
+    async fn may_read_again(&self, repeats: usize) -> bool {
+        self.pause_before_reread(repeats).await
     }
 }
 

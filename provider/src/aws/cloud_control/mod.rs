@@ -1,14 +1,17 @@
 //! The Cloud Control client. Every wait is bounded and cancelable.
 //!
-//! `lifecycle` is generic over [`CloudControl`] and `Tracking`. [`client`] implements them for AWS; tests use fakes.
+//! `lifecycle` is generic over [`CloudControl`]. [`client`] implements it for AWS; tests use fakes.
 
 use std::fmt;
 use std::time::Duration;
 
+use metadata::view::Operation as Handler;
 use serde_json::Value as Json;
 use tokio::time::Instant;
 
 use crate::diagnostics::redact::Secrets;
+use crate::state::outline::Outline;
+use tracking::{Receipt, RecordedCreate, RequestStatus};
 
 pub use deadline::DEFAULT_DEADLINE;
 pub(crate) use deadline::UNBOUNDED;
@@ -104,6 +107,8 @@ impl fmt::Debug for Redacted {
 ///
 /// Every method returns within a second of cancellation, except that after the engine's Cancel a create
 /// may wait until its resource can be recorded.
+///
+/// The lifecycle writes through the `_tracked` methods. Their defaults suit a cloud whose requests end with the call.
 pub trait CloudControl: Send + Sync {
     /// Creates a resource from `desired` and reads it back.
     ///
@@ -179,5 +184,50 @@ pub trait CloudControl: Send + Sync {
     /// Sends a debug message to the engine.
     fn debug(&self, _urn: &str, _message: &str) -> impl Future<Output = ()> + Send {
         std::future::ready(())
+    }
+
+    /// [`Self::create`] with a receipt. `sent` is journaled, for a run that resumes the create with other inputs.
+    fn create_tracked(
+        &self,
+        operation: &Operation<'_>,
+        desired: &Json,
+        _sent: &Outline,
+    ) -> impl Future<Output = (Result<Created, CreateFailure>, Receipt)> + Send {
+        async move { (self.create(operation, desired).await, Receipt::default()) }
+    }
+
+    /// [`Self::update`], whose failure comes with the token of its request if that may still be running.
+    fn update_tracked(
+        &self,
+        operation: &Operation<'_>,
+        identifier: &str,
+        patch: &Json,
+    ) -> impl Future<Output = Result<Model, (UpdateFailure, Option<String>)>> + Send {
+        async move { self.update(operation, identifier, patch).await.map_err(|failure| (failure, None)) }
+    }
+
+    /// [`Self::delete`] with the state's record of the create.
+    fn delete_tracked(
+        &self,
+        operation: &Operation<'_>,
+        identifier: &str,
+        _create: RecordedCreate<'_>,
+    ) -> impl Future<Output = Result<(), CloudError>> + Send {
+        self.delete(operation, identifier)
+    }
+
+    /// Polls a request once or, given its handler, until it ends. A cancellation in progress is awaited briefly.
+    fn request_status(
+        &self,
+        _operation: &Operation<'_>,
+        _token: &str,
+        _wait: Option<Handler>,
+    ) -> impl Future<Output = RequestStatus> + Send {
+        std::future::ready(RequestStatus::Unknown)
+    }
+
+    /// Waits before a possibly stale read is repeated. Returns false once `repeats` reaches the limit, or on cancellation.
+    fn may_read_again(&self, _repeats: usize) -> impl Future<Output = bool> + Send {
+        std::future::ready(false)
     }
 }

@@ -14,7 +14,6 @@ use super::api::Api;
 use super::client::Client;
 use super::error::{CloudError, CloudErrorKind};
 use super::ownership::{Claim, ReportedResource};
-use super::tracking::Tracking as _;
 use super::{CloudControl as _, Operation};
 use crate::aws::rate_limit;
 use crate::model::writes;

@@ -1,16 +1,17 @@
-//! Cloud Control for a caller that stores requests in the state, so that a later run can learn how they ended.
+//! The requests that a caller stores in the state, so that a later run can learn how they ended.
+//!
+//! The types are `pub` only because [`super::CloudControl`] mentions them. Other crates cannot name them.
 
 use std::time::Duration;
 
 use metadata::view::Operation as Handler;
-use serde_json::Value as Json;
 use tokio::time::{Instant, sleep};
 
 use super::api::Api;
 use super::awaiter::{Awaiter, End};
 use super::client::{BEST_EFFORT_TIMEOUT, Client, MAX_DEADLINE};
 use super::event::{Event, Status};
-use super::{CloudControl, CloudError, CreateFailure, Created, Model, Operation, UpdateFailure, backoff};
+use super::{Operation, backoff};
 use crate::state::outline::Outline;
 
 /// How long a refresh waits for a request that AWS is canceling.
@@ -18,7 +19,7 @@ const CANCELLATION_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// The facts of a create that its result does not show.
 #[derive(Debug, Default)]
-pub(crate) struct Receipt {
+pub struct Receipt {
     /// The token of a request that may still be running.
     pub(crate) open_request: Option<String>,
     /// AWS reported the creation of a resource with this desired state, even if the read after it failed.
@@ -33,14 +34,14 @@ pub(crate) struct Receipt {
 
 /// The state's record of the create of a resource that is to be deleted.
 #[derive(Debug, Clone, Copy, Default)]
-pub(crate) struct RecordedCreate<'a> {
+pub struct RecordedCreate<'a> {
     pub(crate) open_request: Option<&'a str>,
     pub(crate) created_at: Option<f64>,
 }
 
 /// The status of an earlier run's request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum RequestStatus {
+pub enum RequestStatus {
     Running,
     Succeeded,
     /// It failed with AlreadyExists.
@@ -53,102 +54,14 @@ pub(crate) enum RequestStatus {
     Unknown,
 }
 
-/// The calls that the lifecycle makes. The default methods serve a [`CloudControl`] that does not track requests.
-pub(crate) trait Tracking: Sync {
-    type Control: CloudControl;
-
-    fn control(&self) -> &Self::Control;
-
-    /// `sent` is journaled, for a run that resumes the create with other inputs.
-    async fn create_tracked(
+impl<A: Api> Client<A> {
+    /// See [`super::CloudControl::request_status`].
+    pub(super) async fn status_of(
         &self,
         operation: &Operation<'_>,
-        desired: &Json,
-        _sent: &Outline,
-    ) -> (Result<Created, CreateFailure>, Receipt) {
-        (self.control().create(operation, desired).await, Receipt::default())
-    }
-
-    async fn find_resource(&self, operation: &Operation<'_>, identifier: &str) -> Result<Option<Created>, CloudError> {
-        self.control().find(operation, identifier).await
-    }
-
-    /// A failure comes with the token of its request if that may still be running.
-    async fn update_tracked(
-        &self,
-        operation: &Operation<'_>,
-        identifier: &str,
-        patch: &Json,
-    ) -> Result<Model, (UpdateFailure, Option<String>)> {
-        self.control().update(operation, identifier, patch).await.map_err(|failure| (failure, None))
-    }
-
-    async fn delete_tracked(
-        &self,
-        operation: &Operation<'_>,
-        identifier: &str,
-        _create: RecordedCreate<'_>,
-    ) -> Result<(), CloudError> {
-        self.control().delete(operation, identifier).await
-    }
-
-    /// Polls a request once or, given its handler, until it ends. A cancellation in progress is awaited briefly.
-    async fn request_status(&self, _operation: &Operation<'_>, _token: &str, _wait: Option<Handler>) -> RequestStatus {
-        RequestStatus::Unknown
-    }
-
-    /// Waits before a possibly stale read is repeated. Returns false once `repeats` reaches the limit, or on cancellation.
-    async fn may_read_again(&self, _repeats: usize) -> bool {
-        false
-    }
-}
-
-/// Adapts any [`CloudControl`].
-pub(crate) struct Untracked<'a, C>(pub(crate) &'a C);
-
-impl<C: CloudControl> Tracking for Untracked<'_, C> {
-    type Control = C;
-
-    fn control(&self) -> &C {
-        self.0
-    }
-}
-
-impl<A: Api> Tracking for Client<A> {
-    type Control = Self;
-
-    fn control(&self) -> &Self {
-        self
-    }
-
-    async fn create_tracked(
-        &self,
-        operation: &Operation<'_>,
-        desired: &Json,
-        sent: &Outline,
-    ) -> (Result<Created, CreateFailure>, Receipt) {
-        self.create_resource(operation, desired, Some(sent)).await
-    }
-
-    async fn update_tracked(
-        &self,
-        operation: &Operation<'_>,
-        identifier: &str,
-        patch: &Json,
-    ) -> Result<Model, (UpdateFailure, Option<String>)> {
-        self.update_resource(operation, identifier, patch).await
-    }
-
-    async fn delete_tracked(
-        &self,
-        operation: &Operation<'_>,
-        identifier: &str,
-        create: RecordedCreate<'_>,
-    ) -> Result<(), CloudError> {
-        self.delete_owned(operation, identifier, create).await
-    }
-
-    async fn request_status(&self, operation: &Operation<'_>, token: &str, wait: Option<Handler>) -> RequestStatus {
+        token: &str,
+        wait: Option<Handler>,
+    ) -> RequestStatus {
         let event = match self.last_event(operation, token, wait).await {
             Ok(event) => event,
             Err(status) => return status,
@@ -162,16 +75,15 @@ impl<A: Api> Tracking for Client<A> {
         }
     }
 
-    async fn may_read_again(&self, repeats: usize) -> bool {
+    /// See [`super::CloudControl::may_read_again`].
+    pub(super) async fn pause_before_reread(&self, repeats: usize) -> bool {
         // Only a deployment is made to wait. Other callers get one immediate repeat.
         let pauses = if self.replacements.is_deployment() { &backoff::READ_WINDOW[..2] } else { &[Duration::ZERO] };
         let Some(pause) = pauses.get(repeats) else { return false };
         self.cancellation.run_until_cancelled(sleep(*pause)).await.is_some()
     }
-}
 
-impl<A: Api> Client<A> {
-    /// Returns the latest event of an earlier run's request, if AWS reports it. See [`Tracking::request_status`].
+    /// Returns the latest event of an earlier run's request, if AWS reports it. See [`Self::status_of`].
     pub(super) async fn last_event(
         &self,
         operation: &Operation<'_>,

@@ -18,6 +18,7 @@
 mod derived;
 pub mod document;
 mod omit;
+mod released;
 mod repair;
 mod resend;
 pub mod verify;
@@ -36,6 +37,9 @@ use crate::model::convert::{self, ConvertError};
 use crate::model::place::Object;
 use crate::model::resource_type::ResourceType;
 
+#[doc(hidden)]
+pub use released::patch;
+
 /// The inputs of a patch. `Debug` omits the model, whose secrets are unmarked.
 #[derive(Clone, Copy)]
 pub struct Update<'a> {
@@ -51,15 +55,6 @@ impl fmt::Debug for Update<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_struct("Update").field("old", &self.old).field("new", &self.new).finish_non_exhaustive()
     }
-}
-
-/// Builds the patch, which is empty if nothing changes.
-///
-/// # Errors
-///
-/// The model or an input cannot be converted.
-pub fn patch(resource_type: impl Into<ResourceType>, update: Update<'_>) -> Result<document::Patch, ConvertError> {
-    patch_with(resource_type.into(), update, Options { resend: Resend::WithChanges, schema: None, ignore_changes: &[] })
 }
 
 /// When unchanged write-only values are sent.
@@ -78,8 +73,8 @@ pub(crate) struct Options<'a> {
     pub ignore_changes: &'a [String],
 }
 
-/// [`patch`] with options.
-pub(crate) fn patch_with(
+/// Builds the patch, which is empty if nothing changes. It fails if the model or an input cannot be converted.
+pub(crate) fn build(
     resource_type: ResourceType,
     update: Update<'_>,
     options: Options<'_>,

@@ -1,5 +1,7 @@
 //! Imports an `ExtensionResource` by an id of the form `TypeName#identifier`.
 
+use std::sync::Arc;
+
 use cfn::{PropertyPath, ResourceSchema};
 use value::{Map, Value};
 
@@ -33,7 +35,7 @@ impl Extension {
         let (mut read_only, mut validator) = (Vec::new(), None);
         match self.type_schema(type_name, services).await {
             Ok((schema, json)) => {
-                validator = Schema::parse(&json);
+                validator = Schema::parse(&json).map(Arc::new);
                 let paths =
                     |paths: &[PropertyPath]| paths.iter().map(|path| path.stripped().to_owned()).collect::<Vec<_>>();
                 read_only = paths(&schema.read_only);
@@ -61,7 +63,7 @@ impl Extension {
         let mut definition = Definition::parse(&inputs)?;
         definition.read_only = read_only;
         let resource = definition.untyped_metadata(&live)?;
-        let mut found = self.read_as(resource, &inputs, request, validator.as_ref(), cloud).await?;
+        let mut found = self.read_as(resource, &inputs, request, validator, cloud).await?;
         if let Some(found) = &mut found {
             let mut properties = flatten_inputs(&found.inputs);
             nulls::remove_unset_cfn(built_in, &mut properties);

@@ -2,17 +2,19 @@
 //!
 //! It builds metadata from the inputs and runs the lifecycle of standard resources with it.
 
+use std::sync::Arc;
+
 use metadata::view::Resource;
 use value::{Map, Unknown, Value};
 
 use super::inputs::{self, changes, field, is_unknown};
 use crate::aws::cloud_control::AwsCloud;
+use crate::aws::journal::Journal;
 use crate::aws::services::Services;
-use crate::inputs::autoname::origin::{CheckedNames, NameOrigin};
 use crate::inputs::validate::Schema;
 use crate::lifecycle::{
-    self, ChangeKind, CheckRequest, CheckResult, CreateRequest, CreateResult, DeleteRequest, DiffRequest, DiffResult,
-    Failure, ReadFound, ReadRequest, ReadResult, UpdateRequest,
+    ChangeKind, CheckRequest, CheckResult, CreateRequest, CreateResult, DeleteRequest, DiffRequest, DiffResult,
+    Failure, Lifecycle, ReadFound, ReadRequest, ReadResult, Settings, UpdateRequest,
 };
 use crate::model::nulls;
 use crate::model::resource_type::ResourceType;
@@ -43,12 +45,13 @@ pub(crate) struct Extension {
 }
 
 impl Extension {
-    /// Validates the settings, then runs `check_standard` on the properties to add a name and default tags.
+    /// Validates the settings, then runs the standard Check on the properties to add a name and default tags.
     /// The second step is skipped while a setting or `properties` as a whole is unknown.
     pub(crate) fn check(
         self,
         request: CheckRequest,
-        check_standard: impl FnOnce(ResourceType, CheckRequest) -> Result<CheckResult, Failure>,
+        settings: &Settings,
+        journal: Option<&Journal>,
     ) -> Result<CheckResult, Failure> {
         let inputs = request.news;
         let is_incomplete = is_unknown(&inputs, PROPERTIES)
@@ -63,17 +66,17 @@ impl Extension {
         nulls::remove_unset_cfn((self.built_in)(&definition.type_name), &mut news);
         // The Go provider never sent its generated names, so AWS named those resources. They keep their names.
         definition.auto_name.take_if(|name| !request.olds.is_empty() && !olds.contains_key(&name.property));
-        let resource_type = self.resource_type(definition.untyped_metadata(&news)?);
-        let checked = check_standard(resource_type, CheckRequest { olds, news, ..request })?;
+        let lifecycle = self.lifecycle(definition.untyped_metadata(&news)?, journal);
+        let checked = lifecycle.check(CheckRequest { olds, news, ..request }, settings, None)?;
         Ok(CheckResult { inputs: nest_inputs(&inputs, checked.inputs), ..checked })
     }
 
-    pub(crate) fn diff(self, request: &DiffRequest, name: Option<NameOrigin>) -> Result<DiffResult, Failure> {
+    pub(crate) fn diff(self, request: &DiffRequest, journal: Option<&Journal>) -> Result<DiffResult, Failure> {
         let (olds, news) = (inputs::recorded(&request.olds, request.old_inputs.as_ref())?, &request.news);
         let type_changed = !changes(&[TYPE], olds, news).is_empty();
         let mut diff = match type_changed || is_unknown(news, PROPERTIES) {
             true => DiffResult { detailed: changes(&[PROPERTIES], olds, news), ..DiffResult::default() },
-            false => self.diff_properties(request, olds, name)?,
+            false => self.diff_properties(request, olds, journal)?,
         };
         if type_changed {
             diff.detailed.insert(TYPE.to_owned(), ChangeKind::UpdateReplace);
@@ -89,14 +92,14 @@ impl Extension {
         self,
         request: &DiffRequest,
         old_inputs: &Map,
-        name: Option<NameOrigin>,
+        journal: Option<&Journal>,
     ) -> Result<DiffResult, Failure> {
         let (old_properties, news) = (flatten_inputs(old_inputs), flatten_inputs(&request.news));
         let (mut definition, olds) = (Definition::parse(&request.news)?, flatten_state(&request.olds));
         if let Some(built_in) = (self.built_in)(&definition.type_name) {
             definition.create_only.extend(identifier::changed_parts(built_in, [&old_properties, &olds], &news));
         }
-        let resource_type = self.resource_type(definition.metadata(&[&old_properties, &news])?);
+        let lifecycle = self.lifecycle(definition.metadata(&[&old_properties, &news])?, journal);
         let flat = DiffRequest {
             id: request.id.clone(),
             urn: request.urn.clone(),
@@ -105,7 +108,7 @@ impl Extension {
             old_inputs: Some(old_properties),
             ignore_changes: flatten_paths(&request.ignore_changes),
         };
-        let diff = lifecycle::diff_with(resource_type, &flat, name);
+        let diff = lifecycle.diff(&flat);
         let is_replacement = !diff.replaces.is_empty();
         let is_secret =
             [old_inputs, &request.news].iter().any(|inputs| field(inputs, PROPERTIES).is_some_and(Value::is_secret));
@@ -129,8 +132,8 @@ impl Extension {
         }
         let inputs = request.properties;
         let properties = flatten_inputs(&inputs);
-        let resource_type = self.resource_type(Definition::parse(&inputs)?.metadata(&[&properties])?);
-        match lifecycle::create_with(resource_type, CreateRequest { properties, ..request }, cloud).await {
+        let lifecycle = self.lifecycle(Definition::parse(&inputs)?.metadata(&[&properties])?, None);
+        match lifecycle.create(CreateRequest { properties, ..request }, cloud).await {
             Ok(created) => Ok(CreateResult { id: created.id, properties: nest_state(&inputs, created.properties) }),
             Err(failure) => Err(nest_failure(&inputs, failure)),
         }
@@ -159,10 +162,11 @@ impl Extension {
         resource: Resource,
         inputs: &Map,
         request: ReadRequest,
-        schema: Option<&Schema>,
+        schema: Option<Arc<Schema>>,
         cloud: &AwsCloud,
     ) -> Result<ReadResult, Failure> {
-        let found = lifecycle::read_with(self.resource_type(resource), request, schema, cloud).await;
+        let found =
+            Lifecycle::new(ResourceType { resource, tags: self.tags }, &schema, None).read(request, cloud).await;
         Ok(found.map_err(|failure| nest_failure(inputs, failure))?.map(|found| ReadFound {
             id: found.id,
             properties: nest_state(inputs, found.properties),
@@ -173,7 +177,7 @@ impl Extension {
     pub(crate) async fn update(
         self,
         request: UpdateRequest,
-        name: Option<NameOrigin>,
+        journal: &Journal,
         cloud: &AwsCloud,
     ) -> Result<Map, Failure> {
         if request.preview {
@@ -188,7 +192,6 @@ impl Extension {
         let (old_properties, news) = (flatten_inputs(old_inputs), flatten_inputs(&request.news));
         let dropped = dropped_properties(&request.olds, [&old_properties, &news]);
         let resource = Definition::parse(&request.news)?.metadata(&[&old_properties, &news, &dropped])?;
-        let resource_type = self.resource_type(resource);
         let flat = UpdateRequest {
             olds: flatten_state(&request.olds),
             news,
@@ -196,7 +199,7 @@ impl Extension {
             ignore_changes: flatten_paths(&request.ignore_changes),
             ..request
         };
-        match lifecycle::update_with(resource_type, flat, name, None, cloud).await {
+        match self.lifecycle(resource, Some(journal)).update(flat, cloud).await {
             Ok(state) => Ok(nest_state(&request.news, state)),
             Err(failure) => Err(nest_failure(old_inputs, failure)),
         }
@@ -210,13 +213,9 @@ impl Extension {
         cloud: &AwsCloud,
     ) -> Result<(), Failure> {
         let definition = Definition::parse(inputs::recorded(state, Some(old_inputs))?)?;
-        let resource_type = self.resource_type(definition.untyped_metadata(&Map::new())?);
-        lifecycle::delete_with(resource_type, request, &flatten_state(state), cloud).await
-    }
-
-    /// The origin of the name among the properties, if Check has found it.
-    pub(crate) fn name_origin(names: &CheckedNames, urn: &str, inputs: &Map) -> Option<NameOrigin> {
-        names.origin(urn, &flatten_inputs(inputs))
+        self.lifecycle(definition.untyped_metadata(&Map::new())?, None)
+            .delete(request, &flatten_state(state), cloud)
+            .await
     }
 
     /// The CloudFormation type of a stored resource.
@@ -224,8 +223,9 @@ impl Extension {
         inputs::string(inputs::recorded(state, None).ok()?, TYPE).ok()
     }
 
-    fn resource_type(self, resource: Resource) -> ResourceType {
-        ResourceType { resource, tags: self.tags }
+    /// The program defines the type, so the embedded schema of the same name does not apply.
+    fn lifecycle(self, resource: Resource, journal: Option<&Journal>) -> Lifecycle<'_> {
+        Lifecycle::new(ResourceType { resource, tags: self.tags }, &None::<Arc<Schema>>, journal)
     }
 }
 

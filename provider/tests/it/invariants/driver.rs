@@ -3,14 +3,12 @@
 use std::collections::BTreeSet;
 
 use metadata::view::{Properties, Resource, Type};
-use provider::lifecycle::{
-    CheckRequest, CreateRequest, DiffRequest, DiffResult, ReadRequest, Settings, UpdateRequest, check, create, diff,
-    read, update,
-};
+use provider::lifecycle::{CheckRequest, CreateRequest, DiffRequest, DiffResult, ReadRequest, Settings, UpdateRequest};
 use serde_json::Value as Json;
 use value::{Map, Urn, Value};
 
 use crate::invariants::faithful_cloud::{FaithfulCloud, without};
+use crate::support::lifecycle::{check, create, diff, read, update};
 use crate::support::rng::Random;
 
 /// A resource type and the cloud that holds its one resource.

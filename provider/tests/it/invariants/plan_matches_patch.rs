@@ -1,5 +1,7 @@
 //! The plan matches the patch for every single edit of random inputs: a removal, change, duplication or move.
 
+use metadata::view::Type;
+use provider::model::marks::Mark;
 use provider::model::place::{Object, Place, Shape};
 use serde_json::Value as Json;
 use value::{Map, PropertyPath, Segment, Value};
@@ -115,6 +117,39 @@ fn agree(case: &Case, old: &Map, new: &Map) -> Result<usize, String> {
     same(&format!("planned and not sent, {old:?} {new:?}"), lacks(&planned, &sent), Vec::new())?;
     same(&format!("sent and not planned, {old:?} {new:?}"), lacks(&sent, &planned), Vec::new())?;
     Ok(sent.len())
+}
+
+/// The read returns an empty string for every unset one, which the schema rejects. The update must not send those back.
+#[test]
+fn only_invalid_empty_values_are_removed_beside_the_plan() {
+    let mut removed = 0;
+    for seed in 0..100 {
+        let case = Case::new(seed);
+        let Value::Object(old) = value::json::from_json(&case.inputs(0)) else { continue };
+        let object = Object::of(case.resource);
+        let is_plain = |place: Place| !place.marks.covered(Mark::CreateOnly) && !place.is_write_only();
+        for new in edited_properties(&old) {
+            let (plain, padded) = (Driver::of(case.resource), Driver::of(case.resource));
+            let (state, _) = (plain.created(&old), padded.created(&old));
+            let unset: Vec<_> = (case.resource.properties().iter())
+                .filter(|property| matches!(property.ty(), Type::String) && property.input() && !property.required())
+                .filter(|property| !old.contains_key(property.name()) && is_plain(object.place(*property)))
+                .collect();
+            if unset.is_empty() || !plain.diff(&state, &new).replaces.is_empty() {
+                continue;
+            }
+            let mut model = padded.cloud.model();
+            unset.iter().for_each(|property| model[property.cfn_name()] = "".into());
+            padded.cloud.set(model);
+            plain.updated(&state, &new);
+            padded.updated(&state, &new);
+            if !plain.cloud.patches().is_empty() {
+                assert_eq!(padded.cloud.model(), plain.cloud.model(), "seed {seed}: {old:?} {new:?}");
+                removed += unset.len();
+            }
+        }
+    }
+    assert!(removed > 50, "{removed} values");
 }
 
 #[test]

@@ -3,24 +3,23 @@
 use metadata::view::Resource;
 use provider::inputs::autoname::looks_generated_by;
 use provider::inputs::validate::Schema;
-use provider::lifecycle::{self, CheckRequest, Facts, Settings};
+use provider::lifecycle::{CheckRequest, Settings};
 use serde_json::{Value as Json, json};
 use value::Value;
 
+use crate::known_types::resource;
 use crate::known_types::values::{props, urn, val};
-use crate::known_types::{resource, served};
+use crate::support::lifecycle::{check, embedded_schema};
 
-fn name_with(resource: Resource, schema: &Schema, logical: &str, (olds, news): (Json, Json)) -> Option<Value> {
+fn name_with(resource: Resource, logical: &str, (olds, news): (Json, Json)) -> Option<Value> {
     let (olds, news) = (props(olds), props(news));
     let request = CheckRequest { urn: urn(logical), olds, news, random_seed: vec![0; 32], naming: None };
-    let facts = Facts { schema: Some(schema), absent: None };
-    let mut inputs = lifecycle::check_with(resource, request, &Settings::default(), facts).unwrap().inputs;
+    let mut inputs = check(resource, request, &Settings::default()).unwrap().inputs;
     inputs.remove(resource.auto_name().unwrap().property)
 }
 
 fn name(token: &str, logical: &str, olds: Json, news: Json) -> Option<Value> {
-    let schema = Schema::parse(&served::schema(resource(token).cfn_type()).unwrap()).unwrap();
-    name_with(resource(token), &schema, logical, (olds, news))
+    name_with(resource(token), logical, (olds, news))
 }
 
 #[track_caller]
@@ -108,10 +107,10 @@ fn every_type_gets_a_name_that_matches_its_pattern() {
         let Some(property) = resource.auto_name().and_then(|spec| resource.properties().get(spec.property)) else {
             continue;
         };
-        let schema = Schema::parse(&served::schema(resource.cfn_type()).unwrap()).unwrap();
+        let schema = Schema::parse(&embedded_schema(resource.cfn_type()).unwrap()).unwrap();
         let Some(pattern) = schema.name_pattern(property.cfn_name()) else { continue };
         for logical in ["1A", "_a--b"] {
-            let name = name_with(resource, &schema, logical, (json!({}), json!({}))).unwrap();
+            let name = name_with(resource, logical, (json!({}), json!({}))).unwrap();
             rejected.extend((!pattern.matches(name.as_str().unwrap())).then(|| resource.cfn_type()));
         }
     }

@@ -1,12 +1,13 @@
 //! Replacement order, derived properties, and plans and patches of long lists.
 
-use provider::lifecycle::{DiffRequest, diff};
+use provider::lifecycle::DiffRequest;
 use serde_json::{Value as Json, json};
 use value::Map;
 
 use crate::known_types::stack::{NOTHING, Stack};
 use crate::known_types::values::{props, state, urn};
 use crate::known_types::{json_of, patched, planned, refreshed, resource};
+use crate::support::lifecycle::diff;
 
 fn deletes_first(token: &str, old: &Json, change: Json) -> bool {
     let mut new = old.clone();

@@ -14,6 +14,7 @@ use tonic::Request;
 use value::Map;
 
 use crate::known_types::json_of;
+use crate::support::lifecycle::embedded_schema;
 use crate::support::server::{Reply, Server};
 use crate::support::values::props;
 
@@ -36,10 +37,6 @@ fn wire(json: &Json) -> Option<Bytes> {
 
 fn plain(field: Option<&Bytes>) -> Map {
     decode(field.unwrap(), DecodeOptions::KEEP).unwrap()
-}
-
-pub fn schema(cfn_type: &str) -> Option<String> {
-    cfn::bundle::Bundle::open(generated::RESOURCE_SCHEMAS_ZST).ok()?.read(cfn_type).ok()?
 }
 
 impl Served {
@@ -69,7 +66,7 @@ impl Served {
         .await;
         let catalog = Catalog { resource: generated::resource, package_schema: b"" };
         let provider = Provider::new(catalog, EngineClient::detached(), &CancellationToken::new(), |_| None)
-            .with_knowledge(Knowledge { schema, ..Knowledge::NONE })
+            .with_knowledge(Knowledge { schema: embedded_schema, ..Knowledge::NONE })
             .with_cfn_type_index(generated::resource_by_cfn);
         let mut args = json!({
             "region": "us-east-1", "accessKey": "AK", "secretKey": "SK", "skipCredentialsValidation": "true",

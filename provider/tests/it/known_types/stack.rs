@@ -7,14 +7,14 @@ use provider::aws::cloud_control::{
     CloudControl, CloudError, CloudErrorKind, CreateFailure, Created, Model, Operation, UpdateFailure,
 };
 use provider::lifecycle::{
-    self, CheckRequest, CheckResult, CreateRequest, DiffRequest, DiffResult, Failure, ReadRequest, Settings,
-    UpdateRequest,
+    CheckRequest, CheckResult, CreateRequest, DiffRequest, DiffResult, Failure, ReadRequest, Settings, UpdateRequest,
 };
 use serde_json::{Value as Json, json};
 use value::Map;
 
 use crate::known_types::resource;
 use crate::known_types::values::{props, urn};
+use crate::support::lifecycle::{self};
 
 /// Has enough parts for every type.
 const ID: &str = "a|b|c";

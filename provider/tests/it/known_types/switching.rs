@@ -1,13 +1,13 @@
 //! An unchanged program replaces nothing after a switch of providers, a schema refresh or a change of `defaultTags`.
 
 use metadata::view::Property;
-use provider::inputs::validate::Schema;
-use provider::lifecycle::{CheckRequest, CheckResult, Facts, Settings, check_with};
+use provider::lifecycle::{CheckRequest, CheckResult, Settings};
 use provider::state::checkpoint;
 
-use super::served::{Served, schema};
+use super::served::Served;
 use super::stack::NOTHING;
 use super::*;
+use crate::support::lifecycle::{check, embedded_schema};
 use crate::support::samples::samples_of;
 
 const GROUP: &str = "personalize:DatasetGroup";
@@ -27,9 +27,8 @@ fn group(tags: &[Json]) -> Json {
 /// Runs Check with the default tag `team=core` and the type's schema.
 fn checked(resource: Resource, olds: Map, news: Map) -> CheckResult {
     let settings = Settings { default_tags: [("team".to_owned(), "core".into())].into(), ..Settings::default() };
-    let schema = Schema::parse(&schema(resource.cfn_type()).unwrap()).unwrap();
     let request = CheckRequest { urn: urn("thing"), olds, news, random_seed: vec![1; 32], naming: None };
-    check_with(resource, request, &settings, Facts { schema: Some(&schema), absent: None }).unwrap()
+    check(resource, request, &settings).unwrap()
 }
 
 fn warns(result: &CheckResult) -> bool {
@@ -40,7 +39,7 @@ fn warns(result: &CheckResult) -> bool {
 fn e06_every_taggable_type_gets_the_default_tags_or_a_warning() {
     let (mut tagged, mut warned) = (0, Vec::new());
     for resource in generated::resources() {
-        let schema: Json = serde_json::from_str(&schema(resource.cfn_type()).unwrap()).unwrap();
+        let schema: Json = serde_json::from_str(&embedded_schema(resource.cfn_type()).unwrap()).unwrap();
         let is_taggable = schema["tagging"]["taggable"] == true
             || schema["taggable"] == true
             || resource.properties().get("tags").is_some_and(Property::input);
@@ -216,6 +215,6 @@ fn a_generated_name_stays_if_its_property_is_no_longer_autonamed() {
     ] {
         let request =
             CheckRequest { urn: urn("web"), olds: props(olds), news: Map::new(), random_seed: vec![1], naming: None };
-        assert_eq!(provider::lifecycle::check(thing, request, &Settings::default()).unwrap().inputs, props(expected));
+        assert_eq!(check(thing, request, &Settings::default()).unwrap().inputs, props(expected));
     }
 }

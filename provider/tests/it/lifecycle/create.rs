@@ -3,7 +3,7 @@
 use metadata::model::Handler;
 use metadata::model::Type::{Integer, String as Text};
 use provider::aws::cloud_control::CreateFailure;
-use provider::lifecycle::{Code, CreateRequest, DeleteRequest, Failure, ReadRequest, create, delete, read};
+use provider::lifecycle::{Code, CreateRequest, DeleteRequest, Failure, ReadRequest};
 use serde_json::{Value as Json, json};
 use std::time::Duration;
 
@@ -11,6 +11,7 @@ use crate::lifecycle::fake_cloud::{FakeCloud, service_error};
 use crate::lifecycle::models::*;
 use crate::lifecycle::types;
 use crate::lifecycle::values::{props, state, urn};
+use crate::support::lifecycle::{create, delete, read};
 
 fn request(inputs: Json) -> CreateRequest {
     CreateRequest { urn: urn("thing"), properties: props(inputs), timeout: None, reads_first: false, preview: false }

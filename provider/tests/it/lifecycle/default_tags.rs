@@ -5,12 +5,13 @@ use std::collections::BTreeMap;
 use metadata::model::Type::{Any, Boolean, String as Text};
 use metadata::model::{self, Tags, TagsStyle, Type};
 use metadata::view::Resource;
-use provider::lifecycle::{CheckRequest, CheckResult, Code, Failure, Settings, check};
+use provider::lifecycle::{CheckRequest, CheckResult, Code, Failure, Settings};
 use provider::model::tags::defaults::replacement_warning;
 use serde_json::{Value as Json, json};
 
 use crate::lifecycle::models::*;
 use crate::lifecycle::values::{props, urn};
+use crate::support::lifecycle::check;
 
 /// Runs Check with default tags `{b: 2, a: 1}`, which are merged in key order.
 fn run(resource: Resource, news: Json) -> Result<CheckResult, Failure> {

@@ -2,12 +2,13 @@
 
 use metadata::model::Type::{Any, Integer, String as Text};
 use metadata::view::Resource;
-use provider::lifecycle::{ChangeKind, DiffRequest, DiffResult, diff};
+use provider::lifecycle::{ChangeKind, DiffRequest, DiffResult};
 use serde_json::{Value as Json, json};
 
 use crate::lifecycle::models::*;
 use crate::lifecycle::types;
 use crate::lifecycle::values::{props, state, urn};
+use crate::support::lifecycle::diff;
 
 /// Diffs recorded and new inputs, given the recorded `outputs`.
 pub fn difference(resource: Resource, outputs: Json, old: Json, new: Json) -> DiffResult {

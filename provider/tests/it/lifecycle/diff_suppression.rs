@@ -2,13 +2,14 @@
 
 use metadata::model::Type::String as Text;
 use metadata::view::Resource;
-use provider::lifecycle::{ChangeKind, DiffRequest, diff};
+use provider::lifecycle::{ChangeKind, DiffRequest};
 use serde_json::{Value as Json, json};
 
 use crate::lifecycle::diff_detail::difference;
 use crate::lifecycle::models::*;
 use crate::lifecycle::types;
 use crate::lifecycle::values::{props, urn};
+use crate::support::lifecycle::diff;
 
 #[track_caller]
 fn assert_no_diff(resource: Resource, outputs: Json, old: Json, new: Json) {

@@ -2,12 +2,13 @@
 
 use metadata::model::Type::String as Text;
 use metadata::view::Resource;
-use provider::lifecycle::{DiffRequest, diff};
+use provider::lifecycle::DiffRequest;
 use serde_json::{Value as Json, json};
 use value::Map;
 
 use crate::lifecycle::models::*;
 use crate::lifecycle::values::{props, state, urn};
+use crate::support::lifecycle::diff;
 
 /// A rule with a write-only listener.
 fn listener_rule() -> Resource {

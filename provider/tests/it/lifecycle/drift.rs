@@ -1,12 +1,12 @@
 //! Refresh after out-of-band changes.
 
 use metadata::model::Type::{self, Integer, String as Text};
-use provider::change::patch::{Update, patch};
 use serde_json::{Value as Json, json};
 
 use crate::lifecycle::models::*;
 use crate::lifecycle::refresh::{check, refreshed};
 use crate::lifecycle::values::{props, state};
+use crate::support::lifecycle::patch;
 
 #[tokio::test]
 async fn switched_union_arm_shows_as_drift() {
@@ -81,8 +81,7 @@ async fn set_elements_are_matched_by_identifying_fields() {
     let live = json!({ "Replicas": [held("b", "o", 2), held("a", "k", 3)] });
     check(table, json!({}), inputs(json!("k"), [1, 1]), live.clone(), inputs(json!("k"), [3, 2])).await;
     let (old, new) = (props(inputs(json!("k"), [3, 2])), props(inputs(json!("k"), [5, 6])));
-    let update = Update { old: Some(&old), new: &new, model: &live };
-    let patch = patch(table, update).unwrap().into_operations();
+    let patch = patch(table, &old, &new, &live);
     let sent = json!([held("a", "k", 5), held("b", "o", 6)]);
     assert_eq!(Json::Array(patch), json!([{ "op": "replace", "path": "/Replicas", "value": sent }]));
     // A name match is too weak to decide which element is secret.

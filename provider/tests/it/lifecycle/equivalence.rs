@@ -3,7 +3,6 @@
 use metadata::model::EqualityHint;
 use metadata::model::Type::{self, Any, Boolean, Integer, Number, String as Text};
 use metadata::view::Resource;
-use provider::change::patch::{Update, patch};
 use provider::lifecycle::{ChangeKind, DiffResult};
 use provider::model::convert::from_cfn;
 use serde_json::{Value as Json, json};
@@ -12,6 +11,7 @@ use crate::lifecycle::diff_detail::difference;
 use crate::lifecycle::models::*;
 use crate::lifecycle::refresh::refreshed;
 use crate::lifecycle::values::{props, state};
+use crate::support::lifecycle::patch;
 
 mod transforms;
 
@@ -23,7 +23,7 @@ pub fn planned(resource: Resource, old: &Json, new: &Json, model: &Json) -> Diff
 
 pub fn patched(resource: Resource, old: &Json, new: &Json, model: &Json) -> Json {
     let (old, new) = (props(old.clone()), props(new.clone()));
-    Json::Array(patch(resource, Update { old: Some(&old), new: &new, model }).unwrap().into_operations())
+    Json::Array(patch(resource, &old, &new, model))
 }
 
 pub async fn refreshed_inputs(resource: Resource, inputs: &Json, model: &Json) -> Json {

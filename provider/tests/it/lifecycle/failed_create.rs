@@ -3,12 +3,13 @@
 use metadata::model::Type::{Boolean, String as Text};
 use metadata::view::Resource;
 use provider::aws::cloud_control::CreateFailure;
-use provider::lifecycle::{self, CreateRequest, DiffRequest, Failure, ReadRequest, UpdateRequest, create};
+use provider::lifecycle::{CreateRequest, DiffRequest, Failure, ReadRequest, UpdateRequest};
 use serde_json::{Value as Json, json};
 
 use crate::lifecycle::fake_cloud::{FakeCloud, service_error};
 use crate::lifecycle::models::*;
 use crate::lifecycle::values::{props, urn};
+use crate::support::lifecycle::{self, create};
 
 fn creation(inputs: Json, reads_first: bool) -> CreateRequest {
     CreateRequest { urn: urn("thing"), properties: props(inputs), timeout: None, reads_first, preview: false }

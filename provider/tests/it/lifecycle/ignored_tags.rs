@@ -4,8 +4,7 @@ use std::sync::LazyLock;
 
 use metadata::model::Type::String as Text;
 use metadata::view::Resource;
-use provider::change::patch::{Update, patch};
-use provider::lifecycle::{CheckRequest, DiffRequest, Settings, check, diff};
+use provider::lifecycle::{CheckRequest, DiffRequest, Settings};
 use provider::model::place::Object;
 use provider::model::resource_type::ResourceType;
 use provider::model::tags::TagRules;
@@ -15,6 +14,7 @@ use value::Map;
 
 use crate::lifecycle::models::*;
 use crate::lifecycle::values::{props, state, urn};
+use crate::support::lifecycle::{check, diff, patch};
 
 static RULES: LazyLock<TagRules> = LazyLock::new(|| TagRules::new(paths(&["owner"]), paths(&["cost:"])));
 
@@ -52,8 +52,7 @@ fn inputs(tags: Option<Json>) -> Json {
 fn patches(subject: ResourceType, old: Option<Json>, new: Option<Json>, live: Option<Json>, expected: Json) {
     let model = live.map_or(json!({}), |live| json!({ "Tags": live }));
     let (old, new) = (props(inputs(old)), props(inputs(new)));
-    let made =
-        Json::Array(patch(subject, Update { old: Some(&old), new: &new, model: &model }).unwrap().into_operations());
+    let made = Json::Array(patch(subject, &old, &new, &model));
     assert_eq!(made, expected);
 }
 

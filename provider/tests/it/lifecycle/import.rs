@@ -2,13 +2,14 @@
 
 use metadata::model::Type::String as Text;
 use metadata::view::Resource;
-use provider::lifecycle::{Failure, ReadFound, ReadRequest, UpdateRequest, read, update};
+use provider::lifecycle::{Failure, ReadFound, ReadRequest, UpdateRequest};
 use serde_json::json;
 
 use crate::lifecycle::fake_cloud::FakeCloud;
 use crate::lifecycle::models::*;
 use crate::lifecycle::types;
 use crate::lifecycle::values::{props, urn};
+use crate::support::lifecycle::{read, update};
 
 fn request(id: &str) -> ReadRequest {
     ReadRequest { id: id.to_owned(), urn: urn("thing"), properties: None, inputs: None, timeout: None }

@@ -3,9 +3,7 @@
 use std::collections::BTreeSet;
 
 use proptest::prelude::*;
-use provider::lifecycle::{
-    CheckRequest, CreateRequest, DiffRequest, ReadRequest, Settings, UpdateRequest, check, create, diff, read, update,
-};
+use provider::lifecycle::{CheckRequest, CreateRequest, DiffRequest, ReadRequest, Settings, UpdateRequest};
 use provider::model::convert::{from_cfn, to_cfn};
 use provider::model::place::Object;
 use serde_json::json;
@@ -13,6 +11,7 @@ use value::{Map, Value};
 
 use crate::lifecycle::fake_cloud::FakeCloud;
 use crate::lifecycle::values::{props, urn};
+use crate::support::lifecycle::{check, create, diff, read, update};
 
 use values::{inputs, normalize, permuted, secret_inputs, text, thing};
 

@@ -9,13 +9,14 @@ use provider::aws::cloud_control::retry::{self, Retry};
 use provider::aws::cloud_control::{CloudError, CloudErrorKind, CreateFailure};
 use provider::change::plan::Plan;
 use provider::lifecycle::advice;
-use provider::lifecycle::{Code, CreateRequest, Failure, create};
+use provider::lifecycle::{Code, CreateRequest, Failure};
 use serde_json::{Value as Json, json};
 
 use crate::lifecycle::fake_cloud::{FakeCloud, service_error};
 use crate::lifecycle::models::*;
 use crate::lifecycle::types;
 use crate::lifecycle::values::{props, urn};
+use crate::support::lifecycle::create;
 
 fn thing() -> Resource {
     let handler = |actions: &[&str]| Some(Handler { timeout_minutes: None, permissions: paths(actions) });

@@ -2,12 +2,12 @@
 
 use metadata::model::Type::{Any, Integer, String as Text};
 use metadata::view::Resource;
-use provider::change::patch::{Update, patch};
 use serde_json::{Value as Json, json};
 
 use crate::lifecycle::models::*;
 use crate::lifecycle::types;
 use crate::lifecycle::values::props;
+use crate::support::lifecycle::patch;
 
 mod lists;
 mod tags;
@@ -17,8 +17,7 @@ mod write_only;
 #[track_caller]
 pub fn check(resource: Resource, old: Json, new: Json, live: Json, expected: Json) {
     let (old, new) = (props(old), props(new));
-    let made =
-        Json::Array(patch(resource, Update { old: Some(&old), new: &new, model: &live }).unwrap().into_operations());
+    let made = Json::Array(patch(resource, &old, &new, &live));
     let sorted = |json: &Json| {
         let mut operations: Vec<String> = json.as_array().unwrap().iter().map(Json::to_string).collect();
         operations.sort();

@@ -2,7 +2,6 @@
 
 use metadata::model::Type::{Any, Boolean, Integer, String as Text};
 use metadata::view::Resource;
-use provider::change::patch::{Update, patch};
 use provider::lifecycle::ChangeKind::{self, Add, Delete, Update as Changed};
 use provider::model::convert::from_cfn;
 use serde_json::{Value as Json, json};
@@ -10,6 +9,7 @@ use serde_json::{Value as Json, json};
 use crate::lifecycle::diff_detail::difference;
 use crate::lifecycle::models::*;
 use crate::lifecycle::values::props;
+use crate::support::lifecycle::patch;
 
 /// A type with rules in every kind of collection. Rule properties have defaults.
 fn rules() -> Resource {
@@ -42,8 +42,7 @@ fn check(old: Json, new: Json, model: Json, planned: &[(&str, ChangeKind)], sent
     let found: Vec<_> = response.detailed.iter().map(|(path, kind)| (path.as_str(), *kind)).collect();
     assert_eq!(found, planned, "{old} {new}");
     let (before, after) = (props(old.clone()), props(new.clone()));
-    let update = Update { old: Some(&before), new: &after, model: &model };
-    let operations = patch(rules(), update).unwrap().into_operations();
+    let operations = patch(rules(), &before, &after, &model);
     let text = |operation: &Json, name: &str| operation[name].as_str().unwrap_or_default().to_owned();
     let found: Vec<_> = operations.iter().map(|operation| (text(operation, "op"), text(operation, "path"))).collect();
     let found: Vec<_> = found.iter().map(|(op, path)| (op.as_str(), path.as_str())).collect();

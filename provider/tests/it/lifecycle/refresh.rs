@@ -2,7 +2,7 @@
 
 use metadata::model::Type::{Any, Integer, String as Text};
 use metadata::view::Resource;
-use provider::lifecycle::{DiffRequest, ReadFound, ReadRequest, diff, read};
+use provider::lifecycle::{DiffRequest, ReadFound, ReadRequest};
 use serde_json::{Value as Json, json};
 use value::Map;
 
@@ -10,6 +10,7 @@ use crate::lifecycle::fake_cloud::FakeCloud;
 use crate::lifecycle::models::*;
 use crate::lifecycle::types;
 use crate::lifecycle::values::{props, state, urn};
+use crate::support::lifecycle::{diff, read};
 
 mod nested;
 

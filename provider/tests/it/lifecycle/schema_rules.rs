@@ -3,11 +3,12 @@
 use metadata::model::Type::{self, Any, Boolean, Number, String as Text};
 use metadata::view::Resource;
 use provider::inputs::validate::Schema;
-use provider::lifecycle::{CheckRequest, Facts, Settings, check_with};
+use provider::lifecycle::{CheckRequest, Settings};
 use serde_json::{Value as Json, json};
 
 use crate::lifecycle::models::*;
 use crate::lifecycle::values::{props, urn};
+use crate::support::lifecycle::check_against;
 
 mod documents;
 mod property_groups;
@@ -40,8 +41,7 @@ fn warned(schema: &Json, news: Json) -> Vec<String> {
         random_seed: vec![0; 32],
         naming: None,
     };
-    let facts = Facts { schema: Some(&schema), absent: None };
-    check_with(thing(), request, &Settings::default(), facts).unwrap().warnings
+    check_against(thing(), request, &Settings::default(), Some(schema.into()), None).warnings
 }
 
 /// Checks cases against a single-property schema.

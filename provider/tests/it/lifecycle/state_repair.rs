@@ -2,7 +2,7 @@
 
 use metadata::model::Type::{Any, Boolean, Integer, String as Text};
 use metadata::view::Resource;
-use provider::lifecycle::{DiffRequest, ReadRequest, UpdateRequest, diff, read, update};
+use provider::lifecycle::{DiffRequest, ReadRequest, UpdateRequest};
 use provider::state_keys::{IMPORTED, INPUTS};
 use serde_json::{Value as Json, json};
 use value::{Map, Value};
@@ -10,6 +10,7 @@ use value::{Map, Value};
 use crate::lifecycle::fake_cloud::FakeCloud;
 use crate::lifecycle::models::*;
 use crate::lifecycle::values::{props, state, urn};
+use crate::support::lifecycle::{diff, read, update};
 
 mod names;
 

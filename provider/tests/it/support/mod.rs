@@ -2,6 +2,7 @@
 
 pub mod faithful_cloud;
 pub mod fake_cloud;
+pub mod lifecycle;
 pub mod models;
 pub mod random;
 pub mod recording;

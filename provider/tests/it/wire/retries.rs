@@ -3,12 +3,14 @@
 use std::time::Duration;
 
 use provider::aws::cloud_control::{CloudControl as _, Operation};
-use provider::lifecycle::{self, CreateRequest};
+use provider::lifecycle::CreateRequest;
 use serde_json::json;
 
 use super::models;
 use super::ownership::HOUR;
 use super::script::{Harness, URN, operation};
+
+use crate::support::lifecycle::{self};
 
 /// Creates a resource whose handler has a timeout of two minutes. Returns the id or the error, and the seconds taken.
 async fn create_with_short_handler(script: &str, timeout: Option<Duration>) -> (String, f64) {

@@ -3,11 +3,13 @@
 use std::time::Duration;
 
 use provider::aws::cloud_control::CloudControl as _;
-use provider::lifecycle::{UpdateRequest, update};
+use provider::lifecycle::UpdateRequest;
 
 use super::models;
 use super::script::{Harness, URN, operation};
 use super::waiting::first_line;
+
+use crate::support::lifecycle::update;
 
 #[tokio::test(start_paused = true)]
 async fn c18_custom_timeout_covers_the_whole_operation() {

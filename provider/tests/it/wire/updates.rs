@@ -4,7 +4,7 @@ use protocol::codec::{EncodeOptions, encode};
 use protocol::engine::EngineClient;
 use protocol::pulumirpc as pb;
 use protocol::pulumirpc::resource_provider_server::ResourceProvider as _;
-use provider::lifecycle::{self, DiffRequest};
+use provider::lifecycle::DiffRequest;
 use provider::rpc::{Catalog, Knowledge, Provider};
 use serde_json::{Value as Json, json};
 use tokio_util::sync::CancellationToken;
@@ -12,6 +12,7 @@ use tonic::Request;
 
 use super::server::{Reply, Server};
 use super::service::configure;
+use crate::support::lifecycle::{self};
 use crate::support::values::{props, state, urn};
 
 mod advice;

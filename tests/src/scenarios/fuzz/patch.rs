@@ -1,14 +1,23 @@
 //! Fuzzes patch generation.
 
-use provider::change::patch::{self, Update, verify};
+use std::pin::pin;
+use std::sync::{LazyLock, Mutex, PoisonError};
+use std::task::{Context, Poll, Waker};
+
+use provider::aws::cloud_control::{CloudControl, CloudError, CreateFailure, Created, Operation, UpdateFailure};
+use provider::change::patch::verify;
+use provider::inputs::validate::Schemas;
+use provider::lifecycle::{Code, Failure, Lifecycle, UpdateRequest};
 use provider::model::convert::to_cfn;
 use provider::model::place::Object;
 use serde_json::Value as Json;
-use value::{Map, Value};
+use value::{Map, Urn, Value};
 
 use super::{documents, feature, size, thing};
 
-/// Builds a patch from three documents: old inputs, new inputs and an optional live model. Panics if it does not apply.
+static SCHEMAS: LazyLock<Schemas> = LazyLock::new(|| Schemas::new(thing::schema));
+
+/// Updates a resource from three documents: old inputs, new inputs and an optional live model. Panics if the patch does not apply.
 pub fn run(data: &[u8]) -> u64 {
     let Some(resource) = thing::find(thing::TOKEN) else { return 0 };
     let mut documents = documents(data).into_iter();
@@ -16,11 +25,31 @@ pub fn run(data: &[u8]) -> u64 {
     let (old, new) = (inputs(&old), inputs(&new));
     let model = documents.next().map_or_else(|| to_cfn(&old, Object::of(resource)), Ok);
     let Ok(model) = model else { return 1 };
-    let update = Update { old: Some(&old), new: &new, model: &model };
-    let Ok(patch) = patch::patch(resource, update) else { return 2 };
-    let operations = patch.operations();
-    let applied = verify::applied(&model, operations);
-    assert!(applied.is_ok(), "{:?} on {model}: {operations:?}", applied.err());
+    let Ok(olds) = provider::state::outputs(resource, &model, &old) else { return 1 };
+    let Ok(urn) = Urn::new("dev", "fuzz", None, thing::TOKEN, "thing") else { return 0 };
+    let request = UpdateRequest {
+        id: "thing".to_owned(),
+        urn,
+        olds,
+        news: new,
+        old_inputs: None,
+        ignore_changes: Vec::new(),
+        timeout: None,
+        reads_first: false,
+        preview: false,
+    };
+    let cloud = Recorder { model, operations: Mutex::default() };
+    let update = Lifecycle::new(resource, &*SCHEMAS, None).update(request, &cloud);
+    match pin!(update).poll(&mut Context::from_waker(Waker::noop())) {
+        Poll::Ready(Ok(_)) => {}
+        Poll::Ready(Err(failure)) => {
+            let is_bug = matches!(failure, Failure::Refused { code: Code::FailedPrecondition, .. });
+            assert!(!is_bug, "{failure:?} on {}", cloud.model);
+            return 2;
+        }
+        Poll::Pending => unreachable!("the recorder never waits"),
+    }
+    let operations = cloud.operations.lock().unwrap_or_else(PoisonError::into_inner);
     let kinds: Vec<&str> = operations.iter().take(4).filter_map(|operation| operation["op"].as_str()).collect();
     feature((kinds, size(operations.len())))
 }
@@ -30,4 +59,34 @@ fn inputs(document: &Json) -> Map {
         Value::Object(properties) => properties,
         _ => Map::new(),
     }
+}
+
+/// A cloud with one resource, which remembers the patch.
+struct Recorder {
+    model: Json,
+    operations: Mutex<Vec<Json>>,
+}
+
+impl CloudControl for Recorder {
+    async fn read(&self, _: &Operation<'_>, _: &str) -> Result<Option<Json>, CloudError> {
+        Ok(Some(self.model.clone()))
+    }
+
+    async fn update(&self, _: &Operation<'_>, _: &str, patch: &Json) -> Result<Json, UpdateFailure> {
+        let operations = patch.as_array().cloned().unwrap_or_default();
+        let applied = verify::applied(&self.model, &operations);
+        assert!(applied.is_ok(), "{:?} on {}: {operations:?}", applied.err(), self.model);
+        *self.operations.lock().unwrap_or_else(PoisonError::into_inner) = operations;
+        Ok(applied.unwrap_or_default())
+    }
+
+    async fn create(&self, _: &Operation<'_>, _: &Json) -> Result<Created, CreateFailure> {
+        unreachable!("an update creates nothing")
+    }
+
+    async fn delete(&self, _: &Operation<'_>, _: &str) -> Result<(), CloudError> {
+        unreachable!("an update deletes nothing")
+    }
+
+    async fn warn(&self, _: &str, _: &str) {}
 }

@@ -3,7 +3,7 @@
 use metadata::model::EqualityHint;
 use metadata::model::Type::{Any, Integer, String as Text};
 use metadata::view::Resource;
-use provider::lifecycle::{self, ReadRequest, UpdateRequest};
+use provider::lifecycle::{ReadRequest, UpdateRequest};
 use serde_json::{Value as Json, json};
 
 use super::{assert_drift, assert_equivalent, patched, planned, refreshed_inputs};
@@ -11,6 +11,7 @@ use crate::lifecycle::fake_cloud::FakeCloud;
 use crate::lifecycle::models::*;
 use crate::lifecycle::refresh::refreshed;
 use crate::lifecycle::values::{props, state, urn};
+use crate::support::lifecycle::{self};
 
 /// A type with simple, alternative, pattern, constant, sibling-dependent and unparsable transforms.
 fn cluster() -> Resource {

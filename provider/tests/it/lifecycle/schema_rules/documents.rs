@@ -1,11 +1,12 @@
 //! Schema references, invalid schemas, strict validation and caching.
 
 use provider::inputs::validate::{Schema, Schemas};
-use provider::lifecycle::{Absence, CheckRequest, Facts, Settings, check_with};
+use provider::lifecycle::{Absence, CheckRequest, Settings};
 use serde_json::json;
 
 use super::{thing, warned};
 use crate::lifecycle::values::{props, urn};
+use crate::support::lifecycle::check_against;
 
 #[test]
 fn root_violation_has_no_path() {
@@ -67,8 +68,7 @@ fn strict_validation_turns_warnings_into_failures() {
         naming: None,
     };
     let settings = Settings { strict: true, ..Settings::default() };
-    let facts = Facts { schema: Some(&schema), absent: None };
-    let response = check_with(thing(), request, &settings, facts).unwrap();
+    let response = check_against(thing(), request, &settings, Some(schema.into()), None);
     assert!(response.warnings.is_empty());
     let [failure] = &response.failures[..] else { panic!("{response:?}") };
     assert_eq!(failure.property, "inner.one");
@@ -85,7 +85,7 @@ fn c51_a_region_without_the_type_is_a_warning() {
         naming: None,
     };
     let absent = Some(Absence { region: "us-east-2", offered_in: &["us-west-2"] });
-    let response = check_with(thing(), request, &Settings::default(), Facts { schema: None, absent }).unwrap();
+    let response = check_against(thing(), request, &Settings::default(), None, absent);
     assert!(response.failures.is_empty());
     assert_eq!(
         response.warnings,

@@ -3,7 +3,7 @@
 use metadata::model::Type::String as Text;
 use metadata::view::Resource;
 use provider::aws::cloud_control::{CloudError, CloudErrorKind};
-use provider::lifecycle::{self, DiffRequest, Failure, ReadRequest, UpdateRequest, update};
+use provider::lifecycle::{DiffRequest, Failure, ReadRequest, UpdateRequest};
 use provider::state::checkpoint;
 use serde_json::{Value as Json, json};
 use value::Map;
@@ -13,6 +13,7 @@ use crate::lifecycle::fake_cloud::{FakeCloud, service_error};
 use crate::lifecycle::models::*;
 use crate::lifecycle::types;
 use crate::lifecycle::values::{props, state, urn};
+use crate::support::lifecycle::{self, update};
 
 #[tokio::test]
 async fn failed_update_keeps_old_state_or_returns_partial_state() {

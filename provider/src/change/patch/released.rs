@@ -1,0 +1,15 @@
+//! The function of the first release. New code goes through `Lifecycle::update`, which also has the type's schema.
+
+use super::document::Patch;
+use super::{Options, Resend, Update};
+use crate::model::convert::ConvertError;
+use crate::model::resource_type::ResourceType;
+
+#[doc(hidden)]
+pub fn patch(resource_type: impl Into<ResourceType>, update: Update<'_>) -> Result<Patch, ConvertError> {
+    super::build(
+        resource_type.into(),
+        update,
+        Options { resend: Resend::WithChanges, schema: None, ignore_changes: &[] },
+    )
+}

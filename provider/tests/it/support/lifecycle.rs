@@ -1,0 +1,149 @@
+//! Calls [`Lifecycle`] as the RPCs do: with the type's schema, and with a journal that links Check to what follows it.
+
+use std::collections::HashMap;
+use std::sync::{Arc, LazyLock, Mutex};
+
+use futures_util::FutureExt as _;
+use metadata::view::{Properties, Resource, Type};
+use provider::aws::cloud_control::CloudControl;
+use provider::aws::journal::Journal;
+use provider::inputs::validate::Schema;
+use provider::lifecycle::{
+    Absence, CheckRequest, CheckResult, CreateRequest, CreateResult, DeleteRequest, DiffRequest, DiffResult, Failure,
+    Lifecycle, ReadRequest, ReadResult, SchemaSource, Settings, UpdateRequest, UpdateResult,
+};
+use provider::model::resource_type::ResourceType;
+use serde_json::{Map as JsonMap, Value as Json, json};
+use value::Map;
+
+use super::fake_cloud::FakeCloud;
+use super::values::urn;
+
+thread_local! {
+    /// Each test has a thread of its own, and stands for one run.
+    static JOURNAL: &'static Journal = Box::leak(Box::new(Journal::off()));
+}
+
+static SCHEMAS: LazyLock<TestSchemas> = LazyLock::new(TestSchemas::default);
+
+/// The embedded schema of a real type, and a derived one of a test type. The key is the address of the type's token,
+/// because test types share their names.
+#[derive(Default)]
+struct TestSchemas(Mutex<HashMap<usize, Arc<Schema>>>);
+
+impl SchemaSource for TestSchemas {
+    fn schema(&self, resource: Resource) -> Option<Arc<Schema>> {
+        let key = resource.token().as_ptr().addr();
+        if let Some(schema) = self.0.lock().unwrap().get(&key) {
+            return Some(schema.clone());
+        }
+        let text = match generated::resource(resource.token()) {
+            Some(real) if real.token().as_ptr().addr() == key => embedded_schema(resource.cfn_type())?,
+            _ => derived_schema(resource).to_string(),
+        };
+        let schema = Arc::new(Schema::parse(&text).unwrap());
+        self.0.lock().unwrap().insert(key, schema.clone());
+        Some(schema)
+    }
+}
+
+pub fn embedded_schema(cfn_type: &str) -> Option<String> {
+    cfn::bundle::Bundle::open(generated::RESOURCE_SCHEMAS_ZST).ok()?.read(cfn_type).ok()?
+}
+
+/// States which properties are required and, like most real schemas, that a string property is not empty.
+fn derived_schema(resource: Resource) -> Json {
+    fn of_object(properties: Properties, depth: usize) -> Json {
+        let members = properties.iter().map(|property| {
+            let schema = match property.ty() {
+                Type::String => json!({ "minLength": 1 }),
+                ty => of_container(ty, depth),
+            };
+            (property.cfn_name().to_owned(), schema)
+        });
+        let required = properties.iter().filter(|property| property.required()).map(|property| property.cfn_name());
+        json!({ "properties": members.collect::<JsonMap<_, _>>(), "required": required.collect::<Vec<_>>() })
+    }
+    fn of_container(ty: Type, depth: usize) -> Json {
+        match ty {
+            Type::Array(element) => json!({ "items": of_container(element.get(), depth) }),
+            // Some test types are recursive.
+            Type::Object(object) if depth > 0 => of_object(object.properties(), depth - 1),
+            _ => json!({}),
+        }
+    }
+    of_object(resource.properties(), 4)
+}
+
+fn of(resource_type: impl Into<ResourceType>) -> Lifecycle<'static> {
+    Lifecycle::new(resource_type, &*SCHEMAS, Some(JOURNAL.with(|journal| *journal)))
+}
+
+pub fn check(ty: impl Into<ResourceType>, request: CheckRequest, settings: &Settings) -> Result<CheckResult, Failure> {
+    of(ty).check(request, settings, None)
+}
+
+/// Check with a schema of the test's own, in a region that may lack the type.
+pub fn check_against(
+    resource: Resource,
+    request: CheckRequest,
+    settings: &Settings,
+    schema: Option<Arc<Schema>>,
+    absent: Option<Absence<'_>>,
+) -> CheckResult {
+    Lifecycle::new(resource, &schema, None).check(request, settings, absent).unwrap()
+}
+
+pub fn diff(ty: impl Into<ResourceType>, request: &DiffRequest) -> DiffResult {
+    of(ty).diff(request)
+}
+
+pub async fn create(
+    ty: impl Into<ResourceType>,
+    request: CreateRequest,
+    cloud: &impl CloudControl,
+) -> Result<CreateResult, Failure> {
+    of(ty).create(request, cloud).await
+}
+
+pub async fn read(
+    ty: impl Into<ResourceType>,
+    request: ReadRequest,
+    cloud: &impl CloudControl,
+) -> Result<ReadResult, Failure> {
+    of(ty).read(request, cloud).await
+}
+
+pub async fn update(
+    ty: impl Into<ResourceType>,
+    request: UpdateRequest,
+    cloud: &impl CloudControl,
+) -> Result<UpdateResult, Failure> {
+    of(ty).update(request, cloud).await
+}
+
+pub async fn delete(
+    ty: impl Into<ResourceType>,
+    request: DeleteRequest,
+    cloud: &impl CloudControl,
+) -> Result<(), Failure> {
+    of(ty).delete(request, &Map::new(), cloud).await
+}
+
+/// The operations that an update from `old` to `new` sends, on a state that has only the Go provider's keys.
+pub fn patch(ty: impl Into<ResourceType>, old: &Map, new: &Map, model: &Json) -> Vec<Json> {
+    let (ty, cloud) = (ty.into(), FakeCloud::holding(model.clone()));
+    let request = UpdateRequest {
+        id: vec!["n"; ty.primary_identifier().len().max(1)].join("|"),
+        urn: urn("thing"),
+        olds: provider::state::outputs(ty, model, old).unwrap(),
+        news: new.clone(),
+        old_inputs: None,
+        ignore_changes: Vec::new(),
+        timeout: None,
+        reads_first: false,
+        preview: false,
+    };
+    update(ty, request, &cloud).now_or_never().unwrap().unwrap();
+    cloud.requests().into_iter().flat_map(|(_, patch)| patch.as_array().unwrap().clone()).collect()
+}
