@@ -185,21 +185,21 @@ check-static: pulumi generate ## Deploy a program with a static development buil
 
 .PHONY: parity
 parity: ## Compare the schema with the Go provider's: FACTS=DIR [SNAPSHOT=DIR]
-	@test -n "$(FACTS)" || { echo "parity: set FACTS=DIR, see scripts/parity.py" >&2; exit 1; }
+	@test -n "$(FACTS)" || { echo "parity: set FACTS=DIR, see docs/dev/parity.md" >&2; exit 1; }
 	@$(BUILD) --bin pulumi-gen-aws-native
-	@python3 scripts/parity.py $(TARGET)/debug/pulumi-gen-aws-native "$(FACTS)" $(if $(SNAPSHOT),"$(SNAPSHOT)")
+	@python3 scripts/compat/parity.py $(TARGET)/debug/pulumi-gen-aws-native "$(FACTS)" $(if $(SNAPSHOT),"$(SNAPSHOT)")
 
 .PHONY: replay
 replay: generate $(GRPC_PYTHON) ## Replay RPCs recorded from the Go provider: FACTS=DIR [GROUP=NAME] [ONLY=REGEX]
-	@test -n "$(FACTS)" || { echo "replay: set FACTS=DIR, see scripts/replay.py" >&2; exit 1; }
+	@test -n "$(FACTS)" || { echo "replay: set FACTS=DIR, see docs/dev/testing.md" >&2; exit 1; }
 	@$(BUILD) --bin pulumi-resource-aws-native
-	@$(TARGET)/replay/bin/python -B scripts/replay.py $(TARGET)/debug/pulumi-resource-aws-native "$(abspath $(FACTS))" $(if $(GROUP),--group $(GROUP)) $(if $(ONLY),--only "$(ONLY)")
+	@$(TARGET)/replay/bin/python -B scripts/compat/replay.py $(TARGET)/debug/pulumi-resource-aws-native "$(abspath $(FACTS))" $(if $(GROUP),--group $(GROUP)) $(if $(ONLY),--only "$(ONLY)")
 
 .PHONY: live-models
 live-models: generate $(GRPC_PYTHON) ## Check the provider against models recorded from AWS: FACTS=DIR
 	@test -n "$(FACTS)" || { echo "live-models: set FACTS=DIR, see docs/dev/testing.md" >&2; exit 1; }
 	@$(BUILD) --bin pulumi-resource-aws-native
-	@$(TARGET)/replay/bin/python -B scripts/live_models.py $(TARGET)/debug/pulumi-resource-aws-native "$(FACTS)"
+	@$(TARGET)/replay/bin/python -B scripts/compat/live_models.py $(TARGET)/debug/pulumi-resource-aws-native "$(FACTS)" --at-least 99.5 -v
 
 .PHONY: updated-models
 updated-models: generate $(GRPC_PYTHON) ## Validate the models that edits of recorded resources produce: FACTS=DIR
@@ -207,14 +207,15 @@ updated-models: generate $(GRPC_PYTHON) ## Validate the models that edits of rec
 	@$(BUILD) --bin pulumi-resource-aws-native
 	@test -d $(TARGET)/jsonschema || $(TARGET)/replay/bin/python -m pip install --quiet --disable-pip-version-check \
 		--target $(TARGET)/jsonschema --require-hashes --only-binary=:all: -r scripts/emulator-differential.txt
-	@PYTHONPATH=$(TARGET)/jsonschema $(TARGET)/replay/bin/python -B -W ignore scripts/updated_models.py \
+	@PYTHONPATH=$(TARGET)/jsonschema $(TARGET)/replay/bin/python -B -W ignore scripts/compat/updated_models.py \
 		$(TARGET)/debug/pulumi-resource-aws-native "$(FACTS)"
 
 .PHONY: desired-states
 desired-states: generate $(GRPC_PYTHON) ## Check the provider against public templates and handler tests: FACTS=DIR
 	@test -n "$(FACTS)" || { echo "desired-states: set FACTS=DIR, see docs/dev/testing.md" >&2; exit 1; }
 	@$(BUILD) --bin pulumi-resource-aws-native
-	@scripts/desired-states.sh $(TARGET)/replay/bin/python $(TARGET)/debug/pulumi-resource-aws-native "$(FACTS)"
+	@$(TARGET)/replay/bin/python -B scripts/compat/desired_states.py $(TARGET)/debug/pulumi-resource-aws-native \
+		"$(FACTS)/reference/desired-states.jsonl.gz" --at-least 1680 -v
 
 .PHONY: check-converter
 check-converter: pulumi generate $(GRPC_PYTHON) ## Convert, deploy and compile public templates: FACTS=DIR [PERCENT=100] [SEED=N] [ONLY=REGEX] [STEPS=bind,...] [RESUME=1]

@@ -7,7 +7,6 @@ the offending value. provider/compat/updated-models.tsv lists those that remain,
 """
 
 import gzip
-import importlib
 import json
 import re
 import sys
@@ -16,8 +15,9 @@ from pathlib import Path
 from typing import Any
 
 import jsonschema
+import live_models
 
-ROOT = Path(__file__).resolve().parent.parent
+ROOT = Path(__file__).resolve().parents[2]
 EXPECTED = ROOT / "provider/compat/updated-models.tsv"
 
 Json = dict[str, Any]
@@ -81,44 +81,43 @@ def violations(schema: Json, model: Json, program: Json) -> set[tuple[str, str]]
     return found
 
 
-def edits(tool: Any, recording: Any, schema: Json) -> Iterator[Json]:
+def edits(recording: Any, schema: Json) -> Iterator[Json]:
     """Edited programs in order of preference: a changed scalar, a new tag, a new value for what AWS filled in."""
     recording.drift = []
     fixed = recording.write_only + recording.create_only
     if scalar := recording.scalar(fixed):
-        yield tool.replaced(recording.declared, scalar[0], scalar[2])
+        yield live_models.replaced(recording.declared, scalar[0], scalar[2])
     for name in sorted(schema["properties"], key=lambda name: not name.endswith("Tags")):
         value = recording.live.get(name)
-        if tool.below((name,), fixed):
+        if live_models.below((name,), fixed):
             continue
         if name.endswith("Tags"):
             yield from (recording.declared | {name: tags} for tags in ([{"Key": "edited", "Value": "1"}], {"edited": "1"}))
         elif isinstance(value, (str, int)):
-            yield recording.declared | {name: tool.another(value)}
+            yield recording.declared | {name: live_models.another(value)}
 
 
-def update(tool: Any, provider: Any, recording: Any, schema: Json) -> tuple[Json, Json] | None:
+def update(provider: Any, recording: Any, schema: Json) -> tuple[Json, Json] | None:
     """Returns the patched model and the program of the first edit that sends a patch."""
-    trial = tool.Trial(provider, recording)
+    trial = live_models.Trial(provider, recording)
     trial.accepted()
     trial.create()
-    for edited in edits(tool, recording, schema):
+    for edited in edits(recording, schema):
         try:
             program = trial.program(edited)
-        except tool.Inexpressible:
+        except live_models.Inexpressible:
             continue
         if trial.check(program, trial.created.inputs)[1]:
             continue
-        tool.Aws.live, tool.Aws.requests = recording.live, {}
+        live_models.Aws.live, live_models.Aws.requests = recording.live, {}
         trial.change("Update", trial.created, program)
-        if request := tool.Aws.requests.get("UpdateResource"):
-            return tool.apply_patch(recording.live, json.loads(request["PatchDocument"])), edited
+        if request := live_models.Aws.requests.get("UpdateResource"):
+            return live_models.apply_patch(recording.live, json.loads(request["PatchDocument"])), edited
     return None
 
 
 def main(binary: str, facts: Path) -> int:
-    sys.path.insert(0, str(facts / "tools"))
-    tool = importlib.import_module("live-models")
+    live_models.load_facts(facts)
     schemas = {}
     for file in (ROOT / "cf-schemas/download/resources").glob("*.json"):
         schema = json.loads(file.read_text())
@@ -126,12 +125,12 @@ def main(binary: str, facts: Path) -> int:
     with gzip.open(facts / "reference/live-models.jsonl.gz") as lines:
         rows = [row for row in map(json.loads, lines) if "update" in schemas[row["type"]].get("handlers", {})]
     found, edited = set(), 0
-    with tool.Provider(str(Path(binary).resolve())) as provider:
+    with live_models.Provider(str(Path(binary).resolve())) as provider:
         for done, row in enumerate(rows):
             if sys.stderr.isatty():
                 print(f"{done} of {len(rows)}", end="\r", file=sys.stderr)
             schema = schemas[row["type"]]
-            if result := update(tool, provider, tool.Recording(row), schema):
+            if result := update(provider, live_models.Recording(row), schema):
                 edited += 1
                 found |= {(row["id"], *violation) for violation in violations(schema, *result)}
     listed = [line.split("\t") for line in EXPECTED.read_text().splitlines() if not line.startswith("#")]

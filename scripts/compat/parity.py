@@ -3,7 +3,7 @@
 
 usage: parity.py GENERATOR FACTS [SNAPSHOT]
   GENERATOR  the pulumi-gen-aws-native binary
-  FACTS      folder with tools/compare-package.py and reference/{schema-facts,metadata-facts}.json.gz
+  FACTS      folder with reference/{schema-facts,metadata-facts}.json.gz
   SNAPSHOT   folder of the schemas that the published provider was generated from; its digests are compared too
 
 Exit status 0 only when every difference stands in codegen/compat/ with its reason and every entry there has an effect.
@@ -14,7 +14,7 @@ import subprocess
 import sys
 import tempfile
 
-COMPAT = pathlib.Path(__file__).resolve().parent.parent / "codegen/compat"
+COMPAT = pathlib.Path(__file__).resolve().parents[2] / "codegen/compat"
 
 
 def export(generator, what, file, *options):
@@ -34,7 +34,7 @@ def reference_options(generator: str) -> list[str]:
 
 def compare(facts: pathlib.Path, ours: pathlib.Path, reference: str, *lists: str) -> bool:
     """Runs the comparison of documents; true when nothing differs but what is allowed."""
-    tool = facts / "tools/compare-package.py"
+    tool = pathlib.Path(__file__).with_name("compare_package.py")
     allowed = ours.with_suffix(".tsv")
     allowed.write_text("".join((COMPAT / name).read_text() for name in lists))
     command = [sys.executable, tool, ours, "--facts", facts / "reference" / reference, "--allow", allowed]

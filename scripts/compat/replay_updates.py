@@ -14,6 +14,8 @@ import json
 from pathlib import Path
 from typing import Any
 
+import wire
+
 Json = dict[str, Any]
 
 # A record has only the model that the Go provider read after its update. In these cases that is not the earlier model,
@@ -29,21 +31,11 @@ EARLIER_MODEL = {
 class Updates:
     """Scripts the stub for the first read of an update, and rewrites the calls of both providers."""
 
-    def __init__(self, facts: Path, stub: Any, wire: Any) -> None:
+    def __init__(self, facts: Path) -> None:
         with gzip.open(facts / "reference/metadata-facts.json.gz") as file:
             self.resources: Json = json.load(file)["resources"]
-        self.wire = wire
         self.models: Json = {}
         self.compared = 0
-        answer = stub.json_answer
-
-        def answer_with_earlier_model(operation: str, call: Json) -> Any:
-            response = answer(operation, call)
-            if operation == "GetResource" and len(stub.calls) == 1 and "before" in stub.script:
-                response["ResourceDescription"]["Properties"] = json.dumps(stub.script["before"])
-            return response
-
-        stub.json_answer = answer_with_earlier_model
 
     def prepare(self, record: Json) -> None:
         """Adds the earlier model to a record of a successful update."""
@@ -75,8 +67,8 @@ class Updates:
         # The Go provider resends write-only values even if nothing changed. This provider must then send nothing.
         expected = self.apply_go_patch(before, [] if olds == news else theirs[0]["PatchDocument"] or [])
         try:
-            actual = self.wire.apply_patch(before, ours[0].get("PatchDocument", []))
-        except self.wire.PatchError as error:
+            actual = wire.apply_patch(before, ours[0].get("PatchDocument", []))
+        except wire.PatchError as error:
             actual = {"error": str(error)}
         # No record has a model with the three elements that this case permutes.
         unknown = permuted(olds, news) if record["id"].endswith("/update-permuted") else set()
@@ -90,7 +82,7 @@ class Updates:
         for operation in patch:
             name = operation["path"].removeprefix("/")
             if "/" in name:
-                result = self.wire.apply_patch(result, [operation])
+                result = wire.apply_patch(result, [operation])
             elif operation["op"] == "remove":
                 result.pop(name, None)
             else:
