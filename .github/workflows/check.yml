@@ -2,6 +2,9 @@ name: Check
 
 on:
   pull_request:
+  # Checks a merged pull request from a fork against the recordings.
+  push:
+    branches: [main]
 
 permissions:
   contents: read
@@ -11,7 +14,32 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
+  # Needs no secret, so a pull request from a fork can pass.
   check:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          # The compatibility checks compare with released commits.
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: actions/setup-go@v6
+        with:
+          go-version-file: tools/pulumi-cli/go.mod
+          cache-dependency-path: tools/*/go.sum
+      - uses: actions/setup-python@v6
+        with:
+          python-version: "3.11"
+      - name: Allow the user namespace of `make check-static`
+        run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
+      - run: .ci/run
+
+  # The same with the recordings, which only this repository can read. Fails if they are missing.
+  recordings:
+    if: >-
+      (vars.FACTS_REPOSITORY || !github.event.repository.fork) && github.actor != 'dependabot[bot]' &&
+      (github.event_name == 'push' || github.event.pull_request.head.repo.full_name == github.repository)
     runs-on: ubuntu-24.04
     timeout-minutes: 120
     steps:
@@ -34,3 +62,14 @@ jobs:
       - name: Allow the user namespace of `make check-static`
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: .ci/run
+
+  # Not part of .ci/run, because the result depends on the day's RustSec database.
+  advisories:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - run: cargo install cargo-audit --locked --version 0.23.0
+      - run: git ls-files '*Cargo.lock' | xargs --max-args 1 cargo audit --file

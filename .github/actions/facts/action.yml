@@ -1,9 +1,9 @@
 name: Provide the recordings
-description: Clones the repository with the recordings and sets FACTS. Without access, .ci/run fails after its other checks.
+description: Clones the repository with the recordings and sets FACTS. Fails without access.
 
 inputs:
   repository:
-    description: OWNER/NAME of a repository with the directories reference and tools; see docs/dev/testing.md
+    description: OWNER/NAME of a repository with the directory reference; see docs/dev/testing.md
     required: true
   token:
     description: A token that can read it, unless it is public
@@ -20,5 +20,6 @@ runs:
         if [ -n "$REPOSITORY" ] && gh repo clone "$REPOSITORY" "$RUNNER_TEMP/facts" -- --depth 1; then
           echo "FACTS=$RUNNER_TEMP/facts" >> "$GITHUB_ENV"
         else
-          echo "::error::No recordings. Set the variable FACTS_REPOSITORY and the secret FACTS_TOKEN; forks do not receive secrets."
+          echo "::error::No recordings. Set the variable FACTS_REPOSITORY and the secret FACTS_TOKEN; see docs/dev/testing.md."
+          exit 1
         fi
