@@ -108,6 +108,7 @@ test: pulumi generate $(GRPC_PYTHON) $(SAM_PYTHON) ## Run the test suite [FACTS=
 	@scripts/tools.sh gen-sdk
 	$(if $(FACTS),FACTS="$(abspath $(FACTS))" )$(TEST) --workspace --no-fail-fast$(if $(FACTS), -- --include-ignored)
 	$(TEST) $(TYPED)
+	$(TARGET)/replay/bin/python -B -m unittest discover --quiet -s scripts/compat
 	@test -n "$(FACTS)" || echo "skipped: the tests against recordings of the Go provider need FACTS=DIR, see docs/dev/testing.md"
 
 .PHONY: lint
@@ -190,10 +191,11 @@ parity: ## Compare the schema with the Go provider's: FACTS=DIR [SNAPSHOT=DIR]
 	@python3 scripts/compat/parity.py $(TARGET)/debug/pulumi-gen-aws-native "$(FACTS)" $(if $(SNAPSHOT),"$(SNAPSHOT)")
 
 .PHONY: replay
-replay: generate $(GRPC_PYTHON) ## Replay RPCs recorded from the Go provider: FACTS=DIR [GROUP=NAME] [ONLY=REGEX]
+replay: generate $(GRPC_PYTHON) ## Replay RPCs recorded from the Go provider: FACTS=DIR [GROUP=NAME] [ONLY=REGEX] [REUSE=1] [UPDATE=1]
 	@test -n "$(FACTS)" || { echo "replay: set FACTS=DIR, see docs/dev/testing.md" >&2; exit 1; }
 	@$(BUILD) --bin pulumi-resource-aws-native
-	@$(TARGET)/replay/bin/python -B scripts/compat/replay.py $(TARGET)/debug/pulumi-resource-aws-native "$(abspath $(FACTS))" $(if $(GROUP),--group $(GROUP)) $(if $(ONLY),--only "$(ONLY)")
+	@$(TARGET)/replay/bin/python -B scripts/compat/replay.py $(TARGET)/debug/pulumi-resource-aws-native "$(abspath $(FACTS))" --work $(TARGET)/replay \
+		$(if $(GROUP),--group $(GROUP)) $(if $(ONLY),--only "$(ONLY)") $(if $(REUSE),--reuse) $(if $(UPDATE),--update)
 
 .PHONY: live-models
 live-models: generate $(GRPC_PYTHON) ## Check the provider against models recorded from AWS: FACTS=DIR
