@@ -21,6 +21,9 @@ pub(crate) const LAST_WRITE: &str = "__lastWrite";
 /// The key of the values that a read should return although the outputs lack them.
 pub(crate) const EXPECTED: &str = "__expected";
 
+/// The key of the record of [`crate::state::origins`].
+pub(crate) const FOREIGN: &str = "__foreign";
+
 /// The key of a write that failed or whose outcome is unknown.
 pub(crate) const PENDING: &str = "__pending";
 

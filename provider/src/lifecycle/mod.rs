@@ -11,6 +11,7 @@ mod diff;
 pub(crate) mod list;
 mod read;
 mod released;
+mod second_attempt;
 mod sides;
 mod unreadable;
 mod update;

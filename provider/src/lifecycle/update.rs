@@ -13,12 +13,14 @@ use metadata::view::{Operation, Resource};
 use tokio::time::Instant;
 use value::Map;
 
-use super::converge::{Calls, UpdateOutcome, converge};
+use super::converge::{Calls, UpdateOutcome};
+use super::second_attempt::converge_or_omit;
 use super::sides::Sides;
 use super::unreadable::ReadFallback;
 use super::{Code, Failure, Lifecycle, UpdateRequest, UpdateResult, operation, unconvertible};
 use crate::aws::cloud_control::tracking::RequestStatus;
 use crate::aws::cloud_control::{CloudControl, CloudError, Model, UpdateFailure};
+use crate::change::patch::document::Patch;
 use crate::change::patch::verify::PatchError;
 use crate::change::patch::{self, Options, Resend, Update};
 use crate::change::plan::{Plan, ignore};
@@ -158,11 +160,15 @@ impl<T: CloudControl> Updater<'_, T> {
         let Write { applied, news, before } = write;
         let with_tags = state.last_write(before).with_unowned_tags(resource_type, applied, news, before);
         let resend = if state.has_unsent_values() { Resend::Always } else { Resend::WithChanges };
-        let options = Options { resend, schema: self.schema, ignore_changes: &self.request.ignore_changes };
+        let ignore_changes = &self.request.ignore_changes;
         // The property transforms that failed to parse. Only this task uses the set, but a `RefCell` would keep the
         // future from being `Send`.
         let unreadable = Mutex::new(BTreeSet::new());
-        let patch = |model: &Model| {
+        let patch = |model: &Model, refusal: Option<&str>| {
+            let is_refused =
+                |name: &str| refusal.is_some_and(|message| advice::refusal::names(message, resource, name));
+            let options =
+                Options { resend, schema: self.schema, ignore_changes, state: Some(state), is_refused: &is_refused };
             let update = Update { old: Some(applied), new: with_tags.as_ref().unwrap_or(news), model };
             let patch =
                 patch::build(resource_type, update, options).map_err(|error| unconvertible(resource, &error))?;
@@ -170,13 +176,13 @@ impl<T: CloudControl> Updater<'_, T> {
             if !patch.is_empty() && resource.handler(Operation::Update).is_none() {
                 // Without a planned change, values are only recorded, such as write-only ones after an import.
                 return match self.plan.detailed.is_empty() {
-                    true => Ok(Vec::new()),
+                    true => Ok(Patch::default()),
                     false => Err(advice::no_update(resource, &self.request.urn)),
                 };
             }
-            Ok(patch.into_operations())
+            Ok(patch)
         };
-        let outcome = converge(&self.cloud, &self.calls, model, patch).await?;
+        let outcome = converge_or_omit(&self.cloud, &self.calls, model, patch).await?;
         let unreadable = unreadable.into_inner().unwrap_or_else(PoisonError::into_inner);
         for warning in report::unreadable(resource, unreadable) {
             self.cloud.warn_once(self.calls.update.urn, &warning).await;

@@ -245,6 +245,11 @@ impl Place {
         self.marks.below(mark) && self.parts(value).any(|(part, place)| place.touches(part, mark))
     }
 
+    /// Whether `value` contains anything create-only or read-only, which no patch may remove.
+    pub(crate) fn holds_fixed_value(self, value: &Value) -> bool {
+        self.touches(value, Mark::CreateOnly) || self.touches(value, Mark::ReadOnly)
+    }
+
     /// Returns the children of `value` with their places.
     pub fn parts(self, value: &Value) -> impl Iterator<Item = (&Value, Self)> {
         let value = value.unsecret();

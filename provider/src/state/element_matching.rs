@@ -42,6 +42,13 @@ pub enum Guess {
     ByIndex,
 }
 
+impl Guess {
+    /// The heuristics with which a patch carries live values into the list at `place`.
+    pub(crate) fn for_patch(place: Place) -> Self {
+        if place.is_set() { Self::ByName } else { Self::ByIndex }
+    }
+}
+
 /// Returns the index in `live` for each element of `inputs`, which is at `at` in the inputs.
 pub fn partners(
     inputs: &[Value],

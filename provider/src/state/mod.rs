@@ -6,6 +6,7 @@ mod expected;
 pub mod import;
 pub mod interrupted_update;
 pub(crate) mod last_write;
+pub(crate) mod origins;
 pub(crate) mod outline;
 pub mod refresh;
 pub mod secrets;

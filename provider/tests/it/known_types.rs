@@ -11,6 +11,7 @@ use value::Map;
 mod identifiers;
 mod imports;
 mod last_write;
+mod merge;
 mod names;
 mod nulls;
 mod plans;

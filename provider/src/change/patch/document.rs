@@ -18,6 +18,8 @@ pub struct Patch {
     removed: HashSet<String>,
     /// The property transforms that failed to parse.
     pub(super) unreadable: Vec<Rule>,
+    /// The property paths that the patch removes only because AWS has refused their values.
+    pub(crate) refused: Vec<String>,
 }
 
 impl Patch {
@@ -97,6 +99,11 @@ impl Patch {
 
     pub(super) fn is_at_root(&self) -> bool {
         self.pointer.is_empty()
+    }
+
+    /// Whether an operation sets `pointer` or one of its ancestors.
+    pub(super) fn sets(&self, pointer: &str) -> bool {
+        self.set.contains(pointer) || pointer.match_indices('/').any(|(end, _)| self.set.contains(&pointer[..end]))
     }
 
     /// Whether an operation sets exactly the current path.

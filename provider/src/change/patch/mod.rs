@@ -1,18 +1,20 @@
-//! Builds the JSON patch that turns the live model into the desired state.
+//! Builds the JSON patch of an update, as a three-way merge of the old inputs, the new inputs and the live model.
 //!
-//! Cloud Control applies a patch to the model that a read returns, so every operation is based on that model:
+//! The handler gets the live model with the patch applied, and treats every value in it as a write. What becomes of a live
+//! value depends on its origin, which [`crate::state::origins`] tracks:
 //!
-//! - Objects and maps are usually patched per key. A changed list is replaced as a whole.
-//! - `replace` and `remove` target only existing paths. A missing path is added at its first missing ancestor.
-//! - `remove` targets only former inputs, properties that AWS derives from inputs, and values that no program wrote and
-//!   that make the result invalid.
-//! - Create-only values are never changed. Read-only values are changed only if the program sets them, because
-//!   schemas mark some writable properties read-only.
-//! - Write-only values are resent with every change, unless that does harm.
+//! | origin | in the result | module |
+//! |---|---|---|
+//! | the program wrote it | as in the new program; a removed object goes whole | `walk`, `whole` |
+//! | AWS filled it in | removed if a property beside it in a nested object changes | `siblings` |
+//! | someone else set it, or unknown | kept, unless the program's inputs exclude it or it is empty and invalid | `derived`, `repair` |
 //!
-//! The old and new inputs decide what to change, and the model decides how. For example, the inputs change from
-//! `{logging: {level: info}}` to `{logging: {level: debug}}`. If the model has `Logging: {Level: info, Format: json}`,
-//! the patch replaces `/Logging/Level`, and the format that AWS filled in stays. If the model lacks `Logging`, that
+//! Create-only values are never changed. Read-only values are changed only if the program sets them, because schemas mark
+//! some writable properties read-only. Write-only values are resent with every change, unless that does harm.
+//!
+//! The inputs decide what to change, and the model decides how. Objects and maps are usually patched per key, and a changed
+//! list is replaced as a whole. For example, the inputs change from `{logging: {level: info}}` to `{logging: {level: debug}}`.
+//! If the model has `Logging: {Level: info}`, the patch replaces `/Logging/Level`. If the model lacks `Logging`, that
 //! operation would fail, so the patch adds `/Logging` as a whole.
 
 mod derived;
@@ -21,6 +23,7 @@ mod omit;
 mod released;
 mod repair;
 mod resend;
+mod siblings;
 pub mod verify;
 mod walk;
 mod whole;
@@ -36,6 +39,7 @@ use crate::inputs::validate::Schema;
 use crate::model::convert::{self, ConvertError};
 use crate::model::place::Object;
 use crate::model::resource_type::ResourceType;
+use crate::state::stored::StoredState;
 
 #[doc(hidden)]
 pub use released::patch;
@@ -65,12 +69,16 @@ pub(crate) enum Resend {
 }
 
 /// The context of a patch beyond the inputs and the model.
-#[derive(Debug, Clone, Copy)]
+#[derive(Clone, Copy)]
 pub(crate) struct Options<'a> {
     pub resend: Resend,
     /// The type's schema. Without it, fewer invalid values are found.
     pub schema: Option<&'a Schema>,
     pub ignore_changes: &'a [String],
+    /// The state that knows the origins of the live values. Without it, all are unknown.
+    pub state: Option<&'a StoredState>,
+    /// Whether AWS has refused an earlier attempt with a message that names the property.
+    pub is_refused: &'a dyn Fn(&str) -> bool,
 }
 
 /// Builds the patch, which is empty if nothing changes. It fails if the model or an input cannot be converted.
@@ -95,6 +103,7 @@ pub(crate) fn build(
     }
     if !patch.is_empty() {
         derived::remove_from_model(&mut patch, object, update.new, actual);
+        siblings::remove(&mut patch, object, (update, &live), options, at.second);
         repair::remove_invalid_values(&mut patch, resource_type, update, options.schema)?;
     }
     patch.unreadable = [old_transforms.unreadable(), new_transforms.unreadable()].concat();

@@ -205,7 +205,7 @@ fn is_subset(old: &Value, new: &Value, place: Place, at: At<'_>) -> bool {
     })
 }
 
-/// Removes the parts of a former input that exist in the live model. A property that was set to its default stays.
+/// Removes a former input, with all that AWS or others have added to it. A property that was set to its default stays.
 fn remove(
     patch: &mut Patch,
     place: Place,
@@ -236,14 +236,16 @@ fn remove(
     }
     if let (Value::Object(own), Some(below)) = (old, LiveObject::object(actual)) {
         match place.shape(old) {
-            Shape::Declared(object) if !can_remove_object(own, object, below, live, place) => {
-                return members(patch, object, own, &Map::new(), below, at);
+            Shape::Declared(object) if place.holds_fixed_value(live) => {
+                return members(patch, object, &removable_members(own, object, below), &Map::new(), below, at);
             }
+            // The program owns only its own tags until a refresh has shown it the others.
             Shape::Entries(entries)
-                if below
-                    .live
-                    .iter()
-                    .any(|(key, live)| !(own.contains_key(key) || live.is_null()) || !place.shows(key)) =>
+                if place.tags.is_some()
+                    && below
+                        .live
+                        .iter()
+                        .any(|(key, live)| !(own.contains_key(key) || live.is_null()) || !place.shows(key)) =>
             {
                 for key in own.keys().filter(|key| place.shows(key)) {
                     entry(patch, entries, key, own, &Map::new(), below, at)?;
@@ -257,23 +259,18 @@ fn remove(
     Ok(())
 }
 
-/// Whether to remove an object rather than its properties. It must contain nothing create-only or read-only, and either
-/// be fully owned or lose a required property.
-fn can_remove_object(own: &Map, object: Object, actual: LiveObject<'_>, live: &Value, place: Place) -> bool {
-    if place.touches(live, Mark::CreateOnly) || place.touches(live, Mark::ReadOnly) {
-        return false;
-    }
-    is_fully_owned(own, actual.live)
-        || object.properties.iter().any(|property| property.required() && own.contains_key(property.name()))
-}
-
-/// Whether every live property was an input. Lists are owned as a whole.
-fn is_fully_owned(own: &Map, live: &Map) -> bool {
-    live.iter().all(|(name, actual)| match (own.get(name).map(Value::unsecret), actual) {
-        (None, _) => actual.is_null(),
-        (Some(Value::Object(own)), Value::Object(actual)) => is_fully_owned(own, actual),
-        (Some(_), _) => true,
-    })
+/// The properties to remove from an object that must stay for its create-only or read-only values: the program's, and
+/// the optional ones that it did not write.
+fn removable_members(own: &Map, object: Object, actual: LiveObject<'_>) -> Map {
+    let mut removable = actual.live.clone();
+    removable.retain(|name, live| match object.member(name) {
+        (Some(property), place) => {
+            !property.required() && (live.as_object().is_some() || !place.holds_fixed_value(live))
+        }
+        (None, _) => false,
+    });
+    removable.extend(own.clone());
+    removable
 }
 
 fn is_empty_list(json: &Json) -> bool {

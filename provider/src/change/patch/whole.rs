@@ -142,27 +142,38 @@ fn list(
 ) -> Result<Vec<Json>, ConvertError> {
     let visible: Vec<&Value> = new.iter().filter(|item| place.shows_item(item)).collect();
     let desired: Vec<Value> = visible.into_iter().cloned().collect();
-    let guess = if place.is_set() { Guess::ByName } else { Guess::ByIndex };
     // Removing ignored tags shifts the indexes. Tags have no property transforms, so no position is needed.
     let at = if desired.len() == new.len() { at } else { InputPath::NOWHERE };
-    let live_of_desired = partners(&desired, live, element, guess, at);
-    let old_of_desired = partners(&desired, old, element, guess, InputPath::NOWHERE);
-    // Prefer the old input that matches the live element to decide which properties the program owned.
-    let old_of_live = inverse(&partners(old, live, element, guess, InputPath::NOWHERE), live.len());
-    let old_index = |index: usize, partner: usize| old_of_live[partner].or(old_of_desired[index]);
+    let partners = partners_of((place, element), (old, &desired), live, at);
     let mut merged = Vec::with_capacity(desired.len());
-    for (index, item) in desired.iter().enumerate() {
-        let actual =
-            live_of_desired[index].and_then(|partner| Some((partner, model.get(partner)?, live.get(partner)?)));
-        let json = match actual {
-            Some((partner, model, live)) => {
-                let earlier = old_index(index, partner).and_then(|at| old.get(at));
-                self::merged(element, (earlier, item), model, live, at.index(index))?
-            }
-            None => value_to_cfn(item, element, Select::Updatable)?,
-        };
+    for (index, (item, partner)) in desired.iter().zip(partners).enumerate() {
+        let actual = partner.and_then(|partner| model.get(partner.live).zip(live.get(partner.live)));
+        let earlier = partner.and_then(|partner| old.get(partner.old?));
+        let json = merge_or_convert(element, (earlier, item), actual, at.index(index))?;
         merged.push(json.unwrap_or_else(|| empty_like(item)));
     }
     merged.extend(model.iter().filter(|item| !place.shows_json(item)).cloned());
     Ok(merged)
+}
+
+/// The indexes of a new element in the live list and in the old input.
+#[derive(Clone, Copy)]
+pub(super) struct Partner {
+    pub live: usize,
+    pub old: Option<usize>,
+}
+
+/// Finds the live element, if any, from which each new element takes the properties that the program does not set.
+pub(super) fn partners_of(
+    (place, element): (Place, Place),
+    (old, new): (&[Value], &[Value]),
+    live: &[Value],
+    at: InputPath<'_>,
+) -> Vec<Option<Partner>> {
+    let guess = Guess::for_patch(place);
+    let old_of_new = partners(new, old, element, guess, InputPath::NOWHERE);
+    // Prefer the old input that matches the live element to decide which properties the program owned.
+    let old_of_live = inverse(&partners(old, live, element, guess, InputPath::NOWHERE), live.len());
+    let pairs = partners(new, live, element, guess, at).into_iter().zip(old_of_new);
+    pairs.map(|(live, old)| live.map(|live| Partner { live, old: old_of_live[live].or(old) })).collect()
 }

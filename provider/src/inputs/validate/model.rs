@@ -65,6 +65,18 @@ impl<'s> Rules<'s> {
         self.0.iter().any(|node| requires(*node, name))
     }
 
+    /// Whether `object` would violate a rule without this property, as far as it does not already.
+    pub(crate) fn needs(&self, name: &str, object: &JsonMap<String, Json>) -> bool {
+        let dependencies =
+            self.0.iter().flat_map(|node| node.entries("dependencies").chain(node.entries("dependentRequired")));
+        let mut dependencies = dependencies.filter(|(source, _)| object.contains_key(*source));
+        let mut rest = object.clone();
+        rest.remove(name);
+        self.requires(name)
+            || dependencies.any(|(_, needed)| names(Some(needed)).any(|needed| needed == name))
+            || (self.rejects(&rest.into()) && !self.rejects(&object.clone().into()))
+    }
+
     pub(crate) fn rejects(&self, json: &Json) -> bool {
         let value = value::json::from_json(json);
         // The keywords beside a `$ref` count too.

@@ -19,6 +19,7 @@ mod access_denied;
 pub(super) mod beyond_update;
 pub mod interrupted;
 mod mentions;
+pub(super) mod refusal;
 mod service_errors;
 pub(super) mod unapplied;
 pub(super) mod unfinished;

@@ -16,11 +16,14 @@ use std::collections::BTreeSet;
 use value::{Map, Value};
 
 use super::last_write::LastWrite;
+use super::origins::{Cause, Origins};
 use super::outline::Outline;
 use super::secrets;
 use crate::model::place::Object;
 use crate::model::resource_type::ResourceType;
-use crate::state_keys::{CREATED, DEFAULT_TAGS, EXPECTED, IMPORTED, INPUTS, LAST_WRITE, PENDING, UNCLAIMED, UNSENT};
+use crate::state_keys::{
+    CREATED, DEFAULT_TAGS, EXPECTED, FOREIGN, IMPORTED, INPUTS, LAST_WRITE, PENDING, UNCLAIMED, UNSENT,
+};
 
 pub(crate) use transitions::Write;
 
@@ -43,6 +46,8 @@ pub(crate) struct StoredState {
     last_write: Option<LastWrite>,
     /// Values whose absence from a read is drift, although `outputs` lacks them too.
     expected: Map,
+    /// The origins of the values in `outputs` that `inputs` lacks.
+    unwritten: Origins,
     pending: Pending,
     /// Write-only values in AWS may differ from `inputs`, which no read can show.
     unsent: bool,
@@ -96,6 +101,7 @@ impl StoredState {
         let stored = checkpoint::canonical(stored, object);
         let mut outputs = suppressed_edits::adopt(stored, engine_inputs.as_deref(), resource_type).into_owned();
         let default_tags = outputs.remove(DEFAULT_TAGS).as_ref().and_then(strings);
+        let unwritten = outputs.remove(FOREIGN).map_or(Origins::Foreign, |stored| Origins::parse(stored.unsecret()));
         let [checkpoint, imported, unclaimed, unsent, last_write, expected, pending, created] =
             [INPUTS, IMPORTED, UNCLAIMED, UNSENT, LAST_WRITE, EXPECTED, PENDING, CREATED]
                 .map(|key| outputs.remove(key).map(Value::into_unsecret));
@@ -114,6 +120,7 @@ impl StoredState {
             origin,
             last_write: last_write.as_ref().map(LastWrite::parse),
             expected: into_map(expected).unwrap_or_default(),
+            unwritten,
             pending: pending.as_ref().map(Pending::parse).unwrap_or_default(),
             unsent: is_set(unsent),
             created_at: created.as_ref().and_then(Value::as_number),
@@ -130,6 +137,7 @@ impl StoredState {
             origin,
             last_write,
             expected,
+            unwritten,
             pending,
             unsent,
             created_at,
@@ -140,12 +148,14 @@ impl StoredState {
         let last_write = last_write
             .filter(|record| !record.is_empty() || !LastWrite::implied(resource_type, &inputs, &outputs).is_empty());
         let is_imported = matches!(origin, Origin::Import | Origin::ClaimedImport);
+        let has_filled_value = unwritten.has_filled_value(Object::of(resource_type), &outputs, &inputs);
         let reserved = [
             (IMPORTED, flag(is_imported && !resource_type.write_only().is_empty())),
             (UNCLAIMED, flag(origin == Origin::Import)),
             (UNSENT, flag(unsent)),
             (LAST_WRITE, last_write.map(|record| Value::secret(record.serialize()))),
             (EXPECTED, (!expected.is_empty()).then(|| Value::secret(Value::Object(expected)))),
+            (FOREIGN, has_filled_value.then(|| unwritten.serialize())),
             (PENDING, pending.serialize()),
             (CREATED, created_at.map(Value::Number)),
             (DEFAULT_TAGS, default_tags.map(|keys| keys.into_iter().map(Value::from).collect())),
@@ -191,6 +201,14 @@ impl StoredState {
 
     pub(crate) fn inputs(&self) -> Option<&Map> {
         self.inputs.as_ref()
+    }
+
+    /// The origins of the values in a new read that `inputs` lacks.
+    pub(crate) fn origins(&self, live: &Map, inputs: &Map) -> Origins {
+        match &self.unwritten {
+            Origins::Foreign => Origins::Foreign,
+            known => known.follow(self.object(), (&self.outputs, live), inputs, Cause::Unknown),
+        }
     }
 
     pub(crate) fn default_tags(&self) -> Option<&BTreeSet<String>> {

@@ -16,6 +16,7 @@ use crate::model::{nulls, writes};
 use crate::state::adoption::{Adoption, Gap};
 use crate::state::interrupted_update::{InterruptedUpdate, add_missing};
 use crate::state::last_write::LastWrite;
+use crate::state::origins::{Cause, Origins};
 use crate::state::outline::Outline;
 use crate::state::refresh::{Refreshed, refresh};
 use crate::state::{complete_read, expected, import, secrets};
@@ -39,6 +40,7 @@ impl StoredState {
             origin: Origin::Program,
             last_write: Some(LastWrite::default()),
             expected: Map::new(),
+            unwritten: Origins::Foreign,
             pending: Pending::default(),
             unsent: false,
             created_at: None,
@@ -50,7 +52,8 @@ impl StoredState {
     /// A create succeeded, and `live` was read directly afterward.
     pub(crate) fn created(resource_type: ResourceType, inputs: &Map, live: Map) -> Self {
         let state = Self::new(resource_type, inputs.clone(), live);
-        Self { last_write: Some(LastWrite::capture(resource_type, inputs, &state.outputs)), ..state }
+        let last_write = Some(LastWrite::capture(resource_type, inputs, &state.outputs));
+        Self { last_write, unwritten: Origins::Filled, ..state }
     }
 
     /// An earlier run's create succeeded. Its read may be hours late, so every difference may be drift.
@@ -180,6 +183,12 @@ impl StoredState {
         Self {
             last_write: Some(self.last_write(before).updated(self.resource_type, applied, news, before, &after)),
             expected: expected::after_write(&olds, news, &returned, &after, self.object()),
+            unwritten: self.origins(before, applied).follow(
+                self.object(),
+                (before, &state.outputs),
+                news,
+                Cause::OurWrite,
+            ),
             created_at: self.created_at,
             default_tags: self.default_tags.clone(),
             ..state
@@ -278,7 +287,7 @@ impl StoredState {
 
     fn with_read(self, mut inputs: Map, mut live: Map) -> Self {
         complete_read(&mut inputs, &mut live, self.object());
-        Self { inputs: Some(inputs), outputs: live, ..self }
+        Self { unwritten: self.origins(&live, &inputs), inputs: Some(inputs), outputs: live, ..self }
     }
 }
 

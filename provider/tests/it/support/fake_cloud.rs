@@ -15,6 +15,8 @@ pub struct Script {
     pub hidden: Vec<&'static str>,
     /// Properties that the service adds on create.
     pub made: Option<Json>,
+    /// Properties that the service sets with the next update.
+    pub made_by_update: Option<Json>,
     pub create_failure: Option<CreateFailure>,
     /// The next update's error, and whether the update is applied anyway.
     pub update_error: Option<(CloudError, bool)>,
@@ -116,6 +118,9 @@ impl CloudControl for FakeCloud {
                 if let Err(error) = json_patch::patch(&mut model, &operations) {
                     let error = service_error("ValidationException", &format!("invalid patch: {error}"));
                     return Err(UpdateFailure { model: script.visible(), unsettled: false, error });
+                }
+                if let Some(made) = script.made_by_update.take() {
+                    json_patch::merge(&mut model, &made);
                 }
                 script.model = Some(model);
             }

@@ -1,0 +1,199 @@
+//! Removes values that no program wrote from beside a change.
+//!
+//! A default depends on the inputs that were beside it when AWS chose it. For example, a cluster with `minCapacity: 0`
+//! gets `SecondsUntilAutoPause: 300`, which RDS rejects beside any other minimum. Without the value, the handler chooses
+//! again, as it does under CloudFormation.
+//!
+//! | the unwritten value is | in the first request | if AWS's refusal names it |
+//! |---|---|---|
+//! | filled in, beside a changed property of a nested object | removed | |
+//! | filled in, further from the change or at the top level | kept | removed |
+//! | foreign, beside a changed property of a nested object | kept | removed |
+//! | foreign, elsewhere | kept | kept |
+//!
+//! The last row protects settings such as a top-level `DeletionProtection`, which a refusal may well name.
+
+use serde_json::{Map as JsonMap, Value as Json};
+use value::{Map, PropertyPath, Value};
+
+use super::document::{Patch, child};
+use super::{Options, Update, verify, whole};
+use crate::compare::input_context::InputPath;
+use crate::compare::{Comparison, Secrecy};
+use crate::inputs::validate::model::{Rules, is_empty};
+use crate::model::marks::Mark;
+use crate::model::place::{Object, Place, Shape, present};
+use crate::state::origins::Origins;
+
+/// One object or list that the new program has, in each of its versions.
+#[derive(Clone)]
+struct Site<'a, T: ?Sized> {
+    old: Option<&'a T>,
+    new: &'a T,
+    live: &'a T,
+    origins: &'a Origins,
+    rules: Rules<'a>,
+    /// The position in the patched model, and in the program.
+    pointer: String,
+    path: PropertyPath,
+    at: InputPath<'a>,
+}
+
+struct Merge<'a> {
+    patch: &'a mut Patch,
+    options: Options<'a>,
+    ignored: Vec<PropertyPath>,
+}
+
+/// Adds the removals to a patch that applies the program's changes. `live` is the model under SDK names.
+pub(super) fn remove(
+    patch: &mut Patch,
+    object: Object,
+    (update, live): (Update<'_>, &Map),
+    options: Options<'_>,
+    at: InputPath<'_>,
+) {
+    // The caller reports a patch that does not apply.
+    let Ok(patched) = verify::applied(update.model, patch.operations()) else { return };
+    let origins =
+        options.state.map_or(Origins::Foreign, |state| state.origins(live, update.old.unwrap_or(&Map::new())));
+    let ignored = options.ignore_changes.iter().filter_map(|path| PropertyPath::parse(path).ok()).collect();
+    let site = Site {
+        old: update.old,
+        new: update.new,
+        live,
+        origins: &origins,
+        rules: Rules::of(options.schema).expanded(&patched),
+        pointer: String::new(),
+        path: PropertyPath::new(),
+        at,
+    };
+    if let Json::Object(patched) = patched {
+        Merge { patch, options, ignored }.members(object, &site, patched);
+    }
+}
+
+impl Merge<'_> {
+    fn members(&mut self, object: Object, site: &Site<'_, Map>, mut patched: JsonMap<String, Json>) {
+        let mut has_direct_change = false;
+        for property in object.properties.iter() {
+            let (name, cfn_name, place) = (property.name(), property.cfn_name(), object.place(property));
+            let [old, new, live] = [site.old, Some(site.new), Some(site.live)].map(|side| present(side?.get(name)));
+            if place.marks.covered(Mark::CreateOnly) || !changes(place, (old, new), live) {
+                continue;
+            }
+            let (Some(new), Some(live), Some(json)) = (new, live, patched.get(cfn_name)) else {
+                has_direct_change = true;
+                continue;
+            };
+            let below = Site {
+                old: old.map(Value::unsecret),
+                new: new.unsecret(),
+                live,
+                origins: site.origins.part(name),
+                rules: site.rules.member(cfn_name).expanded(json),
+                pointer: child(&site.pointer, cfn_name),
+                path: site.path.join(name),
+                at: site.at.key(name),
+            };
+            has_direct_change |= !is_changed_inside(below.new, live);
+            self.value(place, &below, json);
+        }
+        let is_beside_change = has_direct_change && !site.pointer.is_empty();
+        for property in object.properties.iter().filter(|property| !property.required()) {
+            let (name, cfn_name, place) = (property.name(), property.cfn_name(), object.place(property));
+            let (Some(live), Some(json)) = (present(site.live.get(name)), patched.get(cfn_name)) else { continue };
+            let is_filled = *site.origins.part(name) == Origins::Filled;
+            let is_stale = is_filled && is_beside_change;
+            // A list may hold other resources, such as the policies of a role.
+            let is_refused = (is_filled || is_beside_change)
+                && (self.options.is_refused)(name)
+                && !live.any(&|part| part.as_array().is_some_and(|items| !items.is_empty()));
+            let path = site.path.join(name);
+            let is_written = [site.old, Some(site.new)]
+                .into_iter()
+                .any(|side| side.is_some_and(|side| present(side.get(name)).is_some()));
+            if (is_stale || is_refused)
+                && !is_written
+                && is_removable(place, live, json)
+                && !self.ignored.iter().any(|ignored| ignored.contains(&path) || path.contains(ignored))
+                && !site.rules.needs(cfn_name, &patched)
+            {
+                patched.remove(cfn_name);
+                self.patch.discard(&child(&site.pointer, cfn_name));
+                self.patch.refused.extend((!is_stale).then(|| path.to_string()));
+            }
+        }
+    }
+
+    /// Visits the objects at or below a changed value.
+    fn value(&mut self, place: Place, site: &Site<'_, Value>, patched: &Json) {
+        match (site.new, site.live, patched, place.shape(site.new)) {
+            (Value::Object(new), Value::Object(live), Json::Object(patched), Shape::Declared(object)) => {
+                self.members(object, &site.with(site.old.and_then(Value::as_object), new, live), patched.clone());
+            }
+            (Value::Array(new), Value::Array(live), Json::Array(patched), Shape::Items(element))
+                // Otherwise the list is not sent, and its indexes are not the program's.
+                if place.tags.is_none() && self.patch.sets(&site.pointer) =>
+            {
+                self.items((place, element), &site.with(site.old.and_then(Value::as_array), new, live), patched);
+            }
+            _ => {}
+        }
+    }
+
+    fn items(&mut self, (place, element): (Place, Place), site: &Site<'_, [Value]>, patched: &[Json]) {
+        let olds = site.old.unwrap_or_default();
+        let partners = whole::partners_of((place, element), (olds, site.new), site.live, site.at);
+        for (index, ((new, json), partner)) in site.new.iter().zip(patched).zip(partners).enumerate() {
+            let Some(whole::Partner { live, old }) = partner else { continue };
+            let below = Site {
+                old: old.map(|at| olds[at].unsecret()),
+                new: new.unsecret(),
+                live: &site.live[live],
+                origins: site.origins.part(&live.to_string()),
+                rules: site.rules.element(index).expanded(json),
+                pointer: child(&site.pointer, &index.to_string()),
+                path: site.path.join(index),
+                at: site.at.index(index),
+            };
+            if changes(element, (below.old, Some(below.new)), Some(below.live)) {
+                self.value(element, &below, json);
+            }
+        }
+    }
+}
+
+impl<'a> Site<'a, Value> {
+    fn with<T: ?Sized>(&self, old: Option<&'a T>, new: &'a T, live: &'a T) -> Site<'a, T> {
+        let Self { origins, rules, pointer, path, at, .. } = self;
+        Site { old, new, live, origins, rules: rules.clone(), pointer: pointer.clone(), path: path.clone(), at: *at }
+    }
+}
+
+/// Whether the program changes a value to one that AWS does not have yet.
+fn changes(place: Place, (old, new): (Option<&Value>, Option<&Value>), live: Option<&Value>) -> bool {
+    let is_same = |one: Option<&Value>, other: Option<&Value>| match (one, other) {
+        (Some(one), Some(other)) => Comparison::desired(Secrecy::Ignored).matches(one, other, place),
+        (one, other) => one.is_none() && other.is_none(),
+    };
+    !is_same(old, new) && (place.is_write_only() || !is_same(live, new))
+}
+
+/// Whether a change lies within an object, or within the objects of a list, and so is not beside that value's siblings.
+fn is_changed_inside(new: &Value, live: &Value) -> bool {
+    match (new, live) {
+        (Value::Object(_), Value::Object(_)) => true,
+        (Value::Array(new), Value::Array(live)) => {
+            new.len() == live.len() && live.iter().all(|item| item.as_object().is_some())
+        }
+        _ => false,
+    }
+}
+
+fn is_removable(place: Place, live: &Value, json: &Json) -> bool {
+    // An empty object may stand for write-only values, which its removal would reset.
+    let hides_values =
+        place.is_write_only() || (place.marks.below(Mark::WriteOnly) && json.is_object() && is_empty(json));
+    !place.holds_fixed_value(live) && !hides_values
+}

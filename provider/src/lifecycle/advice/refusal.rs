@@ -1,0 +1,31 @@
+//! Recognizes an update that AWS refused because of a value that no program wrote.
+
+use metadata::view::Resource;
+
+use super::{class, mentions};
+use crate::aws::cloud_control::classify::ErrorClass;
+use crate::aws::cloud_control::{UpdateFailure, failure};
+
+/// AWS's message, if the update has ended and the handler or the service rejected its values.
+pub(crate) fn message(failure: &UpdateFailure) -> Option<&str> {
+    let is_rejection = matches!(
+        class(&failure.error)?,
+        ErrorClass::InvalidRequest | ErrorClass::GeneralService | ErrorClass::Validation
+    );
+    // The summary starts with our own words, such as `operation UPDATE failed with "InvalidRequest"`.
+    let (_, message) = failure::summary(&failure.error.message).split_once(": ")?;
+    (is_rejection && !failure.unsettled).then_some(message)
+}
+
+/// Whether the message names a property, as in "Cannot specify RecoveryPeriodInDays when disabling recovery".
+pub(crate) fn names(message: &str, resource: Resource, property: &str) -> bool {
+    !mentions::among(vec![property], message, resource.cfn_type()).is_empty()
+}
+
+pub(crate) fn retry_warning(paths: &[String]) -> String {
+    format!(
+        "AWS refused the update because of {}, which the program does not set, so it is sent again without that; to keep \
+         such a value, set it in the program",
+        paths.join(", ")
+    )
+}

@@ -1,0 +1,42 @@
+//! Repeats a refused update once, without the unwritten values that AWS's message names.
+//!
+//! The state of an import or of the Go provider does not show which values AWS filled in, so the first patch keeps them all.
+//! For example, it turns a table's recovery off and leaves `RecoveryPeriodInDays`. DynamoDB refuses that by name.
+
+use super::advice::refusal;
+use super::converge::{Calls, UpdateOutcome, converge};
+use crate::aws::cloud_control::{CloudControl, Model};
+use crate::change::patch::document::Patch;
+
+/// [`converge`] with a second attempt. `patch` also gets AWS's message from the first one.
+pub(super) async fn converge_or_omit<E>(
+    cloud: &impl CloudControl,
+    calls: &Calls<'_>,
+    model: Model,
+    patch: impl Fn(&Model, Option<&str>) -> Result<Patch, E>,
+) -> Result<UpdateOutcome, E> {
+    let first = converge(cloud, calls, model, |model| Ok(patch(model, None)?.into_operations())).await?;
+    let UpdateOutcome::Failed { before, failure: refused, open_request: None } = &first else { return Ok(first) };
+    let Some(message) = refusal::message(refused) else { return Ok(first) };
+    // The handler may have applied a part of the first attempt.
+    let current = refused.model.as_ref().unwrap_or(before);
+    let omitted = patch(current, Some(message))?.refused;
+    if omitted.is_empty() {
+        return Ok(first);
+    }
+    cloud.warn(calls.update.urn, &refusal::retry_warning(&omitted)).await;
+    let second = converge(cloud, calls, current.clone(), |model| Ok(patch(model, Some(message))?.into_operations()));
+    Ok(match second.await? {
+        updated @ UpdateOutcome::Updated(_) => updated,
+        // The state must account for the effects of both attempts.
+        UpdateOutcome::Failed { mut failure, open_request, .. } => {
+            failure.error.accepted |= refused.error.accepted;
+            failure.model = failure.model.or_else(|| refused.model.clone().filter(|_| !failure.unsettled));
+            UpdateOutcome::Failed { before: before.clone(), failure, open_request }
+        }
+        UpdateOutcome::Nothing(_)
+        | UpdateOutcome::PatchError(_)
+        | UpdateOutcome::ReadFailed(_)
+        | UpdateOutcome::Gone => first,
+    })
+}
