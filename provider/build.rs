@@ -6,6 +6,7 @@ mod build {
     pub mod equivalents;
     pub mod names;
     pub mod replacement;
+    pub mod shared_lists;
     pub mod stable_outputs;
     pub mod tokens;
     pub mod updates;
@@ -35,6 +36,7 @@ fn main() {
         compile("equivalents", build::equivalents::emit),
         compile("names", build::names::emit),
         compile("replacement", build::replacement::emit),
+        compile("shared-lists", build::shared_lists::emit),
         compile("stable-outputs", build::stable_outputs::emit),
         compile("updates", build::updates::emit),
         compile("writes", build::writes::emit),

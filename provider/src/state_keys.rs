@@ -33,6 +33,9 @@ pub(crate) const CREATED: &str = "__created";
 /// The keys of the default tags that a resource with immutable tags was created with.
 pub(crate) const DEFAULT_TAGS: &str = "__defaultTags";
 
+/// The key of the record of [`crate::state::shared_lists`].
+pub(crate) const SHARED: &str = "__shared";
+
 /// The inputs of the physical resources that updates of a custom resource replaced, by physical id, until their deletion.
 pub(crate) const REPLACED: &str = "__replaced";
 

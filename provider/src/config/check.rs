@@ -6,8 +6,8 @@ use value::{Map, Value};
 
 use super::parse::Reader;
 use super::{
-    AccountGuard, AssumeRole, ConfigError, Endpoints, WebIdentity, attempts, auto_naming, credentials, formats, keys,
-    tags,
+    AccountGuard, AssumeRole, ConfigError, Endpoints, WebIdentity, attempts, auto_naming, credentials, exclusive_lists,
+    formats, keys, tags,
 };
 use crate::model::requests::CheckFailure;
 
@@ -51,6 +51,7 @@ fn value_error(key: &str, value: &Value) -> Option<String> {
         "autoNaming" => auto_naming::read(&reader).map(drop),
         "defaultTags" => tags::defaults(&reader).map(drop),
         "endpoints" => Endpoints::read(&reader).map(drop),
+        "exclusiveLists" => exclusive_lists::read(&reader).map(drop),
         "ignoreTags" => tags::ignored(&reader).map(drop),
         "maxRetries" => attempts::read(&reader).map(drop),
         "maxRetryRateTokens" => reader.integer(key).map(drop),

@@ -12,6 +12,7 @@ pub const KEYS: &[&str] = &[
     "autoNaming",
     "defaultTags",
     "endpoints",
+    "exclusiveLists",
     "forbiddenAccountIds",
     "ignoreTags",
     "insecure",

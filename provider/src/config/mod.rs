@@ -32,6 +32,7 @@ mod credentials;
 mod diff;
 mod endpoints;
 mod error;
+mod exclusive_lists;
 mod formats;
 pub(crate) mod inherit;
 pub mod keys;
@@ -127,7 +128,7 @@ pub fn read(
         settings: Settings {
             auto_naming: auto_naming::read(&reader)?,
             default_tags: tags::defaults(&reader)?,
-            ignore_tags: tags::ignored(&reader)?,
+            ignore_tags: tags::ignored(&reader)?.with_exclusive_lists(exclusive_lists::read(&reader)?),
             strict: reader.boolean("strictValidation")?.unwrap_or(false),
             verify_deletes: reader.boolean("verifyDeletes")?.unwrap_or(false),
         },

@@ -112,6 +112,12 @@ async fn refresh(
     for warning in report::unreadable(resource, refreshed.unreadable) {
         cloud.warn_once(call.urn, &warning).await;
     }
+    for message in advice::shared_lists::foreign(&state) {
+        cloud.inform(call.urn, &message).await;
+    }
+    for warning in advice::shared_lists::suspects(&state) {
+        cloud.warn(call.urn, &warning).await;
+    }
     if refreshed.rules_ended {
         cloud.warn(call.urn, &report::ended(resource)).await;
     }

@@ -12,6 +12,7 @@ use crate::model::place::Object;
 use crate::model::resource_type::ResourceType;
 use crate::model::tags::immutable::{self, Withheld};
 use crate::state::adoption::{Adoption, Gap};
+use crate::state::shared_lists::Finding;
 use crate::state::stored::StoredState;
 
 pub(super) struct Sides<'a> {
@@ -24,6 +25,8 @@ pub(super) struct Sides<'a> {
     pub(super) news: Cow<'a, Map>,
     /// Set if imported inputs were narrowed to those that the program takes over.
     pub(super) adoption: Option<Adoption>,
+    /// The imported entries of shared lists that the program omits.
+    pub(super) omitted: Vec<Finding>,
     /// The top-level properties in whose immutable values `news` omits the program's nulls.
     pub(super) withheld_nulls: Vec<String>,
     /// The keys of the default tags whose changes `news` omits, because the tags are immutable.
@@ -72,12 +75,13 @@ impl<'a> Sides<'a> {
             Some(Withheld { news, keys }) => (Cow::Owned(news), keys),
             None => (news, BTreeSet::new()),
         };
+        let omitted = state.omitted_entries(&news);
         let (state, adoption) = state.claimed_by(&news);
         let (news, withheld_nulls) = match withheld::nulls(resource_type, state.inputs().unwrap_or(olds), &news) {
             Some((news, names)) => (Cow::Owned(news), names),
             None => (news, Vec::new()),
         };
-        Self { resource_type, state, applied, news, adoption, withheld_nulls, withheld_tags, is_edit }
+        Self { resource_type, state, applied, news, adoption, omitted, withheld_nulls, withheld_tags, is_edit }
     }
 
     pub(super) fn recorded(&self) -> Recorded<'_> {

@@ -88,6 +88,10 @@ impl<C: CloudControl> CloudControl for ReadFallback<'_, C> {
         self.cloud.warn_once(urn, message).await;
     }
 
+    async fn inform(&self, urn: &str, message: &str) {
+        self.cloud.inform(urn, message).await;
+    }
+
     async fn debug(&self, urn: &str, message: &str) {
         self.cloud.debug(urn, message).await;
     }

@@ -20,6 +20,7 @@ use super::unreadable::ReadFallback;
 use super::{Code, Failure, Lifecycle, UpdateRequest, UpdateResult, operation, unconvertible};
 use crate::aws::cloud_control::tracking::RequestStatus;
 use crate::aws::cloud_control::{CloudControl, CloudError, Model, UpdateFailure};
+use crate::change::patch::carried::Carried;
 use crate::change::patch::document::Patch;
 use crate::change::patch::verify::PatchError;
 use crate::change::patch::{self, Options, Resend, Update};
@@ -60,7 +61,10 @@ impl Lifecycle<'_> {
             name,
             &request.ignore_changes,
         );
-        for warning in advice::unseen_inputs::warnings(resource, sides.state.inputs(), &sides.news) {
+        let mut warnings = advice::unseen_inputs::warnings(resource, sides.state.inputs(), &sides.news);
+        warnings.extend(advice::shared_lists::omitted(&sides.omitted));
+        warnings.extend(advice::shared_lists::unverified(resource_type, &sides.state, &sides.news));
+        for warning in warnings {
             cloud.warn(request.urn.as_str(), &warning).await;
         }
         if request.preview {
@@ -116,6 +120,9 @@ impl<T: CloudControl> Updater<'_, T> {
             false => stored,
         };
         let write = Write { applied: &applied, news, before: &before };
+        for warning in advice::shared_lists::unidentified(self.resource_type, &state, write) {
+            self.cloud.warn(self.calls.update.urn, &warning).await;
+        }
         match self.send(&state, write, model).await? {
             UpdateOutcome::Nothing(model) => Ok(state.updated(write, self.live(&model)?).serialize()),
             UpdateOutcome::Updated(model) => Ok(self.verify(&state, write, self.live(&model)?).await.serialize()),
@@ -169,7 +176,8 @@ impl<T: CloudControl> Updater<'_, T> {
                 |name: &str| refusal.is_some_and(|message| advice::refusal::names(message, resource, name));
             let options =
                 Options { resend, schema: self.schema, ignore_changes, state: Some(state), is_refused: &is_refused };
-            let update = Update { old: Some(applied), new: with_tags.as_ref().unwrap_or(news), model };
+            let carried = Carried::of(resource_type, state.ownership(), applied, news, model);
+            let update = Update { old: Some(applied), new: with_tags.as_ref().unwrap_or(news), model: &carried.model };
             let patch =
                 patch::build(resource_type, update, options).map_err(|error| unconvertible(resource, &error))?;
             unreadable.lock().unwrap_or_else(PoisonError::into_inner).extend(patch.unreadable().iter().copied());
@@ -180,7 +188,7 @@ impl<T: CloudControl> Updater<'_, T> {
                     false => Err(advice::no_update(resource, &self.request.urn)),
                 };
             }
-            Ok(patch)
+            carried.restore(patch, self.schema).map_err(|error| patch_failure(resource, &error))
         };
         let outcome = converge_or_omit(&self.cloud, &self.calls, model, patch).await?;
         let unreadable = unreadable.into_inner().unwrap_or_else(PoisonError::into_inner);

@@ -9,6 +9,7 @@ pub(crate) mod nulls;
 pub mod place;
 pub mod requests;
 pub mod resource_type;
+pub(crate) mod shared_lists;
 pub mod tags;
 pub mod union;
 pub(crate) mod updates;

@@ -39,6 +39,11 @@ impl Notices for EngineNotices {
         }
     }
 
+    fn inform<'a>(&'a self, urn: &'a str, text: &'a str) -> Pin<Box<dyn Future<Output = ()> + Send + 'a>> {
+        tap::record_message("info", text);
+        Box::pin(self.engine.info(urn, text))
+    }
+
     fn observed(&self, urn: &str, event: &Event) {
         self.inflight.observe(urn, event.request_token.as_deref(), event.identifier.as_deref());
     }

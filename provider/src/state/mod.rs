@@ -10,6 +10,7 @@ pub(crate) mod origins;
 pub(crate) mod outline;
 pub mod refresh;
 pub mod secrets;
+pub(crate) mod shared_lists;
 pub(crate) mod stored;
 pub(crate) mod unapplied;
 pub mod write_only;

@@ -1,7 +1,8 @@
 //! Updates stored inputs from the live model during a refresh.
 //!
 //! Declared objects gain no properties, unless a union has switched arms. Lists and free-form maps are owned as a
-//! whole, so entries added outside Pulumi appear as drift. An equivalent live value leaves the input's format and order
+//! whole, so entries added outside Pulumi appear as drift. The caller removes the foreign entries of shared lists first.
+//! An equivalent live value leaves the input's format and order
 //! unchanged.
 //!
 //! A read is not the inputs: it adds defaults and omits values that AWS never returns. An absent property is therefore

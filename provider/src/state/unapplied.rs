@@ -60,7 +60,8 @@ impl Unapplied {
         // Fast path: most reads repeat the inputs.
         let is_repeated = news.iter().all(|(name, input)| live.get(name) == Some(input));
         let applied = if is_repeated { None } else { Some(state.applied(live)) };
-        let maps = [olds, news, applied.as_ref().unwrap_or(news), live];
+        let listed = state.listed(olds, live);
+        let maps = [olds, news, applied.as_ref().unwrap_or(news), &listed];
         unapplied.members(maps, Shape::Declared(object), &PropertyPath::new());
         unapplied
     }

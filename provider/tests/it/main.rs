@@ -10,6 +10,7 @@ mod released;
 mod resolution;
 mod rules;
 mod settings;
+mod shared_lists;
 mod support;
 mod suppressed;
 mod transcripts;

@@ -100,6 +100,12 @@ fn settings() -> Vec<Setting> {
         ),
         endpoints,
         setting(
+            "exclusiveLists",
+            strings(),
+            "Resource types whose shared lists, such as a role's policies, the program owns whole: a refresh records \
+             other entries as drift.",
+        ),
+        setting(
             "forbiddenAccountIds",
             strings(),
             "Account IDs that must not be used. Conflicts with `allowedAccountIds`.",

@@ -314,6 +314,10 @@ impl<A: Api> CloudControl for Client<A> {
         }
     }
 
+    async fn inform(&self, urn: &str, message: &str) {
+        self.cancellation.run_until_cancelled(self.notices.inform(urn, message)).await;
+    }
+
     async fn debug(&self, urn: &str, message: &str) {
         self.show(NoticeKind::Debug, urn, message).await;
     }

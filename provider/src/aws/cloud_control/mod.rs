@@ -181,6 +181,11 @@ pub trait CloudControl: Send + Sync {
         self.warn(urn, message)
     }
 
+    /// Shows information on the resource in the engine's display.
+    fn inform(&self, _urn: &str, _message: &str) -> impl Future<Output = ()> + Send {
+        std::future::ready(())
+    }
+
     /// Sends a debug message to the engine.
     fn debug(&self, _urn: &str, _message: &str) -> impl Future<Output = ()> + Send {
         std::future::ready(())

@@ -39,6 +39,11 @@ pub trait Notices: Send + Sync {
         text: &'a str,
     ) -> Pin<Box<dyn Future<Output = ()> + Send + 'a>>;
 
+    /// Like [`Self::show`], for information that stays in the output.
+    fn inform<'a>(&'a self, _urn: &'a str, _text: &'a str) -> Pin<Box<dyn Future<Output = ()> + Send + 'a>> {
+        Box::pin(std::future::ready(()))
+    }
+
     /// Receives the progress events of an operation's own requests, so that interrupted operations can be reported.
     fn observed(&self, _urn: &str, _event: &Event) {}
 }

@@ -43,6 +43,11 @@ impl Patch {
         self.operations
     }
 
+    /// Replaces the operations of a complete patch.
+    pub(super) fn with_operations(self, operations: Vec<Json>) -> Self {
+        Self { operations, ..self }
+    }
+
     /// Runs `visit` with `step` appended to the current pointer.
     pub(super) fn at<T>(&mut self, step: &str, visit: impl FnOnce(&mut Self) -> T) -> T {
         let length = self.pointer.len();

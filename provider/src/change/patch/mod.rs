@@ -17,6 +17,7 @@
 //! If the model has `Logging: {Level: info}`, the patch replaces `/Logging/Level`. If the model lacks `Logging`, that
 //! operation would fail, so the patch adds `/Logging` as a whole.
 
+pub(crate) mod carried;
 mod derived;
 pub mod document;
 mod omit;

@@ -21,6 +21,7 @@ pub mod interrupted;
 mod mentions;
 pub(super) mod refusal;
 mod service_errors;
+pub(super) mod shared_lists;
 pub(super) mod unapplied;
 pub(super) mod unfinished;
 pub(super) mod unseen_inputs;

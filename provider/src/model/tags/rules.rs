@@ -10,6 +10,8 @@ pub struct TagRules {
     keys: Vec<String>,
     prefixes: Vec<String>,
     defaults: DefaultTags,
+    /// `exclusiveLists`. It travels here because the released `ResourceType` and `Settings` cannot gain a field.
+    exclusive_lists: Vec<&'static str>,
 }
 
 // Default tags are strings, so equality is total.
@@ -17,16 +19,26 @@ impl Eq for TagRules {}
 
 impl TagRules {
     /// Ignores only `aws:` tags.
-    pub const AWS: &'static Self = &Self { keys: Vec::new(), prefixes: Vec::new(), defaults: DefaultTags::new() };
+    pub const AWS: &'static Self =
+        &Self { keys: Vec::new(), prefixes: Vec::new(), defaults: DefaultTags::new(), exclusive_lists: Vec::new() };
 
     /// Also ignores the given keys and key prefixes.
     pub fn new(keys: Vec<String>, prefixes: Vec<String>) -> Self {
-        Self { keys, prefixes, defaults: DefaultTags::new() }
+        Self { keys, prefixes, ..Self::default() }
     }
 
     /// Adds the default tags, so that Diff and Update can distinguish them from the program's.
     pub(crate) fn with_defaults(&self, defaults: &DefaultTags) -> Self {
         Self { defaults: defaults.clone(), ..self.clone() }
+    }
+
+    pub(crate) fn with_exclusive_lists(self, exclusive_lists: Vec<&'static str>) -> Self {
+        Self { exclusive_lists, ..self }
+    }
+
+    /// Whether the foreign entries of this type's shared lists are drift.
+    pub(crate) fn has_exclusive_lists(&self, cfn_type: &str) -> bool {
+        self.exclusive_lists.contains(&cfn_type)
     }
 
     pub(crate) fn defaults(&self) -> &DefaultTags {

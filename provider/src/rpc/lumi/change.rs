@@ -79,7 +79,10 @@ impl Resource {
             )));
         }
         // Every input is compared with AWS, because the engine puts the new id of a replaced resource into both sides.
-        let olds = StoredState::parse(self.metadata, &change.state(), None).with_unknown_failure().serialize();
+        let olds = StoredState::parse(self.metadata, &change.state(), None)
+            .with_unknown_failure()
+            .with_verified_entries()
+            .serialize();
         let Change { id, news, unmanaged, .. } = change;
         let request = pb::UpdateRequest { id, urn: self.urn.clone(), olds: field(&olds), news, ..Default::default() };
         let provider = self.provider().await?;

@@ -18,6 +18,7 @@ use value::{Map, Value};
 
 use super::element_matching::{align, unmatched};
 use super::refresh::refresh;
+use super::shared_lists::Ownership;
 use crate::compare::{Comparison, Hidden, Secrecy};
 use crate::model::place::{Object, Place, Shape};
 use crate::model::resource_type::ResourceType;
@@ -60,6 +61,8 @@ impl FormTable {
     /// Records the plausible parts of `outputs` as AWS's form of `inputs`, where a refresh would otherwise report them.
     fn capture(resource_type: ResourceType, inputs: &Map, outputs: &Map) -> Self {
         let object = Object::of(resource_type);
+        // Foreign entries of a shared list are no form of the program's.
+        let outputs = &*Ownership::default().listed(resource_type, inputs, outputs);
         let mut refreshed = None;
         let mut table = Self::default();
         for (name, input) in inputs {

@@ -19,10 +19,11 @@ use super::last_write::LastWrite;
 use super::origins::{Cause, Origins};
 use super::outline::Outline;
 use super::secrets;
+use super::shared_lists::{Finding, Ownership};
 use crate::model::place::Object;
 use crate::model::resource_type::ResourceType;
 use crate::state_keys::{
-    CREATED, DEFAULT_TAGS, EXPECTED, FOREIGN, IMPORTED, INPUTS, LAST_WRITE, PENDING, UNCLAIMED, UNSENT,
+    CREATED, DEFAULT_TAGS, EXPECTED, FOREIGN, IMPORTED, INPUTS, LAST_WRITE, PENDING, SHARED, UNCLAIMED, UNSENT,
 };
 
 pub(crate) use transitions::Write;
@@ -55,6 +56,7 @@ pub(crate) struct StoredState {
     created_at: Option<f64>,
     /// The keys of the immutable tags that came from `defaultTags`. `None` if the create did not record them.
     default_tags: Option<BTreeSet<String>>,
+    ownership: Ownership,
 }
 
 /// The source of the stored inputs.
@@ -101,6 +103,7 @@ impl StoredState {
         let stored = checkpoint::canonical(stored, object);
         let mut outputs = suppressed_edits::adopt(stored, engine_inputs.as_deref(), resource_type).into_owned();
         let default_tags = outputs.remove(DEFAULT_TAGS).as_ref().and_then(strings);
+        let ownership = outputs.remove(SHARED).as_ref().map(Ownership::parse).unwrap_or_default();
         let unwritten = outputs.remove(FOREIGN).map_or(Origins::Foreign, |stored| Origins::parse(stored.unsecret()));
         let [checkpoint, imported, unclaimed, unsent, last_write, expected, pending, created] =
             [INPUTS, IMPORTED, UNCLAIMED, UNSENT, LAST_WRITE, EXPECTED, PENDING, CREATED]
@@ -125,6 +128,7 @@ impl StoredState {
             unsent: is_set(unsent),
             created_at: created.as_ref().and_then(Value::as_number),
             default_tags,
+            ownership,
         }
     }
 
@@ -142,6 +146,7 @@ impl StoredState {
             unsent,
             created_at,
             default_tags,
+            ownership,
         } = self;
         let inputs = inputs.unwrap_or_default();
         // A missing record is derived from the outputs, so an empty one is stored if the derived one has entries.
@@ -159,6 +164,7 @@ impl StoredState {
             (PENDING, pending.serialize()),
             (CREATED, created_at.map(Value::Number)),
             (DEFAULT_TAGS, default_tags.map(|keys| keys.into_iter().map(Value::from).collect())),
+            (SHARED, ownership.serialize()),
         ];
         let mut stored = outputs;
         stored.extend(reserved.into_iter().filter_map(|(key, value)| Some((key.to_owned(), value?))));
@@ -213,6 +219,21 @@ impl StoredState {
 
     pub(crate) fn default_tags(&self) -> Option<&BTreeSet<String>> {
         self.default_tags.as_ref()
+    }
+
+    pub(crate) fn ownership(&self) -> &Ownership {
+        &self.ownership
+    }
+
+    /// The foreign entries of the shared lists: those that replaced a listed entry, or the others.
+    pub(crate) fn foreign_entries(&self, suspects: bool) -> Vec<Finding> {
+        self.ownership.foreign(self.resource_type, self.inputs.as_ref().unwrap_or(&Map::new()), &self.outputs, suspects)
+    }
+
+    /// The entries of shared lists that an import recorded and that the first program omits.
+    pub(crate) fn omitted_entries(&self, news: &Map) -> Vec<Finding> {
+        let imported = self.inputs.as_ref().filter(|_| self.origin == Origin::Import);
+        imported.map(|imported| self.ownership.omitted(self.resource_type, imported, news)).unwrap_or_default()
     }
 
     /// Whether a write-only value may be set in AWS although the inputs lack it.

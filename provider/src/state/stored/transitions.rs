@@ -4,6 +4,8 @@
 //! is interrupted, they lack the key and `sent` names it. If a later read has the key, it joins the inputs, so
 //! reverting the program removes it. If not, the program's value is still a difference.
 
+use std::borrow::Cow;
+
 use value::{Map, Value};
 
 use super::{Creation, Origin, Pending, StoredState};
@@ -19,6 +21,7 @@ use crate::state::last_write::LastWrite;
 use crate::state::origins::{Cause, Origins};
 use crate::state::outline::Outline;
 use crate::state::refresh::{Refreshed, refresh};
+use crate::state::shared_lists::Ownership;
 use crate::state::{complete_read, expected, import, secrets};
 
 /// An update from the inputs that were applied before it to the program's.
@@ -45,6 +48,7 @@ impl StoredState {
             unsent: false,
             created_at: None,
             default_tags: immutable::default_keys(resource_type, &inputs),
+            ownership: Ownership::created(resource_type, &inputs, &live),
         };
         empty.with_read(inputs, live)
     }
@@ -71,8 +75,13 @@ impl StoredState {
         creation: Creation,
         request: Option<String>,
     ) -> Self {
-        let state = Self::new(resource_type, inputs.clone(), live.unwrap_or_else(|| inputs.clone()));
-        Self { pending: Pending { creation, request, sent: None }, ..state }
+        let live = live.unwrap_or_else(|| inputs.clone());
+        let ownership = Ownership::create_failed(resource_type, inputs, &live, false);
+        Self {
+            pending: Pending { creation, request, sent: None },
+            ownership,
+            ..Self::new(resource_type, inputs.clone(), live)
+        }
     }
 
     /// An earlier run created the resource from other inputs, of which only the outline is known.
@@ -89,7 +98,8 @@ impl StoredState {
                 inputs.insert(name, actual);
             }
         }
-        Self::create_failed(resource_type, &inputs, Some(live), Creation::Failed, None)
+        let ownership = Ownership::create_failed(resource_type, &inputs, &live, true);
+        Self { ownership, ..Self::create_failed(resource_type, &inputs, Some(live), Creation::Failed, None) }
     }
 
     /// Records a create request that may still be running.
@@ -113,16 +123,23 @@ impl StoredState {
         if let Some(schema) = schema {
             exclusive::keep_one(self.resource_type.resource, schema, &mut inputs);
         }
-        Self { origin: Origin::Import, default_tags: None, ..Self::new(self.resource_type, inputs, live) }
+        Self {
+            origin: Origin::Import,
+            default_tags: None,
+            ownership: Ownership::default(),
+            ..Self::new(self.resource_type, inputs, live)
+        }
     }
 
     /// Narrows imported inputs to those that the program takes over. Returns no [`Adoption`] if there is no unclaimed
     /// import, or if the entries that the program omits count as removals.
-    pub(crate) fn claimed_by(self, news: &Map) -> (Self, Option<Adoption>) {
+    pub(crate) fn claimed_by(mut self, news: &Map) -> (Self, Option<Adoption>) {
         let Some(imported) = self.inputs.as_ref().filter(|_| self.origin == Origin::Import) else {
             return (self, None);
         };
-        let mut adoption = Adoption::of_import(self.resource_type, imported, &self.outputs, news);
+        let listed = self.listed(news, imported).into_owned();
+        let omits_entries = self.ownership.claim(self.resource_type, imported, news);
+        let mut adoption = Adoption::of_import(self.resource_type, &listed, &self.listed(news, &self.outputs), news);
         let claimed = std::mem::take(&mut adoption.inputs);
         let origin = Origin::ClaimedImport;
         // A program that repeats every imported property is the code that `pulumi import` printed. That code had every
@@ -130,7 +147,10 @@ impl StoredState {
         let is_extended = |name: &String| writes::is_extended(self.resource_type.cfn_type(), name);
         if adoption.gap == Gap::Entries && !adoption.unmanaged.iter().any(is_extended) {
             let last_write = LastWrite::default().with_tentative(self.resource_type, &claimed, &self.outputs);
-            return (Self { origin, last_write: Some(last_write), ..self }, None);
+            return (Self { origin, inputs: Some(listed), last_write: Some(last_write), ..self }, None);
+        }
+        if omits_entries {
+            adoption.gap = adoption.gap.max(Gap::Entries);
         }
         let last_write = Some(LastWrite::capture(self.resource_type, &claimed, &self.outputs));
         (Self { origin, inputs: Some(claimed), last_write, ..self }, Some(adoption))
@@ -153,18 +173,26 @@ impl StoredState {
         self
     }
 
+    /// Notes that every entry of a shared list in the inputs is the program's.
+    pub(crate) fn with_verified_entries(mut self) -> Self {
+        self.ownership.verify_all(self.resource_type);
+        self
+    }
+
     /// A read replaces the outputs and corrects the inputs. An open or failed create and unsent values stay unsettled.
     pub(crate) fn refreshed(self, live: Map) -> (Self, Refreshed) {
         let live = self.marked(live);
-        let last_write = self.last_write(&live).without_resolved(self.resource_type, &live);
+        let listed = self.listed(self.inputs.as_ref().unwrap_or(&Map::new()), &live);
+        let last_write = self.last_write(&live).without_resolved(self.resource_type, &listed);
         let mut refreshed = self.compare(&last_write, &live);
+        let ownership = self.observed(&live).refreshed(self.resource_type, &mut refreshed.inputs, &live);
         let creation = match self.pending.creation {
             Creation::Complete | Creation::Unread => Creation::Complete,
             Creation::Open | Creation::Failed => Creation::Failed,
         };
         let origin = if self.origin == Origin::Engine { Origin::Program } else { self.origin };
         let pending = Pending { creation, ..Pending::default() };
-        let state = Self { origin, last_write: Some(last_write), expected: Map::new(), pending, ..self };
+        let state = Self { origin, last_write: Some(last_write), expected: Map::new(), pending, ownership, ..self };
         (state.with_read(std::mem::take(&mut refreshed.inputs), live), refreshed)
     }
 
@@ -180,8 +208,11 @@ impl StoredState {
         olds.retain(|name, old| {
             before.contains_key(name) || !returned.contains_key(name) || news.get(name) == Some(old)
         });
+        let ownership = self.observed(before).updated(self.resource_type, write, &after);
+        let reads = (self.listed(applied, before), ownership.listed(self.resource_type, news, &after));
         Self {
-            last_write: Some(self.last_write(before).updated(self.resource_type, applied, news, before, &after)),
+            last_write: Some(self.last_write(before).updated(self.resource_type, applied, news, &reads.0, &reads.1)),
+            ownership,
             expected: expected::after_write(&olds, news, &returned, &after, self.object()),
             unwritten: self.origins(before, applied).follow(
                 self.object(),
@@ -205,7 +236,7 @@ impl StoredState {
         secrets::mark(news, &mut after, object);
         secrets::mark_former(applied, &self.outputs, applied, &mut after);
         let mut inputs = applied.clone();
-        sent.claim(&mut inputs, &after, before, self.resource_type);
+        sent.claim(&mut inputs, &self.listed(applied, &after), before, self.resource_type);
         let mut rewritten = changed.clone();
         rewritten.retain(|name, _| !is_same_read(before.get(name), after.get(name)));
         let creation = if self.creation() == Creation::Unread { Creation::Complete } else { self.creation() };
@@ -215,6 +246,7 @@ impl StoredState {
             expected: expected::after_write(applied, applied, &self.returned(before), &after, object),
             pending: Pending { creation, request, sent: Some(sent) },
             unsent: self.unsent || self.changes_write_only(write),
+            ownership: self.observed(before).update_failed(self.resource_type, write, &after),
             ..self.clone()
         };
         state.with_read(inputs, after)
@@ -222,7 +254,9 @@ impl StoredState {
 
     /// Whether a refresh could not find out by itself what a failed update has applied.
     pub(crate) fn must_remember(&self, write: Write<'_>) -> bool {
-        self.changes_write_only(write) || Outline::of(&write.changed(), self.object()).exceeds(write.applied)
+        self.changes_write_only(write)
+            || write.adds_shared_entries(self.resource_type)
+            || Outline::of(&write.changed(), self.object()).exceeds(write.applied)
     }
 
     /// The inputs that `live` shows to be applied: what a refresh would store.
@@ -250,9 +284,27 @@ impl StoredState {
     fn compare(&self, last_write: &LastWrite, live: &Map) -> Refreshed {
         let mut inputs = self.inputs.clone().unwrap_or_default();
         if let Some(sent) = &self.pending.sent {
-            sent.claim(&mut inputs, live, &self.outputs, self.resource_type);
+            let listed = self.listed(&inputs, live);
+            sent.claim(&mut inputs, &listed, &self.outputs, self.resource_type);
         }
-        refresh(self.resource_type, &inputs, &last_write.translate(self.resource_type, live), &self.returned(live))
+        let (translated, returned) = (last_write.translate(self.resource_type, live), self.returned(live));
+        let [now, earlier] = [&*translated, &returned].map(|read| self.listed(&inputs, read));
+        let mut refreshed = refresh(self.resource_type, &inputs, &now, &earlier);
+        self.ownership.add_held(self.resource_type, &mut refreshed.inputs, live);
+        refreshed
+    }
+
+    /// Returns a read without the entries of shared lists that `inputs` lacks.
+    pub(crate) fn listed<'m>(&self, inputs: &Map, read: &'m Map) -> Cow<'m, Map> {
+        self.ownership.listed(self.resource_type, inputs, read)
+    }
+
+    /// The ownership of shared lists after a new read. After a failed write, a missing entry may be that write's effect.
+    fn observed(&self, live: &Map) -> Ownership {
+        match self.inputs.as_ref().filter(|_| !self.is_unsettled()) {
+            Some(inputs) => self.ownership.observed(self.resource_type, inputs, &self.outputs, live),
+            None => self.ownership.clone(),
+        }
     }
 
     /// The values that AWS is known or expected to return. An input that is absent from `live` is drift only if it is

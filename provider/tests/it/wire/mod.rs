@@ -27,7 +27,7 @@ mod secrets;
 mod timeouts;
 use crate::support::server;
 mod progress;
-mod service;
+pub mod service;
 mod tags;
 #[cfg(feature = "embedded")]
 mod updates;

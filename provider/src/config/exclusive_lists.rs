@@ -1,0 +1,33 @@
+//! Parses `exclusiveLists`.
+
+use super::ConfigError;
+use super::parse::Reader;
+use crate::diagnostics::suggest;
+use crate::model::shared_lists;
+
+const KEY: &str = "exclusiveLists";
+
+/// Reads a list of resource tokens or CloudFormation type names, and returns the latter.
+pub(super) fn read(reader: &Reader<'_>) -> Result<Vec<&'static str>, ConfigError> {
+    let names = reader.strings(KEY)?.unwrap_or_default();
+    names.iter().enumerate().map(|(index, name)| resolve(name).ok_or_else(|| unknown(index, name))).collect()
+}
+
+fn resolve(name: &str) -> Option<&'static str> {
+    let mut types = shared_lists::all().iter().map(|list| list.cfn_type);
+    types.find(|cfn_type| {
+        let token = cfn_type.replacen("AWS", "aws-native", 1).replace("::", ":");
+        name.eq_ignore_ascii_case(cfn_type) || name.eq_ignore_ascii_case(&token)
+    })
+}
+
+/// A misspelled type would leave its lists shared without notice. The name is not quoted, because it may be secret.
+fn unknown(index: usize, name: &str) -> ConfigError {
+    let mut types: Vec<_> = shared_lists::all().iter().map(|list| list.cfn_type).collect();
+    types.dedup();
+    let next_step = match suggest::closest(&name.replacen("aws-native", "AWS", 1), types.iter().copied()) {
+        Some(closest) => format!("did you mean {closest}?"),
+        None => format!("use the token or the name of one of {}", types.join(", ")),
+    };
+    ConfigError::Form { key: format!("{KEY}[{index}]"), reason: format!("not a type with a shared list; {next_step}") }
+}

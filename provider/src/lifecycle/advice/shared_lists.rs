@@ -1,0 +1,72 @@
+//! Messages about the entries of shared lists.
+
+use value::Map;
+
+use crate::model::resource_type::ResourceType;
+use crate::state::shared_lists::Finding;
+use crate::state::stored::{StoredState, Write};
+
+/// A service may register hundreds of targets.
+const MAX_ENTRIES: usize = 50;
+
+/// The information after a refresh.
+pub(in crate::lifecycle) fn foreign(state: &StoredState) -> Vec<String> {
+    messages(&state.foreign_entries(false), |list, entries| {
+        format!("{list} also has entries that the program does not list, and updates preserve them: {entries}")
+    })
+}
+
+/// The warnings after a refresh.
+pub(in crate::lifecycle) fn suspects(state: &StoredState) -> Vec<String> {
+    messages(&state.foreign_entries(true), |list, entries| {
+        format!(
+            "{list} lost an entry of the program and gained others outside it: {entries}; an update restores the \
+             program's entry but does not remove these, so delete them in AWS or add them to the program"
+        )
+    })
+}
+
+/// The warnings for the update that takes over an import.
+pub(in crate::lifecycle) fn omitted(findings: &[Finding]) -> Vec<String> {
+    messages(findings, |list, entries| {
+        format!(
+            "imported entries of {list} that the program does not list stay in AWS, because other resources may manage \
+             them: {entries}; to remove one, list it in the program for one update and then drop it"
+        )
+    })
+}
+
+/// The warnings for an update, and its preview, from inputs that a refresh may have extended.
+pub(in crate::lifecycle) fn unverified(resource_type: ResourceType, state: &StoredState, news: &Map) -> Vec<String> {
+    let Some(olds) = state.inputs() else { return Vec::new() };
+    messages(&state.ownership().unverified(resource_type, olds, news, state.outputs()), |list, entries| {
+        format!(
+            "this update removes entries of {list} that a refresh or an import may have recorded: {entries}; if another \
+             resource manages one, run `pulumi up --refresh` afterward to create it again"
+        )
+    })
+}
+
+/// The warnings for an update that drops entries which it cannot find.
+pub(in crate::lifecycle) fn unidentified(
+    resource_type: ResourceType,
+    state: &StoredState,
+    write: Write<'_>,
+) -> Vec<String> {
+    let findings = state.ownership().unidentified(resource_type, write.applied, write.news, write.before);
+    messages(&findings, |list, entries| {
+        format!(
+            "the program dropped entries of {list} that match no single entry in AWS, so none was removed for them: \
+             {entries}; run `pulumi refresh` to see the entries that remain"
+        )
+    })
+}
+
+fn messages(findings: &[Finding], describe: impl Fn(&str, &str) -> String) -> Vec<String> {
+    let message = |Finding { list, entries }: &Finding| {
+        let (shown, rest) = entries.split_at(entries.len().min(MAX_ENTRIES));
+        let rest = if rest.is_empty() { String::new() } else { format!(" and {} more in the outputs", rest.len()) };
+        describe(list, &format!("{}{rest}", shown.join(", ")))
+    };
+    findings.iter().map(message).collect()
+}

@@ -1,0 +1,148 @@
+//! The identity of an entry, which is the same in the program's spelling and in AWS's.
+//!
+//! For example, `{ipProtocol: "6", fromPort: 22, toPort: 22, cidrIp: 10.0.0.9/24}` reads back with `tcp` and
+//! `10.0.0.0/24`. Both have one key, and so has that rule with another description.
+
+use std::net::IpAddr;
+
+use ipnet::IpNet;
+use value::Value;
+
+use super::{SharedList, find, lower_first};
+
+/// The protocols that have ports, by number and name.
+const PROTOCOLS: [(&str, &str); 4] = [("1", "icmp"), ("6", "tcp"), ("17", "udp"), ("58", "icmpv6")];
+
+/// It has no `Debug`, because its parts may be secret.
+#[derive(Clone, PartialEq, Eq)]
+pub(crate) struct Key {
+    /// The parts that AWS never supplies.
+    pub(crate) base: String,
+    /// The base with the `filled-in` part, if the entry has one.
+    pub(crate) filled: Option<String>,
+    /// The base with the alias, if the entry has one.
+    pub(crate) alias: Option<String>,
+}
+
+impl Key {
+    /// The most specific identity.
+    pub(crate) fn id(&self) -> &str {
+        self.filled.as_ref().or(self.alias.as_ref()).unwrap_or(&self.base)
+    }
+}
+
+impl SharedList {
+    pub(crate) fn key(&self, entry: &Value) -> Key {
+        let mut parts: Vec<String> = self.key.iter().map(|path| self.part(entry, path)).collect();
+        if self.ip_permission
+            && let [protocol, from_port, to_port, ..] = parts.as_mut_slice()
+        {
+            let known = PROTOCOLS.into_iter().find(|(number, name)| protocol == number || protocol == name);
+            match known {
+                Some((_, name)) => *protocol = name.to_owned(),
+                None if protocol == "all" => *protocol = "-1".to_owned(),
+                None => {}
+            }
+            [from_port, to_port].into_iter().filter(|port| known.is_none() || *port == "-1").for_each(String::clear);
+        }
+        let base = format!("{parts:?}");
+        let with = |path: Option<&str>| {
+            let (path, part) = (path?, self.part(entry, path?));
+            (!part.is_empty()).then(|| format!("{base}{path}={part}"))
+        };
+        Key { filled: with(self.filled_in), alias: with(self.alias), base }
+    }
+
+    pub(crate) fn keys(&self, entries: &[Value]) -> Vec<Key> {
+        entries.iter().map(|entry| self.key(entry)).collect()
+    }
+
+    /// The key of the entry that AWS creates itself.
+    pub(crate) fn default_key(&self) -> Option<Key> {
+        let entry = Value::object(self.default.iter().map(|(name, value)| (*name, Value::from(*value))));
+        (!self.default.is_empty()).then(|| self.key(&entry))
+    }
+
+    /// Whether AWS may have created the entry itself. Any other string, such as a description, shows that it has not.
+    pub(crate) fn is_default(&self, entry: &Value) -> bool {
+        let mut properties = entry.unsecret().as_object().into_iter().flatten();
+        self.default_key().is_some_and(|key| key == self.key(entry))
+            && properties.all(|(name, value)| {
+                self.key.iter().any(|path| path.eq_ignore_ascii_case(name)) || text(value).is_none()
+            })
+    }
+
+    /// Describes an entry by its key, without secrets.
+    pub(crate) fn label(&self, entry: &Value) -> String {
+        let mut parts = Vec::new();
+        for path in self.key.iter().copied().chain(self.filled_in).chain(self.alias) {
+            for (value, is_secret) in leaves(entry, path) {
+                let shown = if is_secret { Some("[secret]".to_owned()) } else { text(value).map(without_credentials) };
+                parts.extend(shown.map(|shown| (lower_first(path.rsplit('/').next().unwrap_or(path)), shown)));
+            }
+        }
+        match parts.as_slice() {
+            [(_, only)] => only.clone(),
+            parts => {
+                let parts: Vec<_> = parts.iter().map(|(name, shown)| format!("{name}: {shown}")).collect();
+                format!("{{{}}}", parts.join(", "))
+            }
+        }
+    }
+
+    fn part(&self, entry: &Value, path: &str) -> String {
+        let found = leaves(entry, path).into_iter().filter_map(|(value, _)| text(value));
+        let mut values: Vec<String> =
+            found.map(|value| network(&value).or_else(|| masked_url(&value)).unwrap_or(value)).collect();
+        values.sort_unstable();
+        let part = values.join("\n");
+        if self.caseless.contains(&path) { part.to_lowercase() } else { part }
+    }
+}
+
+/// The values at a path, and whether each is secret. An unknown stands for everything below it.
+fn leaves<'v>(entry: &'v Value, path: &str) -> Vec<(&'v Value, bool)> {
+    let mut found = vec![(entry.unsecret(), entry.is_secret())];
+    for name in path.split('/').filter(|name| *name != ".") {
+        let children = |(value, is_secret): (&'v Value, bool)| {
+            let children: Vec<&Value> = match value {
+                Value::Array(items) if name == "*" => items.iter().collect(),
+                Value::Object(properties) => find(properties, name).map(|(_, child)| child).into_iter().collect(),
+                Value::Unknown(_) => vec![value],
+                _ => Vec::new(),
+            };
+            children.into_iter().map(move |child| (child.unsecret(), is_secret || child.is_secret()))
+        };
+        found = found.into_iter().flat_map(children).collect();
+    }
+    found
+}
+
+fn text(value: &Value) -> Option<String> {
+    match value.unsecret() {
+        Value::String(text) => (!text.is_empty()).then(|| text.clone()),
+        Value::Number(number) => Some(number.to_string()),
+        Value::Unknown(_) => Some("[unknown]".to_owned()),
+        _ => None,
+    }
+}
+
+/// An address or a range in canonical form, without host bits.
+fn network(text: &str) -> Option<String> {
+    let range = text.parse::<IpNet>().map(|range| range.trunc().to_string());
+    range.or_else(|_| text.parse::<IpAddr>().map(|address| address.to_string())).ok()
+}
+
+/// A URL without its password, which SNS returns as `****`.
+fn masked_url(text: &str) -> Option<String> {
+    let (scheme, rest) = text.split_once("://")?;
+    let (user, host) = rest.split_once('@').filter(|(user, _)| !user.contains('/'))?;
+    Some(format!("{scheme}://{}@{host}", user.split_once(':')?.0))
+}
+
+/// Cuts a URL down to its host. The rest often holds a token, which only the entry's own resource marks as secret.
+fn without_credentials(text: String) -> String {
+    let Some((scheme, rest)) = text.split_once("://") else { return text };
+    let authority = rest.split(['/', '?', '#']).next().unwrap_or_default();
+    format!("{scheme}://{}/…", authority.rsplit('@').next().unwrap_or_default())
+}

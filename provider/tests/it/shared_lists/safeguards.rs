@@ -1,0 +1,178 @@
+//! Preserving foreign entries must not hide a change that matters for security.
+
+use std::collections::BTreeMap;
+
+use serde_json::{Value as Json, json};
+
+use super::stack::{NOTHING, Outcome, Stack};
+use super::{EGRESS, GROUP, INGRESS, ROLE, default_rule, group, live_group_rule, live_policy, live_role, live_rule};
+use super::{policies, role, rule, shared_role, with};
+use crate::support::values::{props, val};
+
+fn egress(ports: &[u16]) -> Json {
+    group("securityGroupEgress", ports.iter().map(|port| rule(*port, "10.0.0.0/8")).collect())
+}
+
+#[tokio::test]
+async fn setting_egress_rules_removes_only_the_default_one() {
+    for first in [group("vpcId", Json::Null), egress(&[])] {
+        let mut stack = Stack::created(GROUP, &first).await;
+        stack.list(EGRESS).push(default_rule());
+        assert_eq!(stack.refresh().await.plan(&first), NOTHING);
+        assert_eq!(stack.aws.information, NOTHING);
+        stack.list(EGRESS).push(live_rule(5432, "10.0.0.0/8"));
+        stack.up(&with(first, "tags", json!([{ "key": "k", "value": "v" }]))).await;
+        assert_eq!(stack.list(EGRESS).len(), 2);
+        stack.up(&egress(&[443])).await;
+        assert_eq!(*stack.list(EGRESS), [443, 5432].map(|port| live_rule(port, "10.0.0.0/8")));
+    }
+}
+
+#[tokio::test]
+async fn a_separate_rule_for_all_traffic_is_not_the_default_one() {
+    let mut stack = Stack::created(GROUP, &egress(&[443])).await;
+    stack.list(EGRESS).push(default_rule());
+    assert_eq!(stack.refresh().await.plan(&egress(&[443])), NOTHING);
+    assert!(stack.aws.information.concat().contains("0.0.0.0/0"));
+    stack.up(&egress(&[80])).await;
+    assert_eq!(*stack.list(EGRESS), [live_rule(80, "10.0.0.0/8"), default_rule()]);
+
+    let described = with(default_rule(), "Description", json!("separate"));
+    let mut stack = Stack::created(GROUP, &egress(&[])).await;
+    stack.list(EGRESS).push(described.clone());
+    stack.up(&egress(&[80])).await;
+    assert_eq!(*stack.list(EGRESS), [live_rule(80, "10.0.0.0/8"), described]);
+}
+
+#[tokio::test]
+async fn the_default_rule_goes_after_a_write_that_failed_before_removing_it() {
+    for (is_create, refreshes) in [(true, true), (true, false), (false, true), (false, false)] {
+        let mut stack = Stack::new(GROUP);
+        stack.aws.respell = Some(|model| match model["SecurityGroupEgress"].as_array_mut() {
+            Some(rules) => rules.push(default_rule()),
+            None => unreachable!("every program sets the list"),
+        });
+        if !is_create {
+            stack.up(&egress(&[])).await;
+        }
+        stack.aws.outcome = Outcome::FailsAfterEffect;
+        stack.up(&egress(&[443])).await;
+        stack.aws.respell = None;
+        if refreshes {
+            stack.refresh().await;
+        }
+        stack.up(&egress(&[443])).await;
+        assert_eq!(*stack.list(EGRESS), [live_rule(443, "10.0.0.0/8")], "{is_create} {refreshes}");
+    }
+}
+
+#[tokio::test]
+async fn every_refresh_lists_foreign_entries_as_information() {
+    for own in ["logs", ""] {
+        let mut stack = shared_role(own).await;
+        for _ in 0..2 {
+            stack.refresh().await;
+            let expected = "policies also has entries that the program does not list, and updates preserve them: data";
+            assert_eq!(stack.aws.information, [expected]);
+            assert_eq!((stack.aws.reads, &stack.aws.warnings), (1, &Vec::new()));
+        }
+    }
+    assert_eq!(Stack::created(ROLE, &role("logs")).await.refresh().await.aws.information, NOTHING);
+}
+
+#[tokio::test]
+async fn a_rule_that_was_widened_by_hand_warns_until_it_is_repaired() {
+    let program = group("securityGroupIngress", json!([rule(22, "10.0.0.0/8")]));
+    let tagged = with(program.clone(), "tags", json!([{ "key": "k", "value": "v" }]));
+    for (updates_first, is_listed) in [(false, false), (true, false), (false, true)] {
+        let mut stack = Stack::created(GROUP, &program).await;
+        stack.list(INGRESS).push(live_group_rule("sg-app"));
+        stack.refresh().await;
+        stack.list(INGRESS)[0] = live_rule(22, "0.0.0.0/0");
+        if updates_first {
+            stack.up(&tagged).await;
+        }
+        for _ in 0..2 {
+            stack.refresh().await.assert_warning(&["securityGroupIngress lost an entry", "cidrIp: 0.0.0.0/0}; an"]);
+            assert!(stack.aws.information.concat().contains("sg-app"));
+        }
+        // Restoring the narrow rule leaves the wide one open.
+        stack.up(&tagged).await;
+        assert_eq!(stack.list(INGRESS).len(), 3);
+        stack.refresh().await.assert_warning(&["0.0.0.0/0"]);
+        match is_listed {
+            true => stack.up(&group("securityGroupIngress", json!([rule(22, "0.0.0.0/0")]))).await,
+            false => stack.list(INGRESS).retain(|rule| rule["CidrIp"] != "0.0.0.0/0"),
+        }
+        assert_eq!(stack.refresh().await.aws.warnings, NOTHING);
+        assert_eq!(stack.state["__shared"], val(json!({ "SecurityGroupIngress": true })));
+    }
+}
+
+#[tokio::test]
+async fn imported_entries_that_the_program_omits_stay_and_are_named_once() {
+    for own in ["logs", "logs=s3:*", "audit", ""] {
+        let mut stack = Stack::imported(ROLE, live_role("data logs")).await;
+        assert!(!stack.plan(&role(own)).concat().contains("Delete"), "{own}");
+        for preview in [true, false] {
+            stack.state = match (stack.update(&role(own), preview).await.unwrap(), preview) {
+                (_, true) => stack.state,
+                (state, false) => state,
+            };
+            stack.assert_warning(&["imported entries of policies", "them: data"]);
+        }
+        assert!(policies(&stack).ends_with("data logs"), "{own}");
+        assert_eq!(stack.refresh().await.plan(&role(own)), NOTHING);
+        stack.up(&role("other")).await;
+        assert_eq!(stack.aws.warnings, NOTHING, "{own}");
+    }
+}
+
+#[tokio::test]
+async fn a_foreign_entry_goes_once_the_program_has_listed_and_dropped_it() {
+    let mut stack = shared_role("logs").await;
+    stack.up(&role("logs data")).await;
+    stack.up(&role("logs")).await;
+    assert_eq!((policies(&stack).as_str(), &stack.aws.warnings), ("logs", &Vec::new()));
+}
+
+#[tokio::test]
+async fn exclusive_lists_lose_only_the_entries_that_the_plan_showed() {
+    for name in ["aws-native:iam:Role", "AWS::IAM::Role"] {
+        let mut stack = shared_role("logs").await;
+        stack.configure(json!({ "exclusiveLists": [name] }));
+        stack.up(&role("logs=s3:*")).await;
+        assert_eq!((policies(&stack).as_str(), &stack.aws.warnings), ("data logs", &Vec::new()));
+        assert_eq!(stack.refresh().await.plan(&role("logs=s3:*")), ["Delete policies[1]"]);
+        stack.list("/Policies").push(live_policy("late"));
+        stack.up(&role("logs=s3:*")).await;
+        stack.assert_warning(&["removes entries of policies", ": data;"]);
+        assert_eq!(policies(&stack), "late logs");
+    }
+    // The setting applies to neither another type nor a list that the program does not set.
+    for (name, own) in [("AWS::SNS::Topic", "logs"), ("AWS::IAM::Role", "")] {
+        let mut stack = shared_role(own).await;
+        stack.configure(json!({ "exclusiveLists": [name] }));
+        assert_eq!(stack.refresh().await.plan(&role(own)), NOTHING);
+    }
+}
+
+#[test]
+fn exclusive_lists_must_name_types_with_a_shared_list() {
+    for (setting, expected) in [
+        (
+            json!(["aws-native:iam:Rol"]),
+            "'exclusiveLists[0]': not a type with a shared list; did you mean AWS::IAM::Role?",
+        ),
+        (
+            json!(["AWS::IAM::Role", "AWS::Logs::LogGroup"]),
+            "'exclusiveLists[1]': not a type with a shared list; use the",
+        ),
+        (json!(true), "'exclusiveLists' config: expected a list of strings"),
+    ] {
+        let settings = props(json!({ "exclusiveLists": setting }));
+        let error = provider::config::read(&settings, &BTreeMap::new(), &|_| None).unwrap_err().to_string();
+        assert!(error.contains(expected), "{error}");
+        assert_eq!(provider::config::check::failures(&settings)[0].reason, error);
+    }
+}
