@@ -7,6 +7,7 @@ use super::{Admin, AdminError, Check, ResourceFilter, ResourceView};
 use crate::api::scope;
 use crate::api::scope::Scope;
 use crate::config::service_data::handler_rules::Write;
+use crate::engine::shared_lists;
 use crate::engine::store::Cause;
 use crate::entropy::{Entropy, digest};
 use crate::model::synthesize::context::Context;
@@ -97,7 +98,7 @@ impl Admin {
             if let Some(taken) = txn.find_conflict(&key, &record, everywhere) {
                 return Err(AdminError::Taken { reason: format!("{} {taken} already exists", location.type_name) });
             }
-            txn.put_resource(&key, record, Cause::Admin);
+            shared_lists::put(&mut txn, &key, record, Cause::Admin);
             txn.count_occurrence(content);
             let stored = txn.resource(&key, &identifier).cloned().ok_or_else(unknown)?;
             drop(txn);

@@ -5,6 +5,7 @@ use serde_json::Value;
 use super::{Admin, AdminError, Check, ResourceFilter, ResourceView};
 use crate::clock::from_unix_millis;
 use crate::codec::json;
+use crate::engine::shared_lists;
 use crate::engine::store::{Cause, Resource, TableKey, Txn};
 use crate::model::patch;
 use crate::schema::validate::Validator;
@@ -54,7 +55,7 @@ impl Admin {
             let is_unchanged =
                 txn.resource(&key, &found.identifier).is_some_and(|resource| resource.version == found.version);
             if is_unchanged {
-                txn.put_resource(&key, changed, Cause::Admin);
+                shared_lists::put(&mut txn, &key, changed, Cause::Admin);
                 let stored = txn.resource(&key, &found.identifier).cloned().ok_or_else(|| missing(filter))?;
                 drop(txn);
                 return Ok(self.view(&key, stored));
@@ -71,9 +72,9 @@ impl Admin {
     pub fn remove(&self, filter: &ResourceFilter) -> Result<ResourceView, AdminError> {
         let mut txn = self.core.txn();
         let (key, found) = find(&txn, filter)?;
-        let removed = txn.remove_resource(&key, &found.identifier, Cause::Admin).ok_or_else(|| missing(filter))?;
+        shared_lists::remove(&mut txn, &key, &found.identifier, Cause::Admin);
         drop(txn);
-        Ok(self.view(&key, removed))
+        Ok(self.view(&key, found))
     }
 
     pub(super) fn view(&self, key: &TableKey, resource: Resource) -> ResourceView {

@@ -10,4 +10,5 @@ pub(crate) mod lifecycle;
 pub(crate) mod log;
 pub(crate) mod metrics;
 pub(crate) mod persist;
+pub(crate) mod shared_lists;
 pub(crate) mod store;

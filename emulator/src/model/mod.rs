@@ -12,5 +12,6 @@ pub(crate) mod protection;
 pub(crate) mod read;
 pub(crate) mod realistic;
 pub(crate) mod reorder;
+pub(crate) mod shared_lists;
 pub(crate) mod synthesize;
 pub(crate) mod tags;

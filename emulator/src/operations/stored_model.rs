@@ -7,7 +7,7 @@ use crate::config::Defaults;
 use crate::engine::core::Core;
 use crate::model::normalize::Part;
 use crate::model::synthesize::context::Context;
-use crate::model::{defaults, normalize, realistic, reorder, synthesize};
+use crate::model::{defaults, normalize, realistic, reorder, shared_lists, synthesize};
 use crate::schema::ResourceType;
 use crate::schema::transform::TransformScope;
 use crate::schema::validate::Validator;
@@ -36,6 +36,12 @@ pub(crate) fn prepare(
     // Identifiers are always normalized on write. Lookups do not normalize them.
     normalize::apply(&normalizer, &facts.normalize, Part::Identifiers, &mut prepared);
     normalize::apply(&normalizer, rewrites, Part::Identifiers, &mut prepared);
+    if core.options.switches.defaults == Defaults::Full {
+        // An empty shared list counts as omitted, so `SecurityGroupEgress: []` gets the default rule.
+        for name in core.service_data.shared_lists.names(&resource.name) {
+            shared_lists::edit(&mut prepared, name, |_| {});
+        }
+    }
     add_defaults(core, resource, &validator, &mut prepared);
     if core.options.switches.transforms {
         let failures = resource.transforms().apply(&validator, resource, &transform_scope, before, &mut prepared);

@@ -22,7 +22,7 @@ use crate::engine::lifecycle::plan::{Effect, HandlerError, Submission};
 use crate::engine::store::{NewResource, Operation, Resource};
 use crate::model::protection::Violation;
 use crate::model::synthesize::context::Context;
-use crate::model::{coerce, conditional, patch, protection, tags};
+use crate::model::{coerce, conditional, patch, protection, shared_lists, tags};
 use crate::schema::validate::Validator;
 use crate::schema::{Handler, ResourceType};
 
@@ -126,6 +126,12 @@ fn patched(
     let context =
         Context::new(&core.service_data, call.scope, &resource.name, (core.options.seed, &identity, 0), core.now());
     complete(core, resource, &context, Some(&stored), &mut model);
+    // Only a create adds default entries: a group whose last egress rule is removed allows no traffic.
+    for name in core.service_data.shared_lists.names(&resource.name) {
+        if shared_lists::entries(&patched, name).is_empty() && !shared_lists::entries(&model, name).is_empty() {
+            shared_lists::edit(&mut model, name, Vec::clear);
+        }
+    }
     rules.restore(&stored, &patched, &mut model);
     crate::model::synthesize::refresh(resource, &core.patterns, &context, &mut model);
     let updated = core.record(resource, &model).map_err(ApiError::validation)?;

@@ -39,6 +39,7 @@ mod released_paths;
 mod rules;
 mod schema_sources;
 mod scopes;
+mod shared_lists;
 mod signatures;
 mod state_folder;
 mod support;

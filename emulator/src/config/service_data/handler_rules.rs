@@ -66,7 +66,7 @@ pub(crate) enum Write {
 
 #[derive(Debug, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-enum Evidence {
+pub(super) enum Evidence {
     /// Someone observed it on AWS.
     Seen,
     /// It follows from a handler's source, an API reference or the service's own API.

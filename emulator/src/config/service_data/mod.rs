@@ -8,6 +8,7 @@ pub(crate) mod forms;
 pub(crate) mod handler_rules;
 mod json_schema;
 pub(crate) mod regions;
+pub(crate) mod shared_lists;
 pub(crate) mod template;
 pub(crate) mod unique_keys;
 
@@ -18,6 +19,7 @@ use self::file::{CommonFacts, DefaultRule, Names, Protection, ServiceFacts, Type
 use self::forms::ServiceForms;
 use self::handler_rules::RulesByType;
 use self::regions::Regions;
+use self::shared_lists::SharedLists;
 use self::template::Template;
 use crate::codec::yaml;
 use crate::config::service_data::unique_keys::UniqueKeys;
@@ -34,6 +36,7 @@ pub(crate) struct ServiceData {
     pub(crate) regions: Regions,
     pub(crate) unique_keys: UniqueKeys,
     pub(crate) handler_rules: RulesByType,
+    pub(crate) shared_lists: SharedLists,
     empty_facts: Arc<TypeFacts>,
     documented: OnceLock<BTreeMap<&'static str, Arc<[DefaultRule]>>>,
 }
@@ -56,6 +59,8 @@ impl ServiceData {
             .map_err(|error| EmulatorError::Data { file: "unique.yaml", reason: error.to_string() })?;
         let handler_rules = yaml::read("handlers.yaml", include_str!("../../../data/handlers.yaml"))
             .map_err(|error| EmulatorError::Data { file: "handlers.yaml", reason: error.to_string() })?;
+        let shared_lists = yaml::read("shared-lists.yaml", include_str!("../../../data/shared-lists.yaml"))
+            .map_err(|error| EmulatorError::Data { file: "shared-lists.yaml", reason: error.to_string() })?;
         let mut services: BTreeMap<&'static str, Service> = BTreeMap::new();
         for (namespace, text) in SERVICES {
             services.entry(namespace).or_default().text = Some(text);
@@ -69,6 +74,7 @@ impl ServiceData {
             regions,
             unique_keys,
             handler_rules,
+            shared_lists,
             empty_facts: Arc::default(),
             documented: OnceLock::new(),
         })

@@ -20,6 +20,7 @@ use crate::api::error;
 use crate::api::handler_error::{HandlerErrorCode, MessageContext};
 use crate::clock::{millis, unix_millis};
 use crate::engine::core::Core;
+use crate::engine::shared_lists;
 use crate::engine::store::{Cause, NewResource, Request, Status, TableKey, Token, Txn};
 use crate::entropy::Entropy;
 
@@ -235,9 +236,9 @@ fn apply(txn: &mut Txn<'_>, request: &Request, effect: Effect) -> Result<(), Fai
     }
     match effect {
         Effect::Create { resource, everywhere } => create(txn, table, resource, everywhere, cause),
-        Effect::Update { resource, .. } => {
+        Effect::Update { resource, before } => {
             txn.resource(table, identifier).ok_or_else(|| Failure::new(HandlerErrorCode::NotFound, None))?;
-            txn.put_resource(table, resource, cause);
+            shared_lists::update(txn, table, resource, &before, cause);
             Ok(())
         }
         Effect::Delete => {
@@ -253,7 +254,7 @@ fn apply(txn: &mut Txn<'_>, request: &Request, effect: Effect) -> Result<(), Fai
             let model = stored.model.clone();
             references::check(txn, request, &model)
                 .map_err(|message| Failure::new(HandlerErrorCode::ResourceConflict, Some(message)))?;
-            txn.remove_resource(table, identifier, cause);
+            shared_lists::remove(txn, table, identifier, cause);
             Ok(())
         }
     }
@@ -271,7 +272,7 @@ fn create(
             Err(Failure { identifier: Some(identifier), ..Failure::new(HandlerErrorCode::AlreadyExists, None) })
         }
         None => {
-            txn.put_resource(table, resource, cause);
+            shared_lists::put(txn, table, resource, cause);
             Ok(())
         }
     }

@@ -6,6 +6,7 @@ use crate::api::handler_error::{HandlerErrorCode, MessageContext};
 use crate::codec::json;
 use crate::config::References;
 use crate::engine::store::{Request, Txn};
+use crate::model::shared_lists;
 
 /// Returns a handler error message if another resource in the account references the one being deleted and is not
 /// deleted with it. `refs=warn` only logs.
@@ -25,6 +26,17 @@ pub(super) fn check(txn: &Txn<'_>, request: &Request, model: &str) -> Result<(),
         for other in resources {
             let is_itself = *table == request.table && other.identifier == request.identifier;
             if is_itself || !names.iter().any(|name| has_value(&other.model, name)) {
+                continue;
+            }
+            // Both ends show an attachment, so counting it would make both undeletable. The delete detaches it.
+            let mut remainder = json::stored(&other.model);
+            for end in core.service_data.shared_lists.attachments(&table.type_name) {
+                if end.other_type == &*request.table.type_name {
+                    shared_lists::edit(&mut remainder, end.list, Vec::clear);
+                }
+            }
+            let remainder = remainder.to_string();
+            if !names.iter().any(|name| has_value(&remainder, name)) {
                 continue;
             }
             if mode == References::Warn {
