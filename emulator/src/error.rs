@@ -101,7 +101,7 @@ impl EmulatorError {
 pub struct SchemaReport {
     /// The number of types.
     pub types: usize,
-    /// The number of types with a create handler.
+    /// The number of types that Cloud Control serves: those with create, read and delete handlers.
     pub provisionable: usize,
     /// One line for each problem with a file, type, pointer or pattern.
     pub warnings: Vec<String>,

@@ -46,7 +46,7 @@ macro_rules! choice {
 }
 
 choice! {
-    /// Handling of types whose `provisioningType` is NON_PROVISIONABLE.
+    /// Handling of types that lack a create, read or delete handler, or are marked NON_PROVISIONABLE.
     Unprovisionable {
         /// Rejects all operations.
         Reject = "reject",

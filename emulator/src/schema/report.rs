@@ -53,19 +53,23 @@ pub(crate) fn for_library(library: &Library) -> SchemaReport {
     let skipped = library.skipped().iter().map(|(file, reason)| format!("{file}: not a resource schema: {reason}"));
     let mut report = SchemaReport { warnings: skipped.collect(), ..SchemaReport::default() };
     for type_name in library.type_names() {
-        let type_report = for_type(library, type_name);
+        let resource = library.read(type_name);
         report.types += 1;
-        report.provisionable += usize::from(type_report.handlers.contains(&Handler::Create.action()));
+        report.provisionable += usize::from(resource.as_ref().is_ok_and(ResourceType::is_provisionable));
+        let type_report = from_parsed(resource);
         report.warnings.extend(type_report.warnings(type_name));
     }
     report
 }
 
 pub(crate) fn for_type(library: &Library, type_name: &str) -> TypeReport {
-    let origin = library.origin(type_name).unwrap_or_default();
-    match library.read(type_name) {
-        Ok(resource) => TypeReport { origin, ..from_resource(&resource) },
-        Err(reason) => TypeReport { origin, problems: vec![reason], ..TypeReport::default() },
+    TypeReport { origin: library.origin(type_name).unwrap_or_default(), ..from_parsed(library.read(type_name)) }
+}
+
+fn from_parsed(resource: Result<ResourceType, String>) -> TypeReport {
+    match resource {
+        Ok(resource) => from_resource(&resource),
+        Err(reason) => TypeReport { problems: vec![reason], ..TypeReport::default() },
     }
 }
 

@@ -86,8 +86,13 @@ impl ResourceType {
         self.transforms.get_or_init(|| Transforms::of(&self.schema))
     }
 
+    /// Whether Cloud Control serves the type at all.
     pub(crate) fn is_provisionable(&self) -> bool {
-        self.schema.get("provisioningType").and_then(Value::as_str) != Some("NON_PROVISIONABLE")
+        let [create, read, update, delete, list] =
+            [Handler::Create, Handler::Read, Handler::Update, Handler::Delete, Handler::List]
+                .map(|handler| self.has(handler).then(cfn::schema::Handler::default));
+        cfn::schema::Handlers { create, read, update, delete, list }.is_provisionable()
+            && self.schema.get("provisioningType").and_then(Value::as_str) != Some("NON_PROVISIONABLE")
     }
 
     pub(crate) fn has(&self, handler: Handler) -> bool {

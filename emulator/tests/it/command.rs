@@ -8,7 +8,7 @@ use std::process::{Child, Command, Stdio};
 
 use serde_json::{Value, json};
 
-const SCHEMA: &str = r#"{"typeName":"A::B::C","primaryIdentifier":["/properties/N"],"properties":{"N":{"type":"string"}},"handlers":{"create":{}}}"#;
+const SCHEMA: &str = r#"{"typeName":"A::B::C","primaryIdentifier":["/properties/N"],"properties":{"N":{"type":"string"}},"handlers":{"create":{},"read":{},"delete":{}}}"#;
 
 fn command() -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_cloudcontrol-emulator"));

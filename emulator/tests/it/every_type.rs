@@ -75,7 +75,7 @@ struct Seen {
 fn run_lifecycle(client: &Client, admin: &Admin, type_name: &str, seen: &Seen) -> Result<(), String> {
     let handlers = admin.handlers(type_name);
     let has = |handler: &str| handlers.contains(&handler);
-    if !has("CREATE") {
+    if !["CREATE", "READ", "DELETE"].into_iter().all(has) {
         return Ok(());
     }
     let count = |counter: &AtomicUsize| {
@@ -90,24 +90,20 @@ fn run_lifecycle(client: &Client, admin: &Admin, type_name: &str, seen: &Seen) -
     let identifier = event["Identifier"].as_str().ok_or_else(|| format!("create: {event}"))?;
     expect(&event["OperationStatus"], "SUCCESS", &event)?;
     count(&seen.created);
-    if has("READ") {
-        let read = properties(client, type_name, identifier)?;
-        check_subset(&desired, &read, &[], identifier)
-            .map_err(|location| format!("{location} was not preserved: {desired} became {read}"))?;
-    }
+    let read = properties(client, type_name, identifier)?;
+    check_subset(&desired, &read, &[], identifier)
+        .map_err(|location| format!("{location} was not preserved: {desired} became {read}"))?;
     if has("LIST") {
         list(client, admin, type_name, identifier)?;
         count(&seen.listed);
     }
-    if has("UPDATE") && has("READ") && update(client, admin, type_name, identifier)? {
+    if has("UPDATE") && update(client, admin, type_name, identifier)? {
         count(&seen.updated);
     }
     delete(client, type_name, identifier)?;
-    if has("READ") {
-        let rejection = client.rejected("GetResource", &json!({"TypeName": type_name, "Identifier": identifier}));
-        if !rejection.starts_with("ResourceNotFoundException") {
-            return Err(rejection);
-        }
+    let rejection = client.rejected("GetResource", &json!({"TypeName": type_name, "Identifier": identifier}));
+    if !rejection.starts_with("ResourceNotFoundException") {
+        return Err(rejection);
     }
     Ok(())
 }

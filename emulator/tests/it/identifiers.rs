@@ -12,7 +12,7 @@ fn composite_identifiers_are_accepted_in_every_format() {
     let (client, schemas) = published();
     let parts = |schema: &Value| schema["primaryIdentifier"].as_array().map_or(0, Vec::len);
     let composites: Vec<&Value> =
-        schemas.iter().filter(|schema| schema["handlers"].get("create").is_some() && parts(schema) > 1).collect();
+        schemas.iter().filter(|schema| support::is_provisionable(schema) && parts(schema) > 1).collect();
     assert!(composites.len() * 100 >= schemas.len() * 16, "only {} composite identifiers", composites.len());
     let problems: Vec<String> =
         composites.iter().filter_map(|schema| check_identifier(&client, schema).err()).collect();
@@ -37,9 +37,7 @@ fn check_identifier(client: &Client, schema: &Value) -> Result<(), String> {
     };
     same("text", &identifier, &strings.join("|"))?;
 
-    // Without a read handler, test with a delete.
-    let can_read = schema["handlers"].get("read").is_some();
-    let operation = if can_read { "GetResource" } else { "DeleteResource" };
+    let operation = "GetResource";
     let requested = |identifier: &str| json!({"TypeName": type_name, "Identifier": identifier});
     let few = strings.first().cloned().unwrap_or_default();
     let many = format!("{identifier}|surplus");
@@ -54,23 +52,20 @@ fn check_identifier(client: &Client, schema: &Value) -> Result<(), String> {
     }
     let turned: Vec<&str> = strings.iter().rev().map(String::as_str).collect();
     let turned = turned.join("|");
-    if turned != identifier && can_read {
+    if turned != identifier {
         let rejection = client.rejected(operation, &requested(&turned));
         let expected = format!("Resource of type '{type_name}' with identifier '{turned}' was not found.");
         if !rejection.starts_with("ResourceNotFoundException") || !rejection.contains(&expected) {
             return Err(format!("{type_name} order: {rejection}"));
         }
     }
-    if can_read {
-        let short = |pointer: &str| pointer.rsplit('/').next().unwrap_or_default().to_owned();
-        let names: [Vec<String>; 2] =
-            [pointers.iter().map(|at| short(at)).collect(), pointers.iter().map(|at| (*at).to_owned()).collect()];
-        for names in names {
-            let fields: Map<String, Value> =
-                names.into_iter().zip(values.iter().map(|value| (*value).clone())).collect();
-            let response = client.call(operation, &requested(&Value::Object(fields).to_string())).json();
-            same("JSON", response["ResourceDescription"]["Identifier"].as_str().unwrap_or_default(), &identifier)?;
-        }
+    let short = |pointer: &str| pointer.rsplit('/').next().unwrap_or_default().to_owned();
+    let names: [Vec<String>; 2] =
+        [pointers.iter().map(|at| short(at)).collect(), pointers.iter().map(|at| (*at).to_owned()).collect()];
+    for names in names {
+        let fields: Map<String, Value> = names.into_iter().zip(values.iter().map(|value| (*value).clone())).collect();
+        let response = client.call(operation, &requested(&Value::Object(fields).to_string())).json();
+        same("JSON", response["ResourceDescription"]["Identifier"].as_str().unwrap_or_default(), &identifier)?;
     }
     Ok(())
 }

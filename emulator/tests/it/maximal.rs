@@ -17,7 +17,7 @@ fn maximal_states_round_trip() {
     let (client, schemas) = published();
     let admin = client.emulator.admin();
     let recursive = schemas.iter().filter(|schema| is_recursive(schema)).count();
-    let schemas: Vec<&Value> = schemas.iter().filter(|schema| schema["handlers"].get("create").is_some()).collect();
+    let schemas: Vec<&Value> = schemas.iter().filter(|schema| support::is_provisionable(schema)).collect();
     let (next, values) = (AtomicUsize::new(0), AtomicUsize::new(0));
     let problems = Mutex::new(Vec::new());
     std::thread::scope(|scope| {
@@ -54,9 +54,6 @@ fn run_lifecycle(client: &Client, admin: &Admin, schema: &Value) -> Result<usize
     let event = client.finish(&response);
     if event["OperationStatus"] != "SUCCESS" {
         return Err(event.to_string());
-    }
-    if schema["handlers"].get("read").is_none() {
-        return Ok(0);
     }
     let mut expected = desired;
     for pointer in schema["writeOnlyProperties"].as_array().into_iter().flatten().filter_map(Value::as_str) {

@@ -1,8 +1,8 @@
-//! Updates of types without a read handler.
+//! Types without a read handler, under `unprovisionable=allow`.
 
 use crate::support;
 
-use emulator::Options;
+use emulator::{Options, Unprovisionable};
 use serde_json::json;
 use support::Client;
 
@@ -17,7 +17,9 @@ fn update_without_a_read_handler_patches_the_stored_model() {
         "primaryIdentifier": ["/properties/Id"],
         "handlers": {"create": {}, "update": {}, "delete": {}},
     });
-    let client = Client::start(&[schema], Options::default());
+    let mut options = Options::default();
+    options.switches.unprovisionable = Unprovisionable::Allow;
+    let client = Client::start(&[schema], options);
     let created = client.create(POLICY, &json!({"Id": "p", "Queues": ["a"], "Document": "old"}));
     assert_eq!(created["OperationStatus"], "SUCCESS");
     let identified = json!({"TypeName": POLICY, "Identifier": "p"});

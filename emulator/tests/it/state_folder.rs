@@ -8,7 +8,7 @@ use std::net::TcpStream;
 use std::path::Path;
 use std::process::{Child, Command, Stdio};
 
-const SCHEMA: &str = r#"{"typeName":"AA::BB::CC","primaryIdentifier":["/properties/N"],"properties":{"N":{"type":"string"}},"handlers":{"create":{}}}"#;
+const SCHEMA: &str = r#"{"typeName":"AA::BB::CC","primaryIdentifier":["/properties/N"],"properties":{"N":{"type":"string"}},"handlers":{"create":{},"read":{},"delete":{}}}"#;
 
 fn command(schemas: &Path, state: &Path) -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_cloudcontrol-emulator"));

@@ -1,6 +1,7 @@
 //! Tests `ExtensionResource` over gRPC.
 
 use serde_json::{Value as Json, json};
+use tests::harness::binaries;
 use tests::harness::cloud::Cloud;
 use tests::harness::endpoint::{Endpoint, Reply};
 
@@ -143,7 +144,9 @@ async fn invalid_extension_inputs_name_the_input() {
 
 #[tokio::test]
 async fn extension_manages_a_type_without_a_read_handler() {
-    let (cloud, provider) = Provider::on_emulator(json!({})).await;
+    let emulator = binaries::built("cloudcontrol-emulator").unwrap();
+    let cloud = Cloud::start_binary(&emulator, &["--unprovisionable", "allow"]).unwrap();
+    let provider = Provider::start_with(cloud.url(), json!({}), &[]).await;
     let extension = provider.resource(TOKEN);
     let mut inputs =
         json!({"type": "AWS::SQS::QueuePolicy", "properties": {"Queues": ["a"], "PolicyDocument": {"Id": "p"}}});

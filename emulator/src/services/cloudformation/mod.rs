@@ -69,13 +69,14 @@ fn describe(call: &ServiceCall<'_>) -> Result<String, ServiceError> {
     let text =
         |member: &str| resource.schema.get(member).and_then(|value| value.as_str()).unwrap_or_default().to_owned();
     let provisioning = Some(text("provisioningType")).filter(|kind| !kind.is_empty());
+    let by_handlers = if resource.is_provisionable() { "FULLY_MUTABLE" } else { "NON_PROVISIONABLE" };
     Ok(format!(
         "<Arn>{}</Arn><Type>RESOURCE</Type><TypeName>{name}</TypeName><Description>{}</Description><Schema>{}</Schema>\
          <ProvisioningType>{}</ProvisioningType><DeprecatedStatus>LIVE</DeprecatedStatus><Visibility>PUBLIC</Visibility>",
         arn(call, &name),
         xml::escape(&text("description")),
         xml::escape(&resource.schema.to_string()),
-        provisioning.unwrap_or_else(|| "FULLY_MUTABLE".to_owned()),
+        provisioning.unwrap_or_else(|| by_handlers.to_owned()),
     ))
 }
 

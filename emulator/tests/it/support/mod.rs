@@ -32,6 +32,11 @@ pub fn published() -> (Client, Vec<Value>) {
     (Client { emulator, account: "123456789012", region: "eu-west-1" }, parsed)
 }
 
+/// Whether Cloud Control serves a type.
+pub fn is_provisionable(schema: &Value) -> bool {
+    ["create", "read", "delete"].iter().all(|handler| schema["handlers"][handler].is_object())
+}
+
 /// Sends a request to the emulator on a loopback port.
 pub fn send(port: u16, host: &str, method: &str, path: &str, headers: &str, body: &str) -> Response {
     let mut stream = TcpStream::connect(("127.0.0.1", port)).unwrap();

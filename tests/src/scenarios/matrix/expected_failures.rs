@@ -25,9 +25,9 @@ pub const ALL: &[ExpectedFailure] = &[
     },
     ExpectedFailure {
         types: &["AWS::SNS::TopicPolicy"],
-        step: Step::Getter,
-        message: "does not support READ",
-        reason: "the getter is in published SDKs, but the type has no read handler",
+        step: Step::Create,
+        message: "does not support CREATE",
+        reason: "the type is in published SDKs, but Cloud Control rejects types without a read handler",
     },
     ExpectedFailure {
         types: &["AWS::ElasticLoadBalancingV2::TargetGroup"],

@@ -1,6 +1,8 @@
-//! A type without a read handler, with the real engine.
+//! A type without a read handler, with the real engine. AWS is believed to reject such types, so the emulator must
+//! be told to serve them.
 
 use serde_json::json;
+use tests::harness::binaries;
 use tests::harness::cloud::Cloud;
 use tests::harness::sandbox::Sandbox;
 
@@ -17,7 +19,8 @@ resources:
 
 #[test]
 fn a_topic_policy_is_created_refreshed_updated_and_deleted() {
-    let cloud = Cloud::start().unwrap();
+    let emulator = binaries::built("cloudcontrol-emulator").unwrap();
+    let cloud = Cloud::start_binary(&emulator, &["--unprovisionable", "allow"]).unwrap();
     let sandbox = Sandbox::of_text(PROGRAM, cloud.url()).unwrap();
     sandbox.up().unwrap();
     let state = sandbox.state().unwrap().remove(0);
