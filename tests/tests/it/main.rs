@@ -38,6 +38,7 @@ mod published_sdk;
 mod scale;
 mod secrets;
 mod service_errors;
+mod shared_lists;
 mod soak;
 mod stored_formats;
 mod support;

@@ -1,0 +1,216 @@
+//! Lists that also show separate resources, with the real engine.
+
+use serde_json::{Value as Json, json};
+use tests::harness::cloud::Cloud;
+use tests::harness::sandbox::Sandbox;
+
+const ROLE: &str = "AWS::IAM::Role";
+const ROLE_POLICY: &str = "AWS::IAM::RolePolicy";
+const GROUP: &str = "AWS::EC2::SecurityGroup";
+const TOPIC: &str = "AWS::SNS::Topic";
+
+const LOGS: &str =
+    "{policyName: logs, policyDocument: {Statement: [{Effect: Allow, Action: 'logs:Get*', Resource: '*'}]}}";
+const SSH: &str = "{ipProtocol: tcp, fromPort: 22, toPort: 22, cidrIp: 10.0.0.0/16}";
+const HTTPS: &str = "{ipProtocol: tcp, fromPort: 443, toPort: 443, cidrIp: 10.0.0.0/16}";
+
+/// A role with the inline policy `logs` and the separate policy `data`.
+fn role(role_options: &str, policy_options: &str) -> String {
+    format!(
+        "  role:
+    type: aws-native:iam:Role
+    properties:
+      roleName: worker
+      assumeRolePolicyDocument: {{Statement: []}}
+      policies: [{LOGS}]
+    options: {{{role_options}}}
+  data:
+    type: aws-native:iam:RolePolicy
+    properties:
+      roleName: ${{role.roleName}}
+      policyName: data
+      policyDocument: {{Statement: [{{Effect: Allow, Action: 's3:Get*', Resource: '*'}}]}}
+    options: {{{policy_options}}}
+"
+    )
+}
+
+fn policy(name: &str, action: &str) -> Json {
+    json!({"PolicyName": name, "PolicyDocument": {"Statement": [{"Effect": "Allow", "Action": action, "Resource": "*"}]}})
+}
+
+/// The realistic profile reorders lists and fills in their entries.
+fn start(resources: &str) -> (Cloud, Sandbox) {
+    let flags = ["--profile", "realistic", "--time-scale", "0", "--throttle", "off", "--seed", "1"];
+    let cloud =
+        Cloud::start_binary(&tests::harness::binaries::built("cloudcontrol-emulator").unwrap(), &flags).unwrap();
+    let sandbox = Sandbox::of_text(&format!("name: lists\nruntime: yaml\nresources:\n{resources}"), cloud.url());
+    (cloud, sandbox.unwrap())
+}
+
+fn deploy(resources: &str) -> (Cloud, Sandbox) {
+    let (cloud, sandbox) = start(resources);
+    sandbox.up().unwrap();
+    (cloud, sandbox)
+}
+
+fn edit(sandbox: &Sandbox, from: &str, to: &str) {
+    sandbox.edit(from, to).unwrap();
+    sandbox.up().unwrap();
+}
+
+/// The sorted values at `pointer` in the entries of a list, over all resources of a type.
+fn listed(cloud: &Cloud, type_name: &str, list: &str, pointer: &str) -> Json {
+    let resources = cloud.resources(type_name).unwrap();
+    let entries = resources.iter().filter_map(|(_, model)| model[list].as_array()).flatten();
+    let mut values: Vec<Json> = entries.map(|entry| entry.pointer(pointer).cloned().unwrap_or_default()).collect();
+    values.sort_by_key(Json::to_string);
+    values.into()
+}
+
+fn actions(cloud: &Cloud) -> Json {
+    listed(cloud, ROLE, "Policies", "/PolicyDocument/Statement/0/Action")
+}
+
+#[track_caller]
+fn assert_exists(cloud: &Cloud, type_name: &str) {
+    assert_eq!(cloud.resources(type_name).unwrap().len(), 1, "the separate {type_name} was deleted");
+}
+
+#[track_caller]
+fn assert_settled(cloud: &Cloud, sandbox: &Sandbox) {
+    cloud.clear_log().unwrap();
+    let output = sandbox.run(&["up", "--yes", "--skip-preview", "--refresh"]).unwrap();
+    assert!(output.ok, "{}", output.all());
+    assert!(cloud.mutations().unwrap().is_empty(), "{:?}", cloud.mutations());
+    let plan = sandbox.preview().unwrap();
+    assert!(plan.is_empty(), "{plan:?}");
+}
+
+#[test]
+fn editing_an_inline_policy_keeps_the_separate_one() {
+    let (cloud, sandbox) = deploy(&role("", ""));
+    edit(&sandbox, "logs:Get*", "logs:Put*");
+    assert_exists(&cloud, ROLE_POLICY);
+    assert_eq!(actions(&cloud), json!(["logs:Put*", "s3:Get*"]));
+}
+
+#[test]
+fn a_refresh_of_an_unchanged_program_keeps_the_separate_policy() {
+    let (cloud, sandbox) = deploy(&role("", ""));
+    assert_settled(&cloud, &sandbox);
+    assert_exists(&cloud, ROLE_POLICY);
+    let state = sandbox.state().unwrap().remove(0);
+    let lengths = ["inputs", "outputs"].map(|part| state[part]["policies"].as_array().map(Vec::len));
+    assert_eq!(lengths, [Some(1), Some(2)], "{state}");
+}
+
+#[test]
+fn editing_an_imported_role_keeps_the_separate_policy() {
+    let (cloud, sandbox) = start(&role("import: worker", "import: 'data|worker'"));
+    let policies = [policy("logs", "logs:Get*")];
+    let model = json!({"RoleName": "worker", "AssumeRolePolicyDocument": {"Statement": []}, "Policies": policies});
+    cloud.create_resource("eu-west-1", ROLE, &model).unwrap();
+    let mut data = policy("data", "s3:Get*");
+    data["RoleName"] = json!("worker");
+    cloud.create_resource("eu-west-1", ROLE_POLICY, &data).unwrap();
+
+    sandbox.up().unwrap();
+    assert_exists(&cloud, ROLE_POLICY);
+    assert!(cloud.mutations().unwrap().is_empty(), "{:?}", cloud.mutations());
+    edit(&sandbox, "logs:Get*", "logs:Put*");
+    assert_exists(&cloud, ROLE_POLICY);
+    assert_eq!(actions(&cloud), json!(["logs:Put*", "s3:Get*"]));
+}
+
+#[test]
+fn a_dropped_inline_policy_goes_and_the_separate_one_stays() {
+    let (cloud, sandbox) = deploy(&role("", ""));
+    edit(&sandbox, LOGS, &LOGS.replace("logs", "events"));
+    assert_eq!(actions(&cloud), json!(["events:Get*", "s3:Get*"]));
+    edit(&sandbox, "      policies:", "#     policies:");
+    assert_eq!(actions(&cloud), json!(["s3:Get*"]));
+    assert_exists(&cloud, ROLE_POLICY);
+}
+
+#[test]
+fn adding_and_dropping_inline_rules_keeps_the_separate_rule() {
+    let (cloud, sandbox) = deploy(&format!(
+        "  group:
+    type: aws-native:ec2:SecurityGroup
+    properties: {{groupDescription: database, securityGroupIngress: [{SSH}]}}
+  clients:
+    type: aws-native:ec2:SecurityGroup
+    properties: {{groupDescription: clients}}
+  postgres:
+    type: aws-native:ec2:SecurityGroupIngress
+    properties:
+      groupId: ${{group.groupId}}
+      sourceSecurityGroupId: ${{clients.groupId}}
+      ipProtocol: tcp
+      fromPort: 5432
+      toPort: 5432
+"
+    ));
+    let ports = || listed(&cloud, GROUP, "SecurityGroupIngress", "/ToPort");
+    edit(&sandbox, SSH, &format!("{SSH}, {HTTPS}"));
+    assert_eq!(ports(), json!([22, 443, 5432]));
+    assert_settled(&cloud, &sandbox);
+    edit(&sandbox, &format!("{SSH}, "), "");
+    assert_eq!(ports(), json!([443, 5432]));
+    assert_exists(&cloud, "AWS::EC2::SecurityGroupIngress");
+}
+
+#[test]
+fn setting_egress_rules_removes_the_default_rule_only() {
+    let (cloud, sandbox) =
+        deploy("  group:\n    type: aws-native:ec2:SecurityGroup\n    properties: {groupDescription: web}\n");
+    let ports = || listed(&cloud, GROUP, "SecurityGroupEgress", "/ToPort");
+    assert_eq!(ports(), json!([-1]));
+    let by_hand = json!({"IpProtocol": "udp", "FromPort": 53, "ToPort": 53, "CidrIp": "10.0.0.2/32"});
+    let patch = json!([{"op": "add", "path": "/SecurityGroupEgress/-", "value": by_hand}]);
+    cloud.drift(GROUP, &cloud.resources(GROUP).unwrap()[0].0, &patch).unwrap();
+    edit(&sandbox, "web}", &format!("web, securityGroupEgress: [{HTTPS}]}}"));
+    assert_eq!(ports(), json!([443, 53]));
+}
+
+#[test]
+fn setting_and_extending_inline_subscriptions_keeps_the_separate_one() {
+    let (cloud, sandbox) = deploy(
+        "  topic:
+    type: aws-native:sns:Topic
+    properties: {topicName: orders}
+  billing:
+    type: aws-native:sns:Subscription
+    properties:
+      topicArn: ${topic.topicArn}
+      protocol: sqs
+      endpoint: arn:aws:sqs:eu-west-1:123456789012:billing
+",
+    );
+    let protocols = || listed(&cloud, TOPIC, "Subscription", "/Protocol");
+    edit(&sandbox, "orders}", "orders, subscription: [{protocol: email, endpoint: mail@example.com}]}");
+    assert_eq!(protocols(), json!(["email", "sqs"]));
+    edit(&sandbox, "}]}", "}, {protocol: https, endpoint: 'https://example.com/audit'}]}");
+    assert_eq!(protocols(), json!(["email", "https", "sqs"]));
+    assert_exists(&cloud, "AWS::SNS::Subscription");
+}
+
+#[test]
+fn editing_managed_policy_arns_keeps_a_policy_that_attached_itself() {
+    let (cloud, sandbox) = deploy(
+        "  role:
+    type: aws-native:iam:Role
+    properties:
+      assumeRolePolicyDocument: {Statement: []}
+      managedPolicyArns: ['arn:aws:iam::aws:policy/ReadOnlyAccess']
+  data:
+    type: aws-native:iam:ManagedPolicy
+    properties: {managedPolicyName: data, policyDocument: {Statement: []}, roles: ['${role.roleName}']}
+",
+    );
+    edit(&sandbox, "ReadOnlyAccess", "SecurityAudit");
+    let expected = json!(["arn:aws:iam::123456789012:policy/data", "arn:aws:iam::aws:policy/SecurityAudit"]);
+    assert_eq!(listed(&cloud, ROLE, "ManagedPolicyArns", ""), expected);
+    assert_settled(&cloud, &sandbox);
+}
