@@ -58,8 +58,11 @@ def case(name: str, template: Path, work: Path) -> Case:
 
 def sample(cases: Iterable[Case], count: int, seed: int) -> list[Case]:
     """Returns a seeded sample, in order. Adding or removing a template changes at most one member."""
-    ranked = sorted(cases, key=lambda case: hashlib.sha256(f"{seed} {case.name}".encode()).digest())
-    return sorted(ranked[:count], key=lambda case: case.name)
+    return sorted(shuffled(cases, seed)[:count], key=lambda case: case.name)
+
+
+def shuffled(cases: Iterable[Case], seed: int) -> list[Case]:
+    return sorted(cases, key=lambda case: hashlib.sha256(f"{seed} {case.name}".encode()).digest())
 
 
 def in_parallel(label: str, function: Callable[[Item], Result], items: Sequence[Item]) -> list[Result]:

@@ -26,6 +26,13 @@ _ENGINE_LOCK = threading.Lock()
 engine.CfnLoader.add_multi_constructor("!", lambda *_: UNKNOWN)
 
 
+def load(path: Path) -> dict[str, Any]:
+    """Parses a template. Functions get their long form."""
+    source = path.read_text()
+    body: dict[str, Any] = json.loads(source) if source.lstrip()[:1] == "{" else yaml.load(source, engine.CfnLoader)
+    return body
+
+
 class Outside(dict[str, str]):
     """Exports or SSM parameters. Each gets a value when it is first read, so the keys are what the template needs."""
 
@@ -55,8 +62,7 @@ class Template:
     """A template with values for all of its parameters. `ssm` has the SSM parameters whose values are given."""
 
     def __init__(self, path: Path, ssm: Mapping[str, str] | None = None) -> None:
-        source = path.read_text()
-        self.body: dict[str, Any] = json.loads(source) if source.lstrip()[:1] == "{" else yaml.load(source, engine.CfnLoader)
+        self.body = load(path)
         self.exports = Outside()
         self.ssm = Outside(ssm or {})
         self.supplied: dict[str, str] = {}
