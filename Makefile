@@ -232,6 +232,12 @@ check-adoption: pulumi generate $(GRPC_PYTHON) ## Adopt public templates as runn
 	@$(BUILD) --bins
 	@scripts/converter/run.sh adoption.py $(TARGET)/debug "$(FACTS)" --count $(or $(COUNT),50) --seed $(or $(SEED),1) --only '$(value ONLY)'
 
+.PHONY: check-shared-lists
+check-shared-lists: pulumi generate $(GRPC_PYTHON) ## Edit the shared lists of public templates: FACTS=DIR [COUNT=N] [SEED=N] [ONLY=REGEX]
+	@test -n "$(FACTS)" || { echo "check-shared-lists: set FACTS=DIR, see docs/dev/testing.md" >&2; exit 1; }
+	@$(BUILD) --bins
+	@scripts/converter/run.sh shared_lists.py $(TARGET)/debug "$(FACTS)" $(if $(COUNT),--count $(COUNT)) --seed $(or $(SEED),1) --only '$(value ONLY)'
+
 .PHONY: interop
 interop: pulumi generate ## Switch stacks to the Go provider and back: PEER=DIR [RECORD=1]
 	@test -n "$(PEER)" || { echo "interop: set PEER=DIR with the Go provider's pulumi-resource-aws-native" >&2; exit 1; }
