@@ -2,7 +2,7 @@
 #
 # Rules for generated names that no schema states, one line per type. The JSON Schema describes the fields.
 # A name that a service accepts must stay as the Go provider generates it, so a pattern rejects only what its source forbids.
-# Lengths, letter case and separators belong in name-limits.yaml.
+# Lengths, letter case and separators belong in name-limits.yaml. The patterns of service-names.tsv apply as well.
 #
 # The rows are model-written. provider/build.rs compiles this file, and the provider's tests check it against the metadata.
 
@@ -35,12 +35,6 @@ AWS::Lambda::WebFunction: { pattern: '^[a-zA-Z0-9][\w-]*$', evidence: inferred, 
 AWS::Logs::AccountPolicy: { pattern: '^(?!aws/)', evidence: inferred, source: 'boto/botocore botocore/data/logs, PutAccountPolicy' }
 AWS::Logs::LogGroup: { pattern: '^(?!aws/)', evidence: inferred, source: 'boto/botocore botocore/data/logs, CreateLogGroup' }
 AWS::Neptune::DBParameterGroup: { pattern: '^[a-zA-Z](-?[a-zA-Z0-9])*$', evidence: inferred, source: 'boto/botocore botocore/data/neptune, CreateDBParameterGroup' }
-AWS::OpenSearchService::Domain: { pattern: '^[a-z][a-z0-9-]+$', evidence: inferred, source: 'boto/botocore botocore/data/opensearch, CreateDomain' }
-AWS::PCS::Cluster: { pattern: '^[a-zA-Z][a-zA-Z0-9-]+$', evidence: inferred, source: 'boto/botocore botocore/data/pcs, CreateCluster' }
-AWS::PCS::ComputeNodeGroup: { pattern: '^[a-zA-Z][a-zA-Z0-9-]+$', evidence: inferred, source: 'boto/botocore botocore/data/pcs, CreateComputeNodeGroup' }
-AWS::PCS::Queue: { pattern: '^[a-zA-Z][a-zA-Z0-9-]+$', evidence: inferred, source: 'boto/botocore botocore/data/pcs, CreateQueue' }
-AWS::RDS::DBProxy: { pattern: '^[a-zA-Z](-?[a-zA-Z0-9])*$', evidence: inferred, source: 'boto/botocore botocore/data/rds, CreateDBProxy' }
-AWS::RDS::DBProxyEndpoint: { pattern: '^[a-zA-Z](-?[a-zA-Z0-9])*$', evidence: inferred, source: 'boto/botocore botocore/data/rds, CreateDBProxyEndpoint' }
 AWS::RDS::DBSubnetGroup: { pattern: '^[a-zA-Z][\w. -]*$', evidence: inferred, source: 'boto/botocore botocore/data/rds, CreateDBSubnetGroup' }
 AWS::RDS::OptionGroup: { pattern: '^[a-zA-Z](-?[a-zA-Z0-9])*$', evidence: inferred, source: 'boto/botocore botocore/data/rds, CreateOptionGroup' }
 AWS::Redshift::ClusterParameterGroup: { pattern: '^[a-zA-Z](-?[a-zA-Z0-9])*$', evidence: inferred, source: 'boto/botocore botocore/data/redshift, CreateClusterParameterGroup' }
@@ -49,7 +43,6 @@ AWS::ResourceGroups::Group: { pattern: '(?i)^(?!aws)', evidence: inferred, sourc
 AWS::S3::Bucket: { excluded-by: [bucketNamePrefix, bucketNamespace=account-regional], evidence: inferred, source: 'boto/botocore botocore/data/s3, CreateBucket' }
 AWS::S3Express::AccessPoint: { zone-of: bucket, evidence: inferred, source: 'CloudFormation template reference, Name' }
 AWS::S3Express::DirectoryBucket: { zone-of: locationName, evidence: inferred, source: 'the pattern in the schema' }
-AWS::S3Tables::TableBucket: { pattern: '^[0-9a-z-]+$', evidence: inferred, source: 'boto/botocore botocore/data/s3tables, CreateTableBucket' }
 AWS::SNS::Topic: { pattern: '^[\w-]+(\.fifo)?$', evidence: inferred, source: 'boto/botocore botocore/data/sns, CreateTopic' }
 AWS::SQS::Queue: { pattern: '^[\w-]+(\.fifo)?$', evidence: inferred, source: 'boto/botocore botocore/data/sqs, CreateQueue' }
 AWS::SSM::Document: { pattern: '(?i)^(?!aws|amazon|amzn)', evidence: inferred, source: 'boto/botocore botocore/data/ssm, CreateDocument' }

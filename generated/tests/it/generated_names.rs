@@ -47,7 +47,7 @@ const REVIEWED: &[(NameForm, &[&str])] = &[
     ),
     (NameForm { lower_case: false, separator: Separator::Nothing }, &["AWS::SageMaker::PartnerApp"]),
     // These use the default format. Single-character patterns are uninformative, the user must supply a
-    // location's `custom-` prefix, and name-limits.yaml records that the other services accept dashes.
+    // location's `custom-` prefix, and service-names.tsv records that the other services accept dashes.
     (
         NameForm { lower_case: false, separator: Separator::Dash },
         &[
@@ -94,7 +94,7 @@ fn every_unanchored_pattern_is_reviewed() {
             reviewed.remove(name.as_str()),
             Some(*form),
             "{name} has names of the form {form:?}, and the pattern {pattern:?}; look up whether the service takes {DEFAULT_NAME}, \
-             record any correction in cf-schemas/semantics/name-limits.yaml, and list the type here"
+             record any correction in scripts/service_names/derive.py, and list the type here"
         );
     }
     assert!(reviewed.is_empty(), "stale entries: {reviewed:?}");

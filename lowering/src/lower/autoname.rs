@@ -6,6 +6,7 @@ use metadata::model::{AutoName, NameForm, Separator};
 
 use crate::lower::name_pattern;
 use crate::source::semantics::name_limits::NameLimit;
+use crate::source::semantics::service_names::ServiceName;
 
 /// A string input that could take a generated name.
 pub(crate) struct Candidate<'a> {
@@ -41,7 +42,8 @@ pub(crate) fn find<'c, 'a>(resource: &str, candidates: &'c [Candidate<'a>]) -> O
 pub(crate) struct Rules {
     /// Constraints in the Go provider's metadata: the property's own lengths and the published part of the limit.
     pub published: AutoName,
-    /// Constraints used at run time, which add the referenced definition, the pattern and the whole limit.
+    /// Constraints used at run time, which add the referenced definition, the pattern, the API's limits and the
+    /// whole limit.
     pub complete: AutoName,
     /// Messages about parts of the limit that repeat the schema or are wrongly listed as `stated`.
     pub faults: Vec<String>,
@@ -66,7 +68,7 @@ pub(crate) fn rules(schema: &ResourceSchema, candidate: &Candidate<'_>, limit: O
     Rules { published, complete, faults }
 }
 
-/// Returns the constraints that the schema declares.
+/// Returns the constraints that the schema and the service's API declare.
 fn declared(schema: &ResourceSchema, candidate: &Candidate<'_>) -> AutoName {
     let definition = schema.resolve(candidate.node);
     let of = |part: fn(&Node) -> Option<u64>| part(candidate.node).or_else(|| definition.and_then(part));
@@ -77,25 +79,42 @@ fn declared(schema: &ResourceSchema, candidate: &Candidate<'_>) -> AutoName {
         suffix_rule: None,
         form: NameForm::default(),
     };
-    let pattern = pattern_of(candidate.node).or_else(|| definition.and_then(pattern_of));
-    if let Some(lengths) = pattern.and_then(name_pattern::constraints) {
-        name.min_length = name.min_length.max(length(Some(lengths.shortest)));
-        if let Some(longest) = lengths.longest.filter(|longest| *longest > 0) {
-            let longest = length(Some(longest));
-            name.max_length = if name.max_length == 0 { longest } else { name.max_length.min(longest) };
+    let of_schema = pattern_of(candidate.node).or_else(|| definition.and_then(pattern_of));
+    if let Some(pattern) = of_schema {
+        restrict_to_pattern(&mut name, pattern);
+    }
+    if let Some(service) = ServiceName::of(schema.type_name.as_str(), &name.property) {
+        restrict_lengths(&mut name, service.min, service.max);
+        if let Some(pattern) = service.pattern {
+            // The separator of an unanchored pattern was a guess: the schema has `\w+` where the API has `[-.\w]+`.
+            if of_schema.and_then(name_pattern::constraints).is_none() {
+                name.form.separator = Separator::Dash;
+            }
+            restrict_to_pattern(&mut name, &format!("^(?:{pattern})$"));
         }
     }
-    if let Some(alphabet) = pattern.and_then(name_pattern::alphabet) {
-        name.form = NameForm {
-            lower_case: !alphabet.uppercase,
-            separator: match (alphabet.dash, alphabet.underscore) {
-                (true, _) => Separator::Dash,
-                (false, true) => Separator::Underscore,
-                (false, false) => Separator::Nothing,
-            },
+    name
+}
+
+fn restrict_lengths(name: &mut AutoName, min: u32, max: u32) {
+    name.min_length = name.min_length.max(min);
+    if max > 0 && (name.max_length == 0 || max < name.max_length) {
+        name.max_length = max;
+    }
+}
+
+fn restrict_to_pattern(name: &mut AutoName, pattern: &str) {
+    if let Some(lengths) = name_pattern::constraints(pattern) {
+        restrict_lengths(name, length(Some(lengths.shortest)), length(lengths.longest));
+    }
+    if let Some(alphabet) = name_pattern::alphabet(pattern) {
+        name.form.lower_case |= !alphabet.uppercase;
+        name.form.separator = match name.form.separator {
+            Separator::Dash if alphabet.dash => Separator::Dash,
+            Separator::Dash | Separator::Underscore if alphabet.underscore => Separator::Underscore,
+            _ => Separator::Nothing,
         };
     }
-    name
 }
 
 fn pattern_of(node: &Node) -> Option<&str> {

@@ -5,6 +5,7 @@
 
 pub mod equality;
 pub mod name_limits;
+pub(crate) mod service_names;
 pub mod sets;
 
 use std::collections::BTreeSet;

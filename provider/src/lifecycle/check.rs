@@ -52,7 +52,7 @@ pub(super) fn check_inputs(
     python_keys::translate(resource_type.properties(), &mut news);
     nulls::remove_unset(resource_type.resource, &mut news);
     former::preserve(resource_type, &urn, &olds, &mut news);
-    let mut generated = None;
+    let (mut generated, mut missing_name) = (None, None);
     // Do not name an existing unnamed resource, because that would rename or replace it.
     if let Some(spec) = resource_type.auto_name().filter(|spec| olds.is_empty() || olds.contains_key(spec.property)) {
         generated = (!news.contains_key(spec.property)).then_some(spec.property);
@@ -67,9 +67,10 @@ pub(super) fn check_inputs(
                 .zip(resource_type.properties().get(spec.property))
                 .and_then(|(schema, property)| schema.name_pattern(property.cfn_name())),
         };
-        naming
+        missing_name = naming
             .apply_with(NameRule::of(resource_type.resource), &olds, &mut news)
-            .map_err(|error| Failure::invalid_argument(format!("failed to apply auto-naming: {error}")))?;
+            .map_err(|error| Failure::invalid_argument(format!("failed to apply auto-naming: {error}")))?
+            .filter(|_| schema.is_none_or(|schema| schema.requires(resource_type.resource, spec.property)));
     }
     // Check the program's tags before the defaults are merged in.
     let mut warnings = tags::ignored::warnings(*resource_type, resource_type.tags, &news);
@@ -93,6 +94,7 @@ pub(super) fn check_inputs(
         }
     }
     let Validation { mut failures, doubts } = validation.tolerating(resource_type.resource, &olds);
+    failures.extend(missing_name);
     warnings.extend(size::warning(&news));
     match settings.strict {
         true => failures.extend(doubts),

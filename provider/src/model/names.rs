@@ -1,4 +1,4 @@
-//! Rules for names that no schema states, from `cf-schemas/semantics/names.yaml`.
+//! Rules for names that no schema states, from `names.yaml` and `service-names.tsv` in `cf-schemas/semantics/`.
 
 use std::sync::OnceLock;
 
@@ -13,8 +13,10 @@ include!(concat!(env!("OUT_DIR"), "/names.rs"));
 #[derive(Debug)]
 pub(crate) struct NameRule {
     cfn_type: &'static str,
-    pub(crate) pattern: Option<&'static str>,
-    compiled: OnceLock<Option<Pattern>>,
+    pattern: Option<&'static str>,
+    /// The pattern of the service's API, which must match the whole name.
+    service_pattern: Option<&'static str>,
+    compiled: OnceLock<Vec<Pattern>>,
     excluded_by: &'static [&'static str],
     pub(crate) nested: Option<&'static str>,
     pub(crate) copy_of: Option<&'static str>,
@@ -26,9 +28,19 @@ impl NameRule {
         RULES.get(RULES.binary_search_by_key(&resource.cfn_type(), |rule| rule.cfn_type).ok()?)
     }
 
+    pub(crate) fn patterns(&self) -> impl Iterator<Item = &str> {
+        self.pattern.into_iter().chain(self.service_pattern)
+    }
+
     pub(crate) fn accepts(&self, name: &str) -> bool {
-        let pattern = self.compiled.get_or_init(|| java_pattern::compile(self.pattern?));
-        pattern.as_ref().and_then(|pattern| pattern.is_found(name)) != Some(false)
+        self.compiled().iter().all(|pattern| pattern.is_found(name) != Some(false))
+    }
+
+    fn compiled(&self) -> &[Pattern] {
+        self.compiled.get_or_init(|| {
+            let whole = self.service_pattern.map(|pattern| format!(r"^(?:{pattern})\z"));
+            self.pattern.into_iter().chain(whole.as_deref()).filter_map(java_pattern::compile).collect()
+        })
     }
 
     /// Whether an input rules out a generated name. An unknown counts as set, but does not match a `NAME=VALUE` rule.
@@ -62,7 +74,7 @@ mod tests {
             let name = rule.cfn_type;
             let resource = generated::resource_by_cfn(name).unwrap_or_else(|| unreachable!("{name}"));
             assert!(resource.auto_name().is_some() && NameRule::of(resource).is_some(), "{name}");
-            assert!(rule.pattern.is_none_or(|pattern| java_pattern::compile(pattern).is_some()), "{name}");
+            assert_eq!(rule.compiled().len(), rule.patterns().count(), "{name}");
             for path in rule.excluded_by.iter().chain(&rule.nested).chain(&rule.copy_of).chain(&rule.zone_of) {
                 let input = path.split(['/', '=']).next().unwrap();
                 assert!(resource.properties().get(input).is_some(), "{name} {path}");

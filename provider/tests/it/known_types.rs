@@ -18,6 +18,7 @@ mod plans;
 mod regressions;
 mod sequences;
 mod served;
+mod service_names;
 mod stack;
 mod switching;
 mod transforms;

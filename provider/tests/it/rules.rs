@@ -72,9 +72,9 @@ fn named(
             naming: None,
         };
         let response = check_against(resource, request, &settings, schema, None);
-        response.inputs[spec.property].as_str().unwrap().to_owned()
+        Some(response.inputs.get(spec.property)?.as_str().unwrap().to_owned())
     };
-    let (name, published) = (made(Some(schema.clone())), made(None));
+    let (name, published) = (made(Some(schema.clone()))?, made(None)?);
     let is_accepted = schema.name_pattern(property.cfn_name()).is_none_or(|pattern| pattern.matches(&name));
     Some((name, published, is_accepted))
 }
@@ -102,7 +102,6 @@ fn c38_generated_names_use_allowed_characters_for_every_type() {
     // These patterns require a prefix or suffix, or reject characters in a way that the metadata does not capture.
     let expected = [
         "AWS::CloudWatch::View view.myname-5a8a508",
-        "AWS::GameLift::Location custom-MyName-5a8a508",
         "AWS::IoTManagedIntegrations::ManagedThing MyNamelaoalgo",
         "AWS::KMS::Alias alias/MyName-5a8a508",
         "AWS::PaymentCryptography::Alias alias/MyName-5a8a508",

@@ -8,11 +8,14 @@ use crate::model::names::{NameRule, value_at};
 use crate::model::requests::AutoNamingSettings;
 
 /// Starts of patterns that require a leading letter. JSON Schema patterns are unanchored, so the schema would allow
-/// `1a`, but the service matches the whole name.
+/// `1a`, but the service matches the whole name. `service-names.tsv` covers this only for the built-in types.
 const LEADING_LETTER: [&str; 3] = ["[a-z][", "[a-zA-Z][", "[A-Za-z]["];
 
 /// The name as it is, then last resorts for patterns without lowercase letters or without digits.
 const RESPELLINGS: [fn(&str) -> String; 3] = [str::to_owned, str::to_uppercase, digits_to_letters];
+
+/// Builds a name from a stem and a suffix.
+type Build<'f> = dyn Fn(Naming<'_>, &str, &str) -> Result<String, NamingError> + 'f;
 
 /// The constraints on the name of one resource.
 #[derive(Clone, Copy)]
@@ -23,16 +26,28 @@ pub(super) struct Fit<'a> {
 
 impl Fit<'_> {
     /// Builds a name from `stem` and `suffix`. If the service would reject it, returns the first variant that it
-    /// accepts, or the original name if there is none.
+    /// accepts, if there is one.
     pub(super) fn first_valid(
         self,
         (stem, suffix): (&str, &str),
-        build: impl Fn(Naming<'_>, &str, &str) -> Result<String, NamingError>,
-    ) -> Result<String, NamingError> {
-        let first = build(self.naming, stem, suffix)?;
-        if self.accepts(&first) {
-            return Ok(first);
+        build: &Build<'_>,
+    ) -> Result<Option<String>, NamingError> {
+        // A zonal name fails only with an invalid zone, which is another input's error.
+        let is_zonal = self.rule.is_some_and(|rule| rule.zone_of.is_some());
+        match build(self.naming, stem, suffix) {
+            Ok(first) if self.accepts(&first) => Ok(Some(first)),
+            Ok(first) => Ok(self.variant(stem, suffix, build).or(is_zonal.then_some(first))),
+            // Do not suggest a shorter logical name if that would not help.
+            Err(NamingError::NoRoom { .. })
+                if self.naming.characters.is_some() && !is_zonal && self.variant(stem, suffix, build).is_none() =>
+            {
+                Ok(None)
+            }
+            Err(error) => Err(error),
         }
+    }
+
+    fn variant(self, stem: &str, suffix: &str, build: &Build<'_>) -> Option<String> {
         // Affixes can make the name too long, so the variants may trim the logical name.
         let configured = self.naming.settings.unwrap_or_default().random_suffix_min_length;
         let settings = AutoNamingSettings { auto_trim: true, random_suffix_min_length: configured.max(RANDOM_LENGTH) };
@@ -42,11 +57,11 @@ impl Fit<'_> {
             for (prefix, suffix) in self.affixes(suffix) {
                 let names = stems.iter().filter_map(|stem| build(trimming, &format!("{prefix}{stem}"), &suffix).ok());
                 if let Some(name) = names.map(|name| respell(&name)).find(|name| self.accepts(name)) {
-                    return Ok(name);
+                    return Some(name);
                 }
             }
         }
-        Ok(first)
+        None
     }
 
     /// Returns the suffix of a zonal name, such as `--usw2-az1--x-s3`, which is secret or unknown if its input is.
@@ -76,7 +91,7 @@ impl Fit<'_> {
     fn affixes(self, required: &str) -> Vec<(String, String)> {
         let mut all = vec![(String::new(), required.to_owned())];
         let of_schema = self.naming.characters.map(|pattern| pattern.text());
-        for pattern in of_schema.into_iter().chain(self.rule.and_then(|rule| rule.pattern)) {
+        for pattern in of_schema.into_iter().chain(self.rule.into_iter().flat_map(NameRule::patterns)) {
             let prefix = affixes::prefix(pattern);
             let suffix = if required.is_empty() { affixes::suffix(pattern) } else { required.to_owned() };
             for pair in [(prefix.clone(), required.to_owned()), (String::new(), suffix.clone()), (prefix, suffix)] {

@@ -16,7 +16,7 @@ use value::{Map, Urn, Value};
 
 use crate::inputs::validate::NamePattern;
 use crate::model::names::NameRule;
-use crate::model::requests::{AutoNamingSettings, EngineNaming, EngineNamingMode};
+use crate::model::requests::{AutoNamingSettings, CheckFailure, EngineNaming, EngineNamingMode};
 
 use fit::Fit;
 pub use stems::stems;
@@ -67,6 +67,15 @@ pub enum NamingError {
     },
 }
 
+/// The name for a resource that has none yet.
+enum NewName {
+    Chosen(Value),
+    /// Autonaming is disabled, or another input rules out a name.
+    NotWanted,
+    /// The service accepts only names with a meaning, such as domain names.
+    Impossible,
+}
+
 /// The naming parameters of one resource.
 #[derive(Debug, Clone, Copy)]
 pub struct Naming<'a> {
@@ -85,20 +94,27 @@ pub struct Naming<'a> {
 }
 
 impl Naming<'_> {
-    /// Adds a name to `news` if it has none: the one in `olds`, or else a new one unless autonaming is disabled.
+    /// Adds a name to `news` if it has none: the one in `olds`, or else a new one, unless autonaming is disabled or the
+    /// pattern rejects every generated name.
     ///
     /// # Errors
     ///
     /// See [`NamingError`].
     pub fn apply(self, olds: &Map, news: &mut Map) -> Result<(), NamingError> {
-        self.apply_with(None, olds, news)
+        self.apply_with(None, olds, news).map(drop)
     }
 
-    /// [`Self::apply`] with the rules of the type.
-    pub(crate) fn apply_with(self, rule: Option<&NameRule>, olds: &Map, news: &mut Map) -> Result<(), NamingError> {
+    /// [`Self::apply`] with the rules of the type. If the service would reject every generated name, returns the
+    /// failure to report in case the name is required.
+    pub(crate) fn apply_with(
+        self,
+        rule: Option<&NameRule>,
+        olds: &Map,
+        news: &mut Map,
+    ) -> Result<Option<CheckFailure>, NamingError> {
         let property = self.spec.property;
         if news.contains_key(property) {
-            return Ok(());
+            return Ok(None);
         }
         let old = olds.get(property).filter(|old| matches!(old.unsecret(), Value::String(_)));
         let name = match old {
@@ -106,24 +122,25 @@ impl Naming<'_> {
             Some(old) if old.is_secret() => Value::secret(old.unsecret().clone()),
             Some(old) => old.clone(),
             None => match self.name(rule, news)? {
-                Some(name) => name,
-                None => return Ok(()),
+                NewName::Chosen(name) => name,
+                NewName::NotWanted => return Ok(None),
+                NewName::Impossible => return Ok(Some(self.missing_name(rule))),
             },
         };
         news.insert(property.to_owned(), name);
-        Ok(())
+        Ok(None)
     }
 
-    fn name(self, rule: Option<&NameRule>, news: &Map) -> Result<Option<Value>, NamingError> {
+    fn name(self, rule: Option<&NameRule>, news: &Map) -> Result<NewName, NamingError> {
         if self.engine.is_some() && self.settings.is_some() {
             return Err(NamingError::Conflict);
         }
         let mode = self.engine.map(|engine| engine.mode);
         if mode == Some(EngineNamingMode::Disable) || rule.is_some_and(|rule| rule.is_excluded(news)) {
-            return Ok(None);
+            return Ok(NewName::NotWanted);
         }
         if let Some(name) = rule.and_then(|rule| news.get(rule.copy_of?)) {
-            return Ok(Some(name.clone()));
+            return Ok(NewName::Chosen(name.clone()));
         }
         let fit = Fit { naming: self, rule };
         let zonal = fit.zonal_suffix(news);
@@ -132,16 +149,29 @@ impl Naming<'_> {
             None => Some(self.spec.suffix_rule.filter(|rule| applies(*rule, news)).map_or("", |rule| rule.suffix)),
         };
         let name = match (self.engine, suffix) {
-            (Some(engine), _) if engine.mode == EngineNamingMode::Enforce => engine.proposed.clone(),
-            (_, None) => return Ok(zonal),
-            (Some(engine), Some(suffix)) => fit.first_valid((&engine.proposed, suffix), |naming, stem, suffix| {
+            (Some(engine), _) if engine.mode == EngineNamingMode::Enforce => Some(engine.proposed.clone()),
+            (_, None) => return Ok(zonal.map_or(NewName::NotWanted, NewName::Chosen)),
+            (Some(engine), Some(suffix)) => fit.first_valid((&engine.proposed, suffix), &|naming, stem, suffix| {
                 naming.check_proposal(with_suffix(normalize(naming.spec.form, stem.to_owned()), suffix))
             })?,
             (None, Some(suffix)) => {
-                fit.first_valid((self.logical_name, suffix), |naming, stem, suffix| naming.generate(stem, suffix))?
+                fit.first_valid((self.logical_name, suffix), &|naming, stem, suffix| naming.generate(stem, suffix))?
             }
         };
-        Ok(Some(if zonal.is_some_and(|suffix| suffix.is_secret()) { Value::secret(name) } else { name.into() }))
+        let Some(name) = name else { return Ok(NewName::Impossible) };
+        let is_secret = zonal.is_some_and(|suffix| suffix.is_secret());
+        Ok(NewName::Chosen(if is_secret { Value::secret(name) } else { name.into() }))
+    }
+
+    fn missing_name(self, rule: Option<&NameRule>) -> CheckFailure {
+        let property = self.spec.property;
+        let of_schema = self.characters.map(NamePattern::text);
+        let patterns: Vec<_> = of_schema.into_iter().chain(rule.into_iter().flat_map(NameRule::patterns)).collect();
+        let reason = format!(
+            "missing required property {property}: no generated name matches {}; set it in the program",
+            patterns.join(" and ")
+        );
+        CheckFailure { property: property.to_owned(), reason }
     }
 
     fn check_proposal(self, name: String) -> Result<String, NamingError> {
@@ -245,7 +275,12 @@ pub fn looks_generated_by(spec: AutoName, logical_name: &str, name: &str) -> boo
     let is_zonal = without_suffix.ends_with("--x-s3") || without_suffix.ends_with("--xa-s3");
     let without_suffix =
         if is_zonal { without_suffix.rsplitn(3, "--").last().unwrap_or(without_suffix) } else { without_suffix };
-    random_parts(spec.form, logical_name, without_suffix).into_iter().any(|random| match random.len() {
+    let mut parts = random_parts(spec.form, logical_name, without_suffix);
+    if spec.form != NameForm::default() {
+        // The name may predate the restriction, if the service accepted it anyway.
+        parts.extend(random_parts(NameForm::default(), logical_name, without_suffix));
+    }
+    parts.into_iter().any(|random| match random.len() {
         1..RANDOM_LENGTH => is_limit(spec.max_length),
         _ => looks_random(random) || is_limit(spec.max_length) || is_limit(spec.min_length),
     })

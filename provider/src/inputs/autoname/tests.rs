@@ -297,9 +297,8 @@ fn c38_rejected_characters_are_removed() {
         ("^[\\w+=,.@-]+$", "a+role@x", "a+role@x-dd5306f"),
         (dns, "my__queue", "my-queue-dd5306f"),
         (dns, "_queue_", "queue-dd5306f"),
-        // Valid names and names that cannot be fixed are unchanged.
+        // Valid names are unchanged, and so are names for an invalid pattern.
         (".+", "a b_ü", "a b_ü-dd5306f"),
-        ("^(yes|no)$", "a_b", "a_b-dd5306f"),
         ("(", "a_b", "a_b-dd5306f"),
     ] {
         let schema = serde_json::json!({ "properties": { "Name": { "$ref": "#/definitions/Name" } },

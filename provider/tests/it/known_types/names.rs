@@ -2,14 +2,13 @@
 
 use metadata::view::Resource;
 use provider::inputs::autoname::looks_generated_by;
-use provider::inputs::validate::Schema;
 use provider::lifecycle::{CheckRequest, Settings};
 use serde_json::{Value as Json, json};
 use value::Value;
 
 use crate::known_types::resource;
 use crate::known_types::values::{props, urn, val};
-use crate::support::lifecycle::{check, embedded_schema};
+use crate::support::lifecycle::check;
 
 fn name_with(resource: Resource, logical: &str, (olds, news): (Json, Json)) -> Option<Value> {
     let (olds, news) = (props(olds), props(news));
@@ -98,29 +97,4 @@ fn names_get_the_prefix_suffix_and_first_letter_that_aws_requires() {
     }
     let bucket = resource("s3express:DirectoryBucket").auto_name().unwrap();
     assert!(looks_generated_by(bucket, "Fast", "fast-dd5306f--use1-az4--x-s3"));
-}
-
-#[test]
-fn every_type_gets_a_name_that_matches_its_pattern() {
-    let mut rejected = std::collections::BTreeSet::new();
-    for resource in generated::resources() {
-        let Some(property) = resource.auto_name().and_then(|spec| resource.properties().get(spec.property)) else {
-            continue;
-        };
-        let schema = Schema::parse(&embedded_schema(resource.cfn_type()).unwrap()).unwrap();
-        let Some(pattern) = schema.name_pattern(property.cfn_name()) else { continue };
-        for logical in ["1A", "_a--b"] {
-            let name = name_with(resource, logical, (json!({}), json!({}))).unwrap();
-            rejected.extend((!pattern.matches(name.as_str().unwrap())).then(|| resource.cfn_type()));
-        }
-    }
-    // Domain names, a choice of two names, and zonal names, which need another input.
-    let expected = [
-        "AWS::Amplify::Domain",
-        "AWS::Cognito::Terms",
-        "AWS::S3Express::AccessPoint",
-        "AWS::S3Express::DirectoryBucket",
-        "AWS::ServiceDiscovery::PublicDnsNamespace",
-    ];
-    assert_eq!(Vec::from_iter(rejected), expected);
 }
