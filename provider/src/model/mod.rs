@@ -10,6 +10,7 @@ pub mod place;
 pub mod requests;
 pub mod resource_type;
 pub(crate) mod shared_lists;
+pub(crate) mod substitutions;
 pub mod tags;
 pub mod union;
 pub(crate) mod updates;

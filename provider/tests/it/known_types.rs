@@ -20,6 +20,7 @@ mod sequences;
 mod served;
 mod service_names;
 mod stack;
+mod substitutions;
 mod switching;
 mod transforms;
 use crate::support::lifecycle::{diff, patch};

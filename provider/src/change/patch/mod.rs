@@ -26,6 +26,7 @@ mod repair;
 mod resend;
 mod siblings;
 pub mod verify;
+mod visible;
 mod walk;
 mod whole;
 
@@ -88,6 +89,8 @@ pub(crate) fn build(
     update: Update<'_>,
     options: Options<'_>,
 ) -> Result<document::Patch, ConvertError> {
+    let visible = visible::Inputs::of(resource_type.resource, update, options.ignore_changes);
+    let update = visible.update(update);
     let object = Object::of(resource_type);
     let live = convert::from_cfn(update.model, resource_type.properties())?;
     let none = Map::new();

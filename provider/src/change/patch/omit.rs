@@ -78,7 +78,7 @@ fn changes(target: &Target, update: Update<'_>) -> bool {
 }
 
 /// Whether `ignoreChanges` names the path, an ancestor or a descendant.
-fn is_ignored(path: &str, ignore_changes: &[String]) -> bool {
+pub(super) fn is_ignored(path: &str, ignore_changes: &[String]) -> bool {
     let parsed = ignore_changes.iter().filter_map(|ignored| PropertyPath::parse(ignored).ok());
     parsed.filter(|ignored| !ignored.is_empty()).any(|ignored| {
         let mut pairs = ignored.segments().iter().zip(path.split('/'));

@@ -14,7 +14,7 @@ use crate::model::marks::Mark;
 use crate::model::place::Object;
 use crate::model::resource_type::ResourceType;
 use crate::model::tags::immutable;
-use crate::model::{nulls, writes};
+use crate::model::{nulls, substitutions, writes};
 use crate::state::adoption::{Adoption, Gap};
 use crate::state::interrupted_update::{InterruptedUpdate, add_missing};
 use crate::state::last_write::LastWrite;
@@ -210,8 +210,10 @@ impl StoredState {
         });
         let ownership = self.observed(before).updated(self.resource_type, write, &after);
         let reads = (self.listed(applied, before), ownership.listed(self.resource_type, news, &after));
+        let invalidated = substitutions::invalidated(self.resource_type.resource, applied, news, |_| true);
+        let previous = invalidated.as_ref().unwrap_or(applied);
         Self {
-            last_write: Some(self.last_write(before).updated(self.resource_type, applied, news, &reads.0, &reads.1)),
+            last_write: Some(self.last_write(before).updated(self.resource_type, previous, news, &reads.0, &reads.1)),
             ownership,
             expected: expected::after_write(&olds, news, &returned, &after, self.object()),
             unwritten: self.origins(before, applied).follow(
