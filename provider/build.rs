@@ -27,6 +27,7 @@ type Result<T> = std::result::Result<T, Box<dyn std::error::Error>>;
 #[serde(rename_all = "lowercase")]
 enum Evidence {
     Seen,
+    Handler,
     Inferred,
 }
 

@@ -2,14 +2,19 @@
 #
 # Facts about update handlers that no schema states; see docs/decisions/0004-patches-use-the-live-model.md.
 #
-# Paths use CloudFormation names, `/` between them and `*` for a list element. `evidence` is `seen` if the source
-# reports the behavior on AWS, and `inferred` otherwise. The rows are model-written from their sources.
-# provider/build.rs compiles this file, and the provider's tests check every type and path against the metadata.
+# Paths use CloudFormation names, `/` between them and `*` for a list element. The rows are model-written from their
+# sources. `evidence` is one of:
+#   seen:     the source reports the behavior on AWS.
+#   handler:  read in the handler's source, given as `repository@commit module files`. AWS may run a newer version.
+#   inferred: anything else, such as an API reference.
+# The provider's build script compiles this file, and its tests check every type and path against the metadata.
 
 # Write-only values that an update omits while they are unchanged: sending them has an effect, and the handler keeps
 # what it does not get. If anything below a path changes, all of it is sent. A wrong row loses a value.
 #   unless-changed: other paths whose change needs the value. It is still omitted under `ignoreChanges`.
 #   if-ignored:     the row applies only under `ignoreChanges`, where the program's value is a placeholder.
+#   assumed:        an imported resource is assumed to have the program's value, which is recorded but not sent.
+#   one-time:       the value starts an action or applies only at creation. It is `assumed`, and not sent after a failure.
 not-resent:
   - type: AWS::ApiGateway::RestApi
     paths: [Body, BodyS3Location]
@@ -26,38 +31,137 @@ not-resent:
     unless-changed: [Body, BodyS3Location]
     source: the descriptions in the resource schema
     evidence: inferred
+  # The handler would create every stack instance again.
+  - type: AWS::CloudFormation::StackSet
+    paths: [StackInstancesGroup]
+    source: aws-cloudformation/aws-cloudformation-resource-providers-cloudformation@7245f76d aws-cloudformation-stackset InstancesAnalyzer.java
+    evidence: handler
+  - type: AWS::Connect::User
+    paths: [Password]
+    one-time: true
+    source: aws-cloudformation/aws-cloudformation-resource-providers-connect@41031384 aws-connect-user UpdateHandler.java
+    evidence: handler
+  - type: AWS::DocDB::DBCluster
+    paths: [MasterUserPassword]
+    unless-changed: [ManageMasterUserPassword]
+    assumed: true
+    source: DocumentDB API reference, ModifyDBCluster
+    evidence: inferred
+  - type: AWS::DocDBElastic::Cluster
+    paths: [AdminUserPassword]
+    assumed: true
+    source: aws-cloudformation/aws-cloudformation-resource-providers-docdbelastic@6685bb8d aws-docdbelastic-cluster RequestTranslator.java
+    evidence: handler
+  - type: AWS::EC2::TransitGatewayVpcAttachment
+    paths: [AddSubnetIds, RemoveSubnetIds]
+    source: aws-cloudformation/aws-cloudformation-resource-providers-transitgateway@0f3447c9 aws-ec2-transitgatewayvpcattachment Update.java
+    evidence: handler
   - type: AWS::ECS::Service
     paths: [ForceNewDeployment]
     source: ECS API reference, UpdateService
     evidence: inferred
+  # A resent period enables rotation again, which fails for a disabled key.
+  - type: AWS::KMS::Key
+    paths: [RotationPeriodInDays]
+    unless-changed: [EnableKeyRotation]
+    source: aws-cloudformation/aws-cloudformation-resource-providers-kms@f2d71685 key BaseHandlerStd.java
+    evidence: handler
   # Only UpdateFunctionCode sets the architecture.
   - type: AWS::Lambda::Function
     paths: [Code]
     unless-changed: [Architectures]
     source: https://github.com/go-to-k/cdk-real-drift/issues/1596
     evidence: seen
+  - type: AWS::Lightsail::Database
+    paths: [MasterUserPassword]
+    assumed: true
+    source: aws-cloudformation/aws-cloudformation-resource-providers-lightsail@1f83e5a8 aws-lightsail-database Database.java, Translator.java
+    evidence: handler
+  - type: AWS::Lightsail::Database
+    paths: [RotateMasterUserPassword]
+    one-time: true
+    source: aws-cloudformation/aws-cloudformation-resource-providers-lightsail@1f83e5a8 aws-lightsail-database Database.java, Translator.java
+    evidence: handler
+  # The handler sends both, passwords included, if either differs.
+  - type: AWS::MemoryDB::User
+    paths: [AccessString, AuthenticationMode]
+    unless-changed: [AccessString, AuthenticationMode]
+    source: aws-cloudformation/aws-cloudformation-resource-providers-memorydb@7fd50380 aws-memorydb-user UpdateHandler.java
+    evidence: handler
+  - type: AWS::Organizations::Account
+    paths: [RoleName]
+    one-time: true
+    source: aws-cloudformation/aws-cloudformation-resource-providers-organizations@e9c0335e aws-organizations-account UpdateHandler.java
+    evidence: handler
   - type: AWS::RDS::DBCluster
     paths: [MasterUserPassword]
-    if-ignored: true
-    source: aws-cloudformation/aws-cloudformation-resource-providers-rds aws-rds-dbcluster Translator.java
-    evidence: inferred
+    unless-changed: [ManageMasterUserPassword]
+    assumed: true
+    source: aws-cloudformation/aws-cloudformation-resource-providers-rds@5a410e84 aws-rds-dbcluster Translator.java
+    evidence: handler
   - type: AWS::RDS::DBInstance
     paths: [MasterUserPassword]
-    if-ignored: true
-    source: aws-cloudformation/aws-cloudformation-resource-providers-rds aws-rds-dbinstance Translator.java
-    evidence: inferred
+    unless-changed: [ManageMasterUserPassword]
+    assumed: true
+    source: aws-cloudformation/aws-cloudformation-resource-providers-rds@5a410e84 aws-rds-dbinstance Translator.java
+    evidence: handler
+  - type: AWS::RDS::DBInstance
+    paths: [TdeCredentialPassword]
+    unless-changed: [TdeCredentialArn]
+    assumed: true
+    source: aws-cloudformation/aws-cloudformation-resource-providers-rds@5a410e84 aws-rds-dbinstance Translator.java
+    evidence: handler
+  - type: AWS::RDS::DBInstance
+    paths: [UseDefaultProcessorFeatures]
+    unless-changed: [ProcessorFeatures]
+    source: aws-cloudformation/aws-cloudformation-resource-providers-rds@5a410e84 aws-rds-dbinstance Translator.java
+    evidence: handler
   # A resent key restarts the replication of backups.
   - type: AWS::RDS::DBInstance
     paths: [AutomaticBackupReplicationKmsKeyId]
     unless-changed: [AutomaticBackupReplicationRegion, AutomaticBackupReplicationRetentionPeriod, BackupRetentionPeriod]
-    source: aws-cloudformation/aws-cloudformation-resource-providers-rds aws-rds-dbinstance util/ResourceModelHelper.java
-    evidence: inferred
+    source: aws-cloudformation/aws-cloudformation-resource-providers-rds@5a410e84 aws-rds-dbinstance ResourceModelHelper.java
+    evidence: handler
+  # The handler rejects an update that has any of these.
+  - type: AWS::RDS::DBInstance
+    paths: [DBSnapshotIdentifier, RestoreTime, SourceDBInstanceAutomatedBackupsArn, SourceDBInstanceIdentifier, SourceDbiResourceId, UseLatestRestorableTime]
+    one-time: true
+    source: aws-cloudformation/aws-cloudformation-resource-providers-rds@5a410e84 aws-rds-dbinstance ImmutabilityHelper.java
+    evidence: handler
+  - type: AWS::Redshift::Cluster
+    paths: [MasterUserPassword]
+    unless-changed: [ManageMasterPassword]
+    assumed: true
+    source: aws-cloudformation/aws-cloudformation-resource-providers-redshift@06507148 aws-redshift-cluster UpdateHandler.java, Translator.java
+    evidence: handler
+  - type: AWS::Redshift::Cluster
+    paths: [ManageMasterPassword]
+    unless-changed: [MasterPasswordSecretKmsKeyId]
+    source: aws-cloudformation/aws-cloudformation-resource-providers-redshift@06507148 aws-redshift-cluster UpdateHandler.java, Translator.java
+    evidence: handler
+  - type: AWS::RedshiftServerless::Namespace
+    paths: [AdminUserPassword]
+    unless-changed: [AdminUsername, ManageAdminPassword]
+    assumed: true
+    source: aws-cloudformation/aws-cloudformation-resource-providers-redshift-serverless@3835983a aws-redshiftserverless-namespace UpdateHandler.java
+    evidence: handler
+  - type: AWS::RedshiftServerless::Namespace
+    paths: [ManageAdminPassword]
+    unless-changed: [AdminPasswordSecretKmsKeyId]
+    source: aws-cloudformation/aws-cloudformation-resource-providers-redshift-serverless@3835983a aws-redshiftserverless-namespace UpdateHandler.java
+    evidence: handler
+  # Every update that has one of these restores the namespace, which overwrites its data.
+  - type: AWS::RedshiftServerless::Workgroup
+    paths: [RecoveryPointId, SnapshotArn, SnapshotName]
+    one-time: true
+    source: aws-cloudformation/aws-cloudformation-resource-providers-redshift-serverless@3835983a aws-redshiftserverless-workgroup UpdateHandler.java
+    evidence: handler
   # A new version of the document needs its attachments.
   - type: AWS::SSM::Document
     paths: [Attachments]
-    unless-changed: [Content, DocumentFormat, Requires, TargetType, VersionName]
-    source: aws-cloudformation/aws-cloudformation-resource-providers-ssm aws-ssm-document UpdateHandler.java
-    evidence: inferred
+    unless-changed: [Content, DocumentFormat, TargetType, VersionName]
+    source: aws-cloudformation/aws-cloudformation-resource-providers-ssm@5e900fdd aws-ssm-document UpdateHandler.java
+    evidence: handler
   # The handler would generate a new password.
   - type: AWS::SecretsManager::Secret
     paths: [GenerateSecretString]
@@ -71,8 +175,8 @@ not-resent:
   - type: AWS::StepFunctions::StateMachine
     paths: [Definition, DefinitionS3Location]
     if-ignored: true
-    source: aws-cloudformation/aws-cloudformation-resource-providers-stepfunctions statemachine DefinitionProcessor.java
-    evidence: inferred
+    source: aws-cloudformation/aws-cloudformation-resource-providers-stepfunctions@3df87f89 statemachine DefinitionProcessor.java
+    evidence: handler
 
 # Write-only values that every update sends, although they are conditionally create-only.
 resent:
@@ -81,19 +185,304 @@ resent:
     paths: [AdvancedSecurityOptions/MasterUserOptions]
     source: conditionalCreateOnlyProperties in the resource schema
     evidence: inferred
+  # It selects the endpoint, and the handler does not compare it.
+  - type: AWS::SNS::Subscription
+    paths: [Region]
+    source: aws-cloudformation/aws-cloudformation-resource-providers-sns@73bd30ef aws-sns-subscription BaseHandlerStd.java
+    evidence: handler
 
-# Inputs whose change the handler rejects, although the schema allows it. The preview warns.
+# Write-only inputs whose removal needs more than the general warning. The handler cannot see a removal, because its
+# previous model is a read.
+#   reset:    the value to send instead, as JSON with CloudFormation names. It makes the warning unnecessary.
+#   advice:   the next step in the warning.
+#   when, is: the row applies only if the program gives this top-level input one of these values. Otherwise the
+#             removed value has no effect anyway.
+#   entries:  the handler adds and changes entries but removes none, so the loss of an entry causes the warning too.
+removed:
+  - type: AWS::ACMPCA::CertificateAuthority
+    paths: [RevocationConfiguration]
+    reset: '{"CrlConfiguration": {"Enabled": false}, "OcspConfiguration": {"Enabled": false}}'
+    source: aws-cloudformation/aws-cloudformation-resource-providers-acmpca@c1fa1fca aws-acmpca-certificateauthority AcmPcaClient.java
+    evidence: handler
+  - type: AWS::Amplify::App
+    paths: [AutoBranchCreationConfig]
+    reset: '{"EnableAutoBranchCreation": false}'
+    source: aws-cloudformation/aws-cloudformation-resource-providers-amplify@db95308f aws-amplify-app Translator.java
+    evidence: handler
+  - type: AWS::Amplify::App
+    paths: [BasicAuthConfig]
+    reset: '{"EnableBasicAuth": false}'
+    source: aws-cloudformation/aws-cloudformation-resource-providers-amplify@db95308f aws-amplify-app Translator.java
+    evidence: handler
+  # The schema requires the credentials even then.
+  - type: AWS::Amplify::Branch
+    paths: [BasicAuthConfig]
+    advice: to turn off authentication, keep it with `enableBasicAuth` set to false
+    source: aws-cloudformation/aws-cloudformation-resource-providers-amplify@db95308f aws-amplify-branch Translator.java
+    evidence: handler
+  - type: AWS::ApplicationInsights::Application
+    paths: [ComponentMonitoringSettings, CustomComponents, LogPatternSets]
+    reset: '[]'
+    source: aws-cloudformation/aws-cloudformation-resource-providers-applicationinsights@8dc45124 aws-applicationinsights-application HandlerHelper.java
+    evidence: handler
+  - type: AWS::CloudFormation::StackSet
+    paths: [StackInstancesGroup]
+    entries: true
+    advice: delete the stack instances with `aws cloudformation delete-stack-instances`
+    source: aws-cloudformation/aws-cloudformation-resource-providers-cloudformation@7245f76d aws-cloudformation-stackset InstancesAnalyzer.java
+    evidence: handler
+  - type: AWS::ECS::Service
+    paths: [ServiceConnectConfiguration]
+    reset: '{"Enabled": false}'
+    source: https://github.com/go-to-k/cdk-real-drift/pull/410
+    evidence: inferred
+  - type: AWS::KMS::Key
+    paths: [RotationPeriodInDays]
+    when: EnableKeyRotation
+    is: ["true"]
+    reset: '365'
+    source: aws-cloudformation/aws-cloudformation-resource-providers-kms@f2d71685 key BaseHandlerStd.java
+    evidence: handler
+  - type: AWS::Lambda::Function
+    paths: [SnapStart]
+    reset: '{"ApplyOn": "None"}'
+    source: the descriptions in the resource schema
+    evidence: inferred
+  - type: AWS::Lightsail::Database
+    paths: [RelationalDatabaseParameters]
+    entries: true
+    source: aws-cloudformation/aws-cloudformation-resource-providers-lightsail@1f83e5a8 aws-lightsail-database Database.java, Translator.java
+    evidence: handler
+  - type: AWS::MemoryDB::ParameterGroup
+    paths: [Parameters]
+    entries: true
+    advice: reset the parameters with `aws memorydb reset-parameter-group`
+    source: aws-cloudformation/aws-cloudformation-resource-providers-memorydb@7fd50380 aws-memorydb-parametergroup UpdateHandler.java
+    evidence: handler
+  - type: AWS::RDS::DBInstance
+    paths: [SourceDBInstanceIdentifier]
+    advice: a read replica is not promoted and keeps replicating; promote it in RDS with `aws rds promote-read-replica`
+    source: aws-cloudformation/aws-cloudformation-resource-providers-rds@5a410e84 aws-rds-dbinstance ResourceModelHelper.java
+    evidence: handler
+  - type: AWS::RedshiftServerless::Workgroup
+    paths: [ConfigParameters]
+    entries: true
+    source: aws-cloudformation/aws-cloudformation-resource-providers-redshift-serverless@3835983a aws-redshiftserverless-workgroup UpdateHandler.java
+    evidence: handler
+  # PutParameter keeps what it does not get.
+  - type: AWS::SSM::Parameter
+    paths: [AllowedPattern, Description]
+    reset: '""'
+    source: aws-cloudformation/aws-cloudformation-resource-providers-ssm@5e900fdd aws-ssm-parameter Translator.java
+    evidence: handler
+  # An expiration policy that stays deletes the parameter.
+  - type: AWS::SSM::Parameter
+    paths: [Policies]
+    reset: '"[{}]"'
+    source: Systems Manager User Guide, Assigning parameter policies
+    evidence: inferred
+  - type: AWS::Synthetics::Canary
+    paths: [RunConfig/EnvironmentVariables]
+    reset: '{}'
+    source: aws-cloudformation/aws-cloudformation-resource-providers-synthetics@6e61289f aws-synthetics-canary UpdateHandler.java
+    evidence: handler
+  - type: AWS::Synthetics::Canary
+    paths: [StartCanaryAfterCreation]
+    reset: 'false'
+    source: aws-cloudformation/aws-cloudformation-resource-providers-synthetics@6e61289f aws-synthetics-canary UpdateHandler.java
+    evidence: handler
+
+# Names of write-only inputs, in any type, that only control how a request runs or name the origin of the initial data.
+# Nothing of them stays in effect, so their removal causes no warning. `*` stands for the rest of a name.
+# They are inferred from the descriptions in the resource schemas. The `delete-only` inputs of writes.yaml count too.
+request-options:
+  [
+    "*Substitutions", "*ToAdd", "*ToRemove", AcceptLanguage, AcceptedWarnings, AddSubnetIds, AllowMajorVersionUpgrade,
+    ApplyImmediately, AttributesToDelete, AutoBuildBotLocales, AutoPrepare, AutoPublish, Bypass*,
+    CertificateRotationRestart, ChangeToken, Classic, ClientToken, CloneFrom, CommitMessage,
+    DBInstanceParameterGroupName, DBSnapshotIdentifier, DeploymentPreference, DisableEmailNotification,
+    DisableSchemaValidation, DisableTemplateValidation, DryRunAndUpdate, FailOnWarnings, FinalSnapshot*, Force*,
+    IngestionWaitPolicy, MaxDrainDurationSeconds, OperationPreferences, RecoveryPointId, Remove*, Replace*,
+    ResolveConflicts, RestartExecutionOnUpdate, Restore*, Retain*, Rotate*, Skip*, Snapshot*,
+    SourceDBInstanceAutomatedBackupsArn, SourceDbiResourceId, StartOnCreation, UpdateMethod, UpdateStrategy,
+    UpdateToLatestImageVersion, UseLatestRestorableTime, Validate*, ValidationMode, ValidationStrategy,
+    VersionDescription, WaitForSuccessTimeoutSeconds, WorkerReplacementStrategy,
+  ]
+
+# Inputs that give the format of another one, `of`. A read returns that one as JSON and the format as `JSON`, whatever
+# was written. The format is never drift, and is sent only with the value that it describes.
+#   unless-changed: other paths whose change makes the handler write that value again.
+formats:
+  # go-to-k/cdk-real-drift#713 reports the read on AWS.
+  - type: AWS::SSM::Document
+    paths: [DocumentFormat]
+    of: Content
+    unless-changed: [Attachments, TargetType, VersionName]
+    source: aws-cloudformation/aws-cloudformation-resource-providers-ssm@5e900fdd aws-ssm-document DocumentModelTranslator.java, UpdateHandler.java
+    evidence: handler
+
+# Inputs whose change the handler rejects, although the schema allows it. The preview warns, and advises no replacement.
 unchangeable:
   - type: AWS::ApiGatewayV2::Api
     paths: [Body, BodyS3Location]
     source: https://github.com/go-to-k/cdkd/issues/5260
     evidence: seen
+  - type: AWS::Connect::User
+    paths: [Password]
+    source: aws-cloudformation/aws-cloudformation-resource-providers-connect@41031384 aws-connect-user UpdateHandler.java
+    evidence: handler
+  - type: AWS::Organizations::Account
+    paths: [AccountName, Email, RoleName]
+    source: aws-cloudformation/aws-cloudformation-resource-providers-organizations@e9c0335e aws-organizations-account UpdateHandler.java
+    evidence: handler
+  - type: AWS::RDS::DBCluster
+    paths: [EngineLifecycleSupport]
+    source: aws-cloudformation/aws-cloudformation-resource-providers-rds@5a410e84 aws-rds-dbcluster UpdateHandler.java
+    evidence: handler
+  - type: AWS::RDS::DBInstance
+    paths: [EngineLifecycleSupport]
+    source: aws-cloudformation/aws-cloudformation-resource-providers-rds@5a410e84 aws-rds-dbinstance UpdateHandler.java
+    evidence: handler
+  - type: AWS::RDS::GlobalCluster
+    paths: [EngineLifecycleSupport]
+    source: aws-cloudformation/aws-cloudformation-resource-providers-rds@5a410e84 aws-rds-globalcluster UpdateHandler.java
+    evidence: handler
 
-# Values that AWS fills in and that the handler rejects beside another. An update removes them unless the program sets them.
-#   when:      the other value, relative to the parent of the paths. Rows whose `when` the program sets apply first.
+# Inputs whose change needs a replacement, although the schema does not list them. They get the warning of conditionally
+# create-only inputs.
+#   only: the row applies only to a `first` value, which the resource lacks so far, or to a `removal`.
+conditional:
+  - type: AWS::Connect::ContactFlow
+    paths: [InstanceArn]
+    source: aws-cloudformation/aws-cloudformation-resource-providers-connect@41031384 aws-connect-contactflow UpdateHandler.java
+    evidence: handler
+  - type: AWS::Connect::ContactFlowModule
+    paths: [InstanceArn]
+    source: aws-cloudformation/aws-cloudformation-resource-providers-connect@41031384 aws-connect-contactflowmodule UpdateHandler.java
+    evidence: handler
+  - type: AWS::Connect::HoursOfOperation
+    paths: [InstanceArn]
+    source: aws-cloudformation/aws-cloudformation-resource-providers-connect@41031384 aws-connect-hoursofoperation UpdateHandler.java
+    evidence: handler
+  - type: AWS::Connect::QuickConnect
+    paths: [InstanceArn]
+    source: aws-cloudformation/aws-cloudformation-resource-providers-connect@41031384 aws-connect-quickconnect UpdateHandler.java
+    evidence: handler
+  - type: AWS::Connect::User
+    paths: [DirectoryUserId, InstanceArn, Username]
+    source: aws-cloudformation/aws-cloudformation-resource-providers-connect@41031384 aws-connect-user UpdateHandler.java
+    evidence: handler
+  - type: AWS::Connect::UserHierarchyGroup
+    paths: [InstanceArn]
+    source: aws-cloudformation/aws-cloudformation-resource-providers-connect@41031384 aws-connect-userhierarchygroup UpdateHandler.java
+    evidence: handler
+  - type: AWS::IoT::ThingGroup
+    paths: [QueryString]
+    only: [first, removal]
+    source: aws-cloudformation/aws-cloudformation-resource-providers-iot@f32fb1b6 aws-iot-thinggroup UpdateHandler.java
+    evidence: handler
+  - type: AWS::IoT::ThingType
+    paths: [ThingTypeProperties/SearchableAttributes, ThingTypeProperties/ThingTypeDescription]
+    source: aws-cloudformation/aws-cloudformation-resource-providers-iot@f32fb1b6 aws-iot-thingtype UpdateHandler.java
+    evidence: handler
+  - type: AWS::KMS::Key
+    paths: [KeySpec, KeyUsage, MultiRegion, Origin]
+    source: aws-cloudformation/aws-cloudformation-resource-providers-kms@f2d71685 key BaseHandlerStd.java
+    evidence: handler
+
+# Changes of conditionally create-only inputs that the handler never rejects. They get no warning.
+#   only:     as in `conditional`.
+#   when, is: the row applies only if the program gives this top-level input one of these values.
+accepted:
+  # The handler ignores a new name, which the read after the update reports.
+  - type: AWS::RDS::DBCluster
+    paths: [MasterUsername]
+    source: aws-cloudformation/aws-cloudformation-resource-providers-rds@5a410e84 aws-rds-dbcluster ImmutabilityHelper.java
+    evidence: handler
+  - type: AWS::RDS::DBCluster
+    paths: [GlobalClusterIdentifier]
+    only: [removal]
+    source: aws-cloudformation/aws-cloudformation-resource-providers-rds@5a410e84 aws-rds-dbcluster ImmutabilityHelper.java
+    evidence: handler
+  - type: AWS::RDS::DBInstance
+    paths: [AutoMinorVersionUpgrade, BackupRetentionPeriod, DBParameterGroupName, MultiAZ, PreferredMaintenanceWindow]
+    source: aws-cloudformation/aws-cloudformation-resource-providers-rds@5a410e84 aws-rds-dbinstance ImmutabilityHelper.java
+    evidence: handler
+  - type: AWS::RDS::DBInstance
+    paths: [DBClusterSnapshotIdentifier, SourceDBClusterIdentifier]
+    only: [removal]
+    source: aws-cloudformation/aws-cloudformation-resource-providers-rds@5a410e84 aws-rds-dbinstance ImmutabilityHelper.java
+    evidence: handler
+  - type: AWS::RDS::DBInstance
+    paths: [AvailabilityZone]
+    only: [removal]
+    when: MultiAZ
+    is: ["true"]
+    source: aws-cloudformation/aws-cloudformation-resource-providers-rds@5a410e84 aws-rds-dbinstance ImmutabilityHelper.java
+    evidence: handler
+  - type: AWS::RDS::DBInstance
+    paths: [PerformanceInsightsKMSKeyId]
+    only: [first]
+    source: aws-cloudformation/aws-cloudformation-resource-providers-rds@5a410e84 aws-rds-dbinstance ImmutabilityHelper.java
+    evidence: handler
+  - type: AWS::SSM::Document
+    paths: [Attachments, Content, DocumentFormat, Requires, TargetType, VersionName]
+    when: UpdateMethod
+    is: [NewVersion]
+    source: aws-cloudformation/aws-cloudformation-resource-providers-ssm@5e900fdd aws-ssm-document UpdateHandler.java
+    evidence: handler
+  - type: AWS::Transfer::Server
+    paths: [EndpointDetails]
+    source: aws-cloudformation/aws-cloudformation-resource-providers-transfer@c86314c6 aws-transfer-server UpdateHandler.java
+    evidence: handler
+
+# Values that AWS fills in and that the handler rejects beside another, or prefers to it. An update removes them unless
+# the program sets them. A read often returns a write-only input under another name, as `Code` for `CodeS3Location`.
+#   when:      the other value, or several, relative to the parent of the paths. Rows whose `when` the program sets apply
+#              first.
 #   is:        the row applies only if `when` is one of these.
 #   on-change: the row applies only to an update that changes `when`.
 excluded:
+  - type: AWS::AppSync::ChannelNamespace
+    paths: [CodeHandlers]
+    when: CodeS3Location
+    source: the descriptions in the resource schema
+    evidence: inferred
+  - type: AWS::AppSync::FunctionConfiguration
+    paths: [Code]
+    when: CodeS3Location
+    source: the descriptions in the resource schema
+    evidence: inferred
+  - type: AWS::AppSync::FunctionConfiguration
+    paths: [RequestMappingTemplate]
+    when: RequestMappingTemplateS3Location
+    source: the descriptions in the resource schema
+    evidence: inferred
+  - type: AWS::AppSync::FunctionConfiguration
+    paths: [ResponseMappingTemplate]
+    when: ResponseMappingTemplateS3Location
+    source: the descriptions in the resource schema
+    evidence: inferred
+  - type: AWS::AppSync::Resolver
+    paths: [Code]
+    when: CodeS3Location
+    source: the descriptions in the resource schema
+    evidence: inferred
+  - type: AWS::AppSync::Resolver
+    paths: [RequestMappingTemplate]
+    when: RequestMappingTemplateS3Location
+    source: the descriptions in the resource schema
+    evidence: inferred
+  - type: AWS::AppSync::Resolver
+    paths: [ResponseMappingTemplate]
+    when: ResponseMappingTemplateS3Location
+    source: the descriptions in the resource schema
+    evidence: inferred
+  - type: AWS::Athena::WorkGroup
+    paths: [WorkGroupConfiguration]
+    when: WorkGroupConfigurationUpdates
+    source: aws-cloudformation/aws-cloudformation-resource-providers-athena@cfe14963 workgroup UpdateHandler.java
+    evidence: handler
   - type: AWS::AutoScaling::AutoScalingGroup
     paths: [LaunchTemplate/LaunchTemplateName, MixedInstancesPolicy/LaunchTemplate/LaunchTemplateSpecification/LaunchTemplateName]
     when: LaunchTemplateId
@@ -110,6 +499,31 @@ excluded:
     on-change: true
     source: Auto Scaling API reference, UpdateAutoScalingGroup
     evidence: inferred
+  - type: AWS::Bedrock::Flow
+    paths: [Definition]
+    when: [DefinitionS3Location, DefinitionString]
+    source: the descriptions in the resource schema
+    evidence: inferred
+  - type: AWS::Bedrock::Prompt
+    paths: ["Variants/*/TemplateConfiguration/Text/Text"]
+    when: TextS3Location
+    source: the descriptions in the resource schema
+    evidence: inferred
+  - type: AWS::CloudFormation::Stack
+    paths: [TemplateBody]
+    when: TemplateURL
+    source: aws-cloudformation/aws-cloudformation-resource-providers-cloudformation@7245f76d aws-cloudformation-stack Translator.java
+    evidence: handler
+  - type: AWS::CloudFormation::Stack
+    paths: [StackPolicyBody]
+    when: StackPolicyURL
+    source: aws-cloudformation/aws-cloudformation-resource-providers-cloudformation@7245f76d aws-cloudformation-stack Translator.java
+    evidence: handler
+  - type: AWS::CloudFormation::StackSet
+    paths: [TemplateBody]
+    when: TemplateURL
+    source: aws-cloudformation/aws-cloudformation-resource-providers-cloudformation@7245f76d aws-cloudformation-stackset RequestTranslator.java
+    evidence: handler
   - type: AWS::CloudFront::Distribution
     paths: [DistributionConfig/ViewerCertificate/SslSupportMethod]
     when: CloudFrontDefaultCertificate
@@ -210,19 +624,47 @@ excluded:
     is: [ON_DEMAND]
     source: go-to-k/cdk-real-drift@c00ed982 src/diff/classify.ts
     evidence: inferred
+  # A plain S3 destination reads as an extended one, and an update may have only one destination.
+  - type: AWS::KinesisFirehose::DeliveryStream
+    paths: [ExtendedS3DestinationConfiguration]
+    when:
+      - AmazonOpenSearchServerlessDestinationConfiguration
+      - AmazonopensearchserviceDestinationConfiguration
+      - ElasticsearchDestinationConfiguration
+      - HttpEndpointDestinationConfiguration
+      - IcebergDestinationConfiguration
+      - RedshiftDestinationConfiguration
+      - S3DestinationConfiguration
+      - SnowflakeDestinationConfiguration
+      - SplunkDestinationConfiguration
+    source: aws-cloudformation/aws-cloudformation-resource-providers-kinesisfirehose@2d4ba0e9 deliverystream ReadHandler.java, UpdateHandler.java
+    evidence: handler
   - type: AWS::Lambda::Function
     paths: [LoggingConfig/ApplicationLogLevel, LoggingConfig/SystemLogLevel]
     when: LogFormat
     is: [Text]
     source: cfn-lint rule E3696
     evidence: inferred
-  # The baseline throughput marks a gp3 volume that is too small for provisioned IOPS.
+  # The baseline throughput marks a gp3 volume that is too small for provisioned IOPS. The handler sends the IOPS of
+  # such a volume with every update; see pulumi/pulumi-aws-native#968.
   - type: AWS::RDS::DBInstance
     paths: [Iops]
     when: StorageThroughput
     is: ["125"]
-    source: https://github.com/pulumi/pulumi-aws-native/issues/968
-    evidence: inferred
+    source: aws-cloudformation/aws-cloudformation-resource-providers-rds@5a410e84 aws-rds-dbinstance Translator.java
+    evidence: handler
+  - type: AWS::RDS::DBInstance
+    paths: [ProcessorFeatures]
+    when: UseDefaultProcessorFeatures
+    is: ["true"]
+    source: aws-cloudformation/aws-cloudformation-resource-providers-rds@5a410e84 aws-rds-dbinstance Translator.java
+    evidence: handler
+  # ModifyClusterMaintenance takes a duration or an end time.
+  - type: AWS::Redshift::Cluster
+    paths: [DeferMaintenanceEndTime]
+    when: DeferMaintenanceDuration
+    source: aws-cloudformation/aws-cloudformation-resource-providers-redshift@06507148 aws-redshift-cluster Translator.java
+    evidence: handler
   - type: AWS::Route53::RecordSet
     paths: [ResourceRecords, TTL]
     when: AliasTarget
@@ -240,6 +682,11 @@ excluded:
     when: NoncurrentVersionTransition
     source: dependentExcluded in the resource schema
     evidence: inferred
+  - type: AWS::S3::Bucket
+    paths: ["LifecycleConfiguration/Rules/*/NoncurrentVersionExpiration"]
+    when: NoncurrentVersionExpirationInDays
+    source: the descriptions in the resource schema
+    evidence: inferred
   - type: AWS::SQS::Queue
     paths: [SqsManagedSseEnabled]
     when: KmsMasterKeyId
@@ -248,14 +695,9 @@ excluded:
     evidence: inferred
   - type: AWS::StepFunctions::StateMachine
     paths: [DefinitionString]
-    when: Definition
-    source: aws-cloudformation/aws-cloudformation-resource-providers-stepfunctions statemachine DefinitionProcessor.java
-    evidence: inferred
-  - type: AWS::StepFunctions::StateMachine
-    paths: [DefinitionString]
-    when: DefinitionS3Location
-    source: aws-cloudformation/aws-cloudformation-resource-providers-stepfunctions statemachine DefinitionProcessor.java
-    evidence: inferred
+    when: [Definition, DefinitionS3Location]
+    source: aws-cloudformation/aws-cloudformation-resource-providers-stepfunctions@3df87f89 statemachine DefinitionProcessor.java
+    evidence: handler
 
 # Empty values that a read returns and that the handler rejects, although the schema allows them.
 # An update removes them unless the program sets them.

@@ -4,7 +4,7 @@ use proc_macro2::TokenStream;
 use quote::quote;
 use serde::Deserialize;
 
-use super::tokens::{array, option, strings};
+use super::tokens::{array, list, option, strings};
 use crate::Evidence;
 
 #[derive(Deserialize)]
@@ -12,7 +12,12 @@ use crate::Evidence;
 pub struct Table {
     not_resent: Vec<Row>,
     resent: Vec<Row>,
+    removed: Vec<Row>,
+    request_options: Vec<String>,
+    formats: Vec<Row>,
     unchangeable: Vec<Row>,
+    conditional: Vec<Row>,
+    accepted: Vec<Row>,
     excluded: Vec<Row>,
     rejected_empty: Vec<Row>,
 }
@@ -22,7 +27,7 @@ pub struct Table {
 struct Row {
     r#type: String,
     paths: Vec<String>,
-    when: Option<String>,
+    when: Option<OneOrMore>,
     #[serde(default)]
     is: Vec<String>,
     #[serde(default)]
@@ -31,37 +36,85 @@ struct Row {
     if_ignored: bool,
     #[serde(default)]
     on_change: bool,
+    #[serde(default)]
+    assumed: bool,
+    #[serde(default)]
+    one_time: bool,
+    reset: Option<String>,
+    advice: Option<String>,
+    #[serde(default)]
+    entries: bool,
+    of: Option<String>,
+    #[serde(default)]
+    only: Vec<Only>,
     #[serde(rename = "source")]
     _source: String,
     #[serde(rename = "evidence")]
     _evidence: Evidence,
 }
 
+#[derive(Deserialize)]
+#[serde(untagged)]
+enum OneOrMore {
+    One(String),
+    More(Vec<String>),
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "lowercase")]
+enum Only {
+    First,
+    Removal,
+}
+
 pub fn emit(table: &Table) -> TokenStream {
     TokenStream::from_iter([
         rows("NOT_RESENT", &table.not_resent),
         rows("RESENT", &table.resent),
+        rows("REMOVED", &table.removed),
+        list("REQUEST_OPTIONS", &table.request_options),
+        rows("FORMATS", &table.formats),
         rows("UNCHANGEABLE", &table.unchangeable),
+        rows("CONDITIONAL", &table.conditional),
+        rows("ACCEPTED", &table.accepted),
         rows("EXCLUDED", &table.excluded),
         rows("REJECTED_EMPTY", &table.rejected_empty),
     ])
 }
 
+/// Emits a row once for each of its `when` values.
 fn rows(name: &str, rows: &[Row]) -> TokenStream {
-    let rows = rows.iter().map(|row| {
-        let Row { r#type: cfn_type, if_ignored, on_change, .. } = row;
-        let [paths, is, unless_changed] = [&row.paths, &row.is, &row.unless_changed].map(|field| strings(field));
-        let when = option(row.when.as_ref());
-        quote!(Row {
-            cfn_type: #cfn_type,
-            paths: #paths,
-            when: #when,
-            is: #is,
-            unless_changed: #unless_changed,
-            if_ignored: #if_ignored,
-            on_change: #on_change,
-        })
+    let rows = rows.iter().flat_map(|row| match &row.when {
+        None => vec![literal(row, None)],
+        Some(OneOrMore::One(when)) => vec![literal(row, Some(when))],
+        Some(OneOrMore::More(whens)) => whens.iter().map(|when| literal(row, Some(when))).collect(),
     });
-    let constant = array(name, &quote!(Row), rows);
+    let constant = array(name, &quote!(Row), rows.collect::<Vec<_>>().into_iter());
     quote!(pub(crate) #constant)
+}
+
+fn literal(row: &Row, when: Option<&String>) -> TokenStream {
+    let Row { r#type: cfn_type, if_ignored, on_change, assumed, one_time, entries, .. } = row;
+    let [paths, is, unless_changed] = [&row.paths, &row.is, &row.unless_changed].map(|field| strings(field));
+    let [when, reset, advice, of] = [when, row.reset.as_ref(), row.advice.as_ref(), row.of.as_ref()].map(option);
+    let only = row.only.iter().map(|only| match only {
+        Only::First => quote!(Only::First),
+        Only::Removal => quote!(Only::Removal),
+    });
+    quote!(Row {
+        cfn_type: #cfn_type,
+        paths: #paths,
+        when: #when,
+        is: #is,
+        unless_changed: #unless_changed,
+        if_ignored: #if_ignored,
+        on_change: #on_change,
+        assumed: #assumed,
+        one_time: #one_time,
+        reset: #reset,
+        advice: #advice,
+        entries: #entries,
+        of: #of,
+        only: &[#(#only),*],
+    })
 }

@@ -4,3 +4,4 @@ pub(crate) mod obstacles;
 pub mod patch;
 pub mod plan;
 pub mod predict;
+pub(crate) mod removals;

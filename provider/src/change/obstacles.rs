@@ -7,27 +7,52 @@ use value::{Map, Value};
 
 use super::plan::Plan;
 use crate::model::marks::{Cursor, Mark};
-use crate::model::place::{Object, Place, Shape, present};
+use crate::model::place::{Object, Place, Shape, lookup, present};
 use crate::model::requests::ChangeKind;
-use crate::model::updates::{self, UNCHANGEABLE};
+use crate::model::updates::{self, ACCEPTED, CONDITIONAL, Only, Target, UNCHANGEABLE};
 
 /// The changed inputs that the handler is known to reject, as Pulumi paths.
 pub(crate) fn unchangeable(resource: Resource, plan: &Plan) -> Vec<String> {
-    let mut found = Vec::new();
-    for path in updates::rows(&UNCHANGEABLE, resource).flat_map(|row| row.paths) {
-        let Some(target) = updates::resolve(resource, path) else { continue };
-        let path = target.path.replace('/', ".");
-        let is_changed = plan.detailed.iter().any(|(changed, kind)| match changed.strip_prefix(&path) {
-            // Removing a write-only value sends nothing.
-            Some("") => !(target.place.is_write_only() && *kind == ChangeKind::Delete),
-            Some(rest) => rest.starts_with(['.', '[']),
-            None => false,
-        });
-        if is_changed {
-            found.push(path);
+    let targets = updates::targets(&UNCHANGEABLE, resource).map(|(_, target)| target);
+    let changed = targets.filter(|target| changes_in(target, plan).any(|(path, kind)| is_sent(resource, path, kind)));
+    changed.map(|target| target.path.replace('/', ".")).collect()
+}
+
+/// Corrects the changes that may need a replacement, which the plan takes from the schema, by what the handler rejects.
+pub(super) fn correct_conditional(resource: Resource, outputs: &Map, news: &Map, plan: &mut Plan) {
+    let listed = |table| {
+        let mut paths = Vec::new();
+        for (row, target) in updates::targets(table, resource).filter(|(row, _)| row.applies_to(resource, news)) {
+            let is_selected = |only: &Only| match only {
+                Only::First => lookup(outputs, &target.path).is_none(),
+                Only::Removal => lookup(news, &target.path).is_none(),
+            };
+            if row.only.is_empty() || row.only.iter().any(is_selected) {
+                paths.extend(changes_in(&target, plan).map(|(path, _)| path.to_owned()));
+            }
         }
+        paths
+    };
+    let (rejected, accepted) = (listed(&CONDITIONAL), listed(&ACCEPTED));
+    let Plan { conditional, detailed, .. } = plan;
+    conditional.extend(rejected);
+    for path in accepted {
+        conditional.remove(&path);
     }
-    found
+    conditional.retain(|path| detailed.get(path).is_none_or(|kind| is_sent(resource, path, *kind)));
+}
+
+/// The planned changes at or below a row's path.
+fn changes_in<'p>(target: &Target, plan: &'p Plan) -> impl Iterator<Item = (&'p str, ChangeKind)> + use<'p> {
+    let outer = target.path.replace('/', ".");
+    plan.detailed.iter().map(|(path, kind)| (path.as_str(), *kind)).filter(move |(path, _)| {
+        path.strip_prefix(&outer).is_some_and(|rest| rest.is_empty() || rest.starts_with(['.', '[']))
+    })
+}
+
+/// False for the removal of a write-only input, which never reaches the handler.
+fn is_sent(resource: Resource, path: &str, kind: ChangeKind) -> bool {
+    kind != ChangeKind::Delete || !Cursor::root(resource).enter(path).covered(Mark::WriteOnly)
 }
 
 /// The nested inputs that are required, write-only and create-only, in objects that every update contains. Cloud

@@ -61,7 +61,7 @@ impl Lifecycle<'_> {
             name,
             &request.ignore_changes,
         );
-        let mut warnings = advice::unseen_inputs::warnings(resource, sides.state.inputs(), &sides.news);
+        let mut warnings = advice::unseen_inputs::of_update(resource, &sides, &request.ignore_changes);
         warnings.extend(advice::shared_lists::omitted(&sides.omitted));
         warnings.extend(advice::shared_lists::unverified(resource_type, &sides.state, &sides.news));
         for warning in warnings {

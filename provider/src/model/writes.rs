@@ -36,6 +36,11 @@ pub(crate) fn delete_only(cfn_type: &str, inputs: &Map) -> Vec<UnseenInput> {
     set_in(&DELETE_ONLY, cfn_type, inputs)
 }
 
+/// Whether only the delete handler uses this top-level input.
+pub(crate) fn is_delete_only(cfn_type: &str, property: &str) -> bool {
+    DELETE_ONLY.iter().any(|row| row.cfn_type == cfn_type && row.property.eq_ignore_ascii_case(property))
+}
+
 /// The inputs that keep every read from finding the resource.
 pub(crate) fn unreadable(cfn_type: &str, inputs: &Map) -> Vec<UnseenInput> {
     set_in(&UNREADABLE, cfn_type, inputs)

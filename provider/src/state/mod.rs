@@ -3,6 +3,7 @@
 pub(crate) mod adoption;
 pub mod element_matching;
 mod expected;
+mod formats;
 pub mod import;
 pub mod interrupted_update;
 pub(crate) mod last_write;

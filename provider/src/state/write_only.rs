@@ -63,7 +63,7 @@ fn carry_value(input: &Value, live: &mut Value, place: Place) {
 }
 
 /// Whether a value is made of write-only values only.
-pub(super) fn is_all_write_only(value: &Value, place: Place) -> bool {
+pub(crate) fn is_all_write_only(value: &Value, place: Place) -> bool {
     if place.is_write_only() {
         return true;
     }

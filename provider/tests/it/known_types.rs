@@ -8,6 +8,7 @@ use provider::state::refresh::refresh;
 use serde_json::{Value as Json, json};
 use value::Map;
 
+mod formats;
 mod identifiers;
 mod imports;
 mod last_write;
@@ -16,6 +17,7 @@ mod names;
 mod nulls;
 mod plans;
 mod regressions;
+mod rejections;
 mod sequences;
 mod served;
 mod service_names;
@@ -23,6 +25,7 @@ mod stack;
 mod substitutions;
 mod switching;
 mod transforms;
+mod write_only;
 use crate::support::lifecycle::{diff, patch};
 use crate::support::values;
 

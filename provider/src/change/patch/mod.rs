@@ -43,6 +43,8 @@ use crate::model::place::Object;
 use crate::model::resource_type::ResourceType;
 use crate::state::stored::StoredState;
 
+pub(crate) use omit::is_ignored;
+
 #[doc(hidden)]
 pub use released::patch;
 

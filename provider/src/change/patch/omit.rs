@@ -60,8 +60,9 @@ fn verdict(
     if is_ignored(&target.path, options.ignore_changes) {
         return if is_missing { Verdict::SendEmpty } else { Verdict::Omit };
     }
-    // A failed write may have changed the value, unless the handler rejects every change of it.
+    // A failed write may have changed the value, unless the handler rejects every change of it. No action is repeated.
     let is_in_doubt = options.resend == Resend::Always
+        && !row.one_time
         && !updates::rows(&UNCHANGEABLE, resource).any(|row| row.paths.contains(&path));
     let mut related = row.unless_changed.iter().filter_map(|path| updates::resolve(resource, path));
     match row.if_ignored || is_missing || is_in_doubt || related.any(|related| changes(&related, update)) {
@@ -70,7 +71,7 @@ fn verdict(
     }
 }
 
-fn changes(target: &Target, update: Update<'_>) -> bool {
+pub(super) fn changes(target: &Target, update: Update<'_>) -> bool {
     match (lookup(update.old.unwrap_or(&Map::new()), &target.path), lookup(update.new, &target.path)) {
         (Some(old), Some(new)) => !Comparison::desired(Secrecy::Ignored).matches(old, new, target.place),
         (old, new) => old.is_some() != new.is_some(),
@@ -78,7 +79,7 @@ fn changes(target: &Target, update: Update<'_>) -> bool {
 }
 
 /// Whether `ignoreChanges` names the path, an ancestor or a descendant.
-pub(super) fn is_ignored(path: &str, ignore_changes: &[String]) -> bool {
+pub(crate) fn is_ignored(path: &str, ignore_changes: &[String]) -> bool {
     let parsed = ignore_changes.iter().filter_map(|ignored| PropertyPath::parse(ignored).ok());
     parsed.filter(|ignored| !ignored.is_empty()).any(|ignored| {
         let mut pairs = ignored.segments().iter().zip(path.split('/'));

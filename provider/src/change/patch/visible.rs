@@ -1,27 +1,75 @@
 //! Restates the changes that a handler could not see as changes that it can.
 //!
-//! The handler compares the patched model with a read, not with the previous program. A template whose substitutions
-//! change must therefore be sent again.
+//! The handler compares the patched model with a read, not with the previous program.
+//!
+//! | change | example | the patch also has |
+//! |---|---|---|
+//! | of substitutions | `definitionSubstitutions` | the template |
+//! | of a value that reads in another format | the `content` of a YAML document | the format |
+//! | removal of a write-only value | `rotationPeriodInDays` | the value that resets it, if one is known |
+//! | removal of a part of one | `code.s3ObjectVersion` | the other parts |
+
+use std::borrow::Cow;
 
 use metadata::view::Resource;
-use value::Map;
+use value::{Map, Segment, Value};
 
 use super::Update;
-use super::omit::is_ignored;
+use super::omit::{changes, is_ignored};
+use crate::change::removals::{self, Remedy};
 use crate::model::substitutions;
+use crate::model::updates::{self, FORMATS};
 
-/// The inputs to build a patch from, where they differ from the stored ones and the program's.
-pub(super) struct Inputs {
-    old: Option<Map>,
+/// The inputs to build a patch from. A value is sent again by omitting it from the old ones.
+pub(super) struct Inputs<'a> {
+    old: Option<Cow<'a, Map>>,
+    new: Cow<'a, Map>,
 }
 
-impl Inputs {
-    pub(super) fn of(resource: Resource, update: Update<'_>, ignore_changes: &[String]) -> Self {
+impl<'a> Inputs<'a> {
+    pub(super) fn of(resource: Resource, update: Update<'a>, ignore_changes: &[String]) -> Self {
+        let mut new = Cow::Borrowed(update.new);
+        let Some(stored) = update.old else { return Self { old: None, new } };
         let is_sent = |name: &str| !is_ignored(name, ignore_changes);
-        Self { old: update.old.and_then(|old| substitutions::invalidated(resource, old, update.new, is_sent)) }
+        let mut old =
+            substitutions::invalidated(resource, stored, update.new, is_sent).map_or(Cow::Borrowed(stored), Cow::Owned);
+        for (row, format) in updates::targets(&FORMATS, resource) {
+            let Some(content) = row.of.and_then(|of| updates::resolve(resource, of)) else { continue };
+            let mut related = row.unless_changed.iter().filter_map(|path| updates::resolve(resource, path));
+            if changes(&content, update) {
+                old.to_mut().remove(&format.path);
+            } else if is_sent(&content.path) && (changes(&format, update) || related.any(|it| changes(&it, update))) {
+                old.to_mut().retain(|name, _| *name != format.path && *name != content.path);
+            }
+        }
+        for removal in removals::find(resource, stored, update.new) {
+            let Some((Segment::Key(name), parents)) = removal.path.segments().split_last() else { continue };
+            if !removal.siblings.is_empty()
+                && let Some(parent) = object_at(old.to_mut(), parents)
+            {
+                parent.retain(|name, _| !removal.siblings.contains(&name.as_str()));
+            }
+            if let Remedy::Reset(reset) = removal.remedy
+                && let Some(parent) = object_at(new.to_mut(), parents)
+            {
+                parent.insert(name.clone(), reset);
+            }
+        }
+        Self { old: Some(old), new }
     }
 
-    pub(super) fn update<'a>(&'a self, update: Update<'a>) -> Update<'a> {
-        Update { old: self.old.as_ref().or(update.old), ..update }
+    pub(super) fn update(&'a self, update: Update<'a>) -> Update<'a> {
+        Update { old: self.old.as_deref(), new: &self.new, ..update }
     }
+}
+
+fn object_at<'m>(members: &'m mut Map, path: &[Segment]) -> Option<&'m mut Map> {
+    path.iter().try_fold(members, |members, segment| {
+        let Segment::Key(key) = segment else { return None };
+        let mut value = members.get_mut(key)?;
+        while let Value::Secret(inner) = value {
+            value = inner;
+        }
+        value.as_object_mut()
+    })
 }

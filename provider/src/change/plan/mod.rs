@@ -64,6 +64,7 @@ impl Plan {
         }
         let mut plan = walk::plan(resource_type, recorded, news, is_edit);
         replacement::replace_if_renamed(resource_type.resource, recorded.outputs, news, &mut plan);
+        super::obstacles::correct_conditional(resource_type.resource, recorded.outputs, news, &mut plan);
         plan
     }
 

@@ -2,10 +2,15 @@
 //!
 //! CloudFormation gives every handler the template's properties. Cloud Control gives the read and delete handlers only the
 //! identifier, so `emptyOnDelete` empties no repository, and a schedule is looked up in the default group.
+//! The update handler gets a read as the previous model, so it cannot see that a write-only input was removed.
 
 use metadata::view::Resource;
 use value::Map;
 
+use crate::change::patch::is_ignored;
+use crate::change::removals::{self, Remedy, Removal};
+use crate::lifecycle::sides::Sides;
+use crate::model::substitutions;
 use crate::model::writes::{self, UnseenInput};
 
 /// The warnings for inputs that a create or an update introduces.
@@ -16,6 +21,42 @@ pub(in crate::lifecycle) fn warnings(resource: Resource, olds: Option<&Map>, new
         warnings.retain(|warning| !old_warnings.contains(warning));
     }
     warnings
+}
+
+/// The warnings of an update, including those for changes that it records but cannot apply.
+pub(in crate::lifecycle) fn of_update(resource: Resource, sides: &Sides<'_>, ignore_changes: &[String]) -> Vec<String> {
+    let (olds, news) = (sides.state.inputs(), &*sides.news);
+    let mut warnings = warnings(resource, olds, news);
+    let Some(olds) = olds else { return warnings };
+    warnings.extend(removals::find(resource, olds, news).iter().filter_map(of_removal));
+    for (template, substitutions) in substitutions::stale_templates(resource, olds, news) {
+        if is_ignored(template, ignore_changes) {
+            warnings.push(format!(
+                "the change of {substitutions} has no effect while `ignoreChanges` lists {template}, because AWS \
+                 stores it with the placeholders filled in"
+            ));
+        }
+    }
+    if !sides.assumed.write_only.is_empty() {
+        warnings.push(format!(
+            "the imported resource is assumed to have the program's {}, which is recorded but not sent; if it does \
+             not, make the change in the service",
+            sides.assumed.write_only.join(", ")
+        ));
+    }
+    warnings
+}
+
+fn of_removal(removal: &Removal) -> Option<String> {
+    let Remedy::Warn { advice, is_partial } = removal.remedy else { return None };
+    Some(format!(
+        "removing {}{} {} no effect in AWS, because Cloud Control does not show the handler the previous value of a \
+         write-only input; {}",
+        if is_partial { "entries of " } else { "" },
+        removal.path,
+        if is_partial || advice.is_some() { "has" } else { "may have" },
+        advice.unwrap_or("set the value that you want explicitly, or make the change in the service")
+    ))
 }
 
 /// The messages for inputs that should affect a delete but cannot.

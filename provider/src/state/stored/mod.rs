@@ -4,6 +4,7 @@
 //! in the outputs that the engine stores. [`transitions`] holds the effects of operations on that state, and
 //! `docs/dev/stored-state.md` has the format and a worked example.
 
+mod assumed;
 pub mod checkpoint;
 pub(crate) mod logged;
 mod suppressed_edits;
@@ -26,6 +27,7 @@ use crate::state_keys::{
     CREATED, DEFAULT_TAGS, EXPECTED, FOREIGN, IMPORTED, INPUTS, LAST_WRITE, PENDING, SHARED, UNCLAIMED, UNSENT,
 };
 
+pub(crate) use assumed::Assumed;
 pub(crate) use transitions::Write;
 
 /// The fields of [`PENDING`].

@@ -22,7 +22,7 @@ use crate::state::origins::{Cause, Origins};
 use crate::state::outline::Outline;
 use crate::state::refresh::{Refreshed, refresh};
 use crate::state::shared_lists::Ownership;
-use crate::state::{complete_read, expected, import, secrets};
+use crate::state::{complete_read, expected, formats, import, secrets};
 
 /// An update from the inputs that were applied before it to the program's.
 #[derive(Clone, Copy)]
@@ -289,6 +289,7 @@ impl StoredState {
             let listed = self.listed(&inputs, live);
             sent.claim(&mut inputs, &listed, &self.outputs, self.resource_type);
         }
+        let live = &*formats::as_written(self.resource_type.resource, &inputs, live);
         let (translated, returned) = (last_write.translate(self.resource_type, live), self.returned(live));
         let [now, earlier] = [&*translated, &returned].map(|read| self.listed(&inputs, read));
         let mut refreshed = refresh(self.resource_type, &inputs, &now, &earlier);

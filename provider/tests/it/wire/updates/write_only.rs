@@ -9,10 +9,10 @@ async fn g01_the_snapshot_of_a_database_is_not_resent() {
     let old = json!({"dbSnapshotIdentifier": "nightly", "dbInstanceClass": "db.t4g.micro", "masterUserPassword": "pw"});
     let live = json!({"DBInstanceClass": "db.t4g.micro"});
     let mut edit = Edit::new("rds:DbInstance", &old, json!({"dbInstanceClass": "db.t4g.small"}), &live);
-    for stored in [json!({}), json!({"__unsent": true})] {
-        edit.stored = stored;
-        assert_eq!(edit.model().await, json!({"DBInstanceClass": "db.t4g.small", "MasterUserPassword": "pw"}));
-    }
+    assert_eq!(edit.model().await, json!({"DBInstanceClass": "db.t4g.small"}));
+    // A failed update may have changed the password.
+    edit.stored = json!({"__unsent": true});
+    assert_eq!(edit.model().await, json!({"DBInstanceClass": "db.t4g.small", "MasterUserPassword": "pw"}));
     let changed = Edit::new("rds:DbInstance", &old, json!({"dbSnapshotIdentifier": "weekly"}), &live);
     assert_eq!(changed.model().await["DBSnapshotIdentifier"], "weekly");
 }
