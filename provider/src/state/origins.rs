@@ -68,7 +68,8 @@ impl Origins {
 
     /// Moves the origins of the read `earlier` to the read `live`.
     pub(crate) fn follow(&self, object: Object, (earlier, live): (&Map, &Map), inputs: &Map, cause: Cause) -> Self {
-        Self::of_parts(live.iter().filter(|(_, value)| !value.is_null()).map(|(name, live)| {
+        let is_output = |name| object.properties.get(name).is_some_and(|property| !property.input());
+        Self::of_parts(live.iter().filter(|(name, value)| !value.is_null() && !is_output(name)).map(|(name, live)| {
             let versions = Versions { earlier: present(earlier.get(name)), live, input: present(inputs.get(name)) };
             (name.clone(), self.part(name).follow_value(object.member(name).1, versions, cause))
         }))

@@ -100,7 +100,7 @@ impl Merge<'_> {
             self.value(place, &below, json);
         }
         let is_beside_change = has_direct_change && !site.pointer.is_empty();
-        for property in object.properties.iter().filter(|property| !property.required()) {
+        for property in object.properties.iter().filter(|property| property.input() && !property.required()) {
             let (name, cfn_name, place) = (property.name(), property.cfn_name(), object.place(property));
             let (Some(live), Some(json)) = (present(site.live.get(name)), patched.get(cfn_name)) else { continue };
             let is_filled = *site.origins.part(name) == Origins::Filled;

@@ -6,6 +6,7 @@ use value::{Map, Value};
 
 use super::document::Patch;
 use super::whole;
+use crate::change::plan::evidence::goes_with_its_object;
 use crate::compare::input_context::{At, InputPath};
 use crate::compare::{Comparison, Hidden, Secrecy, arn, is_default};
 use crate::model::convert::{ConvertError, Select, value_to_cfn};
@@ -263,12 +264,7 @@ fn remove(
 /// the optional ones that it did not write.
 fn removable_members(own: &Map, object: Object, actual: LiveObject<'_>) -> Map {
     let mut removable = actual.live.clone();
-    removable.retain(|name, live| match object.member(name) {
-        (Some(property), place) => {
-            !property.required() && (live.as_object().is_some() || !place.holds_fixed_value(live))
-        }
-        (None, _) => false,
-    });
+    removable.retain(|name, live| goes_with_its_object(object, name, live));
     removable.extend(own.clone());
     removable
 }

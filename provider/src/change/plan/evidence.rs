@@ -7,7 +7,7 @@ use value::Value;
 
 use crate::compare::is_default;
 use crate::model::marks::Mark;
-use crate::model::place::{Place, Shape, present};
+use crate::model::place::{Object, Place, Shape, present};
 
 /// The last known live value at a path.
 #[derive(Debug, Clone, Copy)]
@@ -67,22 +67,32 @@ pub(super) fn is_empty_list(value: &Value) -> bool {
     value.unsecret().as_array().is_some_and(<[_]>::is_empty)
 }
 
-/// Whether removing the input `old` would leave the live object unchanged.
+/// Whether removing the input `old` would leave the live object unchanged. Only create-only and read-only values keep an
+/// object from going whole, and only tags are removed one by one.
 pub(super) fn removal_has_no_effect(old: &Value, live: &Value, place: Place) -> bool {
     let old = old.unsecret();
     let (Value::Object(own), Value::Object(actual)) = (old, live.unsecret()) else { return false };
-    !actual.is_empty()
-        && match place.shape(old) {
-            Shape::Declared(object) => own.iter().filter(|(_, member)| !member.is_null()).all(|(name, member)| {
+    match place.shape(old) {
+        Shape::Declared(object) if place.holds_fixed_value(live) => {
+            actual.iter().filter(|(_, actual)| !actual.is_null()).all(|(name, actual)| {
                 let (property, place) = object.member(name);
-                let stays = |actual| removal_has_no_effect(member, actual, place);
-                let is_set_by_service = place.marks.covered(Mark::ReadOnly);
-                !property.is_some_and(Property::required)
-                    && (is_set_by_service
-                        || is_default(member, place, property)
-                        || present(actual.get(name)).is_none_or(stays))
-            }),
-            Shape::Entries(_) => own.keys().all(|key| !actual.contains_key(key)),
-            Shape::Items(_) | Shape::Leaf => false,
+                let own = present(own.get(name));
+                (own.is_none() && !goes_with_its_object(object, name, actual))
+                    || place.marks.covered(Mark::ReadOnly)
+                    || is_default(own.unwrap_or(actual), place, property)
+                    || removal_has_no_effect(own.unwrap_or(actual), actual, place)
+            })
         }
+        Shape::Entries(_) if place.tags.is_some() => {
+            !actual.is_empty() && own.keys().all(|key| !actual.contains_key(key))
+        }
+        Shape::Declared(_) | Shape::Entries(_) | Shape::Items(_) | Shape::Leaf => false,
+    }
+}
+
+/// Whether a live property that the program did not write is removed, at least in part, from an object that has to stay.
+pub(crate) fn goes_with_its_object(object: Object, name: &str, live: &Value) -> bool {
+    let (property, place) = object.member(name);
+    let is_divisible = live.unsecret().as_object().is_some() && !place.marks.covered(Mark::CreateOnly);
+    property.is_some_and(|property| !property.required()) && (is_divisible || !place.holds_fixed_value(live))
 }

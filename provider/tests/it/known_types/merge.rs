@@ -34,6 +34,7 @@ impl Deployment {
         if history == History::Imported {
             deployment.refresh().await;
             deployment.update(program).await.unwrap();
+            deployment.cloud.with(|script| script.model = Some(live.clone()));
         } else {
             deployment.cloud.with(|script| script.made = Some(live.clone()));
             let (urn, properties) = (urn("thing"), props(program.clone()));

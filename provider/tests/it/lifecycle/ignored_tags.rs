@@ -123,7 +123,9 @@ fn ignored_tags_survive_list_replacement() {
     );
     // A change to ignored tags alone sends nothing.
     patches(lists(), Some(json!([tag("a", "1"), tag("owner", "x")])), Some(json!([tag("a", "1")])), live(), json!([]));
-    patches(lists(), Some(json!([tag("owner", "x")])), None, live(), json!([]));
+    let (old, new) = (props(json!({ "tags": [tag("owner", "x")] })), props(json!({ "name": "n" })));
+    let sent = patch(lists(), &old, &new, &json!({ "Tags": live() }));
+    assert_eq!(sent, [json!({ "op": "add", "path": "/Name", "value": "n" })]);
     patches(lists(), None, Some(json!([tag("owner", "x")])), None, json!([]));
     // An update does not add an ignored tag to an untagged resource.
     patches(

@@ -124,10 +124,7 @@ fn operations_are_decided_on_the_live_model() {
         outer("1"),
         json!({}),
         json!({ "Outer": { "Leaf": { "X": "1", "Y": "made" }, "Z": "z" } }),
-        json!([
-            { "op": "remove", "path": "/Outer/Leaf/X" },
-            { "op": "remove", "path": "/Outer/Z" },
-        ]),
+        json!([{ "op": "remove", "path": "/Outer" }]),
     );
     check(
         shapes,

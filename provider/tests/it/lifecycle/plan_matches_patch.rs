@@ -114,15 +114,16 @@ fn removed_entry_takes_service_added_fields_with_it() {
 
 #[test]
 fn unmanaged_values_are_not_planned() {
-    // Fields that the service added to an empty object are preserved.
-    check(json!({ "rule": {} }), json!({}), json!({ "Rule": { "Name": "x", "Enabled": false } }), &[], &[]);
+    // Fields that the service added go with their object, even if the program's was empty.
+    let filled = json!({ "Rule": { "Name": "x", "Enabled": false } });
+    check(json!({ "rule": {} }), json!({}), filled, &[("rule", Delete)], &[("remove", "/Rule")]);
     check(json!({ "rule": {} }), json!({}), json!({ "Rule": {} }), &[("rule", Delete)], &[("remove", "/Rule")]);
     check(
         json!({ "rule": { "name": "x" } }),
         json!({}),
         json!({ "Rule": { "Name": "x", "Enabled": false } }),
         &[("rule", Delete)],
-        &[("remove", "/Rule/Name")],
+        &[("remove", "/Rule")],
     );
     // An empty list of tags is never sent.
     let tags = || json!([{ "key": "a", "value": "1" }]);

@@ -57,22 +57,26 @@ fn derived_schema(resource: Resource) -> Json {
         let members = properties.iter().map(|property| {
             let schema = match property.ty() {
                 Type::String => json!({ "minLength": 1 }),
-                ty => of_container(ty, depth),
+                ty => of_type(ty, depth),
             };
             (property.cfn_name().to_owned(), schema)
         });
         let required = properties.iter().filter(|property| property.required()).map(|property| property.cfn_name());
         json!({ "properties": members.collect::<JsonMap<_, _>>(), "required": required.collect::<Vec<_>>() })
     }
-    fn of_container(ty: Type, depth: usize) -> Json {
+    fn of_type(ty: Type, depth: usize) -> Json {
         match ty {
-            Type::Array(element) => json!({ "items": of_container(element.get(), depth) }),
+            Type::Enum(values) => json!({ "enum": values.iter().collect::<Vec<_>>() }),
+            Type::Array(element) => json!({ "items": of_type(element.get(), depth) }),
             // Some test types are recursive.
             Type::Object(object) if depth > 0 => of_object(object.properties(), depth - 1),
             _ => json!({}),
         }
     }
-    of_object(resource.properties(), 4)
+    let mut schema = of_object(resource.properties(), 4);
+    // Untyped tags get the default tags unless the schema rules that out. Real types test the other case.
+    schema["tagging"] = json!({ "taggable": false });
+    schema
 }
 
 fn of(resource_type: impl Into<ResourceType>) -> Lifecycle<'static> {
