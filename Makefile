@@ -16,6 +16,8 @@ TEST = GOGC=400 OUTER_RUSTC_WRAPPER="$(RUSTC_WRAPPER)" RUSTC_WRAPPER="$(CURDIR)/
 GRPC_PYTHON := $(TARGET)/replay/installed.txt
 # A Python environment with AWS's SAM translator, which the converter's tests run.
 SAM_PYTHON := $(TARGET)/sam/installed.txt
+# The service models of botocore.
+BOTOCORE := $(TARGET)/service-names/installed.txt
 API_TOOL := --locked --manifest-path tools/public-api/Cargo.toml --target-dir $(TARGET)/public-api
 PLUGIN := pulumi-resource-aws-native
 TOOLS := cloudcontrol-emulator pulumi-converter-cloudformation pulumi-gen-aws-native ubx-pulumi
@@ -132,6 +134,13 @@ generate release-generate:
 accept: ## Make the current API the baseline for the change report and the name lock
 	@$(BUILD) --bin pulumi-gen-aws-native
 	@$(TARGET)/debug/pulumi-gen-aws-native accept
+
+.PHONY: service-names check-service-names
+service-names: ## Derive the limits on generated names from botocore's service models
+check-service-names: ## Fail if those limits are out of date [FACTS=DIR adds names that AWS accepted]
+service-names check-service-names: $(BOTOCORE)
+	@python3 -B scripts/service_names/derive.py $(dir $<)botocore/data $(if $(filter check-%,$@),--check) \
+		$(if $(FACTS),--recordings "$(FACTS)/reference/live-models.jsonl.gz")
 
 .PHONY: accept-api
 accept-api: generate ## Add new public Rust items to the listing in api/ [RELEASE=1]
@@ -363,4 +372,9 @@ bench-emulator: generate ## Measure the emulator's throughput, latency and memor
 $(GRPC_PYTHON) $(SAM_PYTHON): $(TARGET)/%/installed.txt: scripts/%.txt
 	@python3 -m venv $(@D)
 	@$(@D)/bin/pip install --quiet --disable-pip-version-check --require-hashes --only-binary=:all: -r $<
+	@cp $< $@
+
+$(BOTOCORE): scripts/service-names.txt
+	@rm -rf $(@D)
+	@python3 -m pip install --quiet --disable-pip-version-check --require-hashes --only-binary=:all: --no-deps --no-compile --target $(@D) -r $<
 	@cp $< $@
