@@ -38,6 +38,7 @@ jobs:
           # The report starts with the breaking changes, and a pull request's body has a size limit.
           head -c 60000 generated/report/changes.md > "$RUNNER_TEMP/changes.md"
           make accept
+          make service-names
           echo changed=true >> "$GITHUB_OUTPUT"
       - name: Allow the user namespace of `make check-static`
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
