@@ -2,8 +2,9 @@
 #
 # Facts about how handlers treat writes; see docs/dev/stored-state.md.
 #
-# The entries are model-written. `evidence` is `seen` if the source reports the behavior on AWS, and `inferred` if it follows
-# from source code or documentation. Entries without a source are inferred from the services' API behavior.
+# The entries are model-written. `evidence` is `seen` if the source reports the behavior on AWS, `handler` if it was read
+# in the handler's source (`repository@commit module file`), and `inferred` if it follows from other code or documentation.
+# Entries without a source are inferred from the services' API behavior.
 # provider/build.rs compiles this file, and the provider's tests check every type and property against the metadata.
 
 # Types whose create calls an API that also updates. The provider does not send the create if the name is taken.
@@ -49,8 +50,8 @@ delete-only:
     property: recursiveDeleteOption
     assumed: "false"
     advice: delete the workgroup's queries first
-    source: the type's resource schema
-    evidence: inferred
+    source: aws-cloudformation/aws-cloudformation-resource-providers-athena@cfe14963 workgroup DeleteHandler.java
+    evidence: handler
   - type: AWS::Bedrock::Agent
     property: skipResourceInUseCheckOnDelete
     assumed: "false"
@@ -73,7 +74,7 @@ delete-only:
     property: emptyOnDelete
     assumed: "false"
     advice: delete the images first, for example with `aws ecr batch-delete-image`
-    source: "pulumi/pulumi-aws-native#1270, hashicorp/terraform-provider-awscc#1466"
+    source: "pulumi/pulumi-aws-native#1270, hashicorp/terraform-provider-awscc#1466; aws-cloudformation/aws-cloudformation-resource-providers-ecr@6f18348c aws-ecr-repository Translator.java"
     evidence: seen
   - type: AWS::EKS::Addon
     property: preserveOnDelete
@@ -90,8 +91,8 @@ delete-only:
     property: deleteAllPolicyResources
     assumed: "false"
     advice: delete what the policy created yourself
-    source: the type's resource schema
-    evidence: inferred
+    source: aws-cloudformation/aws-cloudformation-resource-providers-fms@9cba2044 aws-fms-policy DeleteHandler.java
+    evidence: handler
   - type: AWS::GameLift::GameServerGroup
     property: deleteOption
     assumed: "SAFE_DELETE"
@@ -107,14 +108,14 @@ delete-only:
     property: pendingWindowInDays
     assumed: "30"
     advice: the waiting period is 30 days
-    source: the type's resource schema
-    evidence: inferred
+    source: aws-cloudformation/aws-cloudformation-resource-providers-kms@f2d71685 common KeyTranslator.java
+    evidence: handler
   - type: AWS::KMS::ReplicaKey
     property: pendingWindowInDays
     assumed: "30"
     advice: the waiting period is 30 days
-    source: the type's resource schema
-    evidence: inferred
+    source: aws-cloudformation/aws-cloudformation-resource-providers-kms@f2d71685 common KeyTranslator.java
+    evidence: handler
   - type: AWS::Location::APIKey
     property: forceDelete
     assumed: "false"
@@ -124,8 +125,8 @@ delete-only:
   - type: AWS::MemoryDB::Cluster
     property: finalSnapshotName
     advice: take a snapshot yourself first
-    source: the type's resource schema
-    evidence: inferred
+    source: aws-cloudformation/aws-cloudformation-resource-providers-memorydb@7fd50380 aws-memorydb-cluster Translator.java
+    evidence: handler
   - type: AWS::NetworkFirewall::Firewall
     property: deleteAssociatedNatGateways
     assumed: "true"
@@ -142,31 +143,31 @@ delete-only:
     property: deleteAutomatedBackups
     assumed: "true"
     advice: the automated backups are deleted too, so take a snapshot first
-    source: the type's resource schema
-    evidence: inferred
+    source: aws-cloudformation/aws-cloudformation-resource-providers-rds@5a410e84 aws-rds-dbcluster Translator.java
+    evidence: handler
   - type: AWS::RDS::DBInstance
     property: deleteAutomatedBackups
     assumed: "true"
     advice: the automated backups are deleted too, so take a snapshot first
-    source: the type's resource schema
-    evidence: inferred
+    source: aws-cloudformation/aws-cloudformation-resource-providers-rds@5a410e84 aws-rds-dbinstance Translator.java
+    evidence: handler
   - type: AWS::Redshift::EndpointAuthorization
     property: force
     assumed: "false"
     advice: delete the managed endpoints first
-    source: the type's resource schema
-    evidence: inferred
+    source: aws-cloudformation/aws-cloudformation-resource-providers-redshift@06507148 aws-redshift-endpointauthorization Translator.java
+    evidence: handler
   - type: AWS::RedshiftServerless::Namespace
     property: finalSnapshotName
     advice: take a snapshot yourself first
-    source: the type's resource schema
-    evidence: inferred
+    source: aws-cloudformation/aws-cloudformation-resource-providers-redshift-serverless@3835983a aws-redshiftserverless-namespace Translator.java
+    evidence: handler
   - type: AWS::Synthetics::Canary
     property: deleteLambdaResourcesOnCanaryDeletion
     assumed: "false"
     advice: use `provisionedResourceCleanup` instead
-    source: the type's resource schema
-    evidence: inferred
+    source: aws-cloudformation/aws-cloudformation-resource-providers-synthetics@6e61289f aws-synthetics-canary DeleteHandler.java
+    evidence: handler
 
 # Inputs that are needed to find the resource but are not part of its identifier. With another value than `assumed`,
 # the create succeeds, and every read and delete answers NotFound.
