@@ -37,6 +37,13 @@ AWS::Bedrock::Guardrail:
     source: go-to-k/cdk-real-drift, test corpus
     evidence: seen
 
+AWS::CloudFormation::StackSet:
+  - paths: [/StackInstancesGroup]
+    then: keep
+    always: true
+    source: aws-cloudformation/aws-cloudformation-resource-providers-cloudformation, stackset/util/InstancesAnalyzer.java
+    evidence: inferred
+
 AWS::CloudFront::Distribution:
   - paths: [/DistributionConfig/ViewerCertificate/SslSupportMethod]
     when: [{ path: /DistributionConfig/ViewerCertificate/CloudFrontDefaultCertificate, is: true }]
@@ -64,6 +71,27 @@ AWS::Cognito::UserPoolClient:
     then: keep
     source: *removal-has-no-effect
     evidence: seen
+
+AWS::Connect::User:
+  - paths: [/Password]
+    then: keep
+    always: true
+    source: aws-cloudformation/aws-cloudformation-resource-providers-connect, user/UpdateHandler.java
+    evidence: inferred
+
+AWS::DocDB::DBCluster:
+  - paths: [/MasterUserPassword]
+    then: keep
+    always: true
+    source: DocumentDB API reference, ModifyDBCluster
+    evidence: inferred
+
+AWS::DocDBElastic::Cluster:
+  - paths: [/AdminUserPassword]
+    then: keep
+    always: true
+    source: aws-cloudformation/aws-cloudformation-resource-providers-docdbelastic, cluster/RequestTranslator.java
+    evidence: inferred
 
 AWS::EC2::CapacityReservation:
   - paths: [/EndDate]
@@ -249,6 +277,7 @@ AWS::KinesisVideo::Stream:
 AWS::KMS::Key:
   - paths: [/RotationPeriodInDays]
     then: keep
+    always: true
     source: aws-cloudformation/aws-cloudformation-resource-providers-kms, key/BaseHandlerStd.java
     evidence: inferred
 
@@ -283,6 +312,27 @@ AWS::Lambda::Function:
     source: go-to-k/cdk-real-drift#1596
     evidence: seen
 
+AWS::Lightsail::Database:
+  - paths: [/MasterUserPassword, /RotateMasterUserPassword]
+    then: keep
+    always: true
+    source: aws-cloudformation/aws-cloudformation-resource-providers-lightsail, database/Translator.java
+    evidence: inferred
+
+AWS::MemoryDB::User:
+  - paths: [/AccessString, /AuthenticationMode]
+    then: keep
+    always: true
+    source: aws-cloudformation/aws-cloudformation-resource-providers-memorydb, user/UpdateHandler.java
+    evidence: inferred
+
+AWS::Organizations::Account:
+  - paths: [/RoleName]
+    then: keep
+    always: true
+    source: aws-cloudformation/aws-cloudformation-resource-providers-organizations, account/UpdateHandler.java
+    evidence: inferred
+
 AWS::RDS::DBCluster:
   - paths: [/MasterUserPassword]
     then: keep
@@ -295,6 +345,11 @@ AWS::RDS::DBCluster:
     evidence: inferred
 
 AWS::RDS::DBInstance:
+  - paths: [/UseDefaultProcessorFeatures]
+    then: keep
+    always: true
+    source: aws-cloudformation/aws-cloudformation-resource-providers-rds, dbinstance/Translator.java
+    evidence: inferred
   # The handler compares these with its previous model, which lacks them because they are write-only.
   - paths: &restore-sources
       - /DBSnapshotIdentifier
@@ -348,6 +403,27 @@ AWS::RDS::DBInstance:
     then: { reject: { message: "You can't specify IOPS or storage throughput for engine postgres and a storage size less than 400." } }
     source: pulumi/pulumi-aws-native#968
     evidence: seen
+
+AWS::Redshift::Cluster:
+  - paths: [/MasterUserPassword, /ManageMasterPassword]
+    then: keep
+    always: true
+    source: aws-cloudformation/aws-cloudformation-resource-providers-redshift, cluster/Translator.java
+    evidence: inferred
+
+AWS::RedshiftServerless::Namespace:
+  - paths: [/AdminUserPassword, /ManageAdminPassword]
+    then: keep
+    always: true
+    source: aws-cloudformation/aws-cloudformation-resource-providers-redshift-serverless, namespace/UpdateHandler.java
+    evidence: inferred
+
+AWS::RedshiftServerless::Workgroup:
+  - paths: [/RecoveryPointId, /SnapshotArn, /SnapshotName]
+    then: keep
+    always: true
+    source: aws-cloudformation/aws-cloudformation-resource-providers-redshift-serverless, workgroup/UpdateHandler.java
+    evidence: inferred
 
 AWS::S3::Bucket:
   - paths: [/MetricsConfigurations/*/TagFilters, /IntelligentTieringConfigurations/*/TagFilters]
