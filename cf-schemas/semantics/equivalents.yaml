@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../docs/schemas/equivalents.json
 #
-# Resources of this package that do the work of a type in unsupported-types.tsv. Errors name them first.
+# Resources of this package that do the work of a type in unsupported-types.tsv or lowering/data/supported-extras.json.
+# Errors, warnings and deprecation notices name them.
 # The rows are model-written from the schemas of both types. provider/build.rs compiles this file, and the provider's tests check it.
 
 AWS::AmazonMQ::ConfigurationAssociation: { use: ['amazonmq:Broker.configuration'], evidence: inferred, source: schemas }
@@ -26,7 +27,9 @@ AWS::RDS::DBSecurityGroupIngress: { use: ['ec2:SecurityGroupIngress'], evidence:
 AWS::Redshift::ClusterSecurityGroup: { use: ['ec2:SecurityGroup'], evidence: inferred, source: schemas }
 AWS::Redshift::ClusterSecurityGroupIngress: { use: ['ec2:SecurityGroupIngress'], evidence: inferred, source: schemas }
 AWS::Route53::RecordSetGroup: { use: ['route53:RecordSet'], evidence: inferred, source: schemas }
+AWS::SNS::TopicPolicy: { use: ['sns:TopicInlinePolicy'], evidence: inferred, source: schemas }
 AWS::SQS::QueuePolicy: { use: ['sqs:QueueInlinePolicy'], evidence: inferred, source: schemas }
+AWS::SageMaker::ExperimentTrialComponent: { use: ['sagemaker:TrialComponent'], evidence: inferred, source: schemas }
 AWS::Serverless::Api: { use: ['apigateway:RestApi'], evidence: inferred, source: schemas }
 AWS::Serverless::Application: { use: ['cloudformation:Stack'], evidence: inferred, source: schemas }
 AWS::Serverless::CapacityProvider: { use: ['lambda:CapacityProvider'], evidence: inferred, source: schemas }

@@ -16,6 +16,7 @@ use crate::lower::go_metadata::RuntimeResource;
 use crate::lower::resource::{self, Resource};
 use crate::lower::retired;
 use crate::lower::trace::ResourceTrace;
+use crate::lower::unprovisionable;
 use crate::package::data::Region;
 use crate::package::header;
 use crate::package::rust_names::rust_names;
@@ -216,6 +217,7 @@ fn lower_in_order(
             run.skip(Some(name), file, SkipReason::NameTaken { name: names.token, first });
             continue;
         }
+        unprovisionable::deprecate(&mut schema, &input.supported);
         retired::add_properties(&mut schema, &names.token, baseline);
         let traced_file = input.trace.then_some(file.as_str());
         match resource::assemble(&schema, names, &resolver, baseline, &run.package.types, &input.semantics, traced_file)

@@ -17,3 +17,4 @@ pub(crate) mod retired;
 pub mod trace;
 mod types;
 mod unordered;
+pub(crate) mod unprovisionable;

@@ -4,6 +4,10 @@
 pub(crate) const RETIRED_RESOURCE: &str = "This resource type is no longer in the CloudFormation schemas. Existing \
     resources can be read and deleted for as long as AWS supports it.";
 
+/// Notice for a resource that lacks handlers. The rest of its line names the equivalent.
+pub(crate) const NOT_PROVISIONABLE: &str =
+    "Cloud Control does not support this resource type, because it lacks a create, read or delete handler.";
+
 /// Notice for a property that left the schemas.
 pub(crate) const RETIRED_PROPERTY: &str = "This property is no longer in the CloudFormation schema; AWS may reject it.";
 
@@ -20,7 +24,8 @@ pub(super) fn serialize_description<M: serde::ser::SerializeMap>(
 ) -> Result<(), M::Error> {
     let Some(description) = description else { return Ok(()) };
     let notices = [RETIRED_RESOURCE, RETIRED_PROPERTY, READ_ONLY_INPUT];
-    if let Some(notice) = notices.iter().find(|notice| description.starts_with(*notice)) {
+    let notice = notices.into_iter().find(|notice| description.starts_with(notice));
+    if let Some(notice) = notice.or(description.lines().next().filter(|line| line.starts_with(NOT_PROVISIONABLE))) {
         map.serialize_entry("deprecationMessage", notice)?;
     }
     map.serialize_entry("description", description)

@@ -1,5 +1,7 @@
 //! CloudFormation types that Cloud Control does not support, and their alternatives.
 
+use metadata::view::{Operation, Resource};
+
 /// A test compares this table with the types that the generator skips.
 const TABLE: &str = include_str!("../../../cf-schemas/semantics/unsupported-types.tsv");
 
@@ -36,19 +38,38 @@ pub fn find(token: &str) -> Option<UnsupportedType> {
 impl UnsupportedType {
     /// Explains why the type is unsupported and what to use instead.
     pub fn advice(&self) -> String {
-        let mut alternative = match self.classic {
-            Some(classic) => format!("{classic} from the aws provider"),
-            None => "a provider that calls the service's own API".to_owned(),
-        };
-        if let Some((_, natives)) = EQUIVALENTS.iter().find(|(name, _)| *name == self.cfn_type) {
-            let natives: Vec<String> = natives.iter().map(|native| describe(native)).collect();
-            alternative = format!("{}, or else {alternative}", natives.join(" or "));
-        }
-        let Self { cfn_type, reason, .. } = self;
-        format!(
-            "Cloud Control does not support {cfn_type} according to this build's schemas ({reason}); use {alternative}"
-        )
+        let Self { cfn_type, reason, classic, .. } = *self;
+        advice(cfn_type, reason, classic)
     }
+}
+
+/// Returns the warning for a resource that is in the package although Cloud Control does not support its type.
+///
+/// It is not an error: AWS may have added the handlers since, and an existing resource must not block its stack.
+pub(crate) fn warning(resource: Resource) -> Option<String> {
+    // The handlers that `cfn::schema::Handlers::is_provisionable` requires.
+    let required = [("create", Operation::Create), ("read", Operation::Read), ("delete", Operation::Delete)];
+    let missing = required.into_iter().filter(|(_, operation)| resource.handler(*operation).is_none());
+    let missing: Vec<_> = missing.map(|(name, _)| name).collect();
+    (!missing.is_empty()).then(|| advice(resource.cfn_type(), &format!("no {} handler", missing.join(", ")), None))
+}
+
+/// Names what to use instead of a type: the equivalents in this package first.
+pub(crate) fn alternatives(cfn_type: &str, classic: Option<&str>) -> String {
+    let other = match classic {
+        Some(classic) => format!("{classic} from the aws provider"),
+        None => "a provider that calls the service's own API".to_owned(),
+    };
+    let Some((_, natives)) = EQUIVALENTS.iter().find(|(name, _)| *name == cfn_type) else { return other };
+    let natives: Vec<String> = natives.iter().map(|native| describe(native)).collect();
+    format!("{}, or else {other}", natives.join(" or "))
+}
+
+fn advice(cfn_type: &str, reason: &str, classic: Option<&str>) -> String {
+    let alternatives = alternatives(cfn_type, classic);
+    format!(
+        "Cloud Control does not support {cfn_type} according to this build's schemas ({reason}); use {alternatives}"
+    )
 }
 
 /// Formats `iam:User` or `iam:User.groups`.
@@ -86,7 +107,8 @@ mod tests {
     #[cfg(feature = "embedded")]
     fn equivalents_exist_and_stand_for_unsupported_types() {
         for (name, natives) in EQUIVALENTS {
-            assert!(all().any(|unsupported| unsupported.cfn_type == name), "{name}");
+            let is_deprecated = generated::resource_by_cfn(name).and_then(warning).is_some();
+            assert!(is_deprecated || all().any(|unsupported| unsupported.cfn_type == name), "{name}");
             for native in natives.iter().filter(|native| **native != "cloudformation:CustomResourceEmulator") {
                 let mut parts = native.split('.');
                 let resource = generated::resource(&format!("aws-native:{}", parts.next().unwrap()));
@@ -94,6 +116,16 @@ mod tests {
                 assert!(parts.all(|input| properties.get(input).is_some()), "{native}");
             }
         }
+    }
+
+    #[test]
+    #[cfg(feature = "embedded")]
+    fn every_resource_that_lacks_a_handler_has_an_equivalent() {
+        let warnings: Vec<_> = generated::resources().filter_map(warning).collect();
+        assert!(warnings.iter().all(|warning| warning.contains("; use aws-native:")), "{warnings:?}");
+        let expected = "Cloud Control does not support AWS::SNS::TopicPolicy according to this build's schemas (no read \
+                        handler); use aws-native:sns:TopicInlinePolicy, or else a provider that calls the service's own API";
+        assert!(warnings.iter().any(|warning| warning == expected), "{warnings:?}");
     }
 
     #[test]

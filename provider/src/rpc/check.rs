@@ -12,6 +12,7 @@ use value::Value;
 use super::catalog::Kind;
 use super::configuration::check_failure;
 use super::{Provider, decode, pb, status};
+use crate::diagnostics::unsupported_types;
 use crate::inputs::assets;
 use crate::lifecycle::{Absence, CheckRequest, CheckResult, EngineNaming, EngineNamingMode, Settings};
 use crate::resources::{custom, object};
@@ -51,6 +52,7 @@ impl Provider {
                 let offered_in = self.knowledge.alternative_regions(*resource_type, region);
                 let absent =
                     region.zip(offered_in.as_deref()).map(|(region, offered_in)| Absence { region, offered_in });
+                self.warn(&request.urn, unsupported_types::warning(*resource_type).as_slice()).await;
                 self.lifecycle(resource_type, configured).check(check, settings, absent)
             }
             Kind::Extension(extension) => {

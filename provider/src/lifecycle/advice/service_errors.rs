@@ -7,6 +7,7 @@ use crate::aws::cloud_control::classify::ErrorClass;
 use crate::aws::cloud_control::failure::HOOKS;
 use crate::aws::cloud_control::message_patterns::{NOT_UPDATABLE, contains_any};
 use crate::diagnostics::hints::ANOTHER_REGION;
+use crate::diagnostics::unsupported_types;
 
 const FIX_AND_RETRY: &str = "fix the problem in the AWS error above, then retry; if the cause is unclear, look for failed calls in the \
      CloudTrail event history";
@@ -112,8 +113,9 @@ pub(super) fn next_step(resource: Resource, operation: Operation, class: ErrorCl
         ),
         ErrorClass::Unreadable => format!("{CHECK_ENDPOINT}; if so, {REPORT_BUG}"),
         ErrorClass::UnsupportedAction => format!(
-            "Cloud Control cannot {} {cfn_type}; use a provider that calls the service's own API{if_retired}",
-            verb(operation)
+            "Cloud Control cannot {} {cfn_type}; use {}{if_retired}",
+            verb(operation),
+            unsupported_types::alternatives(cfn_type, None)
         ),
         ErrorClass::Validation => validation(resource, operation, message),
     }
