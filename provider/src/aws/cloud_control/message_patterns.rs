@@ -56,6 +56,50 @@ pub(super) const UNAVAILABLE: &[&str] = &[
 /// The connection between the handler and its service failed.
 pub(super) const CONNECTION_FAILED: &[&str] = &["connection reset", "unable to execute http request"];
 
+/// The service rejected the call for a reason that passes by itself: another change is running, or it asks to wait.
+/// A bare "try again" is not among them, because it also follows advice, as in "attach a policy and try again".
+pub(super) const TEMPORARY: &[&str] = &[
+    "concurrent modification",
+    "concurrentmodification",
+    "concurrent update",
+    "modified concurrently",
+    "conflicting conditional operation",
+    "priorrequestnotcomplete",
+    "operation is in progress",
+    "operation in progress",
+    "operation is already in progress",
+    "update is in progress",
+    "update in progress",
+    "there is an operation running",
+    "currently being altered",
+    "currently being modified",
+    "currently being updated",
+    "in the following state: pending",
+    "marked disabled for mutation",
+    "temporarily unavailable",
+    "again later",
+    "retry later",
+    "try again in a",
+    "try again after a few",
+    "wait and try again",
+    "wait a few",
+];
+
+/// The name of a deleted resource becomes free after a short time.
+pub(super) const RECENTLY_DELETED: &[&str] = &["seconds after deleting", "deletedrecently"];
+
+/// The service tested its access to a bucket, topic, stream or function, whose policy may be too new to be in effect.
+pub(super) const POLICY_NOT_PROPAGATED: &[&str] = &[
+    "incorrect s3 bucket policy",
+    "insufficient delivery policy",
+    "insufficient permissions to access s3 bucket",
+    "topic policy is incorrect",
+    "access denied for bucket",
+    "could not deliver test message",
+    "unable to validate the following destination configurations",
+    "given cloudwatch logs permission to execute your function",
+];
+
 /// A role is unauthorized, missing or invalid, which may be temporary for a new role.
 pub(super) const ROLE_UNUSABLE: &[&str] = &[
     "is not authorized to perform",

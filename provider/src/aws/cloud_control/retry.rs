@@ -3,10 +3,12 @@
 use std::time::Duration;
 
 use super::api::Mutation;
+use super::classify::ErrorClass;
 use super::codes::{Conflict, handler_code};
 use super::message_patterns::{
-    ASSUME_ROLE_DENIED, CALLER_IAM_ACTIONS, CONNECTION_FAILED, INVALID_MODEL, ROLE_NOT_PROPAGATED, ROLE_UNUSABLE,
-    THROTTLED, UNAVAILABLE, UNKNOWN_PRINCIPALS, contains_any,
+    ASSUME_ROLE_DENIED, CALLER_IAM_ACTIONS, CONNECTION_FAILED, DENIALS, INVALID_MODEL, POLICY_NOT_PROPAGATED,
+    RECENTLY_DELETED, ROLE_NOT_PROPAGATED, ROLE_UNUSABLE, TEMPORARY, THROTTLED, UNAVAILABLE, UNKNOWN_PRINCIPALS,
+    contains_any,
 };
 use crate::aws::identity::retry::MAX_HANDLER_CRASHES;
 
@@ -37,6 +39,9 @@ pub(super) const PROPAGATION_WINDOW: Duration = Duration::from_secs(90);
 
 /// The retry window for failures that are as likely to be permanent as temporary.
 pub(super) const SHORT_WINDOW: Duration = Duration::from_secs(30);
+
+/// The retry window for failures that the service itself describes as temporary.
+const TEMPORARY_WINDOW: Duration = Duration::from_secs(300);
 
 /// The part of a failed request that refers to a role that was created or changed moments ago.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -149,6 +154,28 @@ pub fn verdict(mutation: Mutation<'_>, code: &str, message: &str, named: bool) -
         | "" if contains_any(message, THROTTLED) => Retry::Attempts,
         _ if contains_any(message, CONNECTION_FAILED) => Retry::Attempts,
         _ => Retry::No,
+    }
+}
+
+/// Returns the policy for a message that describes a passing condition, whichever process caused it.
+///
+/// Handlers pass such a rejection on under any generic code. A crash is not included, because it may have had effects.
+pub(super) fn passing_condition(code: &str, message: &str) -> Retry {
+    let class = if code.is_empty() { ErrorClass::GeneralService } else { ErrorClass::of(code) };
+    let is_generic =
+        matches!(class, ErrorClass::GeneralService | ErrorClass::InvalidRequest | ErrorClass::ResourceConflict);
+    let has = |patterns| contains_any(message, patterns);
+    if has(INVALID_MODEL) {
+        Retry::No
+    } else if (is_generic || class == ErrorClass::ServiceLimitExceeded) && has(TEMPORARY) && !has(DENIALS) {
+        Retry::Within(TEMPORARY_WINDOW)
+    } else if (is_generic || class == ErrorClass::AlreadyExists) && has(RECENTLY_DELETED) {
+        Retry::Within(PROPAGATION_WINDOW)
+    } else if (is_generic || class == ErrorClass::AccessDenied) && has(POLICY_NOT_PROPAGATED) {
+        // A policy that is wrong gets the same message.
+        Retry::Within(SHORT_WINDOW)
+    } else {
+        Retry::No
     }
 }
 

@@ -193,7 +193,8 @@ impl<A: Api> Client<A> {
             Retry::No => by_role.or_longer(by_neighbor),
             retry => retry.or_longer(by_neighbor),
         };
-        if !history.allows(retry, code, started.elapsed()) {
+        let by_message = retry::passing_condition(code, message);
+        if !history.allows(retry.or_longer(by_message), code, started.elapsed()) {
             return false;
         }
         // A collision has created nothing, and a read may still find the resource that this run deleted.
@@ -211,9 +212,10 @@ impl<A: Api> Client<A> {
             return self.claim(operation, &reported, &desired, free_identifier) != Claim::Ours
                 || !matches!(self.read_once(operation, &reported.identifier).await, Ok(Some(_)));
         }
-        // An unusable role fails before anything is created, and an explicit name cannot be duplicated. In other cases a
-        // resource that a read does not find may only be not visible yet.
+        // An unusable role or a busy parent fails before anything is created, and an explicit name cannot be duplicated.
+        // In other cases a resource that a read does not find may only be not visible yet.
         let is_safe = by_role != Retry::No
+            || by_message != Retry::No
             || contains_any(message, ROLE_NOT_PROPAGATED)
             || is_explicit(&reported.identifier, &desired);
         is_safe && self.read_once(operation, &reported.identifier).await == Ok(None)

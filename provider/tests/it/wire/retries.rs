@@ -1,5 +1,7 @@
 //! Resubmission of failed operations and its limits, on a virtual clock.
 
+mod passing_conditions;
+
 use std::time::Duration;
 
 use provider::aws::cloud_control::{CloudControl as _, Operation};

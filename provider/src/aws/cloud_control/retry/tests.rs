@@ -153,3 +153,37 @@ fn retryable_failures() {
         assert_eq!(verdict(mutation, code, message, named), expected, "{code} {message:?} named {named}");
     }
 }
+
+#[test]
+fn passing_conditions_are_recognized_under_every_generic_code() {
+    for (message, window) in [
+        ("Unable to complete operation due to concurrent modification. Please try again later.", TEMPORARY_WINDOW),
+        ("The function could not be updated due to a concurrent update operation.", TEMPORARY_WINDOW),
+        ("The operation cannot be performed at this time. An update is in progress for resource: f", TEMPORARY_WINDOW),
+        ("A conflicting conditional operation is currently in progress against this resource.", TEMPORARY_WINDOW),
+        ("Schema is currently being altered, please wait until that is complete.", TEMPORARY_WINDOW),
+        ("You must wait 60 seconds after deleting a queue before you can create another", PROPAGATION_WINDOW),
+        ("Incorrect S3 bucket policy is detected for bucket: logs", SHORT_WINDOW),
+        ("Unable to validate the following destination configurations", SHORT_WINDOW),
+    ] {
+        for code in ["ResourceConflict", "GeneralServiceException", "InvalidRequest", "InvalidRequestException", ""] {
+            assert_eq!(passing_condition(code, message), Retry::Within(window), "{code} {message}");
+        }
+        for code in ["NotStabilized", "NotUpdatable", "NotFound", "InternalFailure", "ValidationException"] {
+            assert_eq!(passing_condition(code, message), Retry::No, "{code} {message}");
+        }
+    }
+}
+
+#[test]
+fn advice_to_fix_something_first_is_not_a_passing_condition() {
+    for (code, message) in [
+        ("InvalidRequest", "Attach a policy to the role and try again."),
+        ("InvalidRequest", "Model validation failed (#/Description: 'try again later' is too long)"),
+        ("GeneralServiceException", "User u is not authorized to perform: a:B. Try again later."),
+        ("AlreadyExists", "The name is taken. Choose another or try again later."),
+        ("InvalidRequest", "A secret with this name is already scheduled for deletion."),
+    ] {
+        assert_eq!(passing_condition(code, message), Retry::No, "{code} {message}");
+    }
+}

@@ -1,0 +1,63 @@
+//! Failures that pass by themselves, in a process that made no earlier change.
+
+use std::time::Duration;
+
+use provider::aws::cloud_control::{CloudControl as _, CreateFailure};
+use serde_json::json;
+
+use crate::wire::ownership::HOUR;
+use crate::wire::script::{Harness, operation};
+
+const BUSY: &str = "Unable to complete operation due to concurrent modification. Please try again later.";
+const WRONG_POLICY: &str = "Incorrect S3 bucket policy is detected for bucket: logs";
+
+#[tokio::test(start_paused = true)]
+async fn create_is_repeated_whether_or_not_the_failure_names_a_resource() {
+    for message in [BUSY, "a concurrent update operation", "wait 60 seconds after deleting a queue", WRONG_POLICY] {
+        for code in ["ResourceConflict", "GeneralServiceException", "InvalidRequest"] {
+            for failure in [
+                format!("create FAILED/{code}#{message}"),
+                format!("create FAILED@f|s-1/{code}#{message}\nget !ResourceNotFoundException"),
+            ] {
+                let harness = Harness::new(&format!("{failure}\ncreate SUCCESS@f|s-2\nget {{}}"), 25);
+                let created = harness.client.create(&operation(HOUR), &json!({})).await.unwrap();
+                assert_eq!((created.identifier.as_str(), harness.distinct_tokens()), ("f|s-2", 2), "{failure}");
+                harness.calls();
+            }
+        }
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn create_whose_resource_exists_is_recorded_instead() {
+    let harness = Harness::new(&format!("create FAILED@q-1/ResourceConflict#{BUSY}\nget {{}}\nget {{}}"), 25);
+    let failure = harness.client.create(&operation(HOUR), &json!({})).await.unwrap_err();
+    assert!(matches!(failure, CreateFailure::Partial { identifier, .. } if identifier == "q-1"));
+    assert_eq!(harness.calls(), "create get get");
+}
+
+#[tokio::test(start_paused = true)]
+async fn updates_and_deletes_outlast_a_long_conflict() {
+    let failures = |call: &str| format!("{call} FAILED/InvalidRequest+60#{BUSY}\n").repeat(4);
+    let script = format!("{}update SUCCESS\nget {{}}\n{}delete SUCCESS", failures("update"), failures("delete"));
+    let harness = Harness::new(&script, 25);
+    harness.client.update(&operation(HOUR), "q-1", &json!([])).await.unwrap();
+    harness.client.delete(&operation(HOUR), "q-1").await.unwrap();
+    harness.calls();
+}
+
+#[tokio::test(start_paused = true)]
+async fn retries_end_with_the_window_or_the_deadline() {
+    for (message, deadline, attempts, seconds) in [
+        (BUSY, HOUR, 16, 300.0),
+        (BUSY, Duration::from_secs(50), 3, 50.0),
+        ("wait 60 seconds after deleting a queue", HOUR, 6, 100.0),
+        (WRONG_POLICY, HOUR, 3, 40.0),
+    ] {
+        let harness = Harness::new(&format!("create FAILED/InvalidRequest+20#{message}\n").repeat(attempts), 25);
+        let error = harness.client.create(&operation(deadline), &json!({})).await.unwrap_err().to_string();
+        assert!(error.contains(message), "{error}");
+        assert_eq!(harness.seconds().round(), seconds, "{message}");
+        harness.calls();
+    }
+}
