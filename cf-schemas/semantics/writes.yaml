@@ -12,6 +12,9 @@ overwriting:
   - { type: "AWS::CloudWatch::Alarm", source: "CloudWatch API reference, PutMetricAlarm", evidence: inferred }
   - { type: "AWS::CloudWatch::CompositeAlarm", source: "CloudWatch API reference, PutCompositeAlarm", evidence: inferred }
   - { type: "AWS::CloudWatch::Dashboard", source: "CloudWatch API reference, PutDashboard", evidence: inferred }
+  # The create handlers of these have no permission to look for an existing resource.
+  - { type: "AWS::Lambda::EventInvokeConfig", source: "Lambda API reference, PutFunctionEventInvokeConfig", evidence: inferred }
+  - { type: "AWS::QBusiness::Permission", source: "Q Business API reference, AssociatePermission", evidence: inferred }
 
 # Numbers, booleans and enums for which AWS stores another value than it was given, by SDK name at any depth.
 # For any other such property, another value after a write is reported as ignored.

@@ -139,3 +139,46 @@ fn value_at<'a>(properties: Properties, document: &'a Json, path: &str) -> Optio
     let Type::Object(object) = property.ty() else { return None };
     value_at(object.properties(), document.get(property.cfn_name())?, rest)
 }
+
+#[cfg(all(test, feature = "embedded"))]
+mod tests {
+    use super::*;
+
+    /// Whether the program chooses the identifier, and the create handler may neither read the resource nor call an API
+    /// that is named as a create.
+    fn cannot_check(resource: Resource) -> bool {
+        let actions = |operation| -> Vec<String> {
+            let permissions = resource.handler(operation).into_iter().flat_map(|handler| handler.permissions.iter());
+            permissions.map(str::to_lowercase).collect()
+        };
+        let (create, read) = (actions(Handler::Create), actions(Handler::Read));
+        let can_check = |action: &String| {
+            let verbs = [":create", ":post", ":get", ":describe", ":list", ":adminget", ":adminlist"];
+            read.contains(action) || verbs.iter().any(|verb| action.contains(verb))
+        };
+        let is_chosen = resource.primary_identifier().iter().all(|part| !resource.read_only().contains(part));
+        is_chosen && !create.is_empty() && !read.is_empty() && !create.iter().any(can_check)
+    }
+
+    /// A new schema of this kind needs a decision: a row under `overwriting` in `writes.yaml`, or a reason here.
+    #[test]
+    fn handlers_that_cannot_check_for_an_existing_resource_are_accounted_for() {
+        let unlisted = generated::resources().filter(|resource| cannot_check(*resource)).map(Resource::cfn_type);
+        let mut unlisted: Vec<_> = unlisted.filter(|name| !writes::overwrites(name)).collect();
+        unlisted.sort_unstable();
+        let expected = [
+            // The read may find the certificate of a deleted activation, which would block a renewal.
+            "AWS::ACMPCA::CertificateAuthorityActivation",
+            // The API reports a conflict.
+            "AWS::AppFlow::Connector",
+            // The identifier has all properties, so there is nothing to overwrite.
+            "AWS::EC2::VPCDHCPOptionsAssociation",
+            // The API reports a conflict.
+            "AWS::EntityResolution::PolicyStatement",
+            "AWS::Glue::SchemaVersionMetadata",
+            // The API reference does not state that a second registration overwrites the first.
+            "AWS::SageMaker::Device",
+        ];
+        assert_eq!(unlisted, expected);
+    }
+}
