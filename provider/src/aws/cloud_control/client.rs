@@ -24,7 +24,7 @@ use super::ownership::{Claim, Origin, ReportedResource, claim};
 use super::read_back::{ReadBackError, malformed};
 use super::replacement::Replacements;
 use super::tracking::{Receipt, RecordedCreate, RequestStatus};
-use super::{CloudControl, Created, Model, Operation, model};
+use super::{CloudControl, Created, Model, Operation};
 use crate::aws::journal::Journal;
 use crate::aws::rate_limit::{self, RateLimiter};
 use crate::state::outline::Outline;
@@ -283,13 +283,10 @@ impl<A: Api> CloudControl for Client<A> {
         let deadline = started + operation.deadline.min(MAX_DEADLINE);
         let read = async {
             self.rate_limiter.acquire(rate_limit::READ).await;
-            self.api.describe(operation.type_name, identifier).await
+            self.get(operation.type_name, identifier).await
         };
         match self.interruptible(deadline, read).await {
-            Ok(Ok((primary, text))) => {
-                let model = model::parse(&text).map_err(|reason| malformed(&context, &reason))?;
-                Ok(Some(Created { identifier: primary.unwrap_or_else(|| identifier.to_owned()), model }))
-            }
+            Ok(Ok(found)) => found.map(Some).map_err(|reason| malformed(&context, &reason)),
             Ok(Err(error)) if error.is_gone() => Ok(None),
             Ok(Err(error)) => Err(context.request(&error)),
             Err(interrupt) => Err(read_interrupted(&context, interrupt, started.elapsed())),

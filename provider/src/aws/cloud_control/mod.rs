@@ -30,6 +30,7 @@ mod delete;
 pub mod error;
 pub mod event;
 pub mod failure;
+mod lookalike;
 pub(crate) mod message_patterns;
 pub mod model;
 mod name_check;

@@ -4,20 +4,36 @@ use std::time::Duration;
 
 use tokio::time::{Instant, sleep};
 
-use super::api::Api;
+use super::api::{Api, RequestError};
 use super::client::{BEST_EFFORT_TIMEOUT, Client};
 use super::codes::handler_code;
 use super::error::{CloudError, CloudErrorKind};
 use super::failure::Context;
+use super::lookalike::is_lookalike;
 use super::outcome::read_interrupted;
 use super::ownership::ReportedResource;
-use super::{Model, Operation, backoff, model};
+use super::{Created, Model, Operation, backoff, model};
 use crate::aws::rate_limit;
 
 /// The time allowed for the read even if the operation's deadline is nearer.
 const MIN_READ_TIMEOUT: Duration = Duration::from_secs(30);
 
 impl<A: Api> Client<A> {
+    /// Calls GetResource once. The inner error is the reason why the response is invalid.
+    ///
+    /// Every read goes through here, so that the model of another resource always counts as NotFound.
+    pub(super) async fn get(&self, type_name: &str, identifier: &str) -> Result<Result<Created, String>, RequestError> {
+        let (primary, text) = self.api.describe(type_name, identifier).await?;
+        let model = model::parse(&text);
+        if let (Ok(model), Some(resource)) = (&model, (self.types)(type_name))
+            && is_lookalike(resource, identifier, model)
+        {
+            let kind = CloudErrorKind::Service { code: "NotFound".to_owned() };
+            return Err(RequestError::new(kind, "GetResource", "AWS returned another resource with a longer name"));
+        }
+        Ok(model.map(|model| Created { identifier: primary.unwrap_or_else(|| identifier.to_owned()), model }))
+    }
+
     /// Reads the resource, retrying for a few seconds if it is not visible yet.
     pub(super) async fn read_back(
         &self,
@@ -32,12 +48,14 @@ impl<A: Api> Client<A> {
         let deadline = deadline.max(started + MIN_READ_TIMEOUT);
         let mut pauses = backoff::READ_WINDOW.iter();
         loop {
-            let response = self.interruptible(deadline, self.api.get(operation.type_name, identifier)).await;
+            let response = self.interruptible(deadline, self.get(operation.type_name, identifier)).await;
             let error = match response {
                 Err(interrupt) => {
                     return Err(with_read_prefix(read_interrupted(context, interrupt, started.elapsed())).into());
                 }
-                Ok(Ok(text)) => return model::parse(&text).map_err(|reason| malformed(context, &reason).into()),
+                Ok(Ok(found)) => {
+                    return found.map(|found| found.model).map_err(|reason| malformed(context, &reason).into());
+                }
                 Ok(Err(error)) => error,
             };
             let pause = pauses.next().filter(|_| error.is_gone());
@@ -67,10 +85,9 @@ impl<A: Api> Client<A> {
 
     /// Reads once with a short timeout. `Ok(None)` means that AWS reported NotFound.
     pub(super) async fn read_once(&self, operation: &Operation<'_>, identifier: &str) -> Result<Option<Model>, ()> {
-        let read =
-            self.interruptible(Instant::now() + BEST_EFFORT_TIMEOUT, self.api.get(operation.type_name, identifier));
+        let read = self.interruptible(Instant::now() + BEST_EFFORT_TIMEOUT, self.get(operation.type_name, identifier));
         match read.await {
-            Ok(Ok(text)) => model::parse(&text).map(Some).map_err(|_| ()),
+            Ok(Ok(found)) => found.map(|found| Some(found.model)).map_err(drop),
             Ok(Err(error)) if error.is_gone() => Ok(None),
             Ok(Err(_)) | Err(_) => Err(()),
         }

@@ -1,5 +1,8 @@
 //! The identifier that a read records.
 
+#[cfg(feature = "embedded")]
+mod lookalikes;
+
 use protocol::pulumirpc as pb;
 use protocol::pulumirpc::resource_provider_server::ResourceProvider as _;
 use serde_json::json;

@@ -1,0 +1,82 @@
+//! Reads that return `errors-5xx` when the metric filter `errors` is requested.
+
+use provider::aws::cloud_control::{CloudControl as _, CreateFailure, Operation};
+use provider::lifecycle::{Code, Failure, ReadRequest, UpdateRequest};
+use serde_json::{Value as Json, json};
+
+use crate::support::lifecycle;
+use crate::support::values::{props, state};
+use crate::wire::ownership::HOUR;
+use crate::wire::script::{Harness, URN, operation};
+
+const TYPE: &str = "AWS::Logs::MetricFilter";
+const ID: &str = "app|errors";
+const OWN: &str = r#"get {"LogGroupName":"app","FilterName":"errors","FilterPattern":"ERROR"}"#;
+const OTHER: &str = r#"get {"LogGroupName":"app","FilterName":"errors-5xx","FilterPattern":"5??"}"#;
+
+fn harness(script: &[&str]) -> Harness {
+    let mut harness = Harness::new(&script.join("\n"), 25);
+    harness.client = harness.client.with_types(generated::resource_by_cfn);
+    harness
+}
+
+fn call() -> Operation<'static> {
+    Operation { type_name: TYPE, ..operation(HOUR) }
+}
+
+fn inputs(pattern: &str) -> Json {
+    json!({"logGroupName": "app", "filterName": "errors", "filterPattern": pattern})
+}
+
+#[tokio::test(start_paused = true)]
+async fn refresh_and_import_find_only_the_requested_resource() {
+    for properties in [None, Some(state(inputs("ERROR"), inputs("ERROR")))] {
+        for (response, exists) in [(OWN, true), (OTHER, false)] {
+            let (harness, urn, properties) =
+                (harness(&[response]), value::Urn::parse(URN).unwrap(), properties.clone());
+            let request = ReadRequest { id: ID.to_owned(), urn, properties, inputs: None, timeout: None };
+            let found = lifecycle::read(generated::resource_by_cfn(TYPE).unwrap(), request, &harness.client).await;
+            assert_eq!(found.unwrap().is_some(), exists, "{response}");
+        }
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn update_does_not_patch_the_model_of_another_resource() {
+    let harness = harness(&[OTHER]);
+    let request = UpdateRequest {
+        id: ID.to_owned(),
+        urn: value::Urn::parse(URN).unwrap(),
+        olds: state(inputs("ERROR"), inputs("ERROR")),
+        news: props(inputs("FATAL")),
+        old_inputs: None,
+        ignore_changes: Vec::new(),
+        timeout: None,
+        reads_first: true,
+        preview: false,
+    };
+    let failure = lifecycle::update(generated::resource_by_cfn(TYPE).unwrap(), request, &harness.client).await;
+    assert!(matches!(failure, Err(Failure::Refused { code: Code::NotFound, .. })), "{failure:?}");
+    assert_eq!(harness.calls(), "get");
+}
+
+#[tokio::test(start_paused = true)]
+async fn create_takes_the_name_as_free_and_waits_for_its_own_model() {
+    let desired = json!({"LogGroupName": "app", "FilterName": "errors"});
+    let succeeding = harness(&[OTHER, "create SUCCESS@app|errors", OTHER, OWN]);
+    assert_eq!(succeeding.client.create(&call(), &desired).await.unwrap().model["FilterName"], "errors");
+
+    let failure = "create FAILED@app|errors/AccessDenied";
+    let halfway = harness(&[OTHER, failure, OWN]).client.create(&call(), &desired).await;
+    assert!(matches!(halfway, Err(CreateFailure::Partial { .. })), "{halfway:?}");
+    let nothing = harness(&[OTHER, failure, OTHER]).client.create(&call(), &desired).await;
+    assert!(matches!(nothing, Err(CreateFailure::Nothing(_))), "{nothing:?}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn failed_delete_succeeds_if_only_another_resource_is_left() {
+    for (response, is_deleted) in [(OWN, false), (OTHER, true)] {
+        let harness = harness(&["delete FAILED/InvalidRequest", response]);
+        assert_eq!(harness.client.delete(&call(), ID).await.is_ok(), is_deleted, "{response}");
+    }
+}
