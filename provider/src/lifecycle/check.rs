@@ -33,9 +33,13 @@ impl Lifecycle<'_> {
     ) -> Result<CheckResult, Failure> {
         let named = self.journal.zip(self.resource_type.auto_name());
         let tracker = named.map(|(journal, name)| NameTracker::begin(journal, name.property, &mut request));
+        let urn = request.urn.clone();
         let checked = check_inputs(self.resource_type, request, settings, self.schema().as_deref(), absent)?;
         if let Some(tracker) = tracker {
             tracker.end(&checked.inputs);
+        }
+        if let Some(journal) = self.journal {
+            journal.steps.checked(urn.as_str(), &checked.inputs);
         }
         Ok(checked)
     }

@@ -57,7 +57,8 @@ impl Lifecycle<'_> {
                 Err(error) => (identifier, None, format!("failed to convert value for {}: {error}", resource.token())),
             },
             Err(CreateFailure::Nothing(error)) => {
-                let text = advice::create(resource, &urn, &inputs, &error);
+                let text = self.collision_with_missing(&urn, &error);
+                let text = text.unwrap_or_else(|| advice::create(resource, &urn, &inputs, &error));
                 return Err(advice::to_failure(&error, format!("creating resource: {text}")));
             }
             Err(CreateFailure::Partial { identifier, model, error }) => {

@@ -36,10 +36,15 @@ impl Lifecycle<'_> {
             &request.ignore_changes,
         );
         let (olds, news, recorded) = (sides.state.outputs(), &*sides.news, sides.recorded());
-        let plan = sides.plan();
+        let mut plan = sides.plan();
+        let is_probe = self.journal.is_some_and(|journal| journal.steps.is_probe(request.urn.as_str(), &request.news));
+        if is_probe {
+            plan.limit_to_probe(resource_type, news);
+        }
+        let is_only_missing = self.replace_if_missing(&request.urn, &sides.state, &mut plan);
         let before = recorded.inputs.unwrap_or(olds);
         // The order of a replacement is computed for every change, because `replaceOnChanges` can turn any into one.
-        let deletes_first = !plan.is_empty() && {
+        let deletes_first = !plan.is_empty() && !is_only_missing && {
             // The resource also holds the names and addresses that AWS chose for it.
             let mut actual = olds.clone();
             actual.extend(before.clone());
@@ -69,6 +74,10 @@ impl Lifecycle<'_> {
             sides.withheld_tags.iter().map(String::as_str).collect::<Vec<_>>().join(", "),
             resource.cfn_type()
         ));
+        }
+        // The dependent's own Diff follows, with values that it can judge.
+        if is_probe && plan.replaces.is_empty() {
+            warnings.clear();
         }
         let warnings_once = report::unreadable(resource, plan.unreadable);
         DiffResult {

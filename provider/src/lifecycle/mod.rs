@@ -9,6 +9,7 @@ mod default_tags;
 mod delete;
 mod diff;
 pub(crate) mod list;
+mod missing;
 mod read;
 mod released;
 mod second_attempt;

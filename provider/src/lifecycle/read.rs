@@ -24,7 +24,8 @@ impl Lifecycle<'_> {
     /// # Errors
     ///
     /// The ID is invalid, the read fails, or the model cannot be converted. [`Failure::InitFailed`] carries the refreshed
-    /// state after a failed create or during an open request: any other result would erase the engine's record of that.
+    /// state after a failed or unread create, or during an open request:
+    /// any other result would erase the engine's record of that.
     pub async fn read(self, request: ReadRequest, cloud: &impl CloudControl) -> Result<ReadResult, Failure> {
         let resource_type = self.resource_type;
         let ReadRequest { id, urn, properties, inputs, timeout } = request;
@@ -40,6 +41,7 @@ impl Lifecycle<'_> {
         let Some((id, state)) = found else { return Ok(None) };
         let message = match state.open_request() {
             Some(token) => Some(unfinished::still_running(token)),
+            None if state.is_missing() => Some(unfinished::missing(&id)),
             None => (state.creation() == Creation::Failed).then(|| unfinished::FAILED_CREATE.to_owned()),
         };
         let inputs = state.inputs().cloned().unwrap_or_default();
@@ -79,7 +81,7 @@ async fn refresh(
 ) -> Result<Option<(String, StoredState)>, Failure> {
     let resource = resource_type.resource;
     advice::check_recorded_id(resource, &id)?;
-    let mut may_exist = state.creation() == Creation::Unread;
+    let mut may_exist = false;
     if let Some(token) = state.open_request() {
         match cloud.request_status(call, token, None).await {
             // A read would show nothing final, and NotFound would drop a resource that is about to appear.
@@ -100,6 +102,7 @@ async fn refresh(
         match find(resource_type, call, &id, &reader).await? {
             Some((_, live)) => break live,
             None if state.creation() != Creation::Complete && reader.may_read_again(repeats).await => repeats += 1,
+            None if state.creation() == Creation::Unread => return Ok(Some((id, state.not_found()))),
             None => {
                 if may_exist {
                     cloud.warn(call.urn, &unfinished::never_read(&id)).await;

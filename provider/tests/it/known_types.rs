@@ -16,6 +16,7 @@ mod merge;
 mod names;
 mod nulls;
 mod plans;
+mod probes;
 mod regressions;
 mod rejections;
 mod sequences;

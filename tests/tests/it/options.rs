@@ -7,9 +7,12 @@ use tests::harness::cloud::{Cloud, LoggedCall};
 use tests::harness::sandbox::Sandbox;
 use tests::scenarios::demo::resources;
 
+mod dependents;
 mod explicit_provider;
 mod import;
 mod names;
+mod never_read;
+mod refusals;
 mod unreadable;
 
 const REGION: &str = "eu-west-1";

@@ -40,6 +40,7 @@ mod files;
 pub mod location;
 mod lock;
 pub mod names;
+mod steps;
 mod unconfirmed;
 pub(crate) mod uploads;
 
@@ -64,6 +65,7 @@ pub struct Journal {
     cache: Option<Mutex<Cache>>,
     /// The names that Check returned. They are also tracked when the journal is off.
     pub(crate) names: CheckedNames,
+    pub(crate) steps: steps::Steps,
     pub(crate) uploads: Uploads,
     clock: Clock,
 }
@@ -74,6 +76,7 @@ impl Journal {
         Self {
             cache: None,
             names: CheckedNames::default(),
+            steps: steps::Steps::default(),
             uploads: Uploads::default(),
             clock: crate::process::clock::now,
         }
@@ -87,7 +90,13 @@ impl Journal {
         let found = files.read(clock());
         let mut cache = Cache::new(files, place.provider.clone());
         cache.take_over(found, clock().as_secs());
-        Self { cache: Some(Mutex::new(cache)), names: CheckedNames::default(), uploads, clock }
+        Self {
+            cache: Some(Mutex::new(cache)),
+            names: CheckedNames::default(),
+            steps: steps::Steps::default(),
+            uploads,
+            clock,
+        }
     }
 
     /// Returns the current time in Unix seconds.

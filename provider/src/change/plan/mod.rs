@@ -6,6 +6,7 @@ mod coexistence;
 pub mod emit;
 pub mod evidence;
 pub mod ignore;
+mod probe;
 pub mod replacement;
 pub mod sets;
 pub mod walk;

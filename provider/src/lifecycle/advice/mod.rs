@@ -171,8 +171,8 @@ pub(super) fn unread_create(resource: Resource, urn: &Urn, inputs: &Map, error: 
     match class(error) {
         Some(ErrorClass::NotFound) => with_next_step(
             error,
-            "AWS created the resource but cannot read it; run the command again, and if it is still not found, it \
-             exists outside Cloud Control's reach and must be deleted by hand",
+            "AWS created the resource but cannot read it; it is in the state, so run the command again, which \
+             replaces it if it is still not found; one that Cloud Control cannot reach must be deleted by hand",
         ),
         _ => partly_created(resource, urn, inputs, error),
     }

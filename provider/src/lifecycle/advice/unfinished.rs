@@ -1,7 +1,23 @@
 //! Messages about a write that an earlier run left unfinished in the state.
 
+use super::{class, with_next_step};
+use crate::aws::cloud_control::CloudError;
+use crate::aws::cloud_control::classify::ErrorClass;
+
 /// The error with which a refresh preserves the engine's record of a failed create.
 pub(in crate::lifecycle) const FAILED_CREATE: &str = "its create did not finish; run `pulumi up` to complete it";
+
+/// The error with which a refresh preserves a resource that it cannot find.
+pub(in crate::lifecycle) fn missing(id: &str) -> String {
+    format!("AWS created {id}, but no read has found it; it stays in the state until `pulumi up` has replaced it")
+}
+
+/// For the replacement of such a resource. An import would need the read that fails.
+pub(in crate::lifecycle) fn collided_with_missing(error: &CloudError) -> Option<String> {
+    let next = "the resource in the state probably exists, although Cloud Control cannot read it; run the command again \
+        later, or remove it from the program, which deletes it unless you first run `pulumi state delete`";
+    (class(error) == Some(ErrorClass::AlreadyExists)).then(|| with_next_step(error, next))
+}
 
 pub(in crate::lifecycle) fn still_running(token: &str) -> String {
     format!("an interrupted request may still be running (request token {token}); `pulumi up` waits for it")

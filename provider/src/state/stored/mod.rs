@@ -32,6 +32,7 @@ pub(crate) use transitions::Write;
 
 /// The fields of [`PENDING`].
 const CREATE: &str = "create";
+const MISSING: &str = "missing";
 const REQUEST: &str = "request";
 const SENT: &str = "sent";
 
@@ -77,6 +78,8 @@ enum Origin {
 #[derive(Debug, Clone, Default, PartialEq)]
 struct Pending {
     creation: Creation,
+    /// The create is [`Creation::Unread`], and a refresh did not find the resource either.
+    is_missing: bool,
     /// The token of a request that may still be running: the create if that is open, otherwise an update.
     request: Option<String>,
     /// The paths in the top-level inputs that a failed or unfinished update added or changed.
@@ -256,6 +259,11 @@ impl StoredState {
         self.unsent || self.pending != Pending::default()
     }
 
+    /// Whether AWS reported the create as successful, but neither the read after it nor a refresh found the resource.
+    pub(crate) fn is_missing(&self) -> bool {
+        self.pending.is_missing
+    }
+
     /// Whether the next update must send the write-only values even if nothing else differs.
     pub(crate) fn has_unsent_values(&self) -> bool {
         self.unsent || matches!(self.creation(), Creation::Open | Creation::Failed)
@@ -277,7 +285,13 @@ impl Pending {
         let request = stored.get(REQUEST).and_then(Value::as_str).map(str::to_owned);
         // Anything that is not a create counts as an update, whose inputs are all compared with AWS.
         let sent = stored.get(SENT).map(Outline::parse);
-        Self { creation, request, sent: sent.or_else(|| (creation == Creation::Complete).then(Outline::default)) }
+        let is_missing = creation == Creation::Unread && is_set(stored.get(MISSING).cloned());
+        Self {
+            creation,
+            is_missing,
+            request,
+            sent: sent.or_else(|| (creation == Creation::Complete).then(Outline::default)),
+        }
     }
 
     fn serialize(self) -> Option<Value> {
@@ -289,6 +303,7 @@ impl Pending {
         };
         let fields = [
             (CREATE, creation.map(Value::from)),
+            (MISSING, flag(self.is_missing)),
             (REQUEST, self.request.map(Value::from)),
             (SENT, self.sent.map(Outline::serialize)),
         ];

@@ -78,7 +78,7 @@ impl StoredState {
         let live = live.unwrap_or_else(|| inputs.clone());
         let ownership = Ownership::create_failed(resource_type, inputs, &live, false);
         Self {
-            pending: Pending { creation, request, sent: None },
+            pending: Pending { creation, request, ..Pending::default() },
             ownership,
             ..Self::new(resource_type, inputs.clone(), live)
         }
@@ -105,7 +105,7 @@ impl StoredState {
     /// Records a create request that may still be running.
     pub(crate) fn with_open_create(self, request: Option<String>) -> Self {
         match request {
-            Some(_) => Self { pending: Pending { creation: Creation::Open, request, sent: None }, ..self },
+            Some(_) => Self { pending: Pending { creation: Creation::Open, request, ..Pending::default() }, ..self },
             None => self,
         }
     }
@@ -162,6 +162,12 @@ impl StoredState {
         if self.pending.creation == Creation::Open {
             self.pending.creation = if succeeded { Creation::Unread } else { Creation::Failed };
         }
+        self
+    }
+
+    /// A refresh did not find a resource whose create is [`Creation::Unread`].
+    pub(crate) fn not_found(mut self) -> Self {
+        self.pending.is_missing = true;
         self
     }
 
@@ -246,7 +252,7 @@ impl StoredState {
             origin: if self.origin == Origin::Engine { Origin::ClaimedImport } else { self.origin },
             last_write: Some(self.last_write(before).with_tentative(self.resource_type, &rewritten, &after)),
             expected: expected::after_write(applied, applied, &self.returned(before), &after, object),
-            pending: Pending { creation, request, sent: Some(sent) },
+            pending: Pending { creation, is_missing: false, request, sent: Some(sent) },
             unsent: self.unsent || self.changes_write_only(write),
             ownership: self.observed(before).update_failed(self.resource_type, write, &after),
             ..self.clone()

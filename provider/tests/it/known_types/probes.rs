@@ -1,0 +1,60 @@
+//! The Diff without a Check by which the engine asks whether a dependent must be deleted first.
+
+use metadata::view::{Operation, Property, Resource};
+use provider::lifecycle::{ChangeKind, CheckRequest, DiffRequest, DiffResult, Settings};
+use value::{Map, Unknown, Urn, Value};
+
+use crate::support::lifecycle::{check, diff};
+use crate::support::samples::samples_of;
+
+/// Diffs `inputs` with one of them unknown, as a probe and then after a Check.
+fn probe_and_preview(resource: Resource, inputs: &Map, name: &str) -> [DiffResult; 2] {
+    let urn = Urn::new("dev", "test", None, resource.token(), name).unwrap();
+    let (mut olds, mut news) = (inputs.clone(), inputs.clone());
+    provider::state::checkpoint::put(&mut olds, inputs.clone());
+    news.insert(name.to_owned(), Value::from(Unknown::String));
+    let request = DiffRequest {
+        id: "id".to_owned(),
+        urn: urn.clone(),
+        olds,
+        news: news.clone(),
+        old_inputs: Some(inputs.clone()),
+        ignore_changes: Vec::new(),
+    };
+    let probe = diff(resource, &request);
+    let checked = CheckRequest { urn, olds: inputs.clone(), news, random_seed: vec![1; 32], naming: None };
+    check(resource, checked, &Settings::default()).unwrap();
+    [probe, diff(resource, &request)]
+}
+
+#[test]
+fn only_an_input_that_is_create_only_as_a_whole_deletes_a_dependent() {
+    let (mut partly, mut wholly) = (Vec::new(), 0);
+    for resource in generated::resources().filter(|resource| resource.handler(Operation::Update).is_some()) {
+        let nested = resource.create_only().iter().filter_map(|path| Some(path.split_once('/')?.0));
+        let mut names: Vec<_> = nested.filter(|name| !resource.create_only().contains(name)).collect();
+        names.sort_unstable();
+        names.dedup();
+        if names.is_empty() {
+            continue;
+        }
+        let inputs = samples_of(resource, Property::input).next().unwrap();
+        for name in names.into_iter().filter(|name| inputs.contains_key(*name)) {
+            let [probe, preview] = probe_and_preview(resource, &inputs, name);
+            let context = format!("{} {name}: {probe:?}", resource.token());
+            assert!(probe.replaces.is_empty() && probe.warnings.is_empty(), "{context}");
+            assert_eq!(Vec::from_iter(probe.detailed), [(name.to_owned(), ChangeKind::Update)], "{context}");
+            partly.extend((preview.replaces == [name]).then_some(resource.token()));
+        }
+        for name in resource.create_only().iter().filter(|name| inputs.contains_key(*name)) {
+            for result in probe_and_preview(resource, &inputs, name) {
+                assert_eq!(result.replaces, [name], "{}", resource.token());
+            }
+            wholly += 1;
+        }
+    }
+    partly.dedup();
+    // After a Check, the same unknown is still a replacement, so a preview never understates one.
+    assert!(partly.len() >= 83 && partly.contains(&"aws-native:mwaa:Environment"), "{}: {partly:?}", partly.len());
+    assert!(wholly > 83, "{wholly}");
+}
