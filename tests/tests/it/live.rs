@@ -105,7 +105,7 @@ fn whole_run_passes_and_leaves_only_foreign_resources() {
     let Output { ok, out, err, report } = Live::of_types(cloud.url(), "", None).wait();
     assert!(ok && err.is_empty(), "{err}{report}");
     assert_eq!(cloud.all_resources().unwrap(), foreign);
-    assert!(out.contains("\"iam:CreateRole\"") && out.contains("28 of 28 resources passed"), "{out}");
+    assert!(out.contains("\"iam:CreateRole\"") && out.contains("32 of 32 resources passed"), "{out}");
     // Guards against steps that stop applying.
     assert!(report.matches(" n/a ").count() <= 10, "{report}");
     assert!(report.contains("may not come from AWS") && !report.contains(ACCOUNT), "{report}");
@@ -115,7 +115,7 @@ fn whole_run_passes_and_leaves_only_foreign_resources() {
         "{report}"
     );
     assert!(tested.contains("name-limits.yaml, AWS::IAM::Role RoleName: a name of 6"), "{report}");
-    assert!(untested.contains("name-limits.yaml, AWS::ECS::Cluster ClusterName\n"), "{report}");
+    assert!(untested.contains("name-limits.yaml, AWS::IoTEvents::AlarmModel AlarmModelName\n"), "{report}");
 }
 
 #[test]
@@ -258,4 +258,18 @@ fn policy_needs_no_credentials_and_fits_managed_policies() {
     {
         assert!(actions.contains(&action.into()), "{action}");
     }
+}
+
+#[test]
+fn create_of_an_unsupported_type_is_tried_once() {
+    let (cloud, foreign) = shared_account();
+    let rows = || Some(("equivalents.yaml", json!({"AWS::SNS::TopicPolicy": {"evidence": "inferred"}})));
+    for (code, heading) in [("UnsupportedActionException", "Confirmed"), ("AccessDeniedException", "Rows that could")] {
+        cloud.clear_rules().unwrap();
+        cloud.rule(&json!({"when": {"type": "AWS::SNS::TopicPolicy"}, "then": {"error": {"code": code}}})).unwrap();
+        let report = Live::of_types(cloud.url(), "AWS::SNS::Topic", rows()).wait().report;
+        let has_row = |part: &str| part.starts_with(heading) && part.contains("AWS::SNS::TopicPolicy: ");
+        assert!(report.split("## ").any(has_row) && report.contains("Leftovers: 0."), "{report}");
+    }
+    assert_eq!(cloud.all_resources().unwrap(), foreign);
 }

@@ -31,6 +31,8 @@ pub struct Aws {
 
 /// The end of a create, update or delete.
 pub struct Response {
+    /// Whether Cloud Control started the request.
+    pub was_accepted: bool,
     pub identifier: Option<String>,
     /// The error code and message.
     pub failure: Option<(String, String)>,
@@ -79,7 +81,8 @@ impl Aws {
             Ok(event) => event,
             Err(error) => match error.code().filter(|_| !error.transient) {
                 Some(code) => {
-                    return Ok(Response { identifier: None, failure: Some((code.to_owned(), error.message.clone())) });
+                    let failure = Some((code.to_owned(), error.message.clone()));
+                    return Ok(Response { was_accepted: false, identifier: None, failure });
                 }
                 None => return Err(describe(error)),
             },
@@ -88,7 +91,7 @@ impl Aws {
             if matches!(event.status, Status::Success | Status::Failed | Status::CancelComplete) {
                 let code = event.code.unwrap_or_else(|| event.status.name().to_owned());
                 let failure = (event.status != Status::Success).then(|| (code, event.message.unwrap_or_default()));
-                return Ok(Response { identifier: event.identifier, failure });
+                return Ok(Response { was_accepted: true, identifier: event.identifier, failure });
             }
             self.sleep(poll_interval(polls));
             let token = event.request_token.context("AWS returned no request token")?;

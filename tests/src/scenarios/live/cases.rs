@@ -29,6 +29,8 @@ pub struct Case {
     pub triggers: BTreeMap<String, Model>,
     #[serde(default)]
     pub conditions: Model,
+    #[serde(default)]
+    pub unsupported: BTreeMap<String, Model>,
 }
 
 /// The groups that have a type with one of the comma-separated `prefixes`, each up to its last such type.
@@ -63,6 +65,7 @@ impl Case {
         for model in [&mut case.inputs, &mut case.update, &mut case.replace, &mut case.conditions]
             .into_iter()
             .chain(case.triggers.values_mut())
+            .chain(case.unsupported.values_mut())
         {
             model.values_mut().try_for_each(|value| substitute(value, variables))?;
         }

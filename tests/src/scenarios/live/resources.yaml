@@ -8,6 +8,8 @@
 #   replace    Those that the Replace step sets.
 #   triggers   Those that the probes of one section of cf-schemas/semantics/ set.
 #   conditions Values for the properties that rows name in `when`.
+#   unsupported  Models of related types that Cloud Control is believed to reject, to test their row of equivalents.yaml.
+#              They must refer to something that does not exist, because such a type cannot be deleted either.
 #
 # Strings may contain ${prefix}, ${account}, ${region} and ${NAME.Property} of an earlier resource in the group.
 # The models are model-written and have run only on the emulator.
@@ -145,12 +147,58 @@ messages:
     inputs: { DisplayName: first }
     update: { DisplayName: second }
     replace: { TopicName: '${prefix}-renamed' }
+    unsupported:
+      AWS::SNS::TopicPolicy:
+        Topics: ['arn:aws:sns:${region}:${account}:${prefix}-missing']
+        PolicyDocument:
+          Version: '2012-10-17'
+          Statement: [{ Effect: Deny, Principal: '*', Action: 'sns:Publish', Resource: '*' }]
   - name: subscription
     type: AWS::SNS::Subscription
     inputs: { TopicArn: '${topic.TopicArn}', Protocol: sqs, Endpoint: '${queue.Arn}' }
     update: { RawMessageDelivery: true }
     triggers:
       resent: { Region: '${region}' }
+
+# The service has no tasks and the policy no alarm. AWS keeps the two service-linked roles that it creates on first use.
+scaling:
+  - name: cluster
+    type: AWS::ECS::Cluster
+    inputs: { Tags: [{ Key: Step, Value: create }] }
+    update: { Tags: [{ Key: Step, Value: update }] }
+    replace: { ClusterName: '${prefix}-renamed' }
+  - name: service
+    type: AWS::ECS::Service
+    inputs: { Cluster: '${cluster.ClusterName}', DeploymentController: { Type: EXTERNAL }, DesiredCount: 0 }
+    update: { Tags: [{ Key: Step, Value: update }] }
+    replace: { ServiceName: '${prefix}-renamed' }
+  - name: target
+    type: AWS::ApplicationAutoScaling::ScalableTarget
+    inputs:
+      ServiceNamespace: ecs
+      ScalableDimension: ecs:service:DesiredCount
+      ResourceId: 'service/${cluster.ClusterName}/${service.ServiceName}'
+      MinCapacity: 0
+      MaxCapacity: 1
+    update: { MaxCapacity: 2 }
+  # Users report that no read finds a policy that was created with ScalingTargetId.
+  - name: steps
+    type: AWS::ApplicationAutoScaling::ScalingPolicy
+    inputs:
+      ScalingTargetId: '${target.ResourceId}|ecs:service:DesiredCount|ecs'
+      PolicyType: StepScaling
+      StepScalingPolicyConfiguration:
+        AdjustmentType: ExactCapacity
+        MetricAggregationType: Average
+        Cooldown: 60
+        StepAdjustments: [{ MetricIntervalLowerBound: 0, ScalingAdjustment: 0 }]
+    update:
+      StepScalingPolicyConfiguration:
+        AdjustmentType: ExactCapacity
+        MetricAggregationType: Average
+        Cooldown: 120
+        StepAdjustments: [{ MetricIntervalLowerBound: 0, ScalingAdjustment: 0 }]
+    replace: { PolicyName: '${prefix}-renamed' }
 
 storage:
   - name: bucket

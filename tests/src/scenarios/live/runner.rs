@@ -122,7 +122,11 @@ impl Runner {
         if first.is_some_and(|first| first.name != case.name) {
             return;
         }
-        for (index, row) in self.rows.iter().enumerate().filter(|(_, row)| row.type_name == case.type_name) {
+        let is_tested = |row: &Row| {
+            row.type_name == case.type_name
+                || (row.section == "equivalents" && case.unsupported.contains_key(&row.type_name))
+        };
+        for (index, row) in self.rows.iter().enumerate().filter(|(_, row)| is_tested(row)) {
             if !self.stop.is_cancelled() {
                 let subject = Subject { case: Case { name: format!("row{index}"), ..case.clone() }, ..*subject };
                 let verdict = probes::test(&subject, row);

@@ -5,6 +5,7 @@
 
 mod creates;
 mod names;
+mod unsupported;
 mod updates;
 
 use anyhow::{Context, Result};
@@ -36,6 +37,10 @@ struct Probe<'a> {
 
 /// Leaves its resources in the ledger.
 pub fn test(subject: &Subject<'_>, row: &Row) -> Verdict {
+    let untested = |error: anyhow::Error| Verdict::Untested(format!("{error:#}"));
+    if let Some(model) = subject.case.unsupported.get(&row.type_name) {
+        return unsupported::create(subject, &row.type_name, model).unwrap_or_else(untested);
+    }
     let experiment: fn(&Probe<'_>) -> Result<Verdict> = match row.section.as_str() {
         "name-limits" => names::limits,
         "names" => names::pattern,
@@ -48,8 +53,7 @@ pub fn test(subject: &Subject<'_>, row: &Row) -> Verdict {
         "unchangeable" => updates::unchangeable,
         _ => return Verdict::Untested("there is no probe for this section".to_owned()),
     };
-    let verdict = Probe::create(subject, row).and_then(|probe| experiment(&probe));
-    verdict.unwrap_or_else(|error| Verdict::Untested(format!("{error:#}")))
+    Probe::create(subject, row).and_then(|probe| experiment(&probe)).unwrap_or_else(untested)
 }
 
 impl<'a> Probe<'a> {
