@@ -45,7 +45,7 @@ const EQUIVALENTS: [Equivalent; 6] = [
         target: "AWS::SQS::QueueInlinePolicy",
         property: Some("Queue"),
     },
-    // Cloud Control can create this type but not read it, so it could not be imported or refreshed.
+    // The package has this type only for compatibility. Cloud Control does not support it, because it has no read handler.
     Equivalent {
         source: "AWS::SNS::TopicPolicy",
         list: "Topics",
