@@ -131,7 +131,7 @@ impl Importer<'_> {
         if !prepared.resends.is_empty() {
             self.diagnostics.report(warning(
                 at,
-                format!("the first `pulumi up` writes {} of `{name}`, which AWS does not return", prepared.resends.join(", ")),
+                format!("the first `pulumi up` may write {} of `{name}`, which AWS does not return", prepared.resends.join(", ")),
                 "check that the program has the value that is in effect, or add the input to the option `ignoreChanges`",
             ));
         }
