@@ -213,13 +213,13 @@ live-models: generate $(GRPC_PYTHON) ## Check the provider against models record
 	@$(TARGET)/replay/bin/python -B scripts/compat/live_models.py $(TARGET)/debug/pulumi-resource-aws-native "$(FACTS)" --at-least 99.5 -v
 
 .PHONY: updated-models
-updated-models: generate $(GRPC_PYTHON) ## Validate the models that edits of recorded resources produce: FACTS=DIR
+updated-models: generate $(GRPC_PYTHON) ## Judge the models that edits of recorded resources produce: FACTS=DIR [ONLY=REGEX] [PEER=DIR] [VERBOSE=1]
 	@test -n "$(FACTS)" || { echo "updated-models: set FACTS=DIR, see docs/dev/testing.md" >&2; exit 1; }
 	@$(BUILD) --bin pulumi-resource-aws-native
 	@test -d $(TARGET)/jsonschema || $(TARGET)/replay/bin/python -m pip install --quiet --disable-pip-version-check \
 		--target $(TARGET)/jsonschema --require-hashes --only-binary=:all: -r scripts/emulator-differential.txt
 	@PYTHONPATH=$(TARGET)/jsonschema $(TARGET)/replay/bin/python -B -W ignore scripts/compat/updated_models.py \
-		$(TARGET)/debug/pulumi-resource-aws-native "$(FACTS)"
+		$(TARGET)/debug/pulumi-resource-aws-native "$(FACTS)" --only '$(value ONLY)' $(if $(PEER),--peer "$(PEER)") $(if $(VERBOSE),--verbose)
 
 .PHONY: desired-states
 desired-states: generate $(GRPC_PYTHON) ## Check the provider against public templates and handler tests: FACTS=DIR

@@ -1,149 +1,128 @@
-"""Edits every recorded resource of an updatable type, and validates the model that the handler would get.
+"""Edits every recorded resource of an updatable type, and judges the model that the handler would get.
 
-usage: updated_models.py PROVIDER FACTS
-
-The validator is Python's jsonschema, which shares nothing with the provider. A violation counts if the program did not write
-the offending value. provider/compat/updated-models.tsv lists those that remain, and the check fails on any other list.
+The model must be valid, have the program's values, and lose only what the rules of an update allow; see edits/oracle.py.
+provider/compat/updated-models.tsv lists the exceptions. Any other fault fails the check, and so does an unused entry.
 """
 
+import argparse
+import contextlib
+import functools
 import gzip
 import json
 import re
 import sys
-from collections.abc import Callable, Iterator
+from collections import Counter, defaultdict
+from collections.abc import Callable
+from concurrent.futures import ProcessPoolExecutor
+from itertools import chain
 from pathlib import Path
-from typing import Any
+from typing import TypeVar
 
-import jsonschema
 import live_models
+import wire
+from edits import peer
+from edits.documents import Json
+from edits.driver import CREATED, Resource
+from edits.programs import REMOVE_OBJECT
+from edits.schema import Schema
+from edits.trials import Trial, costs, trials
 
 ROOT = Path(__file__).resolve().parents[2]
-EXPECTED = ROOT / "provider/compat/updated-models.tsv"
+EXCEPTIONS = ROOT / "provider/compat/updated-models.tsv"
 
-Json = dict[str, Any]
-Keyword = Callable[[Any, Any, Any, Json], Iterator[Any]]
+WORKERS = 2
+# The metadata in FACTS takes this table's local key schema for an object, so a Go provider built with it rejects the program.
+PEER_REJECTS = "DynamoDB.Table.Classic397C6F85"
 
-
-def dependent_excluded(_validator: Any, groups: Json, instance: Any, _schema: Json) -> Iterator[Any]:
-    for name, others in groups.items():
-        for other in others:
-            if isinstance(instance, dict) and name in instance and other in instance:
-                yield jsonschema.ValidationError("excluded", path=[other])
+Result = TypeVar("Result")
 
 
-def required_xor(_validator: Any, names: list[str], instance: Any, _schema: Json) -> Iterator[Any]:
-    present = [name for name in names if isinstance(instance, dict) and name in instance]
-    if len(present) > 1:
-        yield from (jsonschema.ValidationError("excluded", path=[name]) for name in present)
-
-
-def without_java_patterns(keyword: str) -> Keyword:
-    """The standard keyword, except that it passes if Python cannot compile its pattern."""
-
-    def check(validator: Any, value: Any, instance: Any, schema: Json) -> Iterator[Any]:
-        try:
-            yield from list(jsonschema.Draft7Validator.VALIDATORS[keyword](validator, value, instance, schema))
-        except re.error:
-            return
-
-    return check
-
-
-KEYWORDS: dict[str, Keyword] = {"dependentExcluded": dependent_excluded, "requiredXor": required_xor}
-KEYWORDS |= {name: without_java_patterns(name) for name in ("pattern", "patternProperties", "additionalProperties")}
-Validator = jsonschema.validators.extend(jsonschema.Draft7Validator, KEYWORDS)
-
-
-def values_at(value: Any, path: list[str]) -> list[Any]:
-    """The values at a path in which `*` is any list element."""
-    if not path:
-        return [value]
-    if isinstance(value, list) and path[0] == "*":
-        return [found for item in value for found in values_at(item, path[1:])]
-    return values_at(value[path[0]], path[1:]) if isinstance(value, dict) and path[0] in value else []
-
-
-def violations(schema: Json, model: Json, program: Json) -> set[tuple[str, str]]:
-    """The keywords and paths that the model violates, although the program's own values do not."""
-
-    def errors(document: Json) -> Iterator[tuple[str, list[str], Any]]:
-        for error in Validator(schema).iter_errors(document):
-            yield error.validator, ["*" if isinstance(step, int) else step for step in error.absolute_path], error.instance
-
-    own = {(keyword, tuple(path)) for keyword, path, _ in errors(program)}
-    found = set()
-    for keyword, path, instance in errors(model):
-        written = values_at(program, path)
-        is_written = bool(written) if keyword in ("dependentExcluded", "requiredXor") else instance in written
-        # A missing property is not a value, unless its whole object is one that the program lacks.
-        if not (is_written or (keyword, tuple(path)) in own or (keyword == "required" and written)):
-            found.add((keyword, "/" + "/".join(path)))
-    return found
-
-
-def edits(recording: Any, schema: Json) -> Iterator[Json]:
-    """Edited programs in order of preference: a changed scalar, a new tag, a new value for what AWS filled in."""
-    recording.drift = []
-    fixed = recording.write_only + recording.create_only
-    if scalar := recording.scalar(fixed):
-        yield live_models.replaced(recording.declared, scalar[0], scalar[2])
-    for name in sorted(schema["properties"], key=lambda name: not name.endswith("Tags")):
-        value = recording.live.get(name)
-        if live_models.below((name,), fixed):
-            continue
-        if name.endswith("Tags"):
-            yield from (recording.declared | {name: tags} for tags in ([{"Key": "edited", "Value": "1"}], {"edited": "1"}))
-        elif isinstance(value, (str, int)):
-            yield recording.declared | {name: live_models.another(value)}
-
-
-def update(provider: Any, recording: Any, schema: Json) -> tuple[Json, Json] | None:
-    """Returns the patched model and the program of the first edit that sends a patch."""
-    trial = live_models.Trial(provider, recording)
-    trial.accepted()
-    trial.create()
-    for edited in edits(recording, schema):
-        try:
-            program = trial.program(edited)
-        except live_models.Inexpressible:
-            continue
-        if trial.check(program, trial.created.inputs)[1]:
-            continue
-        live_models.Aws.live, live_models.Aws.requests = recording.live, {}
-        trial.change("Update", trial.created, program)
-        if request := live_models.Aws.requests.get("UpdateResource"):
-            return live_models.apply_patch(recording.live, json.loads(request["PatchDocument"])), edited
-    return None
-
-
-def main(binary: str, facts: Path) -> int:
+def load(facts: Path, only: str) -> list[tuple[Json, Schema]]:
     live_models.load_facts(facts)
-    schemas = {}
-    for file in (ROOT / "cf-schemas/download/resources").glob("*.json"):
-        schema = json.loads(file.read_text())
-        schemas[schema["typeName"]] = {key: value for key, value in schema.items() if key not in ("$id", "$schema")}
     with gzip.open(facts / "reference/live-models.jsonl.gz") as lines:
-        rows = [row for row in map(json.loads, lines) if "update" in schemas[row["type"]].get("handlers", {})]
-    found, edited = set(), 0
-    with live_models.Provider(str(Path(binary).resolve())) as provider:
-        for done, row in enumerate(rows):
-            if sys.stderr.isatty():
-                print(f"{done} of {len(rows)}", end="\r", file=sys.stderr)
-            schema = schemas[row["type"]]
-            if result := update(provider, live_models.Recording(row), schema):
-                edited += 1
-                found |= {(row["id"], *violation) for violation in violations(schema, *result)}
-    listed = [line.split("\t") for line in EXPECTED.read_text().splitlines() if not line.startswith("#")]
-    expected = {(record, keyword, path) for record, keyword, path, _reason in listed}
-    for label, entries in (("not listed", found - expected), ("no longer found", expected - found)):
-        for entry in sorted(entries):
-            print(label, *entry, sep="\t")
-    invalid = len({record for record, _, _ in found})
-    print(f"{len(rows)} recordings of updatable types, {edited} edited, {invalid} invalid through a value that no program wrote")
-    return int(found != expected or not edited)
+        rows = [row for row in map(json.loads, lines) if re.search(only, row["id"])]
+    types = {row["type"] for row in rows}
+    documents = (json.loads(file.read_text()) for file in (ROOT / "cf-schemas/download/resources").glob("*.json"))
+    schemas = {document["typeName"]: Schema(document) for document in documents if document["typeName"] in types}
+    return [(row, schemas[row["type"]]) for row in rows if "update" in schemas[row["type"]].document.get("handlers", {})]
+
+
+def run(task: Callable[[Resource, Schema], Result], binary: Path, facts: Path, only: str) -> list[Result]:
+    """Runs a task on every recording, with one provider process per worker."""
+    with ProcessPoolExecutor(WORKERS) as pool:
+        shares = pool.map(functools.partial(run_share, task, binary, facts, only), range(WORKERS))
+        return [result for share in shares for result in share]
+
+
+def run_share(task: Callable[[Resource, Schema], Result], binary: Path, facts: Path, only: str, worker: int) -> list[Result]:
+    recordings, results = load(facts, only)[worker::WORKERS], []
+    with contextlib.closing(wire.Session(str(binary.resolve()), wire.Cloud(), wire.Engine())) as session:
+        for done, (row, schema) in enumerate(recordings):
+            if worker == 0 and sys.stderr.isatty():
+                print(f"{100 * done // len(recordings)}%", end="\r", file=sys.stderr)
+            results.append(task(Resource(session, row), schema))
+    return results
+
+
+def report_faults(results: list[Trial], only: str, verbose: bool) -> bool:
+    """Returns whether the faults are exactly the listed ones."""
+    faults: dict[tuple[str, str, str], str] = {}
+    counts: dict[str, Counter[str]] = defaultdict(Counter)
+    for trial in results:
+        counts[trial.origin].update({finding.kind for finding in trial.findings})
+        for finding in trial.findings:
+            if not finding.is_allowed:
+                example = f"{trial.edit}, on state {trial.origin}: {json.dumps(finding.value)[:200]}"
+                faults.setdefault((trial.record, finding.kind, finding.path), example)
+    lines = [line.split("\t") for line in EXCEPTIONS.read_text().splitlines() if not line.startswith("#")]
+    listed = {(record, kind, path) for record, kind, path, _reason in lines if re.search(only, record)}
+    for fault in sorted(faults.keys() - listed):
+        print("not listed", *fault, faults[fault], sep="\t")
+    for fault in sorted(listed - faults.keys()):
+        print("no longer found", *fault, sep="\t")
+    for origin, kinds in counts.items():
+        report_remainders([trial for trial in results if trial.origin == origin])
+        for kind, count in sorted(kinds.items()) if verbose else []:
+            print(f"{count:6}  {kind}")
+    print(f"{len(faults.keys() & listed)} listed exceptions, {len(faults.keys() - listed)} other faults")
+    return faults.keys() == listed
+
+
+def report_remainders(results: list[Trial]) -> None:
+    """Counts the removed objects in which AWS had added properties, and what is left of them."""
+    removals = [trial for trial in results if trial.edit.kind == REMOVE_OBJECT]
+    extended = sum(trial.is_extended for trial in removals)
+    remainders = Counter(finding.kind for trial in removals for finding in trial.findings if finding.kind.startswith("remainder"))
+    left = "; ".join(f"{count} {kind}" for kind, count in sorted(remainders.items())) or "no remainder"
+    print(f"State {results[0].origin}: {len(results)} edits, of which {extended} remove an object that AWS extended: {left}")
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("provider", type=Path)
+    parser.add_argument("facts", type=Path)
+    parser.add_argument("--only", default="", metavar="REGEX", help="only the recordings whose id matches")
+    parser.add_argument("--peer", type=Path, metavar="DIR", help="also compare with the pulumi-resource-aws-native in DIR")
+    parser.add_argument(
+        "--verbose", action="store_true", help="count the allowed findings, and list every difference from the peer"
+    )
+    args = parser.parse_args()
+    recordings = run(trials, args.provider, args.facts, args.only)
+    results = list(chain.from_iterable(recordings))
+    kinds = Counter(trial.edit.kind for trial in results if trial.origin == CREATED)
+    print(
+        f"{sum(map(bool, recordings))} of {len(recordings)} recordings of updatable types have edits: {dict(sorted(kinds.items()))}"
+    )
+    passed = report_faults(results, args.only, args.verbose) and bool(results)
+    if args.peer:
+        binary = args.peer / "pulumi-resource-aws-native"
+        only = f"^(?!{PEER_REJECTS}$).*(?:{args.only})"
+        theirs = run(functools.partial(trials, origins=[CREATED]), binary, args.facts, only)
+        peer.report_differences(results, list(chain.from_iterable(theirs)), args.verbose)
+        totals = [sum(run(costs, one, args.facts, only), Counter[str]()) for one in (args.provider, binary)]
+        passed &= peer.report_costs(*totals)
+    return int(not passed)
 
 
 if __name__ == "__main__":
-    if len(sys.argv) != 3:
-        sys.exit(__doc__)
-    sys.exit(main(sys.argv[1], Path(sys.argv[2])))
+    sys.exit(main())

@@ -1,0 +1,113 @@
+"""Takes a recorded resource through a provider's RPCs, as the engine would, against the scripted Cloud Control."""
+
+import json
+from typing import Any, NamedTuple
+
+import live_models
+import wire
+
+from .documents import Json
+
+# The origins of the state that an edit starts from.
+ORIGINS = CREATED, CHANGED_OUTSIDE, GO_STATE, IMPORTED = "created", "changed outside", "of the Go provider", "imported"
+
+
+class State(NamedTuple):
+    inputs: Json
+    outputs: Json
+
+
+class Outcome(NamedTuple):
+    """The model that the handler gets, which is the live model if no patch is sent."""
+
+    model: Json
+    error: str = ""
+    is_warned: bool = False
+
+
+class Resource:
+    def __init__(self, session: Any, row: Json) -> None:
+        self.session, self.cloud = session, session.cloud
+        self.recording = recording = live_models.Recording(row)
+        self.token, self.id = recording.token, recording.identifier
+        self.checked: dict[str, Json] = {}
+        # Where the provider generates a name, the program gets the recorded one, or else the resource gets the new one.
+        inputs, _ = session.check(self.token, self.inputs(recording.declared))
+        generated = {
+            live_models.cfn_name(name, recording.facts): value for name, value in inputs.items() if isinstance(value, str)
+        }
+        names = {name: recording.live.get(name, value) for name, value in generated.items() if name not in recording.declared}
+        self.program: Json = recording.declared | names
+        self.live: Json = recording.live | {k: v for k, v in names.items() if not live_models.below((k,), recording.write_only)}
+        self.first_read: Json = self.live | recording.before_drift
+
+    def inputs(self, program: Json) -> Json:
+        converted: Json = live_models.convert(self.recording.facts, program, True)
+        return converted
+
+    def check(self, program: Json) -> Json:
+        """Raises `Inexpressible` if the SDK or the provider rejects the program."""
+        key = json.dumps(program)
+        if key not in self.checked:
+            inputs, failures = self.session.check(self.token, self.inputs(program))
+            if failures:
+                raise live_models.Inexpressible(failures)
+            self.checked[key] = inputs
+        return self.checked[key]
+
+    def serve(self, model: Json) -> None:
+        self.cloud.reset()
+        self.cloud.live[self.id] = model
+
+    def create(self, first_read: Json) -> State:
+        def handler(_call: Any) -> Any:
+            self.cloud.live[self.id] = first_read
+            return wire.event("SUCCESS", Identifier=self.id)
+
+        inputs = self.check(self.program)
+        self.cloud.reset().script["CreateResource"] = handler
+        return State(inputs, self.session.create(self.token, inputs)[1])
+
+    def refresh(self, state: State) -> State:
+        self.serve(self.live)
+        _, outputs, inputs = self.session.read(self.token, self.id, state.outputs, state.inputs)
+        return State(inputs, outputs)
+
+    def delete(self, state: State) -> None:
+        self.serve(self.live)
+        self.session.delete(self.token, self.id, state.outputs, state.inputs)
+
+    def adopt(self) -> State | None:
+        """Imports the resource and deploys the recorded program. Returns `None` if that replaces it."""
+        self.serve(self.first_read)
+        _, outputs, imported = self.session.read(self.token, self.id)
+        inputs = self.check(self.program)
+        plan = self.session.diff(self.token, self.id, outputs, imported, inputs)
+        if wire.replaced(plan):
+            return None
+        if not wire.nothing(plan):
+            self.cloud.script["UpdateResource"] = lambda _call: wire.event("SUCCESS", Identifier=self.id)
+            outputs = self.session.update(self.token, self.id, outputs, imported, inputs)
+        return State(inputs, outputs)
+
+    def update(self, state: State, program: Json) -> Outcome:
+        inputs = self.check(program)
+        self.serve(self.live)
+        self.session.engine.logs.clear()
+        try:
+            plan = self.session.diff(self.token, self.id, state.outputs, state.inputs, inputs)
+            if wire.replaced(plan):
+                return Outcome(self.live, "the plan is a replacement")
+            if not wire.nothing(plan):
+                self.session.update(self.token, self.id, state.outputs, state.inputs, inputs)
+        except wire.Failure as failure:
+            return Outcome(self.live, self.cloud.patch_error or str(failure))
+        return Outcome(self.cloud.live[self.id], is_warned=bool(self.session.engine.warnings()))
+
+
+def as_go_state(state: State) -> State:
+    """The state without what only this provider records."""
+    return State(
+        state.inputs,
+        wire.state({name: value for name, value in state.outputs.items() if not name.startswith("__")}, state.inputs),
+    )

@@ -1,0 +1,105 @@
+"""Runs every edit of a recording on every kind of state, and judges the results."""
+
+import json
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from typing import Any, NamedTuple
+
+import live_models
+
+from .documents import Json, differences, get, pointer, put
+from .driver import (
+    CHANGED_OUTSIDE,
+    CREATED,
+    GO_STATE,
+    IMPORTED,
+    ORIGINS,
+    Outcome,
+    Resource,
+    as_go_state,
+)
+from .oracle import Finding, Update
+from .programs import SET, Edit, edits
+from .schema import Schema, touches
+
+
+class Trial(NamedTuple):
+    record: str
+    origin: str
+    edit: Edit
+    outcome: Outcome
+    findings: list[Finding]
+    is_extended: bool  # AWS added properties to the edited value.
+
+
+def judge(record: str, origin: str, update: Update, outcome: Outcome) -> Trial:
+    failure = Finding(False, "fails", pointer(update.edit.path), outcome.error)
+    findings = [failure] if outcome.error else list(update.findings(outcome.model))
+    if origin == IMPORTED and update.edit.value is None and outcome.model == update.live and outcome.is_warned:
+        findings = [Finding(True, "remainder: the first removal after an import only warns", pointer(update.site))]
+    added = differences(get(update.old, update.edit.path), get(update.live, update.site), None)
+    return Trial(record, origin, update.edit, outcome, findings, any(found.left is None for found in added))
+
+
+def trials(resource: Resource, schema: Schema, origins: Sequence[str] = ORIGINS) -> list[Trial]:
+    programs, results = list(expressible_edits(resource, schema)), []
+    for origin in origins:
+        first_read = without_defaults(resource, schema) if origin == CHANGED_OUTSIDE else resource.first_read
+        relevant = [edit for edit in programs if is_relevant(resource, origin, first_read, edit)]
+        state = (resource.adopt() if origin == IMPORTED else resource.create(first_read)) if relevant else None
+        if state is None:
+            continue
+        for edit in relevant:
+            update = Update(schema, resource.program, edit, resource.live, None if origin in (GO_STATE, IMPORTED) else first_read)
+            outcome = resource.update(as_go_state(state) if origin == GO_STATE else state, update.new)
+            results.append(judge(resource.recording.name, origin, update, outcome))
+    return results
+
+
+def is_relevant(resource: Resource, origin: str, first_read: Json, edit: Edit) -> bool:
+    """To save time, edits are repeated on other state only where the origin of a value can matter."""
+    top = edit.path[:1]
+    if origin == CHANGED_OUTSIDE:
+        return bool(get(first_read, top) != get(resource.first_read, top))
+    # After an import, a removal must also be told from a value that no program wrote.
+    is_removal = origin == IMPORTED and edit.value is None and len(edit.path) == 1
+    return origin == CREATED or is_removal or get(resource.program, top) != get(resource.live, top) and edit.kind != SET
+
+
+def expressible_edits(resource: Resource, schema: Schema) -> Iterator[Edit]:
+    for edit in edits(schema, resource.program, resource.live):
+        try:
+            resource.check(edit.applied(resource.program))
+        except live_models.Inexpressible:
+            continue
+        yield edit
+
+
+def without_defaults(resource: Resource, schema: Schema) -> Json:
+    """A read that lacks the properties that AWS added to the program's objects, as if a user set them later."""
+    model = resource.first_read
+    for path, value, written, _ in differences(model, resource.program, None):
+        if written is None and len(path) > 1 and isinstance(path[-1], str) and not touches(schema.fixed, path, value):
+            model = put(model, path, None)
+    return model
+
+
+def costs(resource: Resource, schema: Schema) -> Counter[str]:
+    """The bytes of state and the requests of a healthy lifecycle."""
+    counts: Counter[str] = Counter()
+
+    def count(step: str, stored: Any = None) -> None:
+        counts[f"calls of {step}"] += 1
+        counts[f"requests of {step}"] += len(resource.cloud.calls)
+        if stored:
+            counts[f"bytes after {step}"] += len(json.dumps(stored, separators=(",", ":")))
+
+    created = resource.create(resource.first_read)
+    count("create", created)
+    count("refresh", resource.refresh(created))
+    if edit := next(expressible_edits(resource, schema), None):
+        resource.update(created, edit.applied(resource.program))
+        count("update")
+    resource.delete(created)
+    count("delete")
+    return counts
