@@ -1,4 +1,5 @@
-//! Files that the release at commit 9b73d87 wrote or read still open, with the same content.
+//! Files that releases wrote or read still open, with the same content. Those below are from commit 9b73d87, and
+//! `tests/states/README.md` describes the later ones.
 //!
 //! Never regenerate the fixtures with a newer build; add new ones when a format changes.
 //!
@@ -21,13 +22,19 @@ const WIDGET: &str = "Org::Test::Widget";
 
 #[test]
 fn state_format_1_opens_with_every_table() {
-    let folder = tempfile::tempdir().unwrap();
-    let archive = std::fs::File::open(fixture("state-1.zip")).unwrap();
-    zip::ZipArchive::new(archive).unwrap().extract(folder.path()).unwrap();
+    let folder = extract("state-1.zip");
     let client = start(Some(folder.path()));
     assert_contains(&client.emulator.admin().export(None), &read_json("snapshot-1.json"), "snapshot");
     replay(client.emulator.port(), "state-responses.jsonl");
     assert_requests_resume(&client);
+}
+
+#[test]
+fn state_of_release_10d351b3_has_its_stacks_exports_and_multipart_upload() {
+    const FOLDER: &str = "../../../../tests/states/release-10d351b3/emulator";
+    let folder = extract(&format!("{FOLDER}/state.zip"));
+    let client = start(Some(folder.path()));
+    replay(client.emulator.port(), &format!("{FOLDER}/responses.jsonl"));
 }
 
 #[test]
@@ -103,6 +110,12 @@ fn assert_contains(actual: &Value, expected: &Value, path: &str) {
         }
         _ => assert_eq!(actual, expected, "{path}"),
     }
+}
+
+fn extract(name: &str) -> tempfile::TempDir {
+    let folder = tempfile::tempdir().unwrap();
+    zip::ZipArchive::new(std::fs::File::open(fixture(name)).unwrap()).unwrap().extract(folder.path()).unwrap();
+    folder
 }
 
 fn fixture(name: &str) -> PathBuf {

@@ -1,6 +1,8 @@
-//! Opens files that releases wrote: 1.85.0 here, and 45cd0f6 in the submodules. The fixtures must never be regenerated.
+//! Opens files that releases wrote: 1.85.0 here, 10d351b3 in its module and 45cd0f6 in the others.
+//! The fixtures must never be regenerated.
 
 mod journal;
+mod release_10d351b3;
 mod stack;
 mod tools;
 

@@ -9,6 +9,7 @@
 //! | `failed` | `gone` | no | no |
 //! | `answered` | `answered`, from an earlier run whose state was lost | yes | no |
 
+use std::path::Path;
 use std::time::{SystemTime, UNIX_EPOCH};
 
 use serde_json::Value as Json;
@@ -16,7 +17,7 @@ use sha2::{Digest as _, Sha256};
 use tests::harness::cloud::Cloud;
 use tests::harness::sandbox::Sandbox;
 
-use super::{fixture, fixture_text};
+use super::fixture;
 use crate::support::assert_settled;
 
 const ANSWERED_TYPE: &str = "AWS::SNS::Topic";
@@ -58,29 +59,31 @@ fn assert_recovered(cloud: &Cloud, sandbox: &Sandbox, before: &[(String, String)
     assert_settled(sandbox);
 }
 
-fn identifiers(cloud: &Cloud) -> Vec<(String, String)> {
+pub(super) fn identifiers(cloud: &Cloud) -> Vec<(String, String)> {
     let mut all: Vec<_> = cloud.all_resources().unwrap().into_iter().map(|(name, id, _)| (name, id)).collect();
     all.sort();
     all
 }
 
-/// Restores the fixture as if the run had just been killed, because entries and client tokens expire.
-#[allow(clippy::disallowed_methods, reason = "the provider and the emulator read the system clock")]
 fn load() -> (Cloud, Sandbox) {
-    let journal = fixture_text("interrupted/journal.jsonl");
-    let mut lines: Vec<Json> = journal.lines().map(|line| line.parse().unwrap()).collect();
-    let now = i64::try_from(SystemTime::now().duration_since(UNIX_EPOCH).unwrap().as_secs()).unwrap();
-    let age = now - 60 - lines.last().unwrap()["time"].as_i64().unwrap() / 1000;
+    restore(&fixture("interrupted"))
+}
+
+/// Restores the fixture in `folder` as if the run had just been killed, because entries and client tokens expire.
+pub(super) fn restore(folder: &Path) -> (Cloud, Sandbox) {
+    let read = |name: &str| std::fs::read_to_string(folder.join(name)).unwrap();
+    let mut lines: Vec<Json> = read("journal.jsonl").lines().map(|line| line.parse().unwrap()).collect();
+    let age = age(lines.last().unwrap()["time"].as_i64().unwrap());
     lines.iter_mut().for_each(|line| shift_times(line, age));
-    let mut snapshot = fixture_text("interrupted/cloud.json").parse().unwrap();
+    let mut snapshot = read("cloud.json").parse().unwrap();
     shift_times(&mut snapshot, age);
 
     let cloud = Cloud::start().unwrap();
     cloud.restore(&snapshot).unwrap();
-    let mut sandbox = Sandbox::of_text(&fixture_text("interrupted/Pulumi.yaml"), cloud.url()).unwrap();
+    let mut sandbox = Sandbox::of_text(&read("Pulumi.yaml"), cloud.url()).unwrap();
     let backend = format!("file://{}", sandbox.home().with_file_name("backend").display());
     sandbox.set_env("PULUMI_BACKEND_URL", &backend);
-    sandbox.succeed(&["stack", "import", "--file", fixture("interrupted/state.json").to_str().unwrap()]).unwrap();
+    sandbox.succeed(&["stack", "import", "--file", folder.join("state.json").to_str().unwrap()]).unwrap();
 
     let folder = sandbox.home().join("aws-native/requests");
     let program = sandbox.program().canonicalize().unwrap();
@@ -88,6 +91,12 @@ fn load() -> (Cloud, Sandbox) {
     std::fs::create_dir_all(&folder).unwrap();
     std::fs::write(folder.join(name), lines.iter().map(|line| format!("{line}\n")).collect::<String>()).unwrap();
     (cloud, sandbox)
+}
+
+/// The seconds from a Unix time in milliseconds until a minute ago.
+#[allow(clippy::disallowed_methods, reason = "the provider and the emulator read the system clock")]
+pub(super) fn age(milliseconds: i64) -> i64 {
+    i64::try_from(SystemTime::now().duration_since(UNIX_EPOCH).unwrap().as_secs()).unwrap() - 60 - milliseconds / 1000
 }
 
 /// The release's name for a file of this program, backend, region and endpoint. It is part of the format.
@@ -102,7 +111,7 @@ fn file_name(scope: [&str; 4]) -> String {
 }
 
 /// Adds `seconds` to every Unix time. No other number in the fixture has ten or thirteen digits.
-fn shift_times(json: &mut Json, seconds: i64) {
+pub(super) fn shift_times(json: &mut Json, seconds: i64) {
     match json {
         Json::Object(fields) => fields.values_mut().for_each(|field| shift_times(field, seconds)),
         Json::Array(items) => items.iter_mut().for_each(|item| shift_times(item, seconds)),

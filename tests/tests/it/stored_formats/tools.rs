@@ -55,7 +55,7 @@ fn ubx_store_continues_its_stack() {
     assert_eq!(ubx.cloud.all_resources().unwrap(), []);
 }
 
-fn copy_folder(from: &Path, to: &Path) {
+pub(super) fn copy_folder(from: &Path, to: &Path) {
     fs::create_dir_all(to).unwrap();
     for entry in fs::read_dir(from).unwrap().map(Result::unwrap) {
         match entry.path().is_dir() {
