@@ -52,5 +52,5 @@ pub(crate) fn is_reserved(key: &str) -> bool {
 
 /// Whether the value under this key is wrapped as a secret by convention, so that only the marks inside it count.
 pub(crate) fn is_envelope(key: &str) -> bool {
-    matches!(key, INPUTS | LAST_WRITE | EXPECTED | REPLACED | UNFINISHED)
+    matches!(key, INPUTS | LAST_WRITE | EXPECTED | FOREIGN | REPLACED | UNFINISHED)
 }

@@ -144,6 +144,11 @@ impl Place {
         matches!(self.ty, Type::Any) && self.name.is_none()
     }
 
+    /// Whether this is a map whose entries have declared properties.
+    pub(crate) fn is_map_of_objects(self) -> bool {
+        matches!(self.ty, Type::Map(entry) if matches!(entry.get(), Type::Object(_)))
+    }
+
     /// Whether an array here is unordered.
     pub fn is_set(self) -> bool {
         self.tags.is_some() || self.marks.unordered()

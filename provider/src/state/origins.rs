@@ -67,17 +67,22 @@ impl Origins {
     }
 
     /// Moves the origins of the read `earlier` to the read `live`.
-    pub(crate) fn follow(&self, object: Object, (earlier, live): (&Map, &Map), inputs: &Map, cause: Cause) -> Self {
-        let is_output = |name| object.properties.get(name).is_some_and(|property| !property.input());
-        Self::of_parts(live.iter().filter(|(name, value)| !value.is_null() && !is_output(name)).map(|(name, live)| {
-            let versions = Versions { earlier: present(earlier.get(name)), live, input: present(inputs.get(name)) };
-            (name.clone(), self.part(name).follow_value(object.member(name).1, versions, cause))
-        }))
+    pub(crate) fn follow(&self, object: Object, reads: (&Map, &Map), inputs: &Map, cause: Cause) -> Self {
+        self.follow_members(Shape::Declared(object), reads, inputs, cause)
     }
 
     /// Whether any unwritten value in `live` is filled in. If not, the record tells no more than its absence.
     pub(crate) fn has_filled_value(&self, object: Object, live: &Map, inputs: &Map) -> bool {
         *self != Self::Foreign && *self != Self::Foreign.follow(object, (live, live), inputs, Cause::Unknown)
+    }
+
+    fn follow_members(&self, shape: Shape, (earlier, live): (&Map, &Map), inputs: &Map, cause: Cause) -> Self {
+        let is_output = |name: &str| matches!(shape, Shape::Declared(object) if object.properties.get(name).is_some_and(|property| !property.input()));
+        let members = live.iter().filter(|(name, value)| !value.is_null() && !is_output(name));
+        Self::of_parts(members.filter_map(|(name, live)| {
+            let versions = Versions { earlier: present(earlier.get(name)), live, input: present(inputs.get(name)) };
+            Some((name.clone(), self.part(name).follow_value(shape.part(name)?, versions, cause)))
+        }))
     }
 
     fn follow_value(&self, place: Place, versions: Versions<'_>, cause: Cause) -> Self {
@@ -107,6 +112,11 @@ impl Origins {
             }
             (Value::Object(earlier), Value::Object(live), _, Shape::Declared(object)) => {
                 origins.follow(object, (earlier, live), input.and_then(Value::as_object).unwrap_or(&Map::new()), cause)
+            }
+            (Value::Object(earlier), Value::Object(live), Some(Value::Object(inputs)), shape)
+                if place.is_map_of_objects() =>
+            {
+                origins.follow_members(shape, (earlier, live), inputs, cause)
             }
             (Value::Array(earlier), Value::Array(live), Some(Value::Array(inputs)), Shape::Items(element))
                 if place.tags.is_none() && live.iter().any(|item| item.unsecret().as_object().is_some()) =>

@@ -86,16 +86,7 @@ impl Merge<'_> {
                 has_direct_change = true;
                 continue;
             };
-            let below = Site {
-                old: old.map(Value::unsecret),
-                new: new.unsecret(),
-                live,
-                origins: site.origins.part(name),
-                rules: site.rules.member(cfn_name).expanded(json),
-                pointer: child(&site.pointer, cfn_name),
-                path: site.path.join(name),
-                at: site.at.key(name),
-            };
+            let below = site.member((name, cfn_name), (new, live), json);
             has_direct_change |= !is_changed_inside(below.new, live);
             self.value(place, &below, json);
         }
@@ -138,6 +129,16 @@ impl Merge<'_> {
             {
                 self.items((place, element), &site.with(site.old.and_then(Value::as_array), new, live), patched);
             }
+            (Value::Object(new), Value::Object(live), _, Shape::Entries(entries)) if place.is_map_of_objects() => {
+                let site = site.with(site.old.and_then(Value::as_object), new, live);
+                for (key, new) in new {
+                    let (Some(live), Some(json)) = (live.get(key), patched.get(key)) else { continue };
+                    let below = site.member((key, key), (new, live), json);
+                    if changes(entries.entry(key), (below.old, Some(below.new)), Some(live)) {
+                        self.value(entries.entry(key), &below, json);
+                    }
+                }
+            }
             _ => {}
         }
     }
@@ -160,6 +161,27 @@ impl Merge<'_> {
             if changes(element, (below.old, Some(below.new)), Some(below.live)) {
                 self.value(element, &below, json);
             }
+        }
+    }
+}
+
+impl Site<'_, Map> {
+    /// Descends to a property or map entry, given by its SDK and CloudFormation names.
+    fn member<'b>(
+        &'b self,
+        (name, cfn_name): (&'b str, &str),
+        (new, live): (&'b Value, &'b Value),
+        patched: &Json,
+    ) -> Site<'b, Value> {
+        Site {
+            old: self.old.and_then(|old| present(old.get(name))).map(Value::unsecret),
+            new: new.unsecret(),
+            live,
+            origins: self.origins.part(name),
+            rules: self.rules.member(cfn_name).expanded(patched),
+            pointer: child(&self.pointer, cfn_name),
+            path: self.path.join(name),
+            at: self.at.key(name),
         }
     }
 }

@@ -159,13 +159,15 @@ impl StoredState {
             .filter(|record| !record.is_empty() || !LastWrite::implied(resource_type, &inputs, &outputs).is_empty());
         let is_imported = matches!(origin, Origin::Import | Origin::ClaimedImport);
         let has_filled_value = unwritten.has_filled_value(Object::of(resource_type), &outputs, &inputs);
+        // The paths can include the keys of a secret map.
+        let is_secret = unwritten != Origins::Filled && outputs.values().any(Value::contains_secret);
         let reserved = [
             (IMPORTED, flag(is_imported && !resource_type.write_only().is_empty())),
             (UNCLAIMED, flag(origin == Origin::Import)),
             (UNSENT, flag(unsent)),
             (LAST_WRITE, last_write.map(|record| Value::secret(record.serialize()))),
             (EXPECTED, (!expected.is_empty()).then(|| Value::secret(Value::Object(expected)))),
-            (FOREIGN, has_filled_value.then(|| unwritten.serialize())),
+            (FOREIGN, has_filled_value.then(|| secrets::secret_if(is_secret, unwritten.serialize()))),
             (PENDING, pending.serialize()),
             (CREATED, created_at.map(Value::Number)),
             (DEFAULT_TAGS, default_tags.map(|keys| keys.into_iter().map(Value::from).collect())),

@@ -131,6 +131,7 @@ fn rows() -> Vec<Row> {
     let stored = |id: &str, days: u32| json!({ "Id": id, "Status": "Enabled", "ExpirationInDays": days });
     let filled = |id: &str, days: u32| json!({ "Id": id, "Status": "Enabled", "ExpirationInDays": days, "Prefix": "" });
     let lifecycle = |rules: Json| json!({ "LifecycleConfiguration": { "Rules": rules, "TransitionDefaultMinimumObjectSize": "all_storage_classes_128K" } });
+    let criterion = |severity: Json| json!({ "FindingCriteria": { "Criterion": { "severity": severity } } });
     let policy = json!({ "Statement": [{ "Effect": "Allow", "Action": "ecr:*", "Principal": "*" }] });
     vec![
         Row {
@@ -215,6 +216,15 @@ fn rows() -> Vec<Row> {
             unknown: Some(
                 json!({ "Timeout": 3, "LoggingConfig": { "LogFormat": "JSON", "LogGroup": "/aws/lambda/f" } }),
             ),
+        },
+        Row {
+            name: "an entry of a map loses the alias that AWS added to it",
+            token: "guardduty:Filter",
+            old: json!({ "findingCriteria": { "criterion": { "severity": { "gte": 4 } } } }),
+            live: criterion(json!({ "Gte": 4, "GreaterThanOrEqual": 4 })),
+            new: json!({ "findingCriteria": { "criterion": { "severity": { "gte": 5 } } } }),
+            known: criterion(json!({ "Gte": 5 })),
+            unknown: Some(criterion(json!({ "Gte": 5, "GreaterThanOrEqual": 4 }))),
         },
         Row {
             name: "a value that the schema requires beside the change stays",
