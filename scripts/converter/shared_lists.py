@@ -180,7 +180,7 @@ def verify(before: Models, after: Models, step: str) -> None:
 def edit_program(project: Path) -> None:
     """Adds an entry to every shared list. It edits YAML nodes, because PyYAML reads some scalars unlike the host."""
     for path in project.rglob("Pulumi.yaml"):
-        root = yaml.compose(path.read_text())
+        root = compose(path.read_text())
         for resource in list(mappings(root)):
             kind, properties = field(resource, "type"), field(resource, "properties")
             for shared in SHARED_LISTS:
@@ -216,7 +216,13 @@ def field(mapping: yaml.Node, name: str) -> yaml.Node | None:
 
 
 def node(value: object) -> yaml.Node:
-    composed: yaml.Node = yaml.compose(json.dumps(value))
+    return compose(json.dumps(value))
+
+
+def compose(text: str) -> yaml.Node:
+    composed: yaml.Node | None = yaml.compose(text)
+    if composed is None:
+        raise ValueError("the YAML document is empty")
     return composed
 
 
