@@ -13,6 +13,8 @@ Json = dict[str, Any]
 CREATING = re.compile(r"(?:Add|AdminCreate|Associate|Create|Import|Put|Register|Start|Upload)([A-Z]\w*)")
 SERVICE_NAME = re.compile(r'"(?:endpointPrefix|signingName|serviceId)": ?"([^"]+)"')
 METADATA_CHARACTERS = 2000
+# `wisdom` is an outdated copy of `qconnect`, with lower limits than the service has.
+OUTDATED = ("wisdom",)
 
 
 class Member(NamedTuple):
@@ -49,6 +51,8 @@ class Models:
         self.by_name: dict[str, list[Path]] = {}
         newest = {service_of(file): file for file in sorted(folder.glob("*/*/service-2.json.gz"))}
         for service, file in newest.items():
+            if service in OUTDATED:
+                continue
             with gzip.open(file, "rt", encoding="utf-8") as stream:
                 names = [service, *SERVICE_NAME.findall(stream.read(METADATA_CHARACTERS))]
             for name in {key(name) for name in names}:

@@ -91,6 +91,7 @@ fn names_match_the_whole_pattern_and_the_maximum_of_the_api() {
         ("lightsail:Distribution", "site.example.com", "site.example.com-dd5306f"),
         ("route53recoveryreadiness:Cell", "my-service", "my-service-dd5306f"),
         ("servicecatalogappregistry:Application", "my-service", "my-service-dd5306f"),
+        ("wisdom:QuickResponse", &"a".repeat(50), &format!("{}-dd5306f", "a".repeat(50))),
         ("connect:Workspace", "app", "app-dd5306f"),
     ] {
         let subject = Subject::new(resource(token));
