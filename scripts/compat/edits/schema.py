@@ -85,7 +85,7 @@ class Schema:
         """The subschemas that describe a path, with references and alternatives expanded."""
         found = list(self.expand(self.document))
         for step in path:
-            children = [rule.get("items") if isinstance(step, int) else rule.get("properties", {}).get(step) for rule in found]
+            children = [child for rule in found for child in subschemas(rule, step)]
             found = [rule for child in children if isinstance(child, dict) for rule in self.expand(child)]
         return found
 
@@ -103,6 +103,14 @@ class Schema:
     def declares(self, path: Steps) -> bool:
         """Whether the value is an object with declared properties, rather than a map or a free-form document."""
         return any(rule.get("properties") for rule in self.at(path))
+
+
+def subschemas(rule: Json, step: str | int) -> list[Any]:
+    if isinstance(step, int):
+        return [rule.get("items")]
+    if step in rule.get("properties", {}):
+        return [rule["properties"][step]]
+    return [rule.get("additionalProperties"), *rule.get("patternProperties", {}).values()]
 
 
 def covers(pointers: list[str], path: Steps) -> bool:
