@@ -27,6 +27,7 @@ adjusted:
 extended:
   AWS::Cognito::UserPool: [schema]
   AWS::Cognito::UserPoolIdentityProvider: [providerDetails]
+  AWS::EC2::Instance: [blockDeviceMappings, volumes]
   AWS::EC2::VPNConnection: [vpnTunnelOptionsSpecifications]
   AWS::ElasticBeanstalk::ConfigurationTemplate: [optionSettings]
   AWS::ElasticLoadBalancingV2::Listener: [listenerAttributes]

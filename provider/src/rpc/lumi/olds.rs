@@ -12,6 +12,7 @@ use crate::model::resource_type::ResourceType;
 use crate::model::writes;
 use crate::state::adoption::{Adoption, Gap};
 use crate::state::import;
+use crate::state::shared_lists::Ownership;
 
 /// Added to a result of Get that has no string output. No type has a property of this name.
 pub(super) const ID: &str = "id";
@@ -30,7 +31,11 @@ pub(super) fn has_outputs(resource: Resource, properties: &Map) -> bool {
 /// program's, and so are the entries of a list or map that the program sets, unless AWS is known to add its own.
 pub(super) fn adopt(resource_type: ResourceType, olds: &Map, news: &Map) -> Adoption {
     let object = Object::of(resource_type);
-    let live = import::project(olds, object);
+    let mut live = import::project(olds, object);
+    // Get precedes every dependent, so only AWS can have added to a shared list, as it adds an instance's root volume.
+    let mut listed = Ownership::default().listed(resource_type, news, &live).into_owned();
+    listed.retain(|key, value| !value.is_null() && writes::is_extended(resource_type.cfn_type(), key));
+    live.extend(listed);
     let mut adoption = Adoption::new(resource_type, &live, news);
     for (key, old) in olds {
         let place = object.member(key).1;
@@ -77,5 +82,29 @@ fn as_stored(value: &Value) -> Option<Value> {
             (!fields.is_empty()).then(|| fields.into())
         }
         other => Some(other.clone()),
+    }
+}
+
+#[cfg(all(test, feature = "embedded"))]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn only_the_entries_that_aws_adds_to_a_shared_list_are_not_adopted() {
+        let properties = |name: &str, key: &str, ids: &[&str]| {
+            let list: Vec<_> = ids.iter().map(|id| json!({ key: id })).collect();
+            Map::from([(name.to_owned(), value::json::from_json(&list.into()))])
+        };
+        for (cfn_type, name, key, expected) in [
+            ("AWS::EC2::Instance", "volumes", "volumeId", &["kept"][..]),
+            ("AWS::IAM::Role", "policies", "policyName", &["first", "kept"]),
+        ] {
+            let resource = generated::resource_by_cfn(cfn_type).unwrap_or_else(|| unreachable!("{cfn_type}"));
+            let (olds, news) =
+                (properties(name, key, &["first", "kept"]), properties(name, key, &["kept", "new", "more"]));
+            assert_eq!(adopt(resource.into(), &olds, &news).inputs, properties(name, key, expected));
+        }
     }
 }
