@@ -149,9 +149,26 @@ fn transitions() {
         let history = if rest.is_empty() { first.to_owned() } else { format!("{first}; {rest}") };
         let stored = run(&history);
         assert_eq!(checkpoint::inputs(&stored), Some(&map(inputs)), "{history}");
-        let reserved = stored.keys().filter_map(|key| key.strip_prefix("__")).filter(|key| *key != "inputs");
+        let reserved = stored
+            .keys()
+            .filter(|key| ![INPUTS, FOREIGN].contains(&key.as_str()))
+            .filter_map(|key| key.strip_prefix("__"));
         assert_eq!(reserved.collect::<Vec<_>>().join(" "), keys, "{history}");
         assert_eq!(StoredState::parse(thing(), &stored, None).serialize(), stored, "{history}");
+    }
+}
+
+#[test]
+fn only_a_successful_write_fills_in_a_value() {
+    for (history, is_filled) in [
+        ("create size=1 -> size=1 key=k", true),
+        ("create size=1 -> size=1 key=k; refresh -> size=2 key=k", true),
+        ("create size=1 -> size=1 key=k; refresh -> size=1 key=x; refresh -> size=1 key=k", false),
+        ("create size=1 -> size=1; refresh -> size=1 key=k", false),
+        ("create size=1 -> size=1; fail-update size=2 -> size=2 key=k", false),
+        ("import -> size=1 key=k; update size=1 -> size=1 key=k", false),
+    ] {
+        assert_eq!(run(history).get(FOREIGN), is_filled.then(|| Value::from(Map::new())).as_ref(), "{history}");
     }
 }
 
@@ -165,7 +182,7 @@ fn an_open_update_is_stored_without_its_values() {
 #[test]
 fn malformed_keys_hide_nothing() {
     for damage in [json!(1), json!("text"), json!([]), json!({"create": 1, "sent": 2, "inputs": 3, "tentative": 4})] {
-        for key in [IMPORTED, UNCLAIMED, UNSENT, LAST_WRITE, EXPECTED, PENDING, CREATED] {
+        for key in [IMPORTED, UNCLAIMED, UNSENT, LAST_WRITE, EXPECTED, PENDING, CREATED, FOREIGN] {
             let mut stored = run("create size=1 key=k -> size=1 key=k");
             stored.insert(key.to_owned(), value::json::from_json(&damage));
             let state = StoredState::parse(thing(), &stored, None);
