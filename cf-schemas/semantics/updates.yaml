@@ -504,11 +504,6 @@ excluded:
     when: [DefinitionS3Location, DefinitionString]
     source: the descriptions in the resource schema
     evidence: inferred
-  - type: AWS::Bedrock::Prompt
-    paths: ["Variants/*/TemplateConfiguration/Text/Text"]
-    when: TextS3Location
-    source: the descriptions in the resource schema
-    evidence: inferred
   - type: AWS::CloudFormation::Stack
     paths: [TemplateBody]
     when: TemplateURL
