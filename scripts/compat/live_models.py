@@ -25,8 +25,8 @@ The program is `declared` in SDK names and types. A stub on the loopback interfa
   adopt      Diff of the imported state against the program removes and replaces nothing (counted, but not in the score)
 An emulator gets two checks: `accepts` (it creates `declared`) and `keys` (it returns every top-level key of `live`).
 
-A patch also removes the values that AWS returns and then rejects, so provider/compat/live-models.tsv lists those for each
-recording. Any other extra path fails `patch`, and an entry that does not match fails the run.
+A patch also removes defaults beside the edit and values that AWS rejects, and a foreign entry of a shared list is not drift, so
+provider/compat/live-models.tsv lists those for each recording. Any other path fails, and an entry that does not match fails the run.
 
 The last line is the score: the recordings that pass every check. Exit status 0 only if it reaches --at-least (default 100).
 """
@@ -579,13 +579,14 @@ def emulate(url: str, r: Recording, keys: collections.Counter) -> Verdicts:
 
 
 def accept_removals(results: dict[str, Verdicts]) -> list[str]:
-    """Clears the `patch` faults that REMOVALS lists; gives the recordings whose entry does not match."""
+    """Clears the faults that REMOVALS lists; gives the recordings whose entry does not match."""
     listed = [line.split("\t") for line in REMOVALS.read_text().splitlines() if not line.startswith("#")]
     unused = []
-    for record, paths, _reason in listed:
-        kind, _, detail = results.get(record, {}).get("patch", "").partition(": ")
-        if kind == "touches more" and json.loads(detail)["paths"] == paths.split():
-            results[record]["patch"] = ""
+    for record, check, paths, _reason in listed:
+        kind, _, detail = results.get(record, {}).get(check, "").partition(": ")
+        is_removal = kind == "touches more" and json.loads(detail)["paths"] == paths.split()
+        if is_removal or (kind == "missed" and json.loads(detail) == [paths.split("/")]):
+            results[record][check] = ""
         else:
             unused.append(record)
     return unused
