@@ -96,7 +96,7 @@ def main() -> int:
     corpus.print_by_cause(result.not_deployed for result in results if result.not_deployed)
     has_deployed = corpus.meets_floor("Templates with a shared list that deploy", len(deployed), len(results), DEPLOY_FLOOR)
     children = [result.children for result in deployed if result.children]
-    print(f"Separate resources in edited lists: {sum(children)}, in {len(children)} templates; conditions disable the others")
+    print(f"Separate resources in edited lists: {sum(children)}, in {len(children)} templates")
     failures = [result.failure for result in deployed if result.failure]
     corpus.print_by_cause(failures)
     has_kept = corpus.meets_floor("Keep every separate resource", len(deployed) - len(failures), len(deployed), 100)
@@ -179,7 +179,7 @@ def verify(before: Models, after: Models, step: str) -> None:
 
 def edit_program(project: Path) -> None:
     """Adds an entry to every shared list. It edits YAML nodes, because PyYAML reads some scalars unlike the host."""
-    for path in project.rglob("Pulumi.yaml"):
+    for path in project.rglob("*.yaml"):
         root = compose(path.read_text())
         for resource in list(mappings(root)):
             kind, properties = field(resource, "type"), field(resource, "properties")
