@@ -64,6 +64,8 @@ fn up_finishes_what_was_left_and_later_changes_are_exact() {
     expected[0]["ImageTagMutability"] = "IMMUTABLE".into();
     expected[1]["TableClass"] = "STANDARD_INFREQUENT_ACCESS".into();
     expected[2]["MaxSessionDuration"] = 7200.into();
+    // The release's emulator stored this list empty, and today's omits an empty shared list after a write.
+    expected[2].as_object_mut().unwrap().remove("ManagedPolicyArns");
     assert_eq!(models(), expected);
     assert_eq!(Bucket(cloud).objects()["explicit.txt"], "second");
 
