@@ -54,21 +54,13 @@ children:
     source: the recording SNS.Topic.Alerts91F83244, and the topic's UpdateHandler in aws-cloudformation-resource-providers-sns
     evidence: seen
 
-  - parent: AWS::AccessAnalyzer::Analyzer
-    list: ArchiveRules
-    child: AWS::AccessAnalyzer::ArchiveRule
-    references: [[AnalyzerName, AnalyzerName]]
-    key: [RuleName]
-    values: [Filter]
-    source: &same-action in the schemas, the parent's update handler needs the action that deletes the child
-    evidence: inferred
   - parent: AWS::AutoScaling::AutoScalingGroup
     list: LifecycleHookSpecificationList
     child: AWS::AutoScaling::LifecycleHook
     references: [[AutoScalingGroupName, AutoScalingGroupName]]
     key: [LifecycleHookName]
     values: [LifecycleTransition, DefaultResult, HeartbeatTimeout, NotificationMetadata, NotificationTargetARN, RoleARN]
-    source: *same-action
+    source: &same-action in the schemas, the parent's update handler needs the action that deletes the child
     evidence: inferred
   - parent: AWS::EC2::Instance
     list: Volumes

@@ -12,7 +12,7 @@ fn start() -> Client {
         "typeName": TYPE,
         "properties": {"Name": {"type": "string"}},
         "primaryIdentifier": ["/properties/Name"],
-        "handlers": {"create": {}, "read": {}},
+        "handlers": {"create": {}, "read": {}, "delete": {}},
     });
     Client::start(&[schema], Options::default())
 }

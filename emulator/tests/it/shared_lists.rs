@@ -52,7 +52,6 @@ fn a_child_appears_in_its_parent_and_a_list_without_it_deletes_it() {
     let client = start(Options::default());
     let rule = json!({"IpProtocol": "tcp", "FromPort": 443, "ToPort": 443, "CidrIp": "10.0.0.0/16"});
     let hook = json!({"LifecycleHookName": "drain", "LifecycleTransition": "autoscaling:EC2_INSTANCE_TERMINATING"});
-    let archive = json!({"RuleName": "private", "Filter": [{"Property": "isPublic", "Eq": ["false"]}]});
     let subscription = json!({"Protocol": "email", "Endpoint": "a@example.com"});
     let volume = json!({"VolumeId": "vol-0123456789abcdef0", "Device": "/dev/sdf"});
     let stream = json!({"MediaStreamName": "video", "MediaStreamId": 1, "MediaStreamType": "video"});
@@ -64,7 +63,6 @@ fn a_child_appears_in_its_parent_and_a_list_without_it_deletes_it() {
         ("EC2::SecurityGroup", "SecurityGroupIngress", "EC2::SecurityGroupIngress", "GroupId", &rule),
         ("EC2::SecurityGroup", "SecurityGroupEgress", "EC2::SecurityGroupEgress", "GroupId", &rule),
         ("SNS::Topic", "Subscription", "SNS::Subscription", "TopicArn", &subscription),
-        ("AccessAnalyzer::Analyzer", "ArchiveRules", "AccessAnalyzer::ArchiveRule", "AnalyzerName", &archive),
         (
             "AutoScaling::AutoScalingGroup",
             "LifecycleHookSpecificationList",
@@ -77,8 +75,7 @@ fn a_child_appears_in_its_parent_and_a_list_without_it_deletes_it() {
         ("MediaConnect::Flow", "VpcInterfaces", "MediaConnect::FlowVpcInterface", "FlowArn", &interface),
     ] {
         let (parent_type, child_type) = (&format!("AWS::{parent_type}"), &format!("AWS::{child_type}"));
-        let name = if reference == "AnalyzerName" { json!({reference: "account"}) } else { json!({}) };
-        let parent = create(&client, parent_type, &name);
+        let parent = create(&client, parent_type, &json!({}));
         let mut properties = entry.clone();
         properties[reference] = client.read(parent_type, &parent)[reference].take();
 
