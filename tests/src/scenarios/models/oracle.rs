@@ -22,7 +22,8 @@ pub enum Write {
 pub fn ensure_applied(resource: Resource, program: &Program, live: &Map, write: Write) -> Result<()> {
     for (name, input) in &program.inputs {
         let place = Object::of(resource).member(name).1;
-        let (expected, actual) = (program.reference.get(name), live.get(name));
+        let own_entries = without_root_device(resource, name, live).filter(|_| write == Write::Update);
+        let (expected, actual) = (program.reference.get(name), own_entries.as_ref().or_else(|| live.get(name)));
         ensure!(
             is_applied(input, expected, actual, place, write),
             "the cloud has {name} = {}, expected {}",
@@ -85,6 +86,19 @@ fn is_applied(input: &Value, expected: Option<&Value>, actual: Option<&Value>, p
         }
         _ => actual == expected,
     }
+}
+
+/// An instance that is created without these shared lists shows its root device in them. That entry is not the
+/// program's, so it stays when an update sets the list.
+fn without_root_device(resource: Resource, name: &str, live: &Map) -> Option<Value> {
+    let key = match (resource.cfn_type(), name) {
+        ("AWS::EC2::Instance", "volumes") => "device",
+        ("AWS::EC2::Instance", "blockDeviceMappings") => "deviceName",
+        _ => return None,
+    };
+    let entries = live.get(name)?.as_array()?.iter();
+    let own = entries.filter(|entry| entry.get(key).and_then(Value::as_str) != Some("/dev/xvda"));
+    Some(Value::Array(own.cloned().collect()))
 }
 
 fn is_system_tag(item: &Value) -> bool {
