@@ -29,7 +29,7 @@ fn probe_and_preview(resource: Resource, inputs: &Map, name: &str) -> [DiffResul
 
 #[test]
 fn only_an_input_that_is_create_only_as_a_whole_deletes_a_dependent() {
-    let (mut partly, mut wholly) = (Vec::new(), 0);
+    let (mut probed, mut partly, mut wholly) = (Vec::new(), Vec::new(), 0);
     for resource in generated::resources().filter(|resource| resource.handler(Operation::Update).is_some()) {
         let nested = resource.create_only().iter().filter_map(|path| Some(path.split_once('/')?.0));
         let mut names: Vec<_> = nested.filter(|name| !resource.create_only().contains(name)).collect();
@@ -44,6 +44,7 @@ fn only_an_input_that_is_create_only_as_a_whole_deletes_a_dependent() {
             let context = format!("{} {name}: {probe:?}", resource.token());
             assert!(probe.replaces.is_empty() && probe.warnings.is_empty(), "{context}");
             assert_eq!(Vec::from_iter(probe.detailed), [(name.to_owned(), ChangeKind::Update)], "{context}");
+            probed.push(resource.token());
             partly.extend((preview.replaces == [name]).then_some(resource.token()));
         }
         for name in resource.create_only().iter().filter(|name| inputs.contains_key(*name)) {
@@ -53,8 +54,11 @@ fn only_an_input_that_is_create_only_as_a_whole_deletes_a_dependent() {
             wholly += 1;
         }
     }
+    probed.dedup();
+    assert!(probed.len() >= 83, "{}", probed.len());
     partly.dedup();
-    // After a Check, the same unknown is still a replacement, so a preview never understates one.
-    assert!(partly.len() >= 83 && partly.contains(&"aws-native:mwaa:Environment"), "{}: {partly:?}", partly.len());
+    // After a Check, the same unknown is still a replacement, so a preview never understates one. The samples of
+    // three MediaConnect types select an arm of a union that has no create-only property.
+    assert!(partly.len() >= 81 && partly.contains(&"aws-native:mwaa:Environment"), "{}: {partly:?}", partly.len());
     assert!(wholly > 83, "{wholly}");
 }

@@ -9,6 +9,9 @@ const PROGRAM: &str = "
   airflow:
     type: aws-native:mwaa:Environment
     properties:
+      dagS3Path: dags
+      sourceBucketArn: arn:aws:s3:::airflow-dags
+      executionRoleArn: arn:aws:iam::123456789012:role/airflow
       networkConfiguration:
         securityGroupIds: ['${group.groupId}']
         subnetIds: [subnet-0a1, subnet-0b2]

@@ -66,7 +66,7 @@ async fn create_takes_the_name_as_free_and_waits_for_its_own_model() {
     let succeeding = harness(&[OTHER, "create SUCCESS@app|errors", OTHER, OWN]);
     assert_eq!(succeeding.client.create(&call(), &desired).await.unwrap().model["FilterName"], "errors");
 
-    let failure = "create FAILED@app|errors/AccessDenied";
+    let failure = "create IN_PROGRESS\nstatus FAILED@app|errors/AccessDenied";
     let halfway = harness(&[OTHER, failure, OWN]).client.create(&call(), &desired).await;
     assert!(matches!(halfway, Err(CreateFailure::Partial { .. })), "{halfway:?}");
     let nothing = harness(&[OTHER, failure, OTHER]).client.create(&call(), &desired).await;
@@ -76,7 +76,7 @@ async fn create_takes_the_name_as_free_and_waits_for_its_own_model() {
 #[tokio::test(start_paused = true)]
 async fn failed_delete_succeeds_if_only_another_resource_is_left() {
     for (response, is_deleted) in [(OWN, false), (OTHER, true)] {
-        let harness = harness(&["delete FAILED/InvalidRequest", response]);
+        let harness = harness(&["delete IN_PROGRESS\nstatus FAILED/InvalidRequest", response]);
         assert_eq!(harness.client.delete(&call(), ID).await.is_ok(), is_deleted, "{response}");
     }
 }

@@ -16,8 +16,8 @@ async fn create_is_repeated_whether_or_not_the_failure_names_a_resource() {
     for message in [BUSY, "a concurrent update operation", "wait 60 seconds after deleting a queue", WRONG_POLICY] {
         for code in ["ResourceConflict", "GeneralServiceException", "InvalidRequest"] {
             for failure in [
-                format!("create FAILED/{code}#{message}"),
-                format!("create FAILED@f|s-1/{code}#{message}\nget !ResourceNotFoundException"),
+                format!("create IN_PROGRESS\nstatus FAILED/{code}#{message}"),
+                format!("create IN_PROGRESS\nstatus FAILED@f|s-1/{code}#{message}\nget !ResourceNotFoundException"),
             ] {
                 let harness = Harness::new(&format!("{failure}\ncreate SUCCESS@f|s-2\nget {{}}"), 25);
                 let created = harness.client.create(&operation(HOUR), &json!({})).await.unwrap();
@@ -30,15 +30,16 @@ async fn create_is_repeated_whether_or_not_the_failure_names_a_resource() {
 
 #[tokio::test(start_paused = true)]
 async fn create_whose_resource_exists_is_recorded_instead() {
-    let harness = Harness::new(&format!("create FAILED@q-1/ResourceConflict#{BUSY}\nget {{}}\nget {{}}"), 25);
+    let harness =
+        Harness::new(&format!("create IN_PROGRESS\nstatus FAILED@q-1/ResourceConflict#{BUSY}\nget {{}}\nget {{}}"), 25);
     let failure = harness.client.create(&operation(HOUR), &json!({})).await.unwrap_err();
     assert!(matches!(failure, CreateFailure::Partial { identifier, .. } if identifier == "q-1"));
-    assert_eq!(harness.calls(), "create get get");
+    assert_eq!(harness.calls(), "create status get get");
 }
 
 #[tokio::test(start_paused = true)]
 async fn updates_and_deletes_outlast_a_long_conflict() {
-    let failures = |call: &str| format!("{call} FAILED/InvalidRequest+60#{BUSY}\n").repeat(4);
+    let failures = |call: &str| format!("{call} IN_PROGRESS\nstatus FAILED/InvalidRequest+60#{BUSY}\n").repeat(4);
     let script = format!("{}update SUCCESS\nget {{}}\n{}delete SUCCESS", failures("update"), failures("delete"));
     let harness = Harness::new(&script, 25);
     harness.client.update(&operation(HOUR), "q-1", &json!([])).await.unwrap();
@@ -54,10 +55,14 @@ async fn retries_end_with_the_window_or_the_deadline() {
         ("wait 60 seconds after deleting a queue", HOUR, 6, 100.0),
         (WRONG_POLICY, HOUR, 3, 40.0),
     ] {
-        let harness = Harness::new(&format!("create FAILED/InvalidRequest+20#{message}\n").repeat(attempts), 25);
+        let harness = Harness::new(
+            &format!("create IN_PROGRESS\nstatus FAILED/InvalidRequest+20#{message}\n").repeat(attempts),
+            25,
+        );
         let error = harness.client.create(&operation(deadline), &json!({})).await.unwrap_err().to_string();
         assert!(error.contains(message), "{error}");
-        assert_eq!(harness.seconds().round(), seconds, "{message}");
+        // Each attempt adds the delay before its poll.
+        assert!((seconds..seconds + 10.0).contains(&harness.seconds()), "{message}: {}", harness.seconds());
         harness.calls();
     }
 }
