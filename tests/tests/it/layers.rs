@@ -113,10 +113,10 @@ fn only_the_three_state_parsers_name_reserved_keys() {
             continue;
         }
         let text = fs::read_to_string(&path).unwrap();
-        let code = text.split("#[cfg(test)]\nmod tests {").next().unwrap().lines();
-        let mut uses =
-            code.filter(|line| !line.trim_start().starts_with("//")).filter_map(|line| line.split_once("state_keys::"));
-        if uses.any(|(_, names)| names.split([';', '(']).next().unwrap().contains(char::is_uppercase)) {
+        let lines = text.split("#[cfg(test)]\nmod tests {").next().unwrap().lines();
+        let code: String = lines.filter(|line| !line.trim_start().starts_with("//")).collect();
+        let mut names = code.split("state_keys::").skip(1).filter_map(|rest| rest.split([';', '(']).next());
+        if names.any(|names| names.contains(char::is_uppercase)) {
             users.push(path.strip_prefix(&source).unwrap().to_string_lossy().replace('\\', "/"));
         }
     }

@@ -2,7 +2,6 @@
 //!
 //! A write-only property may be set even though the state lacks it, so absence does not always imply a change.
 
-use metadata::view::Property;
 use value::Value;
 
 use crate::compare::is_default;

@@ -145,7 +145,7 @@ impl Ownership {
         new.pairing.loose.iter().for_each(|at| _ = exact.remove(at));
         own.append(&mut exact);
         let replaces_default = is_first_set(list, olds, news);
-        let is_carried = |at: &usize| !own.contains(at) && !(replaces_default && list.is_default(&old.live[*at]));
+        let is_carried = |at: &usize| !(own.contains(at) || (replaces_default && list.is_default(&old.live[*at])));
         Some(Split {
             carried: (0..old.live.len()).filter(is_carried).collect(),
             ambiguous: old.pairing.ambiguous.iter().map(|at| old.pairing.listed[*at].id().to_owned()).collect(),

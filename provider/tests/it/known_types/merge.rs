@@ -49,6 +49,10 @@ impl Deployment {
         deployment
     }
 
+    fn id(&self) -> String {
+        vec!["a"; resource(self.token).primary_identifier().len()].join("|")
+    }
+
     fn model(&self) -> Json {
         self.cloud.with(|script| script.model.clone().unwrap())
     }
@@ -67,14 +71,14 @@ impl Deployment {
 
     async fn refresh(&mut self) {
         let properties = Some(self.state.clone()).filter(|state| !state.is_empty());
-        let request = ReadRequest { id: "a".to_owned(), urn: urn("thing"), properties, inputs: None, timeout: None };
+        let request = ReadRequest { id: self.id(), urn: urn("thing"), properties, inputs: None, timeout: None };
         self.state = read(resource(self.token), request, &self.cloud).await.unwrap().unwrap().properties;
     }
 
     /// Returns the model that the handler got.
     async fn update(&mut self, program: &Json) -> Result<Json, Failure> {
         let request = UpdateRequest {
-            id: "a".to_owned(),
+            id: self.id(),
             urn: urn("thing"),
             olds: self.state.clone(),
             news: props(program.clone()),

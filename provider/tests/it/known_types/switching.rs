@@ -92,6 +92,11 @@ async fn e02_no_type_is_replaced_for_default_tags_that_its_state_lacks() {
         let Some(tags) = resource.tags().and_then(|tags| resource.properties().get(tags.property)) else { continue };
         let mut untagged = samples_of(resource, |property| property.input() && property.required()).next().unwrap();
         untagged.remove(tags.name());
+        // A resource whose name cannot be generated exists only with the program's.
+        let mut failures = checked(resource, Map::new(), Map::new()).failures.into_iter();
+        if let Some(name) = failures.find(|failure| failure.reason.contains("no generated name matches")) {
+            untagged.insert(name.property, "example.com".into());
+        }
         let mut programs = Vec::from_iter((!tags.required()).then(|| untagged.clone()));
         // A tag of the program's own, in the type's format.
         if let Some(merged) = json_of(checked(resource, Map::new(), Map::new()).inputs).get(tags.name()) {

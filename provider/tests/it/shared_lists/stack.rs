@@ -182,7 +182,7 @@ impl Stack {
         }
         let diff = self.diff(program);
         assert_eq!(diff.replaces, NOTHING);
-        drop(self.cloud());
+        _ = self.cloud();
         if diff.record_only || !diff.detailed.is_empty() {
             let result = self.update(program, false).await;
             self.record(result);
