@@ -4,7 +4,7 @@
 pub const ALLOWED: &[(&str, &[&str])] = &[
     ("cfn", &[]),
     ("codegen", &["cfn", "lowering", "metadata"]),
-    ("converter", &["generated", "metadata", "protocol", "provider", "value"]),
+    ("converter", &["cfn", "generated", "metadata", "protocol", "provider", "value"]),
     ("emulator", &["cfn", "generated"]),
     ("generated", &["metadata"]),
     ("lowering", &["cfn", "metadata"]),

@@ -78,6 +78,13 @@ async fn every_function_and_resource_of_the_package_has_a_working_handler() {
             // The schema cannot require it, because an import does not return it.
             inputs["source"] = unknown();
         }
+        // These names are optional in the SDKs, but no generated one is valid.
+        match token.as_str() {
+            "aws-native:amplify:Domain" => inputs["domainName"] = unknown(),
+            "aws-native:cognito:Terms" => inputs["termsName"] = unknown(),
+            "aws-native:servicediscovery:PublicDnsNamespace" => inputs["name"] = unknown(),
+            _ => {}
+        }
         let checked = provider.resource(token.strip_prefix("aws-native:").unwrap()).check(&json!({}), &inputs).await;
         let preview = protocol::pulumirpc::CreateRequest {
             urn: format!("urn:pulumi:dev::shop::{token}::thing"),
