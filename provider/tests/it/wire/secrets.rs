@@ -116,7 +116,10 @@ async fn interrupt(harness: &mut Harness, case: &Case, count: &mut u32) {
 
 /// Returns the lines that contain a secret.
 fn leaks(captured: &BTreeMap<String, String>) -> Vec<String> {
-    let sink = |line: &str| line.find(CANARY).or_else(|| line.find(PINS));
+    // A secret number has nine digits. Its first five also occur in random request tokens.
+    let is_pin = |rest: &str| rest.bytes().take_while(u8::is_ascii_digit).count() >= 9;
+    let pin = |line: &str| line.match_indices(PINS).map(|(at, _)| at).find(|at| is_pin(&line[*at..]));
+    let sink = |line: &str| line.find(CANARY).or_else(|| pin(line));
     let leaks = captured.iter().flat_map(|(name, text)| {
         text.lines().filter_map(move |line| {
             let at = sink(line)?;
