@@ -63,7 +63,7 @@ impl Lifecycle<'_> {
         );
         let mut warnings = advice::unseen_inputs::of_update(resource, &sides, &request.ignore_changes);
         warnings.extend(advice::shared_lists::omitted(&sides.omitted));
-        warnings.extend(advice::shared_lists::unverified(resource_type, &sides.state, &sides.news));
+        warnings.extend(advice::shared_lists::removed(resource_type, &sides.state, &sides.news));
         for warning in warnings {
             cloud.warn(request.urn.as_str(), &warning).await;
         }

@@ -21,7 +21,8 @@ pub(in crate::lifecycle) fn suspects(state: &StoredState) -> Vec<String> {
     messages(&state.foreign_entries(true), |list, entries| {
         format!(
             "{list} lost an entry of the program and gained others outside it: {entries}; an update restores the \
-             program's entry but does not remove these, so delete them in AWS or add them to the program"
+             program's entry but does not remove these, so delete them in AWS or add them to the program, unless \
+             another resource manages them"
         )
     })
 }
@@ -36,15 +37,29 @@ pub(in crate::lifecycle) fn omitted(findings: &[Finding]) -> Vec<String> {
     })
 }
 
-/// The warnings for an update, and its preview, from inputs that a refresh may have extended.
-pub(in crate::lifecycle) fn unverified(resource_type: ResourceType, state: &StoredState, news: &Map) -> Vec<String> {
+/// The warnings for an update, and its preview, about removed entries that the program may never have listed.
+pub(in crate::lifecycle) fn removed(resource_type: ResourceType, state: &StoredState, news: &Map) -> Vec<String> {
     let Some(olds) = state.inputs() else { return Vec::new() };
-    messages(&state.ownership().unverified(resource_type, olds, news, state.outputs()), |list, entries| {
+    let (ownership, live) = (state.ownership(), state.outputs());
+    let remedy = match resource_type.tags.has_exclusive_lists(resource_type.cfn_type()) {
+        true => {
+            "remove the type from `exclusiveLists`, run `pulumi up`, and then `pulumi up --refresh` to create it again"
+        }
+        false => "run `pulumi up --refresh` afterward to create it again",
+    };
+    let mut warnings = messages(&ownership.unverified(resource_type, olds, news, live), |list, entries| {
         format!(
             "this update removes entries of {list} that a refresh or an import may have recorded: {entries}; if another \
-             resource manages one, run `pulumi up --refresh` afterward to create it again"
+             resource manages one, {remedy}"
         )
-    })
+    });
+    warnings.extend(messages(&ownership.replaced_defaults(resource_type, olds, news, live), |list, entries| {
+        format!(
+            "setting {list} removes its default entry: {entries}; to keep it, list it too; if another resource manages \
+             such an entry, {remedy}"
+        )
+    }));
+    warnings
 }
 
 /// The warnings for an update that drops entries which it cannot find.

@@ -66,6 +66,21 @@ impl Ownership {
         self.compare_all(resource_type, olds, live).into_iter().filter_map(find).collect()
     }
 
+    /// AWS's own entries that an update removes by first setting their list. A separate resource can look the same.
+    pub(crate) fn replaced_defaults(
+        &self,
+        resource_type: ResourceType,
+        olds: &Map,
+        news: &Map,
+        live: &Map,
+    ) -> Vec<Finding> {
+        let find = |new: Compared<'_>| {
+            let is_removed = |at: &usize| is_first_set(new.list, olds, news) && new.list.is_default(&new.live[*at]);
+            Finding::of(new.list, live, new.pairing.foreign().into_iter().filter(is_removed))
+        };
+        self.compare_all(resource_type, news, live).into_iter().filter_map(find).collect()
+    }
+
     /// The dropped entries that an update cannot identify, although one of the entries that it carries may be theirs.
     pub(crate) fn unidentified(&self, resource_type: ResourceType, olds: &Map, news: &Map, live: &Map) -> Vec<Finding> {
         let find = |old: Compared<'_>| {

@@ -23,7 +23,11 @@ async fn setting_egress_rules_removes_only_the_default_one() {
         stack.list(EGRESS).push(live_rule(5432, "10.0.0.0/8"));
         stack.up(&with(first, "tags", json!([{ "key": "k", "value": "v" }]))).await;
         assert_eq!(stack.list(EGRESS).len(), 2);
+        assert_eq!(stack.aws.warnings, NOTHING);
         stack.up(&egress(&[443])).await;
+        let warnings = stack.aws.warnings.concat();
+        assert!(warnings.starts_with("setting securityGroupEgress removes its default entry: {"), "{warnings}");
+        assert!(warnings.contains("0.0.0.0/0") && !warnings.contains("5432"), "{warnings}");
         assert_eq!(*stack.list(EGRESS), [443, 5432].map(|port| live_rule(port, "10.0.0.0/8")));
     }
 }
