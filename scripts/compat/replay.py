@@ -216,6 +216,8 @@ def main():
         (a.work / "matches.txt").write_text("".join(matches), encoding="utf-8")
         if complete and not a.reuse:
             saved.write_text("".join(differing))
+    if not verdicts and not a.reuse:
+        sys.exit("no record matches --group and --only; an ID looks like check/aws-native:s3:Bucket/full")
     for group, counts in verdicts.items():
         print(f"{group}: {', '.join(f'{verdict} {count}' for verdict, count in sorted(counts.items()))}")
     print(f"{len(table.matches)} of {len(table.rules)} rules accept {table.matches.total()} differences")
