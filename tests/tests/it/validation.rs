@@ -17,6 +17,10 @@ const BROKEN: [&str; 5] = [
     "aws-native:msk:Replicator",
 ];
 
+/// Types whose example omits a name that cannot be generated.
+const UNNAMED: [&str; 3] =
+    ["aws-native:amplify:Domain", "aws-native:cognito:Terms", "aws-native:servicediscovery:PublicDnsNamespace"];
+
 /// Types whose example violates a cfn-lint rule that the example generator ignores: `enumCaseInsensitive` or a
 /// condition.
 const LINTED: [&str; 16] = [
@@ -85,7 +89,8 @@ fn generated_examples_validate_without_warnings() {
             continue;
         }
         let diagnostics = diagnostics(&token, inputs);
-        match (diagnostics.is_empty(), BROKEN.contains(&token.as_str()) || LINTED.contains(&token.as_str())) {
+        let is_listed = [&BROKEN[..], &UNNAMED, &LINTED].iter().any(|list| list.contains(&token.as_str()));
+        match (diagnostics.is_empty(), is_listed) {
             (true, false) => silent += 1,
             (false, true) => {}
             (true, true) => wrong.push(format!("{token}: is now valid; remove it from the list")),
@@ -93,7 +98,7 @@ fn generated_examples_validate_without_warnings() {
         }
     }
     assert!(wrong.is_empty(), "{} examples:\n{}", wrong.len(), wrong.join("\n"));
-    assert_eq!(silent + BROKEN.len() + LINTED.len(), generated::resources().len());
+    assert_eq!(silent + BROKEN.len() + UNNAMED.len() + LINTED.len(), generated::resources().len());
 }
 
 /// `tests/vectors/verdicts.jsonl` has another validator's verdicts, ignoring patterns and cfn-lint keywords.
