@@ -26,6 +26,7 @@ import wire
 from wire import P, UNKNOWN
 
 STAND_INS = {"boolean": True, "integer": 1, "number": 1, "array": [], "object": {}}
+EXPECTED = Path(__file__).resolve().parents[2] / "provider/compat/desired-states.tsv"
 
 
 class Inexpressible(Exception):
@@ -191,6 +192,16 @@ def run(case: dict, session: wire.Session, package: Package, found: dict[str, An
     found["patch"] = differences(unordered(target), unordered(got))
 
 
+def without_expected(case_id: str, found: dict[str, Any], expected: list[list[str]]) -> None:
+    """Removes the case's expected findings, and adds a fault for each one that is absent."""
+    for _, check, finding, _ in (row for row in expected if row[0] == case_id):
+        faults = found.setdefault(check, [])
+        if finding in faults:
+            faults.remove(finding)
+        else:
+            faults.append(f"the entry in {EXPECTED.name} matches nothing")
+
+
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("provider")
@@ -202,6 +213,7 @@ def main() -> int:
     args = parser.parse_args()
     with (gzip.open if args.data.suffix == ".gz" else open)(args.data, "rt") as lines:
         cases = [c for c in map(json.loads, lines) if re.search(args.only or "", f"{c['type']} {c['id']}")]
+    expected = [line.split("\t") for line in EXPECTED.read_text().splitlines() if not line.startswith("#")]
     cloud, engine = wire.Cloud(), wire.Engine()
     session, results, reached, failed = (
         wire.Session(args.provider, cloud, engine, start_timeout=120),
@@ -224,6 +236,7 @@ def main() -> int:
                 if not session.alive():
                     session.close()
                     session = wire.Session(args.provider, cloud, engine, start_timeout=120)
+            without_expected(case["id"], found, expected)
             for check, faults in found.items():
                 if check != "generated":
                     reached[check] += 1
