@@ -1,5 +1,5 @@
-//! A type without a read handler, with the real engine. AWS is believed to reject such types, so the emulator must
-//! be told to serve them.
+//! A type without a read handler, with the real engine. AWS is believed to reject such types, so the emulator serves
+//! them only with a flag.
 
 use serde_json::json;
 use tests::harness::binaries;
