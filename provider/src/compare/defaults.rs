@@ -3,6 +3,7 @@
 use metadata::view::Property;
 use value::Value;
 
+use crate::model::marks::Mark;
 use crate::model::place::{Place, Shape};
 
 /// Whether a value is the schema's scalar default, or an object that contains only defaults.
@@ -21,6 +22,14 @@ pub fn is_default(value: &Value, place: Place, property: Option<Property>) -> bo
         }
         _ => false,
     }
+}
+
+/// Whether a program may drop this input without an effect, because it is the default.
+///
+/// The presence of an object can select a feature, as `s3OriginConfig` does, so an updatable one is always removed.
+pub(crate) fn is_redundant(value: &Value, place: Place, property: Option<Property>) -> bool {
+    is_default(value, place, property)
+        && (value.unsecret().as_object().is_none() || place.is_immutable() || place.touches(value, Mark::CreateOnly))
 }
 
 fn equals_default(value: &Value, default: &str) -> bool {

@@ -26,6 +26,7 @@ use crate::model::place::{Entries, Object, Place, Shape, present};
 use input_context::At;
 
 pub use defaults::is_default;
+pub(crate) use defaults::is_redundant;
 
 /// The role of the second value in a comparison.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -153,11 +154,11 @@ impl Comparison {
 
     /// Whether an absent value satisfies `value`.
     fn absence_matches(&self, value: &Value, place: Place, property: Option<Property>) -> bool {
-        is_default(value, place, property)
-            || match self.against {
-                Against::Desired | Against::Exactly => false,
-                Against::Live(hidden) => self.may_be_omitted(value, place, hidden),
-            }
+        match self.against {
+            Against::Desired => is_redundant(value, place, property),
+            Against::Exactly => is_default(value, place, property),
+            Against::Live(hidden) => is_default(value, place, property) || self.may_be_omitted(value, place, hidden),
+        }
     }
 
     /// Whether a live model may lack `value` and still match. `hidden` decides for write-only and empty values.

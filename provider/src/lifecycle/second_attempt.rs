@@ -20,13 +20,16 @@ pub(super) async fn converge_or_omit<E>(
     let Some(message) = refusal::message(refused) else { return Ok(first) };
     // The handler may have applied a part of the first attempt.
     let current = refused.model.as_ref().unwrap_or(before);
-    let omitted = patch(current, Some(message))?.refused;
+    // An error from here on must not displace the first attempt's failure, which may come with partial state.
+    let omitted = patch(current, Some(message)).map(|patch| patch.refused).unwrap_or_default();
     if omitted.is_empty() {
         return Ok(first);
     }
     cloud.warn(calls.update.urn, &refusal::retry_warning(&omitted)).await;
-    let second = converge(cloud, calls, current.clone(), |model| Ok(patch(model, Some(message))?.into_operations()));
-    Ok(match second.await? {
+    let second =
+        converge(cloud, calls, current.clone(), |model| patch(model, Some(message)).map(Patch::into_operations));
+    let Ok(second) = second.await else { return Ok(first) };
+    Ok(match second {
         updated @ UpdateOutcome::Updated(_) => updated,
         // The state must account for the effects of both attempts.
         UpdateOutcome::Failed { mut failure, open_request, .. } => {

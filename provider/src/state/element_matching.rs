@@ -108,8 +108,25 @@ pub(crate) fn align(first: &[Value], second: &[Value], element: Place) -> Vec<Op
 pub(super) fn align_at(first: &[Value], second: &[Value], element: Place, at: InputPath<'_>) -> Vec<Option<usize>> {
     let mut found = partners(first, second, element, Guess::ByName, at);
     if first.len() == second.len() {
-        pair_by_similarity(first, second, &mut found);
+        pair_by_similarity(first, second, &mut found, |_, _| true);
         pair_by_index(second.len(), &mut found);
+    }
+    found
+}
+
+/// [`partners`] for a list before and after an edit, as a patch pairs them.
+///
+/// An edited element of a set may have no key, as a stage's method setting has none. If the length stays, it is the
+/// similar element that has no partner, unless a key or a create-only value shows it to be another one.
+pub(crate) fn across_edit(first: &[Value], second: &[Value], (place, element): (Place, Place)) -> Vec<Option<usize>> {
+    let mut found = partners(first, second, element, Guess::for_patch(place), InputPath::NOWHERE);
+    if place.is_set() && first.len() == second.len() && found.contains(&None) {
+        let keys = [&KEYS[..], &identifier_properties(first, element)].concat();
+        let may_be_same = |one: &Value, other: &Value| {
+            keys.iter().all(|key| one.unsecret().get(key) == other.unsecret().get(key))
+                && create_only_matches(one, other, element) != Some(false)
+        };
+        pair_by_similarity(first, second, &mut found, may_be_same);
     }
     found
 }
@@ -175,7 +192,12 @@ fn pair_by_key(inputs: &[Value], live: &[Value], name: &str, found: &mut [Option
 
 /// Pairs objects that agree in at least half of their properties, best matches first and at the same index in a tie.
 /// This follows elements that have no key through a service that both rewrites and reorders them.
-fn pair_by_similarity(inputs: &[Value], live: &[Value], found: &mut [Option<usize>]) {
+fn pair_by_similarity(
+    inputs: &[Value],
+    live: &[Value],
+    found: &mut [Option<usize>],
+    may_be_same: impl Fn(&Value, &Value) -> bool,
+) {
     let (own, other) = unpaired(found, live.len());
     if own.len().saturating_mul(other.len()) > MAX_PAIRS {
         return;
@@ -186,7 +208,12 @@ fn pair_by_similarity(inputs: &[Value], live: &[Value], found: &mut [Option<usiz
             actual.get(name).is_some_and(|actual| equal_ignoring_secrets(field, actual))
         };
         let equal = fields.iter().filter(is_equal).count();
-        (equal > 0 && equal * 2 >= fields.len()).then_some((Reverse(equal), own != other, own, other))
+        (equal > 0 && equal * 2 >= fields.len() && may_be_same(&inputs[own], actual)).then_some((
+            Reverse(equal),
+            own != other,
+            own,
+            other,
+        ))
     };
     let mut ranked: Vec<_> =
         own.iter().flat_map(|own| other.iter().map(|other| (*own, *other))).filter_map(rank).collect();

@@ -2,6 +2,7 @@
 //!
 //! AWS has *filled in* a value if it appeared with one of our writes and has read the same ever since. Any other value is
 //! *foreign*: someone set or changed it, or its history is unknown. A foreign value never becomes filled in again.
+//! An input that the program removed and that AWS kept counts as filled in.
 //!
 //! Most resources have no foreign value, so the state stores only those, as paths into its outputs. For example, a table is
 //! created with `{recovery: {enabled: true}}` and reads back with `periodInDays: 35` beside it. The record is `{}`. Once
@@ -11,7 +12,7 @@ use std::collections::BTreeMap;
 
 use value::{Map, Value};
 
-use super::element_matching::{Guess, inverse, partners};
+use super::element_matching::{Guess, across_edit, inverse, partners};
 use crate::compare::input_context::InputPath;
 use crate::compare::{Comparison, Secrecy};
 use crate::model::marks::Mark;
@@ -135,9 +136,9 @@ impl Origins {
         cause: Cause,
     ) -> Self {
         // Elements are paired as a patch pairs them, so that a value that it carries along keeps its origin.
-        let of_live =
-            |list| inverse(&partners(list, live, element, Guess::for_patch(place), InputPath::NOWHERE), live.len());
-        let partners = live.iter().zip(of_live(earlier)).zip(of_live(inputs));
+        let earlier_of_live = inverse(&across_edit(earlier, live, (place, element)), live.len());
+        let live_of_input = partners(inputs, live, element, Guess::for_patch(place), InputPath::NOWHERE);
+        let partners = live.iter().zip(earlier_of_live).zip(inverse(&live_of_input, live.len()));
         Self::of_parts(partners.enumerate().map(|(index, ((live, earlier_at), input_at))| {
             let origins = earlier_at.map_or(self, |at| self.part(&at.to_string()));
             let (earlier, input) = (earlier_at.map(|at| &earlier[at]), input_at.map(|at| &inputs[at]));

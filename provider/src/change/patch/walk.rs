@@ -8,7 +8,7 @@ use super::document::Patch;
 use super::whole;
 use crate::change::plan::evidence::goes_with_its_object;
 use crate::compare::input_context::{At, InputPath};
-use crate::compare::{Comparison, Hidden, Secrecy, arn, is_default};
+use crate::compare::{Comparison, Hidden, Secrecy, arn, is_redundant};
 use crate::model::convert::{ConvertError, Select, value_to_cfn};
 use crate::model::marks::Mark;
 use crate::model::place::{Entries, Object, Place, Shape, present};
@@ -206,7 +206,7 @@ fn is_subset(old: &Value, new: &Value, place: Place, at: At<'_>) -> bool {
     })
 }
 
-/// Removes a former input, with all that AWS or others have added to it. A property that was set to its default stays.
+/// Removes a former input, with all that AWS or others have added to it. A scalar that was set to its default stays.
 fn remove(
     patch: &mut Patch,
     place: Place,
@@ -221,7 +221,7 @@ fn remove(
         patch.remove();
         return Ok(());
     }
-    if is_default(old, place, property)
+    if is_redundant(old, place, property)
         || (is_empty_list(model) && old.unsecret().as_array().is_some_and(<[_]>::is_empty))
     {
         return Ok(());

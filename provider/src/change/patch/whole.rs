@@ -14,7 +14,7 @@ use crate::model::convert::{ConvertError, Select, value_to_cfn};
 use crate::model::marks::Mark;
 use crate::model::place::{Entries, Object, Place, Shape, present};
 use crate::model::union;
-use crate::state::element_matching::{Guess, inverse, partners};
+use crate::state::element_matching::{Guess, across_edit, inverse, partners};
 
 /// Merges the new value with the parts of `model` to preserve. Returns `None` if nothing can be sent.
 ///
@@ -171,9 +171,16 @@ pub(super) fn partners_of(
     at: InputPath<'_>,
 ) -> Vec<Option<Partner>> {
     let guess = Guess::for_patch(place);
-    let old_of_new = partners(new, old, element, guess, InputPath::NOWHERE);
+    let old_of_new = across_edit(new, old, (place, element));
+    let live_of_old = partners(old, live, element, guess, InputPath::NOWHERE);
+    let mut live_of_new = partners(new, live, element, guess, at);
+    // An edited element no longer matches the live one, but its old version does.
+    let new_of_live = inverse(&live_of_new, live.len());
+    for (found, old) in live_of_new.iter_mut().zip(&old_of_new).filter(|(found, _)| found.is_none() && place.is_set()) {
+        *found = old.and_then(|old| live_of_old[old]).filter(|live| new_of_live[*live].is_none());
+    }
     // Prefer the old input that matches the live element to decide which properties the program owned.
-    let old_of_live = inverse(&partners(old, live, element, guess, InputPath::NOWHERE), live.len());
-    let pairs = partners(new, live, element, guess, at).into_iter().zip(old_of_new);
+    let old_of_live = inverse(&live_of_old, live.len());
+    let pairs = live_of_new.into_iter().zip(old_of_new);
     pairs.map(|(live, old)| live.map(|live| Partner { live, old: old_of_live[live].or(old) })).collect()
 }

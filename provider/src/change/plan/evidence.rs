@@ -4,7 +4,7 @@
 
 use value::Value;
 
-use crate::compare::is_default;
+use crate::compare::is_redundant;
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, present};
 
@@ -78,7 +78,7 @@ pub(super) fn removal_has_no_effect(old: &Value, live: &Value, place: Place) -> 
                 let own = present(own.get(name));
                 (own.is_none() && !goes_with_its_object(object, name, actual))
                     || place.marks.covered(Mark::ReadOnly)
-                    || is_default(own.unwrap_or(actual), place, property)
+                    || is_redundant(own.unwrap_or(actual), place, property)
                     || removal_has_no_effect(own.unwrap_or(actual), actual, place)
             })
         }

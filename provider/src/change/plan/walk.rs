@@ -12,7 +12,7 @@ use super::evidence::{Live, has_readable_immutable, is_empty_list, is_unreadable
 use super::{Plan, Recorded};
 use crate::compare::input_context::{At, InputPath, Step};
 use crate::compare::transforms::{Constants, Transforms};
-use crate::compare::{Comparison, Hidden, Secrecy, arn, is_default};
+use crate::compare::{Comparison, Hidden, Secrecy, arn, is_default, is_redundant};
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape};
 use crate::model::resource_type::ResourceType;
@@ -294,7 +294,7 @@ impl<'a> Walk<'a> {
 
     fn removed(&mut self, old: &'a Value, live: Live<'a>, place: Place, property: Option<Property>) {
         // An omitted property takes its default. An omitted element or entry is a deletion.
-        if property.is_some() && is_default(old, place, property) {
+        if property.is_some() && is_redundant(old, place, property) {
             return;
         }
         // Removing an empty list changes nothing.

@@ -97,6 +97,32 @@ impl Deployment {
     }
 }
 
+#[tokio::test]
+async fn edited_element_without_a_key_keeps_a_foreign_value() {
+    let stage = |rate: u32| {
+        let setting = json!({"httpMethod": "*", "resourcePath": "/*", "throttlingRateLimit": rate});
+        json!({"restApiId": "a", "stageName": "a", "methodSettings": [setting]})
+    };
+    let setting = json!({"HttpMethod": "*", "ResourcePath": "/*", "ThrottlingRateLimit": 5, "MetricsEnabled": false});
+    let live = json!({"RestApiId": "a", "StageName": "a", "MethodSettings": [setting]});
+    let mut deployment = Deployment::new(History::Created, "apigateway:Stage", &stage(5), &live).await;
+    deployment.set("/MethodSettings/0/MetricsEnabled", true.into());
+    for rate in [6, 7] {
+        let setting = &deployment.update(&stage(rate)).await.unwrap()["MethodSettings"][0];
+        assert_eq!((&setting["ThrottlingRateLimit"], &setting["MetricsEnabled"]), (&json!(rate), &json!(true)));
+    }
+}
+
+#[tokio::test]
+async fn removed_object_of_defaults_goes_whole() {
+    let program = json!({"releaseLabel": "emr-7.0.0", "type": "Spark"});
+    let mut old = program.clone();
+    old["autoStartConfiguration"] = json!({"enabled": true});
+    let live = json!({"ReleaseLabel": "emr-7.0.0", "Type": "Spark", "AutoStartConfiguration": {"Enabled": true}});
+    let mut deployment = Deployment::new(History::Created, "emrserverless:Application", &old, &live).await;
+    assert_eq!(deployment.update(&program).await.unwrap(), json!({"ReleaseLabel": "emr-7.0.0", "Type": "Spark"}));
+}
+
 /// One edit, and the resulting model if the origins of the live values are known and if they are not.
 struct Row {
     name: &'static str,
