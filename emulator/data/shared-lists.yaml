@@ -8,6 +8,8 @@ children:
     references: [[RoleName, RoleName]]
     key: [PolicyName]
     values: [PolicyDocument]
+    # Inferred: the delete handlers of these three parents may delete inline policies.
+    cascades: true
     source: &inline-policies go-to-k/cdk-real-drift#697
     evidence: seen
   - parent: AWS::IAM::User
@@ -16,6 +18,7 @@ children:
     references: [[UserName, UserName]]
     key: [PolicyName]
     values: [PolicyDocument]
+    cascades: true
     source: *inline-policies
     evidence: seen
   - parent: AWS::IAM::Group
@@ -24,6 +27,7 @@ children:
     references: [[GroupName, GroupName]]
     key: [PolicyName]
     values: [PolicyDocument]
+    cascades: true
     source: *inline-policies
     evidence: seen
 

@@ -39,7 +39,7 @@ pub(crate) fn update(txn: &mut Txn<'_>, table: &TableKey, mut resource: NewResou
     put(txn, table, resource, cause);
 }
 
-/// Removes a resource. Its children stay, as with any other reference.
+/// Removes a resource. Its children stay, as with any other reference, unless their rule cascades.
 pub(crate) fn remove(txn: &mut Txn<'_>, table: &TableKey, identifier: &str, cause: Cause) {
     let removed = txn.remove_resource(table, identifier, cause.clone());
     if let Some(removed) = removed.filter(|_| txn.core().service_data.shared_lists.involve(&table.type_name)) {
@@ -63,7 +63,7 @@ impl Write<'_, '_> {
         for rule in &shared.children {
             if rule.child == type_name {
                 self.update_parent(rule);
-            } else if rule.parent == type_name && !self.new.is_null() {
+            } else if rule.parent == type_name && (rule.cascades || !self.new.is_null()) {
                 self.update_children(rule);
             }
         }

@@ -11,6 +11,7 @@ pub(crate) mod lambda;
 mod s3;
 mod ssm;
 pub(crate) mod stacks;
+mod stamps;
 mod sts;
 
 use std::pin::Pin;
@@ -103,8 +104,18 @@ pub(crate) trait Service: Send + Sync {
     fn handle(&self, call: &ServiceCall<'_>) -> Result<Reply, ServiceError>;
 }
 
-static SERVICES: &[&dyn Service] =
-    &[&sts::Sts, &iam::Iam, &ssm::Ssm, &ec2::Ec2, &cloudformation::CloudFormation, &s3::S3, &lambda::Lambda];
+static SERVICES: &[&dyn Service] = &[
+    &sts::Sts,
+    &iam::Iam,
+    &ssm::Ssm,
+    &ec2::Ec2,
+    &cloudformation::CloudFormation,
+    &s3::S3,
+    &lambda::Lambda,
+    &stamps::DYNAMODB,
+    &stamps::LOGS,
+    &stamps::SQS,
+];
 
 /// Finds a service by signing name.
 pub(crate) fn named(name: &str) -> Option<&'static dyn Service> {

@@ -29,6 +29,9 @@ pub(crate) struct ChildList {
     pub(crate) values: Vec<String>,
     /// A default entry, which the creation of a child removes.
     pub(crate) displaces: Option<Value>,
+    /// Whether the parent's delete handler removes the children first.
+    #[serde(default)]
+    pub(crate) cascades: bool,
     source: String,
     evidence: Evidence,
 }

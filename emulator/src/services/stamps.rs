@@ -1,0 +1,87 @@
+//! DynamoDB, CloudWatch Logs and SQS: one call each, which returns only a resource's name and what shows when it was created.
+
+use serde_json::{Value, json};
+
+use super::error::{Protocol, ServiceError};
+use super::{Service, ServiceCall};
+use crate::codec::json;
+use crate::wire::response::{Reply, Response};
+
+/// A service with a single call that looks up a Cloud Control resource.
+pub(super) struct Lookup {
+    name: &'static str,
+    targets: &'static [&'static str],
+    operations: &'static [&'static str],
+    type_name: &'static str,
+    /// The field of the request that has the identifier.
+    field: &'static str,
+    /// Builds the response from the identifier and, if the resource exists, its creation time in Unix milliseconds.
+    respond: fn(&str, Option<u64>) -> Result<Value, ServiceError>,
+}
+
+pub(super) const DYNAMODB: Lookup = Lookup {
+    name: "dynamodb",
+    targets: &["DynamoDB_20120810"],
+    operations: &["DescribeTable"],
+    type_name: "AWS::DynamoDB::Table",
+    field: "TableName",
+    respond: |name, created| {
+        let text = format!("Requested resource not found: Table: {name} not found");
+        let created = created.ok_or_else(|| ServiceError::new(400, "ResourceNotFoundException", text))?;
+        let id = format!("00000000-0000-4000-8000-{created:012x}");
+        Ok(json!({"Table": {"TableName": name, "TableId": id, "CreationDateTime": created / 1000}}))
+    },
+};
+
+/// The prefix matches only a whole name.
+pub(super) const LOGS: Lookup = Lookup {
+    name: "logs",
+    targets: &["Logs_20140328"],
+    operations: &["DescribeLogGroups"],
+    type_name: "AWS::Logs::LogGroup",
+    field: "logGroupNamePrefix",
+    respond: |name, created| {
+        let groups = Vec::from_iter(created.map(|created| json!({"logGroupName": name, "creationTime": created})));
+        Ok(json!({"logGroups": groups}))
+    },
+};
+
+pub(super) const SQS: Lookup = Lookup {
+    name: "sqs",
+    targets: &["AmazonSQS"],
+    operations: &["GetQueueAttributes"],
+    type_name: "AWS::SQS::Queue",
+    field: "QueueUrl",
+    respond: |_, created| {
+        let missing = ServiceError::new(400, "QueueDoesNotExist", "The specified queue does not exist.");
+        Ok(json!({"Attributes": {"CreatedTimestamp": (created.ok_or(missing)? / 1000).to_string()}}))
+    },
+};
+
+impl Service for Lookup {
+    fn name(&self) -> &'static str {
+        self.name
+    }
+
+    fn targets(&self) -> &'static [&'static str] {
+        self.targets
+    }
+
+    fn protocol(&self) -> Protocol {
+        Protocol::Json
+    }
+
+    fn operations(&self) -> &'static [&'static str] {
+        self.operations
+    }
+
+    fn handle(&self, call: &ServiceCall<'_>) -> Result<Reply, ServiceError> {
+        let request = std::str::from_utf8(call.request.body).ok().and_then(|text| json::parse(text).ok());
+        let identifier = request.as_ref().and_then(|request| request.get(self.field)?.as_str());
+        let identifier = identifier.ok_or_else(|| ServiceError::validation(format!("{} is required", self.field)))?;
+        let table = call.core.table_key(&call.request.caller.scope, self.type_name);
+        let created = call.txn().resource(&table, identifier).map(|found| found.created);
+        let body = (self.respond)(identifier, created)?.to_string();
+        Ok(Reply::Now(Response::new(200, "application/x-amz-json-1.1", body)))
+    }
+}
