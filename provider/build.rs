@@ -4,6 +4,7 @@
 /// One module per table, named after its file, which explains each field.
 mod build {
     pub mod equivalents;
+    pub mod existence;
     pub mod names;
     pub mod replacement;
     pub mod shared_lists;
@@ -35,6 +36,7 @@ fn main() {
     record_commit();
     let results = [
         compile("equivalents", build::equivalents::emit),
+        compile("existence", build::existence::emit),
         compile("names", build::names::emit),
         compile("replacement", build::replacement::emit),
         compile("shared-lists", build::shared_lists::emit),

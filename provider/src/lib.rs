@@ -14,6 +14,7 @@
 //! | `aws` | credentials, service clients and the create journal |
 //! | `lifecycle` | Check, Diff, Create, Read, Update, Delete and List over plain values |
 //! | `functions`, `resources` | Invoke; the hand-written resources |
+//! | `stack` | rules across the resources, providers and runs of a stack: regions, reverts, claims and data |
 //! | `packages` | packages that Parameterize builds from a user's schemas |
 //! | `published_sdk` | the schema and the imported inputs for programs on a published SDK |
 //! | `rpc` | the gRPC service |
@@ -40,6 +41,7 @@ mod published_sdk;
 mod released;
 mod resources;
 pub mod rpc;
+mod stack;
 pub mod state;
 pub mod state_keys;
 

@@ -27,7 +27,7 @@ pub(crate) const FOREIGN: &str = "__foreign";
 /// The key of a write that failed or whose outcome is unknown.
 pub(crate) const PENDING: &str = "__pending";
 
-/// The key of the time of a create that may have overwritten a resource with the same identifier.
+/// The key of the time of a create or import whose identifier another state may have.
 pub(crate) const CREATED: &str = "__created";
 
 /// The keys of the default tags that a resource with immutable tags was created with.
@@ -35,6 +35,15 @@ pub(crate) const DEFAULT_TAGS: &str = "__defaultTags";
 
 /// The key of the record of [`crate::state::shared_lists`].
 pub(crate) const SHARED: &str = "__shared";
+
+/// The region in which a regional resource exists.
+pub(crate) const REGION: &str = "__region";
+
+/// The states that this one replaced, while a revert may need them.
+pub(crate) const PREVIOUS: &str = "__previous";
+
+/// Marks an import whose inputs in the engine had [`UNCLAIMED`], which only a program's inputs can have replaced.
+pub(crate) const MARKED: &str = "__marked";
 
 /// The inputs of the physical resources that updates of a custom resource replaced, by physical id, until their deletion.
 pub(crate) const REPLACED: &str = "__replaced";
@@ -52,5 +61,5 @@ pub(crate) fn is_reserved(key: &str) -> bool {
 
 /// Whether the value under this key is wrapped as a secret by convention, so that only the marks inside it count.
 pub(crate) fn is_envelope(key: &str) -> bool {
-    matches!(key, INPUTS | LAST_WRITE | EXPECTED | FOREIGN | REPLACED | UNFINISHED)
+    matches!(key, INPUTS | LAST_WRITE | EXPECTED | FOREIGN | PREVIOUS | REPLACED | UNFINISHED)
 }

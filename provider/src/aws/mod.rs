@@ -8,3 +8,9 @@ pub(crate) mod rate_limit;
 pub(crate) mod services;
 
 pub use services::CloudFormation;
+
+/// The clients of one region.
+pub(crate) struct Clients {
+    pub(crate) cloud: cloud_control::AwsCloud,
+    pub(crate) services: services::Services,
+}

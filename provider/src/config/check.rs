@@ -45,6 +45,7 @@ fn value_error(key: &str, value: &Value) -> Option<String> {
     let reader = Reader::new(&values);
     let result = match key {
         "accessKey" | "secretKey" | "token" => credentials::key(&reader, key).map(drop),
+        "allowDataLoss" => reader.strings(key).map(drop),
         "allowedAccountIds" | "forbiddenAccountIds" => AccountGuard::read(&reader).map(drop),
         "assumeRole" | "assumeRoles" => AssumeRole::read(&reader).map(drop),
         "assumeRoleWithWebIdentity" => WebIdentity::read(&reader, &str::to_owned).map(drop),
@@ -57,7 +58,7 @@ fn value_error(key: &str, value: &Value) -> Option<String> {
         "maxRetryRateTokens" => reader.integer(key).map(drop),
         "profile" | "region" | "sharedCredentialsFile" => reader.text(key).map(drop),
         "roleArn" => reader.role_arn(key, formats::cloud_control_role_arn).map(drop),
-        "insecure" | "strictValidation" | "verifyDeletes" => reader.boolean(key).map(drop),
+        "insecure" | "protectData" | "strictValidation" | "verifyDeletes" => reader.boolean(key).map(drop),
         // The remaining settings are optional fallbacks, unused, or parsed leniently as in the Go provider.
         _ => Ok(()),
     };

@@ -12,14 +12,13 @@ use crate::model::requests::ChangeKind;
 pub struct ConfigDiff {
     /// The changed top-level keys.
     pub detailed: BTreeMap<String, ChangeKind>,
-    /// Keys that force a replacement.
+    /// Keys that force a replacement. There are none.
     pub replaces: Vec<String>,
 }
 
 /// Compares old and new provider inputs, ignoring nulls, secretness and keys that start with `__`.
 ///
-/// Changing one known region to another replaces the provider and all its resources, which would otherwise appear
-/// deleted in the new region.
+/// No change replaces the provider, because the engine would then replace global resources too. Diff moves the others.
 pub fn diff(olds: &Map, news: &Map) -> ConfigDiff {
     let mut result = ConfigDiff::default();
     let keys: std::collections::BTreeSet<&String> = olds.keys().chain(news.keys()).collect();
@@ -32,12 +31,6 @@ pub fn diff(olds: &Map, news: &Map) -> ConfigDiff {
             (_, Value::Null) => ChangeKind::Delete,
             (old, new) if value::equality::equal_ignoring_secrets(old, new) => continue,
             (Value::String(old), Value::String(new)) if key == "region" && region::is_same(old, new) => continue,
-            (Value::String(old), Value::String(new))
-                if key == "region" && !old.trim().is_empty() && !new.trim().is_empty() =>
-            {
-                result.replaces.push(key.clone());
-                ChangeKind::UpdateReplace
-            }
             _ => ChangeKind::Update,
         };
         result.detailed.insert(key.clone(), kind);
@@ -70,7 +63,7 @@ mod tests {
         assert_eq!(diff(&olds, &olds), ConfigDiff::default());
 
         let moved = diff(&map(&[("region", text("a"))]), &map(&[("region", Value::secret(text("b")))]));
-        assert_eq!(moved.detailed, BTreeMap::from([("region".to_owned(), ChangeKind::UpdateReplace)]));
-        assert_eq!(moved.replaces, ["region"]);
+        assert_eq!(moved.detailed, BTreeMap::from([("region".to_owned(), ChangeKind::Update)]));
+        assert!(moved.replaces.is_empty());
     }
 }

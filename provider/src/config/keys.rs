@@ -5,6 +5,7 @@ use crate::diagnostics::suggest;
 /// Every setting. The package schema has the same keys, for stack configuration and for explicit providers.
 pub const KEYS: &[&str] = &[
     "accessKey",
+    "allowDataLoss",
     "allowedAccountIds",
     "assumeRole",
     "assumeRoleWithWebIdentity",
@@ -19,6 +20,7 @@ pub const KEYS: &[&str] = &[
     "maxRetries",
     "maxRetryRateTokens",
     "profile",
+    "protectData",
     "region",
     "roleArn",
     "s3UsePathStyle",

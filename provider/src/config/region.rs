@@ -1,4 +1,4 @@
-//! Region names: their format, likely typos, and changes of the region in effect.
+//! Region names: their format and likely typos.
 
 use value::Map;
 
@@ -34,32 +34,12 @@ pub(crate) fn fallback_warning(inputs: &Map, fallback: Fallback<'_>) -> Option<S
     typo_warning(inputs, &origin, &name)
 }
 
-/// A warning if the region in effect changes without replacing the provider. That happens when the old or the new inputs
-/// have no region: the state does not record which region applied, so a replacement would rest on a guess.
-pub(crate) fn change_warning(olds: &Map, news: &Map, fallback: Fallback<'_>) -> Option<String> {
-    let (old, new) = (configured(olds).ok()?, configured(news).ok()?);
-    if old.is_some() && new.is_some() {
-        return None;
-    }
-    let in_effect = |region: Option<String>, inputs| region.or_else(|| Some(fallback(inputs)?.1));
-    let (old, new) = (in_effect(old, olds)?, in_effect(new, news)?);
-    let shown = |region, inputs| Reader::new(inputs).shown("region", region);
-    (!is_same(&old, &new)).then(|| {
-        format!(
-            "the region in effect changes from {} to {}, but existing resources are not moved and a refresh would \
-             remove them from the state; to move them, first deploy with the old region in `aws-native:region`",
-            shown(&old, olds),
-            shown(&new, news)
-        )
-    })
-}
-
 /// Whether two strings name the same region.
-pub(super) fn is_same(one: &str, other: &str) -> bool {
+pub(crate) fn is_same(one: &str, other: &str) -> bool {
     one.trim().eq_ignore_ascii_case(other.trim())
 }
 
-fn configured(inputs: &Map) -> Result<Option<String>, ConfigError> {
+pub(super) fn configured(inputs: &Map) -> Result<Option<String>, ConfigError> {
     Ok(Reader::new(inputs).text("region")?.map(|name| name.trim().to_owned()).filter(|name| !name.is_empty()))
 }
 
@@ -91,7 +71,7 @@ fn normalize(name: &str) -> Option<String> {
 }
 
 /// Two or more lower-case words and a number, separated by hyphens.
-fn has_region_format(name: &str) -> bool {
+pub(crate) fn has_region_format(name: &str) -> bool {
     let is_word = |word: &str| !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_lowercase());
     name.rsplit_once('-').is_some_and(|(words, number)| {
         words.contains('-') && words.split('-').all(is_word) && number.parse::<u32>().is_ok()

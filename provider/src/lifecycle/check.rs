@@ -3,7 +3,7 @@
 use super::{CheckRequest, CheckResult, Failure, Lifecycle, Settings, default_tags};
 use crate::aws::journal::names::NameTracker;
 use crate::diagnostics::regions;
-use crate::inputs::autoname::{Naming, former};
+use crate::inputs::autoname::{Naming, former, nested};
 use crate::inputs::python_keys;
 use crate::inputs::validate::{Given, Schema, Validation, size};
 use crate::model::names::NameRule;
@@ -56,6 +56,7 @@ pub(super) fn check_inputs(
     python_keys::translate(resource_type.properties(), &mut news);
     nulls::remove_unset(resource_type.resource, &mut news);
     former::preserve(resource_type, &urn, &olds, &mut news);
+    nested::copy_name(resource_type.resource, &olds, &mut news);
     let (mut generated, mut missing_name) = (None, None);
     // Do not name an existing unnamed resource, because that would rename or replace it.
     if let Some(spec) = resource_type.auto_name().filter(|spec| olds.is_empty() || olds.contains_key(spec.property)) {

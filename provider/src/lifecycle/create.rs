@@ -62,7 +62,7 @@ impl Lifecycle<'_> {
                 return Err(advice::to_failure(&error, format!("creating resource: {text}")));
             }
             Err(CreateFailure::Partial { identifier, model, error }) => {
-                let mut text = match receipt.succeeded {
+                let mut text = match receipt.creation == Creation::Unread {
                     true => advice::unread_create(resource, &urn, &inputs, &error),
                     false => advice::partly_created(resource, &urn, &inputs, &error),
                 };
@@ -79,16 +79,11 @@ impl Lifecycle<'_> {
 
 /// The state after a create that owns a resource but failed, may still be running, or has no usable read.
 fn partial_state(resource_type: ResourceType, inputs: &Map, live: Option<Map>, receipt: Receipt) -> StoredState {
-    let creation = match (receipt.succeeded, &receipt.open_request) {
-        (true, _) => Creation::Unread,
-        (false, Some(_)) => Creation::Open,
-        (false, None) => Creation::Failed,
-    };
     let state = match (&receipt.earlier_inputs, live) {
         (Some(sent), Some(live)) => {
             StoredState::created_from(resource_type, sent, inputs, live).with_open_create(receipt.open_request)
         }
-        (_, live) => StoredState::create_failed(resource_type, inputs, live, creation, receipt.open_request),
+        (_, live) => StoredState::create_failed(resource_type, inputs, live, receipt.creation, receipt.open_request),
     };
     state.with_creation_time(receipt.created_at)
 }

@@ -22,7 +22,7 @@ impl Lifecycle<'_> {
         let state = StoredState::parse(resource_type, stored, None);
         let create = RecordedCreate {
             open_request: state.open_request().filter(|_| state.creation() == Creation::Open),
-            created_at: StoredState::creation_time(stored),
+            is_identifier_chosen: state.is_identifier_chosen(),
         };
         let call = operation(resource, Operation::Delete, &request.urn, request.timeout, request.secrets.as_ref());
         // A handler that cannot read its resource cannot delete it either, and reports NotFound.

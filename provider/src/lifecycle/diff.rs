@@ -75,6 +75,12 @@ impl Lifecycle<'_> {
             resource.cfn_type()
         ));
         }
+        // Each of these may have advised a replacement, whose cost is named once.
+        if let Some(warning) =
+            warnings.iter_mut().rfind(|warning| warning.contains("replace")).filter(|_| plan.replaces.is_empty())
+        {
+            warning.push_str(&advice::data::cost_clause(resource.cfn_type()));
+        }
         // The dependent's own Diff follows, with values that it can judge.
         if is_probe && plan.replaces.is_empty() {
             warnings.clear();

@@ -5,7 +5,7 @@ use value::Map;
 
 use super::unreadable::ReadFallback;
 use super::{Failure, Lifecycle, ReadFound, ReadRequest, ReadResult, operation, unconvertible};
-use crate::aws::cloud_control::tracking::RequestStatus;
+use crate::aws::cloud_control::ending::{Cause, Ending};
 use crate::aws::cloud_control::{self, CloudControl, Created};
 use crate::compare::transforms::report;
 use crate::inputs::validate::Schema;
@@ -85,14 +85,17 @@ async fn refresh(
     if let Some(token) = state.open_request() {
         match cloud.request_status(call, token, None).await {
             // A read would show nothing final, and NotFound would drop a resource that is about to appear.
-            RequestStatus::Running | RequestStatus::Unavailable => return Ok(Some((id, state))),
-            RequestStatus::Collided if state.creation() == Creation::Open => {
-                cloud.warn(call.urn, &unfinished::collided(&id)).await;
+            Ending::Open => return Ok(Some((id, state))),
+            ending if state.creation() == Creation::Open && ending.disowns(state.is_identifier_chosen()) => {
+                if ending == Ending::Failed(Cause::Collision) || !matches!(cloud.find(call, &id).await, Ok(None)) {
+                    cloud.warn(call.urn, &unfinished::disowned(&id, ending)).await;
+                }
                 return Ok(None);
             }
-            status => {
-                may_exist = state.creation() == Creation::Open && status != RequestStatus::Failed;
-                state = state.request_ended(status == RequestStatus::Succeeded);
+            ending => {
+                may_exist =
+                    state.creation() == Creation::Open && matches!(ending, Ending::Succeeded | Ending::Forgotten);
+                state = state.request_ended(ending == Ending::Succeeded);
             }
         }
     }

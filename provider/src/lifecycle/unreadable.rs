@@ -9,7 +9,8 @@ use serde_json::Value as Json;
 use value::Map;
 
 use crate::aws::cloud_control::classify::ErrorClass;
-use crate::aws::cloud_control::tracking::{Receipt, RequestStatus};
+use crate::aws::cloud_control::ending::Ending;
+use crate::aws::cloud_control::tracking::Receipt;
 use crate::aws::cloud_control::{
     CloudControl, CloudError, CloudErrorKind, CreateFailure, Created, Model, Operation, UpdateFailure,
 };
@@ -134,7 +135,7 @@ impl<C: CloudControl> CloudControl for ReadFallback<'_, C> {
         })
     }
 
-    async fn request_status(&self, operation: &Operation<'_>, token: &str, wait: Option<Handler>) -> RequestStatus {
+    async fn request_status(&self, operation: &Operation<'_>, token: &str, wait: Option<Handler>) -> Ending {
         self.cloud.request_status(operation, token, wait).await
     }
 

@@ -18,7 +18,7 @@ use super::second_attempt::converge_or_omit;
 use super::sides::Sides;
 use super::unreadable::ReadFallback;
 use super::{Code, Failure, Lifecycle, UpdateRequest, UpdateResult, operation, unconvertible};
-use crate::aws::cloud_control::tracking::RequestStatus;
+use crate::aws::cloud_control::ending::Ending;
 use crate::aws::cloud_control::{CloudControl, CloudError, Model, UpdateFailure};
 use crate::change::patch::carried::Carried;
 use crate::change::patch::document::Patch;
@@ -139,12 +139,12 @@ impl<T: CloudControl> Updater<'_, T> {
         let Some(token) = state.open_request() else { return Ok(state) };
         let handler = if state.creation() == Creation::Open { Operation::Create } else { Operation::Update };
         match self.cloud.request_status(&self.calls.update, token, Some(handler)).await {
-            RequestStatus::Collided if handler == Operation::Create => {
-                let reason = advice::unfinished::collided(self.calls.identifier);
+            ending if handler == Operation::Create && ending.disowns(state.is_identifier_chosen()) => {
+                let reason = advice::unfinished::disowned(self.calls.identifier, ending);
                 let message = format!("updating resource: {reason}; run `pulumi refresh`");
                 Err(Failure::Refused { code: Code::AlreadyExists, message })
             }
-            status => Ok(state.request_ended(status == RequestStatus::Succeeded)),
+            ending => Ok(state.request_ended(ending == Ending::Succeeded)),
         }
     }
 

@@ -2,6 +2,7 @@
 
 pub mod convert;
 pub(crate) mod dynamic_type;
+pub(crate) mod existence;
 pub(crate) mod keyed_list;
 pub mod marks;
 pub(crate) mod names;

@@ -4,3 +4,28 @@ pub(crate) mod custom;
 pub(crate) mod extension;
 mod inputs;
 pub(crate) mod object;
+
+use value::Map;
+
+use crate::model::resource_type::ResourceType;
+use extension::Extension;
+
+/// The implementation behind a resource token.
+#[derive(Clone, Copy)]
+pub(crate) enum Kind {
+    Standard(ResourceType),
+    Extension(Extension),
+    Custom,
+    Object,
+}
+
+impl Kind {
+    /// The Cloud Control type of a stored resource.
+    pub(crate) fn type_name(self, state: &Map) -> Option<&str> {
+        match self {
+            Self::Standard(resource_type) => Some(resource_type.resource.cfn_type()),
+            Self::Extension(_) => Extension::type_name(state),
+            Self::Custom | Self::Object => None,
+        }
+    }
+}

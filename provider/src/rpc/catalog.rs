@@ -5,7 +5,6 @@ use std::sync::Arc;
 use metadata::view::Resource;
 use protocol::codec::{DecodeOptions, EncodeOptions};
 use tonic::Status;
-use value::Map;
 
 use super::configured::Configured;
 use super::{Provider, VERSION};
@@ -15,7 +14,7 @@ use crate::lifecycle::{Lifecycle, SchemaSource};
 use crate::model::resource_type::ResourceType;
 use crate::model::tags::TagRules;
 use crate::resources::extension::{self, Extension};
-use crate::resources::{custom, object};
+use crate::resources::{Kind, custom, object};
 
 /// The generated resource types of the built-in package, and its schema.
 #[derive(Debug, Clone, Copy)]
@@ -26,25 +25,7 @@ pub struct Catalog {
     pub package_schema: &'static [u8],
 }
 
-/// The implementation behind a resource token.
-#[derive(Clone, Copy)]
-pub(super) enum Kind {
-    Standard(ResourceType),
-    Extension(Extension),
-    Custom,
-    Object,
-}
-
 impl Kind {
-    /// The Cloud Control type of a stored resource.
-    pub(super) fn type_name(self, state: &Map) -> Option<&str> {
-        match self {
-            Self::Standard(resource_type) => Some(resource_type.resource.cfn_type()),
-            Self::Extension(_) => Extension::type_name(state),
-            Self::Custom | Self::Object => None,
-        }
-    }
-
     /// Nulls are data in the free-form properties of Cloud Control resources.
     pub(super) fn encoding(self) -> EncodeOptions {
         if matches!(self, Self::Custom) { EncodeOptions::SKIP_NULLS } else { EncodeOptions::KEEP }

@@ -9,13 +9,14 @@ use protocol::pulumirpc::check_request::autonaming_options::Mode;
 use tonic::Status;
 use value::Value;
 
-use super::catalog::Kind;
 use super::configuration::check_failure;
 use super::{Provider, decode, pb, status};
 use crate::diagnostics::unsupported_types;
 use crate::inputs::assets;
 use crate::lifecycle::{Absence, CheckRequest, CheckResult, EngineNaming, EngineNamingMode, Settings};
+use crate::resources::Kind;
 use crate::resources::{custom, object};
+use crate::state::stored::annotations;
 
 impl Provider {
     pub(super) async fn check_resource(&self, request: pb::CheckRequest) -> Result<pb::CheckResponse, Status> {
@@ -35,6 +36,9 @@ impl Provider {
             random_seed: request.random_seed.to_vec(),
             naming: request.autonaming.map(naming).transpose()?,
         };
+        // `pulumi import` checks the inputs that Read has returned.
+        annotations::unmark_import_inputs(&mut check.news);
+        self.run().memory.checked(&request.urn);
         let has_assets =
             check.news.values().any(|input| input.any(&|value| matches!(value, Value::Asset(_) | Value::Archive(_))));
         let failures = if has_assets && !matches!(kind, Kind::Object) {
@@ -58,7 +62,7 @@ impl Provider {
             Kind::Extension(extension) => {
                 extension.check(check, settings, configured.map(|configured| &*configured.journal))
             }
-            Kind::Custom => Ok(custom::check(check, &self.run().custom_owners)),
+            Kind::Custom => Ok(custom::check(check)),
             Kind::Object => Box::pin(self.cancelable(object::check(check))).await,
         };
         let checked = checked.map_err(|failure| status::failure(failure, &None, &[&request.news, &request.olds]))?;

@@ -2,19 +2,17 @@
 
 use std::sync::Arc;
 
+use protocol::codec::{EncodeOptions, encode};
 use tonic::Status;
 
 use super::configured::Configured;
-use super::notices::EngineNotices;
 use super::run::Run;
-use super::{Cloud, Provider, decode, diff, pb, status};
-use crate::aws::cloud_control::failure::Location;
-use crate::aws::cloud_control::sdk::SdkApi;
-use crate::aws::cloud_control::tap::Tapped;
+use super::{Provider, decode, diff, pb, status};
 use crate::aws::identity::{self, IdentityError};
+use crate::aws::journal::claims::Caller;
 use crate::aws::journal::{self, Journal, Place};
-use crate::aws::services::Services;
-use crate::config::{self, ConfigError, Configuration, Connection, region};
+use crate::config::former_region::{self, FormerRegion};
+use crate::config::{self, ConfigError, Configuration, Connection, Credentials, StackSettings, region};
 
 impl Provider {
     pub(super) async fn check_config(&self, request: &pb::CheckRequest) -> Result<pb::CheckResponse, Status> {
@@ -25,7 +23,13 @@ impl Provider {
         warnings.extend(region::fallback_warning(&news, &|inputs| self.fallback_region(inputs)));
         self.warn(&request.urn, &warnings).await;
         // Return the raw inputs, not the parsed ones, to preserve settings that this version does not know.
-        let inputs = failures.is_empty().then(|| inputs.unwrap_or_default());
+        let mut inputs = inputs.unwrap_or_default();
+        let olds = decode::field(&request.olds, decode::RECORDED, "malformed old inputs").unwrap_or_default();
+        if let Some(former) = former_region::remembered(&olds, &news, &|inputs| self.fallback_region(inputs)) {
+            // Concatenated protobuf messages decode as their union.
+            inputs = [inputs, encode(&former, EncodeOptions::KEEP)].concat().into();
+        }
+        let inputs = failures.is_empty().then_some(inputs);
         Ok(pb::CheckResponse { inputs, failures })
     }
 
@@ -36,8 +40,10 @@ impl Provider {
             decode::NEW_CONFIGURATION,
             "diffConfig failed because of malformed resource inputs",
         )?;
-        let warning = region::change_warning(&olds, &news, &|inputs| self.fallback_region(inputs));
+        let warning = former_region::change_warning(&olds, &news, &|inputs| self.fallback_region(inputs));
         self.warn(&request.urn, warning.as_slice()).await;
+        let (run, former) = (self.run(), FormerRegion::of(&olds, &|inputs| self.fallback_region(inputs)));
+        run.memory.compared_providers(former, run.configured.get().is_some());
         Ok(diff::configuration(&config::diff(&olds, &news)))
     }
 
@@ -58,6 +64,7 @@ impl Provider {
         let configuration =
             config::read(&args, &variables, &self.variables).map_err(|error| status::configuration(&error))?;
         let connection = Connection::read(&args, &variables).map_err(|error| status::configuration(&error))?;
+        let stack_settings = StackSettings::read(&args, &variables).map_err(|error| status::configuration(&error))?;
 
         // A new provider's ID is unknown in a preview. The empty ID matches no journal entry.
         let unknown = value::Unknown::String.sentinel();
@@ -66,10 +73,15 @@ impl Provider {
         let run = self.run();
         let _configuring = run.configured.configuring.lock().await;
         match run.configured.get() {
-            None => run
-                .configured
-                .set(Box::pin(self.configure_with(&run, configuration, connection, provider_id.clone())).await?),
-            Some(current) if current.configuration == configuration && current.connection == connection => {
+            None => run.configured.set(
+                Box::pin(self.configure_with(&run, configuration, connection, stack_settings, provider_id.clone()))
+                    .await?,
+            ),
+            Some(current)
+                if current.configuration == configuration
+                    && current.connection == connection
+                    && current.stack_settings == stack_settings =>
+            {
                 current.journal.reopen(provider_id.clone())
             }
             Some(_) => {
@@ -80,7 +92,8 @@ impl Provider {
             }
         }
         if let Some(configured) = run.configured.get() {
-            configured.cloud.replacements.begin_run(provider_id.as_deref());
+            let engine = self.engine.address();
+            configured.journal.claims.begin_run(provider_id.as_deref(), engine.as_deref(), self.caller(&configured));
             configured.journal.infer_stack(request.urn.as_deref().unwrap_or_default());
         }
         Ok(pb::ConfigureResponse {
@@ -97,6 +110,7 @@ impl Provider {
         run: &Run,
         configuration: Configuration,
         connection: Connection,
+        stack_settings: StackSettings,
         provider: Option<String>,
     ) -> Result<Configured, Status> {
         let mut warnings = Vec::new();
@@ -117,51 +131,55 @@ impl Provider {
             };
             configuration.guard.admit(account).map_err(|error| status::configuration(&error))?;
         }
-        let location = Location {
-            region: Some(session.region.clone()),
-            account: session.known_account().map(str::to_owned),
-            caller: session.known_caller().map(str::to_owned),
-        };
-        let cloud = Cloud::new(
-            Tapped(SdkApi::new(session.cloud_control.clone(), configuration.role_arn.clone())),
-            location,
-            Arc::new(EngineNotices {
-                engine: self.engine.clone(),
-                inflight: self.inflight.clone(),
-                logs_warnings: self.logs_warnings(),
-            }),
-            run.operations.clone(),
-            configuration.attempts(),
-        );
         // The leak is small, because a run is configured once.
         let tags = configuration.settings.ignore_tags.with_defaults(&configuration.settings.default_tags).leaked();
         let journal = Arc::new(self.open_journal(&configuration, &session.region, provider).await);
         self.inflight.set_journal(journal.clone());
-        let cloud = cloud.with_journal(journal.clone()).with_warning_filter(run.once.clone());
-        let cloud = cloud.verifying_deletes(configuration.settings.verify_deletes).with_types(self.cfn_type_index());
-        let cloud = cloud.with_rate_limiter(session.rate_limiter.clone()).with_shutdown(self.shutdown.clone());
-        let cloud = cloud.with_rollbacks(self.is_lumi);
-        let services = Services::new(&session, &configuration, connection.s3_use_path_style);
-        Ok(Configured { configuration, connection, cloud, session, services, tags, journal })
+        let session = Arc::new(session);
+        let home = self.new_clients(run, &configuration, &connection, session.clone(), journal.clone());
+        Ok(Configured {
+            configuration,
+            connection,
+            stack_settings,
+            session,
+            home,
+            other_regions: Default::default(),
+            tags,
+            journal,
+        })
     }
 
     /// Opens the create journal for this program, backend, region and endpoint.
     async fn open_journal(&self, configuration: &Configuration, region: &str, provider: Option<String>) -> Journal {
         let folder = journal::location::folder(&self.variables).filter(|_| !self.is_lumi);
-        let configured_endpoint = configuration.endpoints.get("cloudcontrol").map(str::to_owned);
         let place = Place {
             // The engine starts plugins in the program's directory. Handshake reports the plugin's own directory.
             program: std::env::current_dir().map(|path| path.to_string_lossy().into_owned()).unwrap_or_default(),
             backend: (self.variables)("PULUMI_BACKEND_URL").unwrap_or_default(),
             region: region.to_owned(),
-            endpoint: configured_endpoint
-                .or_else(|| (self.variables)("AWS_ENDPOINT_URL_CLOUDCONTROL"))
-                .or_else(|| (self.variables)("AWS_ENDPOINT_URL"))
-                .unwrap_or_default(),
+            endpoint: self.endpoint(configuration),
             provider,
         };
         let open = move || Journal::open(folder, &place, crate::process::clock::now);
         tokio::task::spawn_blocking(open).await.unwrap_or_else(|_| Journal::off())
+    }
+
+    /// The custom Cloud Control endpoint, or an empty string.
+    fn endpoint(&self, configuration: &Configuration) -> String {
+        (configuration.endpoints.get("cloudcontrol").map(str::to_owned))
+            .or_else(|| (self.variables)("AWS_ENDPOINT_URL_CLOUDCONTROL"))
+            .or_else(|| (self.variables)("AWS_ENDPOINT_URL"))
+            .unwrap_or_default()
+    }
+
+    fn caller(&self, Configured { configuration, session, .. }: &Configured) -> Caller {
+        let Configuration { credentials, assume_roles, shared_credentials_file, .. } = configuration;
+        // `Debug` hides keys and tokens, so it tells only these sources apart.
+        let source = matches!(credentials, Credentials::Default | Credentials::Profile(_)).then(|| {
+            let environment = ["AWS_PROFILE", "AWS_ACCESS_KEY_ID", "AWS_ROLE_ARN"].map(self.variables);
+            format!("{:?}", (credentials, assume_roles, shared_credentials_file, environment))
+        });
+        Caller::new(&self.endpoint(configuration), session.known_account(), source.as_deref())
     }
 }
 

@@ -1,25 +1,35 @@
 //! The immutable result of Configure.
 
-use std::sync::{Arc, PoisonError, RwLock};
+use std::collections::HashMap;
+use std::sync::{Arc, Mutex, PoisonError, RwLock};
 
-use super::Cloud;
+use crate::aws::Clients;
 use crate::aws::identity::Session;
 use crate::aws::journal::Journal;
-use crate::aws::services::Services;
-use crate::config::{Configuration, Connection};
+use crate::config::{Configuration, Connection, StackSettings};
 use crate::model::tags::TagRules;
+use crate::stack::{Memory, Stack};
 
 /// A configured provider.
 pub(super) struct Configured {
     pub(super) configuration: Configuration,
     pub(super) connection: Connection,
-    pub(super) cloud: Cloud,
+    pub(super) stack_settings: StackSettings,
     /// The region, account and credentials.
-    pub(super) session: Session,
-    pub(super) services: Services,
+    pub(super) session: Arc<Session>,
+    /// The clients of the provider's region.
+    pub(super) home: Arc<Clients>,
+    /// The clients of the other regions in which resources still exist.
+    pub(super) other_regions: Mutex<HashMap<String, Arc<Clients>>>,
     /// The rules for ignored and default tags.
     pub(super) tags: &'static TagRules,
     pub(super) journal: Arc<Journal>,
+}
+
+impl Configured {
+    pub(super) fn stack<'a>(&'a self, memory: &'a Memory) -> Stack<'a> {
+        Stack { settings: &self.stack_settings, region: &self.session.region, journal: &self.journal, memory }
+    }
 }
 
 /// Holds the configuration once it is set.

@@ -15,8 +15,8 @@ impl Provider {
         let arguments = decode::field(&request.args, decode::INPUTS, "malformed arguments")?;
         let context = Context {
             session: &configured.session,
-            services: &configured.services,
-            cloud: &configured.cloud,
+            services: &configured.home.services,
+            cloud: &configured.home.cloud,
             resource_by_token: self.catalog.resource,
             resource_by_cfn_type: self.resource_by_cfn_type,
             schema: self.knowledge.schema,

@@ -5,9 +5,9 @@ use serde_json::{Value as Json, json};
 use tonic::Status;
 use value::Value;
 
-use super::catalog::Kind;
 use super::{Provider, decode, pb, status};
 use crate::lifecycle::list::{self, ListRequest, Query};
+use crate::resources::Kind;
 
 impl Provider {
     pub(super) async fn list_resources(&self, request: &pb::ListRequest) -> Result<Vec<Response>, Status> {
@@ -35,7 +35,8 @@ impl Provider {
             continuation_token: Some(request.continuation_token.clone()).filter(|token| !token.is_empty()),
         };
         let run = self.run();
-        let page = self.cancelable(list::list(request, &run.list_sessions, &configured.cloud)).await.map_err(failed)?;
+        let page =
+            self.cancelable(list::list(request, &run.list_sessions, &configured.home.cloud)).await.map_err(failed)?;
         let results =
             page.ids.into_iter().map(|id| Response::Result(list_response::Result { id, name: String::new() }));
         let continuation =

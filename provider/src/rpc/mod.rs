@@ -25,6 +25,7 @@ pub use knowledge::Knowledge;
 mod catalog;
 mod catch_panic;
 mod check;
+mod clients;
 mod configuration;
 mod configured;
 mod decode;

@@ -1,82 +1,92 @@
 //! Handles Diff, Create, Read, Update and Delete.
 
 use protocol::codec::encode;
-use tokio_util::sync::CancellationToken;
 use tonic::Status;
 use value::Map;
 
-use super::catalog::Kind;
 use super::configured::Configured;
 use super::run::Run;
 use super::{Field, Provider, decode, diff, pb, status};
-use crate::lifecycle::{CreateRequest, DeleteRequest, DiffRequest, Failure, ReadFound, ReadRequest, UpdateRequest};
+use crate::aws::Clients;
+use crate::lifecycle::{
+    CreateRequest, CreateResult, DeleteRequest, DiffRequest, Failure, ReadFound, ReadRequest, UpdateRequest,
+};
+use crate::model::resource_type::ResourceType;
 use crate::model::tags;
-use crate::published_sdk;
+use crate::resources::Kind;
 use crate::resources::custom::{self, CustomResource};
 use crate::resources::object::{self, BucketObject};
 use crate::state::checkpoint;
 use crate::state::stored::StoredState;
+use crate::state::stored::annotations::{self, Annotations, Predecessor};
+use crate::{published_sdk, stack};
 
 impl Provider {
     pub(super) async fn diff_resource(&self, request: pb::DiffRequest) -> Result<pb::DiffResponse, Status> {
         let urn = decode::urn(&request.urn)?;
         let kind = self.kind(urn.type_token(), "Resource")?;
-        let Sides { olds, old_inputs, news } = Sides::read(kind, &request.olds, &request.old_inputs, &request.news)?;
-        let configured = self.run().configured.get();
-        if let Some(configured) = &configured {
-            let created_at = StoredState::creation_time(&olds);
-            configured.journal.settle_unless_older(&request.urn, &request.id, created_at);
-            configured.cloud.replacements.compared(&request.urn, &request.id);
-            if let Some(created_at) = created_at
-                && let Some(type_name) = kind.type_name(&olds)
-            {
-                configured.cloud.replacements.note_creation_time(type_name, &request.id, created_at);
-            }
-        }
+        let Sides { olds, old_inputs, news, annotations } =
+            Sides::read(kind, &request.olds, &request.old_inputs, &request.news)?;
+        let run = self.run();
+        let configured = run.configured.get();
         let journal = configured.as_ref().map(|configured| &*configured.journal);
         let diff = DiffRequest { id: request.id, urn, olds, news, old_inputs, ignore_changes: request.ignore_changes };
+        let failed = |failure| self.failed(failure, kind, &None, &[&request.news, &request.olds]);
         let result = match kind {
             Kind::Standard(resource_type) => Ok(self.lifecycle(resource_type, configured.as_deref()).diff(&diff)),
             Kind::Extension(extension) => extension.diff(&diff, journal),
-            Kind::Custom => custom::diff(&diff, &self.run().custom_owners),
+            Kind::Custom => custom::diff(&diff),
             Kind::Object => object::diff(&diff),
         };
-        let mut result =
-            result.map_err(|failure| self.failed(failure, kind, &None, &[&request.news, &request.olds]))?;
-        if let Kind::Standard(resource) = kind
-            && configured.is_some_and(|configured| !configured.configuration.settings.default_tags.is_empty())
-        {
-            result.warnings.extend(tags::defaults::replacement_warning(*resource, &result.replaces));
+        let mut result = result.map_err(failed)?;
+        if let Some(configured) = &configured {
+            configured.journal.settle_unless_older(&request.urn, &diff.id, StoredState::creation_time(&diff.olds));
+            if let (Kind::Standard(resource), false) = (kind, configured.configuration.settings.default_tags.is_empty())
+            {
+                result.warnings.extend(tags::defaults::replacement_warning(*resource, &result.replaces));
+            }
+            let stack = configured.stack(&run.memory);
+            let entry = stack.entry(kind, &diff.urn, &diff.id, &diff.olds, annotations).map_err(failed)?;
+            stack.plan(entry, &diff, &mut result).map_err(failed)?;
         }
         result
             .warnings
-            .extend(std::mem::take(&mut result.warnings_once).into_iter().filter(|text| self.run().once.is_new(text)));
+            .extend(std::mem::take(&mut result.warnings_once).into_iter().filter(|text| run.once.is_new(text)));
         self.warn(&request.urn, &result.warnings).await;
         Ok(diff::result(&result))
     }
 
     pub(super) async fn create_resource(&self, request: pb::CreateRequest) -> Result<pb::CreateResponse, Status> {
         let urn = decode::urn(&request.urn)?;
-        let configured = self.configured()?;
+        let (run, configured) = (self.run(), self.configured()?);
         let kind = self.kind(urn.type_token(), "Resource")?;
         let create = CreateRequest {
-            urn,
+            urn: urn.clone(),
             properties: decode::field(&request.properties, kind.input_decoding(), "malformed resource inputs")?,
             timeout: decode::timeout(request.timeout),
             reads_first: false,
             preview: request.preview,
         };
         let _entry = (!request.preview).then(|| self.inflight.enter("Create", &request.urn));
-        let result = match kind {
-            Kind::Standard(resource_type) => {
-                self.lifecycle(resource_type, Some(&configured)).create(create, &configured.cloud).await
-            }
-            Kind::Extension(extension) => Box::pin(extension.create(create, &configured.cloud)).await,
-            Kind::Custom => Box::pin(custom_resource(&self.run(), &self.shutdown, &configured).create(create)).await,
-            Kind::Object => Box::pin(bucket_object(&self.run(), &configured).create(create)).await,
+        let target = Target {
+            run: &run,
+            configured: &configured,
+            clients: &configured.home,
+            region: &configured.session.region,
         };
-        if let Err(Failure::Refused { .. }) = result {
-            configured.cloud.replacements.not_created(&request.urn);
+        let mut previous = Vec::new();
+        let mut result = match kind {
+            Kind::Standard(resource_type) => {
+                self.create_or_take_back(resource_type, create, target, &mut previous).await
+            }
+            Kind::Extension(extension) => {
+                Box::pin(extension.create(create, &configured.journal, &configured.home.cloud)).await
+            }
+            Kind::Custom => Box::pin(self.custom_resource(target).create(create)).await,
+            Kind::Object => Box::pin(target.bucket_object().create(create)).await,
+        };
+        if !request.preview {
+            configured.stack(&run.memory).created(kind, &urn, previous, &mut result);
         }
         let result =
             result.map_err(|failure| self.failed(failure, kind, &request.properties, &[&request.properties]))?;
@@ -87,31 +97,77 @@ impl Provider {
         })
     }
 
+    /// `previous` receives the states that the new one must keep for a revert.
+    async fn create_or_take_back(
+        &self,
+        resource_type: ResourceType,
+        create: CreateRequest,
+        Target { run, configured, clients, .. }: Target<'_>,
+        previous: &mut Vec<Predecessor>,
+    ) -> Result<CreateResult, Failure> {
+        let (stack, lifecycle) = (configured.stack(&run.memory), self.lifecycle(resource_type, Some(configured)));
+        if create.preview {
+            self.warn(create.urn.as_str(), stack.name_conflict(*resource_type, &create).as_slice()).await;
+            return lifecycle.create(create, &clients.cloud).await;
+        }
+        let mut replaced = stack.take_replaced(&create.urn);
+        if let Some(old) = &mut replaced.current {
+            let clients = self.clients(configured, &old.region);
+            let stamp = Box::pin(clients.services.creation_stamp(resource_type.cfn_type(), &old.id));
+            old.stamp = run.operations.run_until_cancelled(stamp).await.flatten();
+        }
+        let mut result =
+            match Box::pin(stack.take_back((resource_type, lifecycle), &create, &mut replaced, clients)).await {
+                Some(result) => result,
+                None => lifecycle.create(create.clone(), &clients.cloud).await,
+            };
+        if let Err(Failure::Refused { message, .. }) = &mut result {
+            stack.explain_collision(*resource_type, &create, message);
+        }
+        *previous = replaced.into_previous();
+        result
+    }
+
     pub(super) async fn read_resource(&self, request: pb::ReadRequest) -> Result<pb::ReadResponse, Status> {
         let urn = decode::urn(&request.urn)?;
-        let configured = self.configured()?;
+        let (run, configured) = (self.run(), self.configured()?);
         let kind = self.kind(urn.type_token(), "Resource")?;
-        let read = ReadRequest {
-            id: request.id,
-            urn,
+        let mut read = ReadRequest {
+            id: request.id.clone(),
+            urn: urn.clone(),
             properties: decode::optional(&request.properties, kind.decoding(), "malformed recorded state")?,
             inputs: decode::optional(&request.inputs, kind.decoding(), "malformed recorded inputs")?,
             timeout: decode::timeout(request.timeout),
         };
-        let requested_id = read.id.clone();
+        let failed = |failure| self.failed(failure, kind, &request.inputs, &[&request.inputs, &request.properties]);
         let created_at = read.properties.as_ref().and_then(StoredState::creation_time);
         let is_import = read.properties.as_ref().and_then(checkpoint::inputs).is_none()
             && read.inputs.as_ref().is_none_or(Map::is_empty);
+        let stack = configured.stack(&run.memory);
+        // A `get` with arguments sends them as both, and names no stored resource either.
+        let is_stored = read.properties != read.inputs;
+        let entry = read.properties.as_mut().filter(|outputs| is_stored && !outputs.is_empty()).map(|outputs| {
+            let annotations = stack::take_annotations(kind, outputs, read.inputs.as_mut());
+            stack.entry(kind, &urn, &request.id, outputs, annotations)
+        });
+        let entry = entry.transpose().map_err(failed)?;
+        let region = entry.as_ref().map_or(stack.region, stack::Entry::region);
+        let clients = self.clients(&configured, region);
         let _entry = self.inflight.enter("Read", &request.urn);
         let mut result = match kind {
             Kind::Standard(resource_type) => {
-                self.lifecycle(resource_type, Some(&configured)).read(read, &configured.cloud).await
+                self.lifecycle(resource_type, Some(&configured)).read(read, &clients.cloud).await
             }
             Kind::Extension(extension) => {
-                Box::pin(self.cancelable(extension.read(read, &configured.cloud, &configured.services))).await
+                Box::pin(self.cancelable(extension.read(read, &clients.cloud, &clients.services))).await
             }
             Kind::Custom => custom::read(read),
-            Kind::Object => Box::pin(bucket_object(&self.run(), &configured).read(read)).await,
+            Kind::Object => {
+                Box::pin(
+                    Target { run: &run, configured: &configured, clients: &clients, region }.bucket_object().read(read),
+                )
+                .await
+            }
         };
         if let (Kind::Standard(resource_type), Ok(Some(found))) = (kind, &mut result)
             && is_import
@@ -121,15 +177,16 @@ impl Provider {
             let warning = published_sdk::import::omit_missing(*resource_type, &mut found.inputs);
             self.warn(&request.urn, warning.as_slice()).await;
         }
+        if entry.is_some() || is_import {
+            stack.read(kind, &urn, entry, &mut result);
+        }
         if let Ok(Some(ReadFound { id, .. })) | Err(Failure::InitFailed { id, .. }) = &result {
             configured.journal.settle_unless_older(&request.urn, id, created_at);
         } else if result.is_ok() {
             // The resource is gone, so creating it again orphans nothing.
-            configured.journal.confirm(&request.urn, &requested_id);
+            configured.journal.confirm(&request.urn, &request.id);
         }
-        let result = result
-            .map_err(|failure| self.failed(failure, kind, &request.inputs, &[&request.inputs, &request.properties]))?;
-        Ok(match result {
+        Ok(match result.map_err(failed)? {
             // An empty response means "not found". The journal entry of an unanswered create stays, because it may
             // still be running and the engine will create the resource again.
             None => pb::ReadResponse::default(),
@@ -144,10 +201,16 @@ impl Provider {
 
     pub(super) async fn update_resource(&self, request: pb::UpdateRequest) -> Result<pb::UpdateResponse, Status> {
         let urn = decode::urn(&request.urn)?;
-        let configured = self.configured()?;
+        let (run, configured) = (self.run(), self.configured()?);
         let kind = self.kind(urn.type_token(), "Resource")?;
-        let Sides { olds, old_inputs, news } = Sides::read(kind, &request.olds, &request.old_inputs, &request.news)?;
+        let Sides { olds, old_inputs, news, annotations } =
+            Sides::read(kind, &request.olds, &request.old_inputs, &request.news)?;
+        let failed = |failure| {
+            self.failed(failure, kind, &request.old_inputs, &[&request.news, &request.old_inputs, &request.olds])
+        };
         configured.journal.settle(&request.urn, &request.id);
+        let stack = configured.stack(&run.memory);
+        let entry = stack.entry(kind, &urn, &request.id, &olds, annotations).map_err(failed)?;
         let update = UpdateRequest {
             id: request.id,
             urn,
@@ -160,34 +223,40 @@ impl Provider {
             preview: request.preview,
         };
         let _entry = (!request.preview).then(|| self.inflight.enter("Update", &request.urn));
-        let result = match kind {
+        let clients = self.clients(&configured, entry.region());
+        let target = Target { run: &run, configured: &configured, clients: &clients, region: entry.region() };
+        let mut result = match kind {
             Kind::Standard(resource_type) => {
-                self.lifecycle(resource_type, Some(&configured)).update(update, &configured.cloud).await
+                self.lifecycle(resource_type, Some(&configured)).update(update, &clients.cloud).await
             }
-            Kind::Extension(extension) => {
-                Box::pin(extension.update(update, &configured.journal, &configured.cloud)).await
-            }
-            Kind::Custom => Box::pin(custom_resource(&self.run(), &self.shutdown, &configured).update(update)).await,
-            Kind::Object => Box::pin(bucket_object(&self.run(), &configured).update(update)).await,
+            Kind::Extension(extension) => Box::pin(extension.update(update, &configured.journal, &clients.cloud)).await,
+            Kind::Custom => Box::pin(self.custom_resource(target).update(update)).await,
+            Kind::Object => Box::pin(target.bucket_object().update(update)).await,
         };
-        let outputs = result.map_err(|failure| {
-            self.failed(failure, kind, &request.old_inputs, &[&request.news, &request.old_inputs, &request.olds])
-        })?;
+        if !request.preview {
+            stack.updated(entry, &mut result);
+        }
+        let outputs = result.map_err(failed)?;
         Ok(pb::UpdateResponse { properties: Some(encode(&outputs, kind.encoding())), refresh_before_update: false })
     }
 
     pub(super) async fn delete_resource(&self, request: pb::DeleteRequest) -> Result<(), Status> {
         let urn = decode::urn(&request.urn)?;
-        let configured = self.configured()?;
+        let (run, configured) = (self.run(), self.configured()?);
         let kind = self.kind(urn.type_token(), "Resource")?;
-        if configured.cloud.replacements.is_current_unknown(&request.urn) {
-            return Err(Status::failed_precondition(format!(
-                "{} was not deleted: the replacement failed, and the current resource may have the same identifier; run \
-                 `pulumi up` without `--replace` to finish the clean-up",
-                request.id
-            )));
+        let failed = |failure| self.failed(failure, kind, &None, &[&request.old_inputs, &request.properties]);
+        let mut state = match (kind, decode::field(&request.properties, decode::RECORDED, "malformed recorded state")) {
+            // A standard resource needs only its identifier, so malformed state does not prevent its deletion.
+            (Kind::Standard(_), state) => state.unwrap_or_default(),
+            (_, state) => state?,
+        };
+        let (stack, annotations) = (configured.stack(&run.memory), stack::take_annotations(kind, &mut state, None));
+        let entry = stack.entry(kind, &urn, &request.id, &state, annotations).map_err(failed)?;
+        if let Some(warning) = stack.spare(&entry, &state).map_err(failed)? {
+            self.warn(&request.urn, &[warning]).await;
+            configured.journal.settle(&request.urn, &request.id);
+            return Ok(());
         }
-        // A standard resource needs only its identifier, so malformed state does not prevent its deletion.
         let delete = DeleteRequest {
             id: request.id.clone(),
             urn,
@@ -195,30 +264,32 @@ impl Provider {
             secrets: status::all_secrets(&[&request.old_inputs, &request.properties]),
         };
         let _entry = self.inflight.enter("Delete", &request.urn);
-        let state = || decode::field(&request.properties, decode::RECORDED, "malformed recorded state");
         let inputs = || decode::field(&request.old_inputs, decode::RECORDED, "malformed recorded inputs");
+        let clients = self.clients(&configured, entry.region());
+        let target = Target { run: &run, configured: &configured, clients: &clients, region: entry.region() };
         let deleted = match kind {
             Kind::Standard(resource_type) => {
-                self.lifecycle(resource_type, Some(&configured))
-                    .delete(delete, &state().unwrap_or_default(), &configured.cloud)
-                    .await
+                self.lifecycle(resource_type, Some(&configured)).delete(delete, &state, &clients.cloud).await
             }
-            Kind::Extension(extension) => {
-                Box::pin(extension.delete(delete, &state()?, &inputs()?, &configured.cloud)).await
-            }
-            Kind::Custom => {
-                Box::pin(custom_resource(&self.run(), &self.shutdown, &configured).delete(
-                    delete,
-                    &state()?,
-                    &inputs()?,
-                ))
-                .await
-            }
-            Kind::Object => Box::pin(bucket_object(&self.run(), &configured).delete(delete, &state()?)).await,
+            Kind::Extension(extension) => Box::pin(extension.delete(delete, &state, &inputs()?, &clients.cloud)).await,
+            Kind::Custom => Box::pin(self.custom_resource(target).delete(delete, &state, &inputs()?)).await,
+            Kind::Object => Box::pin(target.bucket_object().delete(delete, &state)).await,
         };
-        deleted.map_err(|failure| self.failed(failure, kind, &None, &[&request.old_inputs, &request.properties]))?;
+        deleted.map_err(failed)?;
+        stack.deleted(&entry);
         configured.journal.settle(&request.urn, &request.id);
         Ok(())
+    }
+
+    fn custom_resource<'a>(&'a self, Target { run, configured, clients, region }: Target<'a>) -> CustomResource<'a> {
+        CustomResource {
+            services: &clients.services,
+            cloud: &clients.cloud,
+            cancellation: &run.operations,
+            shutdown: &self.shutdown,
+            journal: &configured.journal,
+            region,
+        }
     }
 
     /// The status of a failed resource operation; see [`status::failure`].
@@ -231,27 +302,24 @@ impl Provider {
     }
 }
 
-fn custom_resource<'a>(
+/// Where an operation runs.
+#[derive(Clone, Copy)]
+struct Target<'a> {
     run: &'a Run,
-    shutdown: &'a CancellationToken,
     configured: &'a Configured,
-) -> CustomResource<'a> {
-    CustomResource {
-        services: &configured.services,
-        cloud: &configured.cloud,
-        cancellation: &run.operations,
-        shutdown,
-        journal: &configured.journal,
-        owners: &run.custom_owners,
-    }
+    clients: &'a Clients,
+    region: &'a str,
 }
 
-fn bucket_object<'a>(run: &'a Run, configured: &'a Configured) -> BucketObject<'a> {
-    BucketObject {
-        services: &configured.services,
-        cloud: &configured.cloud,
-        cancellation: &run.operations,
-        uploads: &configured.journal.uploads,
+impl<'a> Target<'a> {
+    fn bucket_object(self) -> BucketObject<'a> {
+        BucketObject {
+            services: &self.clients.services,
+            cloud: &self.clients.cloud,
+            cancellation: &self.run.operations,
+            uploads: &self.configured.journal.uploads,
+            claims: &self.configured.journal.claims,
+        }
     }
 }
 
@@ -261,20 +329,24 @@ struct Sides {
     /// The inputs that the engine recorded. They are essential only for a state without a checkpoint.
     old_inputs: Option<Map>,
     news: Map,
+    annotations: Annotations,
 }
 
 impl Sides {
     fn read(kind: Kind, olds: &Field, old_inputs: &Field, news: &Field) -> Result<Self, Status> {
         const MALFORMED_STATE: &str = "diff failed because malformed resource inputs";
         let options = kind.input_decoding();
-        let olds = decode::field(olds, options, MALFORMED_STATE)?;
-        let news = decode::field(news, options, "failed to parse inputs for update")?;
-        let old_inputs = match checkpoint::inputs(&olds) {
+        let mut olds = decode::field(olds, options, MALFORMED_STATE)?;
+        let mut news = decode::field(news, options, "failed to parse inputs for update")?;
+        // The Diff of a refresh has the engine's stored inputs as its new side.
+        annotations::unmark_import_inputs(&mut news);
+        let mut old_inputs = match checkpoint::inputs(&olds) {
             // The checkpoint already shows that nothing changed, so the engine's copy is not decoded.
             Some(recorded) if *recorded == news => None,
             Some(_) => decode::optional(old_inputs, options, MALFORMED_STATE).unwrap_or_default(),
             None => decode::optional(old_inputs, options, MALFORMED_STATE)?,
         };
-        Ok(Self { olds, old_inputs, news })
+        let annotations = stack::take_annotations(kind, &mut olds, old_inputs.as_mut());
+        Ok(Self { olds, old_inputs, news, annotations })
     }
 }

@@ -11,7 +11,7 @@ use super::{Provider, configured};
 use crate::aws::cloud_control::notices::Once;
 use crate::lifecycle::list::Sessions;
 use crate::packages::Packages;
-use crate::resources::custom::Owners;
+use crate::stack::Memory;
 
 /// Windows takes two seconds to reject a connection.
 const PROBE_TIMEOUT: Duration = Duration::from_secs(3);
@@ -23,7 +23,7 @@ pub(super) struct Run {
     pub(super) operations: CancellationToken,
     pub(super) configured: configured::Slot,
     pub(super) packages: Packages,
-    pub(super) custom_owners: Owners,
+    pub(super) memory: Memory,
     pub(super) once: Arc<Once>,
     pub(super) list_sessions: Sessions,
     /// Set by Attach: this process then stands for every plugin instance that the engine needs.

@@ -10,6 +10,7 @@ use crate::aws::identity::IdentityError;
 use crate::config::ConfigError;
 use crate::diagnostics::redact::Secrets;
 use crate::lifecycle::{self, Failure};
+use crate::state::stored::StoredState;
 
 /// The message is sent in a header, and peers drop an oversized status together with its code.
 const MAX_MESSAGE_BYTES: usize = 4096;
@@ -18,8 +19,9 @@ const MAX_NOTE_BYTES: usize = 64;
 
 /// Converts a lifecycle failure, redacting the secrets found in the `request` fields.
 ///
-/// `request_inputs` is recorded if a partial failure has no inputs. Every partial failure asks the engine to refresh
-/// the resource before its next update, because a canceled request may still complete or remove it.
+/// `request_inputs` is recorded if a partial failure has no inputs. A partial create asks the engine to refresh the
+/// resource before its next update, because the request may still complete or remove it. A partial update does not: the
+/// refresh would make that run revert changes that have nothing to do with the failure.
 pub(super) fn failure(failure: Failure, request_inputs: &Field, request: &[&Field]) -> Status {
     let secrets = secrets(request);
     match failure {
@@ -37,7 +39,7 @@ pub(super) fn failure(failure: Failure, request_inputs: &Field, request: &[&Fiel
                 properties: Some(encode(&properties, EncodeOptions::KEEP)),
                 reasons: vec![message.clone()],
                 inputs: Some(inputs),
-                refresh_before_update: true,
+                refresh_before_update: !StoredState::has_only_pending_update(&properties),
             };
             resource_init_failed(message, &detail)
         }

@@ -43,6 +43,11 @@ impl Outline {
         self
     }
 
+    /// Whether the outline has this top-level input.
+    pub(super) fn has(&self, name: &str) -> bool {
+        self.0.contains_key(name)
+    }
+
     /// Returns the parts of `inputs` at the outline's paths.
     pub(super) fn select(&self, inputs: &Map) -> Map {
         select(&self.0, inputs)

@@ -11,7 +11,7 @@ use std::time::Duration;
 use anyhow::Result;
 use protocol::plugin;
 use protocol::pulumirpc::resource_monitor_client::ResourceMonitorClient;
-use protocol::pulumirpc::{RegisterResourceRequest, RunRequest, RunResponse, StepResult};
+use protocol::pulumirpc::{RegisterResourceRequest, RegisterResourceResponse, RunRequest, RunResponse, StepResult};
 use tokio::runtime::Runtime;
 use tokio::task::JoinSet;
 use tokio::time::timeout;
@@ -28,10 +28,22 @@ use tower::service_fn;
 const TICK: Duration = Duration::from_millis(50);
 
 /// A running host. Dropping it stops it.
-pub(crate) struct InlineHost {
+pub(crate) struct InlineHost<P = InlineProgram> {
     address: String,
-    program: Arc<Mutex<InlineProgram>>,
+    program: Arc<Mutex<P>>,
     _runtime: Runtime,
+}
+
+/// The connection of a running program to the engine.
+pub(crate) struct Monitor {
+    client: ResourceMonitorClient<Channel>,
+    stack: String,
+}
+
+/// What a host runs.
+pub(crate) trait Program: Default + Send + 'static {
+    /// Registers the resources, and returns whether the program succeeded.
+    fn run(program: Arc<Mutex<Self>>, monitor: Monitor) -> impl Future<Output = Result<bool>> + Send;
 }
 
 /// Independent resources, and how the program ends.
@@ -45,12 +57,12 @@ pub(crate) struct InlineProgram {
     pub(crate) results: BTreeMap<String, bool>,
 }
 
-impl InlineHost {
+impl<P: Program> InlineHost<P> {
     pub(crate) fn start() -> Result<Self> {
         let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(1).enable_all().build()?;
         let listener = runtime.block_on(plugin::listen::bind(None))?;
         let address = listener.local_addr()?.to_string();
-        let program = Arc::<Mutex<InlineProgram>>::default();
+        let program = Arc::<Mutex<P>>::default();
         let shared = Arc::clone(&program);
         let service = service_fn(move |call| route(call, Arc::clone(&shared)));
         runtime.spawn(plugin::serve(listener, service, CancellationToken::new()));
@@ -63,18 +75,18 @@ impl InlineHost {
     }
 
     /// The program of the next or the current command.
-    pub(crate) fn program(&self) -> MutexGuard<'_, InlineProgram> {
+    pub(crate) fn program(&self) -> MutexGuard<'_, P> {
         lock(&self.program)
     }
 }
 
-fn lock(program: &Mutex<InlineProgram>) -> MutexGuard<'_, InlineProgram> {
+pub(crate) fn lock<P>(program: &Mutex<P>) -> MutexGuard<'_, P> {
     program.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-async fn route(
+async fn route<P: Program>(
     call: http::Request<Body>,
-    program: Arc<Mutex<InlineProgram>>,
+    program: Arc<Mutex<P>>,
 ) -> Result<http::Response<Body>, Infallible> {
     if !call.uri().path().ends_with("/Run") {
         // An empty message is a valid response to everything else.
@@ -82,7 +94,8 @@ async fn route(
         return Ok(Grpc::new(ProstCodec::<(), ()>::default()).unary(empty, call).await);
     }
     let service = service_fn(move |request: tonic::Request<RunRequest>| {
-        let running = run(request.into_inner(), Arc::clone(&program));
+        let program = Arc::clone(&program);
+        let running = async { P::run(program, Monitor::connect(request.into_inner()).await?).await };
         async {
             let bail = !running.await.unwrap_or(false);
             Ok::<_, Status>(tonic::Response::new(RunResponse { error: String::new(), bail }))
@@ -91,33 +104,50 @@ async fn route(
     Ok(Grpc::new(ProstCodec::<RunResponse, RunRequest>::default()).unary(service, call).await)
 }
 
-/// Registers all resources at once, and returns whether the program succeeded.
-async fn run(request: RunRequest, program: Arc<Mutex<InlineProgram>>) -> Result<bool> {
-    let InlineProgram { resources, failure, .. } = lock(&program).clone();
-    let channel = Channel::from_shared(format!("http://{}", request.monitor_address))?.connect().await?;
-    let mut monitor = ResourceMonitorClient::new(channel);
-    let name = format!("{}-{}", request.project, request.stack);
-    let stack = RegisterResourceRequest { r#type: "pulumi:pulumi:Stack".to_owned(), name, ..Default::default() };
-    let parent = monitor.register_resource(stack).await?.into_inner().urn;
-    let (mut registrations, count) = (JoinSet::new(), resources.len());
-    for resource in resources {
-        let (mut monitor, name) = (monitor.clone(), resource.name.clone());
+impl Monitor {
+    async fn connect(request: RunRequest) -> Result<Self> {
+        let channel = Channel::from_shared(format!("http://{}", request.monitor_address))?.connect().await?;
+        let mut client = ResourceMonitorClient::new(channel);
+        let name = format!("{}-{}", request.project, request.stack);
+        let stack = RegisterResourceRequest { r#type: "pulumi:pulumi:Stack".to_owned(), name, ..Default::default() };
+        let stack = client.register_resource(stack).await?.into_inner().urn;
+        Ok(Self { client, stack })
+    }
+
+    /// Registers a child of the stack.
+    pub(crate) fn register(
+        &self,
+        resource: RegisterResourceRequest,
+    ) -> impl Future<Output = Result<RegisterResourceResponse>> + use<> {
         let resource = RegisterResourceRequest {
-            parent: parent.clone(),
+            parent: self.stack.clone(),
             accept_secrets: true,
             supports_partial_values: true,
             supports_result_reporting: true,
             ..resource
         };
-        registrations.spawn(async move { (name, monitor.register_resource(resource).await) });
+        let mut client = self.client.clone();
+        async move { Ok(client.register_resource(resource).await?.into_inner()) }
     }
-    while lock(&program).results.len() < count {
-        if let Ok(Some(registration)) = timeout(TICK, registrations.join_next()).await {
-            let (name, response) = registration?;
-            lock(&program).results.insert(name, response?.get_ref().result == i32::from(StepResult::Success));
+}
+
+impl Program for InlineProgram {
+    /// Registers all resources at once.
+    async fn run(program: Arc<Mutex<Self>>, monitor: Monitor) -> Result<bool> {
+        let Self { resources, failure, .. } = lock(&program).clone();
+        let (mut registrations, count) = (JoinSet::new(), resources.len());
+        for resource in resources {
+            let (name, response) = (resource.name.clone(), monitor.register(resource));
+            registrations.spawn(async move { (name, response.await) });
         }
+        while lock(&program).results.len() < count {
+            if let Ok(Some(registration)) = timeout(TICK, registrations.join_next()).await {
+                let (name, response) = registration?;
+                lock(&program).results.insert(name, response?.result == i32::from(StepResult::Success));
+            }
+        }
+        let Some(failure) = failure else { return Ok(true) };
+        failure.cancelled().await;
+        Ok(false)
     }
-    let Some(failure) = failure else { return Ok(true) };
-    failure.cancelled().await;
-    Ok(false)
 }

@@ -40,6 +40,7 @@ mod secrets;
 mod service_errors;
 mod shared_lists;
 mod soak;
+mod stacks;
 mod stored_formats;
 mod support;
 mod ubx;

@@ -59,6 +59,11 @@ fn settings() -> Vec<Setting> {
     vec![
         secret("accessKey", "The access key for API calls. It can also come from the shared credentials file."),
         setting(
+            "allowDataLoss",
+            strings(),
+            "The names or URNs of resources that may be replaced or deleted in spite of `protectData`.",
+        ),
+        setting(
             "allowedAccountIds",
             strings(),
             "The only account IDs that may be used. Conflicts with `forbiddenAccountIds`.",
@@ -132,6 +137,12 @@ fn settings() -> Vec<Setting> {
             TypeSpec::String,
             &["AWS_PROFILE"],
             "The profile of the shared credentials file to use.",
+        ),
+        setting(
+            "protectData",
+            TypeSpec::Boolean,
+            "Whether to reject the replacement or deletion of a resource that holds data, such as a table or a bucket. \
+             Default: false.",
         ),
         from_environment(
             "region",

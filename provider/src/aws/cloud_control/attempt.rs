@@ -10,12 +10,13 @@ use uuid::Uuid;
 use super::api::{Api, Mutation};
 use super::awaiter::{Awaiter, End, Step};
 use super::client::Client;
+use super::ending::Ending;
 use super::error::CloudErrorKind;
 use super::event::{Event, Status};
 use super::failure::Context;
 use super::name_check::NameCheck;
 use super::notices::NoticeKind;
-use super::outcome::{Interrupt, OperationFailure, RequestState, interrupted};
+use super::outcome::{Interrupt, OperationFailure, interrupted};
 use super::ownership::{ReportedResource, is_same_resource};
 use super::progress::Progress;
 use super::{CloudControl as _, Operation, backoff};
@@ -88,7 +89,7 @@ impl<A: Api> Client<A> {
                     format!("operation {} timed out waiting for the AWS rate limit", context.operation),
                 ),
             };
-            return Err(OperationFailure { state: RequestState::Rejected, ..OperationFailure::without_event(error) });
+            return Err(OperationFailure { ending: Ending::Rejected, ..OperationFailure::without_event(error) });
         }
         if let Mutation::Create { desired } = mutation
             && submission.adopted.is_none()
@@ -119,15 +120,9 @@ impl<A: Api> Client<A> {
         let first = first.map_err(|error| OperationFailure {
             code: error.code().map(str::to_owned),
             message: error.message.clone(),
-            state: RequestState::of(&error),
-            resumed: false,
+            ending: Ending::of_submission(&error),
             request_token: error.request_token.clone(),
-            error: context.request(&error),
-            reported: None,
-            may_have_orphans: false,
-            to_cancel: None,
-            open_request: None,
-            retry_after: None,
+            ..OperationFailure::without_event(context.request(&error))
         })?;
         let watch = Watch { operation, mutation, started };
         self.record_event(&watch, &first);
@@ -151,11 +146,7 @@ impl<A: Api> Client<A> {
             request_token: event.request_token.as_deref(),
             ..context
         };
-        let state = match end {
-            Ok(End::Failed) => RequestState::Failed,
-            Ok(End::Canceled) => RequestState::Canceled,
-            Ok(_) | Err(_) => RequestState::Unknown,
-        };
+        let ending = if matches!(end, Ok(End::Failed | End::Canceled)) { Ending::of(&event) } else { Ending::Open };
         let mut to_cancel = None;
         let mut error = match end {
             Ok(End::Succeeded) => {
@@ -203,13 +194,13 @@ impl<A: Api> Client<A> {
         });
         let retry_after = event.retry_after;
         Err(OperationFailure {
-            state,
+            ending,
             reported,
             retry_after,
             code,
             message,
             to_cancel,
-            open_request: event.request_token.filter(|_| state == RequestState::Unknown),
+            open_request: event.request_token.filter(|_| ending == Ending::Open),
             ..OperationFailure::without_event(error)
         })
     }

@@ -1,6 +1,7 @@
 //! Implements [`CloudControl`] over an [`Api`], adding polling, retries and read-after-write.
 //!
-//! Pure decision logic is in [`super::awaiter`], [`super::backoff`], [`super::retry`], `adopt` and `ownership`.
+//! Pure decision logic is in [`super::awaiter`], [`super::backoff`], [`super::retry`], `adopt`, `ownership` and
+//! `verdict`.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -13,17 +14,18 @@ use uuid::Uuid;
 
 use super::api::{Api, Mutation};
 use super::attempt::Submission;
+use super::create::Creator;
+use super::ending::Ending;
 use super::error::{CloudError, CreateFailure, UpdateFailure};
 use super::failure::{Context, Location};
-use super::name_check::{NameCheck, Rollbacks};
+use super::name_check::Names;
 use super::neighbors::Neighbors;
 use super::new_roles::NewRoles;
 use super::notices::{NoticeKind, Notices, Once};
-use super::outcome::{Finished, OperationFailure, RequestState, read_interrupted};
+use super::outcome::{Finished, read_interrupted};
 use super::ownership::{Claim, Origin, ReportedResource, claim};
 use super::read_back::{ReadBackError, malformed};
-use super::replacement::Replacements;
-use super::tracking::{Receipt, RecordedCreate, RequestStatus};
+use super::tracking::{Receipt, RecordedCreate};
 use super::{CloudControl, Created, Model, Operation};
 use crate::aws::journal::Journal;
 use crate::aws::rate_limit::{self, RateLimiter};
@@ -33,7 +35,6 @@ use crate::state::outline::Outline;
 pub(super) const BEST_EFFORT_TIMEOUT: Duration = Duration::from_secs(5);
 /// Caps deadlines so that adding them to an instant cannot overflow.
 pub(super) const MAX_DEADLINE: Duration = Duration::from_secs(60 * 60 * 24 * 30);
-const NOT_RECORDED: &str = "it is not added to the state because this operation may not have created it";
 
 /// Finds a resource type by its CloudFormation name.
 type TypeIndex = Box<dyn Fn(&str) -> Option<Resource> + Send + Sync>;
@@ -56,10 +57,8 @@ pub struct Client<A> {
     once: Arc<Once>,
     pub(super) new_roles: NewRoles,
     pub(super) neighbors: Neighbors,
-    pub(crate) replacements: Replacements,
+    pub(super) names: Names,
     pub(super) types: TypeIndex,
-    /// Set if the caller deletes the resource of a failed create at once.
-    pub(super) rollbacks: Option<Rollbacks>,
 }
 
 impl<A: Api> Client<A> {
@@ -87,9 +86,8 @@ impl<A: Api> Client<A> {
             once: Arc::default(),
             new_roles: NewRoles::default(),
             neighbors: Neighbors::default(),
-            replacements: Replacements::default(),
+            names: Names::default(),
             types: Box::new(|_| None),
-            rollbacks: None,
         }
     }
 
@@ -118,7 +116,7 @@ impl<A: Api> Client<A> {
         let origin = Origin { desired, region, random_name: name.as_deref(), free_identifier };
         match claim(reported, origin) {
             // A rollback deletes without asking, so the proof must be in the identifier; NotStabilized is not enough.
-            Claim::Ours if self.rollbacks.is_some() => claim(&ReportedResource::running(&reported.identifier), origin),
+            Claim::Ours if self.names.rolls_back => claim(&ReportedResource::running(&reported.identifier), origin),
             claim => claim,
         }
     }
@@ -143,73 +141,6 @@ impl<A: Api> Client<A> {
     #[must_use]
     pub fn with_journal(self, journal: Arc<Journal>) -> Self {
         Self { journal, ..self }
-    }
-
-    /// Decides whether an unsuccessful create leaves a resource to record.
-    pub(super) async fn failed_create(
-        &self,
-        operation: &Operation<'_>,
-        desired: &Json,
-        name: &NameCheck,
-        failure: OperationFailure,
-    ) -> CreateFailure {
-        let free_identifier = name.free_identifier();
-        let (reported, is_reported) = (failure.resource(free_identifier), failure.reported.is_some());
-        let OperationFailure { mut error, may_have_orphans, state, to_cancel, .. } = failure;
-        // Cancel and read concurrently, so that an unresponsive service costs only one timeout.
-        let cancel = self.cancel_request(operation, to_cancel.as_deref(), BEST_EFFORT_TIMEOUT);
-        let Some(reported) = reported else {
-            cancel.await;
-            // A definite failure without an identifier created nothing. An unknown outcome may have.
-            error.accepted =
-                may_have_orphans || (error.accepted && matches!(state, RequestState::Unknown | RequestState::Canceled));
-            return CreateFailure::Nothing(error);
-        };
-        let was_taken = matches!(name, NameCheck::Taken(identifier) if *identifier == reported.identifier)
-            && self.replacements.protects(operation.type_name, &reported.identifier);
-        let claim = match self.claim(operation, &reported, desired, free_identifier) {
-            // A handler without an existence check can fail to stabilize a foreign resource.
-            Claim::Ours if was_taken => Claim::Unproven,
-            claim => claim,
-        };
-        let found = match claim {
-            Claim::Foreign => {
-                cancel.await;
-                Err(())
-            }
-            Claim::Ours | Claim::Unproven => tokio::join!(cancel, self.read_reported(operation, &reported)).1,
-        };
-        let (identifier, failed) = (reported.identifier, reported.code.is_some());
-        let mut note_untracked = |note: String| {
-            error.existing = Some(identifier.as_str().into());
-            error.message.push_str(&note);
-        };
-        match (claim, found) {
-            // The identifier came from the inputs, not from AWS, so its absence needs no note.
-            (_, Ok(None)) if failed && !is_reported => error.accepted = may_have_orphans,
-            // Handlers can report an identifier without creating it. Trust NotFound after a definite failure.
-            (Claim::Ours, Ok(None)) if failed => note_not_created(&mut error, &identifier, may_have_orphans),
-            (Claim::Unproven, Ok(None)) if failed || state == RequestState::Canceled => {
-                note_not_created(&mut error, &identifier, may_have_orphans);
-            }
-            (Claim::Ours, found) => {
-                return CreateFailure::Partial { identifier, model: found.ok().flatten(), error };
-            }
-            (Claim::Foreign, _) => {
-                note_untracked(String::new());
-                error.accepted = may_have_orphans;
-            }
-            (Claim::Unproven, Ok(Some(_))) => {
-                note_untracked(format!("\n  note: {identifier} exists, but {NOT_RECORDED}"))
-            }
-            (Claim::Unproven, Ok(None)) => {
-                note_untracked(format!("\n  note: {identifier} does not exist yet; even if it appears, {NOT_RECORDED}"))
-            }
-            (Claim::Unproven, Err(())) => {
-                note_untracked(format!("\n  note: {identifier} may exist, but {NOT_RECORDED}"))
-            }
-        }
-        CreateFailure::Nothing(error)
     }
 
     /// See [`CloudControl::update_tracked`].
@@ -237,7 +168,7 @@ impl<A: Api> Client<A> {
                 // A failed update may be partially applied, so read the current model.
                 let cancel = self.cancel_request(operation, failure.to_cancel.as_deref(), BEST_EFFORT_TIMEOUT);
                 let model = tokio::join!(cancel, self.read_once(operation, identifier)).1.ok().flatten();
-                let unsettled = failure.state == RequestState::Unknown || (model.is_none() && failure.error.accepted);
+                let unsettled = failure.ending == Ending::Open || (model.is_none() && failure.error.accepted);
                 Err((UpdateFailure { model, unsettled, error: failure.error }, failure.open_request))
             }
         }
@@ -270,7 +201,7 @@ impl<A: Api> Client<A> {
 
 impl<A: Api> CloudControl for Client<A> {
     async fn create(&self, operation: &Operation<'_>, desired: &Json) -> Result<Created, CreateFailure> {
-        self.create_resource(operation, desired, None).await.0
+        Creator::new(self, operation, desired, None).run().await.0
     }
 
     async fn read(&self, operation: &Operation<'_>, identifier: &str) -> Result<Option<Model>, CloudError> {
@@ -325,7 +256,7 @@ impl<A: Api> CloudControl for Client<A> {
         desired: &Json,
         sent: &Outline,
     ) -> (Result<Created, CreateFailure>, Receipt) {
-        self.create_resource(operation, desired, Some(sent)).await
+        Creator::new(self, operation, desired, Some(sent)).run().await
     }
 
     async fn update_tracked(
@@ -346,19 +277,13 @@ impl<A: Api> CloudControl for Client<A> {
         self.delete_owned(operation, identifier, create).await
     }
 
-    async fn request_status(&self, operation: &Operation<'_>, token: &str, wait: Option<Handler>) -> RequestStatus {
-        self.status_of(operation, token, wait).await
+    async fn request_status(&self, operation: &Operation<'_>, token: &str, wait: Option<Handler>) -> Ending {
+        self.ending_of(operation, token, wait).await
     }
 
     async fn may_read_again(&self, repeats: usize) -> bool {
         self.pause_before_reread(repeats).await
     }
-}
-
-/// Notes that the reported identifier does not exist.
-fn note_not_created(error: &mut CloudError, identifier: &str, may_have_orphans: bool) {
-    error.accepted = may_have_orphans;
-    error.message.push_str(&format!("\n  note: AWS reported the identifier {identifier}, but no such resource exists"));
 }
 
 /// Returns a random number in 0..1, so that parallel operations do not retry in lockstep.

@@ -11,11 +11,13 @@ use tokio::time::Instant;
 
 use crate::diagnostics::redact::Secrets;
 use crate::state::outline::Outline;
-use tracking::{Receipt, RecordedCreate, RequestStatus};
+use ending::Ending;
+use tracking::{Receipt, RecordedCreate};
 
 pub use deadline::DEFAULT_DEADLINE;
 pub(crate) use deadline::UNBOUNDED;
 pub use error::{CloudError, CloudErrorKind, CreateFailure, UpdateFailure};
+pub(crate) use ownership::is_generated;
 
 mod adopt;
 pub mod api;
@@ -25,8 +27,10 @@ pub mod backoff;
 pub mod classify;
 pub mod client;
 mod codes;
+mod create;
 mod deadline;
 mod delete;
+pub(crate) mod ending;
 pub mod error;
 pub mod event;
 pub mod failure;
@@ -41,7 +45,6 @@ mod outcome;
 mod ownership;
 mod progress;
 mod read_back;
-mod replacement;
 mod resume;
 pub mod retry;
 mod run;
@@ -50,6 +53,7 @@ pub mod sdk;
 pub mod status;
 pub mod tap;
 pub(crate) mod tracking;
+mod verdict;
 mod wind_down;
 
 /// The Cloud Control client of a configured provider.
@@ -228,8 +232,8 @@ pub trait CloudControl: Send + Sync {
         _operation: &Operation<'_>,
         _token: &str,
         _wait: Option<Handler>,
-    ) -> impl Future<Output = RequestStatus> + Send {
-        std::future::ready(RequestStatus::Unknown)
+    ) -> impl Future<Output = Ending> + Send {
+        std::future::ready(Ending::Forgotten)
     }
 
     /// Waits before a possibly stale read is repeated. Returns false once `repeats` reaches the limit, or on cancellation.

@@ -4,19 +4,22 @@
 //! not exist before and exists after a failure other than a collision, the request created it.
 
 use std::collections::HashSet;
-use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use metadata::view::{Operation as Handler, Properties, Resource, Type};
 use serde_json::Value as Json;
-use tokio::time::Instant;
+use tokio::sync::OnceCell;
+use tokio::time::{Instant, timeout};
 
 use super::api::Api;
-use super::client::Client;
+use super::client::{BEST_EFFORT_TIMEOUT, Client};
 use super::error::{CloudError, CloudErrorKind};
 use super::ownership::{Claim, ReportedResource};
 use super::{CloudControl as _, Operation};
+use crate::aws::identity::Session;
+use crate::aws::partition::Partition;
 use crate::aws::rate_limit;
-use crate::model::writes;
+use crate::model::{existence, writes};
 
 /// The result of reading, before the create, the identifier that the desired state specifies.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -37,37 +40,107 @@ impl NameCheck {
     }
 }
 
-/// The type names and identifiers that the latest read before a create found, which a rollback must not delete.
-#[derive(Debug, Default)]
-pub(super) struct Rollbacks(Mutex<HashSet<(String, String)>>);
+/// What a client knows about the identifiers that programs choose.
+#[derive(Default)]
+pub(super) struct Names {
+    /// The caller deletes the resource of a failed create at once.
+    pub(super) rolls_back: bool,
+    /// With rollbacks, what the latest read before a create found.
+    taken: Identifiers,
+    /// What this client has deleted, and a stale read may still return.
+    freed: Identifiers,
+    /// Supplies the account, for identifiers that contain it.
+    session: Option<Arc<Session>>,
+    account: OnceCell<Option<String>>,
+}
 
-impl Rollbacks {
-    fn taken(&self) -> MutexGuard<'_, HashSet<(String, String)>> {
+/// A set of type names with identifiers.
+#[derive(Default)]
+struct Identifiers(Mutex<HashSet<(String, String)>>);
+
+impl Identifiers {
+    fn set(&self, type_name: &str, identifier: &str, is_member: bool) {
+        let (mut members, key) = (self.members(), (type_name.to_owned(), identifier.to_owned()));
+        _ = if is_member { members.insert(key) } else { members.remove(&key) };
+    }
+
+    fn has(&self, type_name: &str, identifier: &str) -> bool {
+        self.members().contains(&(type_name.to_owned(), identifier.to_owned()))
+    }
+
+    fn members(&self) -> MutexGuard<'_, HashSet<(String, String)>> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+impl Names {
+    pub(super) fn freed(&self, type_name: &str, identifier: &str) {
+        self.freed.set(type_name, identifier, true);
+    }
+
+    fn record(&self, type_name: &str, name: NameCheck) -> NameCheck {
+        if let (true, NameCheck::Taken(identifier) | NameCheck::Free(identifier)) = (self.rolls_back, &name) {
+            self.taken.set(type_name, identifier, matches!(name, NameCheck::Taken(_)));
+        }
+        name
+    }
+
+    /// Calls STS at most once, also if that fails.
+    async fn account(&self) -> Option<&str> {
+        let session = self.session.as_ref()?;
+        let fetch = async || Some(timeout(BEST_EFFORT_TIMEOUT, session.account()).await.ok()?.ok()?.to_owned());
+        self.account.get_or_init(fetch).await.as_deref()
     }
 }
 
 impl<A: Api> Client<A> {
     /// Demands stronger proof of ownership, for a caller that deletes the resource of a failed create at once.
     pub(crate) fn with_rollbacks(mut self, rolls_back: bool) -> Self {
-        self.rollbacks = rolls_back.then(Rollbacks::default);
+        self.names.rolls_back = rolls_back;
+        self
+    }
+
+    /// Lets a deployment read the identifiers that AWS derives from a name and the account.
+    pub(crate) fn with_session(mut self, session: Arc<Session>) -> Self {
+        self.names.session = Some(session);
         self
     }
 
     /// Whether the resource existed before its latest create, which may have succeeded by overwriting it.
     /// Always false unless rollbacks are enabled.
     pub(crate) fn existed_before(&self, type_name: &str, identifier: &str) -> bool {
-        let key = (type_name.to_owned(), identifier.to_owned());
-        self.rollbacks.as_ref().is_some_and(|rollbacks| rollbacks.taken().contains(&key))
+        self.names.taken.has(type_name, identifier)
     }
 
-    fn record_for_rollback(&self, type_name: &str, name: NameCheck) -> NameCheck {
-        match (&self.rollbacks, &name) {
-            (Some(rollbacks), NameCheck::Taken(id)) => _ = rollbacks.taken().insert((type_name.to_owned(), id.clone())),
-            (Some(rollbacks), NameCheck::Free(id)) => _ = rollbacks.taken().remove(&(type_name.to_owned(), id.clone())),
-            (None, _) | (_, NameCheck::Unknown) => {}
+    /// Whether a resource that a read finds must not be overwritten. Only a deployment can import it instead.
+    pub(super) fn protects(&self, type_name: &str, identifier: &str) -> bool {
+        self.journal.claims.is_deployment() && !self.names.freed.has(type_name, identifier)
+    }
+
+    /// The identifier that the create will have, if someone else could have chosen the same.
+    async fn chosen_identifier(&self, operation: &Operation<'_>, desired: &Json, deadline: Instant) -> Option<String> {
+        let resource =
+            (self.types)(operation.type_name).filter(|resource| resource.handler(Handler::Read).is_some())?;
+        let is_chosen = |identifier: &String| {
+            self.claim(operation, &ReportedResource::running(identifier), desired, None) != Claim::Ours
+        };
+        if let Some(identifier) = explicit_identifier(resource, desired) {
+            return Some(identifier).filter(is_chosen);
         }
-        name
+        let region = self.location.region.as_deref().filter(|_| self.journal.claims.is_deployment())?;
+        let partition = Partition::of(region);
+        let derive = |account: &str| {
+            let variables = [
+                ("account", account),
+                ("region", region),
+                ("partition", partition.name),
+                ("domain", partition.dns_suffix),
+            ];
+            existence::derived_identifier(operation.type_name, desired, &variables)
+        };
+        // A random name needs neither the read nor the account.
+        derive("").filter(is_chosen)?;
+        derive(self.interruptible(deadline, self.names.account()).await.ok()??)
     }
 
     /// Reads the resource that `desired` names, unless the identifier alone proves ownership, as a generated name does.
@@ -83,23 +156,19 @@ impl<A: Api> Client<A> {
         desired: &Json,
         deadline: Instant,
     ) -> Result<NameCheck, CloudError> {
-        let resource = (self.types)(operation.type_name).filter(|resource| resource.handler(Handler::Read).is_some());
-        let Some(identifier) = resource.and_then(|resource| explicit_identifier(resource, desired)) else {
+        let Some(identifier) = self.chosen_identifier(operation, desired, deadline).await else {
             return Ok(NameCheck::Unknown);
         };
-        if self.claim(operation, &ReportedResource::running(&identifier), desired, None) == Claim::Ours {
-            return Ok(NameCheck::Unknown);
-        }
         let type_name = operation.type_name;
-        let is_protected = self.replacements.protects(type_name, &identifier)
-            || (self.rollbacks.is_some() && !self.replacements.was_freed(type_name, &identifier));
+        let is_protected = self.protects(type_name, &identifier)
+            || (self.names.rolls_back && !self.names.freed.has(type_name, &identifier));
         let must_be_free = writes::overwrites(type_name) && is_protected;
         for repeats in 0.. {
             let _ = self.interruptible(deadline, self.rate_limiter.acquire(rate_limit::READ)).await;
             match self.interruptible(deadline, self.read_once(operation, &identifier)).await {
-                Ok(Ok(None)) => return Ok(self.record_for_rollback(type_name, NameCheck::Free(identifier))),
+                Ok(Ok(None)) => return Ok(self.names.record(type_name, NameCheck::Free(identifier))),
                 Ok(Ok(Some(_))) if !must_be_free => {
-                    return Ok(self.record_for_rollback(type_name, NameCheck::Taken(identifier)));
+                    return Ok(self.names.record(type_name, NameCheck::Taken(identifier)));
                 }
                 // The read may be stale and show a resource that was just deleted.
                 Ok(Ok(Some(_))) if self.may_read_again(repeats).await => {}

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use super::api::RequestError;
 use super::codes::Conflict;
+use super::ending::Ending;
 use super::error::{CloudError, CloudErrorKind};
 use super::event::Event;
 use super::failure::{Context, seconds};
@@ -16,16 +17,6 @@ pub(super) struct Finished {
     pub(super) resumed: bool,
 }
 
-/// The last known state of an unsuccessful request.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum RequestState {
-    /// The request was rejected or never sent.
-    Rejected,
-    Failed,
-    Canceled,
-    Unknown,
-}
-
 /// An operation that did not succeed.
 pub(super) struct OperationFailure {
     /// The handler error code or exception name.
@@ -35,8 +26,8 @@ pub(super) struct OperationFailure {
     pub(super) retry_after: Option<Duration>,
     /// The resource that any attempt of a create reported.
     pub(super) reported: Option<ReportedResource>,
-    /// The state of the last attempt.
-    pub(super) state: RequestState,
+    /// How the last attempt ended.
+    pub(super) ending: Ending,
     /// Whether the last attempt was resumed from an earlier process.
     pub(super) resumed: bool,
     /// The token of a conflicting request.
@@ -56,16 +47,6 @@ pub(super) enum Interrupt {
     DeadlinePassed,
 }
 
-impl RequestState {
-    /// Classifies a failed submission. Only a permanent AWS or credential error proves that nothing started.
-    pub(super) fn of(error: &RequestError) -> Self {
-        match error.kind {
-            CloudErrorKind::Service { .. } | CloudErrorKind::Credentials { .. } if !error.transient => Self::Rejected,
-            _ => Self::Unknown,
-        }
-    }
-}
-
 impl OperationFailure {
     pub(super) fn without_event(error: CloudError) -> Self {
         Self {
@@ -73,7 +54,7 @@ impl OperationFailure {
             message: String::new(),
             retry_after: None,
             reported: None,
-            state: RequestState::Unknown,
+            ending: Ending::Open,
             resumed: false,
             request_token: None,
             may_have_orphans: false,
@@ -87,7 +68,7 @@ impl OperationFailure {
     pub(super) fn resource(&self, free_identifier: Option<&str>) -> Option<ReportedResource> {
         self.reported.clone().or_else(|| {
             let identifier = free_identifier.filter(|_| self.error.accepted)?.to_owned();
-            let has_ended = matches!(self.state, RequestState::Failed | RequestState::Rejected);
+            let has_ended = matches!(self.ending, Ending::Failed(_) | Ending::Rejected);
             let code = has_ended.then(|| self.code.clone().unwrap_or_default());
             Some(ReportedResource { identifier, code, message: self.message.clone() })
         })

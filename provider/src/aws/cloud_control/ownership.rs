@@ -98,6 +98,11 @@ pub(super) fn claim(reported: &ReportedResource, origin: Origin<'_>) -> Claim {
     }
 }
 
+/// Whether the service generated part of the identifier, so that no other create can have returned it.
+pub(crate) fn is_generated(identifier: &str, desired: &Json, region: &str) -> bool {
+    has_generated_part(identifier, Origin { desired, region: Some(region), random_name: None, free_identifier: None })
+}
+
 /// Whether part of the identifier cannot be derived from the desired state, the account, the region or fixed text.
 fn has_generated_part(identifier: &str, origin: Origin<'_>) -> bool {
     let values = scalars(origin.desired);

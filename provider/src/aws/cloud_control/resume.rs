@@ -1,4 +1,4 @@
-//! Creates a resource, resuming an interrupted create from the [`crate::aws::journal`].
+//! Finds out what became of an earlier process's create in the [`crate::aws::journal`].
 //!
 //! A journaled create with the same desired state is resubmitted with its client token, so AWS returns the original
 //! request:
@@ -21,32 +21,22 @@
 //! with the first. So the provider waits for the old request and returns its queue as a partial create.
 
 use metadata::view::Operation as Handler;
-use serde_json::Value as Json;
 use tokio::time::Instant;
 
-use super::api::{Api, Mutation};
-use super::attempt::Submission;
-use super::awaiter::{Awaiter, End};
-use super::client::{BEST_EFFORT_TIMEOUT, Client, MAX_DEADLINE};
-use super::codes::Conflict;
+use super::api::Api;
+use super::awaiter::Awaiter;
+use super::client::{BEST_EFFORT_TIMEOUT, Client};
+use super::ending::{Cause, Ending};
 use super::error::{CloudErrorKind, CreateFailure};
-use super::event::{Event, Status};
-use super::name_check::NameCheck;
-use super::outcome::{Finished, OperationFailure, RequestState, interrupted};
-use super::ownership::{Claim, ReportedResource};
-use super::tracking::Receipt;
-use super::{CloudControl as _, Created, Operation};
+use super::event::Event;
+use super::outcome::interrupted;
+use super::{CloudControl as _, Operation};
 use crate::aws::journal::decide::{self, Resume};
 use crate::aws::journal::{Entry, Outcome};
-use crate::model::writes;
-use crate::process::clock;
 use crate::state::outline::Outline;
 
-/// The resumed request is unusable, and a new one is needed.
-struct Restart;
-
 /// The effect of an earlier process's create.
-enum EarlierCreate {
+pub(super) enum EarlierCreate {
     /// Nothing to resume or record.
     Nothing,
     /// A create with different inputs that left no provable resource. Holds the outline of those inputs.
@@ -57,196 +47,14 @@ enum EarlierCreate {
     Other(CreateFailure, Option<Outline>),
 }
 
-/// One call of create, across its requests.
-struct NewResource<'a> {
-    desired: &'a Json,
-    document: String,
-    /// The outline of the inputs, for the journal. `None` if the caller does not store the receipt.
-    sent: Option<&'a Outline>,
-    deadline: Instant,
-    name: NameCheck,
-    receipt: Receipt,
-}
-
 impl<A: Api> Client<A> {
-    pub(super) async fn create_resource(
-        &self,
-        operation: &Operation<'_>,
-        desired: &Json,
-        sent: Option<&Outline>,
-    ) -> (Result<Created, CreateFailure>, Receipt) {
-        let deadline = Instant::now() + operation.deadline.min(MAX_DEADLINE);
-        let mut new = NewResource {
-            desired,
-            document: desired.to_string(),
-            sent,
-            deadline,
-            name: NameCheck::Unknown,
-            receipt: Receipt::default(),
-        };
-        let outcome = self.create_or_resume(operation, &mut new).await;
-        if let Ok(Created { identifier, .. }) | Err(CreateFailure::Partial { identifier, .. }) = &outcome {
-            self.new_roles.record(operation.type_name, identifier, desired);
-            self.neighbors.created(identifier);
-            self.replacements.created(operation.urn, operation.type_name, identifier);
-            if self.replacements.is_deployment() {
-                self.note_overwriting(operation, identifier, &mut new).await;
-            }
-        }
-        (outcome, new.receipt)
-    }
-
-    /// Records the time of a create whose identifier another state may have, and warns if the resource existed before.
-    async fn note_overwriting(&self, operation: &Operation<'_>, identifier: &str, new: &mut NewResource<'_>) {
-        // A free name is no exception: the state may still list a resource that was deleted outside Pulumi.
-        let claim = self.claim(operation, &ReportedResource::running(identifier), new.desired, None);
-        if new.receipt.resumed || claim != Claim::Ours {
-            new.receipt.created_at = Some((clock::now().as_secs_f64() * 1000.0).round());
-        }
-        if new.name == NameCheck::Taken(identifier.to_owned())
-            && self.replacements.protects(operation.type_name, identifier)
-        {
-            let warning = format!(
-                "a read found {identifier} before it was created, so the create may have overwritten it; this stack now \
-                 manages it and will delete it"
-            );
-            self.warn(operation.urn, &warning).await;
-        }
-    }
-
-    async fn create_or_resume(
-        &self,
-        operation: &Operation<'_>,
-        new: &mut NewResource<'_>,
-    ) -> Result<Created, CreateFailure> {
-        let started = Instant::now();
-        let mut unresolved_inputs = None;
-        let mut resumed = match self.unfinished(operation, &new.document, new.deadline).await {
-            EarlierCreate::Nothing => None,
-            EarlierCreate::Unknown(earlier_inputs) => {
-                unresolved_inputs = Some(earlier_inputs);
-                None
-            }
-            EarlierCreate::Same(entry) => Some(entry),
-            EarlierCreate::Other(failure, earlier_inputs) => {
-                new.receipt = Receipt { resumed: true, earlier_inputs, ..Receipt::default() };
-                return Err(failure);
-            }
-        };
-        // If AWS never received the request, sending it again overwrites whatever has taken the name since.
-        if resumed.as_ref().is_some_and(|entry| entry.request_token.is_none())
-            && writes::overwrites(operation.type_name)
-        {
-            self.check_name(operation, new.desired, new.deadline).await.map_err(CreateFailure::Nothing)?;
-        }
-        // Only a resumed request can cause a second iteration. The read before it is too old to prove anything.
-        loop {
-            if resumed.is_none() {
-                let name = self.check_name(operation, new.desired, new.deadline).await;
-                new.name = name.map_err(CreateFailure::Nothing)?;
-            }
-            if let Ok(outcome) = self.create_once(&operation.since(started), new, resumed.take()).await {
-                // Both requests may have the same name, so the resource that a failure leaves can be the earlier one's.
-                if !new.receipt.succeeded {
-                    new.receipt.earlier_inputs =
-                        unresolved_inputs.zip(new.sent).map(|(earlier, sent)| earlier.union(sent));
-                }
-                return outcome;
-            }
-        }
-    }
-
-    async fn create_once(
-        &self,
-        operation: &Operation<'_>,
-        new: &mut NewResource<'_>,
-        entry: Option<Entry>,
-    ) -> Result<Result<Created, CreateFailure>, Restart> {
-        let sent = new.sent.filter(|_| self.journal.is_on()).map(Outline::to_json);
-        let submission = Submission::of_create(entry.clone(), sent, new.name.clone());
-        let Finished { event, resumed } =
-            match self.run(operation, Mutation::Create { desired: &new.document }, submission).await {
-                Ok(finished) => finished,
-                Err(failure) => return self.handle_failed_create(operation, new, entry, failure).await.map(Err),
-            };
-        let mut context = self.context(operation, "CREATE", None);
-        context.request_token = event.request_token.as_deref();
-        let Some(identifier) = event.identifier.clone().filter(|identifier| !identifier.is_empty()) else {
-            // A new request could create a duplicate.
-            self.journal.end(operation.urn, Outcome::Open);
-            let text = "received nil identifier while awaiting completion";
-            let mut error = context.other(CloudErrorKind::Malformed, text);
-            error.kept = self.journal.can_resume(operation.urn);
-            return Ok(Err(CreateFailure::Nothing(error)));
-        };
-        context.identifier = Some(&identifier);
-        let outcome = match self.read_back(operation, &context, new.deadline).await {
-            Ok(model) => Ok(Created { identifier, model }),
-            Err(failure) if failure.gone && resumed => return Err(Restart),
-            Err(failure) => Err(CreateFailure::Partial { identifier, model: None, error: failure.error }),
-        };
-        new.receipt = Receipt { succeeded: true, resumed, ..Receipt::default() };
-        self.journal.end(operation.urn, Outcome::Made { picked_up: resumed });
-        Ok(outcome)
-    }
-
-    /// Builds the failure of an unsuccessful create and updates the journal.
-    async fn handle_failed_create(
-        &self,
-        operation: &Operation<'_>,
-        new: &mut NewResource<'_>,
-        entry: Option<Entry>,
-        failed: OperationFailure,
-    ) -> Result<CreateFailure, Restart> {
-        let (state, resumed) = (failed.state, failed.resumed);
-        if resumed
-            && state == RequestState::Rejected
-            && failed.code.as_deref().and_then(Conflict::of) == Some(Conflict::Token)
-        {
-            if let Some(entry) = entry {
-                let event = self.poll_once(&entry, Instant::now() + BEST_EFFORT_TIMEOUT).await;
-                self.warn_about_earlier_create(operation, &entry, event).await;
-            }
-            return Err(Restart);
-        }
-        let is_canceled = self.cancellation.is_cancelled();
-        if resumed && state == RequestState::Canceled && !is_canceled {
-            // A canceled request whose resource does not exist created nothing.
-            let identifier = failed.reported.as_ref().map(|reported| reported.identifier.as_str());
-            let found = match identifier {
-                Some(identifier) => self.read_once(operation, identifier).await,
-                None => Ok(None),
-            };
-            if let Ok(None) = found {
-                return Err(Restart);
-            }
-        }
-        new.receipt = Receipt { open_request: failed.open_request.clone(), resumed, ..Receipt::default() };
-        let mut failure = self.failed_create(operation, new.desired, &new.name, failed).await;
-        if let CreateFailure::Partial { identifier, .. } = &failure {
-            self.journal.note(operation.urn, None, Some(identifier));
-        }
-        // After a signal, the engine may be gone before it receives the state.
-        let is_in_state = new.sent.is_some() && new.receipt.open_request.is_some() && !self.shutdown.is_cancelled();
-        let outcome = match (&failure, state) {
-            (CreateFailure::Partial { .. }, RequestState::Unknown) if !is_in_state => Outcome::Open,
-            (CreateFailure::Partial { .. }, _) => Outcome::Made { picked_up: resumed },
-            (CreateFailure::Nothing(_), RequestState::Failed) if resumed && !is_canceled => return Err(Restart),
-            (CreateFailure::Nothing(_), RequestState::Failed | RequestState::Canceled) => Outcome::Nothing,
-            // Rejection of the resubmission reveals nothing about the original request.
-            (CreateFailure::Nothing(_), RequestState::Rejected) if resumed => Outcome::Open,
-            (CreateFailure::Nothing(_), RequestState::Rejected) => Outcome::Nothing,
-            (CreateFailure::Nothing(_), RequestState::Unknown) => Outcome::Open,
-        };
-        if let (CreateFailure::Nothing(error), Outcome::Open) = (&mut failure, outcome) {
-            error.kept = self.journal.can_resume(operation.urn);
-        }
-        self.journal.end(operation.urn, outcome);
-        Ok(failure)
-    }
-
     /// Looks up an interrupted create. Waits for one with different inputs, and warns about one that cannot be resumed.
-    async fn unfinished(&self, operation: &Operation<'_>, document: &str, deadline: Instant) -> EarlierCreate {
+    pub(super) async fn unfinished(
+        &self,
+        operation: &Operation<'_>,
+        document: &str,
+        deadline: Instant,
+    ) -> EarlierCreate {
         if let Some(entry) = self.journal.entry_of_other_provider(operation.urn) {
             self.warn(operation.urn, &decide::other_provider_warning(&entry)).await;
         }
@@ -270,8 +78,7 @@ impl<A: Api> Client<A> {
                 }
             }
             Resume::Other(entry) => {
-                let event = self.poll_once(&entry, Instant::now() + BEST_EFFORT_TIMEOUT).await;
-                self.warn_about_earlier_create(operation, &entry, event).await;
+                self.report_earlier_create(operation, &entry).await;
                 EarlierCreate::Nothing
             }
         }
@@ -286,9 +93,9 @@ impl<A: Api> Client<A> {
     ) -> Result<CreateFailure, Option<Event>> {
         let started = Instant::now();
         let mut awaiter = Awaiter::new(self.poll_once(entry, started + BEST_EFFORT_TIMEOUT).await.ok_or(None)?);
-        let result = match End::of(&awaiter.last().status) {
-            Some(_) => Ok(()),
-            None => {
+        let result = match Ending::of(awaiter.last()) == Ending::Open {
+            false => Ok(()),
+            true => {
                 let deadline = self.request_deadline(operation, Handler::Create, deadline);
                 self.show_status(operation, deadline, &decide::waiting_status(entry)).await;
                 self.wait(&mut awaiter, deadline, None).await.map(|_| ())
@@ -304,7 +111,7 @@ impl<A: Api> Client<A> {
             error.kept = self.journal.can_resume(operation.urn);
             return Ok(CreateFailure::Nothing(error));
         }
-        if let Some(identifier) = identifier.filter(|_| event.status == Status::Success)
+        if let Some(identifier) = identifier.filter(|_| Ending::of(event) == Ending::Succeeded)
             && let Ok(Some(model)) = self.read_once(operation, identifier).await
         {
             let mut error = context.other(CloudErrorKind::MadeBefore, decide::different_inputs_error(entry));
@@ -316,6 +123,22 @@ impl<A: Api> Client<A> {
         Err(Some(event.clone()))
     }
 
+    /// Drops the earlier answered creates of this URN whose resources are gone, so that the run does not report them.
+    /// The engine sends no Delete for a resource that goes with another, as under `deletedWith`.
+    pub(super) async fn forget_deleted_creates(&self, operation: &Operation<'_>) {
+        for identifier in self.journal.answered_earlier(operation.urn) {
+            if self.read_once(operation, &identifier).await == Ok(None) {
+                self.journal.confirm(operation.urn, &identifier);
+            }
+        }
+    }
+
+    /// Warns if a create that cannot be resumed may have orphaned a resource.
+    pub(super) async fn report_earlier_create(&self, operation: &Operation<'_>, entry: &Entry) {
+        let event = self.poll_once(entry, Instant::now() + BEST_EFFORT_TIMEOUT).await;
+        self.warn_about_earlier_create(operation, entry, event).await;
+    }
+
     /// Polls a journaled request once, giving up at `until`.
     async fn poll_once(&self, entry: &Entry, until: Instant) -> Option<Event> {
         let token = entry.request_token.as_deref()?;
@@ -324,12 +147,10 @@ impl<A: Api> Client<A> {
 
     /// Warns if an earlier create may have orphaned a resource. `event` is its last known event.
     async fn warn_about_earlier_create(&self, operation: &Operation<'_>, entry: &Entry, event: Option<Event>) {
-        if event.as_ref().is_some_and(Event::is_collision) {
-            return;
-        }
-        let has_ended = event
-            .as_ref()
-            .is_some_and(|event| matches!(event.status, Status::Success | Status::Failed | Status::CancelComplete));
+        let has_ended = match event.as_ref().map(Ending::of) {
+            Some(Ending::Failed(Cause::Collision)) => return,
+            ending => matches!(ending, Some(Ending::Succeeded | Ending::Failed(_) | Ending::Canceled)),
+        };
         let identifier = event.and_then(|event| event.identifier).or_else(|| entry.identifier.clone());
         let exists = match &identifier {
             Some(identifier) => match self.read_once(operation, identifier).await {

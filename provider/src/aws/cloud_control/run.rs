@@ -9,12 +9,13 @@ use super::attempt::Submission;
 use super::awaiter::Awaiter;
 use super::client::{Client, MAX_DEADLINE};
 use super::codes::handler_code;
+use super::ending::Ending;
 use super::event::Event;
 use super::failure::seconds;
 use super::message_patterns::{ROLE_NOT_PROPAGATED, contains_any};
 use super::neighbors::FailedRequest;
 use super::notices::NoticeKind;
-use super::outcome::{Finished, OperationFailure, RequestState, join_identifiers};
+use super::outcome::{Finished, OperationFailure, join_identifiers};
 use super::ownership::{Claim, ReportedResource, is_explicit};
 use super::retry::{self, History, Retry, RoleMention};
 use super::{CloudControl as _, Operation, backoff, model};
@@ -131,7 +132,7 @@ impl<A: Api> Client<A> {
         deadline: Instant,
     ) -> Option<Adoption> {
         let rejection = Rejection {
-            code: failure.code.as_deref().filter(|_| failure.state == RequestState::Rejected)?,
+            code: failure.code.as_deref().filter(|_| failure.ending == Ending::Rejected)?,
             message: &failure.message,
             request_token: failure.request_token.as_deref(),
         };
@@ -181,8 +182,8 @@ impl<A: Api> Client<A> {
         failure: &OperationFailure,
         history: &mut History,
     ) -> bool {
-        let code = match (failure.code.as_deref(), failure.state) {
-            (code, RequestState::Failed) => handler_code(code.unwrap_or_default()),
+        let code = match (failure.code.as_deref(), failure.ending) {
+            (code, Ending::Failed(_)) => handler_code(code.unwrap_or_default()),
             (Some(code), _) => code,
             (None, _) => return false,
         };

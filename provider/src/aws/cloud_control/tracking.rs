@@ -8,22 +8,24 @@ use metadata::view::Operation as Handler;
 use tokio::time::{Instant, sleep};
 
 use super::api::Api;
-use super::awaiter::{Awaiter, End};
+use super::awaiter::Awaiter;
 use super::client::{BEST_EFFORT_TIMEOUT, Client, MAX_DEADLINE};
-use super::event::{Event, Status};
+use super::ending::Ending;
+use super::event::Status;
 use super::{Operation, backoff};
 use crate::state::outline::Outline;
+use crate::state::stored::Creation;
 
 /// How long a refresh waits for a request that AWS is canceling.
 const CANCELLATION_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// The facts of a create that its result does not show.
-#[derive(Debug, Default)]
+#[derive(Debug)]
 pub struct Receipt {
     /// The token of a request that may still be running.
     pub(crate) open_request: Option<String>,
-    /// AWS reported the creation of a resource with this desired state, even if the read after it failed.
-    pub(crate) succeeded: bool,
+    /// The progress to store if the create returns a failure with a resource.
+    pub(crate) creation: Creation,
     /// An earlier run sent the request.
     pub(crate) resumed: bool,
     /// The paths that an earlier run sent, if its inputs were different, plus those of this run's request if it failed.
@@ -32,72 +34,38 @@ pub struct Receipt {
     pub(crate) created_at: Option<f64>,
 }
 
+impl Default for Receipt {
+    fn default() -> Self {
+        Self { open_request: None, creation: Creation::Failed, resumed: false, earlier_inputs: None, created_at: None }
+    }
+}
+
 /// The state's record of the create of a resource that is to be deleted.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct RecordedCreate<'a> {
     pub(crate) open_request: Option<&'a str>,
-    pub(crate) created_at: Option<f64>,
-}
-
-/// The status of an earlier run's request.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum RequestStatus {
-    Running,
-    Succeeded,
-    /// It failed with AlreadyExists.
-    Collided,
-    /// It failed otherwise, or was canceled.
-    Failed,
-    /// The poll failed, so the request may still be running.
-    Unavailable,
-    /// AWS no longer reports it, or reports an unrecognized status.
-    Unknown,
+    pub(crate) is_identifier_chosen: bool,
 }
 
 impl<A: Api> Client<A> {
-    /// See [`super::CloudControl::request_status`].
-    pub(super) async fn status_of(
-        &self,
-        operation: &Operation<'_>,
-        token: &str,
-        wait: Option<Handler>,
-    ) -> RequestStatus {
-        let event = match self.last_event(operation, token, wait).await {
-            Ok(event) => event,
-            Err(status) => return status,
-        };
-        match End::of(&event.status) {
-            None => RequestStatus::Running,
-            Some(End::Succeeded) => RequestStatus::Succeeded,
-            Some(End::Failed) if event.is_collision() => RequestStatus::Collided,
-            Some(End::Failed | End::Canceled) => RequestStatus::Failed,
-            Some(End::UnknownStatus | End::NoToken | End::Lost(_)) => RequestStatus::Unknown,
-        }
-    }
-
     /// See [`super::CloudControl::may_read_again`].
     pub(super) async fn pause_before_reread(&self, repeats: usize) -> bool {
         // Only a deployment is made to wait. Other callers get one immediate repeat.
-        let pauses = if self.replacements.is_deployment() { &backoff::READ_WINDOW[..2] } else { &[Duration::ZERO] };
+        let pauses = if self.journal.claims.is_deployment() { &backoff::READ_WINDOW[..2] } else { &[Duration::ZERO] };
         let Some(pause) = pauses.get(repeats) else { return false };
         self.cancellation.run_until_cancelled(sleep(*pause)).await.is_some()
     }
 
-    /// Returns the latest event of an earlier run's request, if AWS reports it. See [`Self::status_of`].
-    pub(super) async fn last_event(
-        &self,
-        operation: &Operation<'_>,
-        token: &str,
-        wait: Option<Handler>,
-    ) -> Result<Event, RequestStatus> {
+    /// See [`super::CloudControl::request_status`].
+    pub(super) async fn ending_of(&self, operation: &Operation<'_>, token: &str, wait: Option<Handler>) -> Ending {
         let deadline = Instant::now() + operation.deadline.min(MAX_DEADLINE);
         let poll = self.interruptible(deadline.min(Instant::now() + BEST_EFFORT_TIMEOUT), self.api.status(token));
         let mut awaiter = match poll.await {
             Ok(Ok(event)) => Awaiter::new(event),
-            Ok(Err(error)) if error.is_unknown_request() => return Err(RequestStatus::Unknown),
-            Ok(Err(_)) | Err(_) => return Err(RequestStatus::Unavailable),
+            Ok(Err(error)) if error.is_unknown_request() => return Ending::Forgotten,
+            Ok(Err(_)) | Err(_) => return Ending::Open,
         };
-        if let Some(handler) = wait.filter(|_| End::of(&awaiter.last().status).is_none()) {
+        if let Some(handler) = wait.filter(|_| Ending::of(awaiter.last()) == Ending::Open) {
             let deadline = self.request_deadline(operation, handler, deadline);
             let name = if handler == Handler::Create { "create" } else { "update" };
             let text = format!("waiting for an interrupted {name} (request token {token})");
@@ -108,6 +76,6 @@ impl<A: Api> Client<A> {
             // It is about to end, and a run that knows the result can create the resource again instead of failing.
             let _ = self.wait(&mut awaiter, deadline.min(Instant::now() + CANCELLATION_TIMEOUT), None).await;
         }
-        Ok(awaiter.into_last().0)
+        Ending::of(awaiter.last())
     }
 }

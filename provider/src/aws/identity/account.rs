@@ -34,7 +34,7 @@ pub enum IdentityError {
     },
 }
 
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub(super) struct Caller {
     account: String,
     arn: Option<String>,

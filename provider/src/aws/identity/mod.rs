@@ -96,16 +96,31 @@ pub(crate) fn connect_with(
     };
     let transport = Transport::new(trust, Proxies::from_environment(environment));
     let shared = chain.install(base_config(configuration, &resolver, &region, &transport), configuration, &transport);
-    let rate_limiter = RateLimiter::default();
-    Ok(Session {
-        region,
-        cloud_control: cloud_control_client(&shared, configuration, rate_limiter.clone()),
-        rate_limiter,
-        sts: sts_client(&shared, configuration),
-        sdk_config: shared,
-        urls: resolver.service_urls(&configuration.endpoints),
-        caller: OnceCell::new(),
-    })
+    Ok(Session::new(region, shared, resolver.service_urls(&configuration.endpoints), configuration))
+}
+
+impl Session {
+    fn new(region: String, shared: SdkConfig, urls: ServiceUrls, configuration: &Configuration) -> Self {
+        let rate_limiter = RateLimiter::default();
+        Self {
+            region,
+            cloud_control: cloud_control_client(&shared, configuration, rate_limiter.clone()),
+            rate_limiter,
+            sts: sts_client(&shared, configuration),
+            sdk_config: shared,
+            urls,
+            caller: OnceCell::new(),
+        }
+    }
+
+    /// A session for another region, with the same credentials and their cache.
+    pub(crate) fn in_region(&self, region: &str, configuration: &Configuration) -> Self {
+        let shared = self.sdk_config.to_builder().region(Region::new(region.to_owned())).build();
+        Self {
+            caller: OnceCell::new_with(self.caller.get().cloned()),
+            ..Self::new(region.to_owned(), shared, self.urls.clone(), configuration)
+        }
+    }
 }
 
 #[allow(clippy::disallowed_methods)] // the edge, for callers that pass no environment

@@ -26,6 +26,7 @@ use crate::inputs::autoname::origin::{CheckedName, CheckedNames, NameOrigin};
 use crate::process::clock::Clock;
 
 use cache::{Cache, Tracked, stack};
+use claims::Claims;
 pub use entry::Entry;
 use entry::Line;
 use files::Files;
@@ -33,6 +34,7 @@ pub use location::Place;
 use uploads::Uploads;
 
 mod cache;
+pub(crate) mod claims;
 pub mod decide;
 pub mod entry;
 mod events;
@@ -67,6 +69,7 @@ pub struct Journal {
     pub(crate) names: CheckedNames,
     pub(crate) steps: steps::Steps,
     pub(crate) uploads: Uploads,
+    pub(crate) claims: Claims,
     clock: Clock,
 }
 
@@ -78,6 +81,7 @@ impl Journal {
             names: CheckedNames::default(),
             steps: steps::Steps::default(),
             uploads: Uploads::default(),
+            claims: Claims::default(),
             clock: crate::process::clock::now,
         }
     }
@@ -86,17 +90,12 @@ impl Journal {
     pub fn open(folder: Option<PathBuf>, place: &Place, clock: Clock) -> Self {
         let uploads = Uploads::new(folder.as_deref(), place);
         let Some(folder) = folder else { return Self { uploads, ..Self::off() } };
+        let claims = Claims::new(Some(&folder));
         let files = Files::new(folder, place.key());
         let found = files.read(clock());
         let mut cache = Cache::new(files, place.provider.clone());
         cache.take_over(found, clock().as_secs());
-        Self {
-            cache: Some(Mutex::new(cache)),
-            names: CheckedNames::default(),
-            steps: steps::Steps::default(),
-            uploads,
-            clock,
-        }
+        Self { cache: Some(Mutex::new(cache)), uploads, claims, clock, ..Self::off() }
     }
 
     /// Returns the current time in Unix seconds.
@@ -232,6 +231,11 @@ impl Journal {
         }
     }
 
+    /// The identifiers of the creates of `urn` that an earlier run answered and that no call has confirmed.
+    pub(crate) fn answered_earlier(&self, urn: &str) -> Vec<String> {
+        self.cache().map(|cache| cache.answered.earlier(urn)).unwrap_or_default()
+    }
+
     /// Removes the answered creates of a resource that the engine is known to have, or that no longer exists.
     pub(crate) fn confirm(&self, urn: &str, identifier: &str) {
         if let Some(mut cache) = self.cache() {
@@ -248,6 +252,7 @@ impl Journal {
 
     /// Ends the run. Returns warnings about resources that the state may lack, each once.
     pub(crate) fn finish(&self) -> Vec<String> {
+        self.claims.end_run();
         let Some(mut cache) = self.cache() else { return Vec::new() };
         let was_finished = std::mem::replace(&mut cache.finished, true);
         let unrecorded = cache.answered.take_unrecorded();

@@ -12,6 +12,8 @@ use super::cache::{Tracked, stack};
 #[derive(Debug, Default)]
 pub(super) struct Unconfirmed {
     by_identifier: BTreeMap<String, Vec<Tracked>>,
+    /// The identifiers that earlier runs have answered, by URN. Some may have been confirmed since.
+    inherited: BTreeMap<String, Vec<String>>,
     /// The URNs that the current run has tried to create.
     attempted: HashSet<String>,
 }
@@ -19,8 +21,19 @@ pub(super) struct Unconfirmed {
 impl Unconfirmed {
     pub(super) fn insert(&mut self, tracked: Tracked) {
         if let Some(identifier) = tracked.entry.identifier.clone() {
+            if tracked.inherited {
+                self.inherited.entry(tracked.entry.urn.clone()).or_default().push(identifier.clone());
+            }
             self.by_identifier.entry(identifier).or_default().push(tracked);
         }
+    }
+
+    /// The identifiers that earlier runs have answered for `urn`.
+    pub(super) fn earlier(&self, urn: &str) -> Vec<String> {
+        let is_inherited = |identifier: &&String| {
+            self.by_identifier.get(*identifier).is_some_and(|all| all.iter().any(|it| it.inherited))
+        };
+        self.inherited.get(urn).into_iter().flatten().filter(is_inherited).cloned().collect()
     }
 
     /// Removes the creates of a resource that the state has. An alias may have changed its name or parent since.
@@ -41,7 +54,10 @@ impl Unconfirmed {
 
     /// Starts another run in the same process.
     pub(super) fn begin_run(&mut self) {
-        self.by_identifier.values_mut().flatten().for_each(|tracked| tracked.inherited = true);
+        self.inherited.clear();
+        for tracked in std::mem::take(&mut self.by_identifier).into_values().flatten() {
+            self.insert(Tracked { inherited: true, ..tracked });
+        }
     }
 
     /// Ends the run, and returns the earlier creates that it repeated without referring to their resources.

@@ -2,9 +2,11 @@
 //!
 //! Each upload has a file, which its process keeps locked. The last complete line is the current entry.
 
+use std::collections::HashSet;
 use std::fs::{self, File};
 use std::io::{self, Read as _, Write as _};
 use std::path::{Path, PathBuf};
+use std::sync::{Mutex, PoisonError};
 
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
@@ -17,6 +19,8 @@ pub(crate) struct Uploads {
     /// `None` if the journal is disabled.
     folder: Option<PathBuf>,
     place: Place,
+    /// See [`Self::vouch_for`].
+    vouched: Mutex<HashSet<String>>,
 }
 
 /// The object and the multipart upload that an interrupted upload may leave behind.
@@ -41,7 +45,7 @@ pub(crate) struct Record {
 
 impl Uploads {
     pub(super) fn new(journal: Option<&Path>, place: &Place) -> Self {
-        Self { folder: journal.map(|journal| journal.join("uploads")), place: place.clone() }
+        Self { folder: journal.map(|journal| journal.join("uploads")), place: place.clone(), vouched: Mutex::default() }
     }
 
     /// Whether [`Self::owner`] is unique. Old engines do not send the ID of the provider resource.
@@ -52,6 +56,32 @@ impl Uploads {
     /// Returns a hash that identifies a resource, also among stacks that have the same name.
     pub(crate) fn owner(&self, urn: &str) -> String {
         hash(&[urn, &self.place.provider.clone().unwrap_or_else(|| self.place.key())])
+    }
+
+    /// Records that a resource's state lists a write whose object has another owner mark, as after a rename.
+    ///
+    /// `--replace` shows the provider no state before its Create, so that call can learn it only from an earlier one.
+    pub(crate) fn vouch_for(&self, write: &[&str]) {
+        let name = hash(write);
+        if let Some(folder) = self.vouchers().filter(|folder| files::create_folder(folder).is_ok()) {
+            let _ = files::create(&folder.join(&name));
+        }
+        self.vouched.lock().unwrap_or_else(PoisonError::into_inner).insert(name);
+    }
+
+    pub(crate) fn is_vouched_for(&self, write: &[&str]) -> bool {
+        let name = hash(write);
+        self.vouched.lock().unwrap_or_else(PoisonError::into_inner).contains(&name)
+            || self.vouchers().is_some_and(|folder| folder.join(name).exists())
+    }
+
+    /// Undoes [`Self::vouch_for`] once the write is overwritten or deleted.
+    pub(crate) fn forget(&self, write: &[&str]) {
+        let _ = self.vouchers().map(|folder| fs::remove_file(folder.join(hash(write))));
+    }
+
+    fn vouchers(&self) -> Option<PathBuf> {
+        Some(self.folder.as_ref()?.with_file_name("objects"))
     }
 
     /// Persists an entry before the first request of its upload.

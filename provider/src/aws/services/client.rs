@@ -42,7 +42,7 @@ pub(crate) struct Services {
     pub(super) s3_use_path_style: bool,
     /// Cached apart from the session's credentials, which are used until seconds before they expire.
     pub(super) presigning_credentials: tokio::sync::Mutex<Option<Credentials>>,
-    urls: ServiceUrls,
+    pub(super) urls: ServiceUrls,
     retry_partition: RetryPartition,
     retry_policy: RetryPolicy,
 }

@@ -16,6 +16,8 @@ pub(super) enum Service {
     Lambda,
     S3,
     Ssm,
+    /// A service that is called only for a creation stamp.
+    Other(&'static str),
 }
 
 /// The endpoint variant that the environment or the profile selects.
@@ -34,6 +36,7 @@ impl Service {
             Self::Lambda => "lambda",
             Self::S3 => "s3",
             Self::Ssm => "ssm",
+            Self::Other(name) => name,
         }
     }
 

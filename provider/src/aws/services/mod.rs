@@ -1,4 +1,4 @@
-//! Calls to CloudFormation, EC2, Lambda, S3 and SSM.
+//! Calls to CloudFormation, EC2, Lambda, S3 and SSM, and reads of creation stamps.
 //!
 //! The provider needs only a few operations of each service, so it builds their requests itself and sends them through
 //! the AWS SDK's runtime. Credentials, signing, retries, timeouts and the HTTP client are those of the session.
@@ -14,6 +14,7 @@ mod multipart;
 mod objects;
 mod s3;
 mod ssm;
+mod stamps;
 
 pub(crate) use client::Services;
 pub use cloudformation::CloudFormation;

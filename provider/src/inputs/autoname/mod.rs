@@ -6,6 +6,7 @@
 mod affixes;
 mod fit;
 pub(crate) mod former;
+pub(crate) mod nested;
 pub(crate) mod origin;
 mod random;
 mod stems;

@@ -7,7 +7,7 @@ use metadata::view::{Operation, Resource};
 use value::{Map, Urn};
 
 use super::service_errors::may_need_replacement;
-use super::{cannot_be_patched, class, general, mentions, replace, unpatchable_properties};
+use super::{cannot_be_patched, class, data, general, mentions, replace, unpatchable_properties};
 use crate::aws::cloud_control::classify::ErrorClass;
 use crate::aws::cloud_control::message_patterns::{INVALID_MODEL, NOT_UPDATABLE, contains_any};
 use crate::aws::cloud_control::{CloudError, CloudErrorKind, Model, failure};
@@ -80,7 +80,9 @@ fn causes<'p>(resource: Resource, plan: &'p Plan, message: &str, is_not_updatabl
 }
 
 fn data_loss_warning(resource: Resource) -> String {
-    format!("a replacement deletes the existing {} and any data that it holds", resource.cfn_type())
+    let cfn_type = resource.cfn_type();
+    data::cost(cfn_type)
+        .unwrap_or_else(|| format!("a replacement deletes the existing {cfn_type} and any data that it holds"))
 }
 
 /// Explains [`obstacles::unchangeable`].

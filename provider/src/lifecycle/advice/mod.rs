@@ -17,6 +17,7 @@ use crate::model::requests::{Code, Failure};
 
 mod access_denied;
 pub(super) mod beyond_update;
+pub(crate) mod data;
 pub mod interrupted;
 mod mentions;
 pub(super) mod refusal;
@@ -35,7 +36,16 @@ pub fn to_failure(error: &CloudError, message: String) -> Failure {
 }
 
 fn with_next_step(error: &CloudError, next: &str) -> String {
-    format!("{}\n  next step: {next}", error.message)
+    format!("{}{NEXT_STEP}{next}", error.message)
+}
+
+/// Replaces the next step in the error of a create that collided with an existing resource.
+pub(crate) fn refine_collision(message: &mut String, next: impl FnOnce() -> Option<String>) {
+    if let Some(at) = message.find(&format!("{NEXT_STEP}{ALIASES}"))
+        && let Some(next) = next()
+    {
+        message.replace_range(at + NEXT_STEP.len().., &next);
+    }
 }
 
 fn class(error: &CloudError) -> Option<ErrorClass> {
@@ -51,6 +61,10 @@ fn class(error: &CloudError) -> Option<ErrorClass> {
     }
 }
 
+const NEXT_STEP: &str = "\n  next step: ";
+/// The first advice after a collision. An import of a renamed resource would work too, but loses its history.
+pub(crate) const ALIASES: &str =
+    "if the program has renamed or moved this resource, list its old name in the resource option `aliases`";
 const CHECK_ENDPOINT: &str = "check that the endpoint is AWS Cloud Control and that no proxy alters its responses";
 const EXTEND_TIMEOUT: &str = "increase the resource's `customTimeouts` if it needs more time, then ";
 /// For a resource that is in the state but may not match the program.
@@ -93,8 +107,10 @@ pub fn create(resource: Resource, urn: &Urn, inputs: &Map, error: &CloudError) -
     let next = match (class(error), &error.kind, error.kept) {
         (Some(ErrorClass::AlreadyExists), _, _) => {
             format!(
-                "if this run replaces the existing resource, as with `--replace`, set the resource option \
-                 `deleteBeforeReplace`; if the stack does not have it, run {import} to manage it, or choose another name"
+                "{ALIASES}; if this run replaces it, as with `--replace` or `replaceWith`, set the resource option \
+                 `deleteBeforeReplace` and force the replacement with `--replace`{}; if the stack does not have it, run \
+                 {import} to manage it, or choose another name",
+                data::cost(resource.cfn_type()).map(|cost| format!(" ({cost})")).unwrap_or_default()
             )
         }
         (Some(ErrorClass::ClientTokenConflict), _, _) => format!(
@@ -105,7 +121,9 @@ pub fn create(resource: Resource, urn: &Urn, inputs: &Map, error: &CloudError) -
             format!("{CHECK_REQUESTS}; if the resource exists, run {import}")
         }
         (Some(class), _, _) if error.existing.is_some() && is_about_the_resource(class) => {
-            format!("if the existing resource is yours, run {import} to manage it, otherwise choose another name")
+            format!(
+                "{ALIASES}; if the existing resource is yours but not in the stack, run {import} to manage it, otherwise choose another name"
+            )
         }
         (_, CloudErrorKind::TimedOut, true) => format!("{EXTEND_TIMEOUT}{RESUME}"),
         (_, CloudErrorKind::Canceled, true) => RESUME.to_owned(),
@@ -252,9 +270,10 @@ fn replace(urn: &Urn) -> String {
 /// Returns the failure for updating a type that has no update handler.
 pub fn no_update(resource: Resource, urn: &Urn) -> Failure {
     let message = format!(
-        "{} cannot be updated in place: it has no update handler; run {} to replace it",
+        "{} cannot be updated in place: it has no update handler; run {} to replace it{}",
         resource.cfn_type(),
-        replace(urn)
+        replace(urn),
+        data::cost_clause(resource.cfn_type())
     );
     Failure::Refused { code: Code::Unimplemented, message }
 }

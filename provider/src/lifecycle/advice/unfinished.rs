@@ -3,6 +3,7 @@
 use super::{class, with_next_step};
 use crate::aws::cloud_control::CloudError;
 use crate::aws::cloud_control::classify::ErrorClass;
+use crate::aws::cloud_control::ending::{Cause, Ending};
 
 /// The error with which a refresh preserves the engine's record of a failed create.
 pub(in crate::lifecycle) const FAILED_CREATE: &str = "its create did not finish; run `pulumi up` to complete it";
@@ -23,9 +24,16 @@ pub(in crate::lifecycle) fn still_running(token: &str) -> String {
     format!("an interrupted request may still be running (request token {token}); `pulumi up` waits for it")
 }
 
-/// For a name that another caller took between the read before a create and the create.
-pub(in crate::lifecycle) fn collided(id: &str) -> String {
-    format!("the interrupted create of {id} failed with AlreadyExists, so this stack does not own it")
+/// For an identifier that [`Ending::disowns`].
+pub(in crate::lifecycle) fn disowned(id: &str, ending: Ending) -> String {
+    match ending {
+        Ending::Failed(Cause::Collision) => {
+            format!("the interrupted create of {id} failed with AlreadyExists, so this stack does not own it")
+        }
+        _ => format!(
+            "the interrupted create of {id} failed, so a resource of that name may be someone else's; import it if it is yours"
+        ),
+    }
 }
 
 /// Some handlers cannot find what they created, such as a schedule outside the default group.

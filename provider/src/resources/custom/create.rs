@@ -37,7 +37,6 @@ impl Call<'_> {
             Err(EventError::NoResponse(_)) => State::created(request, None),
             Err(error) => return Err(error.to_failure(CONTEXT)),
         };
-        self.clients.owners.set(self.urn, &state);
         let (id, properties) = (state.physical_id().to_owned(), state.to_map());
         match result {
             Ok(_) => Ok(CreateResult { id, properties }),

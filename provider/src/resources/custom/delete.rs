@@ -8,6 +8,7 @@ use super::CustomResource;
 use super::invocation::{Call, EventError, new_request_id};
 use super::messages::{Event, Inputs, Route};
 use super::state::{Creation, Physical, State};
+use crate::aws::journal::claims::Key;
 use crate::diagnostics::redact::Secrets;
 use crate::model::requests::{DeleteRequest, Failure};
 
@@ -84,7 +85,8 @@ impl Call<'_> {
     }
 
     async fn is_taken_over(&self, state: &State, Physical { id, .. }: &Physical) -> bool {
-        let is_taken_over = self.clients.owners.is_taken_over(self.urn, state, id);
+        let key = Key::new(self.urn.as_str(), self.clients.region, id);
+        let is_taken_over = self.clients.journal.claims.outranking(&key, &super::mark(state)).is_some();
         if is_taken_over {
             self.warn(format!("{id} was not deleted: the resource that replaces it has the same identifier")).await;
         }

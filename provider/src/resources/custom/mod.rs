@@ -4,10 +4,12 @@
 //! [`state`] decides which events are due; `create`, `update` and `delete` send them.
 
 use tokio_util::sync::CancellationToken;
+use value::Map;
 
 use super::inputs::{changes, field, recorded};
 use crate::aws::cloud_control::AwsCloud;
 use crate::aws::journal::Journal;
+use crate::aws::journal::claims::Mark;
 use crate::aws::services::Services;
 use crate::model::requests::{
     CheckRequest, CheckResult, Code, DiffRequest, DiffResult, Failure, ReadFound, ReadRequest, ReadResult,
@@ -16,13 +18,10 @@ use crate::model::requests::{
 use messages::{INPUTS, Inputs};
 use state::{Creation, State};
 
-pub(crate) use owners::Owners;
-
 mod create;
 mod delete;
 mod invocation;
 mod messages;
-mod owners;
 mod state;
 mod update;
 
@@ -38,11 +37,10 @@ pub(crate) struct CustomResource<'a> {
     /// Canceled when the process is ending, after which the engine may not receive a result.
     pub shutdown: &'a CancellationToken,
     pub journal: &'a Journal,
-    pub owners: &'a Owners,
+    pub region: &'a str,
 }
 
-pub(crate) fn check(request: CheckRequest, owners: &Owners) -> CheckResult {
-    owners.checked(&request.urn);
+pub(crate) fn check(request: CheckRequest) -> CheckResult {
     let mut inputs = request.news;
     if field(&inputs, "stackId").is_none() {
         inputs.insert("stackId".to_owned(), request.urn.stack().into());
@@ -50,9 +48,8 @@ pub(crate) fn check(request: CheckRequest, owners: &Owners) -> CheckResult {
     CheckResult { failures: Inputs::parse(&inputs).err().into_iter().collect(), inputs, warnings: Vec::new() }
 }
 
-pub(crate) fn diff(request: &DiffRequest, owners: &Owners) -> Result<DiffResult, Failure> {
+pub(crate) fn diff(request: &DiffRequest) -> Result<DiffResult, Failure> {
     let state = State::parse(&request.id, &request.olds, request.old_inputs.as_ref())?;
-    owners.compared(&request.urn, &state);
     // As after a rollback in CloudFormation, the function gets a Delete event and then a new Create event.
     let replaces = (state.creation() != Creation::Succeeded).then(|| state::PHYSICAL_ID.to_owned());
     Ok(DiffResult {
@@ -63,6 +60,16 @@ pub(crate) fn diff(request: &DiffRequest, owners: &Owners) -> Result<DiffResult,
         delete_before_replace: true,
         ..DiffResult::default()
     })
+}
+
+/// The physical id of a stored resource, and the request that created it.
+pub(crate) fn identity(id: &str, outputs: &Map) -> Option<(String, Mark)> {
+    let state = State::parse(id, outputs, None).ok()?;
+    Some((state.physical_id().to_owned(), mark(&state)))
+}
+
+fn mark(state: &State) -> Mark {
+    Mark::Token(state.create_request().map(str::to_owned))
 }
 
 /// Returns the state unchanged, because the protocol has no read event.

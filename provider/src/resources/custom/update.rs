@@ -38,7 +38,6 @@ impl CustomResource<'_> {
         let result = call.converge(&stored, &mut state, &news, route).await;
         call.discard_all(&responses).await;
         call.finish();
-        self.owners.set(&urn, &state);
         match result {
             Ok(()) => Ok(state.to_map()),
             Err(failure) if state == stored => Err(failure),

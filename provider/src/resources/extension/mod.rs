@@ -126,13 +126,18 @@ impl Extension {
         })
     }
 
-    pub(crate) async fn create(self, request: CreateRequest, cloud: &AwsCloud) -> Result<CreateResult, Failure> {
+    pub(crate) async fn create(
+        self,
+        request: CreateRequest,
+        journal: &Journal,
+        cloud: &AwsCloud,
+    ) -> Result<CreateResult, Failure> {
         if request.preview {
             return Ok(CreateResult { id: String::new(), properties: unknown_outputs() });
         }
         let inputs = request.properties;
         let properties = flatten_inputs(&inputs);
-        let lifecycle = self.lifecycle(Definition::parse(&inputs)?.metadata(&[&properties])?, None);
+        let lifecycle = self.lifecycle(Definition::parse(&inputs)?.metadata(&[&properties])?, Some(journal));
         match lifecycle.create(CreateRequest { properties, ..request }, cloud).await {
             Ok(created) => Ok(CreateResult { id: created.id, properties: nest_state(&inputs, created.properties) }),
             Err(failure) => Err(nest_failure(&inputs, failure)),

@@ -6,6 +6,7 @@ use super::BucketObject;
 use super::call::{Call, failure};
 use super::state::{NULL_VERSION, Ownership, State, Write};
 use crate::aws::cloud_control::notices::NoticeKind;
+use crate::aws::journal::claims::{Key, Mark};
 use crate::aws::services::{LiveObject, ObjectLocation, ServiceError};
 use crate::model::requests::{DeleteRequest, Failure};
 
@@ -23,6 +24,18 @@ impl Call<'_> {
         let (services, object, record) = (self.clients.services, &state.location, &state.record);
         self.remove_leftovers().await;
         let mut live = services.head_object(object, None).await?;
+        self.clients.uploads.forget(&record.current.voucher(&self.owner(object)));
+        let (key, mark) = (Key::new(super::TOKEN, "", &state.id()), Mark::Token(Some(record.instance.clone())));
+        if live.as_ref().is_some_and(|live| record.ownership(live) != Ownership::Foreign)
+            && self.clients.claims.outranking(&key, &mark).is_some()
+        {
+            self.show(
+                NoticeKind::Warning,
+                format!("{object} was not deleted: another resource of the stack has imported it"),
+            )
+            .await;
+            return Ok(());
+        }
         let is_versioned = live.as_ref().is_some_and(|live| live.revision.version.is_some())
             || record.current.version.is_some()
             || !record.earlier.is_empty();

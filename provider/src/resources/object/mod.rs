@@ -11,10 +11,11 @@
 //! | `write`, `read`, `delete` | the operations |
 
 use tokio_util::sync::CancellationToken;
-use value::{Unknown, Value};
+use value::{Map, Unknown, Urn, Value};
 
 use super::inputs::{field, invalid, is_unknown};
 use crate::aws::cloud_control::AwsCloud;
+use crate::aws::journal::claims::{Claims, Mark};
 use crate::aws::journal::uploads::Uploads;
 use crate::aws::services::Services;
 use crate::model::requests::{CheckFailure, CheckRequest, CheckResult, DiffRequest, DiffResult, Failure};
@@ -45,6 +46,7 @@ pub(crate) struct BucketObject<'a> {
     pub cloud: &'a AwsCloud,
     pub cancellation: &'a CancellationToken,
     pub uploads: &'a Uploads,
+    pub claims: &'a Claims,
 }
 
 /// Validates the inputs and adds the digest of the source.
@@ -76,4 +78,21 @@ async fn digest(request: &CheckRequest) -> Result<Option<Value>, CheckFailure> {
 pub(crate) fn diff(request: &DiffRequest) -> Result<DiffResult, Failure> {
     let state = State::parse(&request.id, &request.olds)?;
     Ok(plan::diff(&state, &Inputs::parse(&request.news)?, &request.ignore_changes))
+}
+
+/// Distinguishes a stored object from another resource at the same key.
+pub(crate) fn mark(id: &str, outputs: &Map) -> Option<Mark> {
+    Some(Mark::Token(Some(State::parse(id, outputs).ok()?.record.instance)))
+}
+
+/// Lets a later forced replacement overwrite the stored object, although a new name or provider has changed its owner mark.
+pub(crate) fn vouch_for(uploads: &Uploads, urn: &Urn, id: &str, outputs: &Map, inputs: &Map) {
+    let Some(State { location, record }) = field(inputs, inputs::KEY).and_then(|_| State::parse(id, outputs).ok())
+    else {
+        return;
+    };
+    let owner = write::owner(uploads, urn, &location);
+    if record.owner.as_ref() != Some(&owner) {
+        uploads.vouch_for(&record.current.voucher(&owner));
+    }
 }

@@ -35,6 +35,9 @@ pub(super) struct Record {
     pub kms_key_arn: Option<String>,
     pub secrecy: Secrecy,
     pub current: Write,
+    /// The owner mark of `current`, if this resource wrote it and recorded it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub owner: Option<String>,
     /// Earlier versions in a versioned bucket. They stay until Delete, because other resources may refer to them.
     pub earlier: Vec<Write>,
     /// The key may have versions that are not ours.
@@ -73,6 +76,11 @@ impl Write {
 
     pub(super) fn of(live: &LiveObject) -> Self {
         Self::new(live.attributes.write.clone(), &live.revision)
+    }
+
+    /// Names this write of the resource with this owner mark.
+    pub(super) fn voucher<'a>(&'a self, owner: &'a str) -> [&'a str; 3] {
+        [owner, self.id.as_deref().unwrap_or_default(), self.etag.trim_matches('"')]
     }
 
     /// The ETag alone proves nothing, since it depends only on the content. The ID alone can be copied with the metadata.

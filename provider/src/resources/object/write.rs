@@ -2,7 +2,7 @@
 
 use sha2::{Digest as _, Sha256};
 use uuid::Uuid;
-use value::Map;
+use value::{Map, Urn};
 
 use super::BucketObject;
 use super::call::Call;
@@ -11,8 +11,10 @@ use super::plan::{self, generated_key, key_prefix};
 use super::state::{self, Ownership, Record, State, Write};
 use super::upload::Upload;
 use crate::aws::cloud_control::notices::NoticeKind;
+use crate::aws::journal::uploads::Uploads;
 use crate::aws::services::{Attributes, Condition, LiveObject, ObjectLocation};
 use crate::diagnostics::redact::Secrets;
+use crate::lifecycle::advice::ALIASES;
 use crate::model::requests::{Code, CreateRequest, CreateResult, Failure, UpdateRequest};
 
 impl BucketObject<'_> {
@@ -85,12 +87,18 @@ impl Call<'_> {
                 location
             }
         };
+        let owner = self.owner(&location);
+        let is_ours = |live: &LiveObject| {
+            live.attributes.owner.as_ref() == Some(&owner)
+                || self.clients.uploads.is_vouched_for(&Write::of(live).voucher(&owner))
+        };
         match self.head(&location).await? {
-            Some(live) if live.attributes.owner != Some(self.owner(&location)) => Err(Failure::Refused {
+            Some(live) if !is_ours(&live) => Err(Failure::Refused {
                 code: Code::AlreadyExists,
                 message: format!(
-                    "{location} exists and was not created by this resource; choose another key, delete the object, or \
-                     adopt it with the resource option `import: {}/{}`",
+                    "{location} exists and was not created by this resource; {ALIASES}; if this run replaces it with \
+                     `--replace`, add `--refresh`; otherwise choose another key, delete the object, or adopt it with the \
+                     resource option `import: {}/{}`",
                     location.bucket, location.key
                 ),
             }),
@@ -140,7 +148,11 @@ impl Call<'_> {
         let condition = Condition::of(live);
         let upload = Upload { object: &state.location, source, digest, attributes, condition, is_disposable };
         let uploaded = self.upload(&upload).await?;
-        let record = &mut state.record;
+        let (record, owner) = (&mut state.record, self.owner(&state.location));
+        if let Some(live) = live {
+            self.clients.uploads.forget(&Write::of(live).voucher(&owner));
+        }
+        record.owner = Some(owner);
         record.push(Write::new(id, &uploaded.revision));
         record.set_sha256(uploaded.sha256);
         record.digest = digest.to_owned();
@@ -151,11 +163,14 @@ impl Call<'_> {
         Ok(())
     }
 
-    /// Returns the owner mark for an object. It covers the key, because S3 copies metadata along with an object.
     pub(super) fn owner(&self, object: &ObjectLocation) -> String {
-        let owner = self.clients.uploads.owner(self.urn.as_str());
-        hex::encode(&Sha256::digest(format!("{owner}{object}"))[..16])
+        owner(self.clients.uploads, self.urn, object)
     }
+}
+
+/// Returns the owner mark for an object. It covers the key, because S3 copies metadata along with an object.
+pub(super) fn owner(uploads: &Uploads, urn: &Urn, object: &ObjectLocation) -> String {
+    hex::encode(&Sha256::digest(format!("{}{object}", uploads.owner(urn.as_str())))[..16])
 }
 
 /// Returns the source and its digest.

@@ -12,8 +12,9 @@ use value::{Map, Unknown, Value};
 
 use super::configuration::ensure_configured;
 use super::olds;
+use crate::aws::journal::claims::Key;
 use crate::model::resource_type::ResourceType;
-use crate::rpc::catalog::Kind;
+use crate::resources::Kind;
 use crate::rpc::{Field, Provider, decode, status};
 use crate::state::checkpoint;
 
@@ -65,11 +66,9 @@ impl Resource {
         let error = match self.provider().await?.create(Request::new(request)).await {
             Ok(response) => {
                 let id = response.into_inner().id;
-                self.provider.configured()?.cloud.replacements.created(
-                    self.metadata.token(),
-                    self.metadata.cfn_type(),
-                    &id,
-                );
+                let configured = self.provider.configured()?;
+                let key = Key::new(self.metadata.cfn_type(), &configured.session.region, &id);
+                configured.journal.claims.created(self.metadata.token(), &id, key);
                 return Ok(id);
             }
             Err(error) => error,
@@ -86,7 +85,7 @@ impl Resource {
         if self
             .provider
             .configured()
-            .is_ok_and(|configured| configured.cloud.existed_before(self.metadata.cfn_type(), id))
+            .is_ok_and(|configured| configured.home.cloud.existed_before(self.metadata.cfn_type(), id))
         {
             return format!("{resource} existed before the Create and was not deleted");
         }
@@ -124,7 +123,7 @@ impl Resource {
     pub(super) async fn delete(&self, id: String) -> Result<(), Status> {
         let request = pb::DeleteRequest { id: id.clone(), urn: self.urn.clone(), ..Default::default() };
         self.provider().await?.delete(Request::new(request)).await?;
-        self.provider.configured()?.cloud.replacements.deleted(self.metadata.token(), &id);
+        self.provider.configured()?.journal.claims.forget(self.metadata.token(), &id);
         Ok(())
     }
 

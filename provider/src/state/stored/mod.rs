@@ -4,6 +4,7 @@
 //! in the outputs that the engine stores. [`transitions`] holds the effects of operations on that state, and
 //! `docs/dev/stored-state.md` has the format and a worked example.
 
+pub(crate) mod annotations;
 mod assumed;
 pub mod checkpoint;
 pub(crate) mod logged;
@@ -82,7 +83,7 @@ struct Pending {
     is_missing: bool,
     /// The token of a request that may still be running: the create if that is open, otherwise an update.
     request: Option<String>,
-    /// The paths in the top-level inputs that a failed or unfinished update added or changed.
+    /// The paths in the top-level inputs that a failed or unfinished update added, changed or removed.
     sent: Option<Outline>,
 }
 
@@ -189,6 +190,11 @@ impl StoredState {
         stored.get(CREATED)?.unsecret().as_number()
     }
 
+    /// Whether the only unfinished write is an update, without parsing the rest.
+    pub(crate) fn has_only_pending_update(stored: &Map) -> bool {
+        stored.get(PENDING).is_some_and(|pending| Pending::parse(pending.unsecret()).creation == Creation::Complete)
+    }
+
     /// The top-level inputs that a failed or unfinished update sent, as placeholders, without parsing the rest.
     pub(crate) fn sent_properties(stored: &Map) -> Map {
         let sent = stored.get(PENDING).and_then(|pending| Pending::parse(pending.unsecret()).sent);
@@ -250,6 +256,11 @@ impl StoredState {
 
     pub(crate) fn creation(&self) -> Creation {
         self.pending.creation
+    }
+
+    /// Whether the identifier itself does not prove that this stack created the resource.
+    pub(crate) fn is_identifier_chosen(&self) -> bool {
+        self.created_at.is_some()
     }
 
     pub(crate) fn open_request(&self) -> Option<&str> {

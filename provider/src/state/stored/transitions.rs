@@ -239,7 +239,10 @@ impl StoredState {
         let Write { applied, news, before } = write;
         let object = self.object();
         let changed = write.changed();
-        let sent = Outline::of(&changed, object);
+        let mut touched = applied.clone();
+        touched.retain(|name, _| !news.contains_key(name));
+        touched.extend(changed.clone());
+        let sent = Outline::of(&touched, object);
         // The update may have applied values that are secret only in the new inputs.
         secrets::mark(news, &mut after, object);
         secrets::mark_former(applied, &self.outputs, applied, &mut after);
@@ -267,10 +270,18 @@ impl StoredState {
             || Outline::of(&write.changed(), self.object()).exceeds(write.applied)
     }
 
-    /// The inputs that `live` shows to be applied: what a refresh would store.
+    /// The inputs that `live` shows to be applied: what a refresh would store, but after a failed update only for the
+    /// inputs that it sent. A difference in the others is drift, which takes a refresh to show.
     pub(crate) fn applied(&self, live: &Map) -> Map {
         let live = self.marked(live.clone());
-        self.compare(&self.last_write(&live), &live).inputs
+        let mut applied = self.compare(&self.last_write(&live), &live).inputs;
+        let sent = self.pending.sent.as_ref().filter(|sent| **sent != Outline::default());
+        if let (Some(sent), Some(inputs), Creation::Complete) = (sent, &self.inputs, self.creation()) {
+            applied.retain(|name, _| sent.has(name));
+            applied
+                .extend(inputs.iter().filter(|(name, _)| !sent.has(name)).map(|(name, it)| (name.clone(), it.clone())));
+        }
+        applied
     }
 
     /// AWS's form of the inputs. `live` matters only while the create is not complete.

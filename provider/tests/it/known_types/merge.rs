@@ -123,6 +123,34 @@ async fn removed_object_of_defaults_goes_whole() {
     assert_eq!(deployment.update(&program).await.unwrap(), json!({"ReleaseLabel": "emr-7.0.0", "Type": "Spark"}));
 }
 
+/// Why these rows of `updates.yaml` stay: the general rules drop nothing of unknown origin, or far from the change.
+#[tokio::test]
+async fn excluded_nested_value_goes_whatever_its_origin() {
+    let group = |size: &str| json!({"minSize": "0", "maxSize": size, "launchTemplate": {"launchTemplateId": "lt-1", "version": "1"}});
+    let template = json!({"LaunchTemplateId": "lt-1", "LaunchTemplateName": "web", "Version": "1"});
+    let function = |format: &str| json!({"role": "r", "code": {}, "loggingConfig": {"logFormat": format}});
+    let logging = json!({"LogFormat": "JSON", "SystemLogLevel": "INFO"});
+    for (token, old, live, new, pointer) in [
+        (
+            "autoscaling:AutoScalingGroup",
+            group("1"),
+            json!({"MinSize": "0", "MaxSize": "1", "LaunchTemplate": template}),
+            group("2"),
+            "/LaunchTemplate/LaunchTemplateName",
+        ),
+        (
+            "lambda:Function",
+            function("JSON"),
+            json!({"Role": "r", "Code": {}, "LoggingConfig": logging}),
+            function("Text"),
+            "/LoggingConfig/SystemLogLevel",
+        ),
+    ] {
+        let mut deployment = Deployment::new(History::Switched, token, &old, &live).await;
+        assert_eq!(deployment.update(&new).await.unwrap().pointer(pointer), None, "{token}");
+    }
+}
+
 /// One edit, and the resulting model if the origins of the live values are known and if they are not.
 struct Row {
     name: &'static str,

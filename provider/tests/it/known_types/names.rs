@@ -68,8 +68,12 @@ fn t4_a_reserved_prefix_is_avoided() {
 
 #[test]
 fn t5_a_name_in_another_input_is_not_contradicted() {
-    assert_eq!(name("glue:Database", "db", json!({}), json!({ "databaseInput": { "name": "sales" } })), None);
-    assert_eq!(name("glue:Table", "db", json!({}), json!({ "tableInput": { "$secret": { "name": "a" } } })), None);
+    assert_eq!(
+        name("glue:Database", "db", json!({}), json!({ "databaseInput": { "name": "sales" } })),
+        Some("sales".into())
+    );
+    let secret = json!({ "tableInput": { "$secret": { "name": "a" } } });
+    assert_eq!(name("glue:Table", "db", json!({}), secret), Some(Value::secret(Value::from("a"))));
     assert_eq!(name("glue:Database", "db", json!({}), json!({ "databaseInput": {} })), Some("db-dd5306f".into()));
     let source = "aws.partner/example.com/1";
     assert_eq!(name("events:EventBus", "bus", json!({}), json!({ "eventSourceName": source })), Some(source.into()));

@@ -55,7 +55,10 @@ fn change_that_needs_a_replacement_warns_even_if_the_schema_allows_it() {
              `replaceOnChanges` helps",
             resource(token).cfn_type()
         );
-        assert_eq!(warnings(token, json!({name: old}), json!({name: new}), live), expected);
+        let found = warnings(token, json!({name: old}), json!({name: new}), live);
+        let (advice, cost) = found.split_once("; a replacement deletes").unwrap_or((&found, ""));
+        assert_eq!(advice, expected);
+        assert_eq!(cost.contains("with its data"), token.starts_with("rds:") || token == "kms:Key", "{found}");
     }
 }
 

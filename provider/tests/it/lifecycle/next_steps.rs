@@ -42,10 +42,12 @@ fn creates() {
     let import = |id: &str| format!("`pulumi import aws-native:test:Thing thing '{id}'`");
     let existing =
         |code: &str, existing: &str| CloudError { existing: Some(existing.into()), ..service_error(code, "m") };
+    let aliases =
+        "if the program has renamed or moved this resource, list its old name in the resource option `aliases`";
     let taken = |id: &str| {
         format!(
-            "if this run replaces the existing resource, as with `--replace`, set the resource option \
-             `deleteBeforeReplace`; if the stack does not have it, run {} to manage it, or choose another name",
+            "{aliases}; if this run replaces it, as with `--replace` or `replaceWith`, set the resource option \
+             `deleteBeforeReplace` and force the replacement with `--replace`; if the stack does not have it, run {} to manage it, or choose another name",
             import(id)
         )
     };
@@ -67,7 +69,8 @@ fn creates() {
             existing("GeneralServiceException", "a|7"),
             named(),
             Some(format!(
-                "if the existing resource is yours, run {} to manage it, otherwise choose another name",
+                "{aliases}; if the existing resource is yours but not in the stack, run {} to manage it, otherwise choose \
+                 another name",
                 import("a|7")
             )),
         ),

@@ -29,7 +29,7 @@ async fn accepts_valid_and_rejects_invalid_configurations() {
         ..Default::default()
     };
     let diff = provider.diff_config(Request::new(diff)).await.unwrap().into_inner();
-    assert_eq!((diff.replaces, diff.diffs), (vec!["region".to_owned()], vec!["region".to_owned()]));
+    assert_eq!((diff.replaces, diff.diffs), (vec![], vec!["region".to_owned()]));
     assert!(diff.has_detailed_diff);
 
     let (code, text) = rejected(provider.configure(Request::new(Default::default())).await);

@@ -17,7 +17,7 @@ fn recorded(inputs: &Json) -> Option<bytes::Bytes> {
 }
 
 #[tokio::test]
-async fn interrupted_update_requests_a_refresh() {
+async fn interrupted_update_records_its_request_without_forcing_a_refresh() {
     let server = Server::start(|target, _| match target {
         "getresource" => Reply::json(200, r#"{"ResourceDescription":{"Properties":"{\"Name\":\"q\"}"}}"#),
         "updateresource" => Reply::json(
@@ -44,7 +44,7 @@ async fn interrupted_update_requests_a_refresh() {
         };
         let status = provider.update(Request::new(update)).await.unwrap_err();
         let Some(Detail::InitFailed(detail)) = protocol::status::detail(&status) else { panic!("{status:?}") };
-        assert_eq!((status.code(), detail.id.as_str(), detail.refresh_before_update), (Code::Unknown, "q", true));
+        assert_eq!((status.code(), detail.id.as_str(), detail.refresh_before_update), (Code::Unknown, "q", false));
         assert!(detail.reasons[0].contains("request token: t-1"), "{:?}", detail.reasons);
         assert_eq!(plain(&detail.inputs), old);
         // The checkpoint claims nothing new, so it is right whether or not the engine refreshes first.

@@ -20,7 +20,7 @@ impl Cloud {
         self.admin_list("requests", "requests")
     }
 
-    pub(super) fn admin_list(&self, route: &str, key: &str) -> Result<Vec<Json>> {
+    pub(crate) fn admin_list(&self, route: &str, key: &str) -> Result<Vec<Json>> {
         let body: Json = ureq::get(format!("{}/_emu/{route}", self.url)).call()?.body_mut().read_json()?;
         body.as_array().or_else(|| body[key].as_array()).cloned().with_context(|| format!("expected a list of {key}"))
     }
@@ -40,6 +40,13 @@ impl Cloud {
     /// Finishes a request.
     pub fn complete(&self, request_token: &str) -> Result<()> {
         ureq::post(format!("{}/_emu/requests/{request_token}/complete", self.url)).send_empty()?;
+        Ok(())
+    }
+
+    /// Fails a request that is in progress.
+    pub fn fail(&self, request_token: &str, code: &str) -> Result<()> {
+        let error = serde_json::json!({"code": code, "message": "the request failed"});
+        ureq::post(format!("{}/_emu/requests/{request_token}/fail", self.url)).send_json(error)?;
         Ok(())
     }
 

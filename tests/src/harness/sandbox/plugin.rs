@@ -18,6 +18,11 @@ impl Sandbox {
         self.link_plugin("resource-aws-native", version, binary)
     }
 
+    /// Adds `binary` as the plugin of another version.
+    pub fn add_plugin(&self, version: &str, binary: &Path) -> Result<()> {
+        self.link_plugin("resource-aws-native", version, binary)
+    }
+
     /// Adds the freshly built CloudFormation converter to the plugins.
     pub fn add_converter(&self) -> Result<()> {
         let binary = binaries::built("pulumi-converter-cloudformation")?;

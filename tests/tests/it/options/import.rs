@@ -102,6 +102,8 @@ fn an_entry_deleted_from_the_code_of_the_import_command_is_removed() {
     sandbox.succeed(&[["import", "aws-native:logs:LogGroup", "logs", "by-hand"], options].concat()).unwrap();
     let state = sandbox.state().unwrap();
     let mut inputs = state.iter().find(|resource| resource["id"] == "by-hand").unwrap()["inputs"].clone();
+    // The printed code has no internal keys.
+    inputs.as_object_mut().unwrap().retain(|name, _| !name.starts_with("__"));
     inputs["tags"].as_array_mut().unwrap().pop();
     sandbox.edit("{}", &inputs.to_string()).unwrap();
     sandbox.up().unwrap();

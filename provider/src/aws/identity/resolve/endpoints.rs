@@ -6,6 +6,7 @@ use aws_types::service_config::{LoadServiceConfig, ServiceConfigKey};
 
 use super::Resolver;
 use crate::config::{Endpoints, SERVICES};
+use crate::model::existence::StampCall;
 
 /// The custom URL of each service that has one.
 #[derive(Debug, Clone)]
@@ -20,7 +21,8 @@ impl Resolver<'_> {
     /// The custom URLs of all services; `configured` takes precedence.
     pub(crate) fn service_urls(&self, configured: &Endpoints) -> ServiceUrls {
         let url = |service| configured.get(service).map(str::to_owned).or_else(|| self.service_url(service));
-        ServiceUrls(SERVICES.into_iter().filter_map(|service| Some((service, url(service)?))).collect())
+        let services = SERVICES.into_iter().chain(StampCall::services());
+        ServiceUrls(services.filter_map(|service| Some((service, url(service)?))).collect())
     }
 
     fn service_url(&self, service: &str) -> Option<String> {
@@ -56,7 +58,7 @@ mod tests {
 
     #[test]
     fn endpoint_variables_can_be_ignored() {
-        for (ignore, count) in [("false", SERVICES.len()), ("TRUE", 0)] {
+        for (ignore, count) in [("false", SERVICES.len() + StampCall::services().count()), ("TRUE", 0)] {
             let environment = |name: &str| match name {
                 "AWS_ENDPOINT_URL" | "AWS_ENDPOINT_URL_STS" => Some("http://localhost".to_owned()),
                 "AWS_IGNORE_CONFIGURED_ENDPOINT_URLS" => Some(ignore.to_owned()),

@@ -1,0 +1,211 @@
+# yaml-language-server: $schema=../../docs/schemas/existence.json
+#
+# Where resources exist, what identifies them and what is lost with them; see docs/user/replacements.md.
+#
+# The entries are model-written, from the services' API references. provider/build.rs compiles this file, and the
+# provider's tests check every type against the metadata.
+
+# Services and types whose resources belong to no region. A change of region leaves them alone.
+global:
+  - AWS::BCMDataExports
+  - AWS::Billing
+  - AWS::BillingConductor
+  - AWS::Budgets
+  - AWS::CE
+  - AWS::CUR
+  - AWS::Chatbot
+  - AWS::CloudFront
+  - AWS::GlobalAccelerator
+  - AWS::IAM
+  - AWS::Invoicing
+  - AWS::NetworkManager
+  - AWS::Notifications
+  - AWS::NotificationsContacts
+  - AWS::Organizations
+  - AWS::Route53
+  - AWS::Route53GlobalResolver
+  - AWS::Route53RecoveryControl
+  - AWS::Route53RecoveryReadiness
+  - AWS::Shield
+  - AWS::SupportApp
+  - AWS::DirectConnect::DirectConnectGateway
+  - AWS::DocDB::GlobalCluster
+  - AWS::ECR::PublicRepository
+  - AWS::Neptune::GlobalCluster
+  - AWS::RDS::GlobalCluster
+  - AWS::S3::MultiRegionAccessPoint
+  - AWS::S3::MultiRegionAccessPointPolicy
+
+# Types that hold data which a replacement does not get.
+stateful:
+  # From cfn-lint's StatefulResources.json.
+  - AWS::Backup::BackupVault
+  - AWS::CloudFormation::Stack
+  - AWS::Cognito::UserPool
+  - AWS::DocDB::DBCluster
+  - AWS::DocDB::DBInstance
+  - AWS::DynamoDB::GlobalTable
+  - AWS::DynamoDB::Table
+  - AWS::EC2::Volume
+  - AWS::EFS::FileSystem
+  - AWS::EMR::Cluster
+  - AWS::ElastiCache::CacheCluster
+  - AWS::ElastiCache::ReplicationGroup
+  - AWS::Elasticsearch::Domain
+  - AWS::KMS::Key
+  - AWS::Kinesis::Stream
+  - AWS::Logs::LogGroup
+  - AWS::Neptune::DBCluster
+  - AWS::Neptune::DBInstance
+  - AWS::OpenSearchService::Domain
+  - AWS::Organizations::Account
+  - AWS::RDS::DBCluster
+  - AWS::RDS::DBInstance
+  - AWS::Redshift::Cluster
+  - AWS::S3::Bucket
+  - AWS::SDB::Domain
+  - AWS::SQS::Queue
+  - AWS::SecretsManager::Secret
+  # Others that store records, files, messages, key material or users.
+  - AWS::ACMPCA::CertificateAuthority
+  - AWS::APS::Workspace
+  - AWS::AmazonMQ::Broker
+  - AWS::Backup::LogicallyAirGappedBackupVault
+  - AWS::BedrockAgentCore::Memory
+  - AWS::Cases::Domain
+  - AWS::Cassandra::Keyspace
+  - AWS::Cassandra::Table
+  - AWS::CloudFront::KeyValueStore
+  - AWS::CloudHSM::Cluster
+  - AWS::CloudTrail::EventDataStore
+  - AWS::CodeArtifact::Domain
+  - AWS::CodeArtifact::Repository
+  - AWS::CodeCommit::Repository
+  - AWS::Cognito::IdentityPool
+  - AWS::Connect::DataTable
+  - AWS::Connect::Instance
+  - AWS::CustomerProfiles::Domain
+  - AWS::DSQL::Cluster
+  - AWS::DataZone::Domain
+  - AWS::Detective::Graph
+  - AWS::DirectoryService::MicrosoftAD
+  - AWS::DirectoryService::SimpleAD
+  - AWS::DocDBElastic::Cluster
+  - AWS::DocDBElastic::ClusterSnapshot
+  - AWS::EC2::Instance
+  - AWS::EC2::Snapshot
+  - AWS::ECR::PublicRepository
+  - AWS::ECR::Repository
+  - AWS::EKS::Cluster
+  - AWS::EMR::WALWorkspace
+  - AWS::ElastiCache::ServerlessCache
+  - AWS::ElastiCache::ServerlessCacheSnapshot
+  - AWS::ElastiCache::Snapshot
+  - AWS::Events::Archive
+  - AWS::FSx::Snapshot
+  - AWS::FSx::Volume
+  - AWS::Glue::Database
+  - AWS::Glue::Registry
+  - AWS::Grafana::Workspace
+  - AWS::HealthImaging::Datastore
+  - AWS::HealthLake::FHIRDatastore
+  - AWS::IoTAnalytics::Datastore
+  - AWS::Kendra::Index
+  - AWS::KinesisAnalyticsV2::Snapshot
+  - AWS::KinesisVideo::Stream
+  - AWS::Lightsail::Bucket
+  - AWS::Lightsail::Database
+  - AWS::Lightsail::DatabaseSnapshot
+  - AWS::Lightsail::Disk
+  - AWS::Lightsail::DiskSnapshot
+  - AWS::Lightsail::Instance
+  - AWS::Lightsail::InstanceSnapshot
+  - AWS::Location::GeofenceCollection
+  - AWS::Location::Tracker
+  - AWS::Logs::LogStream
+  - AWS::MSK::Cluster
+  - AWS::MSK::ServerlessCluster
+  - AWS::MSK::Topic
+  - AWS::MWAA::Environment
+  - AWS::MemoryDB::Cluster
+  - AWS::MemoryDB::Snapshot
+  - AWS::NeptuneGraph::Graph
+  - AWS::NeptuneGraph::GraphSnapshot
+  - AWS::ODB::AutonomousDatabase
+  - AWS::ODB::CloudAutonomousVmCluster
+  - AWS::ODB::CloudVmCluster
+  - AWS::Omics::AnnotationStore
+  - AWS::Omics::ReferenceStore
+  - AWS::Omics::SequenceStore
+  - AWS::Omics::VariantStore
+  - AWS::OpenSearchServerless::Collection
+  - AWS::OpenSearchServerless::CollectionIndex
+  - AWS::OpenSearchServerless::Index
+  - AWS::PaymentCryptography::Key
+  - AWS::Personalize::Dataset
+  - AWS::QBusiness::Index
+  - AWS::RDS::ClusterSnapshot
+  - AWS::RDS::DBSnapshot
+  - AWS::Redshift::Snapshot
+  - AWS::RedshiftServerless::Namespace
+  - AWS::RedshiftServerless::Snapshot
+  - AWS::Rekognition::Collection
+  - AWS::S3Express::DirectoryBucket
+  - AWS::S3Outposts::Bucket
+  - AWS::S3Tables::Table
+  - AWS::S3Tables::TableBucket
+  - AWS::S3Vectors::Index
+  - AWS::S3Vectors::VectorBucket
+  - AWS::SES::ContactList
+  - AWS::SES::MailManagerArchive
+  - AWS::SageMaker::Domain
+  - AWS::SageMaker::FeatureGroup
+  - AWS::SageMaker::NotebookInstance
+  - AWS::SageMaker::Space
+  - AWS::StorageGateway::Volume
+  - AWS::Timestream::Database
+  - AWS::Timestream::InfluxDBCluster
+  - AWS::Timestream::InfluxDBInstance
+  - AWS::Timestream::Table
+  - AWS::VerifiedPermissions::PolicyStore
+  - AWS::VoiceID::Domain
+  - AWS::WorkSpaces::Workspace
+  - AWS::WorkspacesInstances::Volume
+
+# Identifiers that AWS derives from a name, so that they can be read before a create. In braces are a property, with
+# its default after `=`, or one of `account`, `region`, `partition` and `domain`.
+derived-identifiers:
+  AWS::IAM::ManagedPolicy: "arn:{partition}:iam::{account}:policy{Path=/}{ManagedPolicyName}"
+  AWS::SNS::Topic: "arn:{partition}:sns:{region}:{account}:{TopicName}"
+  AWS::SQS::Queue: "https://sqs.{region}.{domain}/{account}/{QueueName}"
+  AWS::StepFunctions::Activity: "arn:{partition}:states:{region}:{account}:activity:{Name}"
+  AWS::StepFunctions::StateMachine: "arn:{partition}:states:{region}:{account}:stateMachine:{StateMachineName}"
+
+# Calls that return a unique id or a creation time, for types whose model has neither. The type's read handler needs the
+# same permission.
+#   version:    of the AWS JSON protocol.
+#   identifier: the field of the request that gets the resource's identifier; `fields` has the others.
+#   result:     a JSON pointer into the response.
+creation-stamps:
+  - type: AWS::DynamoDB::Table
+    service: dynamodb
+    target: DynamoDB_20120810.DescribeTable
+    version: "1.0"
+    identifier: TableName
+    fields: '{}'
+    result: /Table/TableId
+  # Log groups are sorted by name, so the exact match comes first.
+  - type: AWS::Logs::LogGroup
+    service: logs
+    target: Logs_20140328.DescribeLogGroups
+    version: "1.1"
+    identifier: logGroupNamePrefix
+    fields: '{"limit": 1}'
+    result: /logGroups/0/creationTime
+  - type: AWS::SQS::Queue
+    service: sqs
+    target: AmazonSQS.GetQueueAttributes
+    version: "1.0"
+    identifier: QueueUrl
+    fields: '{"AttributeNames": ["CreatedTimestamp"]}'
+    result: /Attributes/CreatedTimestamp

@@ -1,0 +1,47 @@
+//! `existence.yaml`.
+
+use std::collections::BTreeMap;
+
+use proc_macro2::TokenStream;
+use quote::quote;
+use serde::Deserialize;
+
+use super::tokens::{array, list};
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields, rename_all = "kebab-case")]
+pub struct Table {
+    global: Vec<String>,
+    stateful: Vec<String>,
+    derived_identifiers: BTreeMap<String, String>,
+    creation_stamps: Vec<StampCall>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct StampCall {
+    r#type: String,
+    service: String,
+    target: String,
+    version: String,
+    identifier: String,
+    fields: String,
+    result: String,
+}
+
+pub fn emit(table: &Table) -> TokenStream {
+    let identifiers = table.derived_identifiers.iter().map(|(cfn_type, format)| quote!((#cfn_type, #format)));
+    let calls = table.creation_stamps.iter().map(|call| {
+        let StampCall { r#type: cfn_type, service, target, version, identifier, fields, result } = call;
+        quote!(StampCall {
+            cfn_type: #cfn_type, service: #service, target: #target, version: #version,
+            identifier: #identifier, fields: #fields, result: #result,
+        })
+    });
+    TokenStream::from_iter([
+        list("GLOBAL", &table.global),
+        list("STATEFUL", &table.stateful),
+        array("DERIVED_IDENTIFIERS", &quote!((&str, &str)), identifiers),
+        array("STAMP_CALLS", &quote!(StampCall), calls),
+    ])
+}

@@ -1,0 +1,64 @@
+//! How a request ended, whether this call sent it or an earlier run did.
+//!
+//! The types are `pub` only because [`super::CloudControl`] mentions them. Other crates cannot name them.
+
+use super::api::RequestError;
+use super::codes::handler_code;
+use super::error::CloudErrorKind;
+use super::event::{Event, Status};
+
+/// The last known state of a request.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Ending {
+    /// AWS rejected it, or it was never sent.
+    Rejected,
+    /// It may still be running.
+    Open,
+    Succeeded,
+    Failed(Cause),
+    Canceled,
+    /// AWS no longer reports it, or reports an unrecognized status.
+    Forgotten,
+}
+
+/// What the failure of a create says about the resource that it named.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Cause {
+    /// AlreadyExists: the resource is someone else's.
+    Collision,
+    /// The handler created the resource and waited for it.
+    NotStabilized,
+    Other,
+}
+
+impl Ending {
+    pub(super) fn of(event: &Event) -> Self {
+        match event.status {
+            Status::Pending | Status::InProgress | Status::CancelInProgress => Self::Open,
+            Status::Success => Self::Succeeded,
+            Status::Failed if event.is_collision() => Self::Failed(Cause::Collision),
+            Status::Failed if event.code.as_deref().map(handler_code) == Some("NotStabilized") => {
+                Self::Failed(Cause::NotStabilized)
+            }
+            Status::Failed => Self::Failed(Cause::Other),
+            Status::CancelComplete => Self::Canceled,
+            Status::Other(_) => Self::Forgotten,
+        }
+    }
+
+    /// Classifies a failed submission. Only a permanent AWS or credential error proves that nothing started.
+    pub(super) fn of_submission(error: &RequestError) -> Self {
+        match error.kind {
+            CloudErrorKind::Service { .. } | CloudErrorKind::Credentials { .. } if !error.transient => Self::Rejected,
+            _ => Self::Open,
+        }
+    }
+
+    /// Whether a create that the state records as open, and that ended so, leaves its identifier unproven.
+    ///
+    /// A name that the program chose was free when the request began. But the request may have failed without creating
+    /// anything, and anyone can have taken the name in the hours since.
+    pub(crate) fn disowns(self, is_identifier_chosen: bool) -> bool {
+        self == Self::Failed(Cause::Collision) || (self == Self::Failed(Cause::Other) && is_identifier_chosen)
+    }
+}

@@ -1,0 +1,221 @@
+//! Keeps a Delete from removing a resource that the state also lists under another entry.
+//!
+//! Two entries can have one identifier: a create handler overwrites (`Put…` APIs), a revert takes a replaced resource back, or
+//! a program imports what an old entry still lists. The engine deletes the old entry at the end of this run or of a later
+//! one, and Delete receives only that entry. But before any deletion, the engine obtains the current entry from Create or
+//! passes it to Diff. Those calls claim the identifier, so the claims are rebuilt from the state in every run.
+//!
+//! | claim | made by | outranks |
+//! |---|---|---|
+//! | `Created` | the Create of a Cloud Control resource | every entry |
+//! | `Current` | a Diff after a Check; a write of an object or a custom resource | an entry with another [`Mark`] |
+//! | `Listed` | any other Diff, as after a refresh | an entry with an earlier time or none |
+//!
+//! A deployment never means to delete what it has just created. Other callers may, so for them a Diff must have carried the
+//! identifier before the create, and the claim holds for one Delete.
+
+mod shared;
+
+use std::collections::{HashMap, HashSet};
+use std::path::PathBuf;
+use std::sync::{Mutex, MutexGuard, PoisonError};
+
+use serde::{Deserialize, Serialize};
+use sha2::{Digest as _, Sha256};
+
+use crate::model::existence;
+pub(crate) use shared::Caller;
+use shared::Shared;
+
+/// A digest that stands for one resource.
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub(crate) struct Key(String);
+
+/// Distinguishes the entries that have one identifier.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub(crate) enum Mark {
+    /// The time of the create or import, if the state has it.
+    Time(Option<f64>),
+    /// The instance of an object, or the request of a custom resource's Create event.
+    Token(Option<String>),
+}
+
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub(crate) enum Claim {
+    Created,
+    Current(Mark),
+    Listed(f64),
+}
+
+/// The claims on one identifier.
+#[derive(Debug, Default)]
+struct Holders {
+    is_created: bool,
+    current: Option<Mark>,
+    latest: Option<f64>,
+}
+
+/// The claims of one run.
+#[derive(Debug, Default)]
+pub(crate) struct Claims {
+    /// Where the provider processes of a run exchange their claims. `None` if the journal is disabled.
+    folder: Option<PathBuf>,
+    run: Mutex<Run>,
+}
+
+#[derive(Debug, Default)]
+struct Run {
+    is_deployment: bool,
+    holders: HashMap<Key, Holders>,
+    /// Outside a deployment, URN and identifier of the resources that a Diff carried.
+    compared: HashSet<(String, String)>,
+    shared: Option<Shared>,
+}
+
+impl Key {
+    pub(crate) fn new(type_name: &str, region: &str, identifier: &str) -> Self {
+        let region = if existence::is_global(type_name) { String::new() } else { region.to_lowercase() };
+        Self(digest(&[type_name, &region, identifier]))
+    }
+}
+
+impl Holders {
+    fn add(&mut self, claim: Claim) {
+        match claim {
+            Claim::Created => self.is_created = true,
+            Claim::Current(mark) => self.current = Some(mark),
+            Claim::Listed(time) => self.latest = Some(self.latest.map_or(time, |latest| latest.max(time))),
+        }
+    }
+
+    fn outranking(&self, mark: &Mark) -> Option<Claim> {
+        if self.is_created {
+            return Some(Claim::Created);
+        }
+        match (&self.current, self.latest, mark) {
+            (Some(current), ..) => (current != mark).then(|| Claim::Current(current.clone())),
+            // `None` sorts first, so an entry without a time is outranked by any entry with one.
+            (None, Some(latest), Mark::Time(time)) if Some(latest) > *time => Some(Claim::Listed(latest)),
+            (None, ..) => None,
+        }
+    }
+}
+
+impl Claims {
+    pub(super) fn new(journal: Option<&std::path::Path>) -> Self {
+        Self { folder: journal.map(|journal| journal.join("runs")), run: Mutex::default() }
+    }
+
+    /// Starts a run. A deployment is recognized by the UUID that the engine assigns to the provider resource, and its
+    /// processes by the engine's address.
+    pub(crate) fn begin_run(&self, provider_id: Option<&str>, engine: Option<&str>, caller: Caller) {
+        let is_deployment = provider_id.is_some_and(|id| uuid::Uuid::parse_str(id).is_ok());
+        let place = self.folder.clone().zip(engine).filter(|_| is_deployment);
+        let shared = place.map(|(folder, engine)| Shared::new(folder, engine, caller));
+        *self.run() = Run { is_deployment, shared, ..Run::default() };
+    }
+
+    /// Removes this process's file.
+    pub(super) fn end_run(&self) {
+        self.run().shared = None;
+    }
+
+    pub(crate) fn is_deployment(&self) -> bool {
+        self.run().is_deployment
+    }
+
+    pub(crate) fn add(&self, key: Key, claim: Claim) {
+        let mut run = self.run();
+        if let Some(shared) = &mut run.shared {
+            shared.publish(&key, &claim);
+        }
+        run.holders.entry(key).or_default().add(claim);
+    }
+
+    /// Records that a Diff carried this identifier.
+    pub(crate) fn compared(&self, urn: &str, identifier: &str) {
+        let mut run = self.run();
+        if !run.is_deployment {
+            run.compared.insert((urn.to_owned(), identifier.to_owned()));
+        }
+    }
+
+    /// Records that a create returned this identifier.
+    pub(crate) fn created(&self, urn: &str, identifier: &str, key: Key) {
+        if self.is_deployment() || self.forget(urn, identifier) {
+            self.add(key, Claim::Created);
+        }
+    }
+
+    /// Undoes [`Self::compared`], as after a deletion. Returns whether a Diff had carried the identifier.
+    pub(crate) fn forget(&self, urn: &str, identifier: &str) -> bool {
+        self.run().compared.remove(&(urn.to_owned(), identifier.to_owned()))
+    }
+
+    /// The claim that keeps the entry with this mark from deleting the resource.
+    pub(crate) fn outranking(&self, key: &Key, mark: &Mark) -> Option<Claim> {
+        let run = &mut *self.run();
+        for (key, claim) in run.shared.iter_mut().flat_map(Shared::receive) {
+            run.holders.entry(key).or_default().add(claim);
+        }
+        let holders = run.holders.get_mut(key)?;
+        let claim = holders.outranking(mark);
+        holders.is_created &= run.is_deployment;
+        claim
+    }
+
+    fn run(&self) -> MutexGuard<'_, Run> {
+        self.run.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+fn digest(parts: &[&str]) -> String {
+    hex::encode(&Sha256::digest(parts.join("\0"))[..16])
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const PROVIDER: Option<&str> = Some("6f1e1c1e-0000-4000-8000-000000000000");
+
+    #[test]
+    fn claim_outranks_other_entries_only() {
+        let at = |time| Mark::Time(Some(time));
+        for (claims, deleted, is_retained) in [
+            (vec![Claim::Created], at(9.0), true),
+            (vec![Claim::Current(at(2.0))], at(2.0), false),
+            (vec![Claim::Current(at(2.0))], at(3.0), true),
+            (vec![Claim::Current(Mark::Time(None))], Mark::Time(None), false),
+            (vec![Claim::Listed(2.0)], Mark::Time(None), true),
+            (vec![Claim::Listed(2.0), Claim::Listed(1.0)], at(2.0), false),
+            (vec![Claim::Listed(3.0), Claim::Current(at(2.0))], at(2.0), false),
+        ] {
+            let mut holders = Holders::default();
+            claims.iter().for_each(|claim| holders.add(claim.clone()));
+            assert_eq!(holders.outranking(&deleted).is_some(), is_retained, "{claims:?} {deleted:?}");
+        }
+    }
+
+    #[test]
+    fn claims_reach_the_running_processes_of_one_engine_and_account() {
+        let folder = tempfile::tempdir().unwrap();
+        let process = |engine, account: &str| {
+            let claims = Claims::new(Some(folder.path()));
+            claims.begin_run(PROVIDER, Some(engine), Caller::new("", Some(account), Some("profile")));
+            claims
+        };
+        let role = |region| Key::new("AWS::IAM::Role", region, "deploy");
+        let creator = process("127.0.0.1:1", "1");
+        creator.add(role("eu-west-1"), Claim::Created);
+        let sees =
+            |engine, account| process(engine, account).outranking(&role("us-east-1"), &Mark::Time(None)).is_some();
+        assert_eq!(
+            [sees("127.0.0.1:1", "1"), sees("127.0.0.1:2", "1"), sees("127.0.0.1:1", "2")],
+            [true, false, false]
+        );
+        creator.end_run();
+        assert!(!sees("127.0.0.1:1", "1"));
+        assert_eq!(std::fs::read_dir(folder.path()).unwrap().count(), 0);
+    }
+}

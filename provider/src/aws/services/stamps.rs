@@ -1,0 +1,37 @@
+//! Reads the unique id or creation time of a resource from its service, for types whose Cloud Control model has neither.
+
+use std::time::Duration;
+
+use serde_json::{Map as JsonMap, Value as Json};
+
+use super::Services;
+use super::client::Request;
+use super::endpoint::Service;
+use crate::model::existence::StampCall;
+
+const TIMEOUT: Duration = Duration::from_secs(5);
+
+impl Services {
+    /// Returns a value that a resource with the same identifier would not have after a deletion and a new create.
+    /// It is `None` if the type has no such call, or the call fails.
+    pub(crate) async fn creation_stamp(&self, cfn_type: &str, identifier: &str) -> Option<String> {
+        let call = StampCall::of(cfn_type)?;
+        // With only Cloud Control redirected, as to an emulator, this call would reach AWS and another resource.
+        if self.urls.get("cloudcontrol").is_some() && self.urls.get(call.service).is_none() {
+            return None;
+        }
+        let mut fields: JsonMap<String, Json> = serde_json::from_str(call.fields).ok()?;
+        fields.insert(call.identifier.to_owned(), identifier.into());
+        let request = Request {
+            headers: vec![
+                ("content-type", format!("application/x-amz-json-{}", call.version)),
+                ("x-amz-target", call.target.to_owned()),
+            ],
+            body: Json::Object(fields).to_string().into(),
+            ..self.request(Service::Other(call.service), call.target.rsplit('.').next()?, &self.region)
+        };
+        let response = tokio::time::timeout(TIMEOUT, self.send(request)).await.ok()?.ok()?;
+        let response: Json = serde_json::from_slice(&response).ok()?;
+        response.pointer(call.result).filter(|stamp| !stamp.is_null()).map(Json::to_string)
+    }
+}

@@ -1,0 +1,29 @@
+//! Copies a nested name, such as `databaseInput.name`, to the top-level name property.
+//!
+//! The Go provider generates a name for inputs that have none at the top level, and then replaces the resource. With the
+//! copy in the state, a stack can switch back to it.
+
+use metadata::view::Resource;
+use value::Map;
+
+use crate::model::names::{NameRule, value_at};
+
+pub(crate) fn copy_name(resource: Resource, olds: &Map, news: &mut Map) {
+    let (Some(spec), Some(path)) = (resource.auto_name(), NameRule::of(resource).and_then(|rule| rule.nested)) else {
+        return;
+    };
+    let Some(name) = value_at(news, path).filter(|_| !news.contains_key(spec.property)) else { return };
+    let applies = match value_at(olds, spec.property) {
+        // An old name of its own is the one in effect.
+        Some(outer) => value_at(olds, path) == Some(outer),
+        None => olds.is_empty() || value_at(olds, path) == Some(name),
+    };
+    if applies {
+        let is_secret = path.split('/').next().and_then(|first| news.get(first)).is_some_and(|outer| {
+            outer.is_secret()
+                || path.rsplit('/').next().and_then(|last| outer.get(last)).is_some_and(|it| it.is_secret())
+        });
+        let name = if is_secret { value::Value::secret(name.clone()) } else { name.clone() };
+        news.insert(spec.property.to_owned(), name);
+    }
+}

@@ -1,0 +1,62 @@
+//! Builds the AWS clients of a configured provider, one set per region.
+
+use std::sync::{Arc, PoisonError};
+
+use super::configured::Configured;
+use super::notices::EngineNotices;
+use super::run::Run;
+use super::{Cloud, Provider};
+use crate::aws::Clients;
+use crate::aws::cloud_control::failure::Location;
+use crate::aws::cloud_control::sdk::SdkApi;
+use crate::aws::cloud_control::tap::Tapped;
+use crate::aws::identity::Session;
+use crate::aws::journal::Journal;
+use crate::aws::services::Services;
+use crate::config::{Configuration, Connection, region};
+
+impl Provider {
+    /// The clients for a resource in `region`. Those of another region than the provider's create nothing, so they need
+    /// no journal.
+    pub(super) fn clients(&self, configured: &Configured, region: &str) -> Arc<Clients> {
+        let Configured { configuration, connection, session, .. } = configured;
+        if region::is_same(region, &session.region) {
+            return configured.home.clone();
+        }
+        let mut others = configured.other_regions.lock().unwrap_or_else(PoisonError::into_inner);
+        let connect = || {
+            let session = Arc::new(session.in_region(region, configuration));
+            self.new_clients(&self.run(), configuration, connection, session, Arc::new(Journal::off()))
+        };
+        others.entry(region.to_owned()).or_insert_with(connect).clone()
+    }
+
+    pub(super) fn new_clients(
+        &self,
+        run: &Run,
+        configuration: &Configuration,
+        connection: &Connection,
+        session: Arc<Session>,
+        journal: Arc<Journal>,
+    ) -> Arc<Clients> {
+        let location = Location {
+            region: Some(session.region.clone()),
+            account: session.known_account().map(str::to_owned),
+            caller: session.known_caller().map(str::to_owned),
+        };
+        let (engine, inflight) = (self.engine.clone(), self.inflight.clone());
+        let notices = Arc::new(EngineNotices { engine, inflight, logs_warnings: self.logs_warnings() });
+        let api = Tapped(SdkApi::new(session.cloud_control.clone(), configuration.role_arn.clone()));
+        let services = Services::new(&session, configuration, connection.s3_use_path_style);
+        let cloud = Cloud::new(api, location, notices, run.operations.clone(), configuration.attempts())
+            .with_journal(journal)
+            .with_warning_filter(run.once.clone())
+            .verifying_deletes(configuration.settings.verify_deletes)
+            .with_types(self.cfn_type_index())
+            .with_rate_limiter(session.rate_limiter.clone())
+            .with_shutdown(self.shutdown.clone())
+            .with_rollbacks(self.is_lumi)
+            .with_session(session);
+        Arc::new(Clients { cloud, services })
+    }
+}

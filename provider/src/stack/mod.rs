@@ -1,0 +1,191 @@
+//! Rules that one resource's lifecycle cannot decide alone. They apply around the operations of every kind of resource.
+//!
+//! | module | rule |
+//! |---|---|
+//! | `regions` | a resource is managed in the region where it exists, and moves only when its provider's setting changes |
+//! | `reverts` | a create takes back the resource that a failed run has replaced |
+//! | `deletion` | a Delete spares what another entry has claimed, and what `protectData` protects |
+//! | `memory` | what one call of a run passes to a later one |
+
+mod deletion;
+mod memory;
+mod regions;
+mod reverts;
+
+use value::{Map, Urn};
+
+use crate::aws::journal::Journal;
+use crate::aws::journal::claims::{Claim, Key, Mark};
+use crate::config::StackSettings;
+use crate::model::requests::{CreateResult, DiffRequest, DiffResult, Failure, ReadFound, ReadResult};
+use crate::process::clock;
+use crate::resources::{Kind, custom, object};
+use crate::state::stored::StoredState;
+use crate::state::stored::annotations::{self, Annotations, Predecessor};
+
+pub(crate) use memory::Memory;
+use regions::Location;
+
+/// The stack as one configured provider sees it during a run.
+#[derive(Clone, Copy)]
+pub(crate) struct Stack<'a> {
+    pub(crate) settings: &'a StackSettings,
+    /// The provider's region.
+    pub(crate) region: &'a str,
+    pub(crate) journal: &'a Journal,
+    pub(crate) memory: &'a Memory,
+}
+
+/// One entry of the stack's state, apart from the outputs that belong to its kind.
+pub(crate) struct Entry {
+    kind: Kind,
+    urn: Urn,
+    id: String,
+    /// The Cloud Control type.
+    type_name: Option<String>,
+    annotations: Annotations,
+    location: Location,
+}
+
+impl Entry {
+    /// The region whose clients manage the resource.
+    pub(crate) fn region(&self) -> &str {
+        &self.location.region
+    }
+
+    /// What the entry with these outputs claims.
+    fn identity(&self, outputs: &Map) -> Option<(Key, Mark)> {
+        let Self { id, urn, .. } = self;
+        Some(match self.kind {
+            Kind::Standard(_) | Kind::Extension(_) => {
+                (Key::new(self.type_name.as_ref()?, self.region(), id), Mark::Time(StoredState::creation_time(outputs)))
+            }
+            // Unrelated custom resources often share a constant physical id.
+            Kind::Custom => {
+                let (physical_id, mark) = custom::identity(id, outputs)?;
+                (Key::new(urn.as_str(), self.region(), &physical_id), mark)
+            }
+            Kind::Object => (Key::new(object::TOKEN, "", id), object::mark(id, outputs)?),
+        })
+    }
+}
+
+/// Takes the annotations off a stored resource. `inputs` is the engine's copy.
+pub(crate) fn take_annotations(kind: Kind, outputs: &mut Map, inputs: Option<&mut Map>) -> Annotations {
+    let mut taken = Annotations::take(outputs, clock::now());
+    let is_repeated = inputs.is_some_and(|inputs| !annotations::unmark_import_inputs(inputs));
+    if let (Kind::Standard(resource_type), true) = (kind, taken.is_new_import && is_repeated) {
+        *outputs = annotations::claimed_import(resource_type, outputs);
+        taken.is_new_import = false;
+    }
+    taken
+}
+
+impl Stack<'_> {
+    /// Locates a stored resource. It fails if the resource may be in another region and nothing shows which.
+    pub(crate) fn entry(
+        self,
+        kind: Kind,
+        urn: &Urn,
+        id: &str,
+        outputs: &Map,
+        annotations: Annotations,
+    ) -> Result<Entry, Failure> {
+        let type_name = kind.type_name(outputs).map(str::to_owned);
+        let location = self.locate(type_name.as_deref(), urn, id, outputs, &annotations)?;
+        Ok(Entry { kind, urn: urn.clone(), id: id.to_owned(), type_name, annotations, location })
+    }
+
+    /// The entry of a resource that is created or imported in the provider's region.
+    fn new_entry(self, kind: Kind, urn: &Urn, id: &str, outputs: &Map, annotations: Annotations) -> Entry {
+        let type_name = kind.type_name(outputs).map(str::to_owned);
+        let location = self.home(type_name.as_deref());
+        Entry { kind, urn: urn.clone(), id: id.to_owned(), type_name, annotations, location }
+    }
+
+    /// Completes the result of a Diff, and notes what later calls of the run must know about the entry.
+    pub(crate) fn plan(self, entry: Entry, request: &DiffRequest, result: &mut DiffResult) -> Result<(), Failure> {
+        let (urn, claims) = (entry.urn.as_str(), &self.journal.claims);
+        // A refresh also compares entries that await their deletion, but calls no Check first.
+        let is_current = self.memory.compared(urn);
+        claims.compared(urn, &entry.id);
+        match entry.identity(&request.olds) {
+            Some((key, mark @ Mark::Token(_))) if is_current => claims.add(key, Claim::Current(mark)),
+            Some((key, mark)) if is_current && claims.is_deployment() => claims.add(key, Claim::Current(mark)),
+            Some((key, Mark::Time(Some(time)))) => claims.add(key, Claim::Listed(time)),
+            _ => {}
+        }
+        if let Kind::Object = entry.kind {
+            object::vouch_for(&self.journal.uploads, &entry.urn, &entry.id, &request.olds, &request.news);
+        }
+        if is_current {
+            self.plan_move(&entry, result);
+        }
+        let is_binding = is_current || request.news.values().any(|input| input.unsecret().is_unknown());
+        self.name_lost_data(&entry, request, result, is_binding)?;
+        if is_binding && claims.is_deployment() {
+            self.remember_replaced(entry, request, result);
+        }
+        Ok(())
+    }
+
+    /// Annotates the result of a Create, and claims its identifier. `previous` are the resources that it replaces.
+    pub(crate) fn created(
+        self,
+        kind: Kind,
+        urn: &Urn,
+        previous: Vec<Predecessor>,
+        result: &mut Result<CreateResult, Failure>,
+    ) {
+        let (Ok(CreateResult { id, properties }) | Err(Failure::InitFailed { id, properties, .. })) = result else {
+            return self.memory.not_created(urn.as_str());
+        };
+        let entry = self.new_entry(kind, urn, id, properties, Annotations { previous, ..Annotations::default() });
+        match entry.identity(properties) {
+            Some((key, Mark::Time(_))) => self.journal.claims.created(urn.as_str(), id, key),
+            Some((key, mark)) => self.journal.claims.add(key, Claim::Current(mark)),
+            None => {}
+        }
+        self.annotate(entry, properties);
+    }
+
+    /// Annotates the result of an Update.
+    pub(crate) fn updated(self, mut entry: Entry, result: &mut Result<Map, Failure>) {
+        let (Ok(properties) | Err(Failure::InitFailed { properties, .. })) = result else { return };
+        // The update of a custom resource can change its physical id.
+        if let Some((key, mark @ Mark::Token(_))) = entry.identity(properties) {
+            self.journal.claims.add(key, Claim::Current(mark));
+        }
+        entry.annotations.is_new_import = false;
+        self.annotate(entry, properties);
+    }
+
+    /// Annotates the result of a Read. An import has no entry yet.
+    pub(crate) fn read(self, kind: Kind, urn: &Urn, entry: Option<Entry>, result: &mut Result<ReadResult, Failure>) {
+        let (Ok(Some(ReadFound { id, properties, inputs })) | Err(Failure::InitFailed { id, properties, inputs, .. })) =
+            result
+        else {
+            return;
+        };
+        let entry = entry.unwrap_or_else(|| {
+            let is_deployment = self.journal.claims.is_deployment();
+            if is_deployment && kind.type_name(properties).is_some() {
+                annotations::mark_claimed_at(properties, clock::now());
+            }
+            let is_new_import = is_deployment && matches!(kind, Kind::Standard(_));
+            self.new_entry(kind, urn, id, properties, Annotations { is_new_import, ..Annotations::default() })
+        });
+        if let Kind::Object = kind {
+            object::vouch_for(&self.journal.uploads, urn, id, properties, inputs);
+        }
+        if entry.annotations.is_new_import {
+            annotations::mark_import_inputs(inputs);
+        }
+        self.annotate(entry, properties);
+    }
+
+    fn annotate(self, entry: Entry, outputs: &mut Map) {
+        let region = self.region_to_record(&entry);
+        Annotations { region, ..entry.annotations }.put(outputs, self.settings.is_region_secret);
+    }
+}

@@ -1,0 +1,250 @@
+//! Takes back a resource that a failed run has replaced.
+//!
+//! The engine deletes a replaced resource at the end of a successful run, and until then it keeps its name. For example,
+//! the table `orders` becomes `orders-v2`, the update of a function fails, and the user reverts the program. A create of
+//! `orders` could only collide. So the state of `orders-v2` holds the state that it replaced, and that create becomes an
+//! update of it.
+//!
+//! No call tells the new state that the old resource was deleted after all, and someone else may have its name by now.
+//! The resource is therefore taken back only with proof: a generated identifier, or the same unique id or creation time.
+
+use metadata::view::Resource;
+use value::{Map, Urn, Value};
+
+use super::{Entry, Stack};
+use crate::aws::Clients;
+use crate::aws::cloud_control::{CloudControl as _, DEFAULT_DEADLINE, Operation, is_generated};
+use crate::change::plan::replacement;
+use crate::config::region::is_same;
+use crate::lifecycle::{Lifecycle, advice};
+use crate::model::place::{Object, lookup};
+use crate::model::requests::{CreateRequest, CreateResult, DiffRequest, DiffResult, Failure, UpdateRequest};
+use crate::model::resource_type::ResourceType;
+use crate::model::{convert, existence};
+use crate::process::clock;
+use crate::resources::Kind;
+use crate::state::checkpoint;
+use crate::state::stored::annotations::{self, Predecessor};
+
+/// The lower-case names of outputs that hold the time of the create.
+const CREATION_TIMES: [&str; 9] = [
+    "createdat",
+    "createdate",
+    "createddate",
+    "createdtime",
+    "createdtimestamp",
+    "createtime",
+    "creationdate",
+    "creationtime",
+    "creationtimestamp",
+];
+
+/// What the Create of a URN would replace.
+#[derive(Default)]
+pub(crate) struct Replaced {
+    /// The program's resource, if it holds a name or an exclusive value and is not deleted first.
+    pub(crate) current: Option<Predecessor>,
+    earlier: Vec<Predecessor>,
+    ignore_changes: Vec<String>,
+}
+
+/// A type and a name in lower case.
+pub(super) type Name = (&'static str, String);
+
+/// A replaced resource that may still have its name.
+pub(super) struct Namesake {
+    urn: Urn,
+    id: String,
+    /// Whether this run replaces it, rather than an earlier one.
+    is_planned: bool,
+}
+
+impl Replaced {
+    /// The states for the new resource to keep, the latest first.
+    pub(crate) fn into_previous(self) -> Vec<Predecessor> {
+        self.current.into_iter().chain(self.earlier).collect()
+    }
+}
+
+impl Stack<'_> {
+    pub(super) fn remember_replaced(self, entry: Entry, request: &DiffRequest, result: &DiffResult) {
+        let Kind::Standard(ResourceType { resource, .. }) = entry.kind else { return };
+        // `replaceOnChanges` can turn any change into a replacement.
+        let may_create_first =
+            !(result.delete_before_replace || (result.detailed.is_empty() && result.replaces.is_empty()));
+        let is_unique = |inputs: &Map| replacement::deletes_first(resource, &entry.urn, inputs, inputs);
+        let current =
+            (may_create_first && checkpoint::inputs(&request.olds).is_some_and(is_unique)).then(|| Predecessor {
+                id: entry.id.clone(),
+                region: entry.region().to_owned(),
+                state: request.olds.clone(),
+                stamp: None,
+                replaced_at: clock::now(),
+            });
+        let earlier = entry.annotations.previous;
+        if current.is_none() && earlier.is_empty() {
+            return;
+        }
+        let mut calls = self.memory.calls();
+        for (old, is_planned) in earlier.iter().map(|old| (old, false)).chain(current.iter().map(|old| (old, true))) {
+            let name = checkpoint::inputs(&old.state)
+                .filter(|_| self.is_here(resource, old))
+                .and_then(|it| name(resource, it));
+            calls
+                .namesakes
+                .extend(name.map(|name| (name, Namesake { urn: entry.urn.clone(), id: old.id.clone(), is_planned })));
+        }
+        let ignore_changes = request.ignore_changes.clone();
+        calls.replaced.insert(entry.urn.as_str().to_owned(), Replaced { current, earlier, ignore_changes });
+    }
+
+    /// Starts a message about a planned replacement that returns to the name of an earlier resource.
+    pub(super) fn revert_note(self, entry: &Entry, news: &Map) -> Option<String> {
+        let Kind::Standard(ResourceType { resource, .. }) = entry.kind else { return None };
+        let wanted = name(resource, news)?;
+        let has_name = |inputs: &Map| name(resource, inputs).as_ref() == Some(&wanted);
+        let mut earlier = entry.annotations.previous.iter().filter(|old| self.is_here(resource, old));
+        earlier.any(|old| checkpoint::inputs(&old.state).is_some_and(has_name)).then(|| {
+            "this returns to an earlier name; if a failed run has left that resource, it keeps its data, and what follows \
+             concerns only the resource that replaced it: "
+                .to_owned()
+        })
+    }
+
+    pub(crate) fn take_replaced(self, urn: &Urn) -> Replaced {
+        self.memory.calls().replaced.remove(urn.as_str()).unwrap_or_default()
+    }
+
+    /// The warning for a planned create whose name another resource gives up only at the end of the run.
+    pub(crate) fn name_conflict(self, resource: Resource, request: &CreateRequest) -> Option<String> {
+        let calls = self.memory.calls();
+        let holder = calls.namesakes.get(&name(resource, &request.properties)?)?;
+        (holder.is_planned && holder.urn != request.urn).then(|| {
+            format!(
+                "this create fails while the old resource of `{0}` has the same name; unless `{0}` has the resource option \
+                 `deleteBeforeReplace`, it is deleted only at the end of the run{1}",
+                holder.urn.name(),
+                advice::data::cost_clause(resource.cfn_type())
+            )
+        })
+    }
+
+    /// Improves the error of a create that collided with a replaced resource.
+    pub(crate) fn explain_collision(self, resource: Resource, request: &CreateRequest, message: &mut String) {
+        advice::refine_collision(message, || {
+            let calls = self.memory.calls();
+            let Namesake { urn, id, .. } = calls.namesakes.get(&name(resource, &request.properties)?)?;
+            let import = format!("set the resource option `import: {id}` for one run, which keeps it with its data");
+            Some(match *urn == request.urn {
+                true => format!(
+                    "this resource had the name before it was replaced, and the old resource is deleted only when a run \
+                     succeeds; the provider cannot verify that {id} is the original resource; if it is, {import}; otherwise choose another name"
+                ),
+                false => format!(
+                    "`{0}` had the name before it was replaced, and its old resource is deleted only when a run succeeds; \
+                     if {id} is still that one, {import}, or deploy once without this name, which deletes it; \
+                     `deleteBeforeReplace` on `{0}` avoids such a conflict",
+                    urn.name()
+                ),
+            })
+        });
+    }
+
+    /// Updates an earlier resource of this URN instead of creating it again. Returns `None` if there is no provable one.
+    pub(crate) async fn take_back(
+        self,
+        (resource_type, lifecycle): (ResourceType, Lifecycle<'_>),
+        request: &CreateRequest,
+        replaced: &mut Replaced,
+        clients: &Clients,
+    ) -> Option<Result<CreateResult, Failure>> {
+        let (urn, news, ignore_changes) = (&request.urn, &request.properties, &replaced.ignore_changes);
+        let has_same_fixed_values = |old: &Predecessor| {
+            let (id, olds) = (old.id.clone(), old.state.clone());
+            let diff = DiffRequest {
+                id,
+                urn: urn.clone(),
+                olds,
+                news: news.clone(),
+                old_inputs: None,
+                ignore_changes: Vec::new(),
+            };
+            lifecycle.diff(&diff).replaces.is_empty()
+        };
+        let at =
+            replaced.earlier.iter().position(|old| self.is_here(*resource_type, old) && has_same_fixed_values(old))?;
+        if !self.is_proven(resource_type, urn, &replaced.earlier[at], clients).await {
+            return None;
+        }
+        let Predecessor { id, mut state, .. } = replaced.earlier.remove(at);
+        let warning = format!("{id} is taken back with its data: a failed run replaced it but did not delete it");
+        clients.cloud.warn(urn.as_str(), &warning).await;
+        annotations::mark_claimed_at(&mut state, clock::now());
+        let update = UpdateRequest {
+            id: id.clone(),
+            urn: urn.clone(),
+            olds: state.clone(),
+            news: news.clone(),
+            old_inputs: None,
+            ignore_changes: ignore_changes.clone(),
+            timeout: request.timeout,
+            reads_first: false,
+            preview: false,
+        };
+        Some(match lifecycle.update(update, &clients.cloud).await {
+            Ok(properties) => Ok(CreateResult { id, properties }),
+            // The resource must become the current one, or its old entry would delete it.
+            Err(Failure::Refused { message, .. }) => {
+                let inputs = checkpoint::inputs(&state).cloned().unwrap_or_default();
+                Err(Failure::InitFailed { id, properties: state, inputs, message })
+            }
+            Err(failure) => Err(failure),
+        })
+    }
+
+    /// Whether the resource that has the predecessor's identifier is still the predecessor.
+    async fn is_proven(self, resource_type: ResourceType, urn: &Urn, old: &Predecessor, clients: &Clients) -> bool {
+        let (resource, type_name) = (resource_type.resource, resource_type.cfn_type());
+        let read = Operation { urn: urn.as_str(), type_name, deadline: DEFAULT_DEADLINE, secrets: None };
+        let Ok(Some(model)) = clients.cloud.read(&read, &old.id).await else { return false };
+        if old.stamp.is_some() {
+            return clients.services.creation_stamp(type_name, &old.id).await == old.stamp;
+        }
+        convert::from_cfn(&model, resource.properties())
+            .is_ok_and(|live| shows_same_resource(resource_type, old, &live))
+    }
+
+    fn is_here(self, resource: Resource, old: &Predecessor) -> bool {
+        existence::is_global(resource.cfn_type()) || is_same(&old.region, self.region)
+    }
+}
+
+/// Whether the identifier is generated, or the unique ids and creation times of the old state are all in a new read.
+fn shows_same_resource(resource_type: ResourceType, old: &Predecessor, live: &Map) -> bool {
+    let desired =
+        checkpoint::inputs(&old.state).and_then(|inputs| convert::to_cfn(inputs, Object::of(resource_type)).ok());
+    let Some(desired) = desired else { return false };
+    let own_id = format!("{}id", resource_type.cfn_type().rsplit("::").next().unwrap_or_default().to_lowercase());
+    let is_stamp = |name: &str, value: &Value| {
+        let name = name.to_lowercase();
+        // Other ids, such as a load balancer's hosted zone, are the same for many resources.
+        let is_id = name == own_id || name.ends_with("resourceid");
+        CREATION_TIMES.contains(&name.as_str())
+            || (is_id && value.as_str().is_some_and(|id| is_generated(id, &desired, &old.region)))
+    };
+    let outputs = resource_type.properties().iter().filter(|property| !property.input());
+    let stamps = outputs.filter_map(|property| Some((property.name(), old.state.get(property.name())?.unsecret())));
+    let agreement: Vec<bool> = stamps
+        .filter(|(name, value)| !value.is_null() && is_stamp(name, value))
+        .map(|(name, value)| live.get(name) == Some(value))
+        .collect();
+    !agreement.contains(&false) && (!agreement.is_empty() || is_generated(&old.id, &desired, &old.region))
+}
+
+/// The name property, or else the only part of the identifier.
+fn name(resource: Resource, inputs: &Map) -> Option<Name> {
+    let identifier = resource.primary_identifier();
+    let path =
+        resource.auto_name().map(|spec| spec.property).or(identifier.get(0).filter(|_| identifier.len() == 1))?;
+    Some((resource.cfn_type(), lookup(inputs, path)?.unsecret().as_str()?.to_lowercase()))
+}

@@ -1,0 +1,113 @@
+//! The stored facts that relate a resource to the rest of its stack. They are the same for every kind of resource, so they
+//! are taken off its outputs before an operation and put back afterward.
+
+use std::time::Duration;
+
+use value::{Map, Value};
+
+use super::{StoredState, is_set};
+use crate::model::resource_type::ResourceType;
+use crate::state_keys::{CREATED, MARKED, PREVIOUS, REGION, UNCLAIMED, is_envelope};
+
+/// How long a replaced state is kept. No call reports its deletion to the state that replaced it.
+const RETENTION: Duration = Duration::from_hours(30 * 24);
+const MAX_PREVIOUS: usize = 3;
+
+/// It has no `Debug`, because earlier states contain secrets.
+#[derive(Clone, Default)]
+pub(crate) struct Annotations {
+    pub(crate) region: Option<String>,
+    /// The latest first.
+    pub(crate) previous: Vec<Predecessor>,
+    /// The resource is an import whose inputs no program has repeated.
+    pub(crate) is_new_import: bool,
+}
+
+/// A resource that was replaced by creating first, and that exists until a run ends successfully.
+#[derive(Clone)]
+pub(crate) struct Predecessor {
+    pub(crate) id: String,
+    pub(crate) region: String,
+    /// Its outputs, without annotations.
+    pub(crate) state: Map,
+    /// Its unique id or creation time from the service's own API.
+    pub(crate) stamp: Option<String>,
+    /// The time of the replacement, since the Unix epoch.
+    pub(crate) replaced_at: Duration,
+}
+
+impl Annotations {
+    /// Removes the annotations from stored outputs. Malformed ones count as absent.
+    pub(crate) fn take(outputs: &mut Map, now: Duration) -> Self {
+        let previous = outputs.remove(PREVIOUS);
+        let previous = previous.as_ref().and_then(|list| list.unsecret().as_array()).unwrap_or_default();
+        let is_recent = |predecessor: &Predecessor| now.saturating_sub(predecessor.replaced_at) < RETENTION;
+        Self {
+            region: outputs.remove(REGION).and_then(|region| Some(region.unsecret().as_str()?.to_owned())),
+            previous: previous.iter().filter_map(Predecessor::parse).filter(is_recent).collect(),
+            is_new_import: is_set(outputs.remove(MARKED)),
+        }
+    }
+
+    pub(crate) fn put(self, outputs: &mut Map, is_region_secret: bool) {
+        let hide = |value: Value| if is_region_secret { Value::secret(value) } else { value };
+        outputs.extend(self.region.map(|region| (REGION.to_owned(), hide(region.into()))));
+        outputs.extend(self.is_new_import.then(|| (MARKED.to_owned(), true.into())));
+        if !self.previous.is_empty() {
+            let previous = self.previous.into_iter().take(MAX_PREVIOUS).map(Predecessor::serialize);
+            outputs.insert(PREVIOUS.to_owned(), Value::secret(previous.collect::<Value>()));
+        }
+    }
+}
+
+impl Predecessor {
+    fn parse(stored: &Value) -> Option<Self> {
+        let text = |key| Some(stored.get(key)?.unsecret().as_str()?.to_owned());
+        Some(Self {
+            id: text("id")?,
+            region: text("region")?,
+            state: stored.get("state")?.as_object()?.clone(),
+            stamp: text("stamp"),
+            replaced_at: Duration::try_from_secs_f64(stored.get("at")?.as_number()?).ok()?,
+        })
+    }
+
+    fn serialize(self) -> Value {
+        // The list is secret as a whole. An envelope inside it would mark all that it wraps as a secret to redact.
+        let unwrap =
+            |(key, value): (String, Value)| if is_envelope(&key) { (key, value.into_unsecret()) } else { (key, value) };
+        let fields = [
+            ("id", Some(self.id.into())),
+            ("region", Some(self.region.into())),
+            ("state", Some(self.state.into_iter().map(unwrap).collect())),
+            ("stamp", self.stamp.map(Value::from)),
+            ("at", Some(Value::Number(self.replaced_at.as_secs_f64().floor()))),
+        ];
+        fields.into_iter().filter_map(|(key, value): (&str, Option<Value>)| Some((key.to_owned(), value?))).collect()
+    }
+}
+
+/// Records when the stack took an identifier that another of its states may list.
+pub(crate) fn mark_claimed_at(outputs: &mut Map, now: Duration) {
+    outputs.insert(CREATED.to_owned(), Value::Number((now.as_secs_f64() * 1000.0).round()));
+}
+
+/// Marks the inputs that the engine stores for an import.
+///
+/// A program that repeats them causes no update, so the outputs cannot learn of it. But the engine then stores the
+/// program's inputs, which lack this mark.
+pub(crate) fn mark_import_inputs(inputs: &mut Map) {
+    inputs.insert(UNCLAIMED.to_owned(), true.into());
+}
+
+/// Removes the mark of [`mark_import_inputs`], and returns whether it was there.
+pub(crate) fn unmark_import_inputs(inputs: &mut Map) -> bool {
+    inputs.remove(UNCLAIMED).is_some()
+}
+
+/// The outputs of an import once a program has repeated its inputs, so that a later omission is a removal.
+pub(crate) fn claimed_import(resource_type: ResourceType, outputs: &Map) -> Map {
+    let state = StoredState::parse(resource_type, outputs, None);
+    let inputs = state.inputs().cloned().unwrap_or_default();
+    state.claimed_by(&inputs).0.serialize()
+}

@@ -1,0 +1,50 @@
+//! Data is named before it is lost.
+
+use serde_json::json;
+
+use super::{Stack, TABLE, assert_contains, resource, table};
+
+const OPTIONS: [&str; 3] = ["with its data", "`protect`", "`retainOnDelete`"];
+
+#[test]
+fn planned_and_advised_replacements_name_the_data() {
+    let database = |is_encrypted: bool| {
+        let properties = json!({"dbInstanceIdentifier": "prod", "engine": "postgres", "dbInstanceClass": "db.t4g.micro", "storageEncrypted": is_encrypted});
+        resource("rds:DbInstance", properties)
+    };
+    let stack = Stack::deployed(&json!({"database": database(false), "orders": table("orders")}));
+    assert_contains(&stack.run(&json!({"database": database(true)}), &["preview"], true), &OPTIONS);
+
+    let mut rekeyed = table("orders");
+    rekeyed["properties"]["keySchema"][0]["attributeName"] = json!("key");
+    let output = stack.run(&json!({"orders": rekeyed}), &["preview"], true);
+    assert_contains(&output, &[&OPTIONS[..], &["`replaceOnChanges`"]].concat());
+}
+
+#[test]
+fn protected_data_goes_only_where_it_is_allowed() {
+    let stack = Stack::deployed(&json!({"orders": table("orders"), "topic": resource("sns:Topic", json!({}))}));
+    stack.sandbox.configure("aws-native:protectData", "true", false).unwrap();
+    assert_contains(
+        &stack.run(&json!({"orders": table("orders-v2")}), &["preview"], false),
+        &["`protectData` forbids"],
+    );
+    // The topic holds no data.
+    stack.up(&json!({"orders": table("orders")}), &[]);
+    assert_contains(&stack.run(&json!({}), &["destroy", "--yes", "--skip-preview"], false), &["add \"orders\" to"]);
+    assert_eq!(stack.ids(TABLE), ["orders"]);
+    stack.sandbox.configure("aws-native:allowDataLoss", r#"["orders"]"#, false).unwrap();
+    stack.run(&json!({"orders": table("orders")}), &["destroy", "--yes", "--skip-preview", "--run-program"], true);
+    assert_eq!(stack.ids(TABLE), [""; 0]);
+}
+
+#[test]
+fn nested_name_is_stored_where_the_go_provider_looks_for_it() {
+    let database = |name: &str| json!({"sales": resource("glue:Database", json!({"catalogId": "123456789012", "databaseInput": {"name": name}}))});
+    let stack = Stack::new();
+    for name in ["sales", "orders"] {
+        stack.up(&database(name), &[]);
+        assert_eq!(stack.sandbox.state().unwrap()[0]["inputs"]["databaseName"], name);
+        assert_eq!(stack.ids("AWS::Glue::Database"), [name]);
+    }
+}

@@ -1,0 +1,125 @@
+//! Sequences with several resources, providers and runs, in the real engine.
+
+use serde_json::{Value as Json, json};
+use tests::harness::cloud::Cloud;
+use tests::harness::sandbox::Sandbox;
+
+mod claims;
+mod data;
+mod recovery;
+mod regions;
+mod reverts;
+
+const UP: [&str; 3] = ["up", "--yes", "--skip-preview"];
+const TABLE: &str = "AWS::DynamoDB::Table";
+
+struct Stack {
+    cloud: Cloud,
+    sandbox: Sandbox,
+}
+
+impl Stack {
+    fn new() -> Self {
+        let cloud = Cloud::start().unwrap();
+        Self { sandbox: Sandbox::of_text(&program(&json!({})), cloud.url()).unwrap(), cloud }
+    }
+
+    fn deployed(resources: &Json) -> Self {
+        let stack = Self::new();
+        stack.up(resources, &[]);
+        stack
+    }
+
+    /// Runs `up` with these resources, and returns its output.
+    #[track_caller]
+    fn up(&self, resources: &Json, flags: &[&str]) -> String {
+        self.run(resources, &[&UP, flags].concat(), true)
+    }
+
+    #[track_caller]
+    fn fail(&self, resources: &Json, flags: &[&str]) -> String {
+        self.run(resources, &[&UP, flags].concat(), false)
+    }
+
+    #[track_caller]
+    fn run(&self, resources: &Json, arguments: &[&str], succeeds: bool) -> String {
+        self.sandbox.write_program(&program(resources)).unwrap();
+        let output = self.sandbox.run(arguments).unwrap();
+        assert_eq!(output.ok, succeeds, "{}", output.all());
+        output.all()
+    }
+
+    /// Makes the next such request fail.
+    fn deny(&self, operation: &str, type_name: &str) {
+        let when = json!({"operation": operation, "type": type_name, "times": 1});
+        self.cloud.rule(&json!({"when": when, "then": {"fail": {"code": "AccessDenied"}}})).unwrap();
+    }
+
+    fn ids(&self, type_name: &str) -> Vec<String> {
+        let mut ids = Vec::from_iter(self.cloud.resources(type_name).unwrap().into_iter().map(|(id, _)| id));
+        ids.sort();
+        ids
+    }
+
+    fn model(&self, type_name: &str) -> Json {
+        self.cloud.resources(type_name).unwrap().remove(0).1
+    }
+
+    /// The number of accepted requests of an operation for an identifier.
+    fn requests(&self, operation: &str, id: &str) -> usize {
+        let matches =
+            |request: &&Json| request["event"]["Operation"] == operation && request["event"]["Identifier"] == id;
+        self.cloud.accepted().unwrap().iter().filter(matches).count()
+    }
+
+    #[track_caller]
+    fn assert_destroys(&self) {
+        crate::support::assert_destroys(&self.sandbox, &self.cloud);
+    }
+}
+
+fn program(resources: &Json) -> String {
+    json!({"name": "stacks", "runtime": "yaml", "resources": resources}).to_string()
+}
+
+fn resource(token: &str, properties: Json) -> Json {
+    json!({"type": format!("aws-native:{token}"), "properties": properties})
+}
+
+fn with_options(mut resource: Json, options: Json) -> Json {
+    resource["options"] = options;
+    resource
+}
+
+fn urn(token: &str, name: &str) -> String {
+    format!("urn:pulumi:dev::stacks::aws-native:{token}::{name}")
+}
+
+fn table(name: &str) -> Json {
+    let (attribute, key) =
+        (json!({"attributeName": "id", "attributeType": "S"}), json!({"attributeName": "id", "keyType": "HASH"}));
+    let properties = json!({"tableName": name, "billingMode": "PAY_PER_REQUEST", "attributeDefinitions": [attribute], "keySchema": [key]});
+    resource("dynamodb:Table", properties)
+}
+
+/// A function with these properties besides the required ones.
+fn function(mut properties: Json) -> Json {
+    properties["role"] = json!("arn:aws:iam::123456789012:role/service");
+    (properties["runtime"], properties["handler"]) = (json!("python3.13"), json!("index.handler"));
+    properties["code"] = json!({"zipFile": "pass"});
+    resource("lambda:Function", properties)
+}
+
+fn role(mut properties: Json) -> Json {
+    properties["assumeRolePolicyDocument"] = json!({"Version": "2012-10-17", "Statement": []});
+    resource("iam:Role", properties)
+}
+
+fn log_group(name: &str) -> Json {
+    resource("logs:LogGroup", json!({"logGroupName": name}))
+}
+
+#[track_caller]
+fn assert_contains(output: &str, expected: &[&str]) {
+    assert!(expected.iter().all(|part| output.contains(part)), "expected {expected:?} in:\n{output}");
+}
