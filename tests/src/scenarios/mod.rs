@@ -15,3 +15,4 @@ mod models;
 pub mod package;
 pub mod scale;
 pub mod soak;
+pub mod stacks;
