@@ -31,7 +31,9 @@ impl<A: Api> Client<A> {
         }
         let started = Instant::now();
         let creation = self.await_creation(operation, identifier, create).await;
-        if let Some(ending) = creation.filter(|ending| ending.disowns(create.is_identifier_chosen)) {
+        // The state shows that its own create has ended, so the journal has a later one, such as that of a `--replace`.
+        let is_later = create.open_request.is_none() && create.is_identifier_chosen;
+        if let Some(ending) = creation.filter(|ending| !is_later && ending.disowns(create.is_identifier_chosen)) {
             self.report_disowned(operation, identifier, ending).await;
             return Ok(());
         }
