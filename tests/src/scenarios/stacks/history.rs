@@ -93,7 +93,12 @@ impl Step {
             Self::Version => edited.has_other_version ^= true,
             _ => {}
         }
-        if edited.is_valid() {
+        // An import names one resource in one region.
+        let imported = |program: &Program, slot| {
+            let node = program.nodes.get(slot).filter(|node| node.import.is_some())?;
+            Some((program.region_of(node), node.name, node.fixed))
+        };
+        if edited.is_valid() && edited.nodes.keys().all(|slot| imported(&edited, slot) == imported(program, slot)) {
             *program = edited;
         }
     }
