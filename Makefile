@@ -107,7 +107,7 @@ tools: ## Do the same for the CLI and the reference YAML host
 
 .PHONY: test
 test: pulumi generate $(GRPC_PYTHON) $(SAM_PYTHON) ## Run the test suite [FACTS=DIR adds the tests of recordings]
-	@scripts/tools.sh gen-sdk
+	@scripts/tools.sh gen-sdk pulumi-session
 	$(if $(FACTS),FACTS="$(abspath $(FACTS))" )$(TEST) --workspace --no-fail-fast$(if $(FACTS), -- --include-ignored)
 	$(TEST) $(TYPED)
 	$(TARGET)/replay/bin/python -B -m unittest discover --quiet -s scripts/compat
@@ -134,6 +134,11 @@ generate release-generate:
 accept: ## Make the current API the baseline for the change report and the name lock
 	@$(BUILD) --bin pulumi-gen-aws-native
 	@$(TARGET)/debug/pulumi-gen-aws-native accept
+
+.PHONY: compare-schemas
+compare-schemas: ## List the differences from AWS's own schemas [WITH=aws|PATH] [REGIONS=a,b] [OVERLAYS=1]
+	@$(BUILD) --bin pulumi-gen-aws-native
+	@$(TARGET)/debug/pulumi-gen-aws-native compare "$(or $(WITH),aws)" $(if $(REGIONS),--region "$(REGIONS)") $(if $(OVERLAYS),--overlays)
 
 .PHONY: service-names check-service-names
 service-names: ## Derive the limits on generated names from botocore's service models
@@ -304,6 +309,7 @@ histories: pulumi generate ## Check random sequences of commands and faults, the
 
 .PHONY: stack-histories
 stack-histories: pulumi generate ## Check random histories of whole stacks [COUNT=100] [SEED=N] [PEER=DIR] [SHRINK=N] [REPLAY=FILE] [PROVIDER=FILE]
+	@scripts/tools.sh pulumi-session
 	@$(BUILD) --bins
 	@$(TARGET)/debug/stacks --count $(or $(COUNT),100) --seed $(or $(SEED),1) --shrink $(or $(SHRINK),0) \
 		$(if $(PEER),--peer "$(PEER)") $(if $(PROVIDER),--provider "$(PROVIDER)") $(if $(REPLAY),"$(REPLAY)")

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Provides the real Pulumi CLI and the reference Pulumi YAML language host in bin/tools: the ones on PATH, else built from
 # the Go modules pinned under tools/. Quiet when there is nothing to do.
-# usage: tools.sh [pulumi] [pulumi-language-yaml] [pulumi-test-language] [gen-sdk] [bind-pcl]; without arguments, the first two.
+# usage: tools.sh [pulumi] [pulumi-language-yaml] [pulumi-test-language] [pulumi-session] [gen-sdk] [bind-pcl]; without arguments, the first two.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 out=$PWD/bin/tools
@@ -43,6 +43,9 @@ for tool; do
     pulumi-test-language)
       provide pulumi-test-language yaml-host github.com/pulumi/pulumi/pkg/v3/testing/pulumi-test-language github.com/pulumi/pulumi/pkg/v3 \
         github.com/pulumi/pulumi/sdk/v3/go/common/version.Version ;;
+    pulumi-session)
+      command -v go >/dev/null || { echo "tools: no Go found; install Go 1.26" >&2; exit 1; }
+      (cd tools/pulumi-cli && CGO_ENABLED=0 go build -trimpath -ldflags "-s -w" -o "$out/pulumi-session" ./session) ;;
     gen-sdk)
       command -v go >/dev/null || { echo "tools: no Go found; install Go 1.26, or use \`pulumi package gen-sdk\` (docs/user/sdks.md)" >&2; exit 1; }
       # Go builds nothing when nothing has changed; only the first build deserves a word.

@@ -9,6 +9,7 @@ use serde_json::Value as Json;
 use crate::harness::binaries;
 use crate::harness::plan::Plan;
 
+pub(crate) mod keys;
 mod plugin;
 
 /// A temporary environment for the Pulumi CLI, removed on drop.
@@ -57,17 +58,16 @@ impl Sandbox {
         let sandbox = Self::empty(endpoint)?;
         copy_folder(folder, &sandbox.program())?;
         sandbox.use_plugin(env!("CARGO_PKG_VERSION"), &binaries::built("pulumi-resource-aws-native")?)?;
-        sandbox.succeed(&["stack", "init", "dev"])?;
+        sandbox.init_stack()?;
         Ok(sandbox)
     }
 
     /// Like [`Self::of_program`], with the program's source.
     pub fn of_text(program: &str, endpoint: &str) -> Result<Self> {
         let sandbox = Self::empty(endpoint)?;
-        std::fs::create_dir_all(sandbox.program())?;
         sandbox.write_program(program)?;
         sandbox.use_plugin(env!("CARGO_PKG_VERSION"), &binaries::built("pulumi-resource-aws-native")?)?;
-        sandbox.succeed(&["stack", "init", "dev"])?;
+        sandbox.init_stack()?;
         Ok(sandbox)
     }
 
@@ -87,6 +87,8 @@ impl Sandbox {
             ("PULUMI_HOME", home.display().to_string()),
             ("PULUMI_BACKEND_URL", format!("file://{}", backend.display())),
             ("PULUMI_CONFIG_PASSPHRASE", "a passphrase for the demo".to_owned()),
+            ("VAULT_SERVER_URL", keys::url()?),
+            ("VAULT_SERVER_TOKEN", "test".to_owned()),
             ("PULUMI_SKIP_UPDATE_CHECK", "true".to_owned()),
             ("PULUMI_DISABLE_AUTOMATIC_PLUGIN_ACQUISITION", "true".to_owned()),
             ("AWS_ENDPOINT_URL", endpoint.to_owned()),
@@ -112,6 +114,7 @@ impl Sandbox {
 
     /// Replaces the program.
     pub fn write_program(&self, text: &str) -> Result<()> {
+        std::fs::create_dir_all(self.program())?;
         Ok(std::fs::write(self.program().join("Pulumi.yaml"), text)?)
     }
 

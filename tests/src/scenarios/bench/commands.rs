@@ -123,7 +123,10 @@ impl Stack {
         let file = tempfile::NamedTempFile::with_suffix(".yaml")?;
         std::fs::write(&file, profile.to_string())?;
         let cloud = Cloud::start_with(&file.path().to_string_lossy(), 1)?;
-        let mut sandbox = Sandbox::of_text(&programs::independent(1, "first"), cloud.url())?;
+        let mut sandbox = Sandbox::empty(cloud.url())?;
+        sandbox.write_program(&programs::independent(1, "first"))?;
+        // With a passphrase, like the stacks of most users of a file backend.
+        sandbox.succeed(&["stack", "init", "dev"])?;
         sandbox.use_plugin(env!("CARGO_PKG_VERSION"), provider)?;
         usage::skip_checkpoints(&mut sandbox);
         // Warm up, to exclude the cost of a plugin's first use.

@@ -57,7 +57,7 @@ impl<'a> Pulumi<'a> {
         sandbox.set_env("GOGC", "400");
         std::fs::create_dir_all(sandbox.program())?;
         sandbox.write_program(&host.project(PROJECT))?;
-        sandbox.succeed(&["stack", "init", "dev"])?;
+        sandbox.init_stack()?;
         Ok(Self { sandbox, host, providers })
     }
 

@@ -3,12 +3,13 @@
 //! | Module | Purpose |
 //! |---|---|
 //! | `kind`, `program`, `history`, `generate` | resource types, programs, histories, and how they are drawn |
-//! | `pulumi`, `world` | runs commands; what exists in the emulator |
+//! | `engine`, `pulumi`, `world` | runs commands; what exists in the emulator |
 //! | `session`, `user` | runs one history; follows the advice in error messages |
 //! | `oracle` | the invariants and their exceptions |
 //!
 //! Each history has a stack of its own, because one failure postpones every deletion of a run.
 
+mod engine;
 mod generate;
 mod history;
 mod kind;

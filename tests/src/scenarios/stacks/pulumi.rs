@@ -1,21 +1,19 @@
 //! Runs the commands of one stack, and reads their events and the state.
 
 use std::path::Path;
-use std::time::{Duration, Instant};
 
 use anyhow::{Result, ensure};
 use serde_json::Value as Json;
 
+use super::engine::Engine;
 use super::kind::Kind;
 use super::program::{PROJECT, Program, VERSIONS, slot_of};
-use crate::harness::engine::{Engine, signal};
+use crate::harness::binaries::repository;
 use crate::harness::inline::InlineHost;
-use crate::harness::sandbox::Sandbox;
-
-const TICK: Duration = Duration::from_millis(10);
-const HANG: Duration = Duration::from_secs(120);
+use crate::harness::sandbox::{Sandbox, keys};
 
 pub(super) struct Pulumi {
+    engine: Engine,
     sandbox: Sandbox,
     host: InlineHost<Program>,
 }
@@ -64,10 +62,18 @@ impl Pulumi {
             sandbox.set_env(name, "true");
         }
         sandbox.set_env("GOGC", "400");
-        std::fs::create_dir_all(sandbox.program())?;
+        // The emulator has no TLS, and parsing the system's certificates is a third of the provider's time.
+        for name in ["SSL_CERT_FILE", "SSL_CERT_DIR", "AWS_CA_BUNDLE"] {
+            sandbox.set_env(
+                name,
+                &repository().join("provider/tests/fixtures/resolution/authority.pem").to_string_lossy(),
+            );
+        }
         sandbox.write_program(&host.project(PROJECT))?;
-        sandbox.succeed(&["stack", "init", "dev"])?;
-        let pulumi = Self { sandbox, host };
+        let engine = Engine::start(&sandbox)?;
+        let (_, error) = engine.run(&keys::INIT, || Ok(false))?;
+        ensure!(error.is_none(), "creating the stack: {error:?}");
+        let pulumi = Self { engine, sandbox, host };
         pulumi.use_provider(provider)?;
         Ok(pulumi)
     }
@@ -82,25 +88,15 @@ impl Pulumi {
         &self,
         program: &Program,
         arguments: &[&str],
-        mut interrupts: impl FnMut() -> Result<bool>,
+        interrupts: impl FnMut() -> Result<bool>,
     ) -> Result<Output> {
         *self.host.program() = program.clone();
         let region = format!("--config=aws-native:region={}", program.default_region());
         let mut arguments = [arguments, &["--json"]].concat();
         arguments.extend((arguments[0] != "destroy").then_some(region.as_str()));
-        let (mut engine, started, mut was_interrupted) =
-            (Engine::start(&self.sandbox, &arguments)?, Instant::now(), false);
-        while engine.progress()?.is_some() {
-            ensure!(started.elapsed() < HANG, "pulumi {} hangs:\n{}", arguments.join(" "), engine.printed()?);
-            if !was_interrupted && interrupts()? {
-                was_interrupted = signal("INT", &engine.id().to_string()).is_ok();
-            }
-            #[allow(clippy::disallowed_methods, reason = "polls another process")]
-            std::thread::sleep(TICK);
-        }
-        let printed = engine.wait()?;
-        let mut output = Output { has_succeeded: printed.ok, ..Output::default() };
-        for event in serde_json::Deserializer::from_str(&printed.out).into_iter::<Json>().map_while(Result::ok) {
+        let (events, error) = self.engine.run(&arguments, interrupts)?;
+        let mut output = Output { has_succeeded: error.is_none(), ..Output::default() };
+        for event in events {
             let (step, diagnostic) = (&event["resourcePreEvent"]["metadata"], &event["diagnosticEvent"]);
             let message = (text(&diagnostic["urn"]), text(&diagnostic["message"]));
             match (step["op"].as_str(), diagnostic["severity"].as_str()) {
@@ -112,7 +108,7 @@ impl Pulumi {
                 _ => {}
             }
         }
-        output.errors.extend((!printed.ok && !printed.err.trim().is_empty()).then(|| (String::new(), printed.err)));
+        output.errors.extend(error.map(|error| (String::new(), error)));
         Ok(output)
     }
 

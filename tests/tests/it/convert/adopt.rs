@@ -85,13 +85,13 @@ impl Templates {
     fn convert_stack(&self) -> String {
         let output = self.convert(&["--stack", "shop"]);
         assert!(output.ok, "{}", output.all());
-        self.sandbox.succeed(&["stack", "init", "dev"]).unwrap();
+        self.sandbox.init_stack().unwrap();
         output.all()
     }
 
     fn start_empty_project(&self) {
         self.sandbox.write_program("name: shop\nruntime: yaml\n").unwrap();
-        self.sandbox.succeed(&["stack", "init", "dev"]).unwrap();
+        self.sandbox.init_stack().unwrap();
     }
 
     fn import(&self) -> CliOutput {

@@ -57,7 +57,7 @@ impl Templates {
     fn deploy(&self, template: &str) -> String {
         let converted = self.convert(&[template]);
         assert!(converted.ok, "{}", converted.all());
-        self.sandbox.succeed(&["stack", "init", "dev"]).unwrap();
+        self.sandbox.init_stack().unwrap();
         self.sandbox.up().unwrap();
         assert_eq!(self.sandbox.preview().unwrap().steps, []);
         converted.all()

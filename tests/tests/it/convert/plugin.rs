@@ -13,7 +13,7 @@ fn only_template_is_found_and_deployed_with_its_warning_shown() {
     assert_contains(&output.err, &["warning: night jobs.yaml:5,5", "UpdatePolicy", "; next step: "]);
     assert_contains(&templates.read("Pulumi.yaml"), &["name: night-jobs"]);
 
-    templates.sandbox.succeed(&["stack", "init", "dev"]).unwrap();
+    templates.sandbox.init_stack().unwrap();
     templates.sandbox.up().unwrap();
     assert_eq!(templates.models("AWS::SQS::Queue")[0]["DelaySeconds"], 5);
 }
@@ -50,7 +50,7 @@ fn wrong_arguments_are_explained() {
     assert_fails(&templates.convert(&["--help"]), &["Usage: pulumi convert --from cloudformation", "--profile"]);
 
     templates.sandbox.write_program("name: jobs\nruntime: yaml\n").unwrap();
-    templates.sandbox.succeed(&["stack", "init", "dev"]).unwrap();
+    templates.sandbox.init_stack().unwrap();
     let import = templates.sandbox.run(&["import", "--from", "cloudformation", "--yes"]).unwrap();
     assert_fails(&import, &["--stack <NAME>"]);
 }
