@@ -33,7 +33,7 @@ fn random_histories_keep_the_invariants() {
 fn saved_and_random_stack_histories_keep_the_invariants() {
     let files = std::fs::read_dir(repository().join("tests/stacks")).unwrap();
     let saved = files.map(|file| std::fs::read_to_string(file.unwrap().path()).unwrap().parse().unwrap());
-    let histories = Vec::from_iter(saved.chain(stacks::generate(6, 1, true)));
+    let histories = Vec::from_iter(saved.chain(stacks::generate(20, 1, true)));
     let provider = built("pulumi-resource-aws-native").unwrap();
     let outcomes = stacks::Runner { provider, peer: None, jobs: 3, progress: &|| {} }.run(&histories).unwrap();
     for outcome in outcomes {

@@ -165,6 +165,10 @@ impl Stack<'_> {
         let (Ok(Some(ReadFound { id, properties, inputs })) | Err(Failure::InitFailed { id, properties, inputs, .. })) =
             result
         else {
+            // A replacement that never came to exist leaves the state, together with its record of what it replaced.
+            if let (Ok(None), Some(entry), true) = (result, entry, self.journal.claims.is_deployment()) {
+                self.remember(entry, None, &[]);
+            }
             return;
         };
         let entry = entry.unwrap_or_else(|| {

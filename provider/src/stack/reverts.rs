@@ -55,6 +55,8 @@ pub(super) type Name = (&'static str, String);
 pub(super) struct Namesake {
     urn: Urn,
     id: String,
+    /// The value of the resource option `import` that takes it back.
+    import_id: String,
     /// Whether this run replaces it, rather than an earlier one.
     is_planned: bool,
 }
@@ -81,7 +83,14 @@ impl Stack<'_> {
                 stamp: None,
                 replaced_at: clock::now(),
             });
-        let earlier = entry.annotations.previous;
+        self.remember(entry, current, &request.ignore_changes);
+    }
+
+    /// Passes the entry's predecessors, and `current`, to a Create later in this run.
+    pub(super) fn remember(self, entry: Entry, current: Option<Predecessor>, ignore_changes: &[String]) {
+        let (Kind::Standard(ResourceType { resource, .. }), earlier) = (entry.kind, entry.annotations.previous) else {
+            return;
+        };
         if current.is_none() && earlier.is_empty() {
             return;
         }
@@ -90,11 +99,13 @@ impl Stack<'_> {
             let name = checkpoint::inputs(&old.state)
                 .filter(|_| self.is_here(resource, old))
                 .and_then(|it| name(resource, it));
-            calls
-                .namesakes
-                .extend(name.map(|name| (name, Namesake { urn: entry.urn.clone(), id: old.id.clone(), is_planned })));
+            // After a change of region, both have the same id.
+            let import_id = advice::json_identifier(resource, &old.id).filter(|_| old.id == entry.id && !is_planned);
+            let import_id = import_id.unwrap_or_else(|| old.id.clone());
+            let namesake = Namesake { urn: entry.urn.clone(), id: old.id.clone(), import_id, is_planned };
+            calls.namesakes.extend(name.map(|name| (name, namesake)));
         }
-        let ignore_changes = request.ignore_changes.clone();
+        let ignore_changes = ignore_changes.to_vec();
         calls.replaced.insert(entry.urn.as_str().to_owned(), Replaced { current, earlier, ignore_changes });
     }
 
@@ -133,8 +144,9 @@ impl Stack<'_> {
     pub(crate) fn explain_collision(self, resource: Resource, request: &CreateRequest, message: &mut String) {
         advice::refine_collision(message, || {
             let calls = self.memory.calls();
-            let Namesake { urn, id, .. } = calls.namesakes.get(&name(resource, &request.properties)?)?;
-            let import = format!("set the resource option `import: {id}` for one run, which keeps it with its data");
+            let Namesake { urn, id, import_id, .. } = calls.namesakes.get(&name(resource, &request.properties)?)?;
+            let import =
+                format!("set the resource option `import: {import_id}` for one run, which keeps it with its data");
             Some(match *urn == request.urn {
                 true => format!(
                     "this resource had the name before it was replaced, and the old resource is deleted only when a run \

@@ -106,11 +106,16 @@ pub fn create(resource: Resource, urn: &Urn, inputs: &Map, error: &CloudError) -
     let import = import_command_for(resource.token(), urn.name(), &id);
     let next = match (class(error), &error.kind, error.kept) {
         (Some(ErrorClass::AlreadyExists), _, _) => {
+            // A forced replacement looks like any other create, so this cannot be limited to replacements.
+            let retained = json_identifier(resource, &id).map(|id| {
+                format!("; if `retainOnDelete` or a failed replacement has left it, set `import: {id}` for one run")
+            });
             format!(
                 "{ALIASES}; if this run replaces it, as with `--replace` or `replaceWith`, set the resource option \
-                 `deleteBeforeReplace` and force the replacement with `--replace`{}; if the stack does not have it, run \
+                 `deleteBeforeReplace` and force the replacement with `--replace`{}{}; if the stack does not have it, run \
                  {import} to manage it, or choose another name",
-                data::cost(resource.cfn_type()).map(|cost| format!(" ({cost})")).unwrap_or_default()
+                data::cost(resource.cfn_type()).map(|cost| format!(" ({cost})")).unwrap_or_default(),
+                retained.unwrap_or_default()
             )
         }
         (Some(ErrorClass::ClientTokenConflict), _, _) => format!(
@@ -286,6 +291,17 @@ pub fn id_format(resource: Resource) -> String {
         first.map_or(path, metadata::view::Property::cfn_name).to_owned()
     });
     parts.collect::<Vec<_>>().join("|")
+}
+
+/// Cloud Control's other spelling of an ID, in YAML's quotes: `'{"FunctionName":"resize"}'`.
+///
+/// The engine imports nothing if the option `import` repeats the ID that the state has, so such an import needs this one.
+pub(crate) fn json_identifier(resource: Resource, id: &str) -> Option<String> {
+    let names = resource.primary_identifier();
+    let part = |(name, part): (&str, &str)| Some((resource.properties().get(name)?.cfn_name().to_owned(), part.into()));
+    let parts: serde_json::Map<_, _> =
+        names.iter().zip(id.splitn(names.len(), '|')).map(part).collect::<Option<_>>()?;
+    (!parts.is_empty()).then(|| format!("'{}'", serde_json::Value::Object(parts).to_string().replace('\'', "''")))
 }
 
 /// Checks the number of parts of an ID. JSON IDs pass, as do IDs with extra parts, because a part may contain `|`.

@@ -45,9 +45,12 @@ fn creates() {
     let aliases =
         "if the program has renamed or moved this resource, list its old name in the resource option `aliases`";
     let taken = |id: &str| {
+        let (name, n) = id.split_once('|').unwrap();
+        let retained = json!({"Name": name, "N": n});
         format!(
             "{aliases}; if this run replaces it, as with `--replace` or `replaceWith`, set the resource option \
-             `deleteBeforeReplace` and force the replacement with `--replace`; if the stack does not have it, run {} to manage it, or choose another name",
+             `deleteBeforeReplace` and force the replacement with `--replace`; if `retainOnDelete` or a failed replacement has left it, set \
+             `import: '{retained}'` for one run; if the stack does not have it, run {} to manage it, or choose another name",
             import(id)
         )
     };

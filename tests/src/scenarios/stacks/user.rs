@@ -12,20 +12,23 @@ enum Advice {
     Refresh,
     DeleteFirst,
     Import,
+    AnotherName,
 }
 
 /// The words by which each advice is recognized.
-const WORDS: [(&str, Advice); 6] = [
+const WORDS: [(&str, Advice); 7] = [
     ("`aliases`", Advice::Alias),
     ("add `--refresh`", Advice::Refresh),
     ("run `pulumi refresh`", Advice::Refresh),
     ("option `deleteBeforeReplace`", Advice::DeleteFirst),
     ("`import: ", Advice::Import),
     ("`pulumi import ", Advice::Import),
+    ("choose another name", Advice::AnotherName),
 ];
 
-#[derive(Default)]
 pub(super) struct User {
+    /// Whether a new name is acceptable. In a revert it is not.
+    may_rename: bool,
     tried: BTreeSet<(usize, Advice)>,
 }
 
@@ -37,13 +40,25 @@ pub(super) struct Failure<'a> {
 }
 
 impl User {
+    pub(super) fn new(may_rename: bool) -> Self {
+        Self { may_rename, tried: BTreeSet::new() }
+    }
+
     /// Edits the program or the command. Returns false if the errors have no advice left that fits.
     pub(super) fn follow(&mut self, failure: &Failure<'_>, program: &mut Program, flags: &mut Vec<Flavor>) -> bool {
         let mut has_acted = false;
         for (urn, message) in &failure.run.errors {
+            // The engine rejects `--replace` for a resource that its refresh has dropped.
+            if message.contains("could not be found in the stack") {
+                has_acted |= flags.extract_if(.., |flag| matches!(flag, Flavor::Replace(_))).count() > 0;
+            }
             let Some((slot, node)) = slot_of(urn).and_then(|slot| Some((slot, program.nodes.get_mut(&slot)?))) else {
                 continue;
             };
+            // The engine's own errors about an import.
+            if ["does not exist", "remove the `import` declaration"].iter().any(|words| message.contains(words)) {
+                has_acted |= node.import.take().is_some();
+            }
             let current = failure
                 .state
                 .iter()
@@ -54,11 +69,14 @@ impl User {
             let mut found =
                 Vec::from_iter(WORDS.iter().filter_map(|(words, advice)| Some((message.find(words)?, *advice))));
             found.sort_unstable();
-            let fits = |(_, advice): &(usize, Advice)| match advice {
+            let is_left = |entry: &Entry| slot_of(&entry.urn) == Some(slot) && (entry.is_retained || entry.is_replaced);
+            let was_left = node.has(Setting::RetainOnDelete) || failure.state.iter().any(is_left);
+            let fits = |(at, advice): &(usize, Advice)| match advice {
                 Advice::Alias => former_label.is_some() && node.alias.as_deref() != former_label,
                 Advice::Refresh => is_replacement || message.contains("run `pulumi refresh`"),
                 Advice::DeleteFirst => is_replacement,
-                Advice::Import => true,
+                Advice::Import => !message[..*at].ends_with("has left it, set ") || (was_left && is_replacement),
+                Advice::AnotherName => self.may_rename,
             };
             let Some((at, advice)) =
                 found.into_iter().filter(fits).find(|(_, advice)| self.tried.insert((slot, *advice)))
@@ -72,6 +90,7 @@ impl User {
                     node.settings.insert(Setting::DeleteBeforeReplace);
                     flags.extend(message.contains("force the replacement").then_some(Flavor::Replace(slot)));
                 }
+                Advice::AnotherName => (node.name, node.import) = (10 + u8::try_from(slot).unwrap_or_default(), None),
                 Advice::Import => {
                     let command = message[at + 1..].split('`').next().unwrap_or_default();
                     node.import = command.rsplit(' ').next().map(|id| id.trim_matches('\'').to_owned());

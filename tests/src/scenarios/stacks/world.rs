@@ -23,6 +23,13 @@ pub(super) struct Physical {
     pub(super) model: Json,
 }
 
+impl Physical {
+    /// Whether it has the value of a manual change.
+    pub(super) fn is_changed(&self) -> bool {
+        self.identity.kind.facts().manual.is_some_and(|(path, value)| self.model.pointer(path) == Some(&value.into()))
+    }
+}
+
 pub(super) struct World<'a>(pub(super) &'a Cloud);
 
 impl World<'_> {
