@@ -54,6 +54,10 @@ impl Snapshot {
         self.state.iter().find(|entry| slot_of(&entry.urn) == Some(slot) && !entry.is_replaced)
     }
 
+    pub(super) fn lists_in(&self, slot: usize, identity: &Identity) -> bool {
+        self.state.iter().any(|entry| slot_of(&entry.urn) == Some(slot) && lists(entry, identity))
+    }
+
     /// The resources with an entry's identifier, of which each region can have one.
     pub(super) fn named_by<'a>(&'a self, entry: &'a Entry) -> impl Iterator<Item = &'a Physical> {
         self.cloud.iter().filter(|found| lists(entry, &found.identity))
@@ -148,13 +152,14 @@ impl Run<'_> {
     fn manual_changes(&self, past: &mut Past, exceptions: &mut Vec<&'static str>) -> Verdict {
         for identity in std::mem::take(&mut past.changed).into_iter().filter(|_| !self.flags.contains(&Flavor::Refresh))
         {
-            let (Some(found), Some((path, value))) = (self.after.find(&identity), identity.kind.facts().manual) else {
-                continue;
-            };
+            let Some(found) = self.after.find(&identity) else { continue };
             let entry = self.before.state.iter().find(|entry| lists(entry, &identity) && !entry.is_replaced);
-            if found.model.pointer(path) == Some(&Json::from(value)) {
+            if found.is_changed() {
                 past.changed.push(identity);
-            } else if entry.is_none() {
+            } else if entry
+                .and_then(|it| slot_of(&it.urn))
+                .is_none_or(|slot| self.plan.has_step(slot, &["import-replacement"]))
+            {
                 exceptions.push("a resource that is imported or taken back gets the program's values");
             } else if past.unfinished.contains(&identity) {
                 exceptions.push("the run that finishes a failed create applies every input");

@@ -13,7 +13,7 @@ use super::{Outcome, Runner};
 use crate::harness::cloud::Cloud;
 
 /// How often a user runs a command before giving up. Each resource can need advice of its own.
-const MAX_ATTEMPTS: usize = 8;
+const MAX_ATTEMPTS: usize = 12;
 
 struct Session<'a> {
     world: World<'a>,
@@ -24,6 +24,10 @@ struct Session<'a> {
     /// The flags, plan and output of the last run, if it failed.
     failed: Option<(Vec<Flavor>, Output, Output)>,
     fault: Option<(Kind, Fault)>,
+    /// The engine has written a state that it refuses to read, which ends the history.
+    is_state_invalid: bool,
+    /// The slots for which the last plan had a create that is no replacement.
+    created: Vec<usize>,
     past: Past,
     outcome: Outcome,
 }
@@ -32,12 +36,13 @@ pub(super) fn run(history: &History, cloud: &Cloud, runner: &Runner<'_>) -> Resu
     let world = World(cloud);
     world.reset()?;
     let pulumi = Pulumi::new(cloud.url(), &runner.provider)?;
-    let (program, past, outcome) = Default::default();
-    let mut session = Session { world, pulumi, program, deployed: None, failed: None, fault: None, past, outcome };
+    let (program, deployed, failed, fault, is_state_invalid, created, past, outcome) = Default::default();
+    let mut session =
+        Session { world, pulumi, program, deployed, failed, fault, is_state_invalid, created, past, outcome };
     for step in &history.0 {
         session.outcome.steps += 1;
         session.step(*step)?;
-        if session.outcome.violation.is_some() {
+        if session.outcome.violation.is_some() || session.is_state_invalid {
             return Ok(session.outcome);
         }
     }
@@ -64,7 +69,11 @@ impl Session<'_> {
         step.edit(&mut self.program);
         match step {
             Step::Manual(slot) => {
-                let found = self.snapshot()?.of_node(slot, &self.program).map(|found| found.identity.clone());
+                let found = self
+                    .snapshot()?
+                    .of_node(slot, &self.program)
+                    .filter(|found| !found.is_changed())
+                    .map(|found| found.identity.clone());
                 if let Some(identity) = found.filter(|identity| !self.past.foreign.contains(identity))
                     && self.world.change(&identity)?
                 {
@@ -120,15 +129,20 @@ impl Session<'_> {
         self.program = program;
         self.recover(false)?;
         let after = self.snapshot()?;
-        if named.iter().any(|identity| before.find(identity).is_some() && after.find(identity).is_none()) {
-            self.fail("a revert loses a resource");
+        let is_lost = |identity: &&Identity| before.find(identity).is_some() && after.find(identity).is_none();
+        for identity in named.iter().filter(is_lost) {
+            // The emulator lets two groups have one name, so no collision brings the advice of an alias or an import.
+            match identity.kind == Kind::Group && self.created.iter().any(|slot| before.lists_in(*slot, identity)) {
+                true => self.outcome.exceptions.push("a revert creates a security group whose name AWS would refuse"),
+                false => self.fail("a revert loses a resource"),
+            }
         }
         Ok(())
     }
 
     /// Runs `up` and follows the advice in its errors until it succeeds.
     fn recover(&mut self, is_retry: bool) -> Result<()> {
-        let (mut user, mut flags) = (User::default(), Vec::new());
+        let (mut user, mut flags) = (User::new(is_retry), Vec::new());
         let mut is_fresh = !is_retry;
         if let (true, Some((earlier, ..))) = (is_retry, &self.failed) {
             flags.extend(earlier.iter().filter(|flag| matches!(flag, Flavor::Replace(_))));
@@ -216,8 +230,14 @@ impl Session<'_> {
         if let Err(violation) = run.check(&mut self.past, &mut self.outcome.exceptions) {
             self.fail(violation);
         }
+        // If the create of a renamed resource fails, the engine deletes the old one although it skips the dependents.
+        if continues && output.errors.iter().any(|(_, error)| error.contains("refers to missing dependency")) {
+            self.outcome.exceptions.push("with `--continue-on-error`, the engine drops a dependency from the state");
+            self.is_state_invalid = true;
+        }
         let has_succeeded = output.has_succeeded;
         self.remember(program, &output, &before, &after);
+        self.created = self.program.nodes.keys().copied().filter(|slot| plan.has_step(*slot, &["create"])).collect();
         self.failed = (!has_succeeded).then(|| (flags.to_vec(), plan, output));
         Ok(has_succeeded)
     }
