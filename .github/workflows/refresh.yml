@@ -36,7 +36,12 @@ jobs:
           make generate SCHEMAS=latest
           if git diff --quiet cf-schemas/lock.json; then exit 0; fi
           # The report starts with the breaking changes, and a pull request's body has a size limit.
-          head -c 60000 generated/report/changes.md > "$RUNNER_TEMP/changes.md"
+          head -c 45000 generated/report/changes.md > "$RUNNER_TEMP/changes.md"
+          # A failed comparison must not hold up the refresh, and must not look like an empty one.
+          make --silent compare-schemas > "$RUNNER_TEMP/aws.md" ||
+            echo "# The comparison with AWS's schemas failed; see the log" > "$RUNNER_TEMP/aws.md"
+          head -c 1000000 "$RUNNER_TEMP/aws.md" >> "$GITHUB_STEP_SUMMARY"
+          { printf '\n\n'; head -c 15000 "$RUNNER_TEMP/aws.md"; } >> "$RUNNER_TEMP/changes.md"
           make accept
           make service-names
           echo changed=true >> "$GITHUB_OUTPUT"

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../docs/schemas/overlay.schema.json
 type: AWS::QuickSight::DataSet
 reason: >-
-  cfn-lint lacks a value of UseAs that the published SDK has.
+  cfn-lint lacks a value of UseAs that the published SDK has, and has two limits that are stricter than AWS's.
 link: https://pypi.org/project/pulumi-aws-native/1.84.0/
 patch:
   - op: test
@@ -10,3 +10,9 @@ patch:
   - op: add
     path: /definitions/DataSetUseAs/enum/-
     value: CATALOG
+  - op: replace
+    path: /definitions/CreateColumnsOperation/properties/Columns/maxItems
+    value: 512
+  - op: replace
+    path: /definitions/DataSetColumnIdMapping/properties/TargetColumnId/maxLength
+    value: 256

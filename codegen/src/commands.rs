@@ -5,6 +5,7 @@ mod baseline;
 mod cache;
 mod changes;
 mod check;
+mod compare;
 mod console;
 mod describe;
 mod documentation;
@@ -99,7 +100,7 @@ enum Command {
         #[arg(long, short, value_name = "FILE")]
         output: Option<PathBuf>,
     },
-    /// Print the API changes since a baseline
+    /// Print what has changed for programs and deployments since a baseline
     Report {
         /// Folder with an inventory, a package schema (.json or .zst), or a names.lock [default: cf-schemas/inventory]
         #[arg(long, value_name = "PATH")]
@@ -113,8 +114,16 @@ enum Command {
         #[arg(long, short, value_name = "FILE")]
         output: Option<PathBuf>,
         /// Fail with exit code 2 on such a change, after the report
-        #[arg(long, value_name = "IMPACT")]
-        fail_on: Option<changes::FailOn>,
+        #[arg(long, value_name = "IMPACT", value_delimiter = ',')]
+        fail_on: Vec<changes::FailOn>,
+        /// Do not fail on the changes in this file: on each line one as --fail-on prints it, a tab and a reason
+        #[arg(long, value_name = "FILE", requires = "fail_on")]
+        except: Option<PathBuf>,
+    },
+    /// List the differences from a second source in marks, required inputs, handlers, identifiers and limits
+    Compare {
+        #[command(flatten)]
+        options: compare::Options,
     },
     /// Write the JSON Schemas of the files in cf-schemas to docs/schemas
     JsonSchemas,
@@ -250,11 +259,12 @@ impl Cli {
             Command::Export { what, services, input, output } => {
                 export::export(&workspace, &console, &input, what, &services, output.as_deref())
             }
-            Command::Report { against, input, json, output, fail_on } => {
+            Command::Report { against, input, json, output, fail_on, except } => {
                 let (against, output) = (against.as_deref(), output.as_deref());
-                let options = changes::Options { against, json, output, fail_on };
+                let options = changes::Options { against, json, output, fail_on: &fail_on, except: except.as_deref() };
                 return changes::report(&workspace, &console, &input, &options);
             }
+            Command::Compare { options } => compare::compare(&workspace, &console, options),
             Command::JsonSchemas => json_schemas::write(&workspace, &console),
             Command::Explain { name, input, json } => explain::explain(&workspace, &console, &input, &name, json),
             Command::Show { name, input, json } => show::show(&workspace, &console, &input, &name, json),

@@ -3,8 +3,10 @@
 pub mod baseline;
 pub mod behavior;
 pub mod changes;
+pub mod constraints;
 pub mod digest;
 pub mod inventory;
 pub mod names;
+pub mod sources;
 mod tsv;
 pub mod widened;

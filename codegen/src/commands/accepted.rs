@@ -6,6 +6,7 @@ use std::path::Path;
 
 use anyhow::{Context, Result, anyhow, bail};
 use codegen::compat::behavior::Behavior;
+use codegen::compat::constraints::Constraints;
 use codegen::compat::digest::tokens;
 use codegen::compat::inventory::Inventory;
 use codegen::compat::names::NameLock;
@@ -19,6 +20,9 @@ use super::{InputArgs, inventory, names};
 
 /// The behavior file in an inventory folder.
 const BEHAVIOR: &str = "_behavior.json";
+
+/// The constraints file in an inventory folder.
+const CONSTRAINTS: &str = "_constraints.txt";
 
 pub const RESTORE: &str = "restore both from version control (`git checkout -- cf-schemas/inventory cf-schemas/names.lock`); \
                            docs/dev/names.md explains merges and how to start over";
@@ -70,10 +74,18 @@ pub fn behavior(folder: &Path) -> Result<Option<Behavior>> {
     behavior.map_err(|error| anyhow!("{}: {error}; restore it from version control", path.display()))
 }
 
+/// Reads the constraints recorded in an inventory folder. Older inventories have none.
+pub fn constraints(folder: &Path) -> Result<Option<Constraints>> {
+    let path = folder.join(CONSTRAINTS);
+    let constraints = read_optional(&path)?.map(|text| Constraints::parse(&text)).transpose();
+    constraints.map_err(|error| anyhow!("{}:{error}; restore it from version control", path.display()))
+}
+
 /// Returns the files that make `run` the accepted state. Takes the name lock out of the run.
 pub fn files(workspace: &Workspace, run: &mut Run, inventory: &Inventory) -> Result<Vec<OutputFile>> {
     let mut files = inventory::files(inventory);
     files.push(OutputFile::new(format!("{INVENTORY}/{BEHAVIOR}"), serde_json::to_string_pretty(&run.behavior)? + "\n"));
+    files.push(OutputFile::new(format!("{INVENTORY}/{CONSTRAINTS}"), run.constraints().to_string()));
     files.push(names::file(&run.output.names.take().unwrap_or_default().after(&run.output.claims, inventory))?);
     if workspace.root().join(DIGESTS).parent().is_some_and(Path::is_dir) {
         let digests = tokens::digests(&serde_json::to_value(&run.output.package)?);

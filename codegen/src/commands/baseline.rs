@@ -17,7 +17,11 @@ pub fn add_retired(
     documents: &mut BTreeMap<String, Document>,
 ) -> Result<BTreeSet<String>> {
     let schemas = input.sources.iter().filter_map(|source| source.schema.as_ref().ok());
-    let unsupported = schemas.filter(|schema| input.supported.skip_reason(schema).is_some());
+    // Even for a type that is generated without handlers, such a placeholder never replaces a working schema.
+    let unsupported = schemas.filter(|schema| {
+        input.supported.skip_reason(schema).is_some()
+            || (!schema.handlers.is_provisionable() && baseline.was_provisionable(schema.type_name.as_str()))
+    });
     let unsupported: BTreeSet<&str> = unsupported.map(|schema| schema.type_name.as_str()).collect();
     let mut retired = BTreeSet::new();
     for (name, document) in baseline.retired_schemas(|name| documents.contains_key(name) && !unsupported.contains(name))
@@ -25,7 +29,8 @@ pub fn add_retired(
         retired.insert(name.to_owned());
         documents.insert(name.to_owned(), Document { text: cfn::bundle::compact(&document)? });
         input.sources.retain(|source| !source.schema.as_ref().is_ok_and(|schema| schema.type_name.as_str() == name));
-        input.sources.push(Source::from_document(INVENTORY, document));
+        // The only fault of a rebuilt schema is the keyword that marks it.
+        input.sources.push(Source { faults: Vec::new(), ..Source::from_document(INVENTORY, document) });
     }
     Ok(retired)
 }

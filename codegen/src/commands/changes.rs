@@ -1,5 +1,6 @@
 //! The `report` command, and the change report that `generate` writes.
 
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
@@ -23,6 +24,8 @@ const BASELINE_HINT: &str = "specify a complete package schema, an inventory fol
 pub enum FailOn {
     /// A change that breaks programs or stacks
     Breaking,
+    /// A change that keeps compiling, but can fail or behave differently on AWS
+    Deployment,
 }
 
 #[derive(Debug)]
@@ -31,7 +34,9 @@ pub struct Options<'a> {
     pub against: Option<&'a Path>,
     pub json: bool,
     pub output: Option<&'a Path>,
-    pub fail_on: Option<FailOn>,
+    pub fail_on: &'a [FailOn],
+    /// A file with the changes that `fail_on` ignores.
+    pub except: Option<&'a Path>,
 }
 
 /// Prints the API changes between a baseline and the current inputs.
@@ -43,6 +48,7 @@ pub fn report(workspace: &Workspace, console: &Console, input: &InputArgs, optio
     } else {
         Accepted::load(workspace, input)?
     };
+    let exceptions = options.except.map(read_exceptions).transpose()?.unwrap_or_default();
     // Read the baseline first so that a wrong path fails quickly.
     let path = options.against.unwrap_or(&committed);
     let (base, before) = match &accepted.inventory {
@@ -51,8 +57,14 @@ pub fn report(workspace: &Workspace, console: &Console, input: &InputArgs, optio
         }
         _ => read_base(path)?,
     };
+    if options.fail_on.contains(&FailOn::Deployment) && (!path.is_dir() || accepted::constraints(path)?.is_none()) {
+        bail!(
+            "{}: --fail-on deployment needs an inventory with constraints, which `make accept` writes",
+            path.display()
+        );
+    }
     let run = pipeline::run_with(workspace, console, input, accepted, pipeline::Keep::default())?;
-    let changes = review(base, path, &before, &run, &run.inventory())?;
+    let changes = review(workspace, base, path, &before, &run, &run.inventory())?;
     let text = match options.json {
         true => serde_json::to_string_pretty(&changes)? + "\n",
         false => changes.markdown(),
@@ -61,15 +73,33 @@ pub fn report(workspace: &Workspace, console: &Console, input: &InputArgs, optio
         Some(file) => swap::write_file(file, text.as_bytes())?,
         None => console.result(&text).context("failed to write to standard output")?,
     }
-    let breaking = changes.lines(Impact::Breaking);
-    if options.fail_on != Some(FailOn::Breaking) || breaking.is_empty() {
-        return Ok(Outcome::Done);
+    let mut outcome = Outcome::Done;
+    for impact in options.fail_on {
+        let (name, mut lines) = match impact {
+            FailOn::Breaking => ("breaking", changes.lines(Impact::Breaking)),
+            FailOn::Deployment => ("deployment", changes.deployment_lines()),
+        };
+        lines.retain(|line| !exceptions.contains(line));
+        if !lines.is_empty() {
+            outcome = Outcome::Rejected;
+            console.summary(&format!(
+                "{}, which --fail-on {name} forbids:",
+                counted(lines.len(), &format!("{name} change"))
+            ));
+            lines.iter().for_each(|line| console.summary(&format!("  {line}")));
+        }
     }
-    console.summary(&format!("{}, which --fail-on breaking forbids:", counted(breaking.len(), "breaking change")));
-    for change in breaking {
-        console.summary(&format!("  {change}"));
-    }
-    Ok(Outcome::Rejected)
+    Ok(outcome)
+}
+
+fn read_exceptions(path: &Path) -> Result<BTreeSet<String>> {
+    let text = fs::read_to_string(path).with_context(|| format!("{}: cannot read", path.display()))?;
+    let lines = text.trim_start_matches('\u{feff}').lines().map(str::trim).zip(1..);
+    let change = |(line, number): (&str, usize)| match line.split_once('\t') {
+        Some((change, _)) => Ok(change.trim_end().to_owned()),
+        None => bail!("{}:{number}: expected a change, a tab and the reason to accept it", path.display()),
+    };
+    lines.filter(|(line, _)| !line.is_empty() && !line.starts_with('#')).map(change).collect()
 }
 
 /// Reads a baseline: an inventory folder, a package schema or a name lock.
@@ -125,7 +155,7 @@ pub fn since_accepted(workspace: &Workspace, run: &mut Run) -> Result<(Inventory
         None => inventory::read(&folder)?,
     };
     let after = run.inventory();
-    let review = before.map(|before| review(Base::Inventory, &folder, &before, run, &after)).transpose()?;
+    let review = before.map(|before| review(workspace, Base::Inventory, &folder, &before, run, &after)).transpose()?;
     Ok((after, review))
 }
 
@@ -135,12 +165,30 @@ pub fn none() -> Review {
 }
 
 /// Compares a run with the baseline that was read from `path`.
-fn review(base: Base, path: &Path, before: &Inventory, run: &Run, after: &Inventory) -> Result<Review> {
+fn review(
+    workspace: &Workspace,
+    base: Base,
+    path: &Path,
+    before: &Inventory,
+    run: &Run,
+    after: &Inventory,
+) -> Result<Review> {
     let mut review = Review::new(Changes::between(base, before, after), &run.output.claims);
     if base == Base::Inventory
         && let Some(behavior) = accepted::behavior(path)?
     {
         review.add_behavior((before, &behavior), (after, &run.behavior));
     }
+    match (base == Base::Inventory).then(|| accepted::constraints(path)).transpose()? {
+        Some(Some(constraints)) => {
+            if let Some(token) = constraints.missing(before) {
+                bail!("{}: _constraints.txt lacks {token}; restore it from version control", path.display());
+            }
+            review.add_constraints((before, &constraints), &run.constraints());
+        }
+        Some(None) => review.lack_constraints(),
+        None => {}
+    }
+    review.add_rows(before, &workspace.semantics_rows()?);
     Ok(review)
 }

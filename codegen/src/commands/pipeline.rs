@@ -7,6 +7,7 @@ use std::path::Path;
 use anyhow::{Context, Result, bail};
 use codegen::compat::baseline::Baseline;
 use codegen::compat::behavior::Behavior;
+use codegen::compat::constraints::Constraints;
 use codegen::compat::inventory::Inventory;
 use codegen::emit::{self, OutputFile, report};
 use codegen::fetch::aws::{self, Arrival, Site};
@@ -142,17 +143,7 @@ fn run_stages(
 ) -> Result<Run> {
     let selection = Selection::of(args, workspace)?;
     let pinned = workspace.download();
-    let sources: Vec<Files> = match &selection {
-        Selection::Pinned => args
-            .add
-            .iter()
-            .chain([&pinned])
-            .map(|path| files(path.display().to_string(), path))
-            .collect::<Result<_>>()?,
-        Selection::Named { places, .. } => {
-            places.iter().map(|place| files(place.to_string(), &place.path)).collect::<Result<_>>()?
-        }
-    };
+    let sources = sources(workspace, args, &selection)?;
     let (overlays, semantics) = (workspace.overlays()?, workspace.semantics()?);
     let bar = console.bar("reading schemas", sources.iter().map(|source| source.files.len()).sum());
     let load = || schemas::load(sources, &overlays, &bar);
@@ -166,11 +157,11 @@ fn run_stages(
     let mut version = String::new();
     if selection.is_pinned() {
         version = Lock::read(&workspace.lock())?.version;
-        schemas.stale_overlays.extend(overlays.check_types(|name| schemas.documents.contains_key(name)).err());
+        schemas.stale_overlays.extend(overlays.unknown_types(|name| schemas.documents.contains_key(name)));
         // Overlays can only be repaired once the new schemas are in place, so they may fail until those are accepted.
         let is_accepted = accepted_behavior.as_ref().is_some_and(|old| old.schemas() == version);
         if is_accepted && args.add.is_empty() && !schemas.stale_overlays.is_empty() {
-            return Err(schemas.stale_overlays.swap_remove(0).into());
+            bail!("{}", Vec::from_iter(schemas.stale_overlays.iter().map(ToString::to_string)).join("\n"));
         }
     }
     let availability = match &selection {
@@ -247,8 +238,15 @@ fn supported(list: &Path, documents: &BTreeMap<String, Document>, remarks: &mut 
     Ok(supported)
 }
 
-fn files(source: String, path: &Path) -> Result<Files> {
-    Ok(Files { source, files: schema_files(path)? })
+/// Lists the files of the selected sources, in order of precedence.
+pub fn sources(workspace: &Workspace, args: &InputArgs, selection: &Selection) -> Result<Vec<Files>> {
+    let files = |source: String, path: &Path| Ok(Files { source, files: schema_files(path)? });
+    match selection {
+        Selection::Pinned => {
+            args.add.iter().chain([&workspace.download()]).map(|path| files(path.display().to_string(), path)).collect()
+        }
+        Selection::Named { places, .. } => places.iter().map(|place| files(place.to_string(), &place.path)).collect(),
+    }
 }
 
 impl Run {
@@ -313,5 +311,9 @@ impl Run {
 
     pub fn inventory(&self) -> Inventory {
         Inventory::of(&self.output)
+    }
+
+    pub fn constraints(&self) -> Constraints {
+        Constraints::of(&self.output.resources, |name| Some(&self.documents.get(name)?.text))
     }
 }

@@ -75,5 +75,9 @@ impl Summary {
 
 fn change_counts(review: &Review) -> Option<String> {
     let [breaking, compatible] = [Impact::Breaking, Impact::Compatible].map(|impact| review.lines(impact).len());
-    (breaking + compatible > 0).then(|| format!("{breaking} breaking and {}", counted(compatible, "compatible change")))
+    let deployment = review.deployment_lines().len();
+    let risks = (deployment > 0).then(|| format!(", and {}", counted(deployment, "deployment risk")));
+    let counts =
+        format!("{breaking} breaking and {}{}", counted(compatible, "compatible change"), risks.unwrap_or_default());
+    (breaking + deployment + compatible > 0).then_some(counts)
 }

@@ -8,6 +8,8 @@ use anyhow::{Context, Result, bail};
 use codegen::source::overlay::Overlays;
 use codegen::source::semantics::{self, Semantics};
 
+use super::files::list_folder;
+
 /// The folder of the inventory, relative to the checkout.
 pub const INVENTORY: &str = "cf-schemas/inventory";
 
@@ -122,6 +124,19 @@ impl Workspace {
         }
         let [limits, sets, equality] = &files[..] else { return Ok(Semantics::default()) };
         Ok(Semantics::parse([(&limits.0, &limits.1), (&sets.0, &sets.1), (&equality.0, &equality.1)])?)
+    }
+
+    /// The names and texts of the hand-written files in the semantics folder.
+    pub fn semantics_rows(&self) -> Result<Vec<(String, String)>> {
+        let folder = self.semantics_folder();
+        let paths = if folder.is_dir() { list_folder(&folder)? } else { Vec::new() };
+        let mut files = Vec::new();
+        for path in paths.into_iter().filter(|path| path.extension().is_some_and(|extension| extension == "yaml")) {
+            let text = fs::read_to_string(&path).with_context(|| format!("{}: cannot read", path.display()))?;
+            files.push((path.strip_prefix(&self.root).unwrap_or(&path).display().to_string(), text));
+        }
+        files.sort();
+        Ok(files)
     }
 
     pub fn overlays(&self) -> Result<Overlays> {

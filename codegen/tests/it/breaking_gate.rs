@@ -52,15 +52,19 @@ fn written(checkout: &Path) -> Vec<Vec<u8>> {
 fn strict_rejects_breaking_change_and_writes_nothing() {
     let checkout = checkout();
     let path = checkout.path();
-    for (properties, change) in [
-        (json!({"Name": {"type": "boolean"}}), "aws-native:some:Thing.name: type changed"),
-        (json!({"Name": {"type": "string"}, "Size": {"type": "string"}}), "aws-native:some:Thing.size: type changed"),
+    let name =
+        ["Thing.name: type changed", "getThing: function arguments changed", "getThing.name: function result changed"];
+    let size = ["Thing.size: type changed", "getThing.size: function result changed"];
+    for (properties, changes) in [
+        (json!({"Name": {"type": "boolean"}}), &name[..]),
+        (json!({"Name": {"type": "string"}, "Size": {"type": "string"}}), &size),
     ] {
+        let change = Vec::from_iter(changes.iter().map(|change| format!("aws-native:some:{change}"))).join("\n  ");
         pin_properties(path, &properties);
         let before = written(path);
         for arguments in [&["generate", "--strict"][..], &["generate", "--strict", "--out", "other"]] {
             let (code, _, error) = run(path, arguments);
-            let message = "error: 1 breaking change, and --strict forbids that; nothing was written. \
+            let message = " breaking changes, and --strict forbids that; nothing was written. \
                            `pulumi-gen-aws-native report` explains them:\n";
             assert!(code == 1 && error.ends_with(&format!("{message}  {change}\n")), "{error}");
             assert!(written(path) == before && !path.join("other").exists());
@@ -159,7 +163,7 @@ fn the_gate_does_not_depend_on_the_documentation_or_the_lock() {
     pin_properties(path, &json!({"Name": {"type": "string"}, "Size": {"type": "string"}}));
     for option in ["--without-docs", "--without-lock"] {
         let (code, _, error) = run(path, &["generate", "--strict", "--force", option, "--out", "out"]);
-        assert!(code == 1 && error.contains("1 breaking change, and --strict forbids that"), "{option}: {error}");
+        assert!(code == 1 && error.contains("2 breaking changes, and --strict forbids that"), "{option}: {error}");
     }
 }
 

@@ -13,6 +13,7 @@ mod commands;
 mod common;
 mod compatibility;
 mod create_only_marks;
+mod deployments;
 mod determinism;
 mod examples;
 mod explain;

@@ -165,12 +165,12 @@ fn u13_one_command_moves_both_pins_with_one_download() {
 #[test]
 fn u13_report_opens_with_the_worst_changes() {
     let fixture = Fixture::new();
-    assert!(fixture.succeed(LATEST).contains("\n5 breaking and 4 compatible changes; review "));
+    assert!(fixture.succeed(LATEST).contains("\n6 breaking and 4 compatible changes, and 3 deployment risks; review "));
     let report = fixture.read(REPORT);
     let outline: Vec<&str> = report.lines().filter(|line| line.starts_with(['#', '-'])).collect();
     let expected = [
         "# Changes",
-        "## Breaking (5)",
+        "## Breaking (6)",
         "### Newly create-only (1)",
         "- `aws-native:some:Thing.name`",
         "### Handler removed (1)",
@@ -181,6 +181,15 @@ fn u13_report_opens_with_the_worst_changes() {
         "- `aws-native:some:Thing`: `unspecified` → `delete first`",
         "### Type changed (1)",
         "- `aws-native:some:Thing.size`: `string` → `integer`",
+        "### Function result changed (1)",
+        "- `aws-native:some:getThing.size`: `string` → `integer`",
+        "## Can fail or behave differently on AWS (3)",
+        "### Handler removed (1)",
+        "- `aws-native:some:Thing.update`",
+        "### Limit tightened (1)",
+        "- `aws-native:some:Thing.name`: `none` → `maxLength 9`",
+        "### Generated name changed (1)",
+        "- `aws-native:some:Thing`: `name, length 0 to 0, format b89a` → `name, length 0 to 9, format b89a`",
         "## Compatible (4)",
         "### Type added (2)",
         "- 2 in `aws-native:some:Thing`",
@@ -236,9 +245,9 @@ fn u05_changes_are_relative_to_the_accepted_state() {
     fixture.succeed(LATEST);
     let report = fixture.read(REPORT);
     for _ in 0..2 {
-        assert!(fixture.succeed(&["generate"]).contains("\n5 breaking and "));
+        assert!(fixture.succeed(&["generate"]).contains("\n6 breaking and "));
         assert_eq!(fixture.read(REPORT), report);
-        fixture.fail(&["generate", "--strict"], "5 breaking changes");
+        fixture.fail(&["generate", "--strict"], "6 breaking changes");
     }
 
     fixture.overlay(
@@ -249,7 +258,11 @@ fn u05_changes_are_relative_to_the_accepted_state() {
     assert_eq!(accepted(), before);
     fixture.fail(&["check"], "run `make accept`");
 
-    assert!(fixture.succeed(&["accept"]).ends_with("accepted 4 breaking and 3 compatible changes\n"));
+    assert!(
+        fixture
+            .succeed(&["accept"])
+            .ends_with("accepted 4 breaking and 3 compatible changes, and 3 deployment risks\n")
+    );
     assert!(accepted().iter().zip(&before).all(|(new, old)| new != old));
     assert!(!fixture.read(NAMES).contains("PropertiesMode"), "the enum was never accepted");
     assert_eq!(fixture.read(REPORT), "# Changes\n\nNothing changes for users.\n");
@@ -264,7 +277,7 @@ fn failed_refresh_leaves_the_checkout_unchanged() {
     fixture.fail(&refresh("9.9"), "pip could not download some==9.9: No matching distribution");
     fixture.fail(&refresh("newest"), "expected `latest` or a version");
     fixture.fail(&[LATEST, &["--source", "schemas"]].concat(), "cannot be used with");
-    fixture.fail(&[LATEST, &["--strict"]].concat(), "5 breaking changes");
+    fixture.fail(&[LATEST, &["--strict"]].concat(), "6 breaking changes");
     fixture.publish("1.0", &[new_schema().to_string()]);
     fixture.fail(&refresh("1.0"), "has the SHA-256 ");
     fixture.publish("3.0", &["{\"a\": 1,\n}".to_owned()]);

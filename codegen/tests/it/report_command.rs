@@ -10,6 +10,10 @@ use codegen::compat::names::NameLock;
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
+/// The inventories of these tests have no constraints, like those of earlier releases.
+const UNCHANGED: &str = "# Changes\n\nThe base has no `_constraints.txt`, so changes that only a deployment notices are not listed.\n\n\
+                         Nothing changes for users.\n";
+
 /// A checkout whose folder `schemas` has one type.
 fn checkout() -> TempDir {
     let folder = tempfile::tempdir().unwrap();
@@ -74,7 +78,7 @@ fn breaking_change_is_reported_and_fails_on_request() {
     let path = checkout.path();
     commit_inventory(path);
     let (code, out, error) = run(path, &["report", "--fail-on", "breaking"]);
-    assert_eq!((code, out.as_str()), (0, "# Changes\n\nNothing changes for users.\n"), "{error}");
+    assert_eq!((code, out.as_str()), (0, UNCHANGED), "{error}");
 
     write_schema(path, &json!({"Name": {"type": "string"}, "Size": {"type": "string"}, "New": {"type": "string"}}));
     let (code, out, error) = run(path, &["report"]);
@@ -188,6 +192,6 @@ fn generate_reports_changes_since_accepted_state() {
     // Undoing the change empties the report.
     write_schema(path, &json!({"Name": {"type": "string"}, "Size": {"type": "integer"}}));
     let (_, _, error) = run(path, &["generate"]);
-    assert_eq!(report(), "# Changes\n\nNothing changes for users.\n", "{error}");
+    assert_eq!(report(), UNCHANGED, "{error}");
     assert_eq!(run(path, &["check"]).0, 0);
 }

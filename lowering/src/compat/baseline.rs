@@ -10,6 +10,9 @@ use crate::package::tokens::PACKAGE;
 use crate::package::{Token, TypeSpec};
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
+/// Marks the rebuilt schema of a retired resource, so that Check can warn about it.
+pub const RETIRED_KEYWORD: &str = "x-retired";
+
 /// Limits recursion on a corrupt inventory.
 const MAX_TYPE_DEPTH: usize = 200;
 
@@ -55,6 +58,15 @@ impl Baseline {
             baseline.types.insert(token, ReleasedType { facts, has_one_owner: owners.len() == 1 });
         }
         baseline
+    }
+
+    /// Whether the accepted schema of a type had the handlers that Cloud Control needs, or was rebuilt from one that did.
+    pub fn was_provisionable(&self, cfn_type: &str) -> bool {
+        let token = self.resources.iter().find(|(_, facts)| facts.cfn_type.as_deref() == Some(cfn_type));
+        token.zip(self.behavior.as_ref()).is_some_and(|((token, _), behavior)| {
+            let missing = behavior.resource(token).missing_handlers;
+            ["create", "read", "delete"].iter().all(|handler| !missing.contains(*handler))
+        })
     }
 
     pub(crate) fn resource(&self, token: &str) -> Option<&ResourceFacts> {

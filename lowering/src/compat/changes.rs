@@ -2,11 +2,13 @@
 
 mod behavior;
 mod compare;
+mod deployment;
 mod kind;
 mod markdown;
 mod marks;
 mod renames;
 mod review;
+mod rows;
 mod unions;
 
 pub use kind::{Impact, Kind};

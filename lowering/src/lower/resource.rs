@@ -276,13 +276,14 @@ fn top_level<'a>(
             spec.extras_mut().csharp_name = Some(format!("{cfn_name}Value"));
         }
         let create_only = paths.create_only.contains(&to_sdk(cfn_name));
-        if let Some(tags) = tags.as_mut().filter(|tags| tags.cfn_name == cfn_name) {
-            tags.style = tags::style(&spec.ty, create_only, |token| builder.lookup(token));
-            spec.ty = tags::shared_type(tags.style, spec.ty);
-            // The shared tag types have the same properties, so becoming updatable is no reason to switch.
-            if tags::is_shared_list(&spec.ty) {
-                spec.ty = released_type.filter(tags::is_shared_list).unwrap_or(spec.ty);
-            }
+        let style = tags::style(&spec.ty, create_only, |token| builder.lookup(token));
+        let shared = tags::shared_type(style, spec.ty.clone());
+        let is_tags = tags.as_mut().filter(|tags| tags.cfn_name == cfn_name).map(|tags| tags.style = style).is_some();
+        // A list of plain pairs keeps its released type, whether or not it is declared as the tags or becomes updatable.
+        let kept =
+            released_type.filter(|it| tags::is_shared_list(&shared) && (tags::is_shared_list(it) || *it == spec.ty));
+        spec.ty = kept.unwrap_or(if is_tags { shared } else { spec.ty });
+        if is_tags {
             builder.trace_replaced(Rule::SharedTag, &spec.ty);
         }
         if spec.ty == TypeSpec::Any {

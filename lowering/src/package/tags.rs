@@ -21,12 +21,15 @@ pub(crate) fn is_shared_list(spec: &TypeSpec) -> bool {
 }
 
 /// Returns the property that `tagging` names, even if it does not exist, or else `Tags` if that exists.
+///
+/// AWS names a list of tag specifications either as a whole or by the tags in it, as in `TagSpecifications/*/Tags`.
 pub(crate) fn property(schema: &ResourceSchema) -> Option<&str> {
-    let named = schema.tagging.as_ref().and_then(|tagging| tagging.tag_property.as_deref());
-    match named {
-        Some(pointer) => Some(strip(pointer.strip_prefix('#').unwrap_or(pointer))),
-        None => schema.properties.contains("Tags").then_some("Tags"),
-    }
+    let Some(pointer) = schema.tagging.as_ref().and_then(|tagging| tagging.tag_property.as_deref()) else {
+        return schema.properties.contains("Tags").then_some("Tags");
+    };
+    let path = strip(pointer.strip_prefix('#').unwrap_or(pointer));
+    let list = ["/*/Tags", "/0/Tags"].iter().find_map(|inner| path.strip_suffix(inner));
+    Some(list.filter(|name| schema.properties.contains(name)).unwrap_or(path))
 }
 
 /// Classifies a lowered tags property.
@@ -62,7 +65,8 @@ fn item_style(object: &ObjectType, create_only: bool) -> TagsStyle {
     }
     let ty = |name: &str| object.properties.get(name).map(|property| &property.ty);
     match (ty("tags"), ty("resourceType")) {
-        (Some(TypeSpec::Array(_)), Some(TypeSpec::String)) => TagsStyle::NestedKeyValueArrayWithResourceType,
+        // The resource type is a string or an enum.
+        (Some(TypeSpec::Array(_)), Some(_)) => TagsStyle::NestedKeyValueArrayWithResourceType,
         _ => TagsStyle::Unknown,
     }
 }

@@ -231,7 +231,8 @@ impl Overlays {
             if patched.get("typeName").and_then(Value::as_str) != Some(&type_name) {
                 return Err(OverlayError::OtherType { place, type_name, pointer });
             }
-            if patched == before && !matches!(operation, PatchOperation::Test(_)) {
+            if (patched == before && !matches!(operation, PatchOperation::Test(_))) || repeats_entry(operation, &before)
+            {
                 return Err(OverlayError::NoEffect { place, type_name, pointer });
             }
         }
@@ -266,13 +267,21 @@ impl Overlays {
     ///
     /// [`OverlayError::UnknownType`] for the first that is not.
     pub fn check_types(&self, known: impl Fn(&str) -> bool) -> Result<(), OverlayError> {
-        match self.by_type.iter().find(|(type_name, _)| !known(type_name)) {
-            None => Ok(()),
-            Some((type_name, loaded)) => {
-                Err(OverlayError::UnknownType { place: loaded.place.clone(), type_name: type_name.clone() })
-            }
-        }
+        self.unknown_types(known).next().map_or(Ok(()), Err)
     }
+
+    /// Returns an [`OverlayError::UnknownType`] for every patched type that is not `known`.
+    pub fn unknown_types(&self, known: impl Fn(&str) -> bool) -> impl Iterator<Item = OverlayError> {
+        let unknown = self.by_type.iter().filter(move |(type_name, _)| !known(type_name));
+        unknown.map(|(name, loaded)| OverlayError::UnknownType { place: loaded.place.clone(), type_name: name.clone() })
+    }
+}
+
+/// Whether the operation appends a name or path that its list already has.
+fn repeats_entry(operation: &PatchOperation, schema: &Value) -> bool {
+    let PatchOperation::Add(add) = operation else { return false };
+    let list = add.path.as_str().strip_suffix("/-").and_then(|list| schema.pointer(list)?.as_array());
+    add.value.is_string() && list.is_some_and(|list| list.contains(&add.value))
 }
 
 impl Operation {

@@ -101,6 +101,10 @@ pub(super) fn check_inputs(
     let Validation { mut failures, doubts } = validation.tolerating(resource_type.resource, &olds);
     failures.extend(missing_name);
     warnings.extend(size::warning(&news));
+    // Not an error, because an existing resource must not block its stack.
+    warnings.extend(schema.is_some_and(Schema::is_retired).then(|| {
+        format!("{} has left Cloud Control's schemas, so AWS may reject requests for it", resource_type.cfn_type())
+    }));
     match settings.strict {
         true => failures.extend(doubts),
         false => warnings.extend(doubts.into_iter().map(|violation| violation.reason)),

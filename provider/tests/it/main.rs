@@ -6,6 +6,7 @@ mod invariants;
 mod known_types;
 mod lifecycle;
 mod recorded;
+mod refreshes;
 mod released;
 mod resolution;
 mod rules;

@@ -1,6 +1,6 @@
 //! Rebuilds the CloudFormation schema of a retired resource from the inventory, for the provider and the emulator.
 
-use super::{Baseline, as_object, parse_type};
+use super::{Baseline, RETIRED_KEYWORD, as_object, parse_type};
 use crate::compat::inventory::{Members, ResourceFacts, TypeFacts, tokens_in};
 use crate::package::deprecation::RETIRED_RESOURCE;
 use crate::package::{Token, TypeSpec};
@@ -25,6 +25,7 @@ impl Baseline {
         json!({
             "typeName": facts.cfn_type,
             "description": RETIRED_RESOURCE,
+            RETIRED_KEYWORD: true,
             "properties": properties,
             "definitions": self.definitions(pending),
             "additionalProperties": false,

@@ -3,11 +3,15 @@
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
-use super::review::{Category, Entry};
-use super::{Changes, Impact, Kind, Review, unions};
+use super::deployment::DeploymentKind;
+use super::review::{Category, Entry, Section};
+use super::{Changes, Kind, Review, unions};
 
 const ADVICE: &str = "Deprecate first: unless AWS's behavior really changed, undo a breaking change with an overlay in \
                       `cf-schemas/overlays/`.\nMention the others in the changelog, then run `make accept`.";
+
+const DEPLOYMENT_ADVICE: &str = "Programs keep compiling. Check warns about inputs that the new schemas reject, and fails under \
+                                 `strictValidation`.\nUndo what only cfn-lint demands with an overlay; `make compare-schemas` finds it.";
 
 impl Changes {
     /// Renders the API changes like [`Review::markdown`].
@@ -17,7 +21,7 @@ impl Changes {
 }
 
 impl Review {
-    /// Renders the breaking changes, worst first, and then the compatible ones.
+    /// Renders the breaking changes, worst first, then those that affect deployments, rows to review and compatible changes.
     pub fn markdown(&self) -> String {
         let mut text = "# Changes\n".to_owned();
         if let Some(limits) = self.limits {
@@ -26,28 +30,40 @@ impl Review {
         if self.changes.is_empty() {
             text.push_str("\nNothing changes for users.\n");
         }
-        for entries in self.changes.chunk_by(|one, other| one.impact == other.impact) {
-            let _ = match entries[0].impact {
-                Impact::Breaking => writeln!(text, "\n## Breaking ({})\n\n{ADVICE}", entries.len()),
-                Impact::Compatible => writeln!(text, "\n## Compatible ({})", entries.len()),
-            };
-            for group in entries.chunk_by(|one, other| one.kind == other.kind) {
-                let first = &group[0];
-                let _ = writeln!(text, "\n### {} ({})\n\n{}\n", capitalized(first.label()), group.len(), first.why);
-                match first.kind == Category::Api(Kind::TypeAdded) {
-                    true => self.added_types(&mut text, group),
-                    false => group.iter().for_each(|entry| item(&mut text, entry)),
-                }
-            }
+        self.write_section(&mut text, Section::Breaking, "Breaking", ADVICE);
+        self.write_section(&mut text, Section::Deployment, "Can fail or behave differently on AWS", DEPLOYMENT_ADVICE);
+        if !self.rows.is_empty() {
+            let advice = "Each of these rows names a type or property that has changed. Check that it still holds.";
+            let _ = writeln!(text, "\n## Rows to review ({})\n\n{advice}\n", self.rows.len());
         }
+        for row in &self.rows {
+            let changes = Vec::from_iter(row.changes.iter().map(|change| code(change)));
+            let _ = writeln!(text, "- {}, for {}: {}", code(&row.place), row.cfn_type, changes.join(", "));
+        }
+        self.write_section(&mut text, Section::Compatible, "Compatible", "");
         text
     }
 
+    fn write_section(&self, text: &mut String, section: Section, title: &str, advice: &str) {
+        let entries = Vec::from_iter(self.section(section));
+        if !entries.is_empty() {
+            let _ = writeln!(text, "{}", format!("\n## {title} ({})\n\n{advice}", entries.len()).trim_end());
+        }
+        for group in entries.chunk_by(|one, other| one.kind == other.kind) {
+            let first = group[0];
+            let _ = writeln!(text, "\n### {} ({})\n\n{}\n", capitalized(first.label()), group.len(), first.why);
+            match first.kind == Category::Api(Kind::TypeAdded) {
+                true => self.added_types(text, group),
+                false => group.iter().for_each(|entry| item(text, entry)),
+            }
+        }
+    }
+
     /// Writes one line per resource instead of one per type.
-    fn added_types(&self, text: &mut String, entries: &[Entry]) {
+    fn added_types(&self, text: &mut String, entries: &[&Entry]) {
         let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
         for entry in entries {
-            match self.owners.get(&entry.token) {
+            match self.owners.get(&entry.token).and_then(|owners| owners.first()) {
                 Some(owner) => *counts.entry(owner).or_default() += 1,
                 None => item(text, entry),
             }
@@ -67,6 +83,9 @@ fn item(text: &mut String, entry: &Entry) {
         }
         (Some(before), Some(after)) => writeln!(text, ": {} → {}", code(before), code(after)),
         (Some(before), None) => writeln!(text, ": was {}", code(before)),
+        (None, Some(values)) if entry.kind == Category::Deployment(DeploymentKind::ValuesLost) => {
+            writeln!(text, ": {}", code(values))
+        }
         (None, Some(after)) => writeln!(text, ": {after}"),
         (None, None) => writeln!(text),
     };

@@ -1,13 +1,16 @@
-//! Combines API and behavior changes into one list, worst first.
+//! Combines API, behavior and deployment changes into one list, worst first.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Serialize;
 
 use super::behavior::{self, BehaviorKind};
+use super::deployment::{self, DeploymentKind};
+use super::rows::{self, Affected, Row};
 use super::{Base, Change, Changes, Impact, Kind};
 use crate::compat::behavior::Behavior;
-use crate::compat::inventory::Inventory;
+use crate::compat::constraints::Constraints;
+use crate::compat::inventory::{Inventory, module_of};
 use crate::compat::names::Claims;
 
 /// Changes that can destroy or strand resources, then those that fail deployments. Unlisted kinds sort after them.
@@ -18,6 +21,7 @@ const WORST_FIRST: &[Category] = &[
     Category::Api(Kind::NewlyCreateOnly),
     Category::Behavior(BehaviorKind::HandlerRemoved),
     Category::Behavior(BehaviorKind::ResourceRetired),
+    Category::Deployment(DeploymentKind::TagStyleLost),
     Category::Behavior(BehaviorKind::MayNowReplace),
     Category::Behavior(BehaviorKind::ReplacementOrderChanged),
     Category::Api(Kind::PropertyRedirected),
@@ -31,6 +35,13 @@ const WORST_FIRST: &[Category] = &[
     Category::Api(Kind::NewlyWriteOnly),
 ];
 
+/// Breaking changes that no compiler notices. The deployment section repeats them.
+const ALSO_DEPLOYMENT: [Category; 3] = [
+    Category::Behavior(BehaviorKind::HandlerRemoved),
+    Category::Behavior(BehaviorKind::ResourceRetired),
+    Category::Deployment(DeploymentKind::TagStyleLost),
+];
+
 /// Everything that a maintainer reviews before accepting a new state. Serializes like [`Changes`].
 #[derive(Debug, Clone, Serialize)]
 pub struct Review {
@@ -38,9 +49,22 @@ pub struct Review {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) limits: Option<&'static str>,
     pub(super) changes: Vec<Entry>,
-    /// The token of the first resource that owns each added type.
+    /// Rows of the semantics files that name something that has changed.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(super) rows: Vec<Row>,
+    /// The tokens of the resources that own each changed type.
     #[serde(skip)]
-    pub(super) owners: BTreeMap<String, String>,
+    pub(super) owners: BTreeMap<String, Vec<String>>,
+}
+
+/// An [`Impact`], or the one between them.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub(super) enum Section {
+    Breaking,
+    /// Programs keep compiling, but can fail or behave differently on AWS.
+    Deployment,
+    Compatible,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -48,13 +72,14 @@ pub struct Review {
 pub(super) enum Category {
     Api(Kind),
     Behavior(BehaviorKind),
+    Deployment(DeploymentKind),
 }
 
-/// A [`Change`] of either category.
+/// A [`Change`] of any category.
 #[derive(Debug, Clone, Serialize)]
 pub(super) struct Entry {
     pub module: String,
-    pub impact: Impact,
+    pub impact: Section,
     pub kind: Category,
     pub token: String,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -67,14 +92,15 @@ pub(super) struct Entry {
 }
 
 impl Review {
-    /// Starts from the API changes. `claims` attributes added types to their resources.
+    /// Starts from the API changes. `claims` attributes types to their resources.
     pub fn new(api: Changes, claims: &BTreeMap<String, Claims>) -> Self {
-        let added = api.changes.iter().filter(|change| change.kind == Kind::TypeAdded);
-        let owners = added.filter_map(|Change { token, .. }| {
+        let owners = api.changes.iter().filter_map(|Change { token, .. }| {
             let (module, _) = token.rsplit_once(':')?;
-            Some((token.clone(), format!("{module}:{}", claims.get(token)?.first()?.resource)))
+            let owners = claims.get(token)?.iter().map(|claim| format!("{module}:{}", claim.resource));
+            Some((token.clone(), owners.collect()))
         });
-        let mut review = Self { base: api.base, limits: api.limits, changes: Vec::new(), owners: owners.collect() };
+        let (base, limits, owners) = (api.base, api.limits, owners.collect());
+        let mut review = Self { base, limits, changes: Vec::new(), rows: Vec::new(), owners };
         review.extend(api.changes.into_iter().map(Entry::from));
         review
     }
@@ -88,10 +114,69 @@ impl Review {
         self.changes.retain(|entry| !(replaces.contains(&entry.kind) && was_immutable(&entry.token)));
     }
 
+    /// Adds what changes for deployments alone. Afterward, every resource that behaves differently has an entry.
+    pub fn add_constraints(&mut self, (inventory, before): (&Inventory, &Constraints), after: &Constraints) {
+        let found = deployment::changes(inventory, before, after);
+        // An input that AWS has removed becomes optional, which is no relief.
+        let removed = found.iter().filter(|entry| entry.kind == Category::Deployment(DeploymentKind::RemovedByAws));
+        let removed = BTreeSet::from_iter(removed.filter_map(|entry| Some((entry.token.as_str(), entry.name()?))));
+        let owners = &self.owners;
+        self.changes.retain(|entry| {
+            let is_removed =
+                |token: &String| entry.name().is_some_and(|name| removed.contains(&(token.as_str(), name)));
+            entry.kind != Category::Api(Kind::NoLongerRequired) || !resources(owners, entry).any(is_removed)
+        });
+        self.extend(found);
+        let named = BTreeSet::from_iter(self.changes.iter().map(|entry| &entry.token));
+        let others = deployment::changed(before, after).filter(|token| !named.contains(token));
+        let other = |token: &String| Entry::new(Category::Deployment(DeploymentKind::OtherChange), token, None);
+        self.extend(Vec::from_iter(others.map(other)));
+    }
+
+    /// States that the baseline has no constraints.
+    pub fn lack_constraints(&mut self) {
+        self.limits =
+            Some("The base has no `_constraints.txt`, so changes that only a deployment notices are not listed.");
+    }
+
+    /// Lists the rows of semantics files, given by name and text, that name a changed type or property. Call it last.
+    pub fn add_rows(&mut self, inventory: &Inventory, files: &[(String, String)]) {
+        let mut changes = BTreeMap::<&str, Vec<Affected>>::new();
+        for entry in &self.changes {
+            // Without a path, other changes are not about the type as a whole.
+            let is_whole = match entry.kind {
+                Category::Behavior(kind) => {
+                    entry.path.is_none() || matches!(kind, BehaviorKind::HandlerRemoved | BehaviorKind::HandlerAdded)
+                }
+                Category::Api(kind) => matches!(kind, Kind::IdentifierChanged | Kind::ResourceRemoved),
+                Category::Deployment(kind) => kind == DeploymentKind::TagStyleLost,
+            };
+            let name = entry.name().filter(|_| !is_whole).map(|name| if name == "awsId" { "id" } else { name });
+            let types =
+                resources(&self.owners, entry).filter_map(|it| inventory.resources.get(it)?.cfn_type.as_deref());
+            for cfn_type in types.filter(|_| is_whole || name.is_some()) {
+                changes
+                    .entry(cfn_type)
+                    .or_default()
+                    .push(Affected { name: name.map(str::to_owned), line: entry.line() });
+            }
+        }
+        self.rows = files.iter().flat_map(|(file, text)| rows::find(file, text, &changes)).collect();
+    }
+
     /// Returns one line per change with this impact.
     pub fn lines(&self, impact: Impact) -> Vec<String> {
-        let entries = self.changes.iter().filter(|entry| entry.impact == impact);
-        entries.map(|entry| format!("{}: {}", entry.subject(), entry.label())).collect()
+        self.section(impact.into()).map(Entry::line).collect()
+    }
+
+    /// Returns one line per change that keeps compiling but can fail or behave differently on AWS.
+    pub fn deployment_lines(&self) -> Vec<String> {
+        self.section(Section::Deployment).map(Entry::line).collect()
+    }
+
+    pub(super) fn section(&self, section: Section) -> impl Iterator<Item = &Entry> {
+        let is_repeated = move |entry: &Entry| section == Section::Deployment && ALSO_DEPLOYMENT.contains(&entry.kind);
+        self.changes.iter().filter(move |entry| entry.impact == section || is_repeated(entry))
     }
 
     fn extend(&mut self, entries: impl IntoIterator<Item = Entry>) {
@@ -103,22 +188,60 @@ impl Review {
     }
 }
 
+/// The token of an entry, and the resources that own it if it is a type.
+fn resources<'r>(owners: &'r BTreeMap<String, Vec<String>>, entry: &'r Entry) -> impl Iterator<Item = &'r String> {
+    owners.get(&entry.token).into_iter().flatten().chain([&entry.token])
+}
+
+impl Category {
+    fn describe(self) -> (Section, &'static str, &'static str) {
+        match self {
+            Self::Api(kind) => (kind.impact().into(), kind.label(), kind.why()),
+            Self::Behavior(kind) => kind.describe(),
+            Self::Deployment(kind) => kind.describe(),
+        }
+    }
+}
+
 impl Entry {
+    pub(super) fn new(kind: Category, token: &str, path: Option<&str>) -> Self {
+        let (impact, _, why) = kind.describe();
+        let (module, token, path) = (module_of(token).to_owned(), token.to_owned(), path.map(str::to_owned));
+        Self { module, impact, kind, token, path, before: None, after: None, why }
+    }
+
+    /// The last name in the path.
+    fn name(&self) -> Option<&str> {
+        self.path.as_ref()?.rsplit('/').find(|name| *name != "*")
+    }
+
+    fn line(&self) -> String {
+        format!("{}: {}", self.subject(), self.label())
+    }
+
     pub(super) fn subject(&self) -> String {
         self.path.as_ref().map_or_else(|| self.token.clone(), |path| format!("{}.{path}", self.token))
     }
 
     pub(super) fn label(&self) -> &'static str {
         match self.kind {
-            Category::Api(Kind::Retyped) if self.impact == Impact::Compatible => "type widened",
-            Category::Api(kind) => kind.label(),
-            Category::Behavior(kind) => kind.describe().1,
+            Category::Api(Kind::Retyped) if self.impact == Section::Compatible => "type widened",
+            kind => kind.describe().1,
         }
     }
 }
 
 impl From<Change> for Entry {
     fn from(Change { module, impact, kind, token, path, before, after, why }: Change) -> Self {
-        Self { module, impact, kind: Category::Api(kind), token, path, before, after, why }
+        Self { module, impact: impact.into(), kind: Category::Api(kind), token, path, before, after, why }
+    }
+}
+
+impl From<Impact> for Section {
+    fn from(impact: Impact) -> Self {
+        match impact {
+            Impact::Breaking => Self::Breaking,
+            Impact::Compatible => Self::Compatible,
+        }
     }
 }

@@ -119,6 +119,11 @@ impl<'a> Members<'a> {
         self.entries.iter().map(|(name, (step, instance))| (*name, *step, instance))
     }
 
+    /// The declared properties, unless the object is a map or free-form.
+    pub(super) fn properties(&self) -> Option<Properties> {
+        self.properties
+    }
+
     /// Looks up a property by CloudFormation name.
     pub(super) fn get(&self, name: &str) -> Option<&Instance<'a>> {
         self.entries.get(name).map(|(_, instance)| instance)

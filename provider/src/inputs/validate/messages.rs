@@ -67,6 +67,9 @@ pub(super) enum Violation<'v> {
     ExactlyOne(Vec<String>),
     AtLeastOne(Vec<String>),
     Missing(String),
+    NowRequired,
+    NowReadOnly,
+    Removed,
     Needs {
         name: String,
         needed: String,
@@ -210,6 +213,9 @@ impl Violation<'_> {
             Self::ExactlyOne(names) => write!(text, "exactly one of {} must be set", names.join(", ")),
             Self::AtLeastOne(names) => write!(text, "at least one of {} must be set", names.join(", ")),
             Self::Missing(name) => write!(text, "{name} must be set"),
+            Self::NowRequired => write!(text, "the current schema requires this property, although the SDK does not"),
+            Self::NowReadOnly => write!(text, "this property is read-only in the current schema; remove it"),
+            Self::Removed => write!(text, "this property is no longer in the schema, so AWS may reject it; remove it"),
             Self::Needs { name, needed } => write!(text, "{name} requires {needed}"),
             Self::Excludes { name, excluded } => write!(text, "{name} conflicts with {excluded}"),
             Self::Forbidden(ForbiddenProperties { names, by_value }) => match (names.as_slice(), by_value) {

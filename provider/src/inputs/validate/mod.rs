@@ -22,6 +22,7 @@ mod keywords;
 mod kinds;
 mod messages;
 pub(crate) mod model;
+mod outdated;
 mod path;
 mod schema;
 pub(crate) mod size;

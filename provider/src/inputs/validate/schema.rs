@@ -65,6 +65,11 @@ impl Schema {
         names(self.root.get("required")).any(|required| Some(required) == cfn_name)
     }
 
+    /// Whether the type has left the schemas, and this one was rebuilt from the released API.
+    pub(crate) fn is_retired(&self) -> bool {
+        self.root.get(lowering::compat::baseline::RETIRED_KEYWORD).is_some()
+    }
+
     /// Whether the type supports tags, if the schema states that.
     pub(crate) fn is_taggable(&self) -> Option<bool> {
         self.root.pointer("/tagging/taggable").or(self.root.get("taggable"))?.as_bool()

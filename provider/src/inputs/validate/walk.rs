@@ -8,10 +8,10 @@ use value::Map;
 use super::combinations::{Branch, Evaluator, Validity, combine, groups, required};
 use super::forbidden::forbidden;
 use super::instance::{Instance, Presence, Shape};
-use super::keywords;
 use super::messages::Violation;
 use super::path::{Path, Step};
 use super::schema::{Node, Schema};
+use super::{keywords, outdated};
 use crate::model::requests::CheckFailure;
 
 /// Returns the violations, skipping the value of the `generated` property.
@@ -24,6 +24,8 @@ pub(super) fn walk(resource: Resource, inputs: &Map, schema: &Schema, generated:
         found: Vec::new(),
         seen: HashSet::new(),
         generated,
+        resource,
+        is_conditional: false,
     };
     walker.node(&instance, root, Required::Elsewhere, 0);
     walker.found
@@ -37,6 +39,9 @@ struct Walker<'a> {
     seen: HashSet<String>,
     /// A top-level property to skip.
     generated: Option<&'a str>,
+    resource: Resource,
+    /// Whether the current node is below an arm or a condition, which describes only some of the properties.
+    is_conditional: bool,
 }
 
 /// Whether missing required properties are reported here or left to `kinds`.
@@ -64,6 +69,11 @@ impl<'a> Walker<'a> {
         if let Shape::Members(members) = &instance.shape {
             if reported == Required::Here {
                 required(node, members, instance.secret, &mut violations);
+            } else if !self.is_conditional {
+                let root = (depth == 0).then_some(self.resource);
+                for (name, violation) in outdated::violations(node, members, instance.secret, root) {
+                    self.at(Step::Member(name), |walker| walker.report(&[violation]));
+                }
             }
             groups(node, members, instance.secret, &mut violations);
         }
@@ -87,7 +97,10 @@ impl<'a> Walker<'a> {
         if let Branch::Taken(branch) = self.evaluator.branch(instance, node, depth) {
             self.node(instance, branch, Required::Here, depth + 1);
         }
+        let outer = self.is_conditional;
+        self.is_conditional |= reported == Required::Here;
         self.parts(instance, node, depth);
+        self.is_conditional = outer;
     }
 
     fn parts(&mut self, instance: &Instance<'a>, node: Node<'_>, depth: usize) {

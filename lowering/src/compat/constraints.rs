@@ -1,0 +1,152 @@
+//! The part of the accepted state that SDKs do not show: what AWS demands of each input, and how the provider compares it.
+//!
+//! The file has a line with each resource's token, followed by one indented line per place that has facts:
+//!
+//! | place | facts |
+//! |---|---|
+//! | `.`, the resource | `tags`, `taggable`, `name`, `retired`, `rules`, and a `digest` of all that the provider knows about it |
+//! | `name` or `Type.name`, a property | `required` by AWS alone, `removed`, `lost` and `allowed` values, limits, `default`, `pattern`, `rules`, `shared` |
+//! | `/path` | `unordered`, `transform`, `equality` |
+//!
+//! The inventory has one version of a type that several resources share, so each resource records its own properties here.
+//! A fact about the elements of a list or map starts with `*/`. Patterns and other rules are stored as digests.
+
+mod collect;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
+
+use metadata::model;
+
+use super::inventory::Inventory;
+
+const HEADER: &str = "# Format 1. Written by `make accept`; see docs/dev/refreshing-schemas.md.";
+/// The place of the facts about a whole resource.
+pub(super) const ROOT: &str = ".";
+
+/// Keywords that limit a value. Those with `min` in their name are lower bounds.
+pub(crate) const LIMITS: [&str; 10] = [
+    "minLength",
+    "maxLength",
+    "minimum",
+    "maximum",
+    "exclusiveMinimum",
+    "exclusiveMaximum",
+    "minItems",
+    "maxItems",
+    "minProperties",
+    "maxProperties",
+];
+
+/// Whether the first value of a limit allows less than the second.
+pub(crate) fn is_stricter(keyword: &str, one: f64, other: f64) -> bool {
+    if keyword.to_lowercase().contains("min") { one > other } else { one < other }
+}
+
+/// The constraints of all resources in one version of the package.
+#[derive(Debug, Clone, Default)]
+pub struct Constraints {
+    /// By token.
+    pub(super) resources: BTreeMap<String, Places>,
+}
+
+pub(super) type Places = BTreeMap<String, Place>;
+pub(super) type Facts = BTreeMap<String, String>;
+
+#[derive(Debug, Clone, Default)]
+pub(super) struct Place {
+    pub facts: Facts,
+    /// The shortest SDK path to a property. It is not stored, because new properties can change it.
+    pub path: String,
+    /// The token of a nested property's object type. It is not stored either.
+    pub owner: Option<String>,
+}
+
+impl Constraints {
+    /// Collects the constraints of `resources`. `document` returns the schema of a CloudFormation type as JSON.
+    pub fn of<'d>(resources: &[model::Resource], document: impl Fn(&str) -> Option<&'d str>) -> Self {
+        let mut owners = BTreeMap::<&str, BTreeSet<&str>>::new();
+        for resource in resources {
+            resource.types.iter().for_each(|ty| _ = owners.entry(&ty.token).or_default().insert(&resource.token));
+        }
+        let is_shared = |token: &str| owners.get(token).is_some_and(|owners| owners.len() > 1);
+        let places = |resource: &model::Resource| {
+            let schema = document(&resource.cfn_type)?.parse().ok()?;
+            Some((resource.token.clone(), collect::places(resource, schema, &is_shared)))
+        };
+        Self { resources: resources.iter().filter_map(places).collect() }
+    }
+
+    /// Parses the text form.
+    ///
+    /// # Errors
+    ///
+    /// The number of the first malformed line, and its problem.
+    pub fn parse(text: &str) -> Result<Self, String> {
+        let mut lines = text.trim_start_matches('\u{feff}').lines().map(str::trim_end).zip(1..);
+        if lines.next().is_none_or(|(line, _)| line != HEADER) {
+            return Err("1: expected the header of format 1".to_owned());
+        }
+        let (mut resources, mut current) = (BTreeMap::<String, Places>::new(), "");
+        for (line, number) in lines.filter(|(line, _)| !line.is_empty()) {
+            match (line.strip_prefix('\t'), resources.get_mut(current)) {
+                (None, _) if line.contains(':') && !line.contains([' ', '\t']) => {
+                    if resources.insert(line.to_owned(), Places::new()).is_some() {
+                        return Err(format!("{number}: {line} is listed twice"));
+                    }
+                    current = line;
+                }
+                (Some(line), Some(places)) => {
+                    let mut fields = line.split('\t');
+                    let place = fields.next().unwrap_or_default().to_owned();
+                    let facts = fields.map(|fact| fact.split_once('=').unwrap_or((fact, "")));
+                    let facts = facts.map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
+                    if places.insert(place, Place { facts, ..Place::default() }).is_some() {
+                        return Err(format!("{number}: this place is listed twice"));
+                    }
+                }
+                _ => return Err(format!("{number}: expected a token, or a tab and a place below one")),
+            }
+        }
+        Ok(Self { resources })
+    }
+
+    /// Returns a generated resource of `inventory` that has no constraints here, as in a truncated file.
+    pub fn missing<'i>(&self, inventory: &'i Inventory) -> Option<&'i String> {
+        let mut generated = inventory.resources.iter().filter(|(_, facts)| facts.cfn_type.is_some());
+        generated.find(|(token, _)| !self.resources.contains_key(*token)).map(|(token, _)| token)
+    }
+}
+
+impl fmt::Display for Constraints {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        writeln!(f, "{HEADER}")?;
+        for (token, places) in &self.resources {
+            writeln!(f, "{token}")?;
+            for (name, Place { facts, .. }) in places.iter().filter(|(_, place)| !place.facts.is_empty()) {
+                write!(f, "\t{name}")?;
+                for (name, value) in facts {
+                    write!(f, "\t{name}{}{value}", if value.is_empty() { "" } else { "=" })?;
+                }
+                writeln!(f)?;
+            }
+        }
+        Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used, reason = "tests may panic")]
+    use super::*;
+
+    #[test]
+    fn format_1_round_trips_and_damage_is_an_error() {
+        let text = format!("{HEADER}\naws-native:zoo:Cage\n\t.\tdigest=0a\n\tCageLock.id\tdefault=\"a=b\"\trequired\n");
+        let saved = format!("\u{feff}{}", text.replace('\n', "\r\n"));
+        assert_eq!(Constraints::parse(&saved).unwrap().to_string(), text);
+        assert!(Constraints::parse(&text.replace("Format 1", "Format 2")).unwrap_err().starts_with("1: "));
+        assert!(Constraints::parse(&format!("{text}<<<<<<< HEAD\n")).unwrap_err().starts_with("5: "));
+        assert!(Constraints::parse(&format!("{text}\t.\tdigest=0b\n")).unwrap_err().ends_with("listed twice"));
+    }
+}
