@@ -16,4 +16,4 @@ folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
 git archive "$commit" cf-schemas/inventory cf-schemas/names.lock | tar -x -C "$folder"
 "$cargo" run --quiet --bin pulumi-gen-aws-native -- \
-  report --against "$folder/cf-schemas/inventory" --fail-on breaking
+  report --against "$folder/cf-schemas/inventory" --fail-on breaking --except codegen/compat/accepted-breaks.tsv
