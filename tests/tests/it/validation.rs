@@ -21,6 +21,21 @@ const BROKEN: [&str; 5] = [
 const UNNAMED: [&str; 3] =
     ["aws-native:amplify:Domain", "aws-native:cognito:Terms", "aws-native:servicediscovery:PublicDnsNamespace"];
 
+/// Types that have left the schemas, which Check warns about whatever the inputs are.
+const RETIRED: [&str; 11] = [
+    "aws-native:datasync:StorageSystem",
+    "aws-native:dynamodb:Backup",
+    "aws-native:iotevents:AlarmModel",
+    "aws-native:iotevents:DetectorModel",
+    "aws-native:iotevents:Input",
+    "aws-native:iotfleethub:Application",
+    "aws-native:lookoutvision:Project",
+    "aws-native:nimblestudio:LaunchProfile",
+    "aws-native:nimblestudio:StreamingImage",
+    "aws-native:nimblestudio:StudioComponent",
+    "aws-native:opsworkscm:Server",
+];
+
 /// Types whose example violates a cfn-lint rule that the example generator ignores: `enumCaseInsensitive` or a
 /// condition.
 const LINTED: [&str; 16] = [
@@ -88,7 +103,10 @@ fn generated_examples_validate_without_warnings() {
         if generated::resource(&token).is_none() {
             continue;
         }
-        let diagnostics = diagnostics(&token, inputs);
+        let mut diagnostics = diagnostics(&token, inputs);
+        if RETIRED.contains(&token.as_str()) {
+            assert!(diagnostics.pop().is_some_and(|last| last.contains("has left Cloud Control's schemas")), "{token}");
+        }
         let is_listed = [&BROKEN[..], &UNNAMED, &LINTED].iter().any(|list| list.contains(&token.as_str()));
         match (diagnostics.is_empty(), is_listed) {
             (true, false) => silent += 1,
