@@ -126,7 +126,7 @@ impl Workspace {
         Ok(Semantics::parse([(&limits.0, &limits.1), (&sets.0, &sets.1), (&equality.0, &equality.1)])?)
     }
 
-    /// The names and texts of the hand-written files in the semantics folder.
+    /// The names and texts of the YAML files in the semantics folder.
     pub fn semantics_rows(&self) -> Result<Vec<(String, String)>> {
         let folder = self.semantics_folder();
         let paths = if folder.is_dir() { list_folder(&folder)? } else { Vec::new() };

@@ -6,7 +6,7 @@
 use std::collections::{BTreeSet, VecDeque};
 
 use cfn::path::Segment;
-use cfn::{PropertyPath, ResourceSchema};
+use cfn::{PropertyPath, ResourceSchema, escape_token};
 use serde::Serialize;
 use serde_json::{Value, json};
 
@@ -170,10 +170,14 @@ impl Comparison {
                         requires(theirs),
                     );
                 }
-                pending.push_back((format!("{pointer}/properties/{}", escape(name)), below, format!("{path}{name}/")));
+                pending.push_back((
+                    format!("{pointer}/properties/{}", escape_token(name)),
+                    below,
+                    format!("{path}{name}/"),
+                ));
             }
             for key in ours["patternProperties"].as_object().into_iter().flat_map(|patterns| patterns.keys()) {
-                let pointer = format!("{pointer}/patternProperties/{}", escape(key));
+                let pointer = format!("{pointer}/patternProperties/{}", escape_token(key));
                 pending.extend(theirs["patternProperties"].get(key).map(|below| (pointer, below, format!("{path}*/"))));
             }
             for keyword in ["items", "additionalProperties"] {
@@ -217,10 +221,6 @@ fn answers(is_in_second: bool) -> [String; 2] {
 
 fn spelled(path: &PropertyPath) -> String {
     Vec::from_iter(path.segments().iter().map(|segment| Segment::name(segment).unwrap_or("*"))).join("/")
-}
-
-fn escape(token: &str) -> String {
-    token.replace('~', "~0").replace('/', "~1")
 }
 
 /// Follows references from the node at `pointer`, and returns the last node with its own pointer.

@@ -175,7 +175,6 @@ fn compare(old: &Facts, new: &Facts) -> Vec<Finding> {
             _ => named(Kind::ConstraintChanged),
         });
     }
-    found.dedup();
     found
 }
 

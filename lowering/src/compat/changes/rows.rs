@@ -1,4 +1,4 @@
-//! Finds the hand-written rows of `cf-schemas/semantics/` that a refresh may have outdated.
+//! Finds the rows of `cf-schemas/semantics/` that a refresh may have outdated.
 //!
 //! The files have different formats, so a row is found by its layout: a line that names a type, and the more indented
 //! lines below it.
@@ -36,7 +36,7 @@ pub(super) fn find(file: &str, text: &str, changes: &BTreeMap<&str, Vec<Affected
         let names = line.split(|c: char| !c.is_ascii_alphanumeric() && c != ':').map(|it| it.trim_end_matches(':'));
         for (cfn_type, affected) in names.filter_map(|name| changes.get_key_value(name)) {
             // The type need not be the first field of a list item.
-            let is_item = |at: &usize| indent(lines[*at]) < indent(line) && lines[*at].trim_start().starts_with("- ");
+            let is_item = |at: &usize| lines[*at].trim_start().starts_with("- ");
             let parent = (0..index).rev().find(|at| indent(lines[*at]) < indent(line));
             let start = parent.filter(|at| line.trim_start().starts_with("type:") && is_item(at)).unwrap_or(index);
             let below = lines[start + 1..].iter().take_while(|next| indent(next) > indent(lines[start]));
