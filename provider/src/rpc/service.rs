@@ -28,6 +28,9 @@ impl Provider {
     }
 }
 
+/// How long Cancel may read before it reports the resources that the state may lack.
+const LAST_READS_TIMEOUT: std::time::Duration = std::time::Duration::from_secs(2);
+
 #[tonic::async_trait]
 impl ResourceProvider for Provider {
     async fn handshake(
@@ -138,6 +141,10 @@ impl ResourceProvider for Provider {
         // The engine signals the process after this response. Canceling runs wakers, which could panic.
         let handler = async |()| {
             self.run().operations.cancel();
+            if let Some(configured) = self.run().configured.get().filter(|it| it.journal.claims.is_deployment()) {
+                let reads = Box::pin(configured.home.cloud.forget_creates_deleted_since());
+                let _ = tokio::time::timeout(LAST_READS_TIMEOUT, reads).await;
+            }
             self.inflight.finish_run(&self.engine).await;
             Ok(())
         };

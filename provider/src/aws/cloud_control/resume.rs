@@ -133,6 +133,18 @@ impl<A: Api> Client<A> {
         }
     }
 
+    /// Repeats that at the end of a run, because a replacement that creates first deletes the other resource later.
+    /// The run's operations are canceled by then, so the caller limits the time.
+    pub(crate) async fn forget_creates_deleted_since(&self) {
+        for Entry { urn, type_name, identifier, .. } in self.journal.unrecorded() {
+            if let Some(identifier) = identifier
+                && self.get(&type_name, &identifier).await.is_err_and(|error| error.is_gone())
+            {
+                self.journal.confirm(&urn, &identifier);
+            }
+        }
+    }
+
     /// Warns if a create that cannot be resumed may have orphaned a resource.
     pub(super) async fn report_earlier_create(&self, operation: &Operation<'_>, entry: &Entry) {
         let event = self.poll_once(entry, Instant::now() + BEST_EFFORT_TIMEOUT).await;

@@ -236,6 +236,11 @@ impl Journal {
         self.cache().map(|cache| cache.answered.earlier(urn)).unwrap_or_default()
     }
 
+    /// The creates of earlier runs that [`Self::finish`] would report.
+    pub(crate) fn unrecorded(&self) -> Vec<Entry> {
+        self.cache().map(|cache| cache.answered.unrecorded()).unwrap_or_default()
+    }
+
     /// Removes the answered creates of a resource that the engine is known to have, or that no longer exists.
     pub(crate) fn confirm(&self, urn: &str, identifier: &str) {
         if let Some(mut cache) = self.cache() {

@@ -60,11 +60,17 @@ impl Unconfirmed {
         }
     }
 
-    /// Ends the run, and returns the earlier creates that it repeated without referring to their resources.
-    pub(super) fn take_unrecorded(&mut self) -> Vec<Entry> {
-        let attempted = std::mem::take(&mut self.attempted);
+    /// The earlier creates that this run has repeated without referring to their resources.
+    pub(super) fn unrecorded(&self) -> Vec<Entry> {
         let earlier = self.iter().filter(|tracked| tracked.inherited).map(|tracked| &tracked.entry);
-        earlier.filter(|entry| attempted.contains(&entry.urn)).cloned().collect()
+        earlier.filter(|entry| self.attempted.contains(&entry.urn)).cloned().collect()
+    }
+
+    /// Ends the run, and returns [`Self::unrecorded`].
+    pub(super) fn take_unrecorded(&mut self) -> Vec<Entry> {
+        let unrecorded = self.unrecorded();
+        self.attempted.clear();
+        unrecorded
     }
 
     pub(super) fn iter(&self) -> impl Iterator<Item = &Tracked> {

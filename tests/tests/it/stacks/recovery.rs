@@ -82,6 +82,10 @@ fn resource_that_was_deleted_with_another_causes_no_warning() {
     });
     let stack = Stack::deployed(&resources);
     stack.assert_destroys();
-    let output = stack.up(&resources, &[]);
-    assert!(!output.lines().any(|line| line.contains("warning:") && !line.contains("from $PATH")), "{output}");
+    // The replacement of the role creates first, so the old policy goes only at the end of the run.
+    let mut renamed = resources.clone();
+    renamed["role"]["properties"]["roleName"] = json!("renamed");
+    for output in [stack.up(&resources, &[]), stack.up(&renamed, &[])] {
+        assert!(!output.lines().any(|line| line.contains("warning:") && !line.contains("from $PATH")), "{output}");
+    }
 }
