@@ -1,5 +1,7 @@
 //! The invariants of one run. A check returns the broken one, and adds each exception that it needed to a list.
 
+use std::collections::BTreeSet;
+
 use serde_json::Value as Json;
 
 use super::history::Flavor;
@@ -71,6 +73,14 @@ impl Snapshot {
     }
 }
 
+/// Whether two security groups in a region have one name, which AWS refuses but the emulator allows.
+pub(super) fn has_namesake_groups<'a>(cloud: impl Iterator<Item = &'a Physical>) -> bool {
+    let groups = cloud.filter(|found| found.identity.kind == Kind::Group);
+    let mut names = groups.filter_map(|group| Some((&group.identity.region, group.model["GroupName"].as_str()?)));
+    let mut seen = BTreeSet::new();
+    names.any(|name| !seen.insert(name))
+}
+
 fn lists(entry: &Entry, identity: &Identity) -> bool {
     entry.kind == identity.kind && entry.id == identity.id
 }
@@ -137,7 +147,15 @@ impl Run<'_> {
                     .keys()
                     .any(|slot| self.after.of_node(*slot, program).is_some_and(|it| it.identity == *identity))
             };
-            if self.before.state.iter().chain(&self.after.state).any(is_retained) {
+            // The engine drops the entry before it deletes the other resource, which then still awaits its deletion.
+            let awaits_other = |entry: &Entry| {
+                let is_other = |it: &Entry| entry.deleted_with.as_ref() == Some(&it.urn) && model["RoleName"] == it.id;
+                lists(entry, identity) && self.after.state.iter().any(is_other)
+            };
+            if entries == 0 && !self.output.has_succeeded && self.before.state.iter().any(awaits_other) {
+                exceptions.push("a resource with `deletedWith` leaves the state before the other is deleted");
+                past.released.push(identity.clone());
+            } else if self.before.state.iter().chain(&self.after.state).any(is_retained) {
                 if entries == 0 || !self.program.is_some_and(is_current) {
                     exceptions.push("`retainOnDelete` leaves a resource outside the state");
                     past.released.push(identity.clone());
@@ -154,11 +172,13 @@ impl Run<'_> {
         {
             let Some(found) = self.after.find(&identity) else { continue };
             let entry = self.before.state.iter().find(|entry| lists(entry, &identity) && !entry.is_replaced);
+            let taken_back = format!("{} is taken back", identity.id);
             if found.is_changed() {
                 past.changed.push(identity);
-            } else if entry
-                .and_then(|it| slot_of(&it.urn))
-                .is_none_or(|slot| self.plan.has_step(slot, &["import-replacement"]))
+            } else if self.output.warnings.iter().any(|(_, warning)| warning.contains(&taken_back))
+                || entry
+                    .and_then(|it| slot_of(&it.urn))
+                    .is_none_or(|slot| self.plan.has_step(slot, &["import-replacement"]))
             {
                 exceptions.push("a resource that is imported or taken back gets the program's values");
             } else if past.unfinished.contains(&identity) {
@@ -198,7 +218,12 @@ impl Run<'_> {
         else {
             return false;
         };
-        let target = node.target.and_then(|target| self.before.current(target));
+        // After a failed rename, a slot has an entry under each of its logical names.
+        let named = |target: usize| {
+            let urn = program.nodes.get(&target)?.urn();
+            self.before.state.iter().find(|entry| entry.urn == urn && !entry.is_replaced)
+        };
+        let target = node.target.and_then(|target| named(target).or(self.before.current(target)));
         let is_target_new = node
             .target
             .is_some_and(|target| self.plan.has_step(target, &["replace", "create", "import", "import-replacement"]));

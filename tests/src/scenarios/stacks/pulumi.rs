@@ -41,6 +41,8 @@ pub(super) struct Entry {
     /// It was deleted, and awaits its replacement.
     pub(super) is_deleted: bool,
     pub(super) is_retained: bool,
+    /// The URN in `deletedWith`.
+    pub(super) deleted_with: Option<String>,
     pub(super) has_errors: bool,
 }
 
@@ -125,6 +127,7 @@ impl Pulumi {
                 is_replaced: resource["delete"] == true,
                 is_deleted: resource["pendingReplacement"] == true,
                 is_retained: resource["retainOnDelete"] == true,
+                deleted_with: resource["deletedWith"].as_str().map(str::to_owned),
                 has_errors: resource["initErrors"].is_array(),
             })
         };

@@ -4,11 +4,11 @@ use anyhow::Result;
 
 use super::history::{Fault, Flavor, History, Step};
 use super::kind::Kind;
-use super::oracle::{Past, Run, Snapshot};
+use super::oracle::{Past, Run, Snapshot, has_namesake_groups};
 use super::program::{Program, Setting};
 use super::pulumi::{Output, Pulumi};
 use super::user::{Failure, User};
-use super::world::{Identity, World};
+use super::world::{Identity, Physical, World};
 use super::{Outcome, Runner};
 use crate::harness::cloud::Cloud;
 
@@ -24,10 +24,8 @@ struct Session<'a> {
     /// The flags, plan and output of the last run, if it failed.
     failed: Option<(Vec<Flavor>, Output, Output)>,
     fault: Option<(Kind, Fault)>,
-    /// The engine has written a state that it refuses to read, which ends the history.
-    is_state_invalid: bool,
-    /// The slots for which the last plan had a create that is no replacement.
-    created: Vec<usize>,
+    /// The engine has written a state that it refuses to read, or the emulator has allowed what AWS refuses.
+    has_ended: bool,
     past: Past,
     outcome: Outcome,
 }
@@ -36,17 +34,19 @@ pub(super) fn run(history: &History, cloud: &Cloud, runner: &Runner<'_>) -> Resu
     let world = World(cloud);
     world.reset()?;
     let pulumi = Pulumi::new(cloud.url(), &runner.provider)?;
-    let (program, deployed, failed, fault, is_state_invalid, created, past, outcome) = Default::default();
-    let mut session =
-        Session { world, pulumi, program, deployed, failed, fault, is_state_invalid, created, past, outcome };
+    let (program, deployed, failed, fault, has_ended, past, outcome) = Default::default();
+    let mut session = Session { world, pulumi, program, deployed, failed, fault, has_ended, past, outcome };
     for step in &history.0 {
         session.outcome.steps += 1;
         session.step(*step)?;
-        if session.outcome.violation.is_some() || session.is_state_invalid {
+        if session.outcome.violation.is_some() || session.has_ended {
             return Ok(session.outcome);
         }
     }
     session.step(Step::Revert)?;
+    if session.has_ended {
+        return Ok(session.outcome);
+    }
     if let (Some(peer), Some((program, _)), None) = (&runner.peer, session.deployed.clone(), &session.failed) {
         session.pulumi.use_provider(peer)?;
         let plan = session.pulumi.run(&program, &["preview"], || Ok(false))?;
@@ -113,6 +113,9 @@ impl Session<'_> {
         else {
             return Ok(());
         };
+        if has_namesake_groups(self.world.resources()?.iter()) {
+            self.end_with_namesakes();
+        }
         if let (true, Some(node)) = (is_imported, self.program.nodes.get_mut(&slot)) {
             node.import = Some(identity.id.clone());
             self.past.released.push(identity);
@@ -130,12 +133,8 @@ impl Session<'_> {
         self.recover(false)?;
         let after = self.snapshot()?;
         let is_lost = |identity: &&Identity| before.find(identity).is_some() && after.find(identity).is_none();
-        for identity in named.iter().filter(is_lost) {
-            // The emulator lets two groups have one name, so no collision brings the advice of an alias or an import.
-            match identity.kind == Kind::Group && self.created.iter().any(|slot| before.lists_in(*slot, identity)) {
-                true => self.outcome.exceptions.push("a revert creates a security group whose name AWS would refuse"),
-                false => self.fail("a revert loses a resource"),
-            }
+        if named.iter().any(|identity| is_lost(&identity)) && !self.has_ended {
+            self.fail("a revert loses a resource");
         }
         Ok(())
     }
@@ -168,7 +167,7 @@ impl Session<'_> {
                 }
             }
             is_fresh = false;
-            if self.command(Some(self.program.clone()), &flags)? || self.outcome.violation.is_some() {
+            if self.command(Some(self.program.clone()), &flags)? || self.outcome.violation.is_some() || self.has_ended {
                 // Options that were set on advice go again.
                 for (slot, settings) in settings {
                     self.program.nodes.entry(slot).and_modify(|node| node.settings = settings);
@@ -233,11 +232,21 @@ impl Session<'_> {
         // If the create of a renamed resource fails, the engine deletes the old one although it skips the dependents.
         if continues && output.errors.iter().any(|(_, error)| error.contains("refers to missing dependency")) {
             self.outcome.exceptions.push("with `--continue-on-error`, the engine drops a dependency from the state");
-            self.is_state_invalid = true;
+            self.has_ended = true;
+        }
+        // A renamed resource is created before the run deletes its namesake.
+        let was_recreated = |old: &Physical| {
+            self.program
+                .nodes
+                .keys()
+                .any(|slot| plan.has_step(*slot, &["create"]) && before.lists_in(*slot, &old.identity))
+        };
+        let both = before.cloud.iter().filter(|old| after.find(&old.identity).is_none() && was_recreated(old));
+        if has_namesake_groups(after.cloud.iter().chain(both)) {
+            self.end_with_namesakes();
         }
         let has_succeeded = output.has_succeeded;
         self.remember(program, &output, &before, &after);
-        self.created = self.program.nodes.keys().copied().filter(|slot| plan.has_step(*slot, &["create"])).collect();
         self.failed = (!has_succeeded).then(|| (flags.to_vec(), plan, output));
         Ok(has_succeeded)
     }
@@ -311,6 +320,11 @@ impl Session<'_> {
     fn note(&mut self, output: &Output) {
         let messages = output.warnings.iter().chain(&output.errors);
         self.outcome.transcript.extend(messages.map(|(urn, message)| format!("  {urn}: {}", message.trim())));
+    }
+
+    fn end_with_namesakes(&mut self) {
+        self.outcome.exceptions.push("two security groups have one name, which AWS would refuse");
+        self.has_ended = true;
     }
 
     fn fail(&mut self, violation: &str) {
