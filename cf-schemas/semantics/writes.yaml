@@ -27,6 +27,7 @@ adjusted:
 extended:
   AWS::Cognito::UserPool: [schema]
   AWS::Cognito::UserPoolIdentityProvider: [providerDetails]
+  AWS::Cognito::UserPoolUser: [userAttributes]
   AWS::EC2::Instance: [blockDeviceMappings, volumes]
   AWS::EC2::VPNConnection: [vpnTunnelOptionsSpecifications]
   AWS::ElasticBeanstalk::ConfigurationTemplate: [optionSettings]

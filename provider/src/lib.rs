@@ -15,6 +15,7 @@
 //! | `lifecycle` | Check, Diff, Create, Read, Update, Delete and List over plain values |
 //! | `functions`, `resources` | Invoke; the hand-written resources |
 //! | `stack` | rules across the resources, providers and runs of a stack: regions, reverts, claims and data |
+//! | `adopted` | the state of a resource that the converter takes over from a CloudFormation stack |
 //! | `packages` | packages that Parameterize builds from a user's schemas |
 //! | `published_sdk` | the schema and the imported inputs for programs on a published SDK |
 //! | `rpc` | the gRPC service |
@@ -24,6 +25,7 @@
 // Internal. A plain `doc(hidden)` would also turn off the `missing_docs` lint.
 #![cfg_attr(doc, doc(hidden))]
 
+pub mod adopted;
 pub mod aws;
 pub mod change;
 #[doc(hidden)]

@@ -45,6 +45,9 @@ pub(crate) const PREVIOUS: &str = "__previous";
 /// Marks an import whose inputs in the engine had [`UNCLAIMED`], which only a program's inputs can have replaced.
 pub(crate) const MARKED: &str = "__marked";
 
+/// The paths of an adopted resource's inputs whose values the first program supplies.
+pub(crate) const ASSUMED: &str = "__assumed";
+
 /// The inputs of the physical resources that updates of a custom resource replaced, by physical id, until their deletion.
 pub(crate) const REPLACED: &str = "__replaced";
 

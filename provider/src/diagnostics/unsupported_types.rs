@@ -39,7 +39,20 @@ impl UnsupportedType {
     /// Explains why the type is unsupported and what to use instead.
     pub fn advice(&self) -> String {
         let Self { cfn_type, reason, classic, .. } = *self;
-        advice(cfn_type, reason, classic)
+        let mut advice = advice(cfn_type, reason, classic);
+        if self.fits_in_a_stack() && EQUIVALENTS.iter().all(|(name, _)| *name != cfn_type) {
+            advice += ", or declare it alone in the `templateBody` of an aws-native:cloudformation:Stack, as `pulumi convert \
+                       --from cloudformation` does";
+        }
+        advice
+    }
+
+    /// Whether a stack with only this resource can stand for it. A stack's outputs cannot hide an access key's secret,
+    /// and the other types are not resources in an account.
+    pub fn fits_in_a_stack(&self) -> bool {
+        const EXCLUDED: [&str; 4] =
+            ["AWS::CDK::", "AWS::CloudFormation::CustomResource", "AWS::IAM::AccessKey", "AWS::Serverless::"];
+        !EXCLUDED.iter().any(|prefix| self.cfn_type.starts_with(prefix))
     }
 }
 
@@ -147,12 +160,13 @@ mod tests {
             (
                 "aws-native:appmesh:Mesh",
                 "Cloud Control does not support AWS::AppMesh::Mesh according to this build's schemas (no create, \
-                 read, delete handler); use aws:appmesh:Mesh from the aws provider",
+                 read, delete handler); use aws:appmesh:Mesh from the aws provider, or declare it alone in the \
+                 `templateBody` of an aws-native:cloudformation:Stack, as `pulumi convert --from cloudformation` does",
             ),
             (
-                "aws-native:sdc:Deployment",
-                "Cloud Control does not support AMZN::SDC::Deployment according to this build's schemas (no create, \
-                 read, delete handler); use a provider that calls the service's own API",
+                "aws-native:cdk:Metadata",
+                "Cloud Control does not support AWS::CDK::Metadata according to this build's schemas (no create, read, \
+                 delete handler); use a provider that calls the service's own API",
             ),
         ] {
             assert_eq!(find(token).map(|unsupported| unsupported.advice()).as_deref(), Some(expected));

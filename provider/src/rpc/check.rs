@@ -37,7 +37,7 @@ impl Provider {
             naming: request.autonaming.map(naming).transpose()?,
         };
         // `pulumi import` checks the inputs that Read has returned.
-        annotations::unmark_import_inputs(&mut check.news);
+        let is_import = annotations::unmark_import_inputs(&mut check.news);
         self.run().memory.checked(&request.urn);
         let has_assets =
             check.news.values().any(|input| input.any(&|value| matches!(value, Value::Asset(_) | Value::Archive(_))));
@@ -62,6 +62,8 @@ impl Provider {
             Kind::Extension(extension) => {
                 extension.check(check, settings, configured.map(|configured| &*configured.journal))
             }
+            // The converter's import lacks the bucket, which the first program supplies.
+            Kind::Custom if is_import => Ok(CheckResult { inputs: check.news, failures, warnings: Vec::new() }),
             Kind::Custom => Ok(custom::check(check)),
             Kind::Object => Box::pin(self.cancelable(object::check(check))).await,
         };

@@ -250,7 +250,10 @@ impl Provider {
             (Kind::Standard(_), state) => state.unwrap_or_default(),
             (_, state) => state?,
         };
-        let (stack, annotations) = (configured.stack(&run.memory), stack::take_annotations(kind, &mut state, None));
+        let inputs = || decode::field(&request.old_inputs, decode::RECORDED, "malformed recorded inputs");
+        let mut supplied = annotations::has_blanks(&state).then(inputs).and_then(Result::ok);
+        let annotations = stack::take_annotations(kind, &mut state, supplied.as_mut());
+        let stack = configured.stack(&run.memory);
         let entry = stack.entry(kind, &urn, &request.id, &state, annotations).map_err(failed)?;
         if let Some(warning) = stack.spare(&entry, &state).map_err(failed)? {
             self.warn(&request.urn, &[warning]).await;
@@ -264,7 +267,6 @@ impl Provider {
             secrets: status::all_secrets(&[&request.old_inputs, &request.properties]),
         };
         let _entry = self.inflight.enter("Delete", &request.urn);
-        let inputs = || decode::field(&request.old_inputs, decode::RECORDED, "malformed recorded inputs");
         let clients = self.clients(&configured, entry.region());
         let target = Target { run: &run, configured: &configured, clients: &clients, region: entry.region() };
         let deleted = match kind {
@@ -342,11 +344,14 @@ impl Sides {
         annotations::unmark_import_inputs(&mut news);
         let mut old_inputs = match checkpoint::inputs(&olds) {
             // The checkpoint already shows that nothing changed, so the engine's copy is not decoded.
-            Some(recorded) if *recorded == news => None,
+            Some(recorded) if *recorded == news && !annotations::has_blanks(&olds) => None,
             Some(_) => decode::optional(old_inputs, options, MALFORMED_STATE).unwrap_or_default(),
             None => decode::optional(old_inputs, options, MALFORMED_STATE)?,
         };
         let annotations = stack::take_annotations(kind, &mut olds, old_inputs.as_mut());
+        if let Some(blanks) = &annotations.blanks {
+            blanks.fill(&mut olds, &news);
+        }
         Ok(Self { olds, old_inputs, news, annotations })
     }
 }

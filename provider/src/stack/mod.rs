@@ -73,10 +73,15 @@ impl Entry {
 /// Takes the annotations off a stored resource. `inputs` is the engine's copy.
 pub(crate) fn take_annotations(kind: Kind, outputs: &mut Map, inputs: Option<&mut Map>) -> Annotations {
     let mut taken = Annotations::take(outputs, clock::now());
-    let is_repeated = inputs.is_some_and(|inputs| !annotations::unmark_import_inputs(inputs));
-    if let (Kind::Standard(resource_type), true) = (kind, taken.is_new_import && is_repeated) {
-        *outputs = annotations::claimed_import(resource_type, outputs);
-        taken.is_new_import = false;
+    let Some(inputs) = inputs else { return taken };
+    if annotations::unmark_import_inputs(inputs) || !std::mem::take(&mut taken.is_new_import) {
+        return taken;
+    }
+    // A program has run since the import, and the engine has its inputs.
+    match (taken.blanks.take(), kind) {
+        (Some(blanks), _) => blanks.fill(outputs, inputs),
+        (None, Kind::Standard(resource_type)) => *outputs = annotations::claimed_import(resource_type, outputs),
+        (None, _) => {}
     }
     taken
 }
@@ -156,7 +161,7 @@ impl Stack<'_> {
         if let Some((key, mark @ Mark::Token(_))) = entry.identity(properties) {
             self.journal.claims.add(key, Claim::Current(mark));
         }
-        entry.annotations.is_new_import = false;
+        (entry.annotations.is_new_import, entry.annotations.blanks) = (false, None);
         self.annotate(entry, properties);
     }
 

@@ -53,7 +53,7 @@ impl Route<'_> {
     }
 }
 
-fn is_function_arn(arn: &str) -> bool {
+pub(super) fn is_function_arn(arn: &str) -> bool {
     let is_name = |name: &str| name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte));
     let parts: Vec<_> = arn.splitn(8, ':').collect();
     let ["arn", _, "lambda", _, _, "function", name, qualifier @ ..] = parts.as_slice() else { return false };

@@ -4,7 +4,7 @@
 //! [`state`] decides which events are due; `create`, `update` and `delete` send them.
 
 use tokio_util::sync::CancellationToken;
-use value::Map;
+use value::{Map, Value};
 
 use super::inputs::{changes, field, recorded};
 use crate::aws::cloud_control::AwsCloud;
@@ -60,6 +60,12 @@ pub(crate) fn diff(request: &DiffRequest) -> Result<DiffResult, Failure> {
         delete_before_replace: true,
         ..DiffResult::default()
     })
+}
+
+/// The outputs of a resource that CloudFormation has created, unless its service token is not a function.
+pub(crate) fn adopted(inputs: &Map, physical_id: &str, data: Value) -> Option<Map> {
+    let function = field(inputs, "serviceToken")?.unsecret().as_str()?;
+    messages::is_function_arn(function).then(|| State::adopted(inputs.clone(), physical_id, data).to_map())
 }
 
 /// The physical id of a stored resource, and the request that created it.

@@ -5,9 +5,10 @@ use std::time::Duration;
 
 use value::{Map, Value};
 
+use super::first_program::Blanks;
 use super::{StoredState, is_set};
 use crate::model::resource_type::ResourceType;
-use crate::state_keys::{CREATED, MARKED, PREVIOUS, REGION, UNCLAIMED, is_envelope};
+use crate::state_keys::{ASSUMED, CREATED, MARKED, PREVIOUS, REGION, UNCLAIMED, is_envelope};
 
 /// How long a replaced state is kept. No call reports its deletion to the state that replaced it.
 const RETENTION: Duration = Duration::from_hours(30 * 24);
@@ -21,6 +22,8 @@ pub(crate) struct Annotations {
     pub(crate) previous: Vec<Predecessor>,
     /// The resource is an import whose inputs no program has repeated.
     pub(crate) is_new_import: bool,
+    /// Set if the converter supplied the state, and no program has completed it.
+    pub(crate) blanks: Option<Blanks>,
 }
 
 /// A resource that was replaced by creating first, and that exists until a run ends successfully.
@@ -46,6 +49,7 @@ impl Annotations {
             region: outputs.remove(REGION).and_then(|region| Some(region.unsecret().as_str()?.to_owned())),
             previous: previous.iter().filter_map(Predecessor::parse).filter(is_recent).collect(),
             is_new_import: is_set(outputs.remove(MARKED)),
+            blanks: outputs.remove(ASSUMED).as_ref().map(Blanks::parse),
         }
     }
 
@@ -53,6 +57,7 @@ impl Annotations {
         let hide = |value: Value| if is_region_secret { Value::secret(value) } else { value };
         outputs.extend(self.region.map(|region| (REGION.to_owned(), hide(region.into()))));
         outputs.extend(self.is_new_import.then(|| (MARKED.to_owned(), true.into())));
+        outputs.extend(self.blanks.map(|blanks| (ASSUMED.to_owned(), blanks.serialize())));
         if !self.previous.is_empty() {
             let previous = self.previous.into_iter().take(MAX_PREVIOUS).map(Predecessor::serialize);
             outputs.insert(PREVIOUS.to_owned(), Value::secret(previous.collect::<Value>()));
@@ -85,6 +90,11 @@ impl Predecessor {
         ];
         fields.into_iter().filter_map(|(key, value): (&str, Option<Value>)| Some((key.to_owned(), value?))).collect()
     }
+}
+
+/// Whether the checkpoint in `outputs` is incomplete without the engine's inputs.
+pub(crate) fn has_blanks(outputs: &Map) -> bool {
+    outputs.contains_key(ASSUMED)
 }
 
 /// Records when the stack took an identifier that another of its states may list.

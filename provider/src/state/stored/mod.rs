@@ -4,9 +4,11 @@
 //! in the outputs that the engine stores. [`transitions`] holds the effects of operations on that state, and
 //! `docs/dev/stored-state.md` has the format and a worked example.
 
+mod adopted;
 pub(crate) mod annotations;
 mod assumed;
 pub mod checkpoint;
+pub(crate) mod first_program;
 pub(crate) mod logged;
 mod suppressed_edits;
 #[cfg(test)]

@@ -41,6 +41,21 @@ impl State {
         state
     }
 
+    /// Returns the state after a Create event that CloudFormation sent.
+    pub(crate) fn adopted(inputs: Map, physical_id: &str, data: Value) -> Self {
+        Self {
+            inputs,
+            physical_id: physical_id.into(),
+            no_echo: data.is_secret().into(),
+            data,
+            creation: Creation::Succeeded,
+            create_request: None,
+            failed_update: None,
+            unanswered: Vec::new(),
+            leftovers: BTreeMap::new(),
+        }
+    }
+
     /// Whether events are due even if the program is unchanged.
     pub(crate) fn is_unfinished(&self) -> bool {
         self.creation != Creation::Succeeded || self.failed_update.is_some() || !self.leftovers.is_empty()

@@ -1,0 +1,80 @@
+//! The state of a resource that a CloudFormation stack hands over to a converted program.
+//!
+//! An import records what AWS returns, so its first `up` must update every resource to record the program. The converter
+//! knows the program, so it stores the state that a create from that program would have left, and the first `up` finds no
+//! difference. The items are `pub` only for the converter.
+
+use metadata::view::Resource;
+use value::{Map, Value};
+
+use crate::model::existence;
+use crate::model::place::{Object, Place};
+use crate::process::clock;
+use crate::resources::custom;
+use crate::state::stored::StoredState;
+use crate::state::stored::annotations::{self, Annotations};
+use crate::state::stored::first_program::Blanks;
+
+/// What the engine stores for an adopted resource.
+pub struct Adopted {
+    /// The engine's copy of the inputs.
+    pub inputs: Map,
+    /// The outputs, with the reserved keys.
+    pub outputs: Map,
+}
+
+/// Returns `declared` with AWS's value wherever `live` shows another one. Equivalent values keep their spelling, and
+/// shared lists gain no entries.
+pub fn actual_inputs(resource: Resource, declared: &Map, live: &Map) -> Map {
+    StoredState::actual_inputs(resource.into(), declared, live)
+}
+
+impl Adopted {
+    /// The state of a Cloud Control resource. Unknown parts of the checked `inputs` are taken from the first program.
+    pub fn resource(resource: Resource, mut inputs: Map, live: Map, region: &str) -> Self {
+        for (name, value) in &mut inputs {
+            forget_unverifiable(value, Object::of(resource).member(name).1);
+        }
+        let blanks = Blanks::take(&mut inputs);
+        let mut outputs = StoredState::adopted(resource.into(), inputs.clone(), live).serialize();
+        annotations::mark_claimed_at(&mut outputs, clock::now());
+        let region = Some(region).filter(|_| !existence::is_global(resource.cfn_type()));
+        Self::new(inputs, outputs, blanks, region)
+    }
+
+    /// The state of a custom resource whose function has responded with `physical_id` and `data`. Returns `None` if no
+    /// event could be sent with these inputs.
+    pub fn custom_resource(mut inputs: Map, physical_id: &str, data: Value, region: &str) -> Option<Self> {
+        let blanks = Blanks::take(&mut inputs);
+        let outputs = custom::adopted(&inputs, physical_id, data)?;
+        Some(Self::new(inputs, outputs, blanks, Some(region)))
+    }
+
+    fn new(mut inputs: Map, mut outputs: Map, blanks: Blanks, region: Option<&str>) -> Self {
+        annotations::mark_import_inputs(&mut inputs);
+        let region = region.map(str::to_owned);
+        Annotations { region, is_new_import: true, blanks: Some(blanks), ..Annotations::default() }
+            .put(&mut outputs, false);
+        Self { inputs, outputs }
+    }
+}
+
+/// Makes the write-only values unknown where the converter's result may differ from the program's, and a difference does
+/// harm: an immutable one would replace the resource, and a secret would undo a rotation.
+fn forget_unverifiable(value: &mut Value, place: Place) {
+    if place.is_write_only() && (place.is_immutable() || value.is_secret()) {
+        *value = value::Unknown::String.into();
+        return;
+    }
+    let shape = place.shape(value);
+    let parts: Vec<(&str, &mut Value)> = match value {
+        Value::Object(members) => members.iter_mut().map(|(name, part)| (name.as_str(), part)).collect(),
+        Value::Array(items) => items.iter_mut().map(|item| ("*", item)).collect(),
+        _ => return,
+    };
+    for (name, part) in parts {
+        if let Some(place) = shape.part(name) {
+            forget_unverifiable(part, place);
+        }
+    }
+}
