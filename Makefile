@@ -241,10 +241,11 @@ check-converter: pulumi generate $(GRPC_PYTHON) ## Convert, deploy and compile p
 		--only '$(value ONLY)' $(if $(STEPS),--steps "$(STEPS)") $(if $(RESUME),--resume)
 
 .PHONY: check-adoption
-check-adoption: pulumi generate $(GRPC_PYTHON) ## Adopt public templates as running stacks: FACTS=DIR [COUNT=50] [SEED=N] [ONLY=REGEX]
+check-adoption: pulumi generate $(GRPC_PYTHON) ## Adopt public templates and recorded resources as running stacks: FACTS=DIR [COUNT=50] [SEED=N] [ONLY=REGEX]
 	@test -n "$(FACTS)" || { echo "check-adoption: set FACTS=DIR, see docs/dev/testing.md" >&2; exit 1; }
 	@$(BUILD) --bins
 	@scripts/converter/run.sh adoption.py $(TARGET)/debug "$(FACTS)" --count $(or $(COUNT),50) --seed $(or $(SEED),1) --only '$(value ONLY)'
+	@$(if $(value ONLY),,scripts/converter/run.sh adopt_recordings.py $(TARGET)/debug "$(FACTS)")
 
 .PHONY: check-shared-lists
 check-shared-lists: pulumi generate $(GRPC_PYTHON) ## Edit the shared lists of public templates: FACTS=DIR [COUNT=N] [SEED=N] [ONLY=REGEX]

@@ -6,26 +6,35 @@
 //! |---|---|
 //! | `deployed`, `cloudformation` | a running stack, and the calls that read it |
 //! | `parameters` | the deployed parameter values in the templates |
-//! | `evaluate`, `inputs` | the deployed values of expressions; those values as Pulumi inputs |
-//! | `cloud_control` | the resource that has a physical id |
-//! | `state` | the imported state, with write-only values and secret marks |
-//! | `resources` | the list of imports |
-//! | `risks` | warnings about what cannot be carried over |
+//! | `evaluate`, `unknowns`, `inputs` | the values of expressions; those that only AWS reveals; values as Pulumi inputs |
+//! | `cloud_control`, `survey` | the resource that has a physical id; what each declaration is in AWS |
+//! | `literal`, `masks`, `patch` | edits that give a declaration AWS's values |
+//! | `references`, `ignored`, `checked` | references that cannot stay; `ignoreChanges`; default tags and generated names |
+//! | `reconcile` | the edited templates, and the state that belongs to them |
+//! | `report`, `risks` | the report, and warnings about the release |
 //! | `retain`, `release` | the retaining templates, and the script that deletes the stack |
 
+mod checked;
 mod cloud_control;
 mod cloudformation;
 mod deployed;
 mod evaluate;
+mod ignored;
 mod inputs;
+mod literal;
+mod masks;
 mod parameters;
+mod patch;
+mod reconcile;
+mod references;
 mod release;
-mod resources;
+mod report;
 mod retain;
 mod risks;
-mod state;
+mod survey;
+mod unknowns;
 
-use std::collections::{BTreeMap, HashSet};
+use std::collections::{BTreeMap, HashMap, HashSet};
 
 use provider::aws::CloudFormation;
 use provider::aws::identity::{self, IdentityError, Session};
@@ -35,9 +44,10 @@ use value::Map;
 use self::cloudformation::provider_error;
 use self::deployed::Deployed;
 use self::evaluate::Scope;
-use self::resources::Importer;
-use crate::diagnostic::{Diagnostic, Diagnostics, Severity, error};
-use crate::template::{ExprKind, Stack};
+use self::reconcile::Adoption;
+use self::survey::{Survey, Surveyor};
+use crate::diagnostic::{Diagnostic, Diagnostics, Severity, error, warning};
+use crate::template::{ExprKind, Resource, Stack, Template};
 use crate::translate::{self, Options, Project, RunningStack};
 
 /// The running stack to read. An omitted region comes from the ARN, or else, like the profile, as in the provider.
@@ -59,55 +69,71 @@ pub(crate) struct Import {
     pub id: Option<String>,
     /// The `name` of an earlier component.
     pub parent: Option<String>,
-    /// The inputs that belong to `outputs`, with write-only values and secret marks.
+    /// The inputs that the converted program passes.
     pub inputs: Map,
-    /// The complete state, which takes the place of the provider's read unless it is empty.
+    /// The complete state, which takes the place of the provider's read.
     pub outputs: Map,
 }
 
-/// A running stack with its parsed templates, and the clients that read it.
+/// A running stack, and the program that equals it.
 struct Source {
-    session: Session,
     client: CloudFormation,
     deployed: Deployed,
+    /// As CloudFormation has it.
     stack: Stack,
+    survey: Survey,
+    /// With AWS's values.
+    program: Stack,
+    running: RunningStack,
+    adoption: Adoption,
 }
 
-/// Converts a running stack to a project that includes the files for its release from CloudFormation.
+/// Converts a running stack to a project that includes the report and the files for its release from CloudFormation.
 pub(crate) async fn convert(request: &Request, project: &str, diagnostics: &mut Diagnostics) -> Option<Project> {
-    let Source { session, client, deployed, stack } = load(request, diagnostics).await?;
-    let mut tags = deployed.description.tags.clone();
-    // Service Catalog and other services tag stacks under this prefix, which no user may write.
-    tags.retain(|key, _| !key.starts_with("aws:"));
-    let notification_arns = deployed.description.notification_arns.clone();
-    let running = RunningStack { region: session.region.clone(), tags, notification_arns };
+    let Source { client, mut deployed, stack, survey, program, running, mut adoption } =
+        load(request, diagnostics).await?;
     let options = Options { project: project.to_owned(), running: Some(running) };
-    let mut files = translate::translate(&stack, &options, diagnostics);
+    let mut files = translate::translate(&program, &options, diagnostics);
     if diagnostics.has_errors() {
         return None;
     }
-    parameters::report(&stack, &deployed, files.get("main.pp").map_or("", String::as_str), diagnostics);
-    risks::report(&stack, &deployed, None, diagnostics);
+    let unknowns = adoption.unknowns.remove(&deployed.description.id).unwrap_or_default();
+    parameters::report(&stack, &deployed, (files.get("main.pp").map_or("", String::as_str), &unknowns), diagnostics);
+    report::warn(&adoption.entries, diagnostics);
+    for (key, name) in &adoption.missing_tags {
+        let message = format!("the stack's tag `{key}` is not in `defaultTags`, because `{name}` does not have it");
+        diagnostics.report(warning(
+            None,
+            message,
+            "to tag every resource, add it to Pulumi.yaml after the first `pulumi up`",
+        ));
+    }
+    retain::pin(&mut deployed, &adoption.pinned);
+    risks::report((&stack, &deployed, &survey), None, diagnostics);
+    risks::outputs(&deployed).into_iter().for_each(|risk| diagnostics.report(risk));
     report_exports(&client, &deployed, diagnostics).await;
+    files.insert(report::FILE.to_owned(), report::text(&deployed.description.id, &adoption.entries));
     files.extend(release::files(&stack, &deployed, request.profile.as_deref(), diagnostics));
     Some(files)
 }
 
 /// Returns the resources of a running stack, with parents before their children. The list is empty only after an error.
 pub(crate) async fn imports(request: &Request, diagnostics: &mut Diagnostics) -> Vec<Import> {
-    let Some(Source { session, client, deployed, stack }) = load(request, diagnostics).await else { return Vec::new() };
-    let exports = if imports_values(&stack) { cloudformation::exports(&client).await } else { Ok(BTreeMap::new()) };
-    let Some(exports) = diagnostics.check(exports) else { return Vec::new() };
-    risks::report(&stack, &deployed, None, diagnostics);
-    let tokens = translate::component_tokens(&stack);
-    let mut importer = Importer { client: &session.cloud_control, tokens, diagnostics, imports: Vec::new() };
-    importer.add_stack(Scope::new(&stack, &deployed, &exports, &Map::new()), None).await;
-    let imports = importer.imports;
-    if imports.is_empty() && !diagnostics.has_errors() {
-        let message = format!("the stack `{}` has no resource that can be imported", deployed.description.name);
-        diagnostics.report(error(None, message, "see the warnings for the reason of each"));
+    let Some(Source { deployed, adoption, .. }) = load(request, diagnostics).await else { return Vec::new() };
+    // The CLI starts the converter in the project's directory.
+    match crate::load::text(report::FILE) {
+        Some(text) => _ = diagnostics.check(report::check(&text, &deployed.description.id, &adoption.entries)),
+        None => report::warn_without_file(&adoption.entries, diagnostics),
     }
-    if diagnostics.has_errors() { Vec::new() } else { imports }
+    if adoption.imports.is_empty() {
+        let message = format!("the stack `{}` has no resource that can be imported", deployed.description.name);
+        diagnostics.report(error(
+            None,
+            message,
+            format!("see {} or the warnings for the reason of each", report::FILE),
+        ));
+    }
+    if diagnostics.has_errors() { Vec::new() } else { adoption.imports }
 }
 
 async fn load(request: &Request, diagnostics: &mut Diagnostics) -> Option<Source> {
@@ -116,8 +142,21 @@ async fn load(request: &Request, diagnostics: &mut Diagnostics) -> Option<Source
     let expanded = parameters::expand_loops(&mut deployed, diagnostics);
     diagnostics.check(expanded)?;
     parameters::pin(&mut deployed);
-    let stack = parameters::parse(&deployed, diagnostics);
-    (!diagnostics.has_errors()).then_some(Source { session, client, deployed, stack })
+    let stack = Some(parameters::parse(&deployed, diagnostics)).filter(|_| !diagnostics.has_errors())?;
+    let exports = if imports_values(&stack) { cloudformation::exports(&client).await } else { Ok(BTreeMap::new()) };
+    let exports = diagnostics.check(exports)?;
+    let mut surveyor = Surveyor { client: &session.cloud_control, diagnostics, owners: HashMap::new() };
+    let survey = surveyor.stack(Scope::new(&stack, &deployed, &exports, &Map::new()), None).await;
+    if diagnostics.has_errors() {
+        return None;
+    }
+    let mut tags = deployed.description.tags.clone();
+    // Service Catalog and other services tag stacks under this prefix, which no user may write.
+    tags.retain(|key, _| !key.starts_with("aws:"));
+    let (program, adoption) = reconcile::run((&stack, &deployed, &survey), &exports, &mut tags);
+    let notification_arns = deployed.description.notification_arns.clone();
+    let running = RunningStack { region: session.region, tags, notification_arns };
+    Some(Source { client, deployed, stack, survey, program, running, adoption })
 }
 
 #[allow(clippy::disallowed_methods, reason = "the edge that resolves credentials")]
@@ -153,6 +192,8 @@ async fn report_exports(client: &CloudFormation, root: &Deployed, diagnostics: &
 }
 
 fn imports_values(stack: &Stack) -> bool {
-    let mut expressions = stack.template.resources.iter().flat_map(resources::expressions);
+    let Template { resources, outputs, .. } = &stack.template;
+    let values = resources.iter().flat_map(Resource::values).chain(outputs.iter().map(|output| &output.value));
+    let mut expressions = values.flat_map(evaluate::parts);
     expressions.any(|expr| matches!(expr.kind, ExprKind::ImportValue(_))) || stack.nested.values().any(imports_values)
 }

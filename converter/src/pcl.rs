@@ -31,6 +31,8 @@ pub(crate) enum Term {
     Present(Vec<Term>),
     /// A map from each string of a list to itself.
     Keyed(Box<Term>),
+    /// The values of a map, as a list.
+    Values(Box<Term>),
     /// From a list of objects, the second property of those whose first property equals the string.
     Matching(Box<Term>, [&'static str; 2], String),
 }
@@ -132,9 +134,11 @@ impl Term {
             | Self::Call(_, terms)
             | Self::Operation(_, terms)
             | Self::Present(terms) => terms,
-            Self::Attribute(term, _) | Self::Not(term) | Self::Keyed(term) | Self::Matching(term, ..) => {
-                std::slice::from_ref(term)
-            }
+            Self::Attribute(term, _)
+            | Self::Not(term)
+            | Self::Keyed(term)
+            | Self::Values(term)
+            | Self::Matching(term, ..) => std::slice::from_ref(term),
             Self::Index(terms) => &terms[..],
             Self::Choice(terms) => &terms[..],
         };

@@ -71,6 +71,21 @@ pub(crate) fn identifiers(
     distinct
 }
 
+/// Returns the value that a program computes for `Ref` of an existing resource, or `None` if a piece is missing.
+pub(crate) fn computed(
+    resource: Resource,
+    is_set: &dyn Fn(&str) -> bool,
+    identifier: &str,
+    model: &Json,
+) -> Option<String> {
+    evaluate(resource, &parts(resource, is_set).unwrap_or_else(|| vec![Part::Identifier]), identifier, model)
+}
+
+/// Returns the name of the part of the identifier that equals the physical id.
+pub(crate) fn equal_part(resource: Resource, physical_id: &str, model: &Json) -> Option<String> {
+    identifier_properties(resource).into_iter().find(|name| scalar(model, name).is_some_and(|it| it == physical_id))
+}
+
 /// Whether a listed resource is the one with this physical id.
 ///
 /// A physical id that differs from `identifier` never matches if resources under different parents can share it, as the
@@ -100,6 +115,11 @@ fn default_candidates(resource: Resource, named: Option<&str>, values: &Values<'
     let mut parts = Vec::new();
     for name in &names {
         parts.push(if named == Some(name) { Some(values.physical_id.to_owned()) } else { (values.property)(name) });
+    }
+    // Without a row, the physical id may also be the one part that the template does not set.
+    let mut unset = parts.iter_mut().filter(|part| part.is_none());
+    if let (Some(part), None, false) = (unset.next(), unset.next(), values.is_complete || named.is_some()) {
+        *part = Some(values.physical_id.to_owned());
     }
     let joined = parts.into_iter().collect::<Option<Vec<_>>>().map(|parts| parts.join("|"));
     // Properties also identify a native equivalent, and a resource whose physical id predates its type's handlers.

@@ -12,9 +12,11 @@ mod strings;
 
 use std::collections::BTreeMap;
 
-pub(crate) use expr::{Condition, DynamicReference, Expr, ExprKind, Pseudo};
+pub(crate) use expr::{Condition, DynamicReference, Expr, ExprKind, Pseudo, Supplied};
 pub(crate) use for_each::expand as expand_loops;
 pub(crate) use sections::parse;
+
+use value::PropertyPath;
 
 use crate::diagnostic::Location;
 
@@ -59,6 +61,8 @@ pub(crate) struct Parameter {
     /// The default is `!Ref AWS::NoValue`.
     pub is_optional: bool,
     pub allowed_values: Vec<String>,
+    /// The constraints of a `Number` do not rule out 0.
+    pub admits_zero: bool,
     /// `MinLength`, `AllowedPattern` and the like, in words.
     pub constraints: Vec<String>,
 }
@@ -84,6 +88,10 @@ pub(crate) struct Resource {
     pub update_replace_policy: Option<Expr>,
     /// Attributes that Pulumi has no equivalent for, such as `CreationPolicy`.
     pub unsupported: Vec<(&'static str, Location)>,
+    /// Comments about how adoption has changed the declaration.
+    pub comments: Vec<String>,
+    /// The inputs that something else manages, with SDK names.
+    pub ignored: Vec<PropertyPath>,
 }
 
 #[derive(Debug, Clone)]
@@ -105,10 +113,14 @@ impl Resource {
         self.properties.iter().find(|(key, _)| key == name).map(|(_, value)| value)
     }
 
+    /// Returns `for_each` and the values of the properties.
+    pub fn values(&self) -> impl Iterator<Item = &Expr> {
+        self.for_each.iter().chain(self.properties.iter().map(|(_, value)| value))
+    }
+
     /// Returns the names of the resources in `for_each`, the properties and `DependsOn`, with repetitions.
     pub fn dependencies(&self) -> Vec<&str> {
-        let values = self.for_each.iter().chain(self.properties.iter().map(|(_, value)| value));
-        values.flat_map(Expr::resources).chain(self.depends_on.iter().map(String::as_str)).collect()
+        self.values().flat_map(Expr::resources).chain(self.depends_on.iter().map(String::as_str)).collect()
     }
 
     pub fn is_custom(&self) -> bool {

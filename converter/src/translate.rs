@@ -17,16 +17,21 @@ mod references;
 mod resources;
 mod retention;
 mod settings;
+mod shadowing;
 mod shape;
 #[cfg(test)]
 mod tests;
 mod values;
+mod wrappers;
 
 use std::collections::{BTreeMap, HashMap};
 
 pub(crate) use components::component_tokens;
-pub(crate) use names::config_key;
+pub(crate) use names::{config_key, without_hash};
+pub(crate) use resources::{CUSTOM_RESOURCE, RESPONSE_PREFIX};
 use serde_json::Value as Json;
+pub(crate) use settings::secret_name;
+pub(crate) use shape::find_property;
 
 use crate::diagnostic::Diagnostics;
 use crate::pcl::comment_text;

@@ -14,19 +14,24 @@ import bind
 import compare
 import corpus
 import deploy
+import free_form
+import go_programs
 import languages
 from corpus import ROOT, Case, Failure, in_parallel, meets_floor, print_by_cause
 from evaluator import Template
 
-STEPS = ("bind", "deploy", "compare", "types", "strings")
+STEPS = ("bind", "deploy", "compare", "types", "strings", "names", "inputs", "go")
 STRINGS = "converter/tests/strings.yaml"
+NAMES = "converter/tests/names.yaml"
 KNOWN_DIFFERENCES = Path(__file__).with_name("differences.tsv")
 TYPE_CHECKED_TEMPLATES = 50
+GO_TEMPLATES = 100
 # In percent.
-BIND_FLOOR = 95
+BIND_FLOOR = 97
 DEPLOY_FLOOR = 85
 COMPILE_FLOOR = 100
 RUN_FLOOR = 100
+GO_FLOOR = 50
 
 
 class Check:
@@ -82,6 +87,30 @@ class Check:
             print(f"  {path}: {description}")
         equal = comparison.counts["equal"]
         return meets_floor("exact strings in Python and TypeScript", equal, 2 * len(expected), 100)
+
+    def names(self) -> bool:
+        """Checks that Python and TypeScript agree on a template whose names mean something else in PCL or in a language."""
+        case = corpus.case(NAMES, ROOT / NAMES, self.work)
+        failures = bind.check([case], self.binaries, self._export("schema"))
+        print_by_cause(failures)
+        return not failures and self._check_languages([case])
+
+    def inputs(self) -> bool:
+        cases, types = free_form.cases(self.work)
+        failures = [it for it in in_parallel("converting", lambda case: bind.convert(case, self.binaries), cases) if it]
+        converted = [case for case in cases if all(failure.case != case for failure in failures)]
+        schema = self._export("schema")
+        for found in in_parallel("generating", lambda it: bind.generate(converted, schema, it), languages.LANGUAGES):
+            failures += found
+        print_by_cause(failures)
+        label = f"services whose {types} types with free-form inputs generate Python and TypeScript"
+        return meets_floor(label, len(set(cases) - {failure.case for failure in failures}), len(cases), 100)
+
+    def go(self) -> bool:
+        cases = corpus.sample(self.bound, self._share(GO_TEMPLATES), self.arguments.seed)
+        failures = go_programs.check(cases, self.binaries, self.work)
+        print_by_cause(failures)
+        return meets_floor("Go compiles", len(cases) - len(failures), len(cases), GO_FLOOR)
 
     def _deploy(self, cases: Sequence[Case]) -> list[Failure]:
         metadata = json.loads(self._export("metadata").read_text())

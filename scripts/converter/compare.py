@@ -81,7 +81,7 @@ def check(case: Case, facts: Facts) -> Comparison:
         physical_id = facts.physical_id(created["type"], created["identifier"], model)
         template.set_created(created["name"], physical_id, created["model"])
     comparison = Comparison()
-    unmatched = list(record["resources"])
+    unmatched = [_unwrapped(created) for created in record["resources"]]
     for name, resource in template.active("Resources").items():
         for type_name, properties in _native(resource["Type"], template.properties(resource)):
             candidates = [
@@ -99,6 +99,19 @@ def check(case: Case, facts: Facts) -> Comparison:
             comparison.differences += results[best].differences
     comparison.differences += [(str(created["name"]), f"an extra {created['type']} was created") for created in unmatched]
     return comparison
+
+
+def _unwrapped(created: dict[str, Any]) -> dict[str, Any]:
+    """Returns the resource inside a stack that stands for a type that Cloud Control lacks, or else `created` itself."""
+    if created["type"] != "AWS::CloudFormation::Stack" or "TemplateBody" not in created["desired"]:
+        return created
+    [resource] = created["desired"]["TemplateBody"]["Resources"].values()
+    values = created["desired"].get("Parameters", {})
+
+    def resolve(node: dict[str, Any]) -> Any:
+        return values[node["Ref"]] if list(node) == ["Ref"] else node
+
+    return created | {"type": resource["Type"], "desired": json.loads(json.dumps(resource["Properties"]), object_hook=resolve)}
 
 
 def _compare(name: str, properties: dict[str, Any], created: Mapping[str, Any], facts: Facts) -> Comparison:
@@ -129,6 +142,8 @@ def _native(type_name: str, properties: dict[str, Any]) -> Iterator[tuple[str, d
         shared = {key: value for key, value in properties.items() if key != "RecordSets"}
         for record_set in properties.get("RecordSets", []):
             yield "AWS::Route53::RecordSet", shared | record_set
+    elif type_name == "AWS::StepFunctions::StateMachine":
+        yield type_name, {"DefinitionString" if key == "Definition" else key: value for key, value in properties.items()}
     elif type_name != "AWS::CDK::Metadata":
         yield type_name, properties
 

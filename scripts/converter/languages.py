@@ -59,12 +59,18 @@ def registered(case: Case, language: str) -> dict[str, Any]:
     return dict(json.loads(path.read_text())) if path.exists() else {}
 
 
-def _prepare(cases: Sequence[Case], binaries: Path, work: Path) -> Path:
-    """Generates the SDKs of the services that `cases` use, and installs the compiler. Returns the SDKs' schema."""
+def export_schema(cases: Sequence[Case], binaries: Path, work: Path) -> Path:
+    """Returns the file with the package schema of the services that `cases` use."""
     services = {service for case in cases for service in re.findall(r'"aws-native:(\w+):\w+"', case.sources())}
-    schema, sdk = work / "sdk-schema.json", work / "sdk"
+    schema = work / "sdk-schema.json"
     export = [str(binaries / "pulumi-gen-aws-native"), "export", "schema", "--without-docs", "-o", str(schema)]
     subprocess.run([*export, "--services", ",".join(sorted(services - {"index"}))], cwd=ROOT, check=True)
+    return schema
+
+
+def _prepare(cases: Sequence[Case], binaries: Path, work: Path) -> Path:
+    """Generates the SDKs of the services that `cases` use, and installs the compiler. Returns the SDKs' schema."""
+    schema, sdk = export_schema(cases, binaries, work), work / "sdk"
     for language in LANGUAGES:
         command = [str(TOOLS / "gen-sdk"), language, "--schema", str(schema), "--out", str(sdk), "--version", VERSION]
         subprocess.run(command, env=os.environ | {"GOGC": "400"}, stdout=subprocess.DEVNULL, check=True)

@@ -14,6 +14,8 @@ from compare import Facts
 PROPERTIES = {
     "AWS::Batch::JobDefinition": "JobDefinitionArn",
     "AWS::Cognito::UserPoolDomain": "Domain",
+    "AWS::ElasticBeanstalk::ApplicationVersion": "Id",
+    "AWS::ElasticBeanstalk::ConfigurationTemplate": "TemplateName",
     "AWS::Events::EventBusPolicy": "StatementId",
     "AWS::Glue::Table": "TableInput.Name",
     "AWS::Lambda::Permission": "Id",

@@ -74,7 +74,9 @@ def place(case: Case, binaries: Path, aws: Emulator, facts: Facts) -> Placed | F
     stacks = {STACK_NAME: stack} | ({PARENT_NAME: _parent(stack)} if is_nested(case) else {})
     aws.admin("PUT", "stacks", stacks)
     (case.directory / "stacks.json").write_text(json.dumps(stacks, indent=1))
-    resources = {(resource["type"], resource["id"]) for resource in created.values()}
+    # A stack that stands for a type that Cloud Control lacks is no resource of the template.
+    own = [resource for resource in created.values() if "templateBody" not in resource.get("inputs", {})]
+    resources = {(resource["type"], resource["id"]) for resource in own}
     listed = {resource["physicalId"] for resource in stack["resources"].values()}
     indirect = sum(identifier not in listed for _, identifier in resources)
     return Placed(PARENT_NAME if is_nested(case) else STACK_NAME, secrets, resources, indirect)

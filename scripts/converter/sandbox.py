@@ -63,8 +63,8 @@ class Emulator:
 
 
 @contextmanager
-def emulator(binaries: Path, *flags: str) -> Iterator[Emulator]:
-    command = [str(binaries / "cloudcontrol-emulator"), "--show-secrets", "--default-account", ACCOUNT, *flags]
+def emulator(binaries: Path, *flags: str, account: str = ACCOUNT) -> Iterator[Emulator]:
+    command = [str(binaries / "cloudcontrol-emulator"), "--show-secrets", "--default-account", account, *flags]
     with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL) as process:
         try:
             yield Emulator(json.loads(process.stdout.readline() if process.stdout else "")["url"])

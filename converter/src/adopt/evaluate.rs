@@ -1,7 +1,8 @@
-//! Computes the values that CloudFormation gave the expressions of a running stack.
+//! Computes the values that the converted program of a running stack gives its expressions.
 //!
-//! A value that cannot be read back, such as a `NoEcho` parameter or a dynamic reference, is unknown. Secrets and
-//! unknowns spread to the values that are computed from them, but a secret in a condition does not mark its branches.
+//! A value that cannot be read back, such as a `NoEcho` parameter or a dynamic reference, is unknown until
+//! [`super::unknowns`] learns it. Secrets and unknowns spread to the values that are computed from them, but a secret in a
+//! condition does not mark its branches.
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
@@ -11,7 +12,8 @@ use value::{Map, Unknown, Value};
 
 use super::deployed::{Deployed, url_suffix};
 use super::parameters::is_unset;
-use crate::template::{Condition, DynamicReference, Expr, ExprKind, Parameter, Pseudo, Stack, Template};
+use super::unknowns::Unknowns;
+use crate::template::{Condition, DynamicReference, Expr, ExprKind, Parameter, Pseudo, Resource, Stack, Template};
 
 pub(super) const UNKNOWN: Value = Value::Unknown(Unknown::String);
 
@@ -22,6 +24,11 @@ pub(super) struct Scope<'a> {
     pub exports: &'a BTreeMap<String, String>,
     /// The Cloud Control model of each resource that was read so far.
     pub models: HashMap<String, Json>,
+    /// The outputs of components as the program computes them. Without an entry, those of the nested stack count.
+    pub outputs: HashMap<String, Map>,
+    /// The values of `Ref` that are not the physical id.
+    pub ids: HashMap<String, String>,
+    pub unknowns: Unknowns,
     parameters: Map,
     conditions: HashMap<&'a str, bool>,
 }
@@ -32,14 +39,33 @@ impl<'a> Scope<'a> {
         let parameters = stack.template.parameters.iter();
         let parameters =
             parameters.map(|it| (it.name.clone(), parameter(it, deployed, passed.get(&it.name)))).collect();
-        let mut scope =
-            Self { stack, deployed, exports, models: HashMap::new(), parameters, conditions: HashMap::new() };
+        let (models, outputs, ids, unknowns, conditions) = Default::default();
+        let mut scope = Self { stack, deployed, exports, models, outputs, ids, unknowns, parameters, conditions };
+        // Where a secret decides, a resource with the condition shows the result.
+        let mut shown = HashMap::new();
+        for resource in stack.template.resources.iter().filter(|resource| resource.origin.is_none()) {
+            if let Some(Condition::Named(name)) = &resource.condition {
+                *shown.entry(name).or_default() |= deployed.resources.contains_key(&resource.name);
+            }
+        }
         for (name, condition) in &stack.template.conditions {
-            if let Some(holds) = scope.holds(condition) {
+            if let Some(holds) = scope.holds(condition).or(shown.get(name).copied()) {
                 scope.conditions.insert(name, holds);
             }
         }
         scope
+    }
+
+    /// Returns the values that a nested stack gets for its parameters.
+    pub fn arguments(&self, nested: &Resource) -> Map {
+        let passed = nested.property("Parameters").and_then(|passed| self.value(passed, &UNKNOWN));
+        passed.as_ref().and_then(Value::as_object).cloned().unwrap_or_default()
+    }
+
+    /// Whether the user supplies the parameter's value, and CloudFormation hides it.
+    pub fn is_hidden(&self, name: &str) -> bool {
+        self.parameters.get(name).is_some_and(|value| value.is_secret() && value.unsecret().is_unknown())
+            && self.stack.template.parameters.iter().all(|it| it.name != name || !it.is_ssm_name)
     }
 
     /// Returns `None` if the condition depends on an unknown value.
@@ -64,6 +90,9 @@ impl<'a> Scope<'a> {
 
     /// Returns `None` for `AWS::NoValue`. `item` is the value of [`ExprKind::Item`].
     pub fn value(&self, expr: &Expr, item: &Value) -> Option<Value> {
+        if let Some(value) = self.unknown_value(expr) {
+            return Some(value);
+        }
         Some(match &expr.kind {
             ExprKind::NoValue => return None,
             ExprKind::Null => Value::Null,
@@ -74,7 +103,9 @@ impl<'a> Scope<'a> {
             ExprKind::Object(entries) => self.entries(entries, item).into(),
             ExprKind::Parameter(name) => return self.parameters.get(name).filter(|it| !it.is_null()).cloned(),
             ExprKind::Pseudo(pseudo) => self.pseudo(*pseudo),
-            ExprKind::Ref(name) => string(self.deployed.resources.get(name).map(|member| &member.physical_id)),
+            ExprKind::Ref(name) => {
+                string(self.ids.get(name).or(self.deployed.resources.get(name).map(|member| &member.physical_id)))
+            }
             ExprKind::ComputedAttribute(..) => UNKNOWN,
             ExprKind::Attribute(name, attribute) => {
                 self.marked(expr, self.attribute(name, attribute).unwrap_or(UNKNOWN))
@@ -104,9 +135,11 @@ impl<'a> Scope<'a> {
                 apply(&self.operand(list, item), |list| Some(Value::Number(list.as_array()?.len() as f64)))
             }
             ExprKind::ToJsonString(inner) => apply(&self.operand(inner, item), json_text),
-            ExprKind::Dynamic(_) | ExprKind::Cidr(_) | ExprKind::GetAzs(_) | ExprKind::Invalid => {
-                self.marked(expr, UNKNOWN)
-            }
+            ExprKind::Dynamic(_)
+            | ExprKind::Cidr(_)
+            | ExprKind::GetAzs(_)
+            | ExprKind::Supplied(_)
+            | ExprKind::Invalid => self.marked(expr, UNKNOWN),
         })
     }
 
@@ -116,8 +149,13 @@ impl<'a> Scope<'a> {
 
     /// Marks the value of `expr` as secret if anything in the expression is.
     fn marked(&self, expr: &Expr, value: Value) -> Value {
-        let is_secret =
-            has_secret(expr, &self.stack.template, &|name| self.parameters.get(name).is_some_and(Value::is_secret));
+        let is_secret = has_secret(expr, &self.stack.template, &|part| match &part.kind {
+            ExprKind::Parameter(name) => self.parameters.get(name).is_some_and(Value::is_secret),
+            ExprKind::Attribute(name, attribute) if self.outputs.contains_key(name) => {
+                self.attribute(name, attribute).is_some_and(|value| value.contains_secret())
+            }
+            _ => self.unknown_value(part).is_some_and(|value| value.is_secret()),
+        });
         if is_secret { Value::secret(value) } else { value }
     }
 
@@ -141,18 +179,24 @@ impl<'a> Scope<'a> {
     }
 
     fn attribute(&self, name: &str, attribute: &str) -> Option<Value> {
+        if let Some(outputs) = self.outputs.get(name) {
+            return outputs.get(attribute.strip_prefix("Outputs.")?).cloned();
+        }
         if let Some(child) = self.deployed.nested.get(name) {
             let key = attribute.strip_prefix("Outputs.")?;
             let value = string(child.description.outputs.get(key));
             let template = &self.stack.nested.get(name)?.template;
             let output = template.outputs.iter().find(|output| output.name == key)?;
-            let is_secret = has_secret(&output.value, template, &|name| {
-                template.parameters.iter().any(|it| it.is_secret && it.name == name)
-            });
+            let is_secret = has_secret(
+                &output.value,
+                template,
+                &|part| matches!(&part.kind, ExprKind::Parameter(name) if template.parameters.iter().any(|it| it.is_secret && it.name == *name)),
+            );
             return Some(if is_secret { Value::secret(UNKNOWN) } else { value });
         }
         let model = self.models.get(name)?;
-        let found = model.get(attribute).or_else(|| attribute.split('.').try_fold(model, |json, key| json.get(key)));
+        let found = model.get(attribute).or_else(|| model.get(attribute.replace('.', "")));
+        let found = found.or_else(|| attribute.split('.').try_fold(model, |json, key| json.get(key)));
         found.map(value::json::from_json)
     }
 
@@ -225,11 +269,11 @@ pub(super) fn parts(expr: &Expr) -> Vec<&Expr> {
 }
 
 /// An attribute that repeats a property, such as the `Value` of an SSM parameter, is as secret as that property.
-fn has_secret(expr: &Expr, template: &Template, is_secret_parameter: &dyn Fn(&str) -> bool) -> bool {
+fn has_secret(expr: &Expr, template: &Template, is_secret: &dyn Fn(&Expr) -> bool) -> bool {
     let (mut pending, mut followed) = (parts(expr), HashSet::new());
     while let Some(part) = pending.pop() {
         match &part.kind {
-            ExprKind::Parameter(name) if is_secret_parameter(name) => return true,
+            _ if is_secret(part) => return true,
             ExprKind::Dynamic(reference)
                 if !matches!(**reference, DynamicReference::Parameter { is_secure: false, .. }) =>
             {
@@ -259,11 +303,12 @@ fn string(text: Option<&String>) -> Value {
     text.map_or(UNKNOWN, |text| text.as_str().into())
 }
 
-fn scalars(list: &Value) -> Option<Vec<String>> {
+pub(super) fn scalars(list: &Value) -> Option<Vec<String>> {
     list.unsecret().as_array()?.iter().map(scalar).collect()
 }
 
-fn comparable(value: &Value) -> Option<String> {
+/// Returns the text that CloudFormation compares or passes to a nested stack.
+pub(super) fn comparable(value: &Value) -> Option<String> {
     scalar(value).or_else(|| Some(scalars(value)?.join(",")))
 }
 

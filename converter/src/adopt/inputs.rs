@@ -5,14 +5,18 @@ use provider::model::union;
 use value::{Map, Value};
 
 use super::evaluate::{apply, json_text, plain_json, scalar};
+use crate::translate::find_property;
 
 /// Renames declared properties, drops null and undeclared ones, and converts scalars as CloudFormation does. Keys of
 /// maps and documents stay.
 pub(super) fn from_properties(values: &Map, properties: Properties) -> Map {
     let mut inputs = Map::new();
     for (name, value) in values.iter().filter(|(_, value)| !value.is_null()) {
-        if let Some(property) = properties.get_cfn(name) {
-            inputs.insert(property.name().to_owned(), typed(value, property.ty()));
+        let Some(property) = find_property(properties, name).filter(|it| it.input()) else { continue };
+        // Templates write an empty string for "not set", whatever the type.
+        let takes_text = matches!(property.ty(), Type::Any | Type::String | Type::Enum(_) | Type::Union(_));
+        if takes_text || value.as_str() != Some("") {
+            inputs.entry(property.name().to_owned()).or_insert_with(|| typed(value, property.ty()));
         }
     }
     inputs
@@ -32,6 +36,9 @@ fn typed(value: &Value, ty: Type) -> Value {
             Some(entries.iter().map(|(key, entry)| (key.clone(), typed(entry, element.get()))).collect())
         }
         (Value::Array(items), Type::Array(element)) => Some(items.iter().map(|it| typed(it, element.get())).collect()),
+        (Value::String(_), Type::Array(element)) if matches!(element.get(), Type::String) => {
+            Some(vec![value.clone()].into())
+        }
         (Value::Object(_), Type::String) => Some(apply(value, json_text)),
         (_, Type::String | Type::Enum(_)) => scalar(value).map(Value::from),
         (Value::String(text), Type::Boolean) => text.to_lowercase().parse().ok().map(Value::Bool),

@@ -4,10 +4,11 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use super::deployed::Deployed;
+use super::unknowns::Unknowns;
 use crate::diagnostic::{Diagnostic, Diagnostics, warning};
 use crate::document::edit;
 use crate::document::{Kind, Node, is_number};
-use crate::template::{self, Parameter, Stack};
+use crate::template::{self, Expr, ExprKind, Parameter, Stack};
 use crate::translate::config_key;
 
 const SSM_TYPE: &str = "AWS::SSM::Parameter::Value<";
@@ -86,16 +87,22 @@ pub(super) fn is_unset(parameter: &Parameter, value: Option<&String>) -> bool {
 }
 
 /// Reports the config that the user must supply, and the values that no longer follow SSM.
-pub(super) fn report(stack: &Stack, deployed: &Deployed, program: &str, diagnostics: &mut Diagnostics) {
+pub(super) fn report(
+    stack: &Stack,
+    deployed: &Deployed,
+    (program, unknowns): (&str, &Unknowns),
+    diagnostics: &mut Diagnostics,
+) {
     // The program omits a parameter that nothing uses.
     for parameter in
         stack.template.parameters.iter().filter(|it| it.is_secret && program.contains(&config_key(&it.name)))
     {
         let Parameter { name, at, .. } = parameter;
         let command = format!("pulumi config set --secret {}", config_key(name));
+        let hint = unknowns.hint(&Expr { at: at.clone(), kind: ExprKind::Parameter(name.clone()) });
         diagnostics.report(warning(
             at,
-            format!("CloudFormation does not return the value of the parameter `{name}`"),
+            format!("CloudFormation does not return the value of the parameter `{name}`{hint}"),
             format!("after `pulumi stack init`, enter the value that is in effect: {command}"),
         ));
     }

@@ -1,8 +1,11 @@
 //! Writes the templates that make CloudFormation keep every resource when its stack is deleted.
 
+use std::collections::HashMap;
+
 use super::deployed::Deployed;
+use crate::diagnostic::Location;
 use crate::document::edit;
-use crate::document::{Kind, to_json};
+use crate::document::{Kind, Node, to_json};
 
 /// The largest template that a request can contain. A larger one is passed through S3.
 pub(super) const MAX_BODY_BYTES: usize = 51_200;
@@ -21,6 +24,30 @@ pub(super) fn template(stack: &Deployed, url: &str) -> String {
     }
     let indented = to_json(&template, true);
     if indented.len() <= MAX_BODY_BYTES { indented } else { to_json(&template, false) }
+}
+
+/// Writes AWS's text in place of the values that the release's update would otherwise change: masked text, and lookups
+/// of SSM parameters. `pinned` has them by the ARN of the stack and the logical id.
+pub(super) fn pin(stack: &mut Deployed, pinned: &HashMap<(String, String), Vec<(Location, String)>>) {
+    for (name, resource) in edit::section_mut(&mut stack.template, "Resources") {
+        for (at, text) in pinned.get(&(stack.description.id.clone(), name.clone())).into_iter().flatten() {
+            edit::get_mut(resource, "Properties").into_iter().for_each(|properties| replace(properties, at, text));
+        }
+    }
+    stack.nested.values_mut().for_each(|child| pin(child, pinned));
+}
+
+/// In YAML, a mapping in a list starts where its first value is located, so only a scalar or a function matches.
+fn replace(node: &mut Node, at: &Location, text: &str) {
+    let is_function = node.single_entry().is_some_and(|(name, _)| name == "Ref" || name.starts_with("Fn::"));
+    match &mut node.kind {
+        Kind::List(items) => items.iter_mut().for_each(|item| replace(item, at, text)),
+        Kind::Mapping(entries) if !is_function || node.at != *at => {
+            entries.iter_mut().for_each(|(_, value)| replace(value, at, text));
+        }
+        kind if node.at == *at => *kind = Kind::String(text.to_owned()),
+        _ => {}
+    }
 }
 
 #[cfg(test)]

@@ -1,86 +1,19 @@
-//! Warns about what adoption cannot carry over: resources without an import, values that may have changed, and exports.
+//! Warns about what the release from CloudFormation would lose or change.
 
-use std::collections::{HashMap, HashSet};
-
-use metadata::view::{self, Operation};
-use provider::model::place::{Object, Place, Shape};
-use value::{Map, Value};
+use std::collections::HashSet;
 
 use super::deployed::Deployed;
-use super::resources::qualified;
-use super::{evaluate, state};
+use super::masks;
+use super::survey::{Finding, Survey, logical_id, qualified};
 use crate::diagnostic::{Diagnostic, Diagnostics, warning};
-use crate::template::{Expr, ExprKind, Resource, Stack};
+use crate::template::Stack;
 
-/// Why a resource has no import.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Obstacle {
-    /// It becomes a component.
-    NestedStack,
-    Custom,
-    /// A type from the account's own registry, whose schema the converter does not have.
-    Extension,
-    UnsupportedType,
-    NoReadHandler,
-}
-
-pub(super) fn importable(resource: &Resource) -> Result<view::Resource, Obstacle> {
-    match generated::resource_by_cfn(&resource.type_name) {
-        _ if resource.is_nested_stack() => Err(Obstacle::NestedStack),
-        _ if resource.is_custom() => Err(Obstacle::Custom),
-        None if !resource.type_name.starts_with("AWS::") && !resource.type_name.starts_with("Alexa::") => {
-            Err(Obstacle::Extension)
-        }
-        None => Err(Obstacle::UnsupportedType),
-        Some(found) if found.handler(Operation::Read).is_none() => Err(Obstacle::NoReadHandler),
-        Some(found) => Ok(found),
-    }
-}
-
-pub(super) fn logical_id(resource: &Resource) -> &str {
-    resource.origin.as_ref().map_or(&resource.name, |origin| &origin.logical_id)
-}
-
-/// Reports the resources of a stack and its nested stacks that are not imported, or that the first `up` may replace.
-pub(super) fn report(stack: &Stack, deployed: &Deployed, parent: Option<&str>, diagnostics: &mut Diagnostics) {
-    let resources = stack.template.resources.iter().filter(|it| deployed.resources.contains_key(logical_id(it)));
-    let mut not_imported = HashMap::new();
-    for resource in resources {
-        let name = qualified(parent, &resource.name);
-        let (cause, help) = match importable(resource) {
-            Ok(found) => {
-                report_unstable(resource, found, &name, &not_imported, diagnostics);
-                continue;
-            }
-            Err(Obstacle::NestedStack) => {
-                if let Some((child, deployed)) =
-                    stack.nested.get(&resource.name).zip(deployed.nested.get(&resource.name))
-                {
-                    report(child, deployed, Some(&name), diagnostics);
-                }
-                continue;
-            }
-            Err(Obstacle::Custom) => (
-                "it is a custom resource, and `pulumi up` would send its function another Create event",
-                "check that the function tolerates that, or remove the resource from the program",
-            ),
-            Err(Obstacle::Extension) => (
-                "its type is from the account's registry, so `pulumi up` would create another one",
-                "before that, run `pulumi import aws-native:index:ExtensionResource NAME 'TYPE#PHYSICAL_ID'`",
-            ),
-            Err(Obstacle::NoReadHandler) => (
-                "its type has no read handler, so `pulumi up` would create another one",
-                "remove it from the program, or delete the original once the new one exists",
-            ),
-            Err(Obstacle::UnsupportedType) => (
-                "the provider does not have its type, so nothing manages it after the release",
-                "import it with another provider, or leave it unmanaged",
-            ),
-        };
-        let message = format!("`{name}` ({}) cannot be imported: {cause}", resource.type_name);
-        diagnostics.report(warning(&resource.at, message, help));
-        not_imported.insert(resource.name.as_str(), name);
-    }
+/// Reports the risks in a stack and its nested stacks. `deployed` has the templates of the release.
+pub(super) fn report(
+    (stack, deployed, survey): (&Stack, &Deployed, &Survey),
+    parent: Option<&str>,
+    diagnostics: &mut Diagnostics,
+) {
     let declared: HashSet<&str> = stack.template.resources.iter().map(logical_id).collect();
     for (name, member) in deployed.resources.iter().filter(|(name, _)| !declared.contains(name.as_str())) {
         if member.type_name != "AWS::CDK::Metadata" {
@@ -92,6 +25,45 @@ pub(super) fn report(stack: &Stack, deployed: &Deployed, parent: Option<&str>, d
             ));
         }
     }
+    let declarations = deployed.template.get("Resources").and_then(|it| it.entries().ok()).unwrap_or_default();
+    let declarations: std::collections::HashMap<_, _> = declarations.iter().map(|(id, it)| (id.as_str(), it)).collect();
+    for resource in &stack.template.resources {
+        let name = qualified(parent, &resource.name);
+        let confirmed = match survey.get(&resource.name) {
+            None => continue,
+            Some(Finding::Native(found)) => found.read.model.to_string(),
+            Some(Finding::Repeated(all)) => {
+                all.iter().flat_map(|(_, it)| it).map(|it| it.read.model.to_string()).collect()
+            }
+            Some(Finding::Nested(survey)) => {
+                let Some((child, deployed)) = stack.nested.get(&resource.name).zip(deployed.nested.get(&resource.name))
+                else {
+                    continue;
+                };
+                report((child, deployed, survey), Some(&name), diagnostics);
+                deployed.description.parameters.values().cloned().collect()
+            }
+            Some(Finding::Custom | Finding::LeftOut(_)) => String::new(),
+        };
+        let properties = declarations.get(logical_id(resource)).and_then(|it| it.get("Properties"));
+        if let Some(node) = properties.and_then(|properties| masks::unconfirmed(properties, &confirmed)) {
+            diagnostics.report(warning(
+                &node.at,
+                format!("a `?` in `{name}` may stand for a character outside ASCII, and AWS does not return the value"),
+                "compare it with your source, and correct it in the release's template, which would otherwise write it",
+            ));
+        }
+    }
+}
+
+/// `ListImports` does not show who reads an output with `Fn::GetStackOutput`.
+pub(super) fn outputs(root: &Deployed) -> Option<Diagnostic> {
+    let description = &root.description;
+    (!description.outputs.is_empty()).then(|| {
+        let message =
+            format!("the outputs of `{}` vanish with it, and AWS does not list their readers", description.name);
+        warning(None, message, "before the release, migrate the stacks that read them with `Fn::GetStackOutput`")
+    })
 }
 
 /// Describes the fate of an export. `importers` are stack names, and `own` are those of the stacks being adopted.
@@ -114,103 +86,4 @@ pub(super) fn export(name: &str, importers: &[String], own: &HashSet<&str>) -> D
         )
     };
     warning(None, format!("the export `{name}` {fate}"), help)
-}
-
-/// Warns about immutable inputs that the program computes anew, possibly with another result than CloudFormation had.
-fn report_unstable(
-    resource: &Resource,
-    found: view::Resource,
-    name: &str,
-    not_imported: &HashMap<&str, String>,
-    diagnostics: &mut Diagnostics,
-) {
-    for (key, value) in &resource.properties {
-        let Some(property) = found.properties().get_cfn(key) else { continue };
-        let mut immutable = Vec::new();
-        immutable_parts(value, Object::of(found).place(property), &mut immutable);
-        let source = immutable.into_iter().flat_map(evaluate::parts).find_map(|expr| match &expr.kind {
-            ExprKind::Dynamic(_) => Some("a dynamic reference".to_owned()),
-            ExprKind::GetAzs(_) => Some("the list of availability zones".to_owned()),
-            ExprKind::Ref(name) | ExprKind::Attribute(name, _) => {
-                not_imported.get(name.as_str()).map(|name| format!("`{name}`, which is not imported,"))
-            }
-            _ => None,
-        });
-        if let Some(source) = source {
-            diagnostics.report(warning(
-                &value.at,
-                format!("`{name}` is replaced if {source} now gives {key} another value"),
-                "run `pulumi preview` after the import; if it shows a replacement, write the deployed value in the program",
-            ));
-        }
-    }
-}
-
-/// Collects the parts that are immutable and that AWS returns. After an import, write-only ones cause no replacement.
-fn immutable_parts<'a>(expr: &'a Expr, place: Place, found: &mut Vec<&'a Expr>) {
-    if place.is_write_only() {
-        return;
-    }
-    if state::is_immutable(place) {
-        return found.push(expr);
-    }
-    match &expr.kind {
-        ExprKind::If { then, otherwise, .. } => {
-            immutable_parts(then, place, found);
-            immutable_parts(otherwise, place, found);
-        }
-        ExprKind::Object(entries) => {
-            let Shape::Declared(object) = place.shape(&Value::Object(Map::new())) else { return };
-            for (key, value) in entries {
-                if let Some(property) = object.properties.get_cfn(key) {
-                    immutable_parts(value, object.place(property), found);
-                }
-            }
-        }
-        ExprKind::List(items) => {
-            if let Shape::Items(element) = place.shape(&Value::Array(Vec::new())) {
-                items.iter().for_each(|item| immutable_parts(item, element, found));
-            }
-        }
-        _ => {}
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::adopt::deployed::Member;
-    use crate::adopt::parameters;
-
-    #[test]
-    fn only_deployed_resources_and_immutable_inputs_are_reported() {
-        let template = "
-Conditions: {Never: !Equals [a, b]}
-Resources:
-  Lookup: {Type: Custom::Lookup, Properties: {ServiceToken: arn}}
-  Absent: {Type: Custom::Lookup, Condition: Never, Properties: {ServiceToken: arn}}
-  Subnet:
-    Type: AWS::EC2::Subnet
-    Properties:
-      VpcId: !GetAtt Lookup.Vpc
-      AvailabilityZone: !Select [0, !GetAZs '']
-      CidrBlock: '{{resolve:ssm:/block}}'
-      Tags: [{Key: a, Value: '{{resolve:ssm:/tag}}'}]";
-        let mut deployed = Deployed::example("shop", template);
-        let member = Member { type_name: "AWS::SQS::Queue".to_owned(), physical_id: "id".to_owned() };
-        deployed.resources = ["Lookup", "Subnet", "Leftover"].map(|name| (name.to_owned(), member.clone())).into();
-        let stack = parameters::parse(&deployed, &mut Diagnostics::default());
-        let mut diagnostics = Diagnostics::default();
-        report(&stack, &deployed, Some("Net"), &mut diagnostics);
-        let messages: Vec<_> = diagnostics.into_sorted().into_iter().map(|it| it.message).collect();
-        let expected = [
-            "`Net-Lookup` (Custom::Lookup) cannot be imported: it is a custom resource, and `pulumi up` would send its \
-             function another Create event",
-            "`Net-Subnet` is replaced if `Net-Lookup`, which is not imported, now gives VpcId another value",
-            "`Net-Subnet` is replaced if the list of availability zones now gives AvailabilityZone another value",
-            "`Net-Subnet` is replaced if a dynamic reference now gives CidrBlock another value",
-            "`Net-Leftover` (AWS::SQS::Queue, `id`) is in the stack but not in the program",
-        ];
-        assert_eq!(messages, expected);
-    }
 }

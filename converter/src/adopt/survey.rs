@@ -1,177 +1,205 @@
-//! Lists the imports of a stack and its nested stacks.
+//! Finds out what each declaration of a stack and its nested stacks is in AWS.
 
 use std::collections::{BTreeMap, HashMap};
 
 use aws_sdk_cloudcontrol::Client;
 use futures_util::StreamExt as _;
+use metadata::view::{self, Operation};
+use provider::adopted::Adopted;
 use provider::aws::cloud_control::Created;
+use provider::model::convert;
 use value::{Map, Value};
 
 use super::cloud_control::{self, Miss, Wanted};
 use super::evaluate::{self, Scope, UNKNOWN};
-use super::{Import, inputs, risks, state};
-use crate::diagnostic::{Diagnostics, error, warning};
-use crate::template::{Expr, ExprKind, Resource, Template};
+use crate::diagnostic::{Diagnostics, error};
+use crate::template::{ExprKind, Resource, Template};
 
 /// Cloud Control throttles reads at a few per second, so more would only be retried.
 const MAX_CONCURRENT_READS: usize = 8;
 
-pub(super) struct Importer<'a> {
-    pub client: &'a Client,
-    /// The type of each component, by template file.
-    pub tokens: BTreeMap<String, String>,
-    pub diagnostics: &'a mut Diagnostics,
-    pub imports: Vec<Import>,
+/// By the name of the resource. One whose condition is false has no entry.
+pub(super) type Survey = BTreeMap<String, Finding>;
+
+pub(super) enum Finding {
+    Native(Found),
+    /// The instances of a declaration with `for_each`, by item.
+    Repeated(Vec<(String, Result<Found, Obstacle>)>),
+    Custom,
+    Nested(Survey),
+    LeftOut(Obstacle),
 }
 
-/// One Pulumi resource. A native equivalent with `for_each` has several.
+/// It has no `Debug`, because reads contain unmarked secrets.
+pub(super) struct Found {
+    pub resource: view::Resource,
+    pub read: Created,
+    /// The model with SDK names.
+    pub live: Map,
+}
+
+/// Why a resource cannot be imported, and what the user can do.
+#[derive(Clone)]
+pub(super) struct Obstacle {
+    pub cause: String,
+    pub help: String,
+}
+
+pub(super) struct Surveyor<'a> {
+    pub client: &'a Client,
+    pub diagnostics: &'a mut Diagnostics,
+    /// The name of the resource that has each type and identifier.
+    pub owners: HashMap<(&'static str, String), String>,
+}
+
+/// One Pulumi resource that is to be read.
 struct Instance<'a> {
     declaration: &'a Resource,
-    /// Without the names of components.
-    name: String,
+    item: Option<String>,
     wanted: Wanted,
 }
 
-impl Importer<'_> {
+impl Surveyor<'_> {
     /// `parent` is the name of the component that the stack becomes.
-    pub async fn add_stack(&mut self, mut scope: Scope<'_>, parent: Option<&str>) {
+    pub async fn stack(&mut self, mut scope: Scope<'_>, parent: Option<&str>) -> Survey {
         let (stack, account, client) = (scope.stack, scope.deployed.description.account(), self.client);
+        let mut survey = Survey::new();
         for level in levels(&stack.template) {
-            let instances: Vec<_> = level.into_iter().flat_map(|it| self.instances(it, &scope, parent)).collect();
+            let mut instances = Vec::new();
+            for declaration in level.into_iter().filter(|it| !scope.deployed.nested.contains_key(&it.name)) {
+                let finding =
+                    classify(declaration, &scope, &mut instances).unwrap_or_else(|it| Some(Finding::LeftOut(it)));
+                survey.extend(finding.map(|finding| (declaration.name.clone(), finding)));
+            }
             let reads: Vec<_> = instances.iter().map(|it| cloud_control::find(client, &it.wanted, &account)).collect();
             let mut reads = futures_util::stream::iter(reads).buffered(MAX_CONCURRENT_READS);
             for instance in &instances {
-                match reads.next().await {
-                    Some(Ok(found)) => {
-                        self.add_resource(instance, &found, parent).await;
-                        scope.models.insert(instance.name.clone(), found.model);
+                let Some(read) = reads.next().await.filter(|_| !self.diagnostics.is_full()) else { return survey };
+                let (name, result) = (&instance.declaration.name, self.accept(instance, read, parent));
+                match (survey.get_mut(name), &instance.item, result) {
+                    (Some(Finding::Repeated(all)), Some(item), result) => all.push((item.clone(), result)),
+                    (.., Ok(found)) => {
+                        scope.models.insert(name.clone(), found.read.model.clone());
+                        survey.insert(name.clone(), Finding::Native(found));
                     }
-                    Some(Err(miss)) => self.report_miss(instance, miss, parent),
-                    None => {}
-                }
-                if self.diagnostics.is_full() {
-                    return;
+                    (.., Err(obstacle)) => _ = survey.insert(name.clone(), Finding::LeftOut(obstacle)),
                 }
             }
         }
         for resource in &stack.template.resources {
             let name = &resource.name;
             let Some((child, deployed)) = stack.nested.get(name).zip(scope.deployed.nested.get(name)) else { continue };
-            let passed = resource.property("Parameters").and_then(|passed| scope.value(passed, &UNKNOWN));
-            let passed = passed.as_ref().and_then(Value::as_object).cloned().unwrap_or_default();
-            let name = qualified(parent, name);
-            self.imports.push(Import {
-                token: self.tokens.get(&child.template.file).cloned().unwrap_or_default(),
-                name: name.clone(),
-                id: None,
-                parent: parent.map(str::to_owned),
-                inputs: Map::new(),
-                outputs: Map::new(),
-            });
-            Box::pin(self.add_stack(Scope::new(child, deployed, scope.exports, &passed), Some(&name))).await;
+            let child = Scope::new(child, deployed, scope.exports, &scope.arguments(resource));
+            let nested = Box::pin(self.stack(child, Some(&qualified(parent, name)))).await;
+            survey.insert(name.clone(), Finding::Nested(nested));
         }
+        survey
     }
 
-    /// Returns nothing for a resource that is not deployed or not importable, or whose `for_each` list is unknown.
-    fn instances<'r>(
+    fn accept(
         &mut self,
-        declaration: &'r Resource,
-        scope: &Scope<'_>,
+        instance: &Instance<'_>,
+        read: Result<Created, Miss>,
         parent: Option<&str>,
-    ) -> Vec<Instance<'r>> {
-        let Ok(resource) = risks::importable(declaration) else { return Vec::new() };
-        let holds = declaration.condition.as_ref().map_or(Some(true), |condition| scope.holds(condition));
-        let name = qualified(parent, &declaration.name);
-        let Some(member) = scope.deployed.resources.get(risks::logical_id(declaration)) else {
-            if holds == Some(true) {
-                self.warn(declaration, &name, "the stack has no physical resource for it");
-            }
-            return Vec::new();
+    ) -> Result<Found, Obstacle> {
+        let (resource, declaration) = (instance.wanted.resource, instance.declaration);
+        let name = qualified(parent, &instance_name(declaration, instance.item.as_deref()));
+        let missing = |cause| Obstacle {
+            cause,
+            help: format!(
+                "if it exists, run `pulumi import {} {name} ID` and add the code that it prints",
+                resource.token()
+            ),
         };
-        // An equivalent can have a condition of its own, such as that of one role in the list of a policy.
-        if holds == Some(false) && declaration.origin.is_some() {
-            return Vec::new();
-        }
-        let mut items = vec![(declaration.name.clone(), UNKNOWN)];
-        if let Some(list) = &declaration.for_each {
-            let list = scope.value(list, &UNKNOWN).unwrap_or_else(|| Vec::new().into());
-            let Some(list) = list.unsecret().as_array() else {
-                self.warn(declaration, &name, "the list of its instances is unknown");
-                return Vec::new();
-            };
-            let keyed = list.iter().filter_map(|item| Some((evaluate::scalar(item)?, item.clone())));
-            items = keyed.map(|(key, item)| (format!("{}-{key}", declaration.name), item)).collect();
-        }
-        let mut instances = Vec::new();
-        for (name, item) in items {
-            let properties = scope.entries(&declaration.properties, &item);
-            let wanted = Wanted { resource, physical_id: member.physical_id.clone(), properties };
-            instances.push(Instance { declaration, name, wanted });
-        }
-        instances
-    }
-
-    async fn add_resource(&mut self, instance: &Instance<'_>, found: &Created, parent: Option<&str>) {
-        let (resource, name) = (instance.wanted.resource, qualified(parent, &instance.name));
-        let program = inputs::from_properties(&instance.wanted.properties, resource.properties());
-        // If the provider rejects the model, its own read reports why.
-        let prepared = state::prepare(resource, found, &program).await.unwrap_or_default();
-        let at = &instance.declaration.at;
-        if !prepared.replaces.is_empty() {
-            self.diagnostics.report(warning(
-                at,
-                format!(
-                    "`pulumi up` would replace `{name}`: AWS has another value for {}",
-                    prepared.replaces.join(", ")
-                ),
-                "before `pulumi up`, change the program to the value that `pulumi preview --diff` shows; the \
-                 replacement would delete the resource even if the template retains it",
-            ));
-        }
-        if !prepared.resends.is_empty() {
-            self.diagnostics.report(warning(
-                at,
-                format!("the first `pulumi up` may write {} of `{name}`, which AWS does not return", prepared.resends.join(", ")),
-                "check that the program has the value that is in effect, or add the input to the option `ignoreChanges`",
-            ));
-        }
-        self.imports.push(Import {
-            token: resource.token().to_owned(),
-            name,
-            id: Some(found.identifier.clone()),
-            parent: parent.map(str::to_owned),
-            inputs: prepared.inputs,
-            outputs: prepared.outputs,
-        });
-    }
-
-    fn report_miss(&mut self, instance: &Instance<'_>, miss: Miss, parent: Option<&str>) {
-        let (declaration, name) = (instance.declaration, qualified(parent, &instance.name));
-        match miss {
-            Miss::NotFound(reason) => {
-                self.warn(declaration, &name, &format!("{reason} (physical id `{}`)", instance.wanted.physical_id));
-            }
+        let read = read.map_err(|miss| match miss {
+            Miss::NotFound(cause) => missing(cause),
             Miss::Failed { message, help } => {
                 self.diagnostics.report(error(&declaration.at, format!("failed to read `{name}`: {message}"), help));
+                missing(message)
             }
+        })?;
+        let live = convert::from_cfn(&read.model, resource.properties());
+        let live = live.map_err(|cause| missing(format!("its model is invalid: {cause}")))?;
+        // Two policies on one topic are one resource in AWS, and the removal of either would delete it.
+        let owner = self.owners.entry((resource.cfn_type(), read.identifier.clone())).or_insert_with(|| name.clone());
+        if *owner != name {
+            return Err(obstacle(&format!("in AWS it is the same resource as `{owner}`"), "edit that one instead"));
         }
+        Ok(Found { resource, read, live })
     }
+}
 
-    fn warn(&mut self, declaration: &Resource, name: &str, reason: &str) {
-        let token = generated::resource_by_cfn(&declaration.type_name).map_or("TYPE", |resource| resource.token());
-        self.diagnostics.report(warning(
-            &declaration.at,
-            format!("`{name}` is not imported, so `pulumi up` would create it: {reason}"),
-            format!("if it exists, run `pulumi import {token} {name} ID`, with --parent if it is in a component"),
-        ));
+/// Adds the instances that must be read, or returns what is known without a read.
+fn classify<'r>(
+    declaration: &'r Resource,
+    scope: &Scope<'_>,
+    instances: &mut Vec<Instance<'r>>,
+) -> Result<Option<Finding>, Obstacle> {
+    let holds = declaration.condition.as_ref().map_or(Some(true), |condition| scope.holds(condition));
+    let member = match (scope.deployed.resources.get(logical_id(declaration)), holds) {
+        (None, Some(true)) => {
+            return Err(obstacle("the stack has no physical resource for it", "declare it if you need it"));
+        }
+        // An equivalent can have a condition of its own, such as that of one role in the list of a policy.
+        (Some(_), Some(false)) if declaration.origin.is_some() => return Ok(None),
+        (None, _) => return Ok(None),
+        (Some(member), _) => member,
+    };
+    if declaration.is_custom() {
+        let token = declaration.property("ServiceToken").and_then(|token| scope.value(token, &UNKNOWN));
+        let inputs = Map::from_iter(token.map(|token| ("serviceToken".to_owned(), token)));
+        return match Adopted::custom_resource(inputs, &member.physical_id, Value::Null, "") {
+            Some(_) => Ok(Some(Finding::Custom)),
+            None => Err(obstacle(
+                "its ServiceToken is not known to be a Lambda function",
+                "manage what it created directly",
+            )),
+        };
     }
+    let resource = importable(declaration)?;
+    let mut items = vec![None];
+    if let Some(list) = &declaration.for_each {
+        let unknown = || obstacle("the list of its instances is unknown", "import each with `pulumi import`");
+        let list = scope.value(list, &UNKNOWN).unwrap_or_else(|| Vec::new().into());
+        items = evaluate::scalars(&list).ok_or_else(unknown)?.into_iter().map(Some).collect();
+        items.sort();
+        items.dedup();
+    }
+    for item in items {
+        let properties = scope.entries(&declaration.properties, &item.as_deref().map_or(UNKNOWN, Value::from));
+        let wanted = Wanted { resource, physical_id: member.physical_id.clone(), properties };
+        instances.push(Instance { declaration, item, wanted });
+    }
+    Ok(declaration.for_each.as_ref().map(|_| Finding::Repeated(Vec::new())))
+}
+
+fn importable(resource: &Resource) -> Result<view::Resource, Obstacle> {
+    match generated::resource_by_cfn(&resource.type_name) {
+        Some(found) if found.handler(Operation::Read).is_some() => Ok(found),
+        None if is_extension(resource) => Err(obstacle(
+            "its type is from the account's registry",
+            "run `pulumi import aws-native:index:ExtensionResource NAME 'TYPE#PHYSICAL_ID'` and add the code that it prints",
+        )),
+        _ => Err(obstacle(
+            "Cloud Control does not manage its type",
+            "the release keeps it; import it with another provider, or leave it unmanaged",
+        )),
+    }
+}
+
+pub(super) fn is_extension(resource: &Resource) -> bool {
+    !["AWS::", "Alexa::"].iter().any(|vendor| resource.type_name.starts_with(vendor))
+}
+
+fn obstacle(cause: &str, help: &str) -> Obstacle {
+    Obstacle { cause: cause.to_owned(), help: help.to_owned() }
 }
 
 /// Groups resources so that each comes after those whose attributes it uses. One group can be read concurrently.
 fn levels(template: &Template) -> Vec<Vec<&Resource>> {
     let (mut levels, mut level_of) = (Vec::<Vec<_>>::new(), HashMap::<&str, usize>::new());
     for resource in &template.resources {
-        let used = expressions(resource).filter_map(|expr| match &expr.kind {
+        let used = resource.values().flat_map(evaluate::parts).filter_map(|expr| match &expr.kind {
             ExprKind::Attribute(name, _) => level_of.get(name.as_str()),
             _ => None,
         });
@@ -185,9 +213,12 @@ fn levels(template: &Template) -> Vec<Vec<&Resource>> {
     levels
 }
 
-/// Returns the expressions in the properties and the `for_each` of a resource, with their parts.
-pub(super) fn expressions(resource: &Resource) -> impl Iterator<Item = &Expr> {
-    resource.properties.iter().map(|(_, value)| value).chain(&resource.for_each).flat_map(evaluate::parts)
+pub(super) fn logical_id(resource: &Resource) -> &str {
+    resource.origin.as_ref().map_or(&resource.name, |origin| &origin.logical_id)
+}
+
+pub(super) fn instance_name(declaration: &Resource, item: Option<&str>) -> String {
+    item.map_or_else(|| declaration.name.clone(), |item| format!("{}-{item}", declaration.name))
 }
 
 pub(super) fn qualified(parent: Option<&str>, name: &str) -> String {

@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 use std::sync::Arc;
 
-use super::{Node, json, yaml};
+use super::{Kind, Node, json, yaml};
 use crate::diagnostic::{Diagnostic, Diagnostics, Location, error};
 
 /// The largest file. CloudFormation's own limit is 1 MB.
@@ -26,9 +26,22 @@ pub(crate) fn read(file: &str, bytes: &[u8], diagnostics: &mut Diagnostics) -> R
         return Err(error(&end_of(&file, ""), message, "split it into nested stacks"));
     }
     let text = decode(&file, bytes)?;
+    let root = parse(&file, &text, diagnostics)?;
+    // `aws cloudformation get-template` prints a template in YAML as a JSON string, alone or as its `TemplateBody`.
+    let body = root.get("TemplateBody").filter(|_| root.get("Resources").is_none()).unwrap_or(&root);
+    match &body.kind {
+        Kind::String(text) if text.contains("Resources") => {
+            parse(&Arc::from(format!("{file} (inside its string)")), text.trim_start_matches('\u{feff}'), diagnostics)
+        }
+        Kind::Mapping(_) if body.get("Resources").is_some() && root.get("Resources").is_none() => Ok(body.clone()),
+        _ => Ok(root),
+    }
+}
+
+fn parse(file: &Arc<str>, text: &str, diagnostics: &mut Diagnostics) -> Result<Node, Diagnostic> {
     // A YAML parser would also accept broken JSON, and read a `//` comment as part of the next key.
     let is_json = text.trim_start().strip_prefix('{').is_some_and(|rest| rest.trim_start().starts_with(['"', '/']));
-    if is_json { json::read(&file, &text, diagnostics) } else { yaml::read(&file, &text, diagnostics) }
+    if is_json { json::read(file, text, diagnostics) } else { yaml::read(file, text, diagnostics) }
 }
 
 /// Decodes UTF-8, or UTF-16 with a byte order mark.

@@ -38,6 +38,11 @@ fn is_template(directory: &Path, name: &str) -> bool {
     (text.contains("Resources:") || text.contains("\"Resources\"")) && text.contains("::")
 }
 
+/// Returns the text of a file in the current directory, if it can be read.
+pub(crate) fn text(name: &str) -> Option<String> {
+    Some(encoding_rs::UTF_8.decode(&read(Path::new(name), name, None).ok()?).0.into_owned())
+}
+
 /// Returns the name of `path`, which is relative to the file `parent`.
 pub(super) fn beside(parent: &str, path: &str) -> String {
     let directory = Path::new(parent).parent().unwrap_or(Path::new(""));

@@ -128,6 +128,11 @@ impl Printer {
                 self.term(list);
                 self.text.push_str(" : item => item }");
             }
+            Term::Values(map) => {
+                self.text.push_str("[for item in ");
+                self.term(map);
+                self.text.push_str(" : item]");
+            }
             Term::Matching(list, [key, value], expected) => {
                 self.text.push_str("[for item in ");
                 self.term(list);

@@ -3,7 +3,8 @@
 //! Each of them applies to a list, and its equivalent to one item. A policy `Logs` with `Roles: [!Ref A, !Ref B]` becomes
 //! the role policies `Logs` and `LogsB`. The first keeps the logical id, so references to it stay valid.
 //!
-//! The CDK's metadata resource and filler resources are removed.
+//! The CDK's metadata resource and filler resources are removed, and a state machine's `Definition` becomes its
+//! `DefinitionString`.
 
 use std::collections::{HashMap, HashSet};
 
@@ -74,7 +75,8 @@ pub(super) fn replace(resources: Vec<Resource>, budget: &mut Budget) -> Result<V
     let mut taken: HashSet<_> = resources.iter().map(|resource| resource.name.clone()).collect();
     let mut replacements: HashMap<String, Vec<String>> = HashMap::new();
     let mut result = Vec::new();
-    for resource in resources {
+    for mut resource in resources {
+        use_definition_string(&mut resource);
         if resource.type_name == CDK_METADATA || is_filler(&resource) {
             replacements.insert(resource.name, Vec::new());
         } else if EQUIVALENTS.iter().any(|it| it.source == resource.type_name) {
@@ -91,6 +93,15 @@ pub(super) fn replace(resources: Vec<Resource>, budget: &mut Budget) -> Result<V
         budget.spend(resource.depends_on.len(), 0, &resource.at)?;
     }
     Ok(result)
+}
+
+/// SDKs type `definition` as an object without properties, which Go and Java cannot fill. AWS also returns only the string.
+fn use_definition_string(resource: &mut Resource) {
+    if resource.type_name == "AWS::StepFunctions::StateMachine" && resource.property("DefinitionString").is_none() {
+        for (name, _) in resource.properties.iter_mut().filter(|(name, _)| name == "Definition") {
+            "DefinitionString".clone_into(name);
+        }
+    }
 }
 
 /// A template needs one resource, so one that has only outputs declares an empty resource that is never created.

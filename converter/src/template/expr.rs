@@ -60,6 +60,8 @@ pub(crate) enum ExprKind {
     ToJsonString(Box<Expr>),
     /// `{{resolve:…}}`.
     Dynamic(Box<DynamicReference>),
+    /// A value that the program cannot compute or must not contain, and reads from config.
+    Supplied(Box<Supplied>),
     /// Stands for a value whose error is reported.
     Invalid,
 }
@@ -81,6 +83,15 @@ pub(crate) enum DynamicReference {
     Parameter { name: Expr, is_secure: bool },
     /// `secretsmanager`. `selector` is the rest after the secret id, such as `SecretString:password`.
     Secret { id: Expr, selector: String },
+}
+
+#[derive(Debug, Clone)]
+pub(crate) struct Supplied {
+    /// Words for the key of the config.
+    pub name: String,
+    /// A noun phrase. Equal descriptions share their config.
+    pub description: String,
+    pub is_secret: bool,
 }
 
 #[derive(Debug, Clone)]
@@ -178,8 +189,39 @@ impl Expr {
             | ExprKind::Ref(_)
             | ExprKind::Attribute(..)
             | ExprKind::Item
+            | ExprKind::Supplied(_)
             | ExprKind::Invalid => {}
         }
+    }
+
+    /// Replaces the expressions for which `replacement` has one, outermost first. It skips conditions, as [`Self::walk`] does.
+    pub fn replace(&mut self, replacement: &mut dyn FnMut(&Self) -> Option<ExprKind>) {
+        if let Some(kind) = replacement(self) {
+            self.kind = kind;
+            return;
+        }
+        let parts: Vec<&mut Self> = match &mut self.kind {
+            ExprKind::List(items) | ExprKind::Concat(items) => items.iter_mut().collect(),
+            ExprKind::Object(entries) => entries.iter_mut().map(|(_, value)| value).collect(),
+            ExprKind::Join(_, argument)
+            | ExprKind::ComputedAttribute(_, argument)
+            | ExprKind::Split(_, argument)
+            | ExprKind::Base64(argument)
+            | ExprKind::GetAzs(argument)
+            | ExprKind::ImportValue(argument)
+            | ExprKind::Length(argument)
+            | ExprKind::ToJsonString(argument) => vec![argument],
+            ExprKind::Select { index: first, list: second } | ExprKind::If { then: first, otherwise: second, .. } => {
+                vec![first, second]
+            }
+            ExprKind::FindInMap { keys, default, .. } => keys.iter_mut().chain(default.as_deref_mut()).collect(),
+            ExprKind::Cidr(arguments) => arguments.iter_mut().collect(),
+            ExprKind::Dynamic(reference) => match &mut **reference {
+                DynamicReference::Parameter { name, .. } | DynamicReference::Secret { id: name, .. } => vec![name],
+            },
+            _ => Vec::new(),
+        };
+        parts.into_iter().for_each(|part| part.replace(replacement));
     }
 
     /// Returns the names of the resources that the expression reads, in order and with repetitions.
@@ -223,6 +265,19 @@ impl fmt::Display for Expr {
             ExprKind::Parameter(name) | ExprKind::Ref(name) => write!(formatter, "${{{name}}}"),
             ExprKind::Pseudo(pseudo) => write!(formatter, "${{{}}}", pseudo.name()),
             ExprKind::Attribute(name, attribute) => write!(formatter, "${{{name}.{attribute}}}"),
+            ExprKind::Dynamic(reference) => match &**reference {
+                DynamicReference::Parameter { name, is_secure } => {
+                    write!(formatter, "{{{{resolve:ssm{}:{name}}}}}", if *is_secure { "-secure" } else { "" })
+                }
+                DynamicReference::Secret { id, selector } => {
+                    let separator = if selector.is_empty() { "" } else { ":" };
+                    write!(formatter, "{{{{resolve:secretsmanager:{id}{separator}{selector}}}}}")
+                }
+            },
+            ExprKind::Select { index, list } if matches!(list.kind, ExprKind::GetAzs(_)) => {
+                write!(formatter, "${{item {index} of Fn::GetAZs}}")
+            }
+            ExprKind::Supplied(supplied) => write!(formatter, "${{{}}}", supplied.description),
             _ => match self.constant() {
                 Some(text) => formatter.write_str(text),
                 None => write!(formatter, "${{the value at {}:{}}}", self.at.line, self.at.column),

@@ -3,19 +3,20 @@
 use std::collections::{BTreeSet, HashMap};
 
 use super::strings::{concat, string};
-use super::{Condition, Expr, ExprKind, Pseudo};
+use super::{Condition, Expr, ExprKind, Pseudo, Supplied};
 use crate::diagnostic::{Diagnostic, Diagnostics, Location, error, suggest};
 use crate::document::{BYTES_PER_NODE, Budget, Kind, Node};
 
 pub(super) type Result<T> = std::result::Result<T, Diagnostic>;
 
 /// The functions for values, each with the form of its argument.
-const FUNCTIONS: [(&str, &str); 14] = [
+const FUNCTIONS: [(&str, &str); 15] = [
     ("Fn::Base64", "STRING"),
     ("Fn::Cidr", "[BLOCK, COUNT, BITS]"),
     ("Fn::FindInMap", "[MAPPING, KEY, KEY]"),
     ("Fn::GetAZs", "REGION"),
     ("Fn::GetAtt", "[RESOURCE, ATTRIBUTE]"),
+    ("Fn::GetStackOutput", "{StackName: NAME, OutputName: NAME}"),
     ("Fn::If", "[CONDITION, THEN, ELSE]"),
     ("Fn::ImportValue", "NAME"),
     ("Fn::Join", "[DELIMITER, LIST]"),
@@ -142,11 +143,28 @@ impl Parser<'_> {
             ("Fn::GetAZs", _) => ExprKind::GetAzs(self.boxed(argument)),
             ("Fn::Base64", _) => ExprKind::Base64(self.boxed(argument)),
             ("Fn::ImportValue", _) => ExprKind::ImportValue(self.boxed(argument)),
+            ("Fn::GetStackOutput", _) => self.stack_output(argument)?,
             ("Fn::Length", _) => ExprKind::Length(self.boxed(argument)),
             ("Fn::ToJsonString", _) => ExprKind::ToJsonString(self.boxed(argument)),
             ("Fn::Transform", _) => return Err(macro_error(at, argument)),
             _ => return Err(wrong_call(name, at)),
         })
+    }
+
+    /// The output becomes config, because no provider function reads a stack in another region or account.
+    fn stack_output(&mut self, arguments: &Node) -> Result<ExprKind> {
+        let keys = ["StackName", "OutputName", "Region", "RoleArn"];
+        let [Some(stack), Some(output), region, role] = keys.map(|key| arguments.get(key).map(|it| self.expr(it)))
+        else {
+            return Err(wrong_call("Fn::GetStackOutput", &arguments.at));
+        };
+        super::sections::reject_unknown_keys(arguments, &keys)?;
+        let mut description = format!("the output {output} of the CloudFormation stack {stack}");
+        let region = region.filter(|region| !matches!(region.kind, ExprKind::Pseudo(Pseudo::Region)));
+        description.extend(region.map(|region| format!(" in {region}")));
+        description.extend(role.map(|role| format!(", in the account of {role}")));
+        let name = format!("{} {}", stack.constant().unwrap_or("stack"), output.constant().unwrap_or("output"));
+        Ok(ExprKind::Supplied(Box::new(Supplied { name, description, is_secret: false })))
     }
 
     /// Parses the first two arguments of `Fn::FindInMap`. A computed name becomes part of a key in [`ALL_MAPPINGS`].

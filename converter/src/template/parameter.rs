@@ -40,6 +40,9 @@ pub(super) fn parse(name: &str, node: &Node) -> Result<Parameter> {
     let is_optional = default.and_then(|it| it.get("Ref")).is_some_and(|name| name.text() == Ok("AWS::NoValue"));
     let default = default.filter(|_| !is_optional).map(default_text).transpose()?;
     let has_other_text = default.iter().flat_map(|it| it.split(',')).any(|item| !is_number(item.trim()));
+    let allowed_values: Vec<_> = allowed_values.iter().map(|it| Ok(it.text()?.to_owned())).collect::<Result<_>>()?;
+    let minimum = optional_text(node, "MinValue")?.and_then(|text| text.parse::<f64>().ok());
+    let lists_zero = allowed_values.is_empty() || allowed_values.iter().any(|value| value.parse() == Ok(0.0));
     Ok(Parameter {
         name: name.to_owned(),
         at: node.at.clone(),
@@ -51,7 +54,8 @@ pub(super) fn parse(name: &str, node: &Node) -> Result<Parameter> {
         is_secret: optional_text(node, "NoEcho")?.is_some_and(|text| text.eq_ignore_ascii_case("true")),
         default,
         is_optional,
-        allowed_values: allowed_values.iter().map(|it| Ok(it.text()?.to_owned())).collect::<Result<_>>()?,
+        allowed_values,
+        admits_zero: lists_zero && minimum.is_none_or(|minimum| minimum <= 0.0),
         constraints,
     })
 }

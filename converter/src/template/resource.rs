@@ -51,6 +51,8 @@ impl Parser<'_> {
             deletion_policy: self.policy(node, "DeletionPolicy")?,
             update_replace_policy: self.policy(node, "UpdateReplacePolicy")?,
             unsupported,
+            comments: Vec::new(),
+            ignored: Vec::new(),
         })
     }
 

@@ -89,10 +89,7 @@ fn check_top_level(root: &Node) -> Result<()> {
         }
     }
     if root.get("Resources").is_none() {
-        let help = match root.get("TemplateBody") {
-            Some(_) => "add `--query TemplateBody` to `aws cloudformation get-template`",
-            None => "name a CloudFormation template, and check the spelling and indentation of `Resources`",
-        };
+        let help = "name a CloudFormation template, and check the spelling and indentation of `Resources`";
         return Err(error(&root.at, "the file has no `Resources` section", help));
     }
     Ok(())

@@ -1,11 +1,10 @@
 //! Decides what each resource of a template becomes.
 
+use provider::diagnostics::unsupported_types;
+
 use super::components::{Interface, Interfaces};
 use crate::diagnostic::{Diagnostic, error, suggest};
 use crate::template::{Resource, Stack};
-
-/// The types that Cloud Control does not manage, with the equivalent resource of the `aws` package in the last column.
-const UNSUPPORTED: &str = include_str!("../../../cf-schemas/semantics/unsupported-types.tsv");
 
 #[derive(Clone, Copy)]
 pub(super) enum Target<'a> {
@@ -14,6 +13,8 @@ pub(super) enum Target<'a> {
     /// A type from the account's own registry.
     Extension,
     Component(&'a Interface),
+    /// A type that Cloud Control does not manage, alone in a CloudFormation stack.
+    Wrapped,
     /// A placeholder, with the token of the equivalent in the `aws` package if there is one.
     Unsupported(&'static str),
 }
@@ -33,8 +34,10 @@ pub(super) fn target<'a>(
     if let Some(native) = generated::resource_by_cfn(name) {
         return Ok(Target::Native(native));
     }
-    if let Some(row) = UNSUPPORTED.lines().find(|row| row.split('\t').nth(1) == Some(name)) {
-        return Ok(Target::Unsupported(row.split('\t').nth(3).unwrap_or_default()));
+    match unsupported_types::all().find(|unsupported| unsupported.cfn_type == name) {
+        Some(unsupported) if unsupported.fits_in_a_stack() => return Ok(Target::Wrapped),
+        Some(unsupported) => return Ok(Target::Unsupported(unsupported.classic.unwrap_or_default())),
+        None => {}
     }
     let segments: Vec<_> = name.split("::").collect();
     let help = match segments.as_slice() {

@@ -139,12 +139,18 @@ impl<'a> Translator<'a> {
                 pcl::text(vec![parent, Term::String(format!("-{}", instance.name))])
             }
             (Purpose::Pseudo(pseudo), _) => self.setting(self.pseudo_setting(*pseudo, &setting.at)),
-            // The same reference can name another secret in each instance.
-            (Purpose::Secret(reference), _) => self.setting(Setting {
-                purpose: Purpose::Secret(format!("{}/{reference}", instance.name)),
-                name: format!("{} {}", instance.name, setting.name),
-                ..setting.clone()
-            }),
+            // The same reference can name another value in each instance.
+            (Purpose::Secret(key) | Purpose::Value(key), _) => {
+                let is_secret = matches!(setting.purpose, Purpose::Secret(_));
+                self.setting(Setting {
+                    purpose: if is_secret { Purpose::Secret } else { Purpose::Value }(format!(
+                        "{}/{key}",
+                        instance.name
+                    )),
+                    name: format!("{} {}", instance.name, setting.name),
+                    ..setting.clone()
+                })
+            }
             (Purpose::ResponseBucket, _) => self.setting(setting.clone()),
         }
     }

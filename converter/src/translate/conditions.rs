@@ -74,7 +74,7 @@ impl<'a> Translator<'a> {
         }
     }
 
-    fn joined(&mut self, list: &'a Expr) -> Term {
+    pub(super) fn joined(&mut self, list: &'a Expr) -> Term {
         self.exact_list(list, &Shape::String).in_branches(&|list| Term::Call("join", vec![Term::string(","), list]))
     }
 

@@ -105,7 +105,10 @@ impl<'a> Translator<'a> {
                 key: Some(config_key(&parameter.name)).filter(|key| !self.is_component && keys.insert(key.clone())),
                 shape: self.config_shape(parameter),
                 description: parameter.help_text(),
-                default: parameter.default_term(&self.config_shape(parameter)),
+                // An instance passes every value. In TypeScript, a component's default would replace its `""` and 0.
+                default: parameter
+                    .default_term(&self.config_shape(parameter))
+                    .filter(|default| !self.is_component || *default == Term::Null),
                 is_secret: self.is_secret_config(parameter),
             };
             if parameter.is_secret && !config.is_secret && !self.is_component {

@@ -18,27 +18,11 @@ pub(super) enum Eventual {
 pub(super) fn parameters<'s>(stacks: impl Iterator<Item = &'s Stack>) -> HashMap<&'s str, HashMap<&'s str, Eventual>> {
     let mut found: HashMap<&str, HashMap<&str, Eventual>> = HashMap::new();
     for stack in stacks.filter(|stack| !stack.nested.is_empty()) {
-        let mut own = found.get(stack.template.file.as_str()).cloned().unwrap_or_default();
-        for parameter in &stack.template.parameters {
-            if parameter.is_secret || parameter.has_dynamic_default() {
-                own.insert(&parameter.name, Eventual::MaybeSecret);
-            } else if parameter.is_ssm_name {
-                own.entry(&parameter.name).or_insert(Eventual::Public);
-            }
-        }
-        // Resources follow their dependencies, so one pass finds those that a secret reaches through others.
-        let mut tainted = HashSet::new();
+        let sources = Sources::new(stack, found.get(stack.template.file.as_str()).cloned().unwrap_or_default());
         for instance in &stack.template.resources {
-            let mut values = instance.properties.iter().map(|(_, value)| classify(value, &own, &tainted));
-            if instance.is_custom()
-                || values.any(|value| value == Some(Eventual::MaybeSecret))
-                || stack.nested.get(&instance.name).is_some_and(has_secret_source)
-            {
-                tainted.insert(instance.name.as_str());
-            }
             let Some(nested) = stack.nested.get(&instance.name) else { continue };
             for (name, value) in instance.property("Parameters").map(Expr::entries).unwrap_or_default() {
-                if let Some(eventual) = classify(value, &own, &tainted) {
+                if let Some(eventual) = sources.classify(value) {
                     let known = found.entry(&nested.template.file).or_default().entry(name).or_insert(eventual);
                     *known = eventual.max(*known);
                 }
@@ -46,6 +30,41 @@ pub(super) fn parameters<'s>(stacks: impl Iterator<Item = &'s Stack>) -> HashMap
         }
     }
     found
+}
+
+/// The declarations of a template that give outputs or secrets.
+pub(super) struct Sources<'s> {
+    parameters: HashMap<&'s str, Eventual>,
+    /// The resources that a secret reaches.
+    tainted: HashSet<&'s str>,
+}
+
+impl<'s> Sources<'s> {
+    /// `parameters` are those that an instance passes an output for.
+    pub fn new(stack: &'s Stack, mut parameters: HashMap<&'s str, Eventual>) -> Self {
+        for parameter in &stack.template.parameters {
+            if parameter.is_secret || parameter.has_dynamic_default() {
+                parameters.insert(&parameter.name, Eventual::MaybeSecret);
+            } else if parameter.is_ssm_name {
+                parameters.entry(&parameter.name).or_insert(Eventual::Public);
+            }
+        }
+        let mut sources = Self { parameters, tainted: HashSet::new() };
+        // Resources follow their dependencies, so one pass finds those that a secret reaches through others.
+        for resource in &stack.template.resources {
+            if resource.is_custom()
+                || resource.properties.iter().any(|(_, value)| sources.classify(value) == Some(Eventual::MaybeSecret))
+                || stack.nested.get(&resource.name).is_some_and(has_secret_source)
+            {
+                sources.tainted.insert(&resource.name);
+            }
+        }
+        sources
+    }
+
+    pub fn classify(&self, value: &Expr) -> Option<Eventual> {
+        classify(value, &self.parameters, &self.tainted)
+    }
 }
 
 fn classify(value: &Expr, parameters: &HashMap<&str, Eventual>, tainted: &HashSet<&str>) -> Option<Eventual> {
@@ -58,6 +77,7 @@ fn classify(value: &Expr, parameters: &HashMap<&str, Eventual>, tainted: &HashSe
                 Some(Eventual::MaybeSecret)
             }
             ExprKind::Dynamic(reference) => Some(secrecy(reference)),
+            ExprKind::Supplied(supplied) => supplied.is_secret.then_some(Eventual::MaybeSecret),
             ExprKind::Ref(_)
             | ExprKind::Attribute(..)
             | ExprKind::ComputedAttribute(..)

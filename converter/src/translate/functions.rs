@@ -67,6 +67,7 @@ impl<'a> Translator<'a> {
                 }
                 DynamicReference::Secret { id, selector } => self.secret(id, selector, &expr.at),
             },
+            ExprKind::Supplied(supplied) => self.supplied(supplied, &expr.at),
             ExprKind::Invalid => Term::Null,
             ExprKind::NoValue
             | ExprKind::Null

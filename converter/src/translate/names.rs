@@ -8,10 +8,13 @@ use heck::{ToLowerCamelCase, ToUpperCamelCase};
 /// Names that PCL or the code from Pulumi's generators gives another meaning. The generators rename keywords themselves.
 const RESERVED: &str = "awsnative base64 buffer config ctx element entries err false float for if in int invoke item join \
     json len length lookup max min notimplemented null project pulumi range secret split stack str this tobase64 \
-    tojson true undefined";
+    tojson true try undefined unsecret";
 
-/// The parameters of a component's constructor.
-pub(super) const RESERVED_IN_COMPONENTS: [&str; 4] = ["args", "name", "opts", "self"];
+/// The parameters of a component's constructor, and the attributes of its block that are no inputs.
+pub(super) const RESERVED_IN_COMPONENTS: [&str; 5] = ["args", "name", "opts", "self", "token"];
+
+/// The members that a component has besides its outputs.
+pub(super) const RESERVED_OUTPUTS: [&str; 5] = ["constructor", "getData", "getProvider", "registerOutputs", "urn"];
 
 /// Most logical ids from the CDK end in a hash of their path. Deployments and versions add one of their content.
 const PATH_HASH_LENGTH: usize = 8;
@@ -60,7 +63,7 @@ impl Names {
 }
 
 /// Removes the hashes that the CDK appends to a logical id: `UploadsBucket4A1B2C3D` is `UploadsBucket`.
-pub(super) fn without_hash(logical_id: &str) -> &str {
+pub(crate) fn without_hash(logical_id: &str) -> &str {
     without_hex(without_hex(logical_id, CONTENT_HASH_LENGTH, 'a'..='f'), PATH_HASH_LENGTH, 'A'..='F')
 }
 

@@ -2,6 +2,7 @@
 //!
 //! For CloudFormation such a value is text: `!Sub mysql${Version}` with 8.0 is `mysql8.0`, which a number would turn into
 //! `mysql8`. A parameter is therefore a string unless a use needs a number and the conversion is safe for all uses.
+//! It also stays a string if 0 can differ from its default, because TypeScript reads `config.getNumber(key) || DEFAULT`.
 
 use std::collections::HashMap;
 
@@ -31,7 +32,9 @@ impl Uses {
 pub(super) fn shape(parameter: &Parameter, uses: &HashMap<&str, Uses>) -> Shape {
     let uses = uses.get(parameter.name.as_str()).filter(|_| parameter.is_number && !parameter.is_ssm_name);
     let mut defaults = parameter.default.iter().flat_map(|default| default.split(','));
+    let loses_zero = parameter.admits_zero && !parameter.is_list && defaults.clone().any(|it| it.parse() != Ok(0.0));
     let scalar = match uses {
+        _ if loses_zero => Shape::String,
         // An integer has one spelling, so it can be text too, but Pulumi does not convert the items of a list.
         Some(uses @ Uses { integer: true, .. })
             if !(uses.text && parameter.is_list) && defaults.all(|it| it.trim().parse::<i64>().is_ok()) =>

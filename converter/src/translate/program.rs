@@ -5,11 +5,12 @@ use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use super::catalog::{self, Target};
 use super::components::{Interface, Interfaces};
 use super::eventual::Eventual;
-use super::names::{Names, RESERVED_IN_COMPONENTS, without_hash};
+use super::names::{Names, RESERVED_IN_COMPONENTS, RESERVED_OUTPUTS, without_hash};
 use super::numbers::Uses;
 use super::settings::{Purpose, Setting};
 use super::shape::Shape;
-use super::{Options, RunningStack};
+use super::wrappers::Wrappers;
+use super::{Options, RunningStack, shadowing};
 use crate::diagnostic::{Diagnostics, Location, warning};
 use crate::document::Budget;
 use crate::pcl::{self, Body, Declaration, Term};
@@ -60,6 +61,8 @@ pub(super) struct Translator<'a> {
     pub guards: usize,
     /// Whether the current expression is part of a condition or deletion policy, which need plain values.
     pub in_condition: bool,
+    /// Set once a resource needs a CloudFormation stack.
+    pub wrappers: Option<Wrappers<'a>>,
 }
 
 pub(super) struct Variable<T> {
@@ -77,13 +80,14 @@ pub(super) fn translate(
     interfaces: &Interfaces,
     diagnostics: &mut Diagnostics,
 ) -> (String, Interface) {
+    // A first pass finds how numbers are used, and the names that variables cannot have.
     let mut ignored = Diagnostics::default();
     let mut first_pass = Translator::new(stack, options, directory.is_some(), &mut ignored);
-    if stack.template.parameters.iter().any(|parameter| parameter.is_number) {
-        first_pass.declarations(interfaces);
-    }
+    first_pass.eventual = eventual.clone();
+    let hidden = shadowing::hidden(&first_pass.declarations(interfaces).0, &first_pass.output_variables);
     let mut translator = Translator::new(stack, options, directory.is_some(), diagnostics);
     (translator.eventual, translator.known_uses) = (eventual, first_pass.uses);
+    hidden.iter().for_each(|name| _ = translator.names.add(name, "Value"));
     let (declarations, outputs) = translator.declarations(interfaces);
 
     let mut parameters = HashMap::new();
@@ -125,6 +129,7 @@ impl<'a> Translator<'a> {
             own_condition: None,
             guards: 0,
             in_condition: false,
+            wrappers: None,
         }
     }
 
@@ -134,6 +139,7 @@ impl<'a> Translator<'a> {
         self.declare(interfaces);
         template.resources.iter().for_each(|resource| self.resource(resource));
         let (mut outputs, mut names) = (BTreeMap::new(), Names::new());
+        RESERVED_OUTPUTS.iter().for_each(|name| _ = names.add(name, "Output"));
         for output in &template.outputs {
             let name = if self.is_component { names.add(&output.name, "Output") } else { output.name.clone() };
             self.output(output, &name);

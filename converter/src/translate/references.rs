@@ -7,6 +7,7 @@ use metadata::view::{Properties, Type};
 use super::catalog::Target;
 use super::program::Translator;
 use super::shape::{Shape, find_property};
+use super::wrappers;
 use crate::diagnostic::{Location, error, suggest};
 use crate::pcl::{self, Term};
 use crate::physical_id::{self, Part};
@@ -76,6 +77,7 @@ impl<'a> Translator<'a> {
         match self.instance(name) {
             Some((instance, _, Target::Custom)) => instance.attribute("physicalResourceId"),
             Some((instance, _, Target::Extension)) => instance.attribute("id"),
+            Some((instance, _, Target::Wrapped)) => stack_output(instance, wrappers::REF_OUTPUT),
             Some((instance, _, Target::Unsupported(_))) => instance,
             // The physical id of a replaced type is an opaque name, so any id serves.
             Some((_, Resource { for_each: Some(_), .. }, _)) => {
@@ -127,6 +129,13 @@ impl<'a> Translator<'a> {
             Target::Custom => instance.attribute("data").index(key),
             Target::Extension => {
                 attribute.split('.').fold(instance.attribute("outputs"), |it, key| it.index(Term::string(key)))
+            }
+            Target::Wrapped => {
+                let output = stack_output(instance, &wrappers::output_name(attribute));
+                match wrappers::is_list(resource, attribute) {
+                    true => Term::Call("split", vec![Term::string(","), output]),
+                    false => output,
+                }
             }
             Target::Unsupported(_) => Term::placeholder(&format!("{attribute} of {name}")),
             Target::Component(interface) => {

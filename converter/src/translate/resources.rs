@@ -1,6 +1,6 @@
 //! Translates resources.
 
-use std::collections::{BTreeMap, HashSet};
+use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use super::catalog::Target;
 use super::lists::without_nulls;
@@ -10,8 +10,13 @@ use crate::diagnostic::{error, warning};
 use crate::pcl::{Body, Declaration, Operator, Term};
 use crate::template::{Condition, Pseudo, Resource};
 
-const CUSTOM_RESOURCE: &str = "aws-native:cloudformation:CustomResourceEmulator";
+pub(crate) const CUSTOM_RESOURCE: &str = "aws-native:cloudformation:CustomResourceEmulator";
+/// The `bucketKeyPrefix` of every custom resource.
+pub(crate) const RESPONSE_PREFIX: &str = "custom-resources/";
+const STACK: &str = "aws-native:cloudformation:Stack";
 const EXTENSION_RESOURCE: &str = "aws-native:index:ExtensionResource";
+
+const PROTECT_NOTE: &str = "The template retains this resource. `protect` may go once a `pulumi up` has succeeded.";
 
 /// The most dependencies that share a test. Each repeats the test, so the cost is quadratic.
 const MAX_GROUP: usize = 16;
@@ -21,6 +26,7 @@ impl<'a> Translator<'a> {
         let Some(variable) = self.resources.get(resource.name.as_str()) else { return };
         let (name, (_, target)) = (variable.name.clone(), variable.source);
         self.begin(resource.condition.as_ref());
+        self.notes.extend(resource.comments.iter().cloned());
         let (keyword, token, mut inputs) = match target {
             Target::Native(native) => {
                 let inputs = self.properties(&resource.properties, native.properties(), &resource.at);
@@ -28,6 +34,7 @@ impl<'a> Translator<'a> {
             }
             Target::Custom => ("resource", CUSTOM_RESOURCE.to_owned(), self.custom_inputs(resource)),
             Target::Extension => ("resource", EXTENSION_RESOURCE.to_owned(), self.extension_inputs(resource)),
+            Target::Wrapped => ("resource", STACK.to_owned(), self.wrapper_inputs(resource)),
             Target::Component(interface) => {
                 let path = format!("{}/{}", if self.is_component { ".." } else { "." }, interface.directory);
                 ("component", path, self.component_inputs(resource, interface))
@@ -40,10 +47,17 @@ impl<'a> Translator<'a> {
             inputs.insert(0, ("__logicalName".to_owned(), Term::string(&resource.name)));
         }
         self.note_attributes(resource, target);
+        let retains = self.retention(resource);
+        // The first `up` would otherwise lift the import's protection before the state has `retainOnDelete`.
+        let protects = retains.clone().filter(|_| self.running.is_some());
+        self.notes.extend(protects.is_some().then(|| PROTECT_NOTE.to_owned()));
+        let ignored = resource.ignored.iter().map(|path| Term::Name(path.to_string())).collect();
         let options = [
             ("range", self.range(resource)),
             ("dependsOn", self.depends_on(resource)),
-            ("retainOnDelete", self.retention(resource)),
+            ("protect", protects),
+            ("retainOnDelete", retains),
+            ("ignoreChanges", (!resource.ignored.is_empty()).then_some(Term::List(ignored))),
             ("customTimeouts", custom_timeouts(resource)),
         ];
         let options = options.into_iter().filter_map(|(name, value)| Some((name.to_owned(), value?))).collect();
@@ -101,7 +115,7 @@ impl<'a> Translator<'a> {
             ("resourceType", Term::string(&resource.type_name)),
             ("serviceToken", service_token),
             ("bucketName", self.response_bucket(&resource.at)),
-            ("bucketKeyPrefix", Term::string("custom-resources/")),
+            ("bucketKeyPrefix", Term::string(RESPONSE_PREFIX)),
             // Handlers also get `ServiceToken` here, and some fail without it.
             ("customResourceProperties", self.map(&resource.properties, &Shape::Any)),
         ];
@@ -138,6 +152,15 @@ impl<'a> Translator<'a> {
     fn depends_on(&mut self, resource: &'a Resource) -> Option<Term> {
         let explicit: HashSet<_> = resource.depends_on.iter().map(String::as_str).collect();
         let (mut terms, mut listed) = (std::mem::take(&mut self.blockers), HashSet::new());
+        // A repeated resource is a map, whose values PCL can list but cannot add to other dependencies.
+        let unread: BTreeSet<_> =
+            resource.dependencies().into_iter().filter(|name| !self.read.contains(name)).collect();
+        let mut unread = unread.into_iter().filter_map(|name| self.resources.get(name));
+        if let (Some(only), None, true) = (unread.next(), unread.next(), terms.is_empty())
+            && only.source.0.for_each.is_some()
+        {
+            return Some(Term::Values(Box::new(Term::name(&only.name))));
+        }
         // Resources with the same condition share a test, because each further test doubles the list.
         let mut conditional: BTreeMap<&str, Vec<Term>> = BTreeMap::new();
         for name in resource.dependencies() {

@@ -8,7 +8,7 @@ use super::program::Translator;
 use super::shape::Shape;
 use crate::diagnostic::{Location, warning};
 use crate::pcl::{self, Declaration, Term};
-use crate::template::{Condition, Expr, ExprKind, Pseudo, stack_name};
+use crate::template::{Condition, DynamicReference, Expr, ExprKind, Pseudo, Supplied, stack_name};
 
 const EXAMPLE_STACK_ID: &str = "arn:aws:cloudformation:REGION:ACCOUNT:stack/NAME/UUID";
 
@@ -18,6 +18,8 @@ pub(super) enum Purpose {
     ResponseBucket,
     /// With a key that identifies the dynamic reference.
     Secret(String),
+    /// With a key that identifies the value.
+    Value(String),
 }
 
 #[derive(Clone)]
@@ -107,7 +109,18 @@ impl<'a> Translator<'a> {
             (_, text) => reference.extend([" ", text.unwrap_or_default()]),
         });
         let (purpose, name) = (Purpose::Secret(reference), format!("{} {key}", last_words(id)));
-        let term = self.setting(Setting { purpose, name, at: at.clone(), description, default: None });
+        self.secret_setting(Setting { purpose, name, at: at.clone(), description, default: None })
+    }
+
+    pub(super) fn supplied(&mut self, supplied: &Supplied, at: &Location) -> Term {
+        let Supplied { name, description, is_secret } = supplied.clone();
+        let purpose = if is_secret { Purpose::Secret } else { Purpose::Value }(description.clone());
+        let setting = Setting { purpose, name, at: at.clone(), description, default: None };
+        if is_secret { self.secret_setting(setting) } else { self.setting(setting) }
+    }
+
+    fn secret_setting(&mut self, setting: Setting) -> Term {
+        let term = self.setting(setting);
         if self.is_component {
             return Term::Call("secret", vec![term]);
         }
@@ -146,6 +159,16 @@ impl<'a> Translator<'a> {
             declarations.push(config.declaration());
         }
         declarations
+    }
+}
+
+/// Returns the words for the config that stands for a reference to a secret.
+pub(crate) fn secret_name(reference: &DynamicReference) -> String {
+    match reference {
+        DynamicReference::Parameter { name, .. } => last_words(name),
+        DynamicReference::Secret { id, selector } => {
+            format!("{} {}", last_words(id), selector.split(':').nth(1).unwrap_or_default())
+        }
     }
 }
 

@@ -109,6 +109,6 @@ impl Shape {
 }
 
 /// Finds a property by its name in a template. Older handlers of AWS ignore case.
-pub(super) fn find_property(properties: Properties, name: &str) -> Option<Property> {
+pub(crate) fn find_property(properties: Properties, name: &str) -> Option<Property> {
     properties.get_cfn(name).or_else(|| properties.iter().find(|it| it.cfn_name().eq_ignore_ascii_case(name)))
 }

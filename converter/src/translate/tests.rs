@@ -2,7 +2,9 @@
 
 mod bad_input;
 mod functions;
+mod languages;
 mod resources;
+mod wrappers;
 
 use std::collections::BTreeMap;
 

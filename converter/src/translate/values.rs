@@ -1,6 +1,6 @@
 //! Translates written values together with the schema, so that typed properties are renamed but other keys are not.
 
-use metadata::view::Properties;
+use metadata::view::{Properties, Type};
 
 use super::lists::without_null_entries;
 use super::program::Translator;
@@ -13,6 +13,9 @@ impl<'a> Translator<'a> {
     pub(super) fn value(&mut self, expr: &'a Expr, shape: &Shape) -> Term {
         if let Some(stand_in) = self.rejected(expr) {
             return stand_in;
+        }
+        if let Some(parameter) = self.stack_parameter(expr, shape) {
+            return parameter;
         }
         match (&expr.kind, shape.arm(expr)) {
             (ExprKind::Null, Shape::Any) => Term::JsonNull,
@@ -139,6 +142,7 @@ impl<'a> Translator<'a> {
             }
             let shape = property.ty().into();
             let term = if property.required() { self.required(value, &shape) } else { self.value(value, &shape) };
+            let term = if lacks_properties(property.ty()) { term.in_branches(&untyped) } else { term };
             terms.extend(
                 (!matches!(term, Term::Null | Term::JsonNull))
                     .then(|| (property.name().to_owned(), self.optional(term))),
@@ -161,5 +165,26 @@ impl<'a> Translator<'a> {
         let name = self.names.add(&format!("unknown {key}"), "Property");
         self.blockers.push(Term::name(&name));
         self.body.push(Declaration { comments: Vec::new(), body: Body::Local(name, placeholder) });
+    }
+}
+
+/// Whether the SDKs type free-form JSON as an object without properties, alone or as the elements of a collection.
+fn lacks_properties(ty: Type) -> bool {
+    match ty {
+        Type::Object(object) => object.properties().is_empty(),
+        Type::Array(element) | Type::Map(element) => lacks_properties(element.get()),
+        Type::Union(arms) => {
+            let has_properties = |arm| matches!(arm, Type::Object(object) if !object.properties().is_empty());
+            arms.iter().any(lacks_properties) && !arms.iter().any(has_properties)
+        }
+        _ => false,
+    }
+}
+
+/// Writes `[VALUE][0]`, which the generators do not check against the property's type. They reject any key otherwise.
+fn untyped(term: Term) -> Term {
+    match term.any(&mut |part| matches!(part, Term::Object(entries) if !entries.is_empty())) {
+        true => Term::List(vec![term]).index(Term::Number("0".into())),
+        false => term,
     }
 }

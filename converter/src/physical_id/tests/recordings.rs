@@ -88,7 +88,7 @@ fn recorded_resources_are_found_by_their_physical_id() {
         recordings.len()
     );
     assert_eq!(listed, ["AWS::EC2::SecurityGroup"], "found only by listing");
-    assert_eq!(unknown, ["AWS::Cognito::UserPoolUICustomizationAttachment"], "unknown physical id");
+    assert_eq!(unknown, [""; 0], "unknown physical id");
 }
 
 /// Compares the table with values of `Ref` that CloudFormation resolved, such as the `ResourceId` of a method.

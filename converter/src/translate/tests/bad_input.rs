@@ -21,7 +21,7 @@ fn syntax_errors_have_a_place_and_a_fix() {
         ("Resources: {}\n---\nOutputs: {}", ["t.yaml:3:1: the file has a second YAML document", "remove"]),
         ("{\n \"Resources\": {},\n}", ["t.yaml:3:1: invalid JSON", "commas"]),
         ("{\"Resources\": \"\\ud800\"}", ["t.yaml:1:15: invalid JSON", "commas"]),
-        ("{\"TemplateBody\": {}}", ["no `Resources` section", "--query TemplateBody"]),
+        ("{\"TemplateBody\": {}}", ["no `Resources` section", "check the spelling"]),
         ("Resources: {A: {Type: \"Custom::a\\nb\"}}", ["t.yaml:1:13: `Custom::a\\nb` has a line break", "one line"]),
         ("Transform: Explode\nResources: {}", ["t.yaml:1:1: the macro `Explode`", "--stack NAME"]),
     ] {

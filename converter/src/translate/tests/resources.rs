@@ -31,8 +31,8 @@ fn number_parameter_is_text_unless_properties_need_a_number() {
 Parameters:
   Version: {Type: Number, Default: '8.0'}
   Ports: {Type: 'List<Number>', Default: '80,443'}
-  Periods: {Type: Number, Default: 3}
-  Ratio: {Type: Number, Default: 1}
+  Periods: {Type: Number, Default: 3, MinValue: 1}
+  Ratio: {Type: Number, Default: 1, MinValue: 1}
   Enabled: {Type: String, Default: 'True'}
 Resources:
   Alarm:
@@ -46,8 +46,8 @@ Resources:
     let expected = [
         r#"config "version" "string" { default = "8.0" }"#,
         r#"config "ports" "list(string)""#,
-        r#"config "periods" "int" { default = 3 }"#,
-        r#"config "ratio" "number" { default = 1 }"#,
+        r#"config "periods" "int" { description = "Minimum: 1" default = 3 }"#,
+        r#"config "ratio" "number" { description = "Minimum: 1" default = 1 }"#,
         r#"actionsEnabled = (enabled == "True") || (enabled == "true")"#,
     ];
     check(template, &expected, &[]);
@@ -134,7 +134,7 @@ fn nothing_is_dropped_silently() {
 Parameters: {Unused: {Type: String}}
 Rules: {Check: {}}
 Resources:
-  Handle: {Type: 'AWS::CloudFormation::WaitConditionHandle'}
+  Handle: {Type: 'AWS::IAM::AccessKey'}
   Queue:
     Type: AWS::SQS::Queue
     CreationPolicy: {}
@@ -222,10 +222,11 @@ Outputs: {QueueUrl: {Value: !Ref Queue}}";
     root.nested.insert("Web".to_owned(), stack("web.yaml", child.as_bytes(), &mut diagnostics));
     let (project, messages) = finish(&root, diagnostics);
     assert_eq!(messages, "");
-    let inputs = r#"vpcId = vpc.id token = password ports = [ "80", "443", ] delay = 5 stackName = "${stackName}-Web""#;
+    let inputs = r#"vpcId = vpc.id tokenParameter = password ports = [ "80", "443", ] delay = "5" stackName = "${stackName}-Web""#;
     let instance = [r#"component "web" "./web-component""#, inputs, "retainOnDelete = true", "value = web.queueUrl"];
     assert_has(&project["main.pp"], &instance);
-    let body = ["vpcIdOutput = unsecret(secret(vpcId))", r#""${stackNameValue}-${vpcIdOutput}-${secret(token)}""#];
+    let body =
+        ["vpcIdOutput = unsecret(secret(vpcId))", r#""${stackNameValue}-${vpcIdOutput}-${secret(tokenParameter)}""#];
     assert_has(&project["web-component/main.pp"], &body);
     assert_eq!(super::super::component_tokens(&root)["web.yaml"], "components:index:WebComponent");
 }

@@ -1,5 +1,8 @@
 //! Adoption of running stacks, with the Pulumi CLI and stacks that are placed on the emulator.
 
+mod drift;
+mod left_out;
+
 use std::collections::BTreeMap;
 
 use serde_json::{Value as Json, json};
@@ -99,6 +102,38 @@ impl Templates {
         self.sandbox.run(&[&["import", "--from", "cloudformation"][..], &options].concat()).unwrap()
     }
 
+    /// Follows the manual with the secrets in `config`, and returns the warnings of the conversion.
+    #[track_caller]
+    fn adopt(&self, config: &[(&str, &str)]) -> String {
+        let warnings = self.convert_and_import(config);
+        self.assert_first_up_changes_nothing();
+        warnings
+    }
+
+    #[track_caller]
+    fn convert_and_import(&self, config: &[(&str, &str)]) -> String {
+        let warnings = self.convert_stack();
+        config.iter().for_each(|(key, value)| self.sandbox.configure(key, value, true).unwrap());
+        let output = self.import();
+        assert!(output.ok && !output.all().contains("failed to validate"), "{}", output.all());
+        warnings
+    }
+
+    /// Creates the resources, and the stack `shop` with their identifiers as physical ids. `rest` has its other fields.
+    fn place_stack(&self, template: &str, models: &[(&str, &str, Json)], mut rest: Json) {
+        for (name, type_name, model) in models {
+            rest["resources"][name] = member(type_name, &self.create(type_name, model));
+        }
+        rest["template"] = template.into();
+        self.place(&json!({"shop": rest}));
+    }
+
+    fn edit_program(&self, from: &str, to: &str) {
+        let program = self.read("Main.yaml");
+        assert!(program.contains(from), "{program}");
+        self.write("Main.yaml", &program.replacen(from, to, 1));
+    }
+
     /// Returns the id of each resource in the state by name.
     fn imported(&self) -> BTreeMap<String, String> {
         let state = self.sandbox.state().unwrap();
@@ -109,8 +144,7 @@ impl Templates {
     #[track_caller]
     fn assert_first_up_changes_nothing(&self) {
         let plan = self.sandbox.preview().unwrap();
-        let steps = plan.steps.iter().filter(|step| !step.token.starts_with("pulumi:"));
-        assert!(steps.clone().all(|step| step.operation == "update"), "{plan:?}");
+        assert!(plan.steps.iter().all(|step| !step.token.starts_with("aws-native:")), "{plan:?}");
         self.sandbox.up().unwrap();
         assert_eq!(self.sandbox.preview().unwrap().steps, []);
         let mutations = self.cloud.mutations().unwrap();
@@ -194,6 +228,7 @@ fn stack_is_adopted_without_a_write() {
         "no longer follows the SSM parameter `/shop/days`",
         "the export `shop-api` is in use by storefront",
         "the export `shop-role` vanishes with the stack",
+        "migrate the stacks that read them with `Fn::GetStackOutput`",
         "ParameterKey=Password,UsePreviousValue=true",
         "--no-enable-termination-protection",
     ];
@@ -276,7 +311,7 @@ fn every_page_is_imported_despite_throttling() {
 }
 
 #[test]
-fn import_names_what_it_omits_and_what_would_be_replaced() {
+fn import_into_another_project_names_what_it_omits_and_what_differs() {
     let account = Templates::new(&[]);
     let template = "
 Resources:
@@ -292,13 +327,11 @@ Resources:
     }}}));
     account.start_empty_project();
     let expected = [
-        "would replace `Drifted`: AWS has another value for cidrBlock",
-        "`Gone` is not imported, so `pulumi up` would create it",
-        "`Seed` (Custom::Seed) cannot be imported",
-        "another Create event",
+        "a program with the template's values would write to `Drifted`",
+        "`Gone` (AWS::Logs::LogGroup) is not imported, so a program that declares it would create it",
     ];
     assert_contains(&account.import().all(), &expected);
-    assert_eq!(account.imported(), ids([("Drifted", &vpc)]));
+    assert_eq!(account.imported(), ids([("Drifted", &vpc), ("Seed", "seed-1")]));
 }
 
 #[test]

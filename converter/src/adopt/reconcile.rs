@@ -1,0 +1,302 @@
+//! Turns the templates of a running stack into those of a program that equals AWS, with the state that belongs to it.
+//!
+//! The stacks are traversed twice. The first pass learns unknown values, and which stack tags every resource has. The second
+//! edits the declarations. Each resource's state then has the inputs that its edited declaration gives.
+
+use std::collections::{BTreeMap, HashMap, HashSet};
+
+use provider::adopted::Adopted;
+use provider::lifecycle::Settings;
+use provider::model::place::{Object, Shape};
+use value::{Map, PropertyPath, Value};
+
+use super::deployed::Deployed;
+use super::evaluate::{self, Scope, UNKNOWN};
+use super::patch::{Difference, Patch};
+use super::references::References;
+use super::report::{Entry, Imported, Outcome};
+use super::survey::{Finding, Found, Survey, instance_name, logical_id, qualified};
+use super::unknowns::Unknowns;
+use super::{Import, checked, ignored, inputs, literal};
+use crate::diagnostic::Location;
+use crate::template::{ExprKind, Resource, Stack, Template};
+use crate::translate::{self, CUSTOM_RESOURCE, RESPONSE_PREFIX};
+
+/// It has no `Debug`, because it contains secrets.
+#[derive(Default)]
+pub(super) struct Adoption {
+    /// Parents precede their children.
+    pub imports: Vec<Import>,
+    pub entries: Vec<Entry>,
+    /// By the ARN of the stack and the logical id, the values that the release's templates must have as text.
+    pub pinned: HashMap<(String, String), Vec<(Location, String)>>,
+    /// The stack tags that cannot be default tags, each with a resource that lacks it.
+    pub missing_tags: BTreeMap<String, String>,
+    /// By the ARN of the stack.
+    pub unknowns: HashMap<String, Unknowns>,
+}
+
+struct Reconciler<'a> {
+    exports: &'a BTreeMap<String, String>,
+    /// The type of each component, by template file.
+    tokens: BTreeMap<String, String>,
+    settings: Settings,
+    is_learning: bool,
+    result: Adoption,
+}
+
+/// Returns the stack to translate. `tags` are the stack's, and lose those that a resource lacks.
+pub(super) fn run(
+    (stack, deployed, survey): (&Stack, &Deployed, &Survey),
+    exports: &BTreeMap<String, String>,
+    tags: &mut BTreeMap<String, String>,
+) -> (Stack, Adoption) {
+    let default_tags = tags.iter().map(|(key, value)| (key.clone(), value.as_str().into())).collect();
+    let (tokens, settings) = (translate::component_tokens(stack), Settings { default_tags, ..Settings::default() });
+    let mut reconciler = Reconciler { exports, tokens, settings, is_learning: true, result: Adoption::default() };
+    reconciler.stack((stack, deployed, survey), &Map::new(), None);
+
+    let Adoption { missing_tags, unknowns, .. } = reconciler.result;
+    tags.retain(|key, _| !missing_tags.contains_key(key));
+    reconciler.settings.default_tags.retain(|key, _| tags.contains_key(key));
+    (reconciler.is_learning, reconciler.result) = (false, Adoption { missing_tags, unknowns, ..Adoption::default() });
+    let (stack, _) = reconciler.stack((stack, deployed, survey), &Map::new(), None);
+    (stack, reconciler.result)
+}
+
+/// One stack while it is traversed.
+struct Context<'a> {
+    scope: Scope<'a>,
+    /// The name of the component that it becomes.
+    parent: Option<&'a str>,
+    /// The types that refer to each resource.
+    users: HashSet<(&'a str, &'a str)>,
+}
+
+impl Reconciler<'_> {
+    /// Returns the edited stack and its outputs. `passed` has the values that the parent gives a nested stack.
+    fn stack(
+        &mut self,
+        (stack, deployed, survey): (&Stack, &Deployed, &Survey),
+        passed: &Map,
+        parent: Option<&str>,
+    ) -> (Stack, Map) {
+        let (template, id) = (&stack.template, &deployed.description.id);
+        let mut scope = Scope::new(stack, deployed, self.exports, passed);
+        scope.unknowns = self.result.unknowns.remove(id).unwrap_or_default();
+        let mut references = References::new(&mut scope, survey);
+        let users =
+            template.resources.iter().flat_map(|user| user.dependencies().into_iter().map(|it| (it, &*user.type_name)));
+        let mut context = Context { scope, parent, users: users.collect() };
+        for output in template.outputs.iter().filter(|_| self.is_learning) {
+            // CloudFormation masks an attribute of a custom resource that responds with `NoEcho`.
+            if let Some(text) = deployed.description.outputs.get(&output.name).filter(|text| !text.contains("*****")) {
+                context.scope.learn(&output.value, &text.as_str().into(), None);
+            }
+        }
+        let (mut resources, mut nested) = (Vec::new(), BTreeMap::new());
+        for declaration in &template.resources {
+            let (mut resource, finding) = (declaration.clone(), survey.get(&declaration.name));
+            if !self.is_learning {
+                references.resolve_in(&mut resource, &mut context.scope, finding.is_some(), parent);
+            }
+            match finding {
+                None => {}
+                Some(Finding::LeftOut(obstacle)) => {
+                    self.add_entry(&resource, &context, Outcome::LeftOut(obstacle.clone()));
+                    references.remove(&resource, &[]);
+                    continue;
+                }
+                Some(Finding::Native(found)) => self.native(&mut resource, found, &mut context),
+                Some(Finding::Custom) => self.custom(&resource, &context),
+                Some(Finding::Repeated(all)) => {
+                    let instances = all.iter().filter_map(|(item, found)| {
+                        let mut instance = instance(&resource, item);
+                        match found {
+                            Ok(found) => self.native(&mut instance, found, &mut context),
+                            Err(obstacle) => self.add_entry(&instance, &context, Outcome::LeftOut(obstacle.clone())),
+                        }
+                        found.is_ok().then_some(instance)
+                    });
+                    let instances: Vec<_> = instances.collect();
+                    // One declaration cannot give its instances different values.
+                    if instances.len() < all.len()
+                        || instances.iter().any(|it| it.comments.len() > resource.comments.len())
+                    {
+                        references.remove(&resource, &instances);
+                        resources.extend(instances);
+                        continue;
+                    }
+                }
+                Some(Finding::Nested(survey)) => {
+                    let name = &declaration.name;
+                    if let Some((child, deployed)) = stack.nested.get(name).zip(deployed.nested.get(name)) {
+                        nested
+                            .insert(name.clone(), self.nested(&mut resource, (child, deployed, survey), &mut context));
+                    }
+                }
+            }
+            resources.push(resource);
+        }
+        let Context { mut scope, .. } = context;
+        let (mut outputs, mut values) = (template.outputs.clone(), Map::new());
+        for output in &mut outputs {
+            if !self.is_learning {
+                let is_active = output.condition.as_ref().is_none_or(|it| scope.holds(it) != Some(false));
+                references.resolve(&mut output.value, &mut scope, is_active, parent);
+            }
+            values.extend(scope.value(&output.value, &UNKNOWN).map(|value| (output.name.clone(), value)));
+        }
+        self.result.unknowns.insert(id.clone(), scope.unknowns);
+        (Stack { template: Template { resources, outputs, ..template.clone() }, nested, id: stack.id.clone() }, values)
+    }
+
+    fn native(&mut self, resource: &mut Resource, found: &Found, context: &mut Context<'_>) {
+        let (native, name) = (found.resource, qualified(context.parent, &resource.name));
+        let evaluate = |resource: &Resource, scope: &Scope<'_>| {
+            inputs::from_properties(&scope.entries(&resource.properties, &UNKNOWN), native.properties())
+        };
+        let declared = evaluate(resource, &context.scope);
+        let (actual, missing_tags) = checked::actual(native, &declared, &found.live, &self.settings);
+        for key in missing_tags.into_iter().filter(|_| self.is_learning) {
+            self.result.missing_tags.entry(key).or_insert_with(|| name.clone());
+        }
+        let differences = self.patch(resource, (&declared, &actual), Object::of(native), context);
+        if self.is_learning {
+            return;
+        }
+        let program = evaluate(resource, &context.scope);
+        let inputs = checked::inputs(native, &program, &found.live, &self.settings);
+        let ignored = ignored::paths(
+            native.cfn_type(),
+            &program.into(),
+            &|path| differences.iter().any(|difference| difference.path == *path),
+            &|type_name| context.users.contains(&(resource.name.as_str(), type_name)),
+        );
+        for (path, manager) in &ignored {
+            resource
+                .comments
+                .push(format!("{path}: {manager} may change it, so edits have no effect while it is ignored."));
+            resource.ignored.push(path.clone());
+        }
+        let imported = Imported::new(&inputs, differences, ignored);
+        self.add_entry(resource, context, Outcome::Imported(imported));
+        let region = context.scope.deployed.description.account().region;
+        let state = Adopted::resource(native, inputs, found.live.clone(), &region);
+        self.add_import(native.token(), name, Some((&found.read.identifier, state)), context);
+    }
+
+    fn custom(&mut self, resource: &Resource, context: &Context<'_>) {
+        let (scope, description) = (&context.scope, &context.scope.deployed.description);
+        let Some(member) = scope.deployed.resources.get(&resource.name) else { return };
+        let mut properties = Value::from(scope.entries(&resource.properties, &UNKNOWN));
+        let token = properties.get("ServiceToken").cloned().unwrap_or_default();
+        forget_secrets(&mut properties);
+        let inputs = [
+            ("resourceType", resource.type_name.as_str().into()),
+            ("serviceToken", token),
+            ("bucketName", UNKNOWN),
+            ("bucketKeyPrefix", RESPONSE_PREFIX.into()),
+            ("customResourceProperties", properties),
+            ("stackId", description.id.as_str().into()),
+        ];
+        let inputs: Map = inputs.into_iter().map(|(name, value)| (name.to_owned(), value)).collect();
+        self.add_entry(resource, context, Outcome::Imported(Imported::new(&inputs, Vec::new(), Vec::new())));
+        let (data, region) = (scope.unknowns.data(&resource.name), description.account().region);
+        if let Some(state) = Adopted::custom_resource(inputs, &member.physical_id, data, &region) {
+            self.add_import(
+                CUSTOM_RESOURCE,
+                qualified(context.parent, &resource.name),
+                Some((&member.physical_id, state)),
+                context,
+            );
+        }
+    }
+
+    /// The component gets the parameter values that the nested stack has, because its conditions depend on them.
+    fn nested(
+        &mut self,
+        resource: &mut Resource,
+        child: (&Stack, &Deployed, &Survey),
+        context: &mut Context<'_>,
+    ) -> Stack {
+        let (mut declared, mut actual) = (context.scope.arguments(resource), Map::new());
+        declared.retain(|name, value| {
+            let is_hidden = child.0.template.parameters.iter().any(|it| it.name == *name && it.is_secret);
+            let running =
+                child.1.description.parameters.get(name).filter(|it| !is_hidden && !it.contains("{{resolve:"));
+            let running = running.filter(|running| evaluate::comparable(value).as_ref() != Some(running));
+            actual.extend(running.map(|running| (name.clone(), running.as_str().into())));
+            running.is_some()
+        });
+        let [declared, actual] = [declared, actual].map(|values| Map::from([("parameters".to_owned(), values.into())]));
+        let differences = generated::resource_by_cfn(&resource.type_name)
+            .map(|native| self.patch(resource, (&declared, &actual), Object::of(native), context))
+            .unwrap_or_default();
+        let name = qualified(context.parent, &resource.name);
+        let passed = context.scope.arguments(resource);
+        self.add_entry(resource, context, Outcome::Imported(Imported::new(&passed, differences, Vec::new())));
+        let token = self.tokens.get(&child.0.template.file).cloned().unwrap_or_default();
+        self.add_import(&token, name.clone(), None, context);
+        let (stack, outputs) = self.stack(child, &passed, Some(&name));
+        context.scope.outputs.insert(resource.name.clone(), outputs);
+        stack
+    }
+
+    /// Edits the properties, and comments on each difference.
+    fn patch(
+        &mut self,
+        resource: &mut Resource,
+        values: (&Map, &Map),
+        object: Object,
+        context: &mut Context<'_>,
+    ) -> Vec<Difference> {
+        let key = (context.scope.deployed.description.id.clone(), logical_id(resource).to_owned());
+        let names = (resource.name.as_str(), &*qualified(context.parent, &resource.name));
+        let (scope, is_learning) = (&mut context.scope, self.is_learning);
+        let mut patch = Patch { scope, names, is_learning, differences: Vec::new(), pinned: Vec::new() };
+        // The first pass must not edit a nested stack's arguments, which it evaluates afterward.
+        let mut properties = resource.properties.clone();
+        patch.members(&mut properties, values, Shape::Declared(object), (&PropertyPath::new(), &resource.at));
+        let Patch { differences, pinned, .. } = patch;
+        if !is_learning {
+            resource.properties = properties;
+        }
+        self.result.pinned.entry(key).or_default().extend(pinned);
+        resource.comments.extend(differences.iter().map(Difference::comment));
+        differences
+    }
+
+    fn add_entry(&mut self, resource: &Resource, context: &Context<'_>, outcome: Outcome) {
+        let member = context.scope.deployed.resources.get(logical_id(resource));
+        self.result.entries.push(Entry {
+            name: qualified(context.parent, &resource.name),
+            type_name: resource.type_name.clone(),
+            physical_id: member.map(|member| member.physical_id.clone()),
+            at: resource.at.clone(),
+            outcome,
+        });
+    }
+
+    fn add_import(&mut self, token: &str, name: String, state: Option<(&String, Adopted)>, context: &Context<'_>) {
+        let (id, state) = state.unzip();
+        let (inputs, outputs) = state.map(|state| (state.inputs, state.outputs)).unwrap_or_default();
+        let (token, parent) = (token.to_owned(), context.parent.map(str::to_owned));
+        self.result.imports.push(Import { token, name, id: id.cloned(), parent, inputs, outputs });
+    }
+}
+
+/// Returns one instance of a declaration with `for_each`.
+fn instance(declaration: &Resource, item: &str) -> Resource {
+    let mut instance = Resource { name: instance_name(declaration, Some(item)), for_each: None, ..declaration.clone() };
+    instance.depends_on.extend(declaration.for_each.iter().flat_map(|list| list.resources()).map(str::to_owned));
+    for (_, value) in &mut instance.properties {
+        value.replace(&mut |expr| matches!(expr.kind, ExprKind::Item).then(|| literal::string(item, &expr.at)));
+    }
+    instance
+}
+
+/// A secret that was learned elsewhere may not be the one that the function got, and a difference would send it an event.
+fn forget_secrets(value: &mut Value) {
+    if value.is_secret() { *value = UNKNOWN } else { value.each_child_mut(forget_secrets) }
+}

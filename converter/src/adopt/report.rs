@@ -1,0 +1,175 @@
+//! Writes the report of an adoption, and checks at the import that AWS still is as it says.
+
+use std::collections::HashSet;
+
+use sha2::{Digest as _, Sha256};
+use value::{Map, PropertyPath, Value};
+
+use super::evaluate::plain_json;
+use super::patch::{Difference, NOTHING};
+use super::survey::Obstacle;
+use crate::diagnostic::{Diagnostic, Diagnostics, Location, error, warning};
+
+pub(super) const FILE: &str = "adoption.txt";
+/// The most resources that one message names.
+const MAX_NAMED: usize = 10;
+
+/// What became of one resource.
+pub(super) struct Entry {
+    /// The name in the Pulumi stack.
+    pub name: String,
+    pub type_name: String,
+    pub physical_id: Option<String>,
+    pub at: Location,
+    pub outcome: Outcome,
+}
+
+pub(super) enum Outcome {
+    Imported(Imported),
+    LeftOut(Obstacle),
+}
+
+pub(super) struct Imported {
+    /// A digest of the inputs, without secret and ignored ones.
+    checksum: String,
+    differences: Vec<Difference>,
+    ignored: Vec<(PropertyPath, &'static str)>,
+}
+
+impl Imported {
+    pub fn new(inputs: &Map, differences: Vec<Difference>, ignored: Vec<(PropertyPath, &'static str)>) -> Self {
+        fn drop_secrets(value: &mut Value) {
+            if value.is_secret() { *value = Value::Null } else { value.each_child_mut(drop_secrets) }
+        }
+        let mut public = Value::from(inputs.clone());
+        drop_secrets(&mut public);
+        ignored.iter().for_each(|(path, _)| _ = path.delete(&mut public));
+        Self { checksum: hex::encode(&Sha256::digest(plain_json(&public).to_string())[..4]), differences, ignored }
+    }
+}
+
+impl Difference {
+    /// The text above the resource in the program.
+    pub fn comment(&self) -> String {
+        let Self { path, actual, declared } = self;
+        let fate = if actual == NOTHING { "omitted, as in AWS" } else { "AWS's value" };
+        format!("{path}: {fate}; the template has {declared}.")
+    }
+}
+
+impl Entry {
+    fn title(&self) -> String {
+        let id = self.physical_id.as_ref().map(|id| format!(", {id}")).unwrap_or_default();
+        one_line(&format!("{} ({}{id})", self.name, self.type_name))
+    }
+
+    /// The line by which the import recognizes a change.
+    fn summary(&self) -> String {
+        match &self.outcome {
+            Outcome::Imported(imported) => format!("{}  {}", imported.checksum, self.title()),
+            Outcome::LeftOut(_) => format!("left out  {}", self.title()),
+        }
+    }
+}
+
+fn heading(stack_id: &str) -> String {
+    one_line(&format!("Adoption of {stack_id}"))
+}
+
+fn one_line(text: &str) -> String {
+    text.replace(char::is_control, " ")
+}
+
+pub(super) fn text(stack_id: &str, entries: &[Entry]) -> String {
+    let section = |title: &str, lines: &dyn Fn(&Outcome) -> Vec<String>| {
+        let mut text = String::new();
+        for entry in entries {
+            let lines: String = lines(&entry.outcome).iter().map(|line| format!("    {}\n", one_line(line))).collect();
+            text.extend((!lines.is_empty()).then(|| format!("  {}\n{lines}", entry.title())));
+        }
+        format!("\n{title}\n{}", if text.is_empty() { "  none\n" } else { &text })
+    };
+    let imported = |outcome: &Outcome, lines: &dyn Fn(&Imported) -> Vec<String>| match outcome {
+        Outcome::Imported(imported) => lines(imported),
+        Outcome::LeftOut(_) => Vec::new(),
+    };
+    let describe = |it: &Difference| format!("{}: AWS has {}; the template has {}", it.path, it.actual, it.declared);
+    let mut text = heading(stack_id) + "\n";
+    text += &section("Differences. The program has AWS's value, or secret config for it.", &|outcome| {
+        imported(outcome, &|it| it.differences.iter().map(describe).collect())
+    });
+    text += &section("Ignored inputs. Edits of these in the program have no effect.", &|outcome| {
+        imported(outcome, &|it| {
+            it.ignored.iter().map(|(path, manager)| format!("{path}: {manager} may change it")).collect()
+        })
+    });
+    text += &section("Left out. Pulumi neither creates nor manages these.", &|outcome| match outcome {
+        Outcome::LeftOut(Obstacle { cause, help }) => vec![cause.clone(), format!("next step: {help}")],
+        Outcome::Imported(_) => Vec::new(),
+    });
+    text += "\nAll resources, with a checksum of their inputs. The import stops if one has changed since.\n";
+    text.extend(entries.iter().map(|entry| format!("  {}\n", entry.summary())));
+    text
+}
+
+/// Warns about each resource that is left out, and once about the differences.
+pub(super) fn warn(entries: &[Entry], diagnostics: &mut Diagnostics) {
+    let differing = warn_left_out(entries, "is left out of the program", diagnostics);
+    if let Some(names) = differing {
+        let message = format!("the program keeps AWS's values where the template has others, in {names}");
+        diagnostics.report(warning(None, message, format!("read {FILE}, which lists each difference")));
+    }
+}
+
+/// The same for an import into a project that the conversion of the running stack did not write.
+pub(super) fn warn_without_file(entries: &[Entry], diagnostics: &mut Diagnostics) {
+    let differing =
+        warn_left_out(entries, "is not imported, so a program that declares it would create it", diagnostics);
+    if let Some(names) = differing {
+        let message = format!("a program with the template's values would write to {names}, for which AWS has others");
+        diagnostics.report(warning(
+            None,
+            message,
+            "convert with `--stack`, or edit the program until `pulumi preview` is empty",
+        ));
+    }
+}
+
+/// Returns the names of the resources that have differences.
+fn warn_left_out(entries: &[Entry], fate: &str, diagnostics: &mut Diagnostics) -> Option<String> {
+    let mut differing = Vec::new();
+    for entry in entries {
+        match &entry.outcome {
+            Outcome::Imported(imported) => differing.extend((!imported.differences.is_empty()).then_some(entry)),
+            Outcome::LeftOut(Obstacle { cause, help }) => {
+                diagnostics.report(warning(
+                    &entry.at,
+                    format!("`{}` ({}) {fate}: {cause}", entry.name, entry.type_name),
+                    help,
+                ));
+            }
+        }
+    }
+    (!differing.is_empty()).then(|| names(&differing))
+}
+
+/// Fails if `report` is that of this stack, and a resource no longer is as the program that was converted with it says.
+pub(super) fn check(report: &str, stack_id: &str, entries: &[Entry]) -> Result<(), Diagnostic> {
+    let lines: HashSet<_> = report.trim_start_matches('\u{feff}').lines().map(str::trim).collect();
+    let changed: Vec<_> = entries.iter().filter(|entry| !lines.contains(entry.summary().as_str())).collect();
+    if changed.is_empty() || !lines.contains(heading(stack_id).as_str()) {
+        return Ok(());
+    }
+    let message =
+        format!("AWS has changed since the conversion, so the first `pulumi up` would write to {}", names(&changed));
+    let help = format!(
+        "convert the stack again; or remove {FILE}, import, and edit the program until `pulumi preview` is empty"
+    );
+    Err(error(None, message, help))
+}
+
+fn names(entries: &[&Entry]) -> String {
+    let mut names: Vec<_> = entries.iter().take(MAX_NAMED).map(|entry| format!("`{}`", entry.name)).collect();
+    names.extend((entries.len() > MAX_NAMED).then(|| format!("{} more", entries.len() - MAX_NAMED)));
+    names.join(", ")
+}
