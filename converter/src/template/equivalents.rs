@@ -3,8 +3,7 @@
 //! Each of them applies to a list, and its equivalent to one item. A policy `Logs` with `Roles: [!Ref A, !Ref B]` becomes
 //! the role policies `Logs` and `LogsB`. The first keeps the logical id, so references to it stay valid.
 //!
-//! The CDK's metadata resource and filler resources are removed, and a state machine's `Definition` becomes its
-//! `DefinitionString`.
+//! The CDK's metadata resource and filler resources are removed, and two properties get the form that SDKs can express.
 
 use std::collections::{HashMap, HashSet};
 
@@ -76,7 +75,7 @@ pub(super) fn replace(resources: Vec<Resource>, budget: &mut Budget) -> Result<V
     let mut replacements: HashMap<String, Vec<String>> = HashMap::new();
     let mut result = Vec::new();
     for mut resource in resources {
-        use_definition_string(&mut resource);
+        respell(&mut resource);
         if resource.type_name == CDK_METADATA || is_filler(&resource) {
             replacements.insert(resource.name, Vec::new());
         } else if EQUIVALENTS.iter().any(|it| it.source == resource.type_name) {
@@ -95,12 +94,34 @@ pub(super) fn replace(resources: Vec<Resource>, budget: &mut Budget) -> Result<V
     Ok(result)
 }
 
-/// SDKs type `definition` as an object without properties, which Go and Java cannot fill. AWS also returns only the string.
-fn use_definition_string(resource: &mut Resource) {
-    if resource.type_name == "AWS::StepFunctions::StateMachine" && resource.property("DefinitionString").is_none() {
-        for (name, _) in resource.properties.iter_mut().filter(|(name, _)| name == "Definition") {
-            "DefinitionString".clone_into(name);
+fn respell(resource: &mut Resource) {
+    let has_string = resource.property("DefinitionString").is_some();
+    for (name, value) in &mut resource.properties {
+        match (resource.type_name.as_str(), name.as_str()) {
+            // SDKs have an object without properties, which Go and Java cannot fill. AWS also returns only the string.
+            ("AWS::StepFunctions::StateMachine", "Definition") if !has_string => "DefinitionString".clone_into(name),
+            ("AWS::ApiGatewayV2::Route", "RequestParameters") => list_entries(value),
+            _ => {}
         }
+    }
+}
+
+/// SDKs have a list where AWS expects this map. The provider takes the keys from `MapKey`.
+fn list_entries(map: &mut Expr) {
+    match &mut map.kind {
+        ExprKind::If { then, otherwise, .. } => [then, otherwise].into_iter().for_each(|branch| list_entries(branch)),
+        ExprKind::Object(entries) => {
+            let items = std::mem::take(entries).into_iter().map(|(key, mut item)| {
+                let key = ("MapKey".to_owned(), item.with(ExprKind::String(key)));
+                item.replace(&mut |part| match &part.kind {
+                    ExprKind::Object(members) => Some(ExprKind::Object([std::slice::from_ref(&key), members].concat())),
+                    _ => None,
+                });
+                item
+            });
+            map.kind = ExprKind::List(items.collect());
+        }
+        _ => {}
     }
 }
 

@@ -10,11 +10,13 @@ const RESERVED: &str = "awsnative base64 buffer config ctx element entries err f
     json len length lookup max min notimplemented null project pulumi range secret split stack str this tobase64 \
     tojson true try undefined unsecret";
 
-/// The parameters of a component's constructor, and the attributes of its block that are no inputs.
-pub(super) const RESERVED_IN_COMPONENTS: [&str; 5] = ["args", "name", "opts", "self", "token"];
-
-/// The members that a component has besides its outputs.
-pub(super) const RESERVED_OUTPUTS: [&str; 5] = ["constructor", "getData", "getProvider", "registerOutputs", "urn"];
+/// Names that an input or output of a component cannot have: the keywords of Python, TypeScript and Go, which the generators
+/// rename only in some places there, the parameters and members of its class, and the attribute `token` of its block.
+const RESERVED_IN_COMPONENTS: &str = "and args arguments as assert async await break case catch chan class const constructor \
+    continue debugger def default defer del delete do elif else enum eval except export extends fallthrough finally from func \
+    function getdata getprovider global go goto implements import instanceof interface is lambda let map name new nonlocal not \
+    opts or package pass private protected public raise registeroutputs return select self static struct super switch throw \
+    token type typeof urn var void while with yield";
 
 /// Most logical ids from the CDK end in a hash of their path. Deployments and versions add one of their content.
 const PATH_HASH_LENGTH: usize = 8;
@@ -35,6 +37,12 @@ pub(super) struct Names {
 impl Names {
     pub fn new() -> Self {
         Self { taken: RESERVED.split_whitespace().map(str::to_owned).collect(), numbers: HashMap::new() }
+    }
+
+    pub fn of_component() -> Self {
+        let mut names = Self::new();
+        names.taken.extend(RESERVED_IN_COMPONENTS.split_whitespace().map(str::to_owned));
+        names
     }
 
     /// Reserves `name` in camel case. If that is not possible, it adds `kind`, and then a number.

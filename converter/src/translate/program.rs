@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use super::catalog::{self, Target};
 use super::components::{Interface, Interfaces};
 use super::eventual::Eventual;
-use super::names::{Names, RESERVED_IN_COMPONENTS, RESERVED_OUTPUTS, without_hash};
+use super::names::{Names, without_hash};
 use super::numbers::Uses;
 use super::settings::{Purpose, Setting};
 use super::shape::Shape;
@@ -108,7 +108,7 @@ impl<'a> Translator<'a> {
             eventual: HashMap::new(),
             diagnostics,
             budget: Budget::default(),
-            names: Names::new(),
+            names: if is_component { Names::of_component() } else { Names::new() },
             parameters: HashMap::new(),
             mappings: HashMap::new(),
             mapping_values: HashMap::new(),
@@ -138,8 +138,7 @@ impl<'a> Translator<'a> {
         let template = &self.stack.template;
         self.declare(interfaces);
         template.resources.iter().for_each(|resource| self.resource(resource));
-        let (mut outputs, mut names) = (BTreeMap::new(), Names::new());
-        RESERVED_OUTPUTS.iter().for_each(|name| _ = names.add(name, "Output"));
+        let (mut outputs, mut names) = (BTreeMap::new(), Names::of_component());
         for output in &template.outputs {
             let name = if self.is_component { names.add(&output.name, "Output") } else { output.name.clone() };
             self.output(output, &name);
@@ -161,9 +160,6 @@ impl<'a> Translator<'a> {
     /// Names the template's declarations. Parameters choose first, because users type their names.
     fn declare(&mut self, interfaces: &'a Interfaces) {
         let template = &self.stack.template;
-        if self.is_component {
-            RESERVED_IN_COMPONENTS.iter().for_each(|name| _ = self.names.add(name, "Value"));
-        }
         for parameter in &template.parameters {
             let variable = self.variable(&parameter.name, "Parameter", parameter);
             if self.is_secret_config(parameter) {

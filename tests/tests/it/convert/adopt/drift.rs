@@ -300,6 +300,35 @@ Resources:
 }
 
 #[test]
+fn other_spellings_are_no_difference() {
+    let account = Templates::new(&[]);
+    let template = "
+Resources:
+  Route:
+    Type: AWS::ApiGatewayV2::Route
+    Properties: {ApiId: api, RouteKey: $connect, RequestParameters: {route.request.header.x: {Required: 'true'}}}
+  Flow:
+    Type: AWS::StepFunctions::StateMachine
+    Properties: {RoleArn: 'arn:aws:iam::123456789012:role/app', Definition: {StartAt: Done, States: {Done: {Type: Succeed}}}}
+  Queue:
+    Type: AWS::SQS::Queue
+    Properties: {DelaySeconds: '5', RedrivePolicy: {maxReceiveCount: '3', deadLetterTargetArn: arn}}";
+    let route = json!({"ApiId": "api", "RouteKey": "$connect", "RequestParameters": {"route.request.header.x": {"Required": true}}});
+    let definition = "{\n \"States\": {\"Done\": {\"Type\": \"Succeed\"}},\n \"StartAt\": \"Done\"\n}";
+    let redrive = json!({"maxReceiveCount": 3, "deadLetterTargetArn": "arn"});
+    let models = [
+        ("Route", "AWS::ApiGatewayV2::Route", route),
+        ("Flow", "AWS::StepFunctions::StateMachine", json!({"RoleArn": ROLE, "DefinitionString": definition})),
+        ("Queue", "AWS::SQS::Queue", json!({"DelaySeconds": 5, "RedrivePolicy": redrive})),
+    ];
+    account.place_stack(template, &models, json!({}));
+    account.adopt(&[]);
+    assert!(!account.read("adoption.txt").contains("AWS has"), "{}", account.read("adoption.txt"));
+    account.sandbox.succeed(&["up", "--yes", "--refresh"]).unwrap();
+    assert!(account.cloud.mutations().unwrap().is_empty());
+}
+
+#[test]
 fn physical_id_can_be_one_part_of_the_identifier() {
     let account = Templates::new(&[]);
     let template = "
