@@ -25,13 +25,12 @@ STRINGS = "converter/tests/strings.yaml"
 NAMES = "converter/tests/names.yaml"
 KNOWN_DIFFERENCES = Path(__file__).with_name("differences.tsv")
 TYPE_CHECKED_TEMPLATES = 50
-GO_TEMPLATES = 100
+GO_TEMPLATES = 50
 # In percent.
 BIND_FLOOR = 97
 DEPLOY_FLOOR = 85
 COMPILE_FLOOR = 100
 RUN_FLOOR = 100
-GO_FLOOR = 50
 
 
 class Check:
@@ -107,10 +106,11 @@ class Check:
         return meets_floor(label, len(set(cases) - {failure.case for failure in failures}), len(cases), 100)
 
     def go(self) -> bool:
-        cases = corpus.sample(self.bound, self._share(GO_TEMPLATES), self.arguments.seed)
-        failures = go_programs.check(cases, self.binaries, self.work)
+        cases, count = corpus.shuffled(self.bound, self.arguments.seed), self._share(GO_TEMPLATES)
+        compiled, failures = go_programs.check(cases, count, self.binaries, self.work)
         print_by_cause(failures)
-        return meets_floor("Go compiles", len(cases) - len(failures), len(cases), GO_FLOOR)
+        print(f"Go compiles for {compiled} of the first {compiled + len(failures)} templates")
+        return meets_floor("compiled Go programs", compiled, count, 100)
 
     def _deploy(self, cases: Sequence[Case]) -> list[Failure]:
         metadata = json.loads(self._export("metadata").read_text())

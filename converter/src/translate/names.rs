@@ -14,7 +14,7 @@ const RESERVED: &str = "awsnative base64 buffer config ctx element entries err f
 /// rename only in some places there, the parameters and members of its class, and the attribute `token` of its block.
 const RESERVED_IN_COMPONENTS: &str = "and args arguments as assert async await break case catch chan class const constructor \
     continue debugger def default defer del delete do elif else enum eval except export extends fallthrough finally from func \
-    function getdata getprovider global go goto implements import instanceof interface is lambda let map name new nonlocal not \
+    function getdata getprovider global go goto id implements import instanceof interface is lambda let map name new nonlocal not \
     opts or package pass private protected public raise registeroutputs return select self static struct super switch throw \
     token type typeof urn var void while with yield";
 

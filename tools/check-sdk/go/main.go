@@ -5,6 +5,7 @@ import (
 	"github.com/pulumi/pulumi-aws-native/sdk/go/aws/devopsagent"
 	"github.com/pulumi/pulumi-aws-native/sdk/go/aws/sqs"
 	"github.com/pulumi/pulumi/sdk/v3/go/pulumi"
+	"github.com/pulumi/pulumi/sdk/v3/go/pulumi/config"
 )
 
 // Two of the three enums whose published members broke SDKs. The third is in a package that takes minutes to compile, and
@@ -16,7 +17,8 @@ const (
 
 func main() {
 	pulumi.Run(func(ctx *pulumi.Context) error {
-		queue, err := sqs.NewQueue(ctx, "jobs", &sqs.QueueArgs{VisibilityTimeout: pulumi.Int(60)})
+		timeout := config.RequireInt(ctx, "timeout")
+		queue, err := sqs.NewQueue(ctx, "jobs", &sqs.QueueArgs{VisibilityTimeout: pulumi.Int(timeout)})
 		if err != nil {
 			return err
 		}

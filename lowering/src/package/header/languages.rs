@@ -15,7 +15,11 @@ pub(crate) fn block(namespaces: &BTreeMap<String, String>) -> Value {
         },
         "go": {
             "importBasePath": "github.com/pulumi/pulumi-aws-native/sdk/go/aws",
-            "packageImportAliases": {"github.com/pulumi/pulumi-aws-native/sdk/go/aws/aws-native": "aws"},
+            "packageImportAliases": {
+                // Without it, a generated program imports the root package as `awsnative` but names its types `aws.Tag`.
+                "github.com/pulumi/pulumi-aws-native/sdk/go/aws": "aws",
+                "github.com/pulumi/pulumi-aws-native/sdk/go/aws/aws-native": "aws"
+            },
             "respectSchemaVersion": true
         },
         "java": {"packages": {"aws-native": "awsnative"}},
