@@ -23,10 +23,6 @@ const MAX_SHOWN: usize = 300;
 /// The text for an absent value.
 pub(super) const NOTHING: &str = "nothing";
 
-/// The ends of names whose values are not written into a program, even if the template has them as plain text.
-const SECRET_NAMES: [&str; 9] =
-    ["accesskey", "apikey", "credentials", "passphrase", "password", "privatekey", "secret", "secretkey", "token"];
-
 /// One path at which AWS and the template differ. The texts have no secrets.
 pub(super) struct Difference {
     pub path: PropertyPath,
@@ -168,11 +164,11 @@ impl Patch<'_, '_> {
         }
         let new = &if old.contains_secret() { Value::secret(new.unsecret().clone()) } else { new.clone() };
         self.note(path.clone(), Some((old, expr)), Some(new));
-        let text = new.as_str().filter(|_| !self.has_secret(new, path));
+        let text = new.as_str().filter(|_| !self.has_secret(new));
         let restored = text.and_then(|text| masks::restore(expr, text, self.scope));
         let is_lookup = |part: &&Expr| matches!(&part.kind, ExprKind::Dynamic(it) if matches!(**it, DynamicReference::Parameter { .. }));
         if restored.is_some() || evaluate::parts(expr).iter().any(is_lookup) {
-            let text = scalar(new).filter(|_| !self.has_secret(new, path));
+            let text = scalar(new).filter(|_| !self.has_secret(new));
             self.pinned.extend(text.map(|text| (expr.at.clone(), text)));
         }
         *expr = restored.unwrap_or_else(|| self.literal(new, Some(place), path, &expr.at));
@@ -181,7 +177,7 @@ impl Patch<'_, '_> {
     /// Writes AWS's value, with secret config for each scalar that is or may be secret.
     fn literal(&mut self, value: &Value, place: Option<Place>, path: &PropertyPath, at: &Location) -> Expr {
         literal::typed(value, place, path, at, &mut |scalar, path| {
-            if self.is_learning || !self.has_secret(scalar, path) {
+            if self.is_learning || !self.has_secret(scalar) {
                 return None;
             }
             let name = format!("{} {}", without_hash(self.names.0), last_key(path));
@@ -196,22 +192,14 @@ impl Patch<'_, '_> {
         format!("the input `{path}` of `{}`", self.names.1)
     }
 
-    fn has_secret(&self, value: &Value, path: &PropertyPath) -> bool {
-        match value {
-            Value::Object(members) => members.iter().any(|(key, it)| self.has_secret(it, &path.join(key.as_str()))),
-            Value::Array(items) => items.iter().any(|item| self.has_secret(item, path)),
-            Value::String(text) => {
-                let name = last_key(path).to_ascii_lowercase().replace(['_', '-'], "");
-                self.scope.unknowns.leaks(text) || SECRET_NAMES.iter().any(|end| name.ends_with(end))
-            }
-            _ => value.is_secret(),
-        }
+    fn has_secret(&self, value: &Value) -> bool {
+        value.any(&|part| part.is_secret() || part.as_str().is_some_and(|text| self.scope.unknowns.leaks(text)))
     }
 
     fn note(&mut self, path: PropertyPath, declared: Option<(&Value, &Expr)>, actual: Option<&Value>) {
         let show = |value: Option<&Value>| match value {
             None => NOTHING.to_owned(),
-            Some(value) if self.has_secret(value, &path) => "a secret".to_owned(),
+            Some(value) if self.has_secret(value) => "a secret".to_owned(),
             Some(value) => shorten(plain_json(value).to_string()),
         };
         let declared = match declared {

@@ -17,7 +17,7 @@ use super::references::References;
 use super::report::{Entry, Imported, Outcome};
 use super::survey::{Finding, Found, Survey, instance_name, logical_id, qualified};
 use super::unknowns::Unknowns;
-use super::{Import, checked, ignored, inputs, literal};
+use super::{Import, checked, ignored, inputs, literal, sensitive};
 use crate::diagnostic::Location;
 use crate::template::{ExprKind, Resource, Stack, Template};
 use crate::translate::{self, CUSTOM_RESOURCE, RESPONSE_PREFIX};
@@ -257,7 +257,16 @@ impl Reconciler<'_> {
         let mut patch = Patch { scope, names, is_learning, differences: Vec::new(), pinned: Vec::new() };
         // The first pass must not edit a nested stack's arguments, which it evaluates afterward.
         let mut properties = resource.properties.clone();
-        patch.members(&mut properties, values, Shape::Declared(object), (&PropertyPath::new(), &resource.at));
+        let (mut declared, mut actual) = (values.0.clone(), values.1.clone());
+        for values in [&mut declared, &mut actual] {
+            sensitive::mark(values, translate::without_hash(&resource.name));
+        }
+        patch.members(
+            &mut properties,
+            (&declared, &actual),
+            Shape::Declared(object),
+            (&PropertyPath::new(), &resource.at),
+        );
         let Patch { differences, pinned, .. } = patch;
         if !is_learning {
             resource.properties = properties;
