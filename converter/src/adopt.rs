@@ -114,18 +114,20 @@ pub(crate) async fn convert(request: &Request, project: &str, diagnostics: &mut 
     risks::outputs(&deployed).into_iter().for_each(|risk| diagnostics.report(risk));
     report_exports(&client, &deployed, diagnostics).await;
     files.insert(report::FILE.to_owned(), report::text(&deployed.description.id, &adoption.entries));
-    files.extend(release::files(&stack, &deployed, request.profile.as_deref(), diagnostics));
+    let imported = adoption.imports.iter().filter_map(|import| import.id.as_deref());
+    files.extend(release::files(
+        &stack,
+        &deployed,
+        (request.profile.as_deref(), &Vec::from_iter(imported)),
+        diagnostics,
+    ));
     Some(files)
 }
 
 /// Returns the resources of a running stack, with parents before their children. The list is empty only after an error.
 pub(crate) async fn imports(request: &Request, diagnostics: &mut Diagnostics) -> Vec<Import> {
     let Some(Source { deployed, adoption, .. }) = load(request, diagnostics).await else { return Vec::new() };
-    // The CLI starts the converter in the project's directory.
-    match crate::load::text(report::FILE) {
-        Some(text) => _ = diagnostics.check(report::check(&text, &deployed.description.id, &adoption.entries)),
-        None => report::warn_without_file(&adoption.entries, diagnostics),
-    }
+    report::check(crate::load::text_in_project(report::FILE), &deployed.description.id, &adoption.entries, diagnostics);
     if adoption.imports.is_empty() {
         let message = format!("the stack `{}` has no resource that can be imported", deployed.description.name);
         diagnostics.report(error(

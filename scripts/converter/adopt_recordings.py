@@ -1,6 +1,6 @@
 """Places the resources that were recorded on AWS on the emulator as running stacks, and adopts them.
 
-A recording's declared properties become its template, and reads return its recorded model. None may be written to or left out.
+A recording's declared properties become its template, and reads return its recorded model. None may be written to or omitted.
 """
 
 import argparse
@@ -48,7 +48,7 @@ def main() -> int:
     adoptions = [result for result in results if isinstance(result, Adoption)]
     for failure in [result for result in results if isinstance(result, str)]:
         print(failure)
-    for section, title in (("Differences", "with a difference"), ("Left", "left out")):
+    for section, title in (("Differences", "with a difference"), ("Omitted", "omitted")):
         entries = {name: lines for adoption in adoptions for name, lines in adoption.sections[section].items()}
         print(f"{len(entries)} {title}")
         for name, lines in entries.items():

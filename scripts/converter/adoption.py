@@ -102,7 +102,7 @@ def report(results: list[Result]) -> bool:
     print(f"Resources: {resources}, of which {indirect} have a physical ID that is not their identifier")
     differences = sum(len(lines) for it in placed for lines in it.adoption.sections.get("Differences", {}).values())
     print(f"Changed in AWS: {sum(result.drifted for result in placed)} values; reported: {differences} differences")
-    print(f"Left out: {[name for result in placed for name in result.adoption.sections.get('Left', {})]}")
+    print(f"Omitted: {[name for result in placed for name in result.adoption.sections.get('Omitted', {})]}")
     print(f"Shown as updated: {dict(sum((result.adoption.updates for result in placed), Counter[str]()))}")
     failures = [result.failure for result in placed if result.failure]
     has_passed = corpus.meets_floor("Adopted", len(placed) - len(failures), len(placed), 100)

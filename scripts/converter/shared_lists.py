@@ -17,11 +17,12 @@ from typing import Any
 import bind
 import corpus
 import sample_values
-from adoption import EMULATOR_FLAGS, Violation
+from adoption import EMULATOR_FLAGS
 from corpus import Case, Failure, cause_of
 from deploy import first_error
 from evaluator import Template, load
 from sandbox import CommandFailed, Emulator, Sandbox, configuration, emulator
+from takeover import Violation
 
 import yaml
 

@@ -208,7 +208,7 @@ impl Patch<'_, '_> {
             }
             declared => show(declared.map(|(value, _)| value)),
         };
-        let actual = show(actual);
+        let actual = Some(show(actual)).filter(|it| *it != declared).unwrap_or_else(|| "another value".to_owned());
         self.differences.push(Difference { path, actual, declared });
     }
 }

@@ -20,7 +20,7 @@ use super::unknowns::Unknowns;
 use super::{Import, checked, ignored, inputs, literal, sensitive};
 use crate::diagnostic::Location;
 use crate::template::{ExprKind, Resource, Stack, Template};
-use crate::translate::{self, CUSTOM_RESOURCE, RESPONSE_PREFIX};
+use crate::translate::{self, CUSTOM_RESOURCE};
 
 /// It has no `Debug`, because it contains secrets.
 #[derive(Default)]
@@ -102,8 +102,8 @@ impl Reconciler<'_> {
             }
             match finding {
                 None => {}
-                Some(Finding::LeftOut(obstacle)) => {
-                    self.add_entry(&resource, &context, Outcome::LeftOut(obstacle.clone()));
+                Some(Finding::Omitted(obstacle)) => {
+                    self.add_entry(&resource, &context, Outcome::Omitted(obstacle.clone()));
                     references.remove(&resource, &[]);
                     continue;
                 }
@@ -114,7 +114,7 @@ impl Reconciler<'_> {
                         let mut instance = instance(&resource, item);
                         match found {
                             Ok(found) => self.native(&mut instance, found, &mut context),
-                            Err(obstacle) => self.add_entry(&instance, &context, Outcome::LeftOut(obstacle.clone())),
+                            Err(obstacle) => self.add_entry(&instance, &context, Outcome::Omitted(obstacle.clone())),
                         }
                         found.is_ok().then_some(instance)
                     });
@@ -196,7 +196,7 @@ impl Reconciler<'_> {
             ("resourceType", resource.type_name.as_str().into()),
             ("serviceToken", token),
             ("bucketName", UNKNOWN),
-            ("bucketKeyPrefix", RESPONSE_PREFIX.into()),
+            ("bucketKeyPrefix", UNKNOWN),
             ("customResourceProperties", properties),
             ("stackId", description.id.as_str().into()),
         ];

@@ -1,4 +1,4 @@
-//! Replaces the references that a program cannot follow: those to resources that it leaves out, and to values that only
+//! Replaces the references that a program cannot follow: those to resources that it omits, and to values that only
 //! CloudFormation had.
 
 use std::collections::{BTreeSet, HashMap};
@@ -33,9 +33,9 @@ impl References {
                 Some(Finding::Custom) => {
                     _ = scope.unknowns.opaque.entry(name).or_insert(Opaque::Custom { is_secret: false })
                 }
-                Some(Finding::LeftOut(_)) => {
+                Some(Finding::Omitted(_)) => {
                     let is_secret = resource.is_custom() || is_extension(resource) || resource.type_name == ACCESS_KEY;
-                    scope.unknowns.opaque.insert(name.clone(), Opaque::LeftOut { is_secret });
+                    scope.unknowns.opaque.insert(name.clone(), Opaque::Omitted { is_secret });
                     ids.insert(name, constant);
                 }
                 Some(Finding::Nested(_) | Finding::Repeated(_)) => _ = ids.insert(name, constant),
@@ -72,10 +72,10 @@ impl References {
         let mut added = BTreeSet::new();
         for name in before.difference(&remaining) {
             added.extend(self.successors.get(name).cloned().unwrap_or_else(|| BTreeSet::from([name.clone()])));
-            if read.contains(name) && matches!(scope.unknowns.opaque.get(name), Some(Opaque::LeftOut { .. })) {
-                resource
-                    .comments
-                    .push(format!("`{name}` is left out of the program, so references to it are its deployed values."));
+            if read.contains(name) && matches!(scope.unknowns.opaque.get(name), Some(Opaque::Omitted { .. })) {
+                resource.comments.push(format!(
+                    "`{name}` is omitted from the program, so references to it are its deployed values."
+                ));
             }
         }
         resource.depends_on.extend(added.difference(&remaining).cloned());

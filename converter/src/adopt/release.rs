@@ -37,13 +37,19 @@ struct Step<'a> {
 }
 
 /// Returns the retaining templates and the script, and shows the script and the import command in warnings.
-pub(super) fn files(stack: &Stack, root: &Deployed, profile: Option<&str>, diagnostics: &mut Diagnostics) -> Project {
+/// `ids` are those of the resources to import.
+pub(super) fn files(
+    stack: &Stack,
+    root: &Deployed,
+    (profile, ids): (Option<&str>, &[&str]),
+    diagnostics: &mut Diagnostics,
+) -> Project {
     let account = root.description.account();
     let host = format!("https://s3.{}.{}", account.region, url_suffix(&account));
     let mut steps = Vec::new();
     collect(stack, root, &format!("{host}/{BUCKET_MARKER}/{}", key_prefix(root)), "", &mut steps);
     let needs_bucket = steps.len() > 1 || steps.iter().any(|step| step.template.len() > MAX_BODY_BYTES);
-    let commands = script(root, &steps, needs_bucket.then_some(&host), profile);
+    let commands = script(root, &steps, needs_bucket.then_some(&host), profile, &preconditions(root, ids));
     let usage = format!("sh {DIRECTORY}/release.sh{}", if needs_bucket { " BUCKET" } else { "" });
     diagnostics.report(warning(
         &root.template.at,
@@ -73,8 +79,46 @@ fn collect<'a>(stack: &Stack, deployed: &'a Deployed, url: &str, directory: &str
     }
 }
 
+/// Returns the commands that stop the script before its first change: the import needs the stack, and an export in use
+/// would fail the deletion after termination protection is off.
+fn preconditions(root: &Deployed, ids: &[&str]) -> Vec<String> {
+    let mut lines = Vec::new();
+    // JSON may escape other characters.
+    let is_plain = |id: &&&str| id.chars().all(|it| it.is_ascii_alphanumeric() || "-_./:|".contains(it));
+    lines.extend(ids.iter().find(is_plain).map(|id| {
+        format!(
+            r#"if command -v pulumi >/dev/null && test -z "${{SKIP_IMPORT_CHECK-}}"; then
+  pulumi stack export --non-interactive | grep -F -e {} >/dev/null ||
+    fail 'the selected Pulumi stack lacks the resources; import them first, or set SKIP_IMPORT_CHECK=1'
+fi"#,
+            quote(&format!("\"{id}\""))
+        )
+    }));
+    let stacks = root.tree();
+    let exports: Vec<_> = stacks.iter().flat_map(|stack| &stack.description.exports).map(|name| quote(name)).collect();
+    let own: String = stacks.iter().map(|stack| format!(" -e {}", quote(&stack.description.name))).collect();
+    lines.extend((!exports.is_empty()).then(|| {
+        format!(
+            r#"for export in {}; do
+  if cfn list-imports --export-name "$export" --query Imports --output text 2>/dev/null |
+    tr '\t' '\n' | grep -vxF -e '' -e None{own} >&2; then
+    fail "the stacks above import $export; migrate them first"
+  fi
+done"#,
+            exports.join(" ")
+        )
+    }));
+    lines
+}
+
 /// `s3_host` is set if the templates are passed through a bucket.
-fn script(root: &Deployed, steps: &[Step<'_>], s3_host: Option<&String>, profile: Option<&str>) -> String {
+fn script(
+    root: &Deployed,
+    steps: &[Step<'_>],
+    s3_host: Option<&String>,
+    profile: Option<&str>,
+    preconditions: &[String],
+) -> String {
     let mut options = format!("--region {}", quote(&root.description.account().region));
     options.extend(profile.map(|profile| format!(" --profile {}", quote(profile))));
     let mut lines = vec![
@@ -85,6 +129,7 @@ fn script(root: &Deployed, steps: &[Step<'_>], s3_host: Option<&String>, profile
         format!(r#"cfn() {{ aws cloudformation "$@" {options}; }}"#),
         CHECKS.to_owned(),
     ];
+    lines.extend_from_slice(preconditions);
     let mut source = format!("--template-body file://{FILE}");
     if let Some(host) = s3_host {
         let prefix = quote(&key_prefix(root));
@@ -167,9 +212,11 @@ mod tests {
     "$FAILING") return 1 ;;
     cp) cat >> "$LOG.s3" ;;
     describe-stacks) echo "$CHANGED_AT" ;;
+    list-imports) printf '%s\n' "$IMPORTERS" ;;
     get-template) if grep -q update-stack "$LOG" && test -z "$UPDATE_IS_LOST"; then echo 0; else echo 1; fi ;;
   esac
 }
+pulumi() { echo "{\"id\": \"$IMPORTED\"}"; }
 . "$0""#;
 
     struct Run {
@@ -182,7 +229,8 @@ mod tests {
         /// Returns the command and the stack or object of each call that changes something.
         fn changes(&self) -> Vec<String> {
             let calls = self.calls.iter().map(|call| call.split(' ').collect::<Vec<_>>());
-            let changes = calls.filter(|words| !["get-template", "describe-stacks", "wait"].contains(&words[1]));
+            let changes =
+                calls.filter(|words| !["get-template", "describe-stacks", "list-imports", "wait"].contains(&words[1]));
             let target = |words: &[&str]| words.iter().find(|word| word.contains(':')).unwrap().replace(ARN, "");
             changes.map(|words| format!("{} {}", words[1], target(&words))).collect()
         }
@@ -193,7 +241,7 @@ mod tests {
     fn run(root: &Deployed, environment: &[(&str, &str)]) -> Run {
         let (directory, mut diagnostics) = (tempfile::tempdir().unwrap(), Diagnostics::default());
         let stack = parameters::parse(root, &mut diagnostics);
-        for (path, text) in files(&stack, root, Some("it's $HOME"), &mut diagnostics) {
+        for (path, text) in files(&stack, root, (Some("it's $HOME"), &["a<b", "queue-1"]), &mut diagnostics) {
             let path = directory.path().join(path);
             std::fs::create_dir_all(path.parent().unwrap()).unwrap();
             std::fs::write(path, text).unwrap();
@@ -204,13 +252,14 @@ mod tests {
             .arg(directory.path().join("release/release.sh"))
             .arg("my-bucket")
             .envs([("FAILING", ""), ("UPDATE_IS_LOST", ""), ("CHANGED_AT", "2026-01-02T03:04:05.678000+00:00")])
+            .envs([("IMPORTED", "queue-1"), ("IMPORTERS", "shop")])
             .envs(environment.iter().copied())
             .env("LOG", &log)
             .output()
             .unwrap();
         Run {
             succeeded: output.status.success(),
-            calls: std::fs::read_to_string(&log).unwrap().lines().map(str::to_owned).collect(),
+            calls: std::fs::read_to_string(&log).unwrap_or_default().lines().map(str::to_owned).collect(),
             uploaded: std::fs::read_to_string(log.with_extension("s3")).unwrap_or_default(),
         }
     }
@@ -218,6 +267,7 @@ mod tests {
     fn shop() -> Deployed {
         let mut stack = Deployed::example("shop", QUEUE);
         stack.description.is_protected = true;
+        stack.description.exports = vec!["shop-queue".to_owned()];
         stack.description.changed_at = Some("2026-01-02T03:04:05.678Z".to_owned());
         stack.description.parameters =
             ["Image", "Password", "Size"].map(|name| (name.to_owned(), "*".to_owned())).into();
@@ -244,6 +294,8 @@ mod tests {
     fn failed_step_stops_before_the_delete() {
         for (variable, expected) in [
             (("FAILING", "describe-stacks"), &[][..]),
+            (("IMPORTERS", "shop\tstorefront"), &[]),
+            (("IMPORTED", "queue-12"), &[]),
             (("CHANGED_AT", "2026-02-02T00:00:00+00:00"), &[]),
             (("FAILING", "update-stack"), &["update-stack shop/1"]),
             (("FAILING", "wait"), &["update-stack shop/1"]),

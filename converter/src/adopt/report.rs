@@ -8,7 +8,7 @@ use value::{Map, PropertyPath, Value};
 use super::evaluate::plain_json;
 use super::patch::{Difference, NOTHING};
 use super::survey::Obstacle;
-use crate::diagnostic::{Diagnostic, Diagnostics, Location, error, warning};
+use crate::diagnostic::{Diagnostics, Location, error, warning};
 
 pub(super) const FILE: &str = "adoption.txt";
 /// The most resources that one message names.
@@ -26,7 +26,7 @@ pub(super) struct Entry {
 
 pub(super) enum Outcome {
     Imported(Imported),
-    LeftOut(Obstacle),
+    Omitted(Obstacle),
 }
 
 pub(super) struct Imported {
@@ -67,7 +67,7 @@ impl Entry {
     fn summary(&self) -> String {
         match &self.outcome {
             Outcome::Imported(imported) => format!("{}  {}", imported.checksum, self.title()),
-            Outcome::LeftOut(_) => format!("left out  {}", self.title()),
+            Outcome::Omitted(_) => format!("omitted   {}", self.title()),
         }
     }
 }
@@ -91,10 +91,12 @@ pub(super) fn text(stack_id: &str, entries: &[Entry]) -> String {
     };
     let imported = |outcome: &Outcome, lines: &dyn Fn(&Imported) -> Vec<String>| match outcome {
         Outcome::Imported(imported) => lines(imported),
-        Outcome::LeftOut(_) => Vec::new(),
+        Outcome::Omitted(_) => Vec::new(),
     };
     let describe = |it: &Difference| format!("{}: AWS has {}; the template has {}", it.path, it.actual, it.declared);
-    let mut text = heading(stack_id) + "\n";
+    let omitted = entries.iter().filter(|entry| matches!(entry.outcome, Outcome::Omitted(_))).count();
+    let mut text =
+        format!("{}\n{} of {} resources can be imported.\n", heading(stack_id), entries.len() - omitted, entries.len());
     text += &section("Differences. The program has AWS's value, or secret config for it.", &|outcome| {
         imported(outcome, &|it| it.differences.iter().map(describe).collect())
     });
@@ -103,8 +105,8 @@ pub(super) fn text(stack_id: &str, entries: &[Entry]) -> String {
             it.ignored.iter().map(|(path, manager)| format!("{path}: {manager} may change it")).collect()
         })
     });
-    text += &section("Left out. Pulumi neither creates nor manages these.", &|outcome| match outcome {
-        Outcome::LeftOut(Obstacle { cause, help }) => vec![cause.clone(), format!("next step: {help}")],
+    text += &section("Omitted. Pulumi neither creates nor manages these.", &|outcome| match outcome {
+        Outcome::Omitted(Obstacle { cause, help }) => vec![cause.clone(), format!("next step: {help}")],
         Outcome::Imported(_) => Vec::new(),
     });
     text += "\nAll resources, with a checksum of their inputs. The import stops if one has changed since.\n";
@@ -112,36 +114,52 @@ pub(super) fn text(stack_id: &str, entries: &[Entry]) -> String {
     text
 }
 
-/// Warns about each resource that is left out, and once about the differences.
+/// Warns about each resource that is omitted, and once about the differences.
 pub(super) fn warn(entries: &[Entry], diagnostics: &mut Diagnostics) {
-    let differing = warn_left_out(entries, "is left out of the program", diagnostics);
+    let differing = warn_omitted(entries, "is omitted from the program", diagnostics);
     if let Some(names) = differing {
         let message = format!("the program keeps AWS's values where the template has others, in {names}");
         diagnostics.report(warning(None, message, format!("read {FILE}, which lists each difference")));
     }
 }
 
-/// The same for an import into a project that the conversion of the running stack did not write.
-pub(super) fn warn_without_file(entries: &[Entry], diagnostics: &mut Diagnostics) {
-    let differing =
-        warn_left_out(entries, "is not imported, so a program that declares it would create it", diagnostics);
-    if let Some(names) = differing {
+/// Fails if a resource no longer is as the program that was converted with `report` says. Warns if the program has another
+/// source.
+pub(super) fn check(report: Option<String>, stack_id: &str, entries: &[Entry], diagnostics: &mut Diagnostics) {
+    let lines: HashSet<_> = report.iter().flat_map(|text| text.lines()).map(str::trim).collect();
+    if lines.contains(heading(stack_id).as_str()) {
+        let changed: Vec<_> = entries.iter().filter(|entry| !lines.contains(entry.summary().as_str())).collect();
+        if !changed.is_empty() {
+            let message =
+                format!("AWS has changed since the conversion, so the program does not match {}", names(&changed));
+            let help = format!(
+                "convert the stack again with `--force`, which overwrites the program; or remove {FILE}, import, and edit the \
+                 program until `pulumi preview` is empty"
+            );
+            diagnostics.report(error(None, message, help));
+        }
+        return;
+    }
+    let help = "convert this stack with `--stack`, or edit the program until `pulumi preview` is empty";
+    if report.is_some() {
+        let message = format!("according to {FILE}, the program was converted from another stack than {stack_id}");
+        diagnostics.report(warning(None, message, help));
+    }
+    if let Some(names) =
+        warn_omitted(entries, "is not imported, so a program that declares it would create it", diagnostics)
+    {
         let message = format!("a program with the template's values would write to {names}, for which AWS has others");
-        diagnostics.report(warning(
-            None,
-            message,
-            "convert with `--stack`, or edit the program until `pulumi preview` is empty",
-        ));
+        diagnostics.report(warning(None, message, help));
     }
 }
 
 /// Returns the names of the resources that have differences.
-fn warn_left_out(entries: &[Entry], fate: &str, diagnostics: &mut Diagnostics) -> Option<String> {
+fn warn_omitted(entries: &[Entry], fate: &str, diagnostics: &mut Diagnostics) -> Option<String> {
     let mut differing = Vec::new();
     for entry in entries {
         match &entry.outcome {
             Outcome::Imported(imported) => differing.extend((!imported.differences.is_empty()).then_some(entry)),
-            Outcome::LeftOut(Obstacle { cause, help }) => {
+            Outcome::Omitted(Obstacle { cause, help }) => {
                 diagnostics.report(warning(
                     &entry.at,
                     format!("`{}` ({}) {fate}: {cause}", entry.name, entry.type_name),
@@ -151,21 +169,6 @@ fn warn_left_out(entries: &[Entry], fate: &str, diagnostics: &mut Diagnostics) -
         }
     }
     (!differing.is_empty()).then(|| names(&differing))
-}
-
-/// Fails if `report` is that of this stack, and a resource no longer is as the program that was converted with it says.
-pub(super) fn check(report: &str, stack_id: &str, entries: &[Entry]) -> Result<(), Diagnostic> {
-    let lines: HashSet<_> = report.trim_start_matches('\u{feff}').lines().map(str::trim).collect();
-    let changed: Vec<_> = entries.iter().filter(|entry| !lines.contains(entry.summary().as_str())).collect();
-    if changed.is_empty() || !lines.contains(heading(stack_id).as_str()) {
-        return Ok(());
-    }
-    let message =
-        format!("AWS has changed since the conversion, so the first `pulumi up` would write to {}", names(&changed));
-    let help = format!(
-        "convert the stack again; or remove {FILE}, import, and edit the program until `pulumi preview` is empty"
-    );
-    Err(error(None, message, help))
 }
 
 fn names(entries: &[&Entry]) -> String {

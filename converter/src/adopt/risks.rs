@@ -43,7 +43,7 @@ pub(super) fn report(
                 report((child, deployed, survey), Some(&name), diagnostics);
                 deployed.description.parameters.values().cloned().collect()
             }
-            Some(Finding::Custom | Finding::LeftOut(_)) => String::new(),
+            Some(Finding::Custom | Finding::Omitted(_)) => String::new(),
         };
         let properties = declarations.get(logical_id(resource)).and_then(|it| it.get("Properties"));
         if let Some(node) = properties.and_then(|properties| masks::unconfirmed(properties, &confirmed)) {

@@ -27,7 +27,7 @@ pub(super) enum Finding {
     Repeated(Vec<(String, Result<Found, Obstacle>)>),
     Custom,
     Nested(Survey),
-    LeftOut(Obstacle),
+    Omitted(Obstacle),
 }
 
 /// It has no `Debug`, because reads contain unmarked secrets.
@@ -68,7 +68,7 @@ impl Surveyor<'_> {
             let mut instances = Vec::new();
             for declaration in level.into_iter().filter(|it| !scope.deployed.nested.contains_key(&it.name)) {
                 let finding =
-                    classify(declaration, &scope, &mut instances).unwrap_or_else(|it| Some(Finding::LeftOut(it)));
+                    classify(declaration, &scope, &mut instances).unwrap_or_else(|it| Some(Finding::Omitted(it)));
                 survey.extend(finding.map(|finding| (declaration.name.clone(), finding)));
             }
             let reads: Vec<_> = instances.iter().map(|it| cloud_control::find(client, &it.wanted, &account)).collect();
@@ -82,7 +82,7 @@ impl Surveyor<'_> {
                         scope.models.insert(name.clone(), found.read.model.clone());
                         survey.insert(name.clone(), Finding::Native(found));
                     }
-                    (.., Err(obstacle)) => _ = survey.insert(name.clone(), Finding::LeftOut(obstacle)),
+                    (.., Err(obstacle)) => _ = survey.insert(name.clone(), Finding::Omitted(obstacle)),
                 }
             }
         }
@@ -151,7 +151,7 @@ fn classify<'r>(
         return match Adopted::custom_resource(inputs, &member.physical_id, Value::Null, "") {
             Some(_) => Ok(Some(Finding::Custom)),
             None => Err(obstacle(
-                "its ServiceToken is not known to be a Lambda function",
+                "its ServiceToken is an SNS topic, or a function that is omitted or unknown",
                 "manage what it created directly",
             )),
         };

@@ -31,7 +31,7 @@ pub(super) enum Opaque {
     Custom {
         is_secret: bool,
     },
-    LeftOut {
+    Omitted {
         is_secret: bool,
     },
 }
@@ -91,7 +91,7 @@ impl Scope<'_> {
                     Opaque::Custom { is_secret } => {
                         Some(*is_secret || !self.unknowns.facts.contains_key(&expr.to_string()))
                     }
-                    Opaque::LeftOut { is_secret } => Some(*is_secret),
+                    Opaque::Omitted { is_secret } => Some(*is_secret),
                 }
             }
             _ => None,

@@ -38,9 +38,14 @@ fn is_template(directory: &Path, name: &str) -> bool {
     (text.contains("Resources:") || text.contains("\"Resources\"")) && text.contains("::")
 }
 
-/// Returns the text of a file in the current directory, if it can be read.
-pub(crate) fn text(name: &str) -> Option<String> {
-    Some(encoding_rs::UTF_8.decode(&read(Path::new(name), name, None).ok()?).0.into_owned())
+/// Returns the text of a file beside the nearest project file, which Pulumi also searches for upward.
+pub(crate) fn text_in_project(name: &str) -> Option<String> {
+    let current = Path::new(".").canonicalize().ok()?;
+    let is_project = |directory: &&Path| {
+        ["yaml", "yml", "json"].iter().any(|it| directory.join("Pulumi").with_extension(it).is_file())
+    };
+    let bytes = read(&current.ancestors().find(is_project)?.join(name), name, None).ok()?;
+    Some(encoding_rs::UTF_8.decode(&bytes).0.into_owned())
 }
 
 /// Returns the name of `path`, which is relative to the file `parent`.

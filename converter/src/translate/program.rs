@@ -300,7 +300,10 @@ impl<'a> Translator<'a> {
     /// Warns about a value without an equivalent, and returns a placeholder that stops the program.
     pub fn placeholder(&mut self, at: &Location, message: String, help: &str) -> Term {
         let placeholder = Term::placeholder(&format!("{message} (line {})", at.line));
-        let help = format!("{}; the program stops at its placeholder until then", help.trim_end_matches('?'));
+        let help = format!(
+            "{help}{} program stops at its placeholder until then",
+            if help.ends_with('?') { " The" } else { "; the" }
+        );
         self.diagnostics.report(warning(at, message, help));
         placeholder
     }

@@ -11,12 +11,10 @@ use crate::pcl::{Body, Declaration, Operator, Term};
 use crate::template::{Condition, Pseudo, Resource};
 
 pub(crate) const CUSTOM_RESOURCE: &str = "aws-native:cloudformation:CustomResourceEmulator";
-/// The `bucketKeyPrefix` of every custom resource.
-pub(crate) const RESPONSE_PREFIX: &str = "custom-resources/";
 const STACK: &str = "aws-native:cloudformation:Stack";
 const EXTENSION_RESOURCE: &str = "aws-native:index:ExtensionResource";
 
-const PROTECT_NOTE: &str = "The template retains this resource. `protect` may go once a `pulumi up` has succeeded.";
+const PROTECT_NOTE: &str = "The template retains this resource. You can remove `protect` after the first `pulumi up`.";
 
 /// The most dependencies that share a test. Each repeats the test, so the cost is quadratic.
 const MAX_GROUP: usize = 16;
@@ -115,7 +113,7 @@ impl<'a> Translator<'a> {
             ("resourceType", Term::string(&resource.type_name)),
             ("serviceToken", service_token),
             ("bucketName", self.response_bucket(&resource.at)),
-            ("bucketKeyPrefix", Term::string(RESPONSE_PREFIX)),
+            ("bucketKeyPrefix", Term::string("custom-resources")),
             // Handlers also get `ServiceToken` here, and some fail without it.
             ("customResourceProperties", self.map(&resource.properties, &Shape::Any)),
         ];

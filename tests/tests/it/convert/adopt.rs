@@ -1,7 +1,7 @@
 //! Adoption of running stacks, with the Pulumi CLI and stacks that are placed on the emulator.
 
 mod drift;
-mod left_out;
+mod omitted;
 
 use std::collections::BTreeMap;
 

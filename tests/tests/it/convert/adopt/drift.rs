@@ -133,9 +133,13 @@ fn change_after_the_conversion_stops_the_import() {
         .cloud
         .drift("AWS::Logs::LogGroup", "logs", &json!([{"op": "add", "path": "/RetentionInDays", "value": 365}]))
         .unwrap();
-    let output = account.import();
+    let import = ["import", "--cwd", "release", "--from", "cloudformation", "--yes", "--", "--stack", "shop"];
+    let output = account.sandbox.run(&import).unwrap();
     assert!(!output.ok && account.imported().is_empty());
     assert_contains(&output.all(), &["AWS has changed since the conversion", "`Logs`"]);
+
+    account.write("adoption.txt", &account.read("adoption.txt").replace("stack/shop/", "stack/shop-dev/"));
+    assert_contains(&account.import().all(), &["the program was converted from another stack"]);
 }
 
 #[test]
@@ -208,7 +212,7 @@ Resources:
     let warnings = account.adopt(&secrets);
     let program = account.read("Main.yaml");
     assert_contains(&program, &["db://app:${password}@${", r#"LEVEL: AWS's value; the template has "info""#]);
-    assert_contains(&account.read("adoption.txt"), &["VIA: AWS has a secret; the template has a secret"]);
+    assert_contains(&account.read("adoption.txt"), &["VIA: AWS has another value; the template has a secret"]);
     let state = account.sandbox.export().unwrap().to_string();
     for text in [warnings, program, account.read("adoption.txt"), account.read("release/template.json"), state] {
         assert!(secrets.iter().all(|(_, secret)| !text.contains(secret)), "{text}");
@@ -294,7 +298,7 @@ Resources:
     }
     let rest = json!({"parameters": {"Roles": {"value": "one,two,gone"}}, "resources": {"Read": member("AWS::IAM::Policy", "x")}});
     account.place_stack(template, &[("Logs", "AWS::Logs::LogGroup", json!({}))], rest);
-    assert_contains(&account.adopt(&[]), &["`Read-gone` (AWS::IAM::RolePolicy) is left out"]);
+    assert_contains(&account.adopt(&[]), &["`Read-gone` (AWS::IAM::RolePolicy) is omitted"]);
     assert_eq!(account.imported().into_keys().collect::<Vec<_>>(), ["Logs", "Read-one", "Read-two"]);
     assert_eq!(account.read("adoption.txt").matches("AWS has").count(), 1, "{}", account.read("adoption.txt"));
 }

@@ -102,7 +102,7 @@ Outputs: {Secret: {Value: !GetAtt Key.SecretAccessKey}, Arn: {Value: !GetAtt App
     let outputs = json!({"Secret": {"value": PASSWORD}, "Arn": {"value": "arn:app"}});
     account.place_stack(template, &models, json!({"resources": resources, "outputs": outputs}));
     let warnings = account.adopt(&[("keySecretAccessKey", PASSWORD)]);
-    assert_eq!(warnings.matches("is left out of the program").count(), 5, "{warnings}");
+    assert_eq!(warnings.matches("is omitted from the program").count(), 5, "{warnings}");
     assert_eq!(account.imported().into_keys().collect::<Vec<_>>(), ["Base", "Names"]);
     let (program, report) = (account.read("Main.yaml"), account.read("adoption.txt"));
     assert_contains(&program, &["app-1 arn:app gone thing-1 check-1 ${"]);
