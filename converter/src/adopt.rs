@@ -114,13 +114,7 @@ pub(crate) async fn convert(request: &Request, project: &str, diagnostics: &mut 
     risks::outputs(&deployed).into_iter().for_each(|risk| diagnostics.report(risk));
     report_exports(&client, &deployed, diagnostics).await;
     files.insert(report::FILE.to_owned(), report::text(&deployed.description.id, &adoption.entries));
-    let imported = adoption.imports.iter().filter_map(|import| import.id.as_deref());
-    files.extend(release::files(
-        &stack,
-        &deployed,
-        (request.profile.as_deref(), &Vec::from_iter(imported)),
-        diagnostics,
-    ));
+    files.extend(release::files(&stack, &deployed, (request.profile.as_deref(), &adoption.public_ids), diagnostics));
     Some(files)
 }
 

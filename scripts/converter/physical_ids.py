@@ -40,8 +40,9 @@ def physical_id(facts: Facts, type_name: str, identifier: str, model: Mapping[st
         return identifier
     value: Any = model
     for key in path.split("."):
-        value = value[key]
-    return str(value)
+        value = value.get(key, {})
+    # The emulator generates a table's name without repeating it in `TableInput`.
+    return str(value or identifier.rsplit("|", 1)[-1])
 
 
 def opaque_id(stack: str, logical_id: str) -> str:

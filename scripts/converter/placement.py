@@ -74,8 +74,7 @@ def place(case: Case, binaries: Path, aws: Emulator, facts: Facts) -> Placed | F
     stacks = {STACK_NAME: stack} | ({PARENT_NAME: _parent(stack)} if is_nested(case) else {})
     aws.admin("PUT", "stacks", stacks)
     (case.directory / "stacks.json").write_text(json.dumps(stacks, indent=1))
-    # A stack that stands for a type that Cloud Control lacks is no resource of the template.
-    own = [resource for resource in created.values() if "templateBody" not in resource.get("inputs", {})]
+    own = [resource for resource in created.values() if not _is_wrapper(resource)]
     resources = {(resource["type"], resource["id"]) for resource in own}
     listed = {resource["physicalId"] for resource in stack["resources"].values()}
     indirect = sum(identifier not in listed for _, identifier in resources)
@@ -85,6 +84,11 @@ def place(case: Case, binaries: Path, aws: Emulator, facts: Facts) -> Placed | F
 def cloud_resources(sandbox: Sandbox) -> dict[str, dict[str, Any]]:
     """Returns the AWS resources in a stack's state, by URN."""
     return {resource["urn"]: resource for resource in sandbox.resources() if resource["type"].startswith("aws-native:")}
+
+
+def _is_wrapper(resource: dict[str, Any]) -> bool:
+    """A stack that stands for a type that Cloud Control lacks is no resource of the template."""
+    return resource["type"] == "aws-native:cloudformation:Stack" and "templateBody" in resource["inputs"]
 
 
 def _deploy(case: Case, binaries: Path, aws: Emulator, template: Template, tags: dict[str, str]) -> dict[str, dict[str, Any]]:

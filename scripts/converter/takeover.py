@@ -40,7 +40,7 @@ def adopt(sandbox: Sandbox, aws: Emulator, stack: str, known: Mapping[str, str])
     sandbox.init({})
     sandbox.pulumi("import", "--from", "cloudformation", "--yes", "--skip-preview", "--generate-code=false", *source)
     secrets = _configure(sandbox, warnings, known)
-    texts = [warnings, *(path.read_text() for path in sandbox.project.rglob("*") if path.suffix in (".yaml", ".txt"))]
+    texts = [warnings, *(path.read_text() for path in sandbox.project.rglob("*") if path.suffix in (".yaml", ".txt", ".sh"))]
     release = "".join(path.read_text() for path in sandbox.project.glob("release/**/*.json"))
     for key, value in secrets.items():
         # A short value, or one that the template has too, is there by chance.

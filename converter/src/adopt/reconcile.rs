@@ -27,6 +27,8 @@ use crate::translate::{self, CUSTOM_RESOURCE};
 pub(super) struct Adoption {
     /// Parents precede their children.
     pub imports: Vec<Import>,
+    /// The ids of the imports, except those with a secret in a name.
+    pub public_ids: Vec<String>,
     pub entries: Vec<Entry>,
     /// By the ARN of the stack and the logical id, the values that the release's templates must have as text.
     pub pinned: HashMap<(String, String), Vec<(Location, String)>>,
@@ -281,7 +283,7 @@ impl Reconciler<'_> {
         self.result.entries.push(Entry {
             name: qualified(context.parent, &resource.name),
             type_name: resource.type_name.clone(),
-            physical_id: member.map(|member| member.physical_id.clone()),
+            physical_id: member.map(|member| member.physical_id.clone()).filter(|id| !context.scope.unknowns.leaks(id)),
             at: resource.at.clone(),
             outcome,
         });
@@ -289,6 +291,7 @@ impl Reconciler<'_> {
 
     fn add_import(&mut self, token: &str, name: String, state: Option<(&String, Adopted)>, context: &Context<'_>) {
         let (id, state) = state.unzip();
+        self.result.public_ids.extend(id.filter(|id| !context.scope.unknowns.leaks(id)).cloned());
         let (inputs, outputs) = state.map(|state| (state.inputs, state.outputs)).unwrap_or_default();
         let (token, parent) = (token.to_owned(), context.parent.map(str::to_owned));
         self.result.imports.push(Import { token, name, id: id.cloned(), parent, inputs, outputs });

@@ -8,7 +8,7 @@ use super::literal;
 use super::survey::{Finding, Found, Survey, is_extension, logical_id};
 use super::unknowns::Opaque;
 use crate::physical_id;
-use crate::template::{Expr, ExprKind, Resource};
+use crate::template::{Expr, ExprKind, Resource, Supplied};
 
 /// The only type of AWS whose attributes are secrets and that Cloud Control lacks.
 const ACCESS_KEY: &str = "AWS::IAM::AccessKey";
@@ -27,7 +27,13 @@ impl References {
         for resource in &scope.stack.template.resources {
             let (name, member) = (resource.name.clone(), scope.deployed.resources.get(logical_id(resource)));
             let physical_id = member.map_or("", |member| &member.physical_id);
-            let constant = literal::string(physical_id, &resource.at);
+            let constant = match scope.unknowns.leaks(physical_id) {
+                true => {
+                    let (name, description) = (format!("{name} id"), format!("the physical id of `{name}`"));
+                    ExprKind::Supplied(Box::new(Supplied { name, description, is_secret: true }))
+                }
+                false => literal::string(physical_id, &resource.at),
+            };
             match survey.get(&name) {
                 None => {}
                 Some(Finding::Custom) => {

@@ -41,7 +41,7 @@ struct Step<'a> {
 pub(super) fn files(
     stack: &Stack,
     root: &Deployed,
-    (profile, ids): (Option<&str>, &[&str]),
+    (profile, ids): (Option<&str>, &[String]),
     diagnostics: &mut Diagnostics,
 ) -> Project {
     let account = root.description.account();
@@ -81,10 +81,10 @@ fn collect<'a>(stack: &Stack, deployed: &'a Deployed, url: &str, directory: &str
 
 /// Returns the commands that stop the script before its first change: the import needs the stack, and an export in use
 /// would fail the deletion after termination protection is off.
-fn preconditions(root: &Deployed, ids: &[&str]) -> Vec<String> {
+fn preconditions(root: &Deployed, ids: &[String]) -> Vec<String> {
     let mut lines = Vec::new();
     // JSON may escape other characters.
-    let is_plain = |id: &&&str| id.chars().all(|it| it.is_ascii_alphanumeric() || "-_./:|".contains(it));
+    let is_plain = |id: &&String| id.chars().all(|it| it.is_ascii_alphanumeric() || "-_./:|".contains(it));
     lines.extend(ids.iter().find(is_plain).map(|id| {
         format!(
             r#"if command -v pulumi >/dev/null && test -z "${{SKIP_IMPORT_CHECK-}}"; then
@@ -241,7 +241,9 @@ pulumi() { echo "{\"id\": \"$IMPORTED\"}"; }
     fn run(root: &Deployed, environment: &[(&str, &str)]) -> Run {
         let (directory, mut diagnostics) = (tempfile::tempdir().unwrap(), Diagnostics::default());
         let stack = parameters::parse(root, &mut diagnostics);
-        for (path, text) in files(&stack, root, (Some("it's $HOME"), &["a<b", "queue-1"]), &mut diagnostics) {
+        for (path, text) in
+            files(&stack, root, (Some("it's $HOME"), &["a<b", "queue-1"].map(String::from)), &mut diagnostics)
+        {
             let path = directory.path().join(path);
             std::fs::create_dir_all(path.parent().unwrap()).unwrap();
             std::fs::write(path, text).unwrap();

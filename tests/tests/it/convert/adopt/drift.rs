@@ -220,6 +220,19 @@ Resources:
 }
 
 #[test]
+fn name_from_a_secret_stays_out_of_the_project() {
+    let account = Templates::new(&[]);
+    let template = "
+Parameters: {Name: {Type: String, NoEcho: true}}
+Resources: {Logs: {Type: AWS::Logs::LogGroup, Properties: {LogGroupName: !Ref Name}}}";
+    let parameters = json!({"parameters": {"Name": {"value": PASSWORD, "noEcho": true}}});
+    account.place_stack(template, &[("Logs", "AWS::Logs::LogGroup", json!({"LogGroupName": PASSWORD}))], parameters);
+    let warnings = account.adopt(&[("name", PASSWORD)]);
+    let files = ["Main.yaml", "adoption.txt", "release/release.sh"].map(|file| account.read(file));
+    assert!(files.iter().chain([&warnings]).all(|text| !text.contains(PASSWORD)), "{files:?} {warnings}");
+}
+
+#[test]
 fn hidden_write_only_value_is_sent_only_once_it_changes() {
     let account = Templates::new(&[]);
     let template = "
