@@ -7,6 +7,7 @@
 use std::collections::{BTreeMap, HashMap, HashSet};
 
 use base64::Engine as _;
+use ipnet::IpNet;
 use serde_json::Value as Json;
 use value::{Map, Unknown, Value};
 
@@ -16,6 +17,9 @@ use super::unknowns::Unknowns;
 use crate::template::{Condition, DynamicReference, Expr, ExprKind, Parameter, Pseudo, Resource, Stack, Template};
 
 pub(super) const UNKNOWN: Value = Value::Unknown(Unknown::String);
+
+/// The limit of `Fn::Cidr`.
+const MAX_SUBNETS: usize = 256;
 
 /// Everything that the expressions of one stack can refer to.
 pub(super) struct Scope<'a> {
@@ -135,11 +139,10 @@ impl<'a> Scope<'a> {
                 apply(&self.operand(list, item), |list| Some(Value::Number(list.as_array()?.len() as f64)))
             }
             ExprKind::ToJsonString(inner) => apply(&self.operand(inner, item), json_text),
-            ExprKind::Dynamic(_)
-            | ExprKind::Cidr(_)
-            | ExprKind::GetAzs(_)
-            | ExprKind::Supplied(_)
-            | ExprKind::Invalid => self.marked(expr, UNKNOWN),
+            ExprKind::Cidr(arguments) => apply(&arguments.iter().map(|it| self.operand(it, item)).collect(), subnets),
+            ExprKind::Dynamic(_) | ExprKind::GetAzs(_) | ExprKind::Supplied(_) | ExprKind::Invalid => {
+                self.marked(expr, UNKNOWN)
+            }
         })
     }
 
@@ -314,6 +317,14 @@ pub(super) fn comparable(value: &Value) -> Option<String> {
 
 fn join(separator: &str, list: &Value) -> Value {
     apply(list, |list| Some(scalars(list)?.join(separator).into()))
+}
+
+fn subnets(arguments: &Value) -> Option<Value> {
+    let [block, count, host_bits] = scalars(arguments)?.try_into().ok()?;
+    let network: IpNet = block.parse().ok()?;
+    let subnets = network.subnets(network.max_prefix_len().checked_sub(host_bits.parse().ok()?)?).ok()?;
+    let count = count.parse().ok().filter(|count| *count <= MAX_SUBNETS)?;
+    Some(subnets.take(count).map(|subnet| Value::from(subnet.to_string())).collect())
 }
 
 fn select(index: &Value, list: &Value) -> Value {

@@ -70,6 +70,7 @@ fn functions_have_the_deployed_values() {
         ("!If [Either, a, b]", json!("a")),
         ("!GetAtt Net.Outputs.Vpc", json!("vpc-1")),
         ("{'Fn::ImportValue': !Sub '${Env}-vpc'}", json!("vpc-2")),
+        ("!Select [1, !Cidr [10.0.0.0/16, 2, 8]]", json!("10.0.1.0/24")),
         ("{'Fn::Base64': !Ref Env}", json!("cHJvZA==")),
     ] {
         assert_eq!(evaluate(source), value::json::from_json(&expected), "{source}");
