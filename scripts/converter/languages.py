@@ -22,6 +22,7 @@ NODE_PROJECT = ROOT / "tools/check-sdk/nodejs"
 VERSION = "1.0.0"
 LANGUAGES = ("python", "nodejs")
 CUSTOM_RESOURCE = "aws-native:cloudformation:CustomResourceEmulator"
+STACK = "aws-native:cloudformation:Stack"
 ID = "first:a:b:c:d:e:RESOURCE_NAME/f/g|second:RESOURCE_NAME|third:RESOURCE_NAME"
 """The id of a mocked resource, which programs may split as a composite identifier or an ARN."""
 FUNCTIONS = {
@@ -172,6 +173,9 @@ def _mocks(case: Case, package: Mapping[str, Any]) -> dict[str, Any]:
     if CUSTOM_RESOURCE in outputs:
         keys = re.findall(r'\.data(?:\.|\[")([\w.-]+)', case.sources())
         outputs[CUSTOM_RESOURCE]["data"] = {key: _output({}, f"/{key}", package, 0) for key in keys}
+    if STACK in outputs:
+        keys = sorted(set(re.findall(r'\.outputKey == "(\w+)"', case.sources())))
+        outputs[STACK]["outputs"] = [{"outputKey": key, "outputValue": _output({}, f"/{key}", package, 0)} for key in keys]
     return {
         "config": {f"project:{key}": value for key, value in configuration(case.pcl, template).items()},
         "id": ID,

@@ -42,6 +42,13 @@ impl<'a> Translator<'a> {
         }
     }
 
+    /// Whether `term`, the `Ref` of a resource, is an output with a nullable type, as the name of an EventBridge rule is.
+    pub(super) fn is_optional_physical_id(&self, name: &str, term: &Term) -> bool {
+        let Some((_, Target::Native(native))) = self.resources.get(name).map(|it| it.source) else { return false };
+        let Term::Attribute(_, output) = term else { return false };
+        native.properties().iter().any(|it| it.name() == output && it.input() && !it.required())
+    }
+
     /// Looks `attribute` up among the top-level string properties of the resource, which do not include enums.
     pub(super) fn computed_attribute(&mut self, name: &'a str, attribute: &'a Expr) -> Term {
         let Some((instance, _, Target::Native(native))) = self.instance(name) else {

@@ -53,6 +53,10 @@ impl<'a> Translator<'a> {
             (ExprKind::Attribute(name, attribute), Shape::String) if self.is_optional_output(name, attribute) => {
                 self.value(expr, shape).into_string()
             }
+            (ExprKind::Ref(name), Shape::String) => match self.value(expr, shape) {
+                term if self.is_optional_physical_id(name, &term) => term.into_string(),
+                term => term,
+            },
             _ => self.value(expr, shape),
         }
     }

@@ -88,3 +88,14 @@ fn template_is_read_inside_the_output_of_get_template() {
     let (_, messages) = convert(serde_json::Value::from("Resources:\n  Queue: {}").to_string());
     assert_has(&messages, &["t.yaml (inside its string):2:3: the resource `Queue` has no `Type`"]);
 }
+
+#[test]
+fn physical_id_that_is_an_optional_output_fills_a_required_property() {
+    let template = "
+Resources:
+  Cron: {Type: AWS::Events::Rule, Properties: {ScheduleExpression: rate(1 minute)}}
+  Failed:
+    Type: AWS::CloudWatch::Alarm
+    Properties: {Dimensions: [{Name: RuleName, Value: !Ref Cron}]}";
+    check(template, &[r#"value = join("", [cron.name])"#], &[]);
+}
