@@ -8,12 +8,12 @@ use crate::api::scope;
 use crate::api::scope::Scope;
 use crate::config::service_data::handler_rules::Write;
 use crate::engine::shared_lists;
-use crate::engine::store::Cause;
+use crate::engine::store::{Cause, Operation, Txn};
 use crate::entropy::{Entropy, digest};
 use crate::model::synthesize::context::Context;
 use crate::model::synthesize::sample::Size;
 use crate::model::{protection, read};
-use crate::operations::{complete, prepare};
+use crate::operations::{complete, content_digest, prepare};
 use crate::schema::validate::Validator;
 use crate::schema::{InstancePath, ResourceType};
 
@@ -80,10 +80,14 @@ impl Admin {
         };
         let scope = Scope::new(location.account.clone(), region.to_owned());
         let key = core.table_key(&scope, &location.type_name);
-        let content =
-            digest(&["drift", &location.account, &location.region, &location.type_name, &desired.to_string()]);
+        let document = desired.to_string();
+        // CreateResource counts in the same place, so that two resources with one model never get one generated identifier.
+        let content = content_digest(&scope, Operation::Create, &resource.name, "", &document);
+        // State that an earlier release stored has its count here.
+        let former = digest(&["drift", &location.account, &location.region, &location.type_name, &document]);
+        let count = |txn: &Txn<'_>| txn.occurrence(content).max(txn.occurrence(former));
         for _ in 0..MAX_ATTEMPTS {
-            let occurrence = core.txn().occurrence(content);
+            let occurrence = count(&core.txn());
             let entropy_key = (core.options.seed, &desired, occurrence);
             let context = Context::new(&core.service_data, &scope, &location.type_name, entropy_key, core.now());
             let mut model = prepare(core, &scope, &resource, None, &desired);
@@ -91,7 +95,7 @@ impl Admin {
             let record = core.record(&resource, &model).map_err(invalid)?;
             let identifier = record.identifier.clone();
             let mut txn = core.txn();
-            if txn.occurrence(content) != occurrence {
+            if count(&txn) != occurrence {
                 continue;
             }
             let everywhere = core.service_data.is_globally_unique(&location.type_name);
@@ -99,7 +103,7 @@ impl Admin {
                 return Err(AdminError::Taken { reason: format!("{} {taken} already exists", location.type_name) });
             }
             shared_lists::put(&mut txn, &key, record, Cause::Admin);
-            txn.count_occurrence(content);
+            txn.import_occurrence(content, occurrence.saturating_add(1));
             let stored = txn.resource(&key, &identifier).cloned().ok_or_else(unknown)?;
             drop(txn);
             return Ok(self.view(&key, stored));

@@ -33,7 +33,7 @@ pub(super) fn create(call: &Call<'_>, members: &Members<'_>) -> Result<Value, Ap
     let rejection = authorization::rejection(call, members, &resource, Handler::Create).or(rejection);
     let is_named_by_caller = resource.primary_identifier.iter().all(|path| path.get(&desired).is_some());
     let prepared = prepare(core, call.scope, &resource, None, &desired);
-    let digest = content_digest(call, Operation::Create, &resource.name, "", &desired.to_string());
+    let digest = content_digest(call.scope, Operation::Create, &resource.name, "", &desired.to_string());
     loop {
         let occurrence = call.txn().occurrence(digest);
         let key = (core.options.seed, &desired, occurrence);

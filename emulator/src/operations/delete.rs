@@ -28,7 +28,7 @@ pub(super) fn delete(call: &Call<'_>, members: &Members<'_>) -> Result<Value, Ap
     {
         return Err(ApiError::not_found(&resource.name, &identifier, &call.core.next_request_id()));
     }
-    let digest = content_digest(call, Operation::Delete, &resource.name, &identifier, "");
+    let digest = content_digest(call.scope, Operation::Delete, &resource.name, &identifier, "");
     let rejection = authorization::rejection(call, members, &resource, Handler::Delete)
         .or_else(|| blocked_delete::rejection(call, &mut txn, &table, &identifier));
     let submission = Submission {

@@ -24,6 +24,7 @@ use std::cell::Cell;
 use serde_json::Value;
 
 pub(crate) use self::stored_model::{complete, prepare};
+pub(crate) use self::submit::content_digest;
 use crate::api::error::{ApiError, Code};
 use crate::api::members::Members;
 use crate::api::scope::Scope;

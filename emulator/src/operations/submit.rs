@@ -5,6 +5,7 @@ use serde_json::{Value, json};
 use super::Call;
 use super::idempotency::IdempotencyKey;
 use crate::api::error::{ApiError, Code};
+use crate::api::scope::Scope;
 use crate::codec::json;
 use crate::engine::injection;
 use crate::engine::lifecycle::event::event;
@@ -17,14 +18,14 @@ use crate::model::read;
 use crate::schema::ResourceType;
 
 /// Returns the digest that identifies identical requests and seeds their random values.
-pub(super) fn content_digest(
-    call: &Call<'_>,
+pub(crate) fn content_digest(
+    scope: &Scope,
     operation: Operation,
     type_name: &str,
     identifier: &str,
     body: &str,
 ) -> Digest {
-    digest(&[&call.scope.account, &call.scope.region, operation.name(), type_name, identifier, body])
+    digest(&[&scope.account, &scope.region, operation.name(), type_name, identifier, body])
 }
 
 /// Returns the model for the final event of a create or update.

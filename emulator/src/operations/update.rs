@@ -51,7 +51,7 @@ pub(super) fn update(call: &Call<'_>, members: &Members<'_>) -> Result<Value, Ap
         if let Some(previous_response) = idempotency_key.previous_response(call, &txn)? {
             return Ok(previous_response);
         }
-        let digest = content_digest(call, Operation::Update, &resource.name, &found.identifier, &body);
+        let digest = content_digest(call.scope, Operation::Update, &resource.name, &found.identifier, &body);
         let submission = Submission {
             scope: call.scope,
             table,

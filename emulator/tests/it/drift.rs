@@ -1,5 +1,7 @@
 //! Explicit and random out-of-band changes.
 
+use std::collections::BTreeSet;
+
 use crate::support;
 
 use emulator::{Options, RequestFilter, ResourceFilter, ResourceLocation, Rule};
@@ -200,4 +202,20 @@ fn global_resources_match_any_region() {
     let lost = client.send("POST", &PATH.replace("eu-west-1", "-"), "", "{\"RoleName\": \"r\"}");
     assert_eq!(lost.status, 400);
     assert!(lost.text.contains("Test::Drift::Thing is regional; specify a region"), "{}", lost.text);
+}
+
+#[test]
+fn resource_created_out_of_band_does_not_reuse_a_generated_identifier() {
+    let client = client(Options::default());
+    let model = json!({"Kind": "one"});
+    let location = ResourceLocation {
+        account: "123456789012".to_owned(),
+        region: "eu-west-1".to_owned(),
+        type_name: THING.to_owned(),
+    };
+    let requested = || client.create(THING, &model)["Identifier"].as_str().unwrap().to_owned();
+    let first = requested();
+    let placed = client.emulator.admin().create(&location, Some(model.clone())).unwrap().identifier;
+    let second = requested();
+    assert_eq!(BTreeSet::from([first, placed, second]).len(), 3);
 }
