@@ -95,7 +95,9 @@ async fn c51_three_reasons_why_a_type_is_missing() {
     assert_eq!(
         missing("aws-native:appmesh:Mesh").await,
         "resource type aws-native:appmesh:Mesh not found: Cloud Control does not support AWS::AppMesh::Mesh according \
-         to this build's schemas (no create, read, delete handler); use aws:appmesh:Mesh from the aws provider"
+         to this build's schemas (no create, read, delete handler); use aws:appmesh:Mesh from the aws provider, or \
+         declare it alone in the `templateBody` of an aws-native:cloudformation:Stack, as `pulumi convert --from \
+         cloudformation` does"
     );
     assert_eq!(
         missing("aws-native:sdc:Deployment").await,
