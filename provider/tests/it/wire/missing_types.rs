@@ -103,6 +103,7 @@ async fn c51_three_reasons_why_a_type_is_missing() {
         missing("aws-native:sdc:Deployment").await,
         "resource type aws-native:sdc:Deployment not found: Cloud Control does not support AMZN::SDC::Deployment \
          according to this build's schemas (no create, read, delete handler); use a provider that calls the \
-         service's own API"
+         service's own API, or declare it alone in the `templateBody` of an aws-native:cloudformation:Stack, as \
+         `pulumi convert --from cloudformation` does"
     );
 }
