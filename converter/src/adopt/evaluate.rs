@@ -306,6 +306,14 @@ fn string(text: Option<&String>) -> Value {
     text.map_or(UNKNOWN, |text| text.as_str().into())
 }
 
+pub(super) fn replace_secrets(value: &mut Value, replacement: &Value) {
+    if value.is_secret() {
+        value.clone_from(replacement);
+    } else {
+        value.each_child_mut(|child| replace_secrets(child, replacement));
+    }
+}
+
 pub(super) fn scalars(list: &Value) -> Option<Vec<String>> {
     list.unsecret().as_array()?.iter().map(scalar).collect()
 }

@@ -8,12 +8,12 @@ use crate::template::{Expr, ExprKind};
 /// Returns the expression with AWS's characters, if `actual` differs from its value only where that is masked.
 pub(super) fn restore(expr: &Expr, actual: &str, scope: &Scope<'_>) -> Option<Expr> {
     let parts = if let ExprKind::Concat(parts) = &expr.kind { &parts[..] } else { std::slice::from_ref(expr) };
-    let texts: Vec<_> = parts.iter().map(|part| scalar(&scope.value(part, &UNKNOWN)?)).collect::<Option<_>>()?;
+    let strings: Vec<_> = parts.iter().map(|part| scalar(&scope.value(part, &UNKNOWN)?)).collect::<Option<_>>()?;
     // The recordings have one mark per character. They have none outside the Basic Multilingual Plane.
     let pieces =
-        [|_| 1, char::len_utf16, char::len_utf8].into_iter().find_map(|width| unmask(&texts, actual, width))?;
+        [|_| 1, char::len_utf16, char::len_utf8].into_iter().find_map(|width| unmask(&strings, actual, width))?;
     let mut parts = parts.to_vec();
-    for ((part, text), piece) in parts.iter_mut().zip(&texts).zip(pieces) {
+    for ((part, text), piece) in parts.iter_mut().zip(&strings).zip(pieces) {
         if text != piece {
             part.kind = literal::string(piece, &part.at);
         }
@@ -21,10 +21,10 @@ pub(super) fn restore(expr: &Expr, actual: &str, scope: &Scope<'_>) -> Option<Ex
     Some(<[Expr; 1]>::try_from(parts).map_or_else(|parts| expr.with(ExprKind::Concat(parts)), |[only]| only))
 }
 
-/// Divides `actual` among `texts`, in which `width` marks stand for a character.
-fn unmask<'t>(texts: &[String], actual: &'t str, width: fn(char) -> usize) -> Option<Vec<&'t str>> {
+/// Divides `actual` among `strings`, in which `width` marks stand for a character.
+fn unmask<'t>(strings: &[String], actual: &'t str, width: fn(char) -> usize) -> Option<Vec<&'t str>> {
     let (mut pieces, mut rest) = (Vec::new(), actual);
-    for text in texts {
+    for text in strings {
         let (mut text, start) = (text.as_str(), rest);
         while !text.is_empty() {
             let next = rest.chars().next()?;
@@ -59,9 +59,9 @@ mod tests {
 
     #[test]
     fn only_characters_outside_ascii_match_a_mark() {
-        let texts = ["Gr??e, ".to_owned(), "Jörg?".to_owned()];
-        assert_eq!(unmask(&texts, "Grüße, Jörg?", |_| 1), Some(vec!["Grüße, ", "Jörg?"]));
-        assert_eq!(unmask(&texts, "Gruße, Jörg?", |_| 1), None);
-        assert_eq!(unmask(&texts, "Grüe, Jörg?", char::len_utf8), Some(vec!["Grüe, ", "Jörg?"]));
+        let strings = ["Gr??e, ".to_owned(), "Jörg?".to_owned()];
+        assert_eq!(unmask(&strings, "Grüße, Jörg?", |_| 1), Some(vec!["Grüße, ", "Jörg?"]));
+        assert_eq!(unmask(&strings, "Gruße, Jörg?", |_| 1), None);
+        assert_eq!(unmask(&strings, "Grüe, Jörg?", char::len_utf8), Some(vec!["Grüe, ", "Jörg?"]));
     }
 }

@@ -23,7 +23,7 @@ const MAX_SHOWN: usize = 300;
 /// The text for an absent value.
 pub(super) const NOTHING: &str = "nothing";
 
-/// One path at which AWS and the template differ. The texts have no secrets.
+/// One path at which AWS and the template differ. The strings have no secrets.
 pub(super) struct Difference {
     pub path: PropertyPath,
     pub actual: String,
@@ -164,12 +164,12 @@ impl Patch<'_, '_> {
         }
         let new = &if old.contains_secret() { Value::secret(new.unsecret().clone()) } else { new.clone() };
         self.note(path.clone(), Some((old, expr)), Some(new));
-        let text = new.as_str().filter(|_| !self.has_secret(new));
+        let public = Some(new).filter(|new| !self.has_secret(new));
+        let text = public.and_then(Value::as_str);
         let restored = text.and_then(|text| masks::restore(expr, text, self.scope));
         let is_lookup = |part: &&Expr| matches!(&part.kind, ExprKind::Dynamic(it) if matches!(**it, DynamicReference::Parameter { .. }));
         if restored.is_some() || evaluate::parts(expr).iter().any(is_lookup) {
-            let text = scalar(new).filter(|_| !self.has_secret(new));
-            self.pinned.extend(text.map(|text| (expr.at.clone(), text)));
+            self.pinned.extend(public.and_then(scalar).map(|text| (expr.at.clone(), text)));
         }
         *expr = restored.unwrap_or_else(|| self.literal(new, Some(place), path, &expr.at));
     }

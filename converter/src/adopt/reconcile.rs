@@ -193,7 +193,8 @@ impl Reconciler<'_> {
         let Some(member) = scope.deployed.resources.get(&resource.name) else { return };
         let mut properties = Value::from(scope.entries(&resource.properties, &UNKNOWN));
         let token = properties.get("ServiceToken").cloned().unwrap_or_default();
-        forget_secrets(&mut properties);
+        // A secret that was learned elsewhere may not be the one that the function got, and a difference would send it an event.
+        evaluate::replace_secrets(&mut properties, &UNKNOWN);
         let inputs = [
             ("resourceType", resource.type_name.as_str().into()),
             ("serviceToken", token),
@@ -306,9 +307,4 @@ fn instance(declaration: &Resource, item: &str) -> Resource {
         value.replace(&mut |expr| matches!(expr.kind, ExprKind::Item).then(|| literal::string(item, &expr.at)));
     }
     instance
-}
-
-/// A secret that was learned elsewhere may not be the one that the function got, and a difference would send it an event.
-fn forget_secrets(value: &mut Value) {
-    if value.is_secret() { *value = UNKNOWN } else { value.each_child_mut(forget_secrets) }
 }

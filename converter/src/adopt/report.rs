@@ -5,7 +5,7 @@ use std::collections::HashSet;
 use sha2::{Digest as _, Sha256};
 use value::{Map, PropertyPath, Value};
 
-use super::evaluate::plain_json;
+use super::evaluate::{plain_json, replace_secrets};
 use super::patch::{Difference, NOTHING};
 use super::survey::Obstacle;
 use crate::diagnostic::{Diagnostics, Location, error, warning};
@@ -38,11 +38,8 @@ pub(super) struct Imported {
 
 impl Imported {
     pub fn new(inputs: &Map, differences: Vec<Difference>, ignored: Vec<(PropertyPath, &'static str)>) -> Self {
-        fn drop_secrets(value: &mut Value) {
-            if value.is_secret() { *value = Value::Null } else { value.each_child_mut(drop_secrets) }
-        }
         let mut public = Value::from(inputs.clone());
-        drop_secrets(&mut public);
+        replace_secrets(&mut public, &Value::Null);
         ignored.iter().for_each(|(path, _)| _ = path.delete(&mut public));
         Self { checksum: hex::encode(&Sha256::digest(plain_json(&public).to_string())[..4]), differences, ignored }
     }
