@@ -216,7 +216,7 @@ impl Run<'_> {
         let Some(old) =
             self.before.state.iter().filter(is_same_urn).find(|entry| !entry.is_replaced && entry.kind == node.kind)
         else {
-            return false;
+            return self.imports_other_values(node);
         };
         // After a failed rename, a slot has an entry under each of its logical names.
         let named = |target: usize| {
@@ -239,6 +239,20 @@ impl Run<'_> {
             || self.flags.contains(&Flavor::Replace(slot))
             || (is_target_new && (node.kind == Kind::Policy || node.has(Setting::ReplaceWith)))
             || (old.has_errors && self.before.named_by(old).next().is_none())
+    }
+
+    /// Whether a node imports a resource that has another create-only value. The engine plans and refuses a replacement.
+    fn imports_other_values(&self, node: &Node) -> bool {
+        let inputs = kind::inputs(node, None);
+        let is_imported =
+            |it: &&Physical| it.identity.kind == node.kind && node.import.as_ref() == Some(&it.identity.id);
+        let differs = |model: &Json, path: &str| {
+            let mut members = model.as_object().into_iter().flatten();
+            let actual = members.find(|(name, _)| name.eq_ignore_ascii_case(&path[1..]));
+            actual.zip(inputs.pointer(path)).is_some_and(|((_, actual), new)| actual != new)
+        };
+        let mut imported = self.before.cloud.iter().filter(is_imported);
+        imported.any(|found| node.kind.facts().create_only.iter().any(|path| differs(&found.model, path)))
     }
 
     /// After a successful run, the resource exists in its provider's region with the program's value.
