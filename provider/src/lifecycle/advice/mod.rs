@@ -106,10 +106,10 @@ pub fn create(resource: Resource, urn: &Urn, inputs: &Map, error: &CloudError) -
     let import = import_command_for(resource.token(), urn.name(), &id);
     let next = match (class(error), &error.kind, error.kept) {
         (Some(ErrorClass::AlreadyExists), _, _) => {
+            const KEEPERS: &str = "`retainOnDelete`, `deletedWith` or a failed replacement";
             // A forced replacement looks like any other create, so this cannot be limited to replacements.
-            let retained = json_identifier(resource, &id).map(|id| {
-                format!("; if `retainOnDelete` or a failed replacement has left it, set `import: {id}` for one run")
-            });
+            let retained = json_identifier(resource, &id)
+                .map(|id| format!("; if {KEEPERS} has left it, set `import: {id}` for one run"));
             format!(
                 "{ALIASES}; if this run replaces it, as with `--replace` or `replaceWith`, set the resource option \
                  `deleteBeforeReplace` and force the replacement with `--replace`{}{}; if the stack does not have it, run \

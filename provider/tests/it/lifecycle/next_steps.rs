@@ -49,7 +49,7 @@ fn creates() {
         let retained = json!({"Name": name, "N": n});
         format!(
             "{aliases}; if this run replaces it, as with `--replace` or `replaceWith`, set the resource option \
-             `deleteBeforeReplace` and force the replacement with `--replace`; if `retainOnDelete` or a failed replacement has left it, set \
+             `deleteBeforeReplace` and force the replacement with `--replace`; if `retainOnDelete`, `deletedWith` or a failed replacement has left it, set \
              `import: '{retained}'` for one run; if the stack does not have it, run {} to manage it, or choose another name",
             import(id)
         )

@@ -70,7 +70,9 @@ impl User {
                 Vec::from_iter(WORDS.iter().filter_map(|(words, advice)| Some((message.find(words)?, *advice))));
             found.sort_unstable();
             let is_left = |entry: &Entry| slot_of(&entry.urn) == Some(slot) && (entry.is_retained || entry.is_replaced);
-            let was_left = node.has(Setting::RetainOnDelete) || failure.state.iter().any(is_left);
+            let was_left = node.has(Setting::RetainOnDelete)
+                || node.has(Setting::DeletedWith)
+                || failure.state.iter().any(is_left);
             let fits = |(at, advice): &(usize, Advice)| match advice {
                 Advice::Alias => former_label.is_some() && node.alias.as_deref() != former_label,
                 Advice::Refresh => is_replacement || message.contains("run `pulumi refresh`"),
