@@ -83,7 +83,8 @@ fn partial_state(resource_type: ResourceType, inputs: &Map, live: Option<Map>, r
         (Some(sent), Some(live)) => {
             StoredState::created_from(resource_type, sent, inputs, live).with_open_create(receipt.open_request)
         }
-        (_, live) => StoredState::create_failed(resource_type, inputs, live, receipt.creation, receipt.open_request),
+        (sent, live) => StoredState::create_failed(resource_type, inputs, live, receipt.creation, receipt.open_request)
+            .with_earlier_inputs(sent.clone()),
     };
     state.with_creation_time(receipt.created_at)
 }

@@ -17,7 +17,6 @@ use super::tracking::Receipt;
 use super::verdict::{Facts, Read, Resource, Verdict, verdict};
 use super::{CloudControl as _, Created, Model, Operation};
 use crate::aws::journal::{Entry, Outcome};
-use crate::model::writes;
 use crate::process::clock;
 use crate::state::outline::Outline;
 use crate::state::stored::Creation;
@@ -102,11 +101,12 @@ impl<'a, A: Api> Creator<'a, A> {
                 return Err(failure);
             }
         };
-        // If AWS never received the request, sending it again overwrites whatever has taken the name since.
-        if resumed.as_ref().is_some_and(|entry| entry.request_token.is_none())
-            && writes::overwrites(operation.type_name)
-        {
-            client.check_name(operation, self.desired, self.deadline).await.map_err(CreateFailure::Nothing)?;
+        // If AWS never received the request, sending it again is a first create, which can overwrite or fail halfway.
+        // A taken name proves nothing, because the request may have arrived after all.
+        if resumed.as_ref().is_some_and(|entry| entry.request_token.is_none()) {
+            let name =
+                client.check_name(operation, self.desired, self.deadline).await.map_err(CreateFailure::Nothing)?;
+            self.name = if name.free_identifier().is_some() { name } else { NameCheck::Unknown };
         }
         // Only a resumed request can cause a second iteration. The read before it is too old to prove anything.
         loop {

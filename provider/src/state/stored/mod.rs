@@ -85,7 +85,7 @@ struct Pending {
     is_missing: bool,
     /// The token of a request that may still be running: the create if that is open, otherwise an update.
     request: Option<String>,
-    /// The paths in the top-level inputs that a failed or unfinished update added, changed or removed.
+    /// The paths in the top-level inputs that a failed or unfinished update, or an earlier run's create, has touched.
     sent: Option<Outline>,
 }
 

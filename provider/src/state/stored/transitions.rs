@@ -102,6 +102,12 @@ impl StoredState {
         Self { ownership, ..Self::create_failed(resource_type, &inputs, Some(live), Creation::Failed, None) }
     }
 
+    /// Keeps the outline of an earlier run's create for the first read, which then claims the values that AWS shows.
+    pub(crate) fn with_earlier_inputs(mut self, sent: Option<Outline>) -> Self {
+        self.pending.sent = sent;
+        self
+    }
+
     /// Records a create request that may still be running.
     pub(crate) fn with_open_create(self, request: Option<String>) -> Self {
         match request {
