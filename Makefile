@@ -195,7 +195,7 @@ check-static: pulumi generate ## Deploy a program with a static development buil
 	@$(BUILD) $(addprefix --bin ,$(TOOLS))
 	@CARGO_PROFILE_DEV_OPT_LEVEL=0 CARGO_INCREMENTAL=0 $(STATIC_BUILD) $(QUIET) --bin $(PLUGIN) --bin pulumi-language-yaml
 	@ln -f $(addprefix $(TARGET)/debug/,$(TOOLS)) $(STATIC_TARGET)/debug/
-	@python3 scripts/dist.py --level=0 $(STATIC_TARGET)/debug $(STATIC_TARGET)/dist >/dev/null
+	@python3 scripts/dist.py --level=0 --allow-dynamic $(STATIC_TARGET)/debug $(STATIC_TARGET)/dist >/dev/null
 	@scripts/check-install.sh static $(STATIC_TARGET)/dist
 
 .PHONY: parity

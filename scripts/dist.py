@@ -8,6 +8,7 @@ import io
 import json
 import platform
 import re
+import struct
 import subprocess
 import sys
 import tarfile
@@ -103,6 +104,24 @@ def write_archive(path: Path, executables: dict[str, bytes], documents: dict[str
             archive.addfile(member, io.BytesIO(contents))
 
 
+def has_interpreter(binary: bytes) -> bool:
+    """Whether a 64-bit ELF file has a PT_INTERP segment, which names the dynamic loader."""
+    if not binary.startswith(b"\x7fELF\x02\x01"):
+        return False
+    offset, size, count = struct.unpack_from("<Q14xHH", binary, 0x20)
+    return any(struct.unpack_from("<I", binary, offset + index * size) == (3,) for index in range(count))
+
+
+def require_static(binaries: Path) -> None:
+    for name in sorted({built for names in ARCHIVES.values() for built in names.values()}):
+        if has_interpreter((binaries / (name + EXE_SUFFIX)).read_bytes()):
+            sys.exit(
+                f"dist: {binaries / name} is linked dynamically, so it would not start on other Linux systems; "
+                "unset RUSTFLAGS and CARGO_ENCODED_RUSTFLAGS, which replace the flags of scripts/static.toml, "
+                "and run `make dist` again"
+            )
+
+
 def pack(binaries: Path, out: Path, level: int) -> list[Path]:
     schema = run(binaries / (PLUGIN + EXE_SUFFIX), "schema")
     version = json.loads(schema)["version"]
@@ -126,8 +145,11 @@ def main() -> None:
     parser.add_argument("binaries", type=Path, help="the directory with the built binaries")
     parser.add_argument("out", type=Path, help="the directory to write to")
     parser.add_argument("--level", type=int, choices=range(10), default=6, help="the gzip level (default: 6)")
+    parser.add_argument("--allow-dynamic", action="store_true", help="accept dynamically linked binaries, for tests")
     arguments = parser.parse_args()
     try:
+        if not arguments.allow_dynamic:
+            require_static(arguments.binaries)
         print(*pack(arguments.binaries.resolve(), arguments.out, arguments.level), sep="\n")
     except FileNotFoundError as error:
         sys.exit(f"dist: {error.filename} not found; run `make dist`")
