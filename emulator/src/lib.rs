@@ -21,7 +21,7 @@
 //! | `model` | pure functions on resource models: identifiers, patches, defaults, generated values |
 //! | `engine` | state, transactions, persistence, the request lifecycle, fault injection |
 //! | `wire` | HTTP bodies, responses, callers and signatures |
-//! | `operations`, `services`, `admin` | Cloud Control, the companion services, the admin API |
+//! | `services`, `operations`, `admin` | the companion services, Cloud Control, the admin API |
 //! | `server`, `fuzz` | listeners and routing; fuzz targets |
 //! | `released` | aliases for renamed public items |
 //! | `cli` | the command line, part of the binary only |

@@ -1,4 +1,5 @@
-//! Rejects deletes according to the `not-found`, `contents` and `blocks` rules of `data/handlers.yaml`.
+//! Rejects deletes according to the `not-found`, `contents` and `blocks` rules of `data/handlers.yaml`, and the delete of a
+//! bucket that has objects.
 
 use serde_json::Value;
 
@@ -9,6 +10,7 @@ use crate::config::service_data::handler_rules::{Action, HandlerRule};
 use crate::engine::lifecycle::plan::HandlerError;
 use crate::engine::store::{Operation, Status, TableKey, Txn};
 use crate::entropy::{Digest, digest};
+use crate::services::s3;
 
 /// The time for which a deleted resource can still block a delete. It is not scaled, so that tests observe it.
 const SETTLING_MILLIS: u64 = 60_000;
@@ -20,7 +22,12 @@ pub(super) fn rejection(
     table: &TableKey,
     identifier: &str,
 ) -> Option<HandlerError> {
-    let text = txn.resource(table, identifier)?.model.clone();
+    let resource = txn.resource(table, identifier)?;
+    if &*table.type_name == "AWS::S3::Bucket" && s3::has_objects(txn, identifier, resource.created) {
+        let message = Some("The bucket you tried to delete is not empty (Service: S3, Status Code: 409)".to_owned());
+        return Some(HandlerError { code: HandlerErrorCode::GeneralServiceException, message });
+    }
+    let text = resource.model.clone();
     let rules = call.core.handler_rules(&table.type_name);
     if rules.is_not_found(|| json::stored(&text)) {
         return Some(HandlerError { code: HandlerErrorCode::NotFound, message: None });

@@ -4,11 +4,13 @@
 
 mod cloudformation;
 mod ec2;
+mod ecr;
 pub(crate) mod error;
 pub(crate) mod exports;
 mod iam;
 pub(crate) mod lambda;
-mod s3;
+pub(crate) mod s3;
+mod secrets;
 mod ssm;
 pub(crate) mod stacks;
 mod stamps;
@@ -20,6 +22,7 @@ use std::time::Instant;
 
 use axum::http::Method;
 use axum::http::request::Parts;
+use serde_json::Value;
 
 use self::error::{Protocol, ServiceError};
 use crate::engine::core::Core;
@@ -72,10 +75,20 @@ impl<'r> ServiceCall<'r> {
         query_parameters(self.request.parts, self.request.body)
     }
 
+    /// Parses the body of a JSON call.
+    fn json(&self) -> Result<Value, ServiceError> {
+        let request = std::str::from_utf8(self.request.body).ok().and_then(|body| crate::codec::json::parse(body).ok());
+        request.ok_or_else(|| ServiceError::validation("the request body is not JSON"))
+    }
+
     /// Returns the current Unix time.
     fn seconds(&self) -> u64 {
         crate::codec::date::seconds(self.core.now())
     }
+}
+
+fn json_reply(body: &Value) -> Reply {
+    Reply::Now(Response::new(200, "application/x-amz-json-1.1", body.to_string()))
 }
 
 /// An emulated AWS service.
@@ -112,6 +125,8 @@ static SERVICES: &[&dyn Service] = &[
     &cloudformation::CloudFormation,
     &s3::S3,
     &lambda::Lambda,
+    &ecr::Ecr,
+    &secrets::SecretsManager,
     &stamps::DYNAMODB,
     &stamps::LOGS,
     &stamps::SQS,

@@ -3,9 +3,8 @@
 use serde_json::{Value, json};
 
 use super::error::{Protocol, ServiceError};
-use super::{Service, ServiceCall};
-use crate::codec::json;
-use crate::wire::response::{Reply, Response};
+use super::{Service, ServiceCall, json_reply};
+use crate::wire::response::Reply;
 
 /// A service with a single call that looks up a Cloud Control resource.
 pub(super) struct Lookup {
@@ -76,12 +75,11 @@ impl Service for Lookup {
     }
 
     fn handle(&self, call: &ServiceCall<'_>) -> Result<Reply, ServiceError> {
-        let request = std::str::from_utf8(call.request.body).ok().and_then(|text| json::parse(text).ok());
-        let identifier = request.as_ref().and_then(|request| request.get(self.field)?.as_str());
+        let request = call.json()?;
+        let identifier = request[self.field].as_str();
         let identifier = identifier.ok_or_else(|| ServiceError::validation(format!("{} is required", self.field)))?;
         let table = call.core.table_key(&call.request.caller.scope, self.type_name);
         let created = call.txn().resource(&table, identifier).map(|found| found.created);
-        let body = (self.respond)(identifier, created)?.to_string();
-        Ok(Reply::Now(Response::new(200, "application/x-amz-json-1.1", body)))
+        Ok(json_reply(&(self.respond)(identifier, created)?))
     }
 }

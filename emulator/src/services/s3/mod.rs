@@ -8,6 +8,7 @@ mod listing;
 mod multipart;
 mod object;
 mod routing;
+mod versions;
 
 use self::listing::ListQuery;
 use self::object::{Metadata, Object};
@@ -17,7 +18,7 @@ use super::{Service, ServiceCall, ServiceRequest};
 use crate::codec::date;
 use crate::engine::store::Txn;
 use crate::wire::response::{Reply, Response};
-use crate::wire::xml;
+use crate::wire::{form, xml};
 
 /// The limit for one PutObject or UploadPart call. A multipart object can be larger.
 const MAX_OBJECT_BYTES: usize = 16 << 20;
@@ -25,16 +26,23 @@ const MAX_OBJECT_BYTES: usize = 16 << 20;
 const MAX_KEY_BYTES: usize = 1_024;
 
 /// Request headers that are stored and returned with the object, in addition to `x-amz-meta-*`.
-const STORED_HEADERS: [&str; 8] = [
+const STORED_HEADERS: [&str; 12] = [
     "content-type",
     "content-encoding",
     "content-disposition",
     "content-language",
     "cache-control",
+    "expires",
+    "x-amz-website-redirect-location",
     "x-amz-storage-class",
+    "x-amz-server-side-encryption-bucket-key-enabled",
     "x-amz-server-side-encryption",
     "x-amz-server-side-encryption-aws-kms-key-id",
+    TAGGING,
 ];
+
+/// A read returns only the number of tags.
+const TAGGING: &str = "x-amz-tagging";
 
 pub(super) struct S3;
 
@@ -61,6 +69,9 @@ impl Service for S3 {
             "CompleteMultipartUpload",
             "AbortMultipartUpload",
             "ListMultipartUploads",
+            "ListObjectVersions",
+            "DeleteObjects",
+            "GetObjectTagging",
         ]
     }
 
@@ -81,6 +92,9 @@ impl Service for S3 {
             "CompleteMultipartUpload" => multipart::complete(call, &location, &bucket)?,
             "AbortMultipartUpload" => multipart::abort(call, &location)?,
             "ListMultipartUploads" => multipart::list(call, &location.bucket),
+            "ListObjectVersions" => versions::list(call, &location.bucket, &bucket),
+            "DeleteObjects" => versions::delete(call, &location.bucket)?,
+            "GetObjectTagging" => tags(call, &location, &bucket)?,
             "GetObject" | "HeadObject" => get(call, &location, &bucket)?,
             "DeleteObject" => {
                 let mut txn = call.txn();
@@ -107,6 +121,11 @@ impl Service for S3 {
     }
 }
 
+/// Whether a bucket that was created at this time, in Unix milliseconds, has an object.
+pub(crate) fn has_objects(txn: &Txn<'_>, bucket: &str, created: u64) -> bool {
+    !object::list(txn, bucket, "", created / 1000).is_empty()
+}
+
 struct Bucket {
     region: String,
     /// The creation time in Unix seconds.
@@ -117,6 +136,10 @@ impl Bucket {
     fn find(call: &ServiceCall<'_>, name: &str) -> Result<Bucket, ServiceError> {
         let txn = call.txn();
         if let Some((table, bucket)) = txn.find_in_any_scope("AWS::S3::Bucket", name) {
+            let owner = call.request.parts.headers.get("x-amz-expected-bucket-owner");
+            if owner.is_some_and(|owner| owner != &*table.account) {
+                return Err(ServiceError::new(403, "AccessDenied", "Access Denied"));
+            }
             return Ok(Bucket { region: table.region.to_string(), since: bucket.created / 1000 });
         }
         if call.core.options.switches.s3_auto_bucket {
@@ -241,9 +264,21 @@ fn get(call: &ServiceCall<'_>, location: &ObjectLocation, bucket: &Bucket) -> Re
         response = response.with_header("content-range", &range);
     }
     for (name, value) in &metadata.headers {
-        response = response.with_named_header(name, value);
+        response = match name.as_str() {
+            TAGGING => response.with_header("x-amz-tagging-count", &form::pairs(value).count().to_string()),
+            _ => response.with_named_header(name, value),
+        };
     }
     Ok(response)
+}
+
+fn tags(call: &ServiceCall<'_>, location: &ObjectLocation, bucket: &Bucket) -> Result<Response, ServiceError> {
+    let metadata = object::find_metadata(&call.txn(), location, bucket.since).ok_or_else(no_such_key)?;
+    let tags = metadata.headers.iter().filter(|(name, _)| name == TAGGING).flat_map(|(_, tags)| form::pairs(tags));
+    let tag = |(key, value): (String, String)| {
+        format!("<Tag>{}{}</Tag>", xml::element("Key", &key), xml::element("Value", &value))
+    };
+    Ok(xml::document(200, format!("<Tagging><TagSet>{}</TagSet></Tagging>", tags.map(tag).collect::<String>())))
 }
 
 /// The bytes selected by a Range header.

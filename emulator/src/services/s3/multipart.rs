@@ -135,7 +135,7 @@ fn assemble(txn: &Txn<'_>, upload: &Upload, request: &str) -> Result<Vec<u8>, Se
     Ok(content)
 }
 
-fn element<'a>(document: &'a str, name: &str) -> &'a str {
+pub(super) fn element<'a>(document: &'a str, name: &str) -> &'a str {
     let rest = document.split_once(&format!("<{name}>")).map_or("", |(_, rest)| rest);
     rest.split('<').next().unwrap_or_default()
 }

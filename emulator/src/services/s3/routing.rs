@@ -28,7 +28,7 @@ impl ObjectLocation {
 }
 
 /// Query keys that are ordinary parameters. Any other key, except `x-amz-*` and `response-*`, selects a subresource.
-const PARAMETERS: [&str; 9] = [
+const PARAMETERS: [&str; 12] = [
     "x-id",
     "list-type",
     "prefix",
@@ -38,6 +38,9 @@ const PARAMETERS: [&str; 9] = [
     "start-after",
     "encoding-type",
     "fetch-owner",
+    "key-marker",
+    "version-id-marker",
+    "upload-id-marker",
 ];
 
 pub(super) fn operation(parts: &Parts) -> String {
@@ -54,6 +57,12 @@ pub(super) fn operation(parts: &Parts) -> String {
     let name = match (method, bucket.is_empty(), key.is_empty(), other.as_deref()) {
         ("GET", false, true, Some("location")) => "GetBucketLocation",
         ("GET", false, true, Some("uploads")) => "ListMultipartUploads",
+        ("GET", false, true, Some("versions")) => "ListObjectVersions",
+        ("POST", false, true, Some("delete")) => "DeleteObjects",
+        ("GET", false, false, Some("tagging")) => "GetObjectTagging",
+        ("DELETE", false, false, Some("versionId")) if form::get(query, "versionId").as_deref() == Some("null") => {
+            "DeleteObject"
+        }
         ("POST", false, false, Some("uploads")) => "CreateMultipartUpload",
         ("PUT", false, false, Some("uploadId" | "partNumber")) if !is_copy => "UploadPart",
         ("POST", false, false, Some("uploadId")) => "CompleteMultipartUpload",

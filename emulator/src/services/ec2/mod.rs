@@ -1,7 +1,12 @@
-//! EC2: regions, availability zones and account attributes.
+//! EC2: regions, availability zones, account attributes, public images and the default VPC.
+
+mod default_vpc;
+mod images;
 
 use super::error::{Protocol, ServiceError};
 use super::{Service, ServiceCall};
+use crate::entropy::Entropy;
+use crate::faults::Glob;
 use crate::wire::response::Reply;
 use crate::wire::{form, xml};
 
@@ -19,13 +24,23 @@ impl Service for Ec2 {
     }
 
     fn operations(&self) -> &'static [&'static str] {
-        &["DescribeAvailabilityZones", "DescribeRegions", "DescribeAccountAttributes"]
+        &[
+            "DescribeAvailabilityZones",
+            "DescribeRegions",
+            "DescribeAccountAttributes",
+            "DescribeImages",
+            "DescribeVpcs",
+            "DescribeSubnets",
+        ]
     }
 
     fn handle(&self, call: &ServiceCall<'_>) -> Result<Reply, ServiceError> {
         let result = match call.operation {
             "DescribeAvailabilityZones" => zones(call)?,
             "DescribeRegions" => regions(call)?,
+            "DescribeImages" => images::describe(call)?,
+            "DescribeVpcs" => default_vpc::vpcs(call)?,
+            "DescribeSubnets" => default_vpc::subnets(call)?,
             _ => attributes(call),
         };
         let (operation, id) = (call.operation, call.request.id);
@@ -98,14 +113,15 @@ fn regions(call: &ServiceCall<'_>) -> Result<String, ServiceError> {
 }
 
 fn attributes(call: &ServiceCall<'_>) -> String {
-    const ALL: [(&str, &str); 4] = [
-        ("default-vpc", "none"),
+    let vpc = default_vpc::id(call);
+    let all = [
+        ("default-vpc", vpc.as_str()),
         ("supported-platforms", "VPC"),
         ("vpc-max-elastic-ips", "5"),
         ("vpc-max-security-groups-per-interface", "5"),
     ];
     let names = form::list(&call.form(), "AttributeName");
-    let selected = ALL.iter().filter(|(name, _)| names.is_empty() || names.iter().any(|wanted| wanted == name));
+    let selected = all.iter().filter(|(name, _)| names.is_empty() || names.iter().any(|wanted| wanted == name));
     let item = |(name, value): &(&str, &str)| {
         format!(
             "<item><attributeName>{name}</attributeName><attributeValueSet><item>\
@@ -115,7 +131,7 @@ fn attributes(call: &ServiceCall<'_>) -> String {
     format!("<accountAttributeSet>{}</accountAttributeSet>", selected.map(item).collect::<String>())
 }
 
-/// `Filter.N.Name` and `Filter.N.Value.M`. Every filter must match at least one of its values.
+/// `Filter.N.Name` and `Filter.N.Value.M`. Every filter must match at least one of its values, which are patterns.
 struct Filters(Vec<(String, Vec<String>)>);
 
 impl Filters {
@@ -132,12 +148,18 @@ impl Filters {
         for (name, expected) in &self.0 {
             let known = values.iter().find(|(known, _)| known == name);
             let (_, value) = known.ok_or_else(|| invalid(format!("The filter '{name}' is invalid")))?;
-            if !expected.iter().any(|expected| expected == value) {
+            if !expected.iter().any(|expected| Glob::new(expected).matches(value)) {
                 return Ok(false);
             }
         }
         Ok(true)
     }
+}
+
+/// Derives a stable ID, which differs between regions.
+fn identifier(call: &ServiceCall<'_>, prefix: &str, name: &str) -> String {
+    let parts = [prefix, &call.core.options.seed.to_string(), &call.request.caller.scope.region, name];
+    format!("{prefix}-{}", Entropy::new(&parts).hex(17))
 }
 
 fn invalid(text: String) -> ServiceError {

@@ -1,0 +1,41 @@
+//! The default VPC of each account and region, with a subnet per zone. They are not Cloud Control resources.
+
+use super::{Filters, identifier};
+use crate::services::ServiceCall;
+use crate::services::error::ServiceError;
+
+const RANGE: &str = "172.31.0.0/16";
+
+pub(super) fn id(call: &ServiceCall<'_>) -> String {
+    identifier(call, "vpc", &call.request.caller.scope.account)
+}
+
+pub(super) fn vpcs(call: &ServiceCall<'_>) -> Result<String, ServiceError> {
+    let (id, account) = (id(call), &*call.request.caller.scope.account);
+    let values = [("vpc-id", id.as_str()), ("is-default", "true"), ("cidr", RANGE), ("state", "available")];
+    let item = Filters::read(&call.form()).pass(&values)?.then(|| {
+        format!(
+            "<item><vpcId>{id}</vpcId><ownerId>{account}</ownerId><state>available</state>\
+             <cidrBlock>{RANGE}</cidrBlock><isDefault>true</isDefault></item>"
+        )
+    });
+    Ok(format!("<vpcSet>{}</vpcSet>", item.unwrap_or_default()))
+}
+
+pub(super) fn subnets(call: &ServiceCall<'_>) -> Result<String, ServiceError> {
+    let (vpc, filters, mut items) = (id(call), Filters::read(&call.form()), String::new());
+    for (index, zone) in call.core.service_data.regions.zones(&call.request.caller.scope.region).iter().enumerate() {
+        let (id, zone) = (identifier(call, "subnet", &format!("{vpc} {}", zone.name)), zone.name.as_str());
+        let values =
+            [("subnet-id", id.as_str()), ("vpc-id", &vpc), ("availability-zone", zone), ("default-for-az", "true")];
+        if filters.pass(&values)? {
+            items += &format!(
+                "<item><subnetId>{id}</subnetId><vpcId>{vpc}</vpcId><state>available</state>\
+                 <cidrBlock>172.31.{}.0/20</cidrBlock><availabilityZone>{zone}</availabilityZone>\
+                 <defaultForAz>true</defaultForAz><mapPublicIpOnLaunch>true</mapPublicIpOnLaunch></item>",
+                index * 16
+            );
+        }
+    }
+    Ok(format!("<subnetSet>{items}</subnetSet>"))
+}
