@@ -68,7 +68,7 @@ impl Evaluator<'_> {
                 self.ctx.diagnostics.report(warning(span, "this option is not known yet, so the preview ignores it"));
             }
             OptionName::AdditionalSecretOutputs => options.additional_secret_outputs = operand.strings()?,
-            OptionName::Aliases => operand.items()?.try_for_each(|item| add_alias(options, item))?,
+            OptionName::Aliases => operand.items()?.try_for_each(|item| add_alias(options, item, marks.secret))?,
             OptionName::CustomTimeouts => options.custom_timeouts = self.timeouts(operand)?,
             OptionName::DeleteBeforeReplace => options.delete_before_replace = Some(operand.boolean()?),
             OptionName::DeletedWith => options.deleted_with = operand.urn()?.to_string(),
@@ -83,7 +83,7 @@ impl Evaluator<'_> {
             OptionName::Parent => options.parent = operand.urn()?.to_string(),
             OptionName::Protect => options.protect = Some(operand.boolean()?),
             OptionName::Provider => options.provider = Some(provider_entry(operand)?),
-            OptionName::Providers => add_providers(options, operand)?,
+            OptionName::Providers => add_providers(options, operand, marks.secret)?,
             OptionName::ReplaceOnChanges => options.replace_on_changes = operand.strings()?,
             OptionName::ReplaceWith => options.replace_with = urns(operand)?,
             OptionName::RetainOnDelete => options.retain_on_delete = Some(operand.boolean()?),
@@ -130,7 +130,7 @@ pub(super) fn provider_entry(operand: Operand<'_>) -> Result<(String, String)> {
 }
 
 /// Accepts a list, in which the last provider of a package wins, or a map by package.
-fn add_providers(options: &mut Options, operand: Operand<'_>) -> Result<()> {
+fn add_providers(options: &mut Options, operand: Operand<'_>, is_secret: bool) -> Result<()> {
     if let Ok(items) = operand.items() {
         options.providers = items.map(provider_entry).collect::<Result<_>>()?;
         return Ok(());
@@ -138,7 +138,8 @@ fn add_providers(options: &mut Options, operand: Operand<'_>) -> Result<()> {
     for (key, provider) in operand.fields()? {
         let (package, provider) = provider_entry(provider)?;
         if package != key {
-            let mismatch = error(operand.span, format!("`{key}` maps to a provider of package `{package}`"));
+            let key = if is_secret { "a secret key".to_owned() } else { format!("`{key}`") };
+            let mismatch = error(operand.span, format!("{key} maps to a provider of package `{package}`"));
             return Err(mismatch.help("use the package name as the key"));
         }
         options.providers.insert(package, provider);
@@ -147,18 +148,18 @@ fn add_providers(options: &mut Options, operand: Operand<'_>) -> Result<()> {
 }
 
 /// Accepts a URN, a former name, or an object.
-fn add_alias(options: &mut Options, operand: Operand<'_>) -> Result<()> {
+fn add_alias(options: &mut Options, operand: Operand<'_>, is_secret: bool) -> Result<()> {
     match operand.value.as_str() {
         Some(urn) if urn.is_empty() || urn.starts_with("urn:") => {
             options.aliases.push(Alias { urn: urn.to_owned(), ..Alias::default() });
         }
         Some(name) => options.former_names.push(name.to_owned()),
-        None => options.aliases.push(alias_object(operand)?),
+        None => options.aliases.push(alias_object(operand, is_secret)?),
     }
     Ok(())
 }
 
-fn alias_object(operand: Operand<'_>) -> Result<Alias> {
+fn alias_object(operand: Operand<'_>, is_secret: bool) -> Result<Alias> {
     let mut alias = Alias::default();
     for (key, field) in operand.fields()? {
         let text = || field.string().map(str::to_owned);
@@ -170,6 +171,7 @@ fn alias_object(operand: Operand<'_>) -> Result<Alias> {
             "project" => alias.project = text()?,
             "parent" => alias.parent = field.resource().map(|parent| parent.urn.clone()).or_else(|_| text())?,
             "noParent" => alias.no_parent = field.boolean()?,
+            _ if is_secret => return Err(error(operand.span, "a secret key is not a field of an alias")),
             _ => {
                 let fields = ["urn", "name", "type", "stack", "project", "parent", "noParent"];
                 return Err(error(operand.span, format!("unknown alias field `{key}`")).suggest(key, fields));
