@@ -75,6 +75,7 @@ delete-only:
     advice: delete the group's reports first
     source: the type's resource schema
     evidence: inferred
+  # The provider implements this one itself, except for an extension resource.
   - type: AWS::ECR::Repository
     property: emptyOnDelete
     assumed: "false"

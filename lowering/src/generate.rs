@@ -160,6 +160,7 @@ pub fn generate(input: Input) -> Output {
 pub fn generate_compatible(input: Input, baseline: &Baseline) -> Output {
     let mut output = lower_all(input, baseline, is_first_party);
     widen::apply(&mut output.package, &mut output.resources);
+    header::add_force_destroy(&mut output.package);
     output
 }
 

@@ -13,8 +13,8 @@
 //! | `change` | diffs, JSON patches and previewed outputs |
 //! | `aws` | credentials, service clients and the create journal |
 //! | `lifecycle` | Check, Diff, Create, Read, Update, Delete and List over plain values |
-//! | `functions`, `resources` | Invoke; the hand-written resources |
-//! | `stack` | rules across the resources, providers and runs of a stack: regions, reverts, claims and data |
+//! | `resources`, `functions` | the hand-written resources; Invoke |
+//! | `stack` | rules across the resources, providers and runs of a stack: regions, reverts, claims, data and emptying |
 //! | `adopted` | the state of a resource that the converter takes over from a CloudFormation stack |
 //! | `packages` | packages that Parameterize builds from a user's schemas |
 //! | `published_sdk` | the schema and the imported inputs for programs on a published SDK |

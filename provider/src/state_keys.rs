@@ -42,6 +42,9 @@ pub(crate) const REGION: &str = "__region";
 /// The states that this one replaced, while a revert may need them.
 pub(crate) const PREVIOUS: &str = "__previous";
 
+/// The `forceDestroy` of a bucket, if a successful write has recorded it as true.
+pub(crate) const FORCE_DESTROY: &str = "__forceDestroy";
+
 /// Marks an import whose inputs in the engine had [`UNCLAIMED`], which only a program's inputs can have replaced.
 pub(crate) const MARKED: &str = "__marked";
 

@@ -46,7 +46,7 @@ impl Line {
     pub fn is_generated(&self) -> bool {
         let hand_written = ["aws-native:index:", "aws-native:config:", "aws-native:cloudcontrol:"];
         !hand_written.iter().any(|prefix| self.subject.starts_with(prefix))
-            && !crate::package::header::IN_SERVICE_MODULES.contains(&self.subject.as_str())
+            && !crate::package::header::is_in_service_module(&self.subject)
     }
 }
 

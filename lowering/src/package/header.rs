@@ -3,11 +3,12 @@
 mod config;
 mod functions;
 mod languages;
+mod lookups;
 mod resources;
 mod types;
 
 pub(crate) use languages::block as language_block;
-pub(crate) use resources::{IN_SERVICE_MODULES, examples};
+pub(crate) use resources::{add_force_destroy, examples};
 
 use crate::package::data::Region;
 use crate::package::{Package, Properties, PropertySpec, Text, TypeSpec};
@@ -19,7 +20,7 @@ pub(crate) fn package(regions: &[Region]) -> Package {
         config: config::variables(),
         description: "Manages AWS resources through the Cloud Control API, with types generated from the CloudFormation schemas.",
         display_name: "AWS Cloud Control",
-        functions: functions::all(),
+        functions: functions::all().into_iter().chain(lookups::functions()).collect(),
         homepage: "https://pulumi.com",
         keywords: &["pulumi", "aws", "aws-native", "cloud control", "ccapi", "category/cloud", "kind/native"],
         language: serde_json::Value::Null,
@@ -29,8 +30,13 @@ pub(crate) fn package(regions: &[Region]) -> Package {
         publisher: "Pulumi",
         repository: "https://github.com/pulumi/pulumi-aws-native",
         resources: resources::all(),
-        types: types::all(regions).into_iter().collect::<BTreeMap<_, _>>(),
+        types: types::all(regions).into_iter().chain(lookups::types()).collect::<BTreeMap<_, _>>(),
     }
+}
+
+/// Whether a token in a service's module is hand-written.
+pub(crate) fn is_in_service_module(token: &str) -> bool {
+    resources::IN_SERVICE_MODULES.contains(&token) || lookups::TOKENS.contains(&token)
 }
 
 /// Properties from a table of name, type and description.

@@ -11,18 +11,20 @@ use super::plugin_lookup::Lookup;
 use super::project::{self, Project};
 use super::{plugin_report, variable};
 use crate::aws::identity::{self, Resolver, Session};
-use crate::config::{self, Configuration, Connection};
+use crate::config::{self, Configuration, Connection, redaction};
+use crate::diagnostics::redact::Secrets;
 
 /// Prints each check as it finishes and remembers whether any failed.
 struct Report<W> {
     out: W,
     has_errors: bool,
+    secrets: Secrets,
 }
 
 impl<W: Write> Report<W> {
     fn line(&mut self, label: &str, message: &str) {
         // A closed pipe must not change the exit status.
-        let _ = writeln!(self.out, "{label:<12} {message}");
+        let _ = writeln!(self.out, "{label:<12} {}", self.secrets.hide(message.to_owned()));
     }
 
     fn check(&mut self, label: &str, result: Result<String>) {
@@ -39,7 +41,7 @@ impl<W: Write> Report<W> {
 }
 
 pub(super) fn run(stack: Option<&str>, out: &mut impl Write) -> Result<()> {
-    let mut report = Report { out, has_errors: false };
+    let mut report = Report { out, has_errors: false, secrets: Secrets::NONE };
     report.line("version", &super::version());
     let project = report.require("project", Project::find()).flatten();
     if let Some(lookup) = report.require("plugin", Lookup::new(project.as_ref())) {
@@ -52,17 +54,19 @@ pub(super) fn run(stack: Option<&str>, out: &mut impl Write) -> Result<()> {
     };
     report
         .line("settings", if settings.is_some() { "stack configuration and environment" } else { "environment only" });
+    let settings = settings.unwrap_or_default();
+    report.secrets = redaction::secrets(&settings);
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
-    let result = runtime.block_on(check_aws(&settings.unwrap_or_default(), &mut report));
+    let result = runtime.block_on(check_aws(&settings, &mut report));
     report.require("settings", result);
     ensure!(!report.has_errors, "some checks failed");
     Ok(())
 }
 
-async fn check_aws(settings: &BTreeMap<String, String>, report: &mut Report<impl Write>) -> Result<()> {
-    let no_args = value::Map::default();
-    let configuration = Configuration { max_attempts: Some(1), ..config::read(&no_args, settings, &variable)? };
-    let connection = Connection::read(&no_args, settings)?;
+async fn check_aws(settings: &value::Map, report: &mut Report<impl Write>) -> Result<()> {
+    let no_variables = BTreeMap::new();
+    let configuration = Configuration { max_attempts: Some(1), ..config::read(settings, &no_variables, &variable)? };
+    let connection = Connection::read(settings, &no_variables)?;
     let mut warnings = Vec::new();
     let session = match identity::connect_with(&configuration, &connection, &variable, &mut warnings) {
         Err(identity::IdentityError::Config(config::ConfigError::MissingRegion)) => {

@@ -9,6 +9,8 @@ use anyhow::{Context, Result, anyhow, ensure};
 use semver::Version;
 use serde::Deserialize;
 
+use crate::state::secrets::secret_if;
+
 const EXTENSIONS: [&str; 3] = ["json", "yaml", "yml"];
 const PACKAGE: &str = "aws-native";
 
@@ -55,6 +57,8 @@ pub(super) struct Declared {
 #[derive(Deserialize)]
 struct ConfigEntry {
     value: Option<String>,
+    #[serde(default)]
+    secret: bool,
 }
 
 impl Project {
@@ -150,8 +154,8 @@ fn is_local(source: &str) -> bool {
     !(source.contains("://") || has_host || is_registry_name)
 }
 
-/// The decrypted `aws-native:*` settings of a stack, keyed as the `variables` of Configure.
-pub(super) fn stack_settings(stack: Option<&str>) -> Result<BTreeMap<String, String>> {
+/// The decrypted `aws-native:*` settings of a stack, as the `args` of Configure.
+pub(super) fn stack_settings(stack: Option<&str>) -> Result<value::Map> {
     let output = Command::new("pulumi")
         .args(["config", "--json", "--show-secrets", "--non-interactive", "--color=never"])
         .args(stack.map(|stack| format!("--stack={stack}")))
@@ -164,7 +168,7 @@ pub(super) fn stack_settings(stack: Option<&str>) -> Result<BTreeMap<String, Str
     let entries: BTreeMap<String, ConfigEntry> =
         serde_json::from_slice(&output.stdout).ok().context("`pulumi config --json` printed unexpected output")?;
     let settings = entries.into_iter().filter_map(|(key, entry)| {
-        Some((format!("aws-native:config:{}", key.strip_prefix("aws-native:")?), entry.value?))
+        Some((key.strip_prefix("aws-native:")?.to_owned(), secret_if(entry.secret, entry.value?.into())))
     });
     Ok(settings.collect())
 }

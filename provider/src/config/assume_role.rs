@@ -81,7 +81,8 @@ impl Session {
             fields.integer("durationSeconds")?.filter(|seconds| *seconds != 0).unwrap_or(*DURATION_SECONDS.start());
         if !DURATION_SECONDS.contains(&seconds) {
             return Err(invalid(format!(
-                "durationSeconds {seconds} is out of range; expected {} to {}",
+                "durationSeconds {} is out of range; expected {} to {}",
+                fields.shown("durationSeconds", &seconds.to_string()),
                 DURATION_SECONDS.start(),
                 DURATION_SECONDS.end()
             )));

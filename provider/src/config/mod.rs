@@ -39,6 +39,7 @@ pub(crate) mod former_region;
 pub(crate) mod inherit;
 pub mod keys;
 mod parse;
+pub(crate) mod redaction;
 pub(crate) mod region;
 mod secret;
 mod stack;

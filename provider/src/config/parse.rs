@@ -215,6 +215,9 @@ pub(super) fn merge(args: &Map, variables: &BTreeMap<String, String>) -> Map {
     for (key, value) in args {
         if !value.unsecret().is_null() {
             values.insert(key.clone(), value.clone());
+        } else if values.get(key).and_then(Value::as_str) == Some("null") {
+            // `pulumi do` sends each unset setting as null, which the variables spell out.
+            values.remove(key);
         }
     }
     values

@@ -59,7 +59,7 @@ fn problem(name: &str) -> Option<String> {
 }
 
 /// The region that `name` stands for, ignoring case, separators and the suffix of an availability zone.
-fn normalize(name: &str) -> Option<String> {
+pub(super) fn normalize(name: &str) -> Option<String> {
     let name = name.to_lowercase();
     let (words, rest) = name.split_at(name.find(|character: char| character.is_ascii_digit())?);
     let number: u32 = rest.split(|character: char| !character.is_ascii_digit()).next()?.parse().ok()?;

@@ -29,6 +29,18 @@ impl<'a> Arguments<'a> {
         })
     }
 
+    /// Reads a boolean; an absent one is false.
+    pub(super) fn boolean(self, name: &str) -> Result<bool, Failure> {
+        Ok(self.typed(name, "true or false", Value::as_bool)?.unwrap_or_default())
+    }
+
+    /// Reads a list of objects; an absent one is empty.
+    pub(super) fn objects(self, name: &str) -> Result<Vec<Self>, Failure> {
+        let read =
+            |list: &'a Value| list.as_array()?.iter().map(|item| item.unsecret().as_object().map(Self)).collect();
+        Ok(self.typed(name, "a list of objects", read)?.unwrap_or_default())
+    }
+
     /// Reads an object; an absent one is empty.
     pub(super) fn object(self, name: &str) -> Result<&'a Map, Failure> {
         static EMPTY: Map = Map::new();

@@ -1,9 +1,10 @@
-//! Looks up the account, Availability Zones, SSM parameters and CloudFormation exports.
+//! Looks up the account, Availability Zones, the default VPC, SSM parameters and CloudFormation exports.
 
-use value::Value;
+use value::{Map, Value};
 
-use super::{Arguments, Context, not_found};
+use super::{Arguments, Context, not_found, outputs};
 use crate::aws::identity::IdentityError;
+use crate::aws::partition::Partition;
 use crate::aws::services::is_host_label;
 use crate::model::requests::{Code, Failure};
 
@@ -29,6 +30,40 @@ pub(super) async fn availability_zones(arguments: Arguments<'_>, context: &Conte
         Ok(zones) => Ok(zones.into_iter().map(Value::from).collect()),
         Err(error) => Err(error.into_failure(&format!("listing the Availability Zones of {region}"))),
     }
+}
+
+/// `subnetIds` omits the subnets that someone added, perhaps this program: they would move the others to new indexes.
+pub(super) async fn default_vpc(context: &Context<'_>) -> Result<Map, Failure> {
+    let region = &context.session.region;
+    let found = context.services.default_vpc().await.map_err(|error| error.into_failure("reading the default VPC"))?;
+    let (vpc, mut subnets) = found.ok_or_else(|| Failure::Refused {
+        code: Code::NotFound,
+        message: format!(
+            "the account has no default VPC in {region}; create one with `aws ec2 create-default-vpc`, or search for \
+             another VPC by its tags with aws-native:cloudcontrol:findResources"
+        ),
+    })?;
+    subnets.sort_by_cached_key(|it| (!it.default_for_az, it.availability_zone.clone(), it.subnet_id.clone()));
+    let ids =
+        subnets.iter().filter(|subnet| subnet.default_for_az).map(|it| Value::from(it.subnet_id.as_str())).collect();
+    let subnets = subnets.into_iter().map(|subnet| {
+        Value::Object(outputs([
+            ("availabilityZone", subnet.availability_zone.into()),
+            ("cidrBlock", subnet.cidr_block.into()),
+            ("defaultForAz", subnet.default_for_az.into()),
+            ("id", subnet.subnet_id.into()),
+            ("mapPublicIpOnLaunch", subnet.map_public_ip_on_launch.into()),
+        ]))
+    });
+    let arn = format!("arn:{}:ec2:{region}:{}:vpc/{}", Partition::of(region).name, vpc.owner_id, vpc.vpc_id);
+    Ok(outputs([
+        ("arn", arn.into()),
+        ("cidrBlock", vpc.cidr_block.into()),
+        ("id", vpc.vpc_id.into()),
+        ("ownerId", vpc.owner_id.into()),
+        ("subnetIds", ids),
+        ("subnets", subnets.collect()),
+    ]))
 }
 
 pub(super) async fn parameter_string(arguments: Arguments<'_>, context: &Context<'_>) -> Result<Value, Failure> {

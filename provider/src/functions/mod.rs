@@ -11,14 +11,17 @@ use crate::aws::identity::Session;
 use crate::aws::partition::Partition;
 use crate::aws::services::Services;
 use crate::model::requests::{Code, Failure};
+use crate::resources::{custom, extension, object};
 
 use arguments::Arguments;
 
 mod arguments;
 mod cidr;
+mod credentials;
 mod filter;
 mod find_resources;
 mod getter;
+mod images;
 mod lookups;
 mod permissions;
 
@@ -36,6 +39,9 @@ impl Context<'_> {
     /// Finds a resource type by its Pulumi token or its CloudFormation name.
     fn resource(&self, name: &str) -> Result<Resource, Failure> {
         (self.resource_by_token)(name).or_else(|| (self.resource_by_cfn_type)(name)).ok_or_else(|| {
+            if [custom::TOKEN, extension::TOKEN, object::TOKEN].contains(&name) {
+                return Failure::invalid_argument(format!("{name} is not a Cloud Control type, so AWS cannot list it"));
+            }
             Failure::invalid_argument(format!(
                 "unknown resource type {name:?}; use a token such as aws-native:s3:Bucket or a type name such as AWS::S3::Bucket"
             ))
@@ -49,14 +55,19 @@ pub(crate) enum Function {
     Cidr,
     FindResources,
     GetAccountId,
+    GetAmi,
+    GetAuthorizationToken,
     GetAzs,
+    GetDefaultVpc,
     GetPartition,
     GetPermissions,
     GetRegion,
+    GetSecretVersion,
     GetSsmParameterList,
     GetSsmParameterString,
     GetUrlSuffix,
     ImportValue,
+    ListFiles,
     /// The getter of a resource type.
     Getter(Resource),
 }
@@ -66,6 +77,9 @@ impl Function {
         Some(match token {
             "aws-native:cloudcontrol:findResources" => Self::FindResources,
             "aws-native:cloudcontrol:getPermissions" => Self::GetPermissions,
+            "aws-native:ec2:getAmi" => Self::GetAmi,
+            "aws-native:ec2:getDefaultVpc" => Self::GetDefaultVpc,
+            "aws-native:ecr:getAuthorizationToken" => Self::GetAuthorizationToken,
             "aws-native:index:cidr" => Self::Cidr,
             "aws-native:index:getAccountId" => Self::GetAccountId,
             "aws-native:index:getAzs" => Self::GetAzs,
@@ -75,6 +89,8 @@ impl Function {
             "aws-native:index:getSsmParameterString" => Self::GetSsmParameterString,
             "aws-native:index:getUrlSuffix" => Self::GetUrlSuffix,
             "aws-native:index:importValue" => Self::ImportValue,
+            "aws-native:index:listFiles" => Self::ListFiles,
+            "aws-native:secretsmanager:getSecretVersion" => Self::GetSecretVersion,
             _ => {
                 let (module, name) = token.rsplit_once(':')?;
                 let resource = resource_by_token(&format!("{module}:{}", name.strip_prefix("get")?))?;
@@ -103,6 +119,10 @@ impl Function {
             Self::Cidr => outputs([("subnets", cidr::subnets(arguments)?)]),
             Self::FindResources => find_resources::find(arguments, context).await?,
             Self::GetAccountId => outputs([("accountId", lookups::account_id(context).await?)]),
+            Self::GetAmi => images::find(arguments, context).await?,
+            Self::GetAuthorizationToken => credentials::authorization_token(arguments, context).await?,
+            Self::GetDefaultVpc => lookups::default_vpc(context).await?,
+            Self::GetSecretVersion => credentials::secret_version(arguments, context).await?,
             Self::GetAzs => outputs([("azs", lookups::availability_zones(arguments, context).await?)]),
             Self::GetPartition => {
                 outputs([("partition", partition.name.into()), ("dnsSuffix", partition.dns_suffix.into())])
@@ -113,6 +133,10 @@ impl Function {
             Self::GetSsmParameterString => outputs([("value", lookups::parameter_string(arguments, context).await?)]),
             Self::GetUrlSuffix => outputs([("urlSuffix", partition.dns_suffix.into())]),
             Self::ImportValue => outputs([("value", lookups::export(arguments, context).await?)]),
+            Self::ListFiles => {
+                let files = object::list_files(arguments.required_string("path")?).await;
+                outputs([("files", files.map_err(Failure::invalid_argument)?.into_iter().map(Value::from).collect())])
+            }
             Self::Getter(resource) => getter::get(resource, arguments, context).await?,
         })
     }

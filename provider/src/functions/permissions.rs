@@ -1,15 +1,16 @@
-//! Builds the IAM policy that a list of resource types needs, from the handlers in their schemas.
+//! Builds the IAM policy that resource types and functions need. For a generated type, its schema lists the actions.
 
 use std::collections::BTreeSet;
 
-use metadata::view::Operation;
+use metadata::view::{Operation, Resource};
 use serde_json::json;
 use value::{Map, Value};
 
 use super::arguments::{missing, unknown};
-use super::{Arguments, Context, outputs};
+use super::{Arguments, Context, Function, outputs};
 use crate::lifecycle::advice;
 use crate::model::requests::Failure;
+use crate::resources::{custom, extension, object};
 
 const OPERATIONS: [(&str, Operation); 5] = [
     ("create", Operation::Create),
@@ -22,6 +23,8 @@ const OPERATIONS: [(&str, Operation); 5] = [
 /// The provider uses these to resume an interrupted change and to cancel one that it stops waiting for.
 const RECOVERY_ACTIONS: [&str; 2] = ["cloudformation:CancelResourceRequest", "cloudformation:ListResourceRequests"];
 
+const FORCE_DESTROY: &str = "aws-native:s3:Bucket.forceDestroy";
+
 pub(super) fn policy(arguments: Arguments<'_>, context: &Context<'_>) -> Result<Map, Failure> {
     arguments.allow_only(&["types", "operations"])?;
     let types = arguments.strings("types")?.ok_or_else(|| missing("types"))?;
@@ -33,21 +36,96 @@ pub(super) fn policy(arguments: Arguments<'_>, context: &Context<'_>) -> Result<
     let operations: Vec<_> = OPERATIONS.into_iter().filter(|(name, _)| selected.contains(name)).collect();
     let mut actions = BTreeSet::new();
     for name in types {
-        let resource = context.resource(name)?;
-        for (_, operation) in operations.iter().filter(|(_, operation)| resource.handler(*operation).is_some()) {
-            // Some schemas list an empty string to satisfy the rule that a handler has a permission.
-            actions.extend(advice::iam_actions(resource, *operation).into_iter().filter(|action| action.contains(':')));
-            if !matches!(operation, Operation::Read | Operation::List) {
-                actions.extend(RECOVERY_ACTIONS);
-            }
+        if let Some(function) = Function::find(name, context.resource_by_token) {
+            actions.extend(function_actions(function));
+            continue;
+        }
+        for (_, operation) in &operations {
+            let needed = match hand_written_actions(name, *operation) {
+                Some(needed) => needed.split_whitespace().collect(),
+                None => handler_actions(context.resource(name)?, *operation),
+            };
+            actions.extend(needed);
         }
     }
     if actions.is_empty() {
         return Err(Failure::invalid_argument(
-            "'types' must name at least one type that supports one of the operations",
+            "'types' must name at least one type that supports one of the operations, or a function that needs a permission",
         ));
     }
     let policy =
         json!({"Version": "2012-10-17", "Statement": [{"Effect": "Allow", "Action": actions, "Resource": "*"}]});
     Ok(outputs([("actions", actions.into_iter().map(Value::from).collect()), ("policy", policy.to_string().into())]))
+}
+
+fn handler_actions(resource: Resource, operation: Operation) -> Vec<&'static str> {
+    if resource.handler(operation).is_none() {
+        return Vec::new();
+    }
+    let mut actions = advice::iam_actions(resource, operation);
+    // Some schemas list an empty string to satisfy the rule that a handler has a permission.
+    actions.retain(|action| action.contains(':'));
+    if !matches!(operation, Operation::Read | Operation::List) {
+        actions.extend(RECOVERY_ACTIONS);
+    }
+    actions
+}
+
+/// The actions of every feature, as in a schema, separated by spaces. An extension resource also needs those of its type.
+fn hand_written_actions(name: &str, operation: Operation) -> Option<&'static str> {
+    use Operation::{Create, Delete, List, Read, Update};
+    Some(match (name, operation) {
+        (object::TOKEN, Create | Update) => {
+            "s3:ListBucket s3:GetObject s3:PutObject s3:PutObjectAcl s3:PutObjectTagging s3:DeleteObject \
+             s3:DeleteObjectVersion s3:AbortMultipartUpload s3:ListBucketMultipartUploads kms:GenerateDataKey kms:Decrypt"
+        }
+        (object::TOKEN, Read) => "s3:ListBucket s3:GetObject s3:GetObjectTagging kms:Decrypt",
+        (object::TOKEN, Delete) => {
+            "s3:ListBucket s3:GetObject s3:GetObjectVersion s3:DeleteObject s3:DeleteObjectVersion s3:AbortMultipartUpload"
+        }
+        (custom::TOKEN, Create | Update | Delete) => {
+            "lambda:InvokeFunction s3:ListBucket s3:GetObject s3:PutObject s3:DeleteObject"
+        }
+        (extension::TOKEN, Create) => {
+            "cloudformation:CreateResource cloudformation:GetResource \
+             cloudformation:GetResourceRequestStatus cloudformation:ListResourceRequests cloudformation:CancelResourceRequest"
+        }
+        (extension::TOKEN, Update) => {
+            "cloudformation:UpdateResource cloudformation:GetResource \
+             cloudformation:GetResourceRequestStatus cloudformation:ListResourceRequests cloudformation:CancelResourceRequest"
+        }
+        (extension::TOKEN, Delete) => {
+            "cloudformation:DeleteResource \
+             cloudformation:GetResourceRequestStatus cloudformation:ListResourceRequests cloudformation:CancelResourceRequest"
+        }
+        (extension::TOKEN, Read) => "cloudformation:GetResource cloudformation:DescribeType",
+        (FORCE_DESTROY, Delete) => {
+            "s3:ListBucketVersions s3:DeleteObject s3:DeleteObjectVersion s3:ListBucketMultipartUploads \
+             s3:AbortMultipartUpload"
+        }
+        (object::TOKEN | extension::TOKEN, List) | (custom::TOKEN | FORCE_DESTROY, _) => "",
+        _ => return None,
+    })
+}
+
+fn function_actions(function: Function) -> Vec<&'static str> {
+    match function {
+        Function::GetAmi => vec!["ec2:DescribeImages"],
+        Function::GetAuthorizationToken => vec!["ecr:GetAuthorizationToken"],
+        Function::GetAzs => vec!["ec2:DescribeAvailabilityZones"],
+        Function::GetDefaultVpc => vec!["ec2:DescribeSubnets", "ec2:DescribeVpcs"],
+        Function::GetSecretVersion => vec!["secretsmanager:GetSecretValue", "kms:Decrypt"],
+        Function::GetSsmParameterList => vec!["ssm:GetParameter"],
+        Function::GetSsmParameterString => vec!["ssm:GetParameter", "kms:Decrypt"],
+        Function::ImportValue => vec!["cloudformation:ListExports"],
+        Function::FindResources => vec!["cloudformation:ListResources", "cloudformation:GetResource"],
+        Function::Getter(resource) => handler_actions(resource, Operation::Read),
+        Function::Cidr
+        | Function::GetAccountId
+        | Function::GetPartition
+        | Function::GetPermissions
+        | Function::GetRegion
+        | Function::GetUrlSuffix
+        | Function::ListFiles => Vec::new(),
+    }
 }

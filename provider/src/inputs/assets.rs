@@ -10,7 +10,8 @@ use crate::model::requests::CheckFailure;
 
 /// Cloud Control limits a desired state to 256 Ki characters, each of up to four bytes.
 const MAX_ASSET_BYTES: u64 = 1024 * 1024;
-const USE_S3: &str = "upload it to S3 and refer to the object, for example with code.s3Bucket and code.s3Key";
+const USE_S3: &str = "upload it with the resource aws-native:s3:BucketObject, and pass that resource's `bucket` and `key`, for \
+                      example as code.s3Bucket and code.s3Key";
 
 /// Reads up to the given number of bytes from the start of the file at a path.
 type ReadFile = fn(&str, u64) -> io::Result<Vec<u8>>;

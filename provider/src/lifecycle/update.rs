@@ -88,6 +88,15 @@ impl Lifecycle<'_> {
         };
         updater.run(sides.state.clone(), &sides.news).await
     }
+
+    /// Whether the state is settled with these inputs. [`Self::update`] would take that as a write to finish.
+    pub(crate) fn has_nothing_to_apply(self, request: &UpdateRequest) -> bool {
+        let (urn, news) = (&request.urn, &request.news);
+        let (old_inputs, name) = (request.old_inputs.as_ref(), self.name_origin(urn, news));
+        let sides = Sides::new(self.resource_type, urn, &request.olds, old_inputs, news, name, &request.ignore_changes);
+        let plan = sides.plan();
+        plan.detailed.is_empty() && !plan.record_only && !sides.state.is_unsettled()
+    }
 }
 
 /// One update of one resource.

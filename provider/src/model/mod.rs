@@ -1,5 +1,6 @@
 //! Resource types, their properties, and the requests and responses of the lifecycle.
 
+pub(crate) mod containers;
 pub mod convert;
 pub(crate) mod dynamic_type;
 pub(crate) mod existence;

@@ -16,6 +16,7 @@ use crate::inputs::assets;
 use crate::lifecycle::{Absence, CheckRequest, CheckResult, EngineNaming, EngineNamingMode, Settings};
 use crate::resources::Kind;
 use crate::resources::{custom, object};
+use crate::stack::ForceDestroy;
 use crate::state::stored::annotations;
 
 impl Provider {
@@ -38,6 +39,9 @@ impl Provider {
         };
         // `pulumi import` checks the inputs that Read has returned.
         let is_import = annotations::unmark_import_inputs(&mut check.news);
+        // The Delete of `lumirpc` carries no state, so there the input stays unknown.
+        let force_destroy = (!self.is_lumi).then(|| ForceDestroy::take(kind, &mut check.news));
+        ForceDestroy::take(kind, &mut check.olds);
         self.run().memory.checked(&request.urn);
         let has_assets =
             check.news.values().any(|input| input.any(&|value| matches!(value, Value::Asset(_) | Value::Archive(_))));
@@ -67,7 +71,9 @@ impl Provider {
             Kind::Custom => Ok(custom::check(check)),
             Kind::Object => Box::pin(self.cancelable(object::check(check))).await,
         };
-        let checked = checked.map_err(|failure| status::failure(failure, &None, &[&request.news, &request.olds]))?;
+        let mut checked =
+            checked.map_err(|failure| status::failure(failure, &None, &[&request.news, &request.olds]))?;
+        force_destroy.into_iter().for_each(|force_destroy| force_destroy.check(kind, &mut checked));
         self.warn(&request.urn, &checked.warnings).await;
         let failures: Vec<_> = checked.failures.into_iter().map(check_failure).collect();
         let inputs = failures.is_empty().then(|| encode(&checked.inputs, EncodeOptions::KEEP));

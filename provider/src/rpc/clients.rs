@@ -45,7 +45,8 @@ impl Provider {
             caller: session.known_caller().map(str::to_owned),
         };
         let (engine, inflight) = (self.engine.clone(), self.inflight.clone());
-        let notices = Arc::new(EngineNotices { engine, inflight, logs_warnings: self.logs_warnings() });
+        let secrets = run.configured.secrets();
+        let notices = Arc::new(EngineNotices { engine, inflight, secrets, logs_warnings: self.logs_warnings() });
         let api = Tapped(SdkApi::new(session.cloud_control.clone(), configuration.role_arn.clone()));
         let services = Services::new(&session, configuration, connection.s3_use_path_style);
         let cloud = Cloud::new(api, location, notices, run.operations.clone(), configuration.attempts())

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use protocol::codec::{EncodeOptions, encode};
 use tonic::Status;
+use value::Map;
 
 use super::configured::Configured;
 use super::run::Run;
@@ -12,16 +13,21 @@ use crate::aws::identity::{self, IdentityError};
 use crate::aws::journal::claims::Caller;
 use crate::aws::journal::{self, Journal, Place};
 use crate::config::former_region::{self, FormerRegion};
-use crate::config::{self, ConfigError, Configuration, Connection, Credentials, StackSettings, region};
+use crate::config::{self, ConfigError, Configuration, Connection, Credentials, StackSettings, redaction, region};
+use crate::diagnostics::redact::Secrets;
+use crate::lifecycle::CheckFailure;
 
 impl Provider {
     pub(super) async fn check_config(&self, request: &pb::CheckRequest) -> Result<pb::CheckResponse, Status> {
         let inputs = self.with_inherited_settings(&request.urn, &request.news)?;
         let news = decode::field(&inputs, decode::CONFIGURATION, "checkConfig failed because of malformed inputs")?;
-        let failures: Vec<_> = config::check::failures(&news).into_iter().map(check_failure).collect();
-        let mut warnings = config::warnings(&news);
+        let marked = decode::field(&inputs, decode::ARGUMENTS, "checkConfig failed because of malformed inputs")?;
+        let secrets = redaction::secrets(&marked);
+        let redacted = |failure: CheckFailure| CheckFailure { reason: secrets.hide(failure.reason), ..failure };
+        let failures: Vec<_> = config::check::failures(&marked).into_iter().map(redacted).map(check_failure).collect();
+        let mut warnings = config::warnings(&marked);
         warnings.extend(region::fallback_warning(&news, &|inputs| self.fallback_region(inputs)));
-        self.warn(&request.urn, &warnings).await;
+        self.warn_about_settings(&request.urn, warnings, &secrets).await;
         // Return the raw inputs, not the parsed ones, to preserve settings that this version does not know.
         let mut inputs = inputs.unwrap_or_default();
         let olds = decode::field(&request.olds, decode::RECORDED, "malformed old inputs").unwrap_or_default();
@@ -40,14 +46,23 @@ impl Provider {
             decode::NEW_CONFIGURATION,
             "diffConfig failed because of malformed resource inputs",
         )?;
-        let warning = former_region::change_warning(&olds, &news, &|inputs| self.fallback_region(inputs));
+        let mut warning = former_region::change_warning(&olds, &news, &|inputs| self.fallback_region(inputs));
+        for side in [&request.olds, &request.news] {
+            let secrets =
+                redaction::secrets(&decode::field(side, decode::ARGUMENTS, "malformed provider configuration")?);
+            warning = warning.map(|warning| secrets.hide(warning));
+        }
         self.warn(&request.urn, warning.as_slice()).await;
         let (run, former) = (self.run(), FormerRegion::of(&olds, &|inputs| self.fallback_region(inputs)));
         run.memory.compared_providers(former, run.configured.get().is_some());
         Ok(diff::configuration(&config::diff(&olds, &news)))
     }
 
-    fn fallback_region(&self, inputs: &value::Map) -> Option<(String, String)> {
+    async fn warn_about_settings(&self, urn: &str, warnings: Vec<String>, secrets: &Secrets) {
+        self.warn(urn, &Vec::from_iter(warnings.into_iter().map(|warning| secrets.hide(warning)))).await;
+    }
+
+    fn fallback_region(&self, inputs: &Map) -> Option<(String, String)> {
         let connection = Connection::read(inputs, &Default::default()).ok()?;
         identity::Resolver::load(&connection, &self.variables).fallback_region()
     }
@@ -59,12 +74,22 @@ impl Provider {
         // `pulumi import` discards the result of CheckConfig.
         let args = self.with_inherited_settings(request.urn.as_deref().unwrap_or_default(), &request.args)?;
         let args = decode::field(&args, decode::ARGUMENTS, "malformed provider configuration")?;
+        let secrets = redaction::secrets(&args);
+        self.apply_settings(request, &args, &secrets).await.map_err(|error| status::redacted(error, &secrets))
+    }
+
+    async fn apply_settings(
+        &self,
+        request: pb::ConfigureRequest,
+        args: &Map,
+        secrets: &Secrets,
+    ) -> Result<pb::ConfigureResponse, Status> {
         #[allow(deprecated)] // older engines send nothing else
         let variables = request.variables.iter().map(|(key, text)| (key.clone(), text.clone())).collect();
         let configuration =
-            config::read(&args, &variables, &self.variables).map_err(|error| status::configuration(&error))?;
-        let connection = Connection::read(&args, &variables).map_err(|error| status::configuration(&error))?;
-        let stack_settings = StackSettings::read(&args, &variables).map_err(|error| status::configuration(&error))?;
+            config::read(args, &variables, &self.variables).map_err(|error| status::configuration(&error))?;
+        let connection = Connection::read(args, &variables).map_err(|error| status::configuration(&error))?;
+        let stack_settings = StackSettings::read(args, &variables).map_err(|error| status::configuration(&error))?;
 
         // A new provider's ID is unknown in a preview. The empty ID matches no journal entry.
         let unknown = value::Unknown::String.sentinel();
@@ -73,10 +98,11 @@ impl Provider {
         let run = self.run();
         let _configuring = run.configured.configuring.lock().await;
         match run.configured.get() {
-            None => run.configured.set(
-                Box::pin(self.configure_with(&run, configuration, connection, stack_settings, provider_id.clone()))
-                    .await?,
-            ),
+            None => {
+                run.configured.set_secrets(redaction::connection_secrets(args));
+                let settings = (configuration, connection, stack_settings);
+                run.configured.set(Box::pin(self.configure_with(&run, settings, secrets, provider_id.clone())).await?);
+            }
             Some(current)
                 if current.configuration == configuration
                     && current.connection == connection
@@ -108,9 +134,8 @@ impl Provider {
     async fn configure_with(
         &self,
         run: &Run,
-        configuration: Configuration,
-        connection: Connection,
-        stack_settings: StackSettings,
+        (configuration, connection, stack_settings): (Configuration, Connection, StackSettings),
+        secrets: &Secrets,
         provider: Option<String>,
     ) -> Result<Configured, Status> {
         let mut warnings = Vec::new();
@@ -122,7 +147,7 @@ impl Provider {
             }
             Err(error) => return Err(status::identity(&error)),
         };
-        self.warn("", &warnings).await;
+        self.warn_about_settings("", warnings, secrets).await;
         // Account restrictions apply even when validation is skipped, which is the SDKs' default.
         if configuration.guard.is_active() || !configuration.skip_credentials_validation {
             let account = tokio::select! {
@@ -183,6 +208,6 @@ impl Provider {
     }
 }
 
-pub(super) fn check_failure(failure: crate::lifecycle::CheckFailure) -> pb::CheckFailure {
+pub(super) fn check_failure(failure: CheckFailure) -> pb::CheckFailure {
     pb::CheckFailure { property: failure.property, reason: failure.reason }
 }

@@ -7,6 +7,7 @@ use crate::aws::Clients;
 use crate::aws::identity::Session;
 use crate::aws::journal::Journal;
 use crate::config::{Configuration, Connection, StackSettings};
+use crate::diagnostics::redact::Secrets;
 use crate::model::tags::TagRules;
 use crate::stack::{Memory, Stack};
 
@@ -36,6 +37,8 @@ impl Configured {
 #[derive(Default)]
 pub(super) struct Slot {
     current: RwLock<Option<Arc<Configured>>>,
+    /// The secret settings, which no message of the run may repeat.
+    secrets: RwLock<Secrets>,
     /// Serializes concurrent Configure calls.
     pub(super) configuring: tokio::sync::Mutex<()>,
 }
@@ -43,6 +46,14 @@ pub(super) struct Slot {
 impl Slot {
     pub(super) fn get(&self) -> Option<Arc<Configured>> {
         self.current.read().unwrap_or_else(PoisonError::into_inner).clone()
+    }
+
+    pub(super) fn secrets(&self) -> Secrets {
+        self.secrets.read().unwrap_or_else(PoisonError::into_inner).clone()
+    }
+
+    pub(super) fn set_secrets(&self, secrets: Secrets) {
+        *self.secrets.write().unwrap_or_else(PoisonError::into_inner) = secrets;
     }
 
     pub(super) fn set(&self, configured: Configured) {

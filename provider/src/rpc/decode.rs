@@ -2,7 +2,7 @@
 //!
 //! | field | unknowns | secrets | nulls | assets |
 //! |---|---|---|---|---|
-//! | CheckConfig news, DiffConfig olds | keep | unwrap | keep | allow |
+//! | CheckConfig news, DiffConfig olds, except for their messages | keep | unwrap | keep | allow |
 //! | Configure args | keep | keep | keep | allow |
 //! | DiffConfig news | keep | unwrap | keep | reject |
 //! | Check news | keep | keep | keep | inline |

@@ -7,16 +7,45 @@ use std::collections::{BTreeMap, BTreeSet};
 use protocol::pulumirpc::diff_response::DiffChanges;
 use protocol::pulumirpc::property_diff::Kind;
 use protocol::pulumirpc::{DiffResponse, PropertyDiff};
-use value::{PropertyPath, Segment};
+use value::{Map, PropertyPath, Segment, Value};
 
 use crate::config::ConfigDiff;
 use crate::lifecycle::{ChangeKind, DiffResult};
+use crate::model::place::Object;
+use crate::model::resource_type::ResourceType;
+use crate::state::secrets::map_keys;
 
 /// Encodes the result of Diff. All paths are input paths.
 pub(super) fn result(result: &DiffResult) -> DiffResponse {
     DiffResponse {
         stables: result.stables.clone(),
         ..response(&result.detailed, &result.replaces, result.record_only, result.delete_before_replace)
+    }
+}
+
+/// Reports a change under a key of a secret map as a change of the map, because the engine prints every path.
+pub(super) fn hide_secret_keys(result: &mut DiffResult, resource_type: ResourceType, sides: [Option<&Map>; 2]) {
+    if result.detailed.is_empty() {
+        return;
+    }
+    let found = Vec::from_iter(sides.into_iter().flatten().map(|inputs| map_keys(inputs, Object::of(resource_type))));
+    let lists = found.iter().flat_map(Map::values).filter_map(Value::as_array);
+    let keys = BTreeSet::from_iter(lists.flatten().filter_map(|key| key.unsecret().as_str()));
+    if keys.is_empty() {
+        return;
+    }
+    for (path, kind) in std::mem::take(&mut result.detailed) {
+        let parsed = PropertyPath::parse(&path).unwrap_or_default();
+        let is_secret = |segment: &Segment| matches!(segment, Segment::Key(key) if keys.contains(key.as_str()));
+        let Some(last) = parsed.segments().iter().skip(1).position(is_secret) else {
+            result.detailed.insert(path, kind);
+            continue;
+        };
+        let map = PropertyPath::from(parsed.segments()[..=last].to_vec()).to_string();
+        let shown = result.detailed.entry(map).or_insert(ChangeKind::Update);
+        if matches!(kind, ChangeKind::AddReplace | ChangeKind::DeleteReplace | ChangeKind::UpdateReplace) {
+            *shown = ChangeKind::UpdateReplace;
+        }
     }
 }
 

@@ -148,16 +148,22 @@ impl Provider {
     /// Shows warnings on a resource, as one message: each message waits for the engine. Cancel ends the wait.
     async fn warn(&self, urn: &str, warnings: &[String]) {
         let Some(text) = merge(warnings) else { return };
+        let run = self.run();
+        let text = run.configured.secrets().hide(text);
         tap::record_message("warning", &text);
         if self.logs_warnings() {
             tracing::warn!("{text}");
         }
-        let run = self.run();
         tokio::select! {
             biased;
             () = Box::pin(self.engine.warning(urn, &text)) => {}
             () = run.operations.cancelled() => {}
         }
+    }
+
+    /// Redacts secret settings from the error of a call.
+    async fn redacting<T>(&self, call: impl Future<Output = Result<T, Status>>) -> Result<T, Status> {
+        call.await.map_err(|error| status::redacted(error, &self.run().configured.secrets()))
     }
 
     /// Whether warnings go to the log, because the 2017 engine has passed no address.

@@ -16,6 +16,7 @@ use crate::model::tags;
 use crate::resources::Kind;
 use crate::resources::custom::{self, CustomResource};
 use crate::resources::object::{self, BucketObject};
+use crate::stack::{Emptying, ForceDestroy};
 use crate::state::checkpoint;
 use crate::state::stored::StoredState;
 use crate::state::stored::annotations::{self, Annotations, Predecessor};
@@ -25,7 +26,7 @@ impl Provider {
     pub(super) async fn diff_resource(&self, request: pb::DiffRequest) -> Result<pb::DiffResponse, Status> {
         let urn = decode::urn(&request.urn)?;
         let kind = self.kind(urn.type_token(), "Resource")?;
-        let Sides { olds, old_inputs, news, annotations } =
+        let Sides { olds, old_inputs, news, annotations, force_destroy } =
             Sides::read(kind, &request.olds, &request.old_inputs, &request.news)?;
         let run = self.run();
         let configured = run.configured.get();
@@ -39,6 +40,7 @@ impl Provider {
             Kind::Object => object::diff(&diff),
         };
         let mut result = result.map_err(failed)?;
+        force_destroy.plan(&annotations, &mut result);
         if let Some(configured) = &configured {
             configured.journal.settle_unless_older(&request.urn, &diff.id, StoredState::creation_time(&diff.olds));
             if let (Kind::Standard(resource), false) = (kind, configured.configuration.settings.default_tags.is_empty())
@@ -53,6 +55,9 @@ impl Provider {
             .warnings
             .extend(std::mem::take(&mut result.warnings_once).into_iter().filter(|text| run.once.is_new(text)));
         self.warn(&request.urn, &result.warnings).await;
+        if let Kind::Standard(resource_type) = kind {
+            diff::hide_secret_keys(&mut result, resource_type, [Some(&diff.news), diff.old_inputs.as_ref()]);
+        }
         Ok(diff::result(&result))
     }
 
@@ -60,13 +65,14 @@ impl Provider {
         let urn = decode::urn(&request.urn)?;
         let (run, configured) = (self.run(), self.configured()?);
         let kind = self.kind(urn.type_token(), "Resource")?;
-        let create = CreateRequest {
+        let mut create = CreateRequest {
             urn: urn.clone(),
             properties: decode::field(&request.properties, kind.input_decoding(), "malformed resource inputs")?,
             timeout: decode::timeout(request.timeout),
             reads_first: false,
             preview: request.preview,
         };
+        let force_destroy = ForceDestroy::take(kind, &mut create.properties);
         let _entry = (!request.preview).then(|| self.inflight.enter("Create", &request.urn));
         let target = Target {
             run: &run,
@@ -86,7 +92,7 @@ impl Provider {
             Kind::Object => Box::pin(target.bucket_object().create(create)).await,
         };
         if !request.preview {
-            configured.stack(&run.memory).created(kind, &urn, previous, &mut result);
+            configured.stack(&run.memory).created(kind, &urn, (previous, &force_destroy), &mut result);
         }
         let result =
             result.map_err(|failure| self.failed(failure, kind, &request.properties, &[&request.properties]))?;
@@ -146,6 +152,7 @@ impl Provider {
         let stack = configured.stack(&run.memory);
         // A `get` with arguments sends them as both, and names no stored resource either.
         let is_stored = read.properties != read.inputs;
+        let force_destroy = read.inputs.as_mut().map(|inputs| ForceDestroy::take(kind, inputs));
         let entry = read.properties.as_mut().filter(|outputs| is_stored && !outputs.is_empty()).map(|outputs| {
             let annotations = stack::take_annotations(kind, outputs, read.inputs.as_mut());
             stack.entry(kind, &urn, &request.id, outputs, annotations)
@@ -177,6 +184,11 @@ impl Provider {
             let warning = published_sdk::import::omit_missing(*resource_type, &mut found.inputs);
             self.warn(&request.urn, warning.as_slice()).await;
         }
+        if let (Some(force_destroy), Ok(Some(ReadFound { inputs, .. })) | Err(Failure::InitFailed { inputs, .. })) =
+            (force_destroy.filter(|_| entry.is_some()), &mut result)
+        {
+            force_destroy.put(inputs);
+        }
         if entry.is_some() || is_import {
             stack.read(kind, &urn, entry, &mut result);
         }
@@ -203,13 +215,14 @@ impl Provider {
         let urn = decode::urn(&request.urn)?;
         let (run, configured) = (self.run(), self.configured()?);
         let kind = self.kind(urn.type_token(), "Resource")?;
-        let Sides { olds, old_inputs, news, annotations } =
+        let Sides { olds, old_inputs, news, annotations, force_destroy } =
             Sides::read(kind, &request.olds, &request.old_inputs, &request.news)?;
         let failed = |failure| {
             self.failed(failure, kind, &request.old_inputs, &[&request.news, &request.old_inputs, &request.olds])
         };
         configured.journal.settle(&request.urn, &request.id);
         let stack = configured.stack(&run.memory);
+        let is_toggled = force_destroy.change(&annotations).is_some();
         let entry = stack.entry(kind, &urn, &request.id, &olds, annotations).map_err(failed)?;
         let update = UpdateRequest {
             id: request.id,
@@ -222,6 +235,14 @@ impl Provider {
             reads_first: false,
             preview: request.preview,
         };
+        let respond = |outputs: &Map| {
+            Ok(pb::UpdateResponse { properties: Some(encode(outputs, kind.encoding())), refresh_before_update: false })
+        };
+        if let (Kind::Standard(resource_type), true) = (kind, is_toggled)
+            && self.lifecycle(resource_type, Some(&configured)).has_nothing_to_apply(&update)
+        {
+            return respond(&stack.toggled(entry, &force_destroy, update.olds));
+        }
         let _entry = (!request.preview).then(|| self.inflight.enter("Update", &request.urn));
         let clients = self.clients(&configured, entry.region());
         let target = Target { run: &run, configured: &configured, clients: &clients, region: entry.region() };
@@ -234,10 +255,9 @@ impl Provider {
             Kind::Object => Box::pin(target.bucket_object().update(update)).await,
         };
         if !request.preview {
-            stack.updated(entry, &mut result);
+            stack.updated(entry, &force_destroy, &mut result);
         }
-        let outputs = result.map_err(failed)?;
-        Ok(pb::UpdateResponse { properties: Some(encode(&outputs, kind.encoding())), refresh_before_update: false })
+        respond(&result.map_err(failed)?)
     }
 
     pub(super) async fn delete_resource(&self, request: pb::DeleteRequest) -> Result<(), Status> {
@@ -271,7 +291,20 @@ impl Provider {
         let target = Target { run: &run, configured: &configured, clients: &clients, region: entry.region() };
         let deleted = match kind {
             Kind::Standard(resource_type) => {
-                self.lifecycle(resource_type, Some(&configured)).delete(delete, &state, &clients.cloud).await
+                let lifecycle = self.lifecycle(resource_type, Some(&configured));
+                // Malformed inputs cannot request the emptying, and `lumirpc` sends none.
+                match entry
+                    .container()
+                    .filter(|_| !self.is_lumi)
+                    .and_then(|container| Some((container, inputs().ok()?)))
+                {
+                    Some((container, inputs)) => {
+                        let (session, cancellation) = (&*configured.session, &run.operations);
+                        let emptying = Emptying { container, entry: &entry, clients: &clients, session, cancellation };
+                        Box::pin(emptying.delete(lifecycle, delete, &state, &inputs)).await
+                    }
+                    None => lifecycle.delete(delete, &state, &clients.cloud).await,
+                }
             }
             Kind::Extension(extension) => Box::pin(extension.delete(delete, &state, &inputs()?, &clients.cloud)).await,
             Kind::Custom => Box::pin(self.custom_resource(target).delete(delete, &state, &inputs()?)).await,
@@ -297,7 +330,10 @@ impl Provider {
     /// The status of a failed resource operation; see [`status::failure`].
     fn failed(&self, failure: Failure, kind: Kind, request_inputs: &Field, request: &[&Field]) -> Status {
         let failure = match kind {
-            Kind::Standard(resource_type) => self.knowledge.with_offering_regions(failure, *resource_type),
+            Kind::Standard(resource_type) => {
+                let failure = status::without_secret_keys(failure, resource_type, request);
+                self.knowledge.with_offering_regions(failure, *resource_type)
+            }
             Kind::Extension(_) | Kind::Custom | Kind::Object => failure,
         };
         status::failure(failure, request_inputs, request)
@@ -332,6 +368,7 @@ struct Sides {
     old_inputs: Option<Map>,
     news: Map,
     annotations: Annotations,
+    force_destroy: ForceDestroy,
 }
 
 impl Sides {
@@ -342,16 +379,18 @@ impl Sides {
         let mut news = decode::field(news, options, "failed to parse inputs for update")?;
         // The Diff of a refresh has the engine's stored inputs as its new side.
         annotations::unmark_import_inputs(&mut news);
+        let force_destroy = ForceDestroy::take(kind, &mut news);
         let mut old_inputs = match checkpoint::inputs(&olds) {
             // The checkpoint already shows that nothing changed, so the engine's copy is not decoded.
             Some(recorded) if *recorded == news && !annotations::has_blanks(&olds) => None,
             Some(_) => decode::optional(old_inputs, options, MALFORMED_STATE).unwrap_or_default(),
             None => decode::optional(old_inputs, options, MALFORMED_STATE)?,
         };
+        old_inputs.iter_mut().for_each(|inputs| drop(ForceDestroy::take(kind, inputs)));
         let annotations = stack::take_annotations(kind, &mut olds, old_inputs.as_mut());
         if let Some(blanks) = &annotations.blanks {
             blanks.fill(&mut olds, &news);
         }
-        Ok(Self { olds, old_inputs, news, annotations })
+        Ok(Self { olds, old_inputs, news, annotations, force_destroy })
     }
 }

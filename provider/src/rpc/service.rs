@@ -24,7 +24,9 @@ impl Provider {
     ) -> Result<Response<R>, Status> {
         let line = self.recorder.line(method, &request);
         // Each wrapper would otherwise reserve room for several copies of the handler's future.
-        around(line, catch_panic(method, about, Box::pin(handler(request))), R::to_json).await.map(Response::new)
+        around(line, catch_panic(method, about, self.redacting(Box::pin(handler(request)))), R::to_json)
+            .await
+            .map(Response::new)
     }
 }
 
@@ -162,7 +164,7 @@ impl ResourceProvider for Provider {
     async fn list(&self, request: Request<pb::ListRequest>) -> Result<Response<Self::ListStream>, Status> {
         let request = request.into_inner();
         let line = self.recorder.line("List", &request);
-        let handler = catch_panic("List", &request.token, self.list_resources(&request));
+        let handler = catch_panic("List", &request.token, self.redacting(self.list_resources(&request)));
         let page = around(line, handler, |page| page.iter().map(list::log_entry).collect()).await?;
         let messages = page.into_iter().map(|response| Ok(pb::ListResponse { response: Some(response) }));
         Ok(Response::new(Box::pin(tonic::codegen::tokio_stream::iter(messages))))

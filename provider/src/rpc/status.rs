@@ -2,14 +2,18 @@
 
 use protocol::codec::{EncodeOptions, encode};
 use protocol::pulumirpc::ErrorResourceInitFailed;
-use protocol::status::{missing_configuration_keys, resource_init_failed};
+use protocol::status::{Detail, detail, missing_configuration_keys, resource_init_failed};
 use tonic::{Code, Status};
+use value::Map;
 
 use super::{Field, decode};
 use crate::aws::identity::IdentityError;
 use crate::config::ConfigError;
 use crate::diagnostics::redact::Secrets;
 use crate::lifecycle::{self, Failure};
+use crate::model::place::Object;
+use crate::model::resource_type::ResourceType;
+use crate::state::secrets::map_keys;
 use crate::state::stored::StoredState;
 
 /// The message is sent in a header, and peers drop an oversized status together with its code.
@@ -23,7 +27,7 @@ const MAX_NOTE_BYTES: usize = 64;
 /// resource before its next update, because the request may still complete or remove it. A partial update does not: the
 /// refresh would make that run revert changes that have nothing to do with the failure.
 pub(super) fn failure(failure: Failure, request_inputs: &Field, request: &[&Field]) -> Status {
-    let secrets = secrets(request);
+    let secrets = Secrets::of(&decoded(request));
     match failure {
         // `catch_panic` truncates the message.
         Failure::Refused { code, message } => Status::new(self::code(code), secrets.hide(message)),
@@ -46,13 +50,40 @@ pub(super) fn failure(failure: Failure, request_inputs: &Field, request: &[&Fiel
     }
 }
 
-/// Collects the secrets in a request, skipping undecodable fields.
-fn secrets(fields: &[&Field]) -> Secrets {
-    let maps: Vec<_> = fields
+/// Redacts the keys of the secret maps in a request, which only the resource's type tells from property names.
+pub(super) fn without_secret_keys(mut failure: Failure, resource_type: ResourceType, request: &[&Field]) -> Failure {
+    let keys = Vec::from_iter(decoded(request).iter().map(|map| map_keys(map, Object::of(resource_type))));
+    let (Failure::Refused { message, .. } | Failure::InitFailed { message, .. }) = &mut failure;
+    *message = Secrets::of(&keys).hide(std::mem::take(message));
+    failure
+}
+
+/// Redacts a status, and the messages in its detail.
+pub(super) fn redacted(status: Status, secrets: &Secrets) -> Status {
+    let message = secrets.hide(status.message().to_owned());
+    match detail(&status) {
+        _ if message == status.message() => status,
+        Some(Detail::InitFailed(detail)) => {
+            resource_init_failed(message.clone(), &ErrorResourceInitFailed { reasons: vec![message], ..detail })
+        }
+        Some(Detail::MissingKeys(detail)) => {
+            let keys =
+                Vec::from_iter(detail.missing_keys.into_iter().map(|key| (key.name, secrets.hide(key.description))));
+            missing_configuration_keys(
+                message,
+                keys.iter().map(|(name, description)| (name.as_str(), description.as_str())),
+            )
+        }
+        None => Status::new(status.code(), message),
+    }
+}
+
+/// Decodes the fields of a request, skipping undecodable ones.
+fn decoded(fields: &[&Field]) -> Vec<Map> {
+    fields
         .iter()
         .filter_map(|field| decode::optional(field, decode::RECORDED, "malformed request").ok().flatten())
-        .collect();
-    Secrets::of(&maps)
+        .collect()
 }
 
 /// Collects the secrets in a request. Returns `None` if a field is undecodable.

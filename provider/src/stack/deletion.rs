@@ -22,6 +22,16 @@ impl Stack<'_> {
         result: &mut DiffResult,
         is_binding: bool,
     ) -> Result<(), Failure> {
+        if let Some(container) =
+            entry.container().filter(|_| !result.replaces.is_empty() && entry.is_to_be_emptied(&request.olds))
+        {
+            result.warnings.push(format!(
+                "{} will be emptied when it is deleted: its state has `{}`, which removes {}",
+                entry.id,
+                container.input(),
+                container.contents()
+            ));
+        }
         let Some(cost) = entry.type_name.as_deref().filter(|_| !result.replaces.is_empty()).and_then(data::cost) else {
             return Ok(());
         };

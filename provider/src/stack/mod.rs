@@ -5,9 +5,12 @@
 //! | `regions` | a resource is managed in the region where it exists, and moves only when its provider's setting changes |
 //! | `reverts` | a create takes back the resource that a failed run has replaced |
 //! | `deletion` | a Delete spares what another entry has claimed, and what `protectData` protects |
+//! | `emptying`, `force_destroy` | a Delete empties a bucket or a repository if the state requests it |
 //! | `memory` | what one call of a run passes to a later one |
 
 mod deletion;
+mod emptying;
+mod force_destroy;
 mod memory;
 mod regions;
 mod reverts;
@@ -23,6 +26,8 @@ use crate::resources::{Kind, custom, object};
 use crate::state::stored::StoredState;
 use crate::state::stored::annotations::{self, Annotations, Predecessor};
 
+pub(crate) use emptying::Emptying;
+pub(crate) use force_destroy::ForceDestroy;
 pub(crate) use memory::Memory;
 use regions::Location;
 
@@ -139,13 +144,20 @@ impl Stack<'_> {
         self,
         kind: Kind,
         urn: &Urn,
-        previous: Vec<Predecessor>,
+        (previous, force_destroy): (Vec<Predecessor>, &ForceDestroy),
         result: &mut Result<CreateResult, Failure>,
     ) {
+        let force_destroy = force_destroy.recorded().filter(|_| result.is_ok());
         let (Ok(CreateResult { id, properties }) | Err(Failure::InitFailed { id, properties, .. })) = result else {
             return self.memory.not_created(urn.as_str());
         };
-        let entry = self.new_entry(kind, urn, id, properties, Annotations { previous, ..Annotations::default() });
+        let entry = self.new_entry(
+            kind,
+            urn,
+            id,
+            properties,
+            Annotations { previous, force_destroy, ..Annotations::default() },
+        );
         match entry.identity(properties) {
             Some((key, Mark::Time(_))) => self.journal.claims.created(urn.as_str(), id, key),
             Some((key, mark)) => self.journal.claims.add(key, Claim::Current(mark)),
@@ -155,7 +167,18 @@ impl Stack<'_> {
     }
 
     /// Annotates the result of an Update.
-    pub(crate) fn updated(self, mut entry: Entry, result: &mut Result<Map, Failure>) {
+    pub(crate) fn updated(self, mut entry: Entry, force_destroy: &ForceDestroy, result: &mut Result<Map, Failure>) {
+        entry.annotations.force_destroy = match result {
+            Err(Failure::InitFailed { inputs, .. }) => {
+                let kept = force_destroy.after_failure(&entry.annotations);
+                // Empty inputs stand for the engine's old ones.
+                if !inputs.is_empty() {
+                    kept.clone().put(inputs);
+                }
+                kept.recorded()
+            }
+            _ => force_destroy.recorded(),
+        };
         let (Ok(properties) | Err(Failure::InitFailed { properties, .. })) = result else { return };
         // The update of a custom resource can change its physical id.
         if let Some((key, mark @ Mark::Token(_))) = entry.identity(properties) {
@@ -163,6 +186,13 @@ impl Stack<'_> {
         }
         (entry.annotations.is_new_import, entry.annotations.blanks) = (false, None);
         self.annotate(entry, properties);
+    }
+
+    /// Returns the outputs after an Update that changes only `forceDestroy`.
+    pub(crate) fn toggled(self, mut entry: Entry, force_destroy: &ForceDestroy, mut outputs: Map) -> Map {
+        entry.annotations.force_destroy = force_destroy.recorded();
+        self.annotate(entry, &mut outputs);
+        outputs
     }
 
     /// Annotates the result of a Read. An import has no entry yet.

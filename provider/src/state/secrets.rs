@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use metadata::view::Type;
 use value::{Map, Value};
 
 use super::element_matching::{Guess, partners};
@@ -23,6 +24,20 @@ pub fn mark(inputs: &Map, live: &mut Map, object: Object) {
         }
     }
     mark_new_keys(inputs, live, |name| object.properties.get(name).is_none());
+}
+
+/// Returns the keys of the maps that are secret or inside a secret, as secret values.
+pub(crate) fn map_keys(properties: &Map, object: Object) -> Map {
+    fn collect(value: &Value, place: Place, is_secret: bool, keys: &mut Vec<Value>) {
+        let (is_secret, value) = (is_secret || value.is_secret(), value.unsecret());
+        if let (Value::Object(entries), Type::Map(_), true) = (value, place.ty, is_secret) {
+            keys.extend(entries.keys().map(|key| Value::secret(key.as_str())));
+        }
+        place.parts(value).for_each(|(part, place)| collect(part, place, is_secret, keys));
+    }
+    let mut keys = Vec::new();
+    properties.iter().for_each(|(name, value)| collect(value, object.member(name).1, false, &mut keys));
+    Map::from([(String::new(), keys.into())])
 }
 
 /// Marks the new keys that satisfy `may_move` if a secret is missing from its key.

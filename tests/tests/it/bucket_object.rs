@@ -15,20 +15,22 @@ use crate::support::{ARCHIVE_SIGNATURE, Lifecycle, Provider, REGION, Recorded};
 mod engine;
 mod interruptions;
 mod lifecycle;
-mod relay;
+pub mod relay;
+mod retries;
+mod sites;
 mod sources;
 
 const TOKEN: &str = "s3:BucketObject";
-const BUCKET: &str = "my.files";
+pub const BUCKET: &str = "my.files";
 
 /// A client for [`BUCKET`] that shares no code with the provider.
 #[derive(Clone)]
-struct Bucket {
-    endpoint: String,
+pub struct Bucket {
+    pub endpoint: String,
 }
 
 impl Bucket {
-    fn on_emulator() -> (Cloud, Self) {
+    pub fn on_emulator() -> (Cloud, Self) {
         let cloud = Cloud::start().unwrap();
         cloud.create_resource(REGION, "AWS::S3::Bucket", &json!({"BucketName": BUCKET})).unwrap();
         let bucket = Self { endpoint: cloud.url().to_owned() };
@@ -36,7 +38,7 @@ impl Bucket {
     }
 
     /// Sends a request for a percent-encoded key or a query, and returns `None` for status 404.
-    fn send(
+    pub fn send(
         &self,
         method: &str,
         path: &str,
@@ -75,21 +77,21 @@ impl Bucket {
         self.send("HEAD", key, &[], b"").unwrap().headers()[name].to_str().unwrap().to_owned()
     }
 
-    fn put(&self, key: &str, content: &str) {
+    pub fn put(&self, key: &str, content: &str) {
         self.send("PUT", key, &[("content-type", "text/plain")], content.as_bytes()).unwrap();
     }
 
-    fn delete(&self, key: &str) {
+    pub fn delete(&self, key: &str) {
         self.send("DELETE", key, &[], b"").unwrap();
     }
 
     /// Returns the keys of a listing: `list-type=2`, `uploads` or `versions`.
-    fn list(&self, query: &str) -> Vec<String> {
+    pub fn list(&self, query: &str) -> Vec<String> {
         let listing = self.text(&format!("?{query}"));
         listing.split("<Key>").skip(1).map(|rest| rest.split('<').next().unwrap().to_owned()).collect()
     }
 
-    fn keys(&self) -> Vec<String> {
+    pub fn keys(&self) -> Vec<String> {
         self.list("list-type=2")
     }
 

@@ -205,6 +205,12 @@ fn doctor_applies_stack_settings_and_prints_no_secret() {
     let report = project.run(&["doctor", "--stack", "dev"], 0);
     assert_contains(&report, &["us-west-2", "access keys from the provider configuration", "123456789012"]);
     assert!(!report.contains("hidden"), "{report}");
+
+    for key in ["profile", "roleArn"] {
+        project.sandbox.configure(&format!("aws-native:{key}"), "hidden-value", true).unwrap();
+        let report = project.run(&["doctor"], 1);
+        assert!(report.contains(key) && !report.contains("hidden"), "{report}");
+    }
 }
 
 #[test]
@@ -224,6 +230,13 @@ fn release_archives_deploy_the_published_sdk_and_serve_a_download_url() {
     let dist = tempfile::tempdir().unwrap();
     let script = |name: &str| Command::new(repository().join("scripts").join(name));
     // Compressing the development binaries would take a third of this test's time.
-    output(script("dist.py").arg("--level=0").arg(built(PLUGIN).unwrap().parent().unwrap()).arg(dist.path()), 0);
+    let mut pack = script("dist.py");
+    pack.arg("--level=0").arg(built(PLUGIN).unwrap().parent().unwrap()).arg(dist.path());
+    // Development binaries are linked as those of a build with RUSTFLAGS are.
+    if cfg!(target_os = "linux") {
+        assert_contains(&output(&mut pack, 1), &["is linked dynamically", "unset RUSTFLAGS"]);
+        assert_eq!(fs::read_dir(&dist).unwrap().count(), 0);
+    }
+    output(pack.arg("--allow-dynamic"), 0);
     assert_contains(&output(script("check-install.sh").arg("archive").arg(dist.path()), 0), &["check-install: passed"]);
 }

@@ -1,5 +1,5 @@
 //! Runs every program in `examples/` in the real engine. The demos' tests run `cloudformation`, `first-steps` and `package`,
-//! and `bucket_object` runs `function-from-folder`.
+//! and `bucket_object` runs `function-from-folder` and `static-site`.
 
 use std::process::Command;
 
@@ -65,10 +65,12 @@ fn every_example_has_a_test() {
             "cloudformation",
             "first-steps",
             "function-from-folder",
+            "instance",
             "network",
             "package",
             "python",
             "serverless-api",
+            "static-site",
             "typescript",
             "ubx"
         ]
@@ -78,6 +80,22 @@ fn every_example_has_a_test() {
 #[test]
 fn network_example_spreads_subnets_over_zones() {
     assert_eq!(run_yaml("network")["subnets"], json!(["10.20.0.0/24 in eu-west-1a", "10.20.1.0/24 in eu-west-1b"]));
+}
+
+#[test]
+fn instance_example_deploys_updates_and_destroys() {
+    let cloud = Cloud::start().unwrap();
+    let sandbox = sandbox("instance", &cloud);
+    sandbox.succeed(&["up", "--yes"]).unwrap();
+    let created = stack_outputs(&sandbox);
+    assert_eq!(created["latestImage"], "al2023-ami-2023.9.20251208.0-kernel-6.1-arm64");
+    sandbox.configure("instanceType", "t4g.micro", false).unwrap();
+    sandbox.up().unwrap();
+    let [(id, model)] = cloud.resources("AWS::EC2::Instance").unwrap().try_into().unwrap();
+    assert_eq!((&json!(id), &model["InstanceType"]), (&created["instanceId"], &json!("t4g.micro")));
+    assert!(model["ImageId"].as_str().unwrap().starts_with("ami-") && model["SubnetId"].is_string(), "{model}");
+    assert_settled(&sandbox);
+    assert_destroys(&sandbox, &cloud);
 }
 
 #[test]

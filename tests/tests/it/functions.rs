@@ -51,11 +51,15 @@ async fn every_function_and_resource_of_the_package_has_a_working_handler() {
         .send_json(json!({"a": "value"}))
         .unwrap();
 
+    cloud.create_resource(REGION, "AWS::SecretsManager::Secret", &json!({"Name": "a", "SecretString": "a"})).unwrap();
+
     for (token, function) in package["functions"].as_object().unwrap() {
         let name = token.strip_prefix("aws-native:").unwrap();
         let arguments = match name {
             "index:cidr" => json!({"ipBlock": "10.0.0.0/8", "count": 1, "cidrBits": 8}),
             "index:getSsmParameterList" => json!({"name": "list"}),
+            "index:listFiles" => json!({"path": "src"}),
+            "ec2:getAmi" => json!({"owners": ["amazon"], "mostRecent": true}),
             "cloudcontrol:findResources" => json!({"type": "AWS::S3::Bucket"}),
             "cloudcontrol:getPermissions" => json!({"types": ["AWS::S3::Bucket"]}),
             _ => required_arguments(&function["inputs"]),
@@ -159,18 +163,22 @@ async fn import_value_reads_every_page() {
 #[tokio::test]
 async fn c49_each_service_follows_its_own_endpoint() {
     let cloud = Cloud::start().unwrap();
-    for (service, function) in [
-        ("cloudcontrol", "ssm:getParameter"),
-        ("cloudformation", "index:importValue"),
-        ("ec2", "index:getAzs"),
-        ("ssm", "index:getSsmParameterString"),
-        ("sts", "index:getAccountId"),
+    let named = json!({"name": "a"});
+    for (service, function, arguments) in [
+        ("cloudcontrol", "ssm:getParameter", &named),
+        ("cloudformation", "index:importValue", &named),
+        ("ec2", "index:getAzs", &named),
+        ("ec2", "ec2:getDefaultVpc", &json!({})),
+        ("ecr", "ecr:getAuthorizationToken", &json!({})),
+        ("secretsmanager", "secretsmanager:getSecretVersion", &json!({"secretId": "a"})),
+        ("ssm", "index:getSsmParameterString", &named),
+        ("sts", "index:getAccountId", &named),
     ] {
         let [setting, variable] = [(); 2].map(|()| Endpoint::start(json_response(400, &json!({}))).unwrap());
-        let name = format!("AWS_ENDPOINT_URL_{}", service.to_uppercase());
+        let name = format!("AWS_ENDPOINT_URL_{}", service.to_uppercase().replace("SECRETS", "SECRETS_"));
         for (settings, expected) in [(json!({"endpoints": {service: setting.url()}}), (1, 0)), (json!({}), (1, 1))] {
             let provider = Provider::start_with(cloud.url(), settings, &[(&name, variable.url())]).await;
-            provider.invoke(function, json!({"name": "a"})).await.unwrap_err();
+            provider.invoke(function, arguments.clone()).await.unwrap_err();
             assert_eq!((setting.requests(), variable.requests()), expected, "{service}");
         }
     }
@@ -246,4 +254,27 @@ async fn get_permissions_combines_the_selected_handlers() {
         provider.invoke("cloudcontrol:getPermissions", json!({"types": ["Queue"]})).await,
         "unknown resource type",
     );
+}
+
+#[tokio::test]
+async fn get_permissions_knows_hand_written_resources_functions_and_force_destroy() {
+    let (_cloud, provider) = Provider::on_emulator(json!({})).await;
+    for (name, needed, unneeded) in [
+        ("s3:BucketObject", "s3:PutObject", "cloudformation:CreateResource"),
+        ("s3:BucketObject", "s3:DeleteObjectVersion", "s3:DeleteBucket"),
+        ("cloudformation:CustomResourceEmulator", "lambda:InvokeFunction", "cloudformation:CreateResource"),
+        ("index:ExtensionResource", "cloudformation:DescribeType", "s3:PutObject"),
+        ("s3:Bucket.forceDestroy", "s3:ListBucketVersions", "s3:BypassGovernanceRetention"),
+        ("ecr:Repository", "ecr:DeleteRepository", "s3:ListBucketVersions"),
+        ("ec2:getAmi", "ec2:DescribeImages", "ec2:DescribeVpcs"),
+        ("secretsmanager:getSecretVersion", "secretsmanager:GetSecretValue", "secretsmanager:PutSecretValue"),
+        ("sqs:getQueue", "cloudformation:GetResource", "sqs:DeleteQueue"),
+    ] {
+        let arguments = json!({"types": [format!("aws-native:{name}"), "aws-native:index:getRegion"]});
+        let result = provider.invoke("cloudcontrol:getPermissions", arguments).await.unwrap();
+        let allows = |action: &str| result["actions"].as_array().unwrap().contains(&action.into());
+        assert!(allows(needed) && !allows(unneeded), "{name}: {result}");
+    }
+    let search = provider.invoke("cloudcontrol:findResources", json!({"type": "aws-native:s3:BucketObject"})).await;
+    assert_error(search, "is not a Cloud Control type");
 }

@@ -16,6 +16,12 @@ const REGION: &str = "eu-west-1";
 const ACCESS_KEY: &str = "AKIAFAKEFAKEFAKEFAKE";
 const SECRET_KEY: &str = "fake/secret+key";
 
+const PUSH_IMAGE: &str = r#"import json, os, sys, urllib.request
+patch = [{"op": "add", "path": "/Images", "value": ["index"]}]
+change = {"type": "AWS::ECR::Repository", "identifier": sys.argv[4], "patch": patch}
+urllib.request.urlopen(os.environ["AWS_ENDPOINT_URL"] + "/_emu/drift?check=off", json.dumps(change).encode())
+"#;
+
 /// A running command, in a process group of its own as on a terminal.
 struct Live {
     child: Child,
@@ -41,6 +47,12 @@ impl Live {
             ("AWS_CONFIG_FILE", "/dev/null"),
             ("AWS_SHARED_CREDENTIALS_FILE", "/dev/null"),
         ]);
+        // Stands in for `aws ecr put-image`, and keeps a real AWS CLI out of reach.
+        let python = Command::new("python3").args(["-c", "import sys; print(sys.executable)"]).output().unwrap().stdout;
+        let cli = folder.path().join("aws");
+        std::fs::write(&cli, [b"#!", &python[..], PUSH_IMAGE.as_bytes()].concat()).unwrap();
+        std::fs::set_permissions(&cli, std::os::unix::fs::PermissionsExt::from_mode(0o755)).unwrap();
+        command.env("PATH", folder.path());
         if let Some((name, rows)) = semantics {
             std::fs::write(folder.path().join(name), rows.to_string()).unwrap();
             command.args(["--semantics", "."]);
@@ -105,7 +117,10 @@ fn whole_run_passes_and_leaves_only_foreign_resources() {
     let Output { ok, out, err, report } = Live::of_types(cloud.url(), "", None).wait();
     assert!(ok && err.is_empty(), "{err}{report}");
     assert_eq!(cloud.all_resources().unwrap(), foreign);
-    assert!(out.contains("\"iam:CreateRole\"") && out.contains("32 of 32 resources passed"), "{out}");
+    assert!(out.contains("\"iam:CreateRole\"") && out.contains("34 of 34 resources passed"), "{out}");
+    assert!(out.contains("Features: 10 of 10 passed"), "{report}");
+    let confirmed = report.split("## ").find(|part| part.starts_with("Confirmed")).unwrap();
+    assert!(confirmed.contains("overwriting, AWS::CloudWatch::Alarm"), "{report}");
     // Guards against steps that stop applying.
     assert!(report.matches(" n/a ").count() <= 10, "{report}");
     assert!(report.contains("may not come from AWS") && !report.contains(ACCOUNT), "{report}");
@@ -194,6 +209,19 @@ fn failed_delete_names_the_leftover_and_the_report_is_redacted() {
 }
 
 #[test]
+fn failed_feature_fails_the_run_and_leaves_nothing() {
+    let (cloud, foreign) = shared_account();
+    let deny = json!({"when": {"operation": "s3:CreateMultipartUpload"}, "then": {"error": {"code": "AccessDeniedException"}}});
+    cloud.rule(&deny).unwrap();
+    let Output { ok, report, .. } = Live::of_types(cloud.url(), "features", no_rows()).wait();
+    assert!(
+        !ok && report.contains("- FAILED: BucketObject") && report.contains("Features: 9 of 10 passed"),
+        "{report}"
+    );
+    assert_eq!(cloud.all_resources().unwrap(), foreign);
+}
+
+#[test]
 fn verdicts_follow_the_cloud() {
     let (cloud, foreign) = shared_account();
     let reject = |path: &str| json!({"when": {"type": "AWS::SQS::Queue"}, "then": {"reject-readback": {"path": path}}});
@@ -253,9 +281,14 @@ fn policy_needs_no_credentials_and_fits_managed_policies() {
         assert!(document.len() <= 6144);
         actions.extend(document.parse::<Json>().unwrap()["Statement"][0]["Action"].as_array().unwrap().clone());
     }
-    for action in
-        ["cloudformation:CreateResource", "cloudformation:ListResourceRequests", "ec2:DeleteVpc", "wafv2:GetIPSet"]
-    {
+    for action in [
+        "cloudformation:CreateResource",
+        "cloudformation:ListResourceRequests",
+        "ec2:DeleteVpc",
+        "wafv2:GetIPSet",
+        "ec2:DescribeInternetGateways",
+        "s3:PutObject",
+    ] {
         assert!(actions.contains(&action.into()), "{action}");
     }
 }

@@ -225,17 +225,6 @@ async fn g12_a_schedule_in_another_group_is_reported_in_the_preview() {
 }
 
 #[tokio::test]
-async fn g14_empty_on_delete_is_reported_to_have_no_effect() {
-    let mut account = Account::start().await;
-    let repository = account.deploy("ecr:Repository", json!({"emptyOnDelete": true})).await;
-    account.assert_warned("emptyOnDelete");
-    let patch = json!([{"op": "add", "path": "/Images", "value": ["latest"]}]);
-    let push = json!({"type": "AWS::ECR::Repository", "identifier": repository.recorded.id, "patch": patch});
-    ureq::post(format!("{}/_emu/drift?check=off", account.cloud.url())).send_json(push).unwrap();
-    assert_error(repository.lifecycle.delete(&repository.recorded).await, "still contains images");
-}
-
-#[tokio::test]
 async fn g15_a_gateway_is_deleted_right_after_its_attachment() {
     let account = Account::start().await;
     let gateway = account.deploy("ec2:TransitGateway", json!({})).await;
@@ -285,4 +274,30 @@ async fn t4_generated_names_avoid_reserved_prefixes() {
         account.provider.resource(token).named(name).create(&program).await.unwrap();
     }
     assert_eq!(account.cloud.all_resources().unwrap().len(), 3);
+}
+
+#[tokio::test]
+async fn misspelled_key_under_an_untyped_union_is_named() {
+    let account = Account::start().await;
+    let table = account.provider.resource("dynamodb:Table");
+    let check = async |key: Json| {
+        let definitions = json!([{"attributeName": "pk", "attributeType": "S"}]);
+        let inputs = json!({"keySchema": [key], "attributeDefinitions": definitions, "billingMode": "PAY_PER_REQUEST"});
+        table.check(&json!({}), &inputs).await
+    };
+    assert_error(check(json!({"attributeName": "pk", "kind": "HASH"})).await, "unknown property keySchema[0].kind");
+    assert_error(check(json!({"attributeName": "pk", "keyTyp": "HASH"})).await, r#"did you mean "keyType""#);
+    for valid in [json!({"attributeName": "pk", "keyType": "HASH"}), json!({"AttributeName": "pk", "KeyType": "HASH"})]
+    {
+        check(valid).await.unwrap();
+    }
+}
+
+#[tokio::test]
+async fn archive_as_inline_code_names_the_object_resource() {
+    let account = Account::start().await;
+    let code = json!({value::json::SIGNATURE_KEY: crate::support::ARCHIVE_SIGNATURE, "path": "./code"});
+    let checked =
+        account.provider.resource("lambda:Function").check(&json!({}), &json!({"role": ROLE, "code": code})).await;
+    assert_error(checked, "aws-native:s3:BucketObject");
 }

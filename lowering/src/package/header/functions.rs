@@ -41,6 +41,7 @@ pub(super) fn all() -> BTreeMap<String, FunctionSpec> {
         function("importValue", Some((&[name()], &["name"])), &[("value", TypeSpec::Any, "")], &[]),
         find_resources(),
         get_permissions(),
+        list_files(),
     ]
     .into_iter()
     .collect()
@@ -83,7 +84,12 @@ fn find_resources() -> (String, FunctionSpec) {
 fn get_permissions() -> (String, FunctionSpec) {
     let strings = || TypeSpec::array(TypeSpec::String);
     let inputs = [
-        ("types", strings(), "Type tokens such as `aws-native:ec2:Vpc`, or type names such as `AWS::EC2::VPC`."),
+        (
+            "types",
+            strings(),
+            "Tokens of resources or functions, type names such as `AWS::EC2::VPC`, or \
+             `aws-native:s3:Bucket.forceDestroy`.",
+        ),
         ("operations", strings(), "Any of `create`, `read`, `update`, `delete` and `list`. Default: all."),
     ];
     let outputs = [
@@ -96,6 +102,20 @@ fn get_permissions() -> (String, FunctionSpec) {
         outputs: object(&outputs, &["actions", "policy"]),
     };
     ("aws-native:cloudcontrol:getPermissions".to_owned(), spec)
+}
+
+fn list_files() -> (String, FunctionSpec) {
+    let inputs = [("path", TypeSpec::String, "The folder, relative to the program.")];
+    let outputs =
+        [("files", TypeSpec::array(TypeSpec::String), "The sorted paths below the folder, separated by `/`.")];
+    let spec = FunctionSpec {
+        description: Some(
+            "Lists the files in a local folder and its subfolders, for example to upload each one.".into(),
+        ),
+        inputs: Some(object(&inputs, &["path"])),
+        outputs: object(&outputs, &["files"]),
+    };
+    ("aws-native:index:listFiles".to_owned(), spec)
 }
 
 fn function(

@@ -1,12 +1,12 @@
-//! The hand-written resources.
+//! The hand-written resources, and the hand-written input of a bucket.
 
-use super::{properties, reference};
-use crate::package::{ASSET, ResourceSpec, Text, TypeSpec};
+use super::{described, properties, reference};
+use crate::package::{ASSET, Package, ResourceSpec, Text, TypeSpec};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
 /// The hand-written resources in service modules.
-pub(crate) const IN_SERVICE_MODULES: [&str; 2] = [CUSTOM_RESOURCE, BUCKET_OBJECT];
+pub(super) const IN_SERVICE_MODULES: [&str; 2] = [CUSTOM_RESOURCE, BUCKET_OBJECT];
 
 const BUCKET_OBJECT: &str = "aws-native:s3:BucketObject";
 const CUSTOM_RESOURCE: &str = "aws-native:cloudformation:CustomResourceEmulator";
@@ -36,6 +36,15 @@ pub(crate) fn examples() -> [(&'static str, Value); 3] {
             }),
         ),
     ]
+}
+
+/// Adds the input that the provider implements itself. The runtime metadata lacks it, so it never reaches Cloud Control.
+pub(crate) fn add_force_destroy(package: &mut Package) {
+    let description = "Whether deleting or replacing the bucket first deletes all of its objects, with every version. \
+                       This cannot be undone. A change takes effect once it is deployed.";
+    if let Some(bucket) = package.resources.get_mut("aws-native:s3:Bucket") {
+        bucket.inputs.insert("forceDestroy".to_owned(), described(TypeSpec::Boolean, description));
+    }
 }
 
 fn names(names: &[&str]) -> Vec<String> {
@@ -123,7 +132,22 @@ fn bucket_object() -> ResourceSpec {
         )),
         inputs: properties(&[
             ("bucket", string(), "The name of the bucket, which must be in the provider's region."),
-            ("contentType", string(), "The media type. Default: `application/zip` for an archive, otherwise none."),
+            ("acl", string(), "A canned ACL, such as `bucket-owner-full-control`."),
+            ("bucketKeyEnabled", TypeSpec::Boolean, "Whether KMS encryption uses an S3 Bucket Key."),
+            ("cacheControl", string(), "The `Cache-Control` header."),
+            ("contentDisposition", string(), "The `Content-Disposition` header."),
+            ("contentEncoding", string(), "The `Content-Encoding` header. The source must already be encoded."),
+            ("contentLanguage", string(), "The `Content-Language` header."),
+            ("contentType", string(), "The media type. By default, the extension of the key or the file selects it."),
+            ("expires", string(), "The `Expires` header, such as `Thu, 01 Jan 2032 00:00:00 GMT`."),
+            (
+                "metadata",
+                TypeSpec::map(string()),
+                "User-defined metadata, with lowercase keys and without `x-amz-meta-`.",
+            ),
+            ("storageClass", string(), "The storage class, such as `STANDARD_IA`."),
+            ("tags", TypeSpec::map(string()), "Up to ten tags. The provider's default tags do not apply."),
+            ("websiteRedirect", string(), "The path or URL to which the bucket's website redirects a request."),
             ("key", string(), "The object's key. By default it is generated, and changes whenever the content does."),
             ("kmsKeyId", string(), "The KMS key that encrypts the object. It implies `aws:kms` encryption."),
             ("serverSideEncryption", string(), "`AES256`, `aws:kms` or `aws:kms:dsse`. Default: the bucket's setting."),

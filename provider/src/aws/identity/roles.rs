@@ -76,6 +76,11 @@ fn read_token(token: &WebToken) -> Result<String, MissingCredentials> {
         WebToken::Text(token) => token.expose().to_owned(),
         WebToken::File(path) => {
             let bytes = std::fs::read(path).map_err(|error| {
+                // Every JSON Web Token starts like this, and it is a credential whether or not it was marked secret.
+                if path.trim_start().starts_with("eyJ") {
+                    let what = "webIdentityTokenFile has a token instead of the path of a file";
+                    return MissingCredentials::new(what, "set the path, or pass the token as webIdentityToken");
+                }
                 let what = format!("failed to read webIdentityTokenFile {path}: {error}");
                 MissingCredentials::new(what, "check that the file exists and is readable")
             })?;

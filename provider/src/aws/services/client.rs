@@ -25,7 +25,7 @@ use serde::de::DeserializeOwned;
 
 use super::clock::AwsClock;
 use super::endpoint::{Service, Variant, query_string};
-use super::error::{self, ServiceError};
+use super::error::{self, S3Failures, ServiceError};
 use super::objects::RANGE_BYTES;
 use crate::aws::identity::retry::RetryPolicy;
 use crate::aws::identity::{self, ServiceUrls, Session};
@@ -34,7 +34,7 @@ use crate::config::Configuration;
 /// The slowest transfer, in bytes per second, that does not time out.
 const MIN_TRANSFER_RATE: u64 = 16 * 1024;
 
-/// The client for SSM, EC2, CloudFormation, Lambda and S3. Nothing is set up before a call.
+/// The client for every service but Cloud Control and STS. Nothing is set up before a call.
 pub(crate) struct Services {
     pub(super) sdk_config: SdkConfig,
     pub(super) region: String,
@@ -58,7 +58,7 @@ pub(super) struct Request {
     pub method: &'static str,
     /// The percent-encoded path below `base_url`, with any query string.
     pub path: String,
-    pub headers: Vec<(&'static str, String)>,
+    pub headers: Vec<(String, String)>,
     pub body: Bytes,
 }
 
@@ -66,6 +66,20 @@ pub(super) struct Request {
 pub(super) struct Response {
     pub headers: Headers,
     pub body: Vec<u8>,
+}
+
+impl Request {
+    pub(super) fn with_header(mut self, name: &str, value: impl Into<String>) -> Self {
+        self.headers.push((name.to_owned(), value.into()));
+        self
+    }
+}
+
+impl Response {
+    /// Parses the XML body of a response from S3.
+    pub(super) fn xml<T: DeserializeOwned>(&self, action: &'static str) -> Result<T, ServiceError> {
+        quick_xml::de::from_reader(self.body.trim_ascii()).map_err(|_| ServiceError::malformed(Service::S3, action))
+    }
 }
 
 impl std::fmt::Debug for Response {
@@ -111,9 +125,28 @@ impl Services {
     ) -> Result<T, ServiceError> {
         let Request { service, action, .. } = request;
         let body = query_string([("Action", action)].into_iter().chain(parameters.iter().copied()));
-        let headers = vec![("content-type", "application/x-www-form-urlencoded".to_owned())];
-        let response = self.send(Request { headers, body: body.into(), ..request }).await?;
+        let request = request.with_header("content-type", "application/x-www-form-urlencoded");
+        let response = self.send(Request { body: body.into(), ..request }).await?;
         quick_xml::de::from_reader(response.as_slice()).map_err(|_| ServiceError::malformed(service, action))
+    }
+
+    /// Sends a request in the AWS JSON 1.1 protocol. `prefix` is the service's part of `X-Amz-Target`.
+    pub(super) async fn json<T: DeserializeOwned>(
+        &self,
+        (service, prefix): (Service, &str),
+        action: &'static str,
+        body: &serde_json::Value,
+    ) -> Result<T, ServiceError> {
+        let request = Request { body: body.to_string().into(), ..self.request(service, action, &self.region) }
+            .with_header("content-type", "application/x-amz-json-1.1")
+            .with_header("x-amz-target", format!("{prefix}.{action}"));
+        serde_json::from_slice(&self.send(request).await?).map_err(|_| ServiceError::malformed(service, action))
+    }
+
+    /// Whether Cloud Control has a custom endpoint, such as an emulator, but a call to this service would reach AWS. A
+    /// resource of the same name there is another one.
+    pub(crate) fn bypasses_custom_endpoint(&self, service: &str) -> bool {
+        self.urls.get("cloudcontrol").is_some() && self.urls.get(service).is_none()
     }
 
     /// Signs and sends a request, with retries, and returns the body of a successful response.
@@ -133,6 +166,7 @@ impl Services {
             .retry_classifier(HttpStatusCodeClassifier::default())
             .retry_classifier(TransientErrorClassifier::<ErrorMetadata>::new())
             .retry_classifier(AwsErrorCodeClassifier::<ErrorMetadata>::new())
+            .retry_classifier(S3Failures { action })
             .retry_classifier(self.retry_policy.clone())
             .interceptor(self.retry_policy.clone())
             .time_source(self.clock.clone())
@@ -142,13 +176,11 @@ impl Services {
             .interceptor(identity::user_agent::UserAgent)
             .serializer(move |()| {
                 let builder = http::Request::builder().method(method).uri(&path);
-                let builder = headers.iter().fold(builder, |builder, (name, value)| builder.header(*name, value));
+                let builder = headers.iter().fold(builder, |builder, (name, value)| builder.header(name, value));
                 Ok(HttpRequest::try_from(builder.body(body.clone().into())?)?)
             })
             .deserializer(move |response| {
-                // This action sends its status before it starts to work, so a failure can follow a 200.
-                let failed_late = action == "CompleteMultipartUpload" && error::parse(response).code().is_some();
-                if !response.status().is_success() || failed_late {
+                if !response.status().is_success() || error::failed_late(action, response) {
                     return Err(OrchestratorError::operation(error::parse(response)));
                 }
                 let body = response.body().bytes().unwrap_or_default().to_vec();
@@ -208,7 +240,7 @@ impl Services {
 }
 
 /// Returns the time to add to an attempt's timeout for sending its body or receiving a range of an object.
-fn transfer_time(headers: &[(&str, String)], body: &[u8]) -> Duration {
-    let is_download = headers.iter().any(|(name, _)| *name == "range");
+fn transfer_time(headers: &[(String, String)], body: &[u8]) -> Duration {
+    let is_download = headers.iter().any(|(name, _)| name == "range");
     Duration::from_secs(if is_download { RANGE_BYTES } else { body.len() as u64 } / MIN_TRANSFER_RATE)
 }

@@ -13,8 +13,10 @@ const RESERVED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_').remove(b
 pub(super) enum Service {
     CloudFormation,
     Ec2,
+    Ecr,
     Lambda,
     S3,
+    SecretsManager,
     Ssm,
     /// A service that is called only for a creation stamp.
     Other(&'static str),
@@ -28,13 +30,15 @@ pub(super) struct Variant {
 }
 
 impl Service {
-    /// Returns the host prefix, which is also the signing name, the IAM prefix and the key in `endpoints`.
+    /// Returns the signing name, which is also the IAM prefix, the key in `endpoints` and a part of the host name.
     pub(super) fn name(self) -> &'static str {
         match self {
             Self::CloudFormation => "cloudformation",
             Self::Ec2 => "ec2",
+            Self::Ecr => "ecr",
             Self::Lambda => "lambda",
             Self::S3 => "s3",
+            Self::SecretsManager => "secretsmanager",
             Self::Ssm => "ssm",
             Self::Other(name) => name,
         }
@@ -48,10 +52,13 @@ impl Service {
             && !variant.dual_stack
             && matches!(self, Self::CloudFormation | Self::Ec2 | Self::Ssm);
         let fips = if variant.fips && !is_always_fips { "-fips" } else { "" };
-        match (variant.dual_stack, self == Self::S3) {
+        // In these partitions, the standard endpoints of Secrets Manager serve IPv6.
+        let is_always_dual = self == Self::SecretsManager && matches!(partition.name, "aws" | "aws-cn" | "aws-us-gov");
+        match (variant.dual_stack && !is_always_dual, self) {
+            (false, Self::Ecr) => format!("https://api.{name}{fips}.{region}.{}", partition.dns_suffix),
             (false, _) => format!("https://{name}{fips}.{region}.{}", partition.dns_suffix),
-            (true, true) => format!("https://{name}{fips}.dualstack.{region}.{}", partition.dns_suffix),
-            (true, false) => format!("https://{name}{fips}.{region}.{}", partition.dual_stack_dns_suffix),
+            (true, Self::S3) => format!("https://{name}{fips}.dualstack.{region}.{}", partition.dns_suffix),
+            (true, _) => format!("https://{name}{fips}.{region}.{}", partition.dual_stack_dns_suffix),
         }
     }
 }
@@ -75,7 +82,7 @@ pub(crate) fn is_host_label(label: &str) -> bool {
 }
 
 /// Percent-encodes a path segment or a query value.
-pub(super) fn escape(segment: &str) -> String {
+pub(crate) fn escape(segment: &str) -> String {
     utf8_percent_encode(segment, RESERVED).to_string()
 }
 
@@ -96,6 +103,10 @@ mod tests {
             (Service::Ec2, "us-east-1", true, true, "ec2-fips.us-east-1.api.aws"),
             (Service::Ec2, "us-gov-west-1", true, false, "ec2.us-gov-west-1.amazonaws.com"),
             (Service::Lambda, "us-gov-west-1", true, false, "lambda-fips.us-gov-west-1.amazonaws.com"),
+            (Service::Ecr, "eu-west-1", false, false, "api.ecr.eu-west-1.amazonaws.com"),
+            (Service::Ecr, "us-east-1", true, false, "api.ecr-fips.us-east-1.amazonaws.com"),
+            (Service::Ecr, "eu-west-1", false, true, "ecr.eu-west-1.api.aws"),
+            (Service::SecretsManager, "us-east-1", true, true, "secretsmanager-fips.us-east-1.amazonaws.com"),
             (Service::S3, "us-east-2", true, true, "s3-fips.dualstack.us-east-2.amazonaws.com"),
         ] {
             assert_eq!(service.default_url(region, Variant { fips, dual_stack }), format!("https://{host}"));

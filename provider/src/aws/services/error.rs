@@ -1,14 +1,19 @@
 //! Parses AWS error responses and turns them into error messages with a next step.
 
+use aws_smithy_runtime_api::client::interceptors::context::InterceptorContext;
 use aws_smithy_runtime_api::client::orchestrator::HttpResponse;
+use aws_smithy_runtime_api::client::retries::classifiers::{ClassifyRetry, RetryAction};
 use aws_smithy_types::error::ErrorMetadata;
 use serde::Deserialize;
 
+use super::denials;
 use super::endpoint::Service;
 use crate::aws::cloud_control::api::RequestError;
 use crate::aws::cloud_control::{CloudError, CloudErrorKind, status};
 use crate::diagnostics::hints::CHECK_NETWORK;
 use crate::model::requests::{Code, Failure};
+
+const CONDITIONAL_CONFLICT: &str = "ConditionalRequestConflict";
 
 /// A failed call to an AWS service.
 #[derive(Debug)]
@@ -40,6 +45,16 @@ impl ServiceError {
         matches!(self.code(), Some("AccessDenied" | "AccessDeniedException" | "UnauthorizedOperation"))
     }
 
+    /// Whether Object Lock protects a version. The code is that of any other denial.
+    pub(crate) fn is_locked(&self) -> bool {
+        denials::is_object_lock(&self.request.message)
+    }
+
+    /// Whether a conditional write overlapped another request for the same key.
+    pub(crate) fn is_conflict(&self) -> bool {
+        self.code() == Some(CONDITIONAL_CONFLICT)
+    }
+
     /// Whether the function or the bucket does not exist.
     pub(crate) fn is_not_found(&self) -> bool {
         matches!(self.code(), Some("ResourceNotFoundException" | "NoSuchBucket"))
@@ -62,9 +77,11 @@ impl ServiceError {
     pub(crate) fn into_failure(self, context: &str) -> Failure {
         let code = status::code(&CloudError::new(self.request.kind.clone(), ""));
         let (code, next) = match &self.request.kind {
-            _ if self.is_access_denied() => {
-                let action = format!("{}:{}", self.service.name(), iam_action(self.request.call));
-                (Code::PermissionDenied, format!("grant the caller the IAM action {action}"))
+            _ if self.is_access_denied() || self.is_locked() => {
+                (Code::PermissionDenied, denials::next_step(self.service, self.request.call, &self.request.message))
+            }
+            _ if self.code() == Some("AccessControlListNotSupported") => {
+                (code, "the bucket has ACLs disabled; remove `acl`, and grant access with a bucket policy".to_owned())
             }
             CloudErrorKind::Credentials { next } => (code, next.clone()),
             CloudErrorKind::Unreachable | CloudErrorKind::Malformed => (code, CHECK_NETWORK.to_owned()),
@@ -75,12 +92,43 @@ impl ServiceError {
     }
 }
 
-/// Returns the IAM action to suggest for a call: `PutObject` for the steps of an upload, otherwise the call's name.
-fn iam_action(call: &str) -> &str {
-    match call {
-        "CreateMultipartUpload" | "UploadPart" | "CompleteMultipartUpload" => "PutObject",
-        other => other,
+/// Retries what S3 describes as temporary although its status does not show it.
+#[derive(Debug)]
+pub(super) struct S3Failures {
+    pub action: &'static str,
+}
+
+impl ClassifyRetry for S3Failures {
+    fn classify_retry(&self, context: &InterceptorContext) -> RetryAction {
+        let is_temporary = |response: &HttpResponse| match response.status().as_u16() {
+            // The condition is evaluated again. A multipart upload has to start over instead.
+            409 if self.action != "CompleteMultipartUpload" => {
+                matches!(parse(response).code(), Some(CONDITIONAL_CONFLICT | "OperationAborted"))
+            }
+            200 if failed_late(self.action, response) => {
+                !matches!(parse(response).code(), Some(CONDITIONAL_CONFLICT | "InvalidPart" | "PreconditionFailed"))
+            }
+            _ => false,
+        };
+        match context.response().is_some_and(is_temporary) {
+            true => RetryAction::server_error(),
+            false => RetryAction::NoActionIndicated,
+        }
     }
+
+    fn name(&self) -> &'static str {
+        "S3Failures"
+    }
+}
+
+/// Whether a response with status 200 is an error. These actions send their status before they start to work.
+pub(super) fn failed_late(action: &str, response: &HttpResponse) -> bool {
+    #[derive(Deserialize)]
+    enum Root {
+        Error {},
+    }
+    matches!(action, "CompleteMultipartUpload" | "DeleteObjects")
+        && quick_xml::de::from_reader::<_, Root>(response.body().bytes().unwrap_or_default().trim_ascii()).is_ok()
 }
 
 impl std::fmt::Display for ServiceError {

@@ -9,13 +9,10 @@ impl Services {
     pub(crate) async fn invoke_async(&self, function: &str, event: String) -> Result<(), ServiceError> {
         let request = Request {
             path: format!("/2015-03-31/functions/{}/invocations", escape(function)),
-            headers: vec![
-                ("content-type", "application/octet-stream".into()),
-                ("x-amz-invocation-type", "Event".into()),
-            ],
             body: event.into(),
             ..self.request(Service::Lambda, "InvokeFunction", &self.region)
         };
-        self.send(request).await.map(drop)
+        let request = request.with_header("content-type", "application/octet-stream");
+        self.send(request.with_header("x-amz-invocation-type", "Event")).await.map(drop)
     }
 }

@@ -1,4 +1,4 @@
-//! Calls to CloudFormation, EC2, Lambda, S3 and SSM, and reads of creation stamps.
+//! Calls to CloudFormation, EC2, ECR, Lambda, S3, Secrets Manager and SSM, and reads of creation stamps.
 //!
 //! The provider needs only a few operations of each service, so it builds their requests itself and sends them through
 //! the AWS SDK's runtime. Credentials, signing, retries, timeouts and the HTTP client are those of the session.
@@ -6,19 +6,25 @@
 mod client;
 mod clock;
 mod cloudformation;
+mod contents;
+mod denials;
 mod ec2;
+mod ecr;
 mod endpoint;
 mod error;
 mod lambda;
 mod multipart;
 mod objects;
 mod s3;
+mod secrets;
 mod ssm;
 mod stamps;
 
 pub(crate) use client::Services;
 pub use cloudformation::CloudFormation;
-pub(crate) use endpoint::is_host_label;
+pub(crate) use contents::{Item, Listing, OwnedBucket};
+pub(crate) use ec2::{Image, ImageQuery};
+pub(crate) use endpoint::{escape, is_host_label};
 pub(crate) use error::ServiceError;
 pub(crate) use multipart::UploadedPart;
 pub(crate) use objects::{Attributes, Condition, LiveObject, Revision};

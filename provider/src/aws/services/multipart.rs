@@ -2,10 +2,9 @@
 
 use bytes::Bytes;
 use serde::Deserialize;
-use serde::de::DeserializeOwned;
 
-use super::client::{Request, Response};
-use super::endpoint::{Service, escape};
+use super::client::Request;
+use super::endpoint::escape;
 use super::objects::{CHECKSUM, checksum, ignore_missing};
 use super::{Attributes, Condition, ObjectLocation, Revision, ServiceError, Services};
 
@@ -48,9 +47,9 @@ impl Services {
         const ACTION: &str = "CreateMultipartUpload";
         let mut request = Request { headers: attributes.headers(), ..self.object_request("POST", ACTION, object) };
         request.path += "?uploads";
-        request.headers.push(("x-amz-checksum-algorithm", "SHA256".to_owned()));
+        let request = request.with_header("x-amz-checksum-algorithm", "SHA256");
         let response = self.exchange(request.with_body(Bytes::new())).await?;
-        Ok(parse::<OpenUpload>(&response, ACTION)?.upload_id)
+        Ok(response.xml::<OpenUpload>(ACTION)?.upload_id)
     }
 
     /// Uploads a part. Numbers start at 1.
@@ -64,7 +63,7 @@ impl Services {
         let mut request = self.upload_request("PUT", "UploadPart", object, upload_id);
         request.path += &format!("&partNumber={number}");
         let checksum = checksum(&content);
-        request.headers.push((CHECKSUM, checksum.clone()));
+        let request = request.with_header(CHECKSUM, checksum.clone());
         let etag = self.exchange(request.with_body(content)).await?.etag("UploadPart")?;
         Ok(UploadedPart { number, etag, checksum })
     }
@@ -87,10 +86,10 @@ impl Services {
             );
         }
         body += "</CompleteMultipartUpload>";
-        let mut request = self.upload_request("POST", ACTION, object, upload_id);
-        request.headers.push(("content-type", "application/xml".to_owned()));
+        let request =
+            self.upload_request("POST", ACTION, object, upload_id).with_header("content-type", "application/xml");
         let response = self.exchange_if(request.with_body(body.into()), condition).await?;
-        Ok(response.revision(parse::<Completion>(&response, ACTION)?.etag))
+        Ok(response.revision(response.xml::<Completion>(ACTION)?.etag))
     }
 
     pub(crate) async fn abort_upload(&self, object: &ObjectLocation, upload_id: &str) -> Result<(), ServiceError> {
@@ -103,7 +102,7 @@ impl Services {
         let root = ObjectLocation { bucket: bucket.to_owned(), key: String::new() };
         let mut request = self.object_request("GET", ACTION, &root);
         request.path += &format!("?uploads&prefix={}", escape(prefix));
-        let mut uploads = parse::<Listing>(&self.exchange(request).await?, ACTION)?.uploads;
+        let mut uploads = self.exchange(request).await?.xml::<Listing>(ACTION)?.uploads;
         // Callers abort these uploads, so a server that ignores the prefix must do no harm.
         uploads.retain(|upload| upload.key.starts_with(prefix));
         Ok(uploads)
@@ -120,8 +119,4 @@ impl Services {
         request.path += &format!("?uploadId={}", escape(upload_id));
         request
     }
-}
-
-fn parse<T: DeserializeOwned>(response: &Response, action: &'static str) -> Result<T, ServiceError> {
-    quick_xml::de::from_reader(response.body.trim_ascii()).map_err(|_| ServiceError::malformed(Service::S3, action))
 }

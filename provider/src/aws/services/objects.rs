@@ -1,8 +1,11 @@
 //! Inspects S3 objects, writes them conditionally, and deletes them by ETag or version.
 
+use std::collections::BTreeMap;
+
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use bytes::Bytes;
+use serde::Deserialize;
 use sha2::{Digest as _, Sha256};
 
 use super::client::{Request, Response};
@@ -14,16 +17,14 @@ pub(super) const RANGE_BYTES: u64 = 8 << 20;
 
 const OWNER: &str = "x-amz-meta-pulumi-owner";
 const WRITE: &str = "x-amz-meta-pulumi-write";
-const ENCRYPTION: &str = "x-amz-server-side-encryption";
 const KMS_KEY: &str = "x-amz-server-side-encryption-aws-kms-key-id";
 pub(super) const CHECKSUM: &str = "x-amz-checksum-sha256";
 
-/// The headers that are stored with an object.
+/// The headers of an upload or of a read.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct Attributes {
-    pub content_type: Option<String>,
-    pub encryption: Option<String>,
-    pub kms_key: Option<String>,
+    /// By lowercase name, without the two marks below.
+    pub headers: BTreeMap<String, String>,
     /// Identifies the resource that wrote the object.
     pub owner: Option<String>,
     /// Identifies the upload.
@@ -55,16 +56,31 @@ pub(crate) enum Condition {
     Etag(String),
 }
 
+#[derive(Deserialize)]
+struct Tagging {
+    #[serde(rename = "TagSet")]
+    set: TagSet,
+}
+
+#[derive(Deserialize)]
+struct TagSet {
+    #[serde(default, rename = "Tag")]
+    tags: Vec<Tag>,
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "PascalCase")]
+struct Tag {
+    key: String,
+    #[serde(default)]
+    value: String,
+}
+
 impl Attributes {
-    pub(super) fn headers(&self) -> Vec<(&'static str, String)> {
-        let all = [
-            ("content-type", &self.content_type),
-            (ENCRYPTION, &self.encryption),
-            (KMS_KEY, &self.kms_key),
-            (OWNER, &self.owner),
-            (WRITE, &self.write),
-        ];
-        all.into_iter().filter_map(|(name, value)| Some((name, value.clone()?))).collect()
+    pub(super) fn headers(&self) -> Vec<(String, String)> {
+        let marks = [(OWNER, &self.owner), (WRITE, &self.write)];
+        let marks = marks.into_iter().filter_map(|(name, mark)| Some((name.to_owned(), mark.clone()?)));
+        self.headers.clone().into_iter().chain(marks).collect()
     }
 }
 
@@ -77,9 +93,9 @@ impl Condition {
 
 impl Request {
     /// Sets the body and its length, which S3 requires even for an empty one.
-    pub(super) fn with_body(mut self, body: Bytes) -> Self {
-        self.headers.push(("content-length", body.len().to_string()));
-        Self { body, ..self }
+    pub(super) fn with_body(self, body: Bytes) -> Self {
+        let request = self.with_header("content-length", body.len().to_string());
+        Self { body, ..request }
     }
 }
 
@@ -119,16 +135,12 @@ impl Services {
             }
             Err(error) => return Err(error),
         };
+        let mut headers: BTreeMap<_, _> =
+            response.headers.iter().map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
         Ok(Some(LiveObject {
             revision: response.revision(response.etag("HeadObject")?),
             size: response.header("content-length").and_then(|length| length.parse().ok()).unwrap_or_default(),
-            attributes: Attributes {
-                content_type: response.header("content-type"),
-                encryption: response.header(ENCRYPTION),
-                kms_key: response.header(KMS_KEY),
-                owner: response.header(OWNER),
-                write: response.header(WRITE),
-            },
+            attributes: Attributes { owner: headers.remove(OWNER), write: headers.remove(WRITE), headers },
         }))
     }
 
@@ -139,15 +151,15 @@ impl Services {
         object: &ObjectLocation,
         version: Option<&str>,
     ) -> ServiceError {
-        let mut request = self.version_request("GET", "GetObject", object, version);
-        request.headers.push(("range", "bytes=0-0".to_owned()));
+        let request = self.version_request("GET", "GetObject", object, version).with_header("range", "bytes=0-0");
         let mut error = match self.exchange(request).await {
             Err(error) if error.status == head_error.status => {
                 ServiceError { next_step: head_error.next_step.or(error.next_step), ..error }
             }
             _ => head_error,
         };
-        if error.next_step.is_none() && error.status == Some(403) && !error.is_unauthenticated() {
+        let names_cause = error.request.message.contains("not authorized to perform");
+        if error.next_step.is_none() && error.status == Some(403) && !error.is_unauthenticated() && !names_cause {
             // Without ListBucket, S3 also denies the read of a key that does not exist.
             let read = if version.is_some() { "s3:GetObjectVersion" } else { "s3:GetObject" };
             error.next_step = Some(format!("grant the caller the IAM actions {read} and s3:ListBucket"));
@@ -163,10 +175,10 @@ impl Services {
     ) -> Result<[u8; 32], ServiceError> {
         let (mut hash, mut offset) = (Sha256::new(), 0);
         while offset < live.size {
-            let mut request = self.object_request("GET", "GetObject", object);
             let end = live.size.min(offset + RANGE_BYTES);
-            request.headers.push(("range", format!("bytes={offset}-{}", end - 1)));
-            request.headers.push(("if-match", live.revision.etag.clone()));
+            let request = (self.object_request("GET", "GetObject", object))
+                .with_header("range", format!("bytes={offset}-{}", end - 1))
+                .with_header("if-match", live.revision.etag.clone());
             let content = self.send(request).await?;
             if content.len() as u64 != end - offset {
                 return Err(ServiceError::malformed(Service::S3, "GetObject"));
@@ -177,6 +189,15 @@ impl Services {
         Ok(hash.finalize().into())
     }
 
+    /// Returns the tags of the current object.
+    pub(crate) async fn object_tags(&self, object: &ObjectLocation) -> Result<Vec<(String, String)>, ServiceError> {
+        const ACTION: &str = "GetObjectTagging";
+        let mut request = self.object_request("GET", ACTION, object);
+        request.path += "?tagging";
+        let tags = self.exchange(request).await?.xml::<Tagging>(ACTION)?.set.tags;
+        Ok(tags.into_iter().map(|tag| (tag.key, tag.value)).collect())
+    }
+
     pub(crate) async fn put_object(
         &self,
         object: &ObjectLocation,
@@ -184,8 +205,8 @@ impl Services {
         condition: &Condition,
         content: Bytes,
     ) -> Result<Revision, ServiceError> {
-        let mut request = Request { headers: attributes.headers(), ..self.object_request("PUT", "PutObject", object) };
-        request.headers.push((CHECKSUM, checksum(&content)));
+        let request = Request { headers: attributes.headers(), ..self.object_request("PUT", "PutObject", object) };
+        let request = request.with_header(CHECKSUM, checksum(&content));
         let response = self.exchange_if(request.with_body(content), condition).await?;
         Ok(response.revision(response.etag("PutObject")?))
     }
@@ -204,11 +225,10 @@ impl Services {
     /// Sends a conditional request. Callers read the object first, which is all that protects it on an S3-compatible
     /// server that ignores or rejects conditions.
     pub(super) async fn exchange_if(&self, request: Request, condition: &Condition) -> Result<Response, ServiceError> {
-        let mut conditional = request.clone();
-        conditional.headers.push(match condition {
-            Condition::Absent => ("if-none-match", "*".to_owned()),
-            Condition::Etag(etag) => ("if-match", etag.clone()),
-        });
+        let conditional = match condition {
+            Condition::Absent => request.clone().with_header("if-none-match", "*"),
+            Condition::Etag(etag) => request.clone().with_header("if-match", etag),
+        };
         match self.exchange(conditional).await {
             Err(error) if error.code() == Some("NotImplemented") => self.exchange(request).await,
             result => result,

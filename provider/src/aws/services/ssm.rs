@@ -3,7 +3,6 @@
 use serde::Deserialize;
 use serde_json::json;
 
-use super::client::Request;
 use super::endpoint::Service;
 use super::{ServiceError, Services};
 
@@ -24,16 +23,8 @@ struct GetParameterResponse {
 
 impl Services {
     pub(crate) async fn get_parameter(&self, name: &str) -> Result<Parameter, ServiceError> {
-        const ACTION: &str = "GetParameter";
-        let request = Request {
-            headers: vec![
-                ("content-type", "application/x-amz-json-1.1".into()),
-                ("x-amz-target", "AmazonSSM.GetParameter".into()),
-            ],
-            body: json!({"Name": name, "WithDecryption": true}).to_string().into(),
-            ..self.request(Service::Ssm, ACTION, &self.region)
-        };
-        let response = serde_json::from_slice::<GetParameterResponse>(&self.send(request).await?);
-        response.map(|response| response.parameter).map_err(|_| ServiceError::malformed(Service::Ssm, ACTION))
+        let request = json!({"Name": name, "WithDecryption": true});
+        let response: GetParameterResponse = self.json((Service::Ssm, "AmazonSSM"), "GetParameter", &request).await?;
+        Ok(response.parameter)
     }
 }

@@ -16,20 +16,17 @@ impl Services {
     /// It is `None` if the type has no such call, or the call fails.
     pub(crate) async fn creation_stamp(&self, cfn_type: &str, identifier: &str) -> Option<String> {
         let call = StampCall::of(cfn_type)?;
-        // With only Cloud Control redirected, as to an emulator, this call would reach AWS and another resource.
-        if self.urls.get("cloudcontrol").is_some() && self.urls.get(call.service).is_none() {
+        if self.bypasses_custom_endpoint(call.service) {
             return None;
         }
         let mut fields: JsonMap<String, Json> = serde_json::from_str(call.fields).ok()?;
         fields.insert(call.identifier.to_owned(), identifier.into());
         let request = Request {
-            headers: vec![
-                ("content-type", format!("application/x-amz-json-{}", call.version)),
-                ("x-amz-target", call.target.to_owned()),
-            ],
             body: Json::Object(fields).to_string().into(),
             ..self.request(Service::Other(call.service), call.target.rsplit('.').next()?, &self.region)
-        };
+        }
+        .with_header("content-type", format!("application/x-amz-json-{}", call.version))
+        .with_header("x-amz-target", call.target);
         let response = tokio::time::timeout(TIMEOUT, self.send(request)).await.ok()?.ok()?;
         let response: Json = serde_json::from_slice(&response).ok()?;
         response.pointer(call.result).filter(|stamp| !stamp.is_null()).map(Json::to_string)

@@ -39,7 +39,7 @@ fn prune(evaluator: &Evaluator, instance: &Instance<'_>, node: Node<'_>, value: 
         (Shape::Members(members), Value::Object(inputs)) => {
             let surplus = surplus(evaluator, instance, members, node);
             for (name, step, member) in members.iter() {
-                let (Step::Member(key) | Step::Key(key)) = step else { continue };
+                let (Step::Member(key) | Step::Key(key) | Step::SecretKey(key)) = step else { continue };
                 if surplus.contains(&name) {
                     inputs.remove(key);
                 } else if let Some(input) = inputs.get_mut(key) {

@@ -91,8 +91,9 @@ impl<'a> Instance<'a> {
                     _ => Type::Any,
                 };
                 let present = members.iter().filter(|(_, value)| !value.unsecret().is_null());
-                let entries = present
-                    .map(|(key, value)| (key.as_str(), (Step::Key(key), Self::of(value, element, secret, depth + 1))));
+                let entries = present.map(|(key, value)| {
+                    (key.as_str(), (Step::key(key, secret), Self::of(value, element, secret, depth + 1)))
+                });
                 Shape::Members(Members { entries: entries.collect(), properties: None })
             }
             _ => Shape::Unknown,
@@ -108,7 +109,7 @@ fn declared(members: &Map, properties: Properties, secret: bool, depth: usize) -
             let instance = Instance::of(value, property.ty(), secret, depth + 1);
             (property.cfn_name(), (Step::Member(name), instance))
         }
-        None => (name.as_str(), (Step::Key(name), Instance::of(value, Type::Any, secret, depth + 1))),
+        None => (name.as_str(), (Step::key(name, secret), Instance::of(value, Type::Any, secret, depth + 1))),
     });
     Members { entries: entries.collect(), properties: Some(properties) }
 }

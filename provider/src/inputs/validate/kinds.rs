@@ -2,7 +2,7 @@
 //!
 //! Enum mismatches are warnings by default, because services accept values that are newer than their schemas.
 
-use metadata::view::{Properties, Property, Resource, StrList, Type};
+use metadata::view::{Properties, Property, Resource, StrList, Type, TypeList};
 use value::{Map, Value};
 
 use super::Validation;
@@ -20,15 +20,24 @@ enum Strictness {
     SkipRequired,
 }
 
+/// The failures of a value that goes through the untyped arm of a union, against the only typed arm of its JSON type.
+/// They apply if the schema rejects the value too.
+pub(super) struct Mistyped {
+    pub property: String,
+    pub failures: Vec<CheckFailure>,
+}
+
 /// Validates `inputs`. Enum values are checked only if `check_enums` is set.
-pub(super) fn validate(resource: Resource, inputs: &Map, check_enums: bool) -> Validation {
-    let mut validator = Validator { found: Validation::default(), path: Path::default(), secret: false, check_enums };
+pub(super) fn validate(resource: Resource, inputs: &Map, check_enums: bool) -> (Validation, Vec<Mistyped>) {
+    let (found, mistyped, path) = Default::default();
+    let mut validator = Validator { found, mistyped, path, secret: false, check_enums };
     validator.members(inputs, resource.properties(), Strictness::Full);
-    validator.found
+    (validator.found, validator.mistyped)
 }
 
 struct Validator<'a> {
     found: Validation,
+    mistyped: Vec<Mistyped>,
     path: Path<'a>,
     /// Whether the current value is inside a secret and must not be quoted.
     secret: bool,
@@ -40,7 +49,7 @@ impl<'a> Validator<'a> {
         for (name, value) in members {
             match properties.get(name).filter(|property| property.input()) {
                 Some(property) => self.at(Step::Member(name), |this| this.value(value, property.ty(), strictness)),
-                None => self.at(Step::Key(name), |this| this.unknown_property(name, properties)),
+                None => self.at(Step::key(name, self.secret), |this| this.unknown_property(name, properties)),
             }
         }
         if strictness == Strictness::SkipRequired {
@@ -97,7 +106,7 @@ impl<'a> Validator<'a> {
             (Type::Map(element), Value::Object(members)) => {
                 let element = element.get();
                 for (key, member) in members {
-                    self.at(Step::Key(key), |this| this.value(member, element, strictness));
+                    self.at(Step::key(key, self.secret), |this| this.value(member, element, strictness));
                 }
             }
             (Type::Object(object), Value::Object(members)) => {
@@ -111,7 +120,7 @@ impl<'a> Validator<'a> {
                 }
             }
             (Type::Union(arms), _) => match union::choose(arms, value) {
-                Type::Any if arms.iter().any(|arm| matches!(arm, Type::Any)) => {}
+                Type::Any if arms.iter().any(|arm| matches!(arm, Type::Any)) => self.untyped(value, arms),
                 Type::Any | Type::Union(_) => {
                     let kinds = alternatives(arms.iter());
                     self.fail(|path| format!("{path} must be {kinds}"));
@@ -119,6 +128,24 @@ impl<'a> Validator<'a> {
                 arm => self.value(value, arm, Strictness::SkipRequired),
             },
             _ => self.fail(|path| format!("{path} must be {}", kind_name(ty))),
+        }
+    }
+
+    /// A misspelled key in `[{attributeName: pk, kind: HASH}]` selects the untyped arm, which translates no key.
+    fn untyped(&mut self, value: &'a Value, arms: TypeList) {
+        let fits = |arm: &Type| {
+            matches!((arm, value), (Type::Array(_), Value::Array(_)) | (Type::Object(_), Value::Object(_)))
+        };
+        let [arm] = arms.iter().filter(fits).collect::<Vec<_>>()[..] else { return };
+        let outer = std::mem::take(&mut self.found);
+        self.value(value, arm, Strictness::SkipRequired);
+        let failures = std::mem::replace(&mut self.found, outer).failures;
+        // That arm is meant for CloudFormation's own names.
+        let is_sdk_name = |failure: &CheckFailure| {
+            failure.property.rsplit('.').next().is_some_and(|name| name.starts_with(char::is_lowercase))
+        };
+        if !failures.is_empty() && failures.iter().all(is_sdk_name) {
+            self.mistyped.push(Mistyped { property: self.path.property(), failures });
         }
     }
 

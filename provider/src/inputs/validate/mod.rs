@@ -1,8 +1,8 @@
 //! Validates inputs against the metadata and the CloudFormation schema.
 //!
 //! Wrong types, missing required properties and unknown names are failures. Other schema violations are warnings unless
-//! `strictValidation` is set, because schemas lag behind services. Secret values are validated but not quoted; the keys
-//! inside a secret do appear in paths. Unknowns pass. Not every keyword is checked; `format` is ignored because
+//! `strictValidation` is set, because schemas lag behind services. Secret values are validated but not quoted, and neither
+//! are the keys inside them. Unknowns pass. Not every keyword is checked; `format` is ignored because
 //! services accept more than it allows.
 
 use std::collections::HashSet;
@@ -52,9 +52,20 @@ pub struct Given<'a> {
 impl Validation {
     /// Validates the inputs of a resource.
     pub fn of(resource: Resource, inputs: &Map, given: Given<'_>) -> Self {
-        let mut found = kinds::validate(resource, inputs, given.schema.is_none());
+        let (mut found, mistyped) = kinds::validate(resource, inputs, given.schema.is_none());
         if let Some(schema) = given.schema {
             found.doubts.extend(walk::walk(resource, inputs, schema, given.generated));
+        }
+        for kinds::Mistyped { property, failures } in mistyped {
+            let is_inside = |doubt: &mut CheckFailure| {
+                doubt
+                    .property
+                    .strip_prefix(&property)
+                    .is_some_and(|rest| rest.is_empty() || rest.starts_with(['.', '[']))
+            };
+            if found.doubts.extract_if(.., is_inside).count() > 0 {
+                found.failures.extend(failures);
+            }
         }
         found
     }
@@ -65,7 +76,7 @@ impl Validation {
         if self.failures.is_empty() {
             return self;
         }
-        let tolerated = kinds::validate(resource, olds, false).failures.into_iter();
+        let tolerated = kinds::validate(resource, olds, false).0.failures.into_iter();
         let tolerated =
             tolerated.filter(|old| old.property.contains('.') && old.reason.starts_with("missing required"));
         let tolerated: HashSet<String> = tolerated.map(|old| old.reason).collect();

@@ -12,7 +12,17 @@ pub(super) enum Step<'a> {
     Member(&'a str),
     /// A map key or an undeclared property.
     Key(&'a str),
+    /// A key inside a secret, which no path shows.
+    SecretKey(&'a str),
     Index(usize),
+}
+
+const HIDDEN: &str = "[secret]";
+
+impl<'a> Step<'a> {
+    pub(super) fn key(key: &'a str, is_secret: bool) -> Self {
+        if is_secret { Self::SecretKey(key) } else { Self::Key(key) }
+    }
 }
 
 impl<'a> Path<'a> {
@@ -31,12 +41,13 @@ impl<'a> Path<'a> {
             let separator = match step {
                 _ if path.is_empty() => "",
                 Step::Member(_) => "/",
-                Step::Key(_) => ".",
+                Step::Key(_) | Step::SecretKey(_) => ".",
                 Step::Index(_) => "",
             };
             path.push_str(separator);
             match step {
                 Step::Member(name) | Step::Key(name) => path.push_str(name),
+                Step::SecretKey(_) => path.push_str(HIDDEN),
                 Step::Index(index) => path.push_str(&format!("[{index}]")),
             }
         }
@@ -47,6 +58,7 @@ impl<'a> Path<'a> {
     pub(super) fn property(&self) -> String {
         let segments = self.0.iter().map(|step| match step {
             Step::Member(name) | Step::Key(name) => Segment::Key((*name).to_owned()),
+            Step::SecretKey(_) => Segment::Key(HIDDEN.to_owned()),
             Step::Index(index) => Segment::Index(*index),
         });
         segments.collect::<PropertyPath>().to_string()

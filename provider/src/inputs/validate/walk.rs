@@ -142,9 +142,11 @@ impl<'a> Walker<'a> {
         if results.contains(&Validity::Yes) {
             return self.report(&[Violation::ManyAlternatives(results.len())]);
         }
-        // If only one arm is plausible, report its violations instead.
+        // If only one arm is plausible, or else has the value's type, report its violations instead.
         let mut plausible = node.nodes(keyword).filter_map(Node::resolved).filter(|arm| is_plausible(*arm, instance));
-        match (plausible.next(), plausible.next()) {
+        let mut typed = node.nodes(keyword).filter_map(Node::resolved).filter(|arm| keywords::has_type(*arm, instance));
+        let first = plausible.next().or_else(|| typed.next().filter(|_| typed.next().is_none()));
+        match (first, plausible.next()) {
             (Some(arm), None) => {
                 let before = self.found.len();
                 self.node(instance, arm, Required::Here, depth + 1);

@@ -1,7 +1,7 @@
 //! Messages about inputs that Cloud Control does not pass to the handler that needs them.
 //!
 //! CloudFormation gives every handler the template's properties. Cloud Control gives the read and delete handlers only the
-//! identifier, so `emptyOnDelete` empties no repository, and a schedule is looked up in the default group.
+//! identifier, so `finalSnapshotName` takes no snapshot, and a schedule is looked up in the default group.
 //! The update handler gets a read as the previous model, so it cannot see that a write-only input was removed.
 
 use metadata::view::Resource;
@@ -10,6 +10,7 @@ use value::Map;
 use crate::change::patch::is_ignored;
 use crate::change::removals::{self, Remedy, Removal};
 use crate::lifecycle::sides::Sides;
+use crate::model::containers::Container;
 use crate::model::substitutions;
 use crate::model::writes::{self, UnseenInput};
 
@@ -64,7 +65,9 @@ pub(in crate::lifecycle) fn of_delete(resource: Resource, inputs: &Map) -> Vec<S
     let describe = |UnseenInput { property, advice, .. }| {
         format!("{property} has no effect, because Cloud Control does not pass it to the delete handler; {advice}")
     };
-    writes::delete_only(resource.cfn_type(), inputs).into_iter().map(describe).collect()
+    let implemented = Container::of(resource).map(Container::input);
+    let unseen = writes::delete_only(resource.cfn_type(), inputs).into_iter();
+    unseen.filter(|input| Some(input.property) != implemented).map(describe).collect()
 }
 
 fn messages(resource: Resource, inputs: &Map) -> Vec<String> {

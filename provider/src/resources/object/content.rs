@@ -1,7 +1,7 @@
 //! Turns a source into a digest or a stream of parts, on a blocking thread and in bounded memory.
 //!
-//! The digest of an asset or a zip file is its SHA-256. That of another archive covers the names, executable bits and
-//! contents of its files, so it does not depend on the compressor.
+//! The digest of an asset or a zip file is its SHA-256. That of another archive covers the names, modes and contents of
+//! its files, so it does not depend on the compressor. It ends in [`LINKED`] if it holds only for that [`Layout`].
 
 use std::io::{self, Write};
 use std::path::Path;
@@ -15,7 +15,7 @@ use value::Archive;
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, DateTime, System, ZipWriter};
 
-use super::files::{self, File};
+use super::files::{self, File, Layout, Mode};
 use super::inputs::Source;
 
 /// The smallest part that S3 accepts.
@@ -24,6 +24,8 @@ const MIN_PART_BYTES: u64 = 5 << 20;
 const MAX_PARTS: u64 = 9000;
 /// Files of this size need Zip64 fields, since compression can also make them larger.
 const LARGE_FILE_BYTES: u64 = 3 << 30;
+const LINKED: &str = "-linked";
+const MAX_LISTED_FILES: usize = 100_000;
 const CANCELED: &str = "the call was canceled";
 
 /// A part that is not the last one.
@@ -58,35 +60,72 @@ impl<T: Send + 'static> Task<T> {
     }
 }
 
-pub(super) async fn digest(source: Source) -> Result<String, String> {
+/// Returns `stored` if it is the digest of the same files in the first layout, so that a release alone uploads nothing.
+pub(super) async fn digest(source: Source, stored: Option<String>) -> Result<String, String> {
     let task = Task::spawn(move |stop| match open(&source)? {
         Content::File(mut file) => Ok(hex::encode(copy(&mut file, &mut io::sink(), stop, &mut |_| {})?)),
         Content::Tree(archive) => {
-            let mut manifest = Manifest::default();
-            files::visit(archive, &mut |mut file| {
-                let hash = copy(&mut file, &mut io::sink(), stop, &mut |_| {})?;
-                manifest.add(&file, hash);
-                Ok(())
-            })?;
-            Ok(manifest.digest())
+            let copied = || tree_digest(archive, Layout::Copied, stop);
+            match (tree_digest(archive, Layout::Linked, stop), stored) {
+                (Ok(linked), Some(stored)) if linked.ends_with(LINKED) && !stored.ends_with(LINKED) => {
+                    Ok(copied().ok().filter(|copied| *copied == stored).unwrap_or(linked))
+                }
+                // A member below a linked folder needs copies.
+                (Err(problem), _) => copied().map_err(|_| problem),
+                (linked, _) => linked,
+            }
         }
     });
     task.finish().await
 }
 
-/// Starts to produce the object. The parts end early on an error, which the task then returns.
-pub(super) fn stream(source: Source) -> (mpsc::Receiver<Part>, Task<Tail>) {
+fn tree_digest(archive: &Archive, layout: Layout, stop: &CancellationToken) -> Result<String, String> {
+    let mut manifest = Manifest::default();
+    let depends_on_layout = files::visit(archive, layout, &mut |mut file| {
+        let hash = copy(&mut file, &mut io::sink(), stop, &mut |_| {})?;
+        manifest.add(&file, hash);
+        Ok(())
+    })?;
+    Ok(manifest.digest(depends_on_layout))
+}
+
+/// Returns the sorted paths of the files below a folder. A link counts as its target, as for a file asset.
+pub(crate) async fn list_files(folder: &str) -> Result<Vec<String>, String> {
+    let path = folder.to_owned();
+    let task = Task::spawn(move |stop| {
+        // A trailing separator keeps a folder named `site.zip` from being read as a zip file.
+        let (archive, mut names) = (Archive::path(format!("{path}/")), Vec::new());
+        if path.is_empty() || !Path::new(&path).is_dir() {
+            return Err(format!("{path:?} is not a folder; check the path, which is relative to the program"));
+        }
+        files::visit(&archive, Layout::Copied, &mut |file| {
+            names.push(file.name);
+            match names.len() > MAX_LISTED_FILES {
+                _ if stop.is_cancelled() => Err(CANCELED.to_owned()),
+                true => Err(format!("{path} has more than {MAX_LISTED_FILES} files; list a smaller folder")),
+                false => Ok(()),
+            }
+        })?;
+        names.sort_unstable();
+        Ok(names)
+    });
+    task.finish().await
+}
+
+/// Starts to produce the object that has this digest. The parts end early on an error, which the task then returns.
+pub(super) fn stream(source: Source, digest: &str) -> (mpsc::Receiver<Part>, Task<Tail>) {
+    let layout = if digest.ends_with(LINKED) { Layout::Linked } else { Layout::Copied };
     let (sender, parts) = mpsc::channel(1);
     let task = Task::spawn(move |stop| {
         let content = open(&source)?;
-        let (total, bytes_read) = (content.size()?, std::cell::Cell::new(0));
+        let (total, bytes_read) = (content.size(layout)?, std::cell::Cell::new(0));
         let part_size = usize::try_from(MIN_PART_BYTES.max(total / MAX_PARTS)).unwrap_or(usize::MAX);
         let percent = || (bytes_read.get() * 100 / total.max(1)).min(100);
         let mut parts = Parts { sender, part_size, buffer: Vec::new(), hash: Sha256::new(), percent: &percent };
         let mut on_read = |bytes| bytes_read.set(bytes_read.get() + bytes);
         let digest = match content {
             Content::File(mut file) => hex::encode(copy(&mut file, &mut parts, stop, &mut on_read)?),
-            Content::Tree(archive) => write_zip(archive, &mut parts, stop, &mut on_read)?,
+            Content::Tree(archive) => write_zip(archive, layout, &mut parts, stop, &mut on_read)?,
         };
         Ok(Tail { content: parts.buffer.into(), sha256: parts.hash.finalize().into(), digest })
     });
@@ -111,14 +150,16 @@ fn open(source: &Source) -> Result<Content<'_>, String> {
 }
 
 impl Content<'_> {
-    fn size(&self) -> Result<u64, String> {
+    fn size(&self, layout: Layout) -> Result<u64, String> {
         let mut total = 0_u64;
         match self {
             Self::File(file) => total = file.size,
-            Self::Tree(archive) => files::visit(archive, &mut |file| {
-                total = total.saturating_add(file.size);
-                Ok(())
-            })?,
+            Self::Tree(archive) => {
+                files::visit(archive, layout, &mut |file| {
+                    total = total.saturating_add(file.size);
+                    Ok(())
+                })?;
+            }
         }
         Ok(total)
     }
@@ -130,19 +171,20 @@ struct Manifest(Sha256);
 impl Manifest {
     fn add(&mut self, file: &File<'_>, content_hash: [u8; 32]) {
         self.0.update(Sha256::digest(&file.name));
-        self.0.update([u8::from(file.is_executable)]);
+        self.0.update([file.mode as u8]);
         self.0.update(content_hash);
     }
 
-    /// The suffix keeps an empty archive apart from an empty file.
-    fn digest(self) -> String {
-        hex::encode(self.0.chain_update("zip").finalize())
+    /// `zip` keeps an empty archive apart from an empty file.
+    fn digest(self, is_linked: bool) -> String {
+        hex::encode(self.0.chain_update("zip").finalize()) + if is_linked { LINKED } else { "" }
     }
 }
 
 /// Writes a reproducible zip file, with fixed times and modes, and returns the digest of its files.
 fn write_zip(
     archive: &Archive,
+    layout: Layout,
     to: &mut dyn Write,
     stop: &CancellationToken,
     on_read: &mut dyn FnMut(u64),
@@ -154,16 +196,21 @@ fn write_zip(
         .system(System::Unix)
         .last_modified_time(time);
     let (mut zip, mut manifest) = (ZipWriter::new_stream(to), Manifest::default());
-    files::visit(archive, &mut |mut file| {
-        let mode = if file.is_executable { 0o755 } else { 0o644 };
-        let options = options.unix_permissions(mode).large_file(file.size >= LARGE_FILE_BYTES);
+    let is_linked = files::visit(archive, layout, &mut |mut file| {
+        let options = match file.mode {
+            Mode::Plain => options.unix_permissions(0o644),
+            Mode::Executable => options.unix_permissions(0o755),
+            // `add_symlink` writes an uncompressed entry, whose end a reader of the stream cannot find.
+            Mode::Link => options.external_attributes(0o120_777 << 16),
+        };
+        let options = options.large_file(file.size >= LARGE_FILE_BYTES);
         zip.start_file(&file.name, options).map_err(unwritable)?;
         let hash = copy(&mut file, &mut zip, stop, on_read)?;
         manifest.add(&file, hash);
         Ok(())
     })?;
     zip.finish().map_err(unwritable)?;
-    Ok(manifest.digest())
+    Ok(manifest.digest(is_linked))
 }
 
 /// Copies a file and returns its SHA-256.

@@ -58,12 +58,38 @@ impl Call<'_> {
         let current_version = live.as_ref().map(|live| Write::of(live).version);
         for write in record.earlier.iter().chain([&record.current]) {
             if is_versioned && current_version.as_ref() != Some(&write.version) {
-                self.delete_noncurrent(object, write).await?;
+                self.unless_locked(object, self.delete_noncurrent(object, write).await).await?;
             }
         }
-        match live {
-            Some(live) => self.delete_live(object, &live).await,
-            None => Ok(()),
+        // A request that was repeated after a lost response has left two versions, of which the state has one.
+        while let Some(current) = live.take() {
+            let is_deleted = self.unless_locked(object, self.delete_live(object, &current).await).await?;
+            if is_deleted && current.revision.version.is_some() {
+                let next = services.head_object(object, None).await?;
+                live =
+                    next.filter(|next| next.revision.version != current.revision.version && record.has_written(next));
+            }
+        }
+        Ok(())
+    }
+
+    /// Leaves a locked version with a warning. An error would fail every later run, since the delete of a replaced
+    /// object stays pending and no option reaches it.
+    async fn unless_locked(
+        &self,
+        object: &ObjectLocation,
+        deletion: Result<(), ServiceError>,
+    ) -> Result<bool, ServiceError> {
+        match deletion {
+            Err(error) if error.is_locked() => {
+                let message = format!(
+                    "a version of {object} stays in the bucket, because Object Lock protects it; delete it after its \
+                     retention or legal hold ends, or set the resource option `retainOnDelete` to keep such versions"
+                );
+                self.show(NoticeKind::Warning, message).await;
+                Ok(false)
+            }
+            result => result.map(|()| true),
         }
     }
 

@@ -3,23 +3,40 @@
 //! As in the engine, nested archives are unpacked into a folder, `.pulumi` and empty folders are skipped, and the first
 //! of two files with the same name wins. Relative paths start at the working directory, which is the program's.
 
-use std::collections::HashSet;
+use std::collections::BTreeSet;
 use std::fmt::Display;
 use std::fs::{self, Metadata};
 use std::io::{BufReader, Read};
 use std::path::{Path, PathBuf};
 
-use value::{Archive, ArchiveMember, ArchiveSource, Asset, AssetSource};
+use value::{Archive, ArchiveMember, ArchiveSource, Asset, AssetSource, Value};
 
 /// Bounds the recursion through folders.
 const MAX_FOLDER_DEPTH: usize = 128;
 const REMOTE: &str = "remote assets and archives are not supported; download the file and refer to its path";
 
+/// The treatment of links and string assets. An object keeps the first layout until its content changes.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Layout {
+    /// A link is a copy of its target, and no string asset is executable.
+    Copied,
+    /// A link stays a link, because Node finds a package's dependencies beside its real path. A script is executable.
+    Linked,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Mode {
+    Plain = 0,
+    Executable = 1,
+    /// The content is the relative path of the target.
+    Link = 2,
+}
+
 /// An open file.
 pub(super) struct File<'a> {
     /// The path in the zip file, or the name for error messages outside of one.
     pub name: String,
-    pub is_executable: bool,
+    pub mode: Mode,
     pub size: u64,
     pub content: Box<dyn Read + 'a>,
 }
@@ -38,7 +55,7 @@ pub(super) fn open_asset(asset: &Asset) -> Result<File<'_>, String> {
     match &asset.source {
         AssetSource::Text(text) => {
             let content = Box::new(text.as_bytes());
-            Ok(File { name: String::new(), is_executable: false, size: text.len() as u64, content })
+            Ok(File { name: String::new(), mode: Mode::Plain, size: text.len() as u64, content })
         }
         AssetSource::Path(path) => open(Path::new(path)),
         AssetSource::Uri(_) => Err(REMOTE.to_owned()),
@@ -48,12 +65,47 @@ pub(super) fn open_asset(asset: &Asset) -> Result<File<'_>, String> {
 
 pub(super) fn open(path: &Path) -> Result<File<'static>, String> {
     let (file, metadata) = open_regular(path)?;
-    let (name, is_executable) = (path.display().to_string(), is_executable(&metadata));
-    Ok(File { name, is_executable, size: metadata.len(), content: Box::new(file) })
+    Ok(File {
+        name: path.display().to_string(),
+        mode: Mode::of(is_executable(&metadata)),
+        size: metadata.len(),
+        content: Box::new(file),
+    })
 }
 
-pub(super) fn visit(archive: &Archive, visitor: &mut Visitor<'_>) -> Result<(), String> {
-    Walk { visitor, seen: HashSet::new() }.archive("", archive)
+/// Returns whether the other layout would have given other files.
+pub(super) fn visit(archive: &Archive, layout: Layout, visitor: &mut Visitor<'_>) -> Result<bool, String> {
+    let mut walk = Walk { visitor, layout, seen: BTreeSet::new(), links: Vec::new(), has_script: false };
+    walk.archive("", archive)?;
+    for link in &walk.links {
+        let folder = format!("{link}/");
+        if let Some(member) = walk.seen.range(folder.clone()..).next().filter(|name| name.starts_with(&folder)) {
+            return Err(format!("{member} is below the link {link}; rename the member"));
+        }
+    }
+    Ok(walk.has_script || !walk.links.is_empty())
+}
+
+/// Whether a source names a file or folder that does not exist.
+pub(super) fn has_missing_path(source: &Value) -> bool {
+    fn in_asset(asset: &Asset) -> bool {
+        matches!(&asset.source, AssetSource::Path(path) if !Path::new(path).exists())
+    }
+    fn in_archive(archive: &Archive) -> bool {
+        match &archive.source {
+            ArchiveSource::Path(path) => !Path::new(path).exists(),
+            ArchiveSource::Members(members) => members.values().any(|member| match member {
+                ArchiveMember::Asset(asset) => in_asset(asset),
+                ArchiveMember::Archive(archive) => in_archive(archive),
+            }),
+            ArchiveSource::Uri(_) | ArchiveSource::Elided => false,
+        }
+    }
+    match source {
+        Value::Asset(asset) => in_asset(asset),
+        Value::Archive(archive) => in_archive(archive),
+        _ => false,
+    }
 }
 
 pub(super) fn unreadable(path: impl AsRef<Path>, error: impl Display) -> String {
@@ -62,7 +114,16 @@ pub(super) fn unreadable(path: impl AsRef<Path>, error: impl Display) -> String 
 
 struct Walk<'a, 'v> {
     visitor: &'a mut Visitor<'v>,
-    seen: HashSet<String>,
+    layout: Layout,
+    seen: BTreeSet<String>,
+    links: Vec<String>,
+    has_script: bool,
+}
+
+impl Mode {
+    fn of(is_executable: bool) -> Self {
+        if is_executable { Self::Executable } else { Self::Plain }
+    }
 }
 
 impl Walk<'_, '_> {
@@ -74,6 +135,10 @@ impl Walk<'_, '_> {
             ArchiveSource::Members(members) => members.iter().try_for_each(|(name, member)| {
                 let name = format!("{prefix}/{name}");
                 match member {
+                    ArchiveMember::Asset(asset) if self.layout == Layout::Linked && is_script(&name, asset) => {
+                        self.has_script = true;
+                        self.file(&name, File { mode: Mode::Executable, ..open_asset(asset)? })
+                    }
                     ArchiveMember::Asset(asset) => self.file(&name, open_asset(asset)?),
                     ArchiveMember::Archive(archive) => self.archive(&name, archive),
                 }
@@ -109,7 +174,22 @@ impl Walk<'_, '_> {
                 None => return Err(format!("the name of {} is not valid UTF-8; rename it", path.display())),
             };
             if path.is_symlink() {
-                path = follow(&path, ancestors)?;
+                let target = follow(&path, ancestors)?;
+                if let Some(relative) = relative_path(folder, &target).filter(|_| self.layout == Layout::Linked) {
+                    let size = relative.len() as u64;
+                    self.file(
+                        &name,
+                        File { name: String::new(), mode: Mode::Link, size, content: Box::new(relative.as_bytes()) },
+                    )?;
+                    continue;
+                }
+                if ancestors.iter().any(|ancestor| ancestor.starts_with(&target)) {
+                    return Err(format!(
+                        "the link {} leads back to a folder that contains it; remove it",
+                        path.display()
+                    ));
+                }
+                path = target;
             }
             if path.is_dir() {
                 self.folder(&name, &path, ancestors)?;
@@ -131,8 +211,8 @@ impl Walk<'_, '_> {
                 return Err(format!("{name} in {path} is a link; unpack the zip file, or upload it on its own"));
             }
             if !entry.is_dir() {
-                let is_executable = entry.unix_mode().is_some_and(|mode| mode & 0o100 != 0);
-                let file = File { name: String::new(), is_executable, size: entry.size(), content: Box::new(entry) };
+                let mode = Mode::of(entry.unix_mode().is_some_and(|mode| mode & 0o100 != 0));
+                let file = File { name: String::new(), mode, size: entry.size(), content: Box::new(entry) };
                 self.file(&format!("{prefix}/{name}"), file)?;
             }
         }
@@ -145,8 +225,25 @@ impl Walk<'_, '_> {
         if name.is_empty() || segments.contains(&"..") {
             return Err(format!("{name:?} is not a path inside the archive; rename the member"));
         }
-        if self.seen.insert(name.clone()) { (self.visitor)(File { name, ..file }) } else { Ok(()) }
+        if !self.seen.insert(name.clone()) {
+            return Ok(());
+        }
+        self.links.extend((file.mode == Mode::Link).then(|| name.clone()));
+        (self.visitor)(File { name, ..file })
     }
+}
+
+/// Whether a string asset, which has no mode, is meant to run. `bootstrap` is the entry point of a custom Lambda runtime.
+fn is_script(name: &str, asset: &Asset) -> bool {
+    matches!(&asset.source, AssetSource::Text(text) if text.starts_with("#!") || name.ends_with("/bootstrap"))
+}
+
+/// Returns the path from a folder to a target, both canonical, unless the zip file cannot contain that target.
+fn relative_path(folder: &Path, target: &Path) -> Option<String> {
+    let shared = folder.iter().zip(target).take_while(|(one, other)| one == other).count();
+    let down = target.iter().skip(shared).map(|name| name.to_str().filter(|name| *name != ".pulumi"));
+    let segments: Vec<&str> = folder.iter().skip(shared).map(|_| Some("..")).chain(down).collect::<Option<_>>()?;
+    Some(if segments.is_empty() { ".".to_owned() } else { segments.join("/") })
 }
 
 /// Resolves a link. One that leaves the folder could publish any file of the machine.
@@ -156,9 +253,6 @@ fn follow(link: &Path, ancestors: &[PathBuf]) -> Result<PathBuf, String> {
     if !ancestors.first().is_some_and(|root| target.starts_with(root)) {
         let target = target.display();
         return Err(format!("the link {link} leaves the folder for {target}; replace it with a copy, or remove it"));
-    }
-    if ancestors.iter().any(|ancestor| ancestor.starts_with(&target)) {
-        return Err(format!("the link {link} leads back to a folder that contains it; remove it"));
     }
     Ok(target)
 }

@@ -3,19 +3,16 @@
 use serde::{Deserialize, Serialize};
 use value::{Archive, Asset, Map, Unknown, Value};
 
+use super::settings::{self, Settings};
 use crate::model::requests::CheckFailure;
 use crate::resources::inputs::{field, invalid, is_unknown, required_string, typed};
 
 pub(super) const BUCKET: &str = "bucket";
 pub(super) const KEY: &str = "key";
 pub(super) const SOURCE: &str = "source";
-pub(super) const CONTENT_TYPE: &str = "contentType";
-pub(super) const ENCRYPTION: &str = "serverSideEncryption";
-pub(super) const KMS_KEY: &str = "kmsKeyId";
 /// The input that Check adds. The engine does not display names that start with two underscores.
 pub(super) const DIGEST: &str = "__sourceDigest";
 
-const NAMES: [&str; 6] = [BUCKET, CONTENT_TYPE, KEY, KMS_KEY, ENCRYPTION, SOURCE];
 const MAX_KEY_BYTES: usize = 1024;
 
 /// Stands for an unknown string in a preview, and so differs from every stored value.
@@ -39,15 +36,6 @@ pub(super) enum Source {
     Archive(Archive),
 }
 
-/// The inputs that become headers of the object.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(default, rename_all = "camelCase")]
-pub(super) struct Settings {
-    pub content_type: Option<String>,
-    pub server_side_encryption: Option<String>,
-    pub kms_key_id: Option<String>,
-}
-
 /// The inputs that are secret.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
@@ -56,16 +44,6 @@ pub(super) struct Secrecy {
     pub key: bool,
     pub content: bool,
     pub settings: bool,
-}
-
-impl Settings {
-    pub(super) fn by_name(&self) -> [(&'static str, Option<&String>); 3] {
-        [
-            (CONTENT_TYPE, self.content_type.as_ref()),
-            (ENCRYPTION, self.server_side_encryption.as_ref()),
-            (KMS_KEY, self.kms_key_id.as_ref()),
-        ]
-    }
 }
 
 impl Inputs {
@@ -90,49 +68,38 @@ impl Inputs {
             bucket: is_secret(inputs, BUCKET),
             key: is_secret(inputs, KEY),
             content: is_secret(inputs, SOURCE),
-            settings: [CONTENT_TYPE, ENCRYPTION, KMS_KEY].iter().any(|name| is_secret(inputs, name)),
+            settings: settings::input_names().any(|name| is_secret(inputs, name)),
         };
         let bucket = string(inputs, BUCKET)?.unwrap_or_default();
-        Ok(Self { bucket, key, source, digest, settings: settings(inputs)?, secrecy })
+        Ok(Self { bucket, key, source, digest, settings: Settings::parse(inputs)?, secrecy })
     }
 }
 
-/// Rejects inputs such as `acl` or `tags`, which users know from other providers and which would have no effect.
-pub(super) fn unknown_properties(inputs: &Map) -> Vec<CheckFailure> {
-    let unknown = inputs.keys().filter(|name| !NAMES.contains(&name.as_str()) && !name.starts_with("__"));
-    let valid = NAMES.join(", ");
-    unknown.map(|name| invalid(name, format!("{name} is not an input of BucketObject, which takes {valid}"))).collect()
+/// Rejects inputs that would have no effect, such as `content` of other providers, and a bucket that needs another protocol.
+pub(super) fn unsupported(inputs: &Map) -> Vec<CheckFailure> {
+    let mut names = Vec::from_iter(settings::input_names().chain([BUCKET, KEY, SOURCE]));
+    names.sort_unstable();
+    let unknown = inputs.keys().filter(|name| !names.contains(&name.as_str()) && !name.starts_with("__"));
+    let valid = names.join(", ");
+    let mut failures = Vec::from_iter(
+        unknown.map(|name| invalid(name, format!("{name} is not an input of BucketObject, which takes {valid}"))),
+    );
+    let bucket = string(inputs, BUCKET).ok().flatten().unwrap_or_default();
+    // S3 reserves these suffixes for directory buckets and their access points.
+    if bucket.ends_with("--x-s3") || bucket.ends_with("--xa-s3") {
+        failures.push(invalid(
+            BUCKET,
+            "bucket is a directory bucket, which BucketObject does not support; use a general purpose bucket",
+        ));
+    }
+    failures
 }
 
 pub(super) fn source_failure(problem: String) -> CheckFailure {
     invalid(SOURCE, format!("{SOURCE}: {problem}"))
 }
 
-fn settings(inputs: &Map) -> Result<Settings, CheckFailure> {
-    let settings = Settings {
-        content_type: string(inputs, CONTENT_TYPE)?,
-        server_side_encryption: string(inputs, ENCRYPTION)?,
-        kms_key_id: string(inputs, KMS_KEY)?,
-    };
-    for (name, value) in settings.by_name() {
-        if value.is_some_and(|value| !is_header_value(value)) {
-            return Err(invalid(name, format!("{name} must be printable ASCII, without spaces at either end")));
-        }
-    }
-    match settings.server_side_encryption.as_deref() {
-        Some("AES256") if settings.kms_key_id.is_some() && !is_unknown(inputs, KMS_KEY) => {
-            Err(invalid(KMS_KEY, "kmsKeyId does not apply to AES256; remove it or serverSideEncryption"))
-        }
-        None | Some("AES256" | "aws:kms" | "aws:kms:dsse" | UNKNOWN) => Ok(settings),
-        Some(_) => Err(invalid(ENCRYPTION, "serverSideEncryption must be AES256, aws:kms or aws:kms:dsse")),
-    }
-}
-
-fn is_header_value(value: &str) -> bool {
-    !value.is_empty() && value.trim() == value && value.bytes().all(|byte| matches!(byte, b' '..=b'~'))
-}
-
-fn string(inputs: &Map, name: &str) -> Result<Option<String>, CheckFailure> {
+pub(super) fn string(inputs: &Map, name: &str) -> Result<Option<String>, CheckFailure> {
     if is_unknown(inputs, name) {
         return Ok(Some(UNKNOWN.to_owned()));
     }

@@ -5,7 +5,7 @@
 //!
 //! | module | purpose |
 //! |---|---|
-//! | `inputs`, `state`, `plan` | pure rules: validation, ownership, Diff and generated keys |
+//! | `inputs`, `settings`, `state`, `plan` | pure rules: validation, headers, ownership, Diff and generated keys |
 //! | `files`, `content` | reads a source, and turns it into a digest or a stream of parts |
 //! | `call`, `upload`, `leftovers` | deadlines and errors; one upload; clean-up after a killed one |
 //! | `write`, `read`, `delete` | the operations |
@@ -32,9 +32,12 @@ mod inputs;
 mod leftovers;
 mod plan;
 mod read;
+mod settings;
 mod state;
 mod upload;
 mod write;
+
+pub(crate) use content::list_files;
 
 pub(crate) const TOKEN: &str = "aws-native:s3:BucketObject";
 
@@ -55,7 +58,7 @@ pub(crate) struct BucketObject<'a> {
 /// bits and linked folders.
 pub(crate) async fn check(mut request: CheckRequest) -> Result<CheckResult, Failure> {
     request.news.remove(DIGEST);
-    let mut failures = inputs::unknown_properties(&request.news);
+    let mut failures = inputs::unsupported(&request.news);
     match digest(&request).await {
         Ok(digest) => request.news.extend(digest.map(|digest| (DIGEST.to_owned(), digest))),
         Err(failure) => failures.push(failure),
@@ -66,13 +69,26 @@ pub(crate) async fn check(mut request: CheckRequest) -> Result<CheckResult, Fail
 async fn digest(request: &CheckRequest) -> Result<Option<Value>, CheckFailure> {
     let inputs = Inputs::parse(&request.news)?;
     let is_imported = !request.olds.is_empty() && field(&request.olds, SOURCE).is_none();
+    let stored = field(&request.olds, DIGEST).and_then(|digest| digest.unsecret().as_str());
     let digest = match inputs.source {
-        Some(source) => content::digest(source).await.map_err(inputs::source_failure)?.into(),
+        Some(source) => match (content::digest(source, stored.map(str::to_owned)).await, stored) {
+            (Ok(digest), _) => digest.into(),
+            // For `ignoreChanges`, the engine passes the old asset, whose file may be gone.
+            (Err(_), Some(stored)) if has_old_source(request) => stored.into(),
+            (Err(problem), _) => return Err(inputs::source_failure(problem)),
+        },
         None if is_unknown(&request.news, SOURCE) => Value::Unknown(Unknown::String),
         None if is_imported => return Ok(None),
         None => return Err(invalid(SOURCE, format!("missing required property {SOURCE}"))),
     };
     Ok(Some(secret_if(inputs.secrecy.content, digest)))
+}
+
+/// Whether the source is the old one, and a file of it no longer exists. Any other problem, such as a new link that leaves
+/// the folder, is a change that must not be hidden.
+fn has_old_source(request: &CheckRequest) -> bool {
+    let (old, new) = (field(&request.olds, SOURCE), field(&request.news, SOURCE));
+    old.zip(new).is_some_and(|(old, new)| old.unsecret() == new.unsecret() && files::has_missing_path(new.unsecret()))
 }
 
 pub(crate) fn diff(request: &DiffRequest) -> Result<DiffResult, Failure> {

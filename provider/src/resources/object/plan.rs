@@ -1,4 +1,4 @@
-//! Decides what a change of the inputs does, and generates keys.
+//! Decides what a change of the inputs does, and derives keys and content types.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -31,18 +31,9 @@ pub(super) fn diff(state: &State, news: &Inputs, ignore_changes: &[String]) -> D
         let kind = if news.key.is_none() { ChangeKind::UpdateReplace } else { ChangeKind::Update };
         detailed.insert(SOURCE.to_owned(), kind);
     }
-    for ((name, old), (_, new)) in record.settings.by_name().into_iter().zip(news.settings.by_name()) {
-        let kind = match (old, new) {
-            _ if old == new => continue,
-            (None, _) => ChangeKind::Add,
-            (_, None) => ChangeKind::Delete,
-            _ => ChangeKind::Update,
-        };
-        detailed.insert(name.to_owned(), kind);
-    }
     // Imported settings cause no upload, but the plan shows that an upload for another reason drops them.
-    if record.unclaimed && detailed.values().all(|kind| *kind == ChangeKind::Delete) {
-        detailed.clear();
+    if !(record.unclaimed && detailed.is_empty() && record.settings.includes(&news.settings)) {
+        detailed.extend(record.settings.changes(&news.settings).map(|(name, kind)| (name.to_owned(), kind)));
     }
     let replaces = detailed.iter().filter(|(_, kind)| **kind == ChangeKind::UpdateReplace);
     DiffResult {
@@ -67,7 +58,26 @@ pub(super) fn key_prefix(name: &str, owner: &str) -> String {
 
 /// Returns a generated key. It ends with the upload's extension, if any, by which Glue and others recognize its type.
 pub(super) fn generated_key(prefix: &str, hash: &str, source: &Source) -> String {
-    let extension = match source {
+    match extension(source) {
+        Some(extension) if is_plain(extension) => format!("{prefix}{hash:.32}.{extension}"),
+        _ => format!("{prefix}{hash:.32}"),
+    }
+}
+
+/// Returns the content type of an object without `contentType`. The key comes first: `index.html` may be uploaded from
+/// `index.html.gz`, with a `contentEncoding`.
+pub(super) fn default_type(key: &str, source: &Source) -> Option<&'static str> {
+    let of_key = Path::new(key).extension().and_then(|extension| extension.to_str());
+    match source {
+        Source::Archive(_) => Some("application/zip"),
+        Source::Asset(_) => {
+            [of_key, extension(source)].into_iter().flatten().find_map(|it| mime_guess::from_ext(it).first_raw())
+        }
+    }
+}
+
+fn extension(source: &Source) -> Option<&str> {
+    match source {
         Source::Asset(asset) => match &asset.source {
             AssetSource::Path(path) => Path::new(path).extension().and_then(|extension| extension.to_str()),
             _ => None,
@@ -76,10 +86,6 @@ pub(super) fn generated_key(prefix: &str, hash: &str, source: &Source) -> String
             ArchiveSource::Path(path) if path.ends_with(".jar") => Some("jar"),
             _ => Some("zip"),
         },
-    };
-    match extension {
-        Some(extension) if is_plain(extension) => format!("{prefix}{hash:.32}.{extension}"),
-        _ => format!("{prefix}{hash:.32}"),
     }
 }
 

@@ -4,13 +4,13 @@ use value::Map;
 
 use super::BucketObject;
 use super::call::{Call, failure};
-use super::inputs::{BUCKET, KEY, Settings};
+use super::inputs::{BUCKET, KEY};
+use super::settings::{KMS_KEY, Settings};
 use super::state::{self, Ownership, Record, State, Write};
 use super::write::random_id;
 use crate::aws::services::{LiveObject, ObjectLocation};
 use crate::diagnostics::redact::Secrets;
 use crate::model::requests::{Failure, ReadFound, ReadRequest, ReadResult};
-use crate::state::secrets::secret_if;
 
 impl BucketObject<'_> {
     pub(crate) async fn read(self, request: ReadRequest) -> Result<ReadResult, Failure> {
@@ -21,7 +21,11 @@ impl BucketObject<'_> {
             Some(outputs) => {
                 let (mut state, mut inputs) =
                     (State::parse(&request.id, &outputs)?, request.inputs.unwrap_or_default());
-                refresh(&mut state.record, &mut inputs, &live);
+                let tags = match state.record.settings.has_tags() {
+                    true => call.bounded(call.tags(&location)).await?,
+                    false => None,
+                };
+                refresh(&mut state.record, &mut inputs, &live, tags);
                 (state, inputs)
             }
             None => call.bounded(call.import(location, &live)).await?,
@@ -34,54 +38,46 @@ impl Call<'_> {
     async fn import(&self, location: ObjectLocation, live: &LiveObject) -> Result<(State, Map), Failure> {
         let hash = self.clients.services.hash_object(&location, live).await;
         let hash = hash.map_err(|error| failure("read", &location, error))?;
+        let tags = self.tags(&location).await?;
         let mut record = Record {
             instance: random_id(),
             digest: hex::encode(hash),
-            settings: Settings {
-                content_type: live.attributes.content_type.clone(),
-                server_side_encryption: live.attributes.encryption.clone(),
-                kms_key_id: live.attributes.kms_key.clone(),
-            },
-            kms_key_arn: live.attributes.kms_key.clone(),
+            settings: Settings::of(live, tags.unwrap_or_default()),
+            kms_key_arn: live.revision.kms_key.clone(),
             current: Write::of(live),
             imported: true,
             unclaimed: true,
             ..Record::default()
         };
         record.set_sha256(hash);
-        let mut inputs = Map::new();
-        for (name, value) in
-            [(BUCKET, Some(&location.bucket)), (KEY, Some(&location.key))].into_iter().chain(record.settings.by_name())
-        {
-            inputs.extend(value.map(|value| (name.to_owned(), value.as_str().into())));
-        }
+        let mut inputs = Map::from(
+            [(BUCKET, &location.bucket), (KEY, &location.key)]
+                .map(|(name, value)| (name.to_owned(), value.as_str().into())),
+        );
+        record.settings.update_inputs(&Settings::default(), &mut inputs);
+        self.warn_about_discarded(live, [&record.settings; 2]).await;
         Ok((State { location, record }, inputs))
+    }
+
+    /// Returns `None` without the permission, which is optional.
+    async fn tags(&self, object: &ObjectLocation) -> Result<Option<Vec<(String, String)>>, Failure> {
+        match self.clients.services.object_tags(object).await {
+            Err(error) if error.is_access_denied() => Ok(None),
+            result => result.map(Some).map_err(|error| failure("read the tags of", object, error)),
+        }
     }
 }
 
 /// Records drift. The outputs keep describing our own upload, so that no resource starts to use foreign content.
-fn refresh(record: &mut Record, inputs: &mut Map, live: &LiveObject) {
+fn refresh(record: &mut Record, inputs: &mut Map, live: &LiveObject, tags: Option<Vec<(String, String)>>) {
     record.overwritten = record.ownership(live) != Ownership::Current;
     if record.overwritten {
         return;
     }
-    // Only the settings that the program wrote or an import recorded can drift.
-    let (written, live_attributes) = (record.settings.clone(), &live.attributes);
-    if written.content_type.is_some() {
-        record.settings.content_type.clone_from(&live_attributes.content_type);
-    }
-    if written.server_side_encryption.is_some() {
-        record.settings.server_side_encryption.clone_from(&live_attributes.encryption);
-    }
-    if written.kms_key_id.is_some() && live_attributes.kms_key != record.kms_key_arn {
-        record.settings.kms_key_id.clone_from(&live_attributes.kms_key);
-    }
-    for ((name, old), (_, new)) in written.by_name().into_iter().zip(record.settings.by_name()) {
-        if old != new
-            && let Some(input) = inputs.remove(name)
-            && let Some(new) = new
-        {
-            inputs.insert(name.to_owned(), secret_if(input.is_secret(), new.as_str().into()));
-        }
-    }
+    // S3 returns the ARN of a key, whatever named it.
+    let (is_same_key, lacks_tags) = (live.revision.kms_key == record.kms_key_arn, tags.is_none());
+    let stays = |name: &str| (name == KMS_KEY && is_same_key) || (name == "tags" && lacks_tags);
+    let refreshed = record.settings.refreshed(&Settings::of(live, tags.unwrap_or_default()), stays);
+    refreshed.update_inputs(&record.settings, inputs);
+    record.settings = refreshed;
 }

@@ -5,7 +5,8 @@ use base64::engine::general_purpose::STANDARD;
 use serde::{Deserialize, Serialize};
 use value::{Map, Unknown, Value};
 
-use super::inputs::{BUCKET, Inputs, KEY, Secrecy, Settings, UNKNOWN};
+use super::inputs::{BUCKET, Inputs, KEY, Secrecy, UNKNOWN};
+use super::settings::Settings;
 use crate::aws::services::{LiveObject, ObjectLocation, Revision};
 use crate::model::requests::{Code, Failure};
 use crate::state::secrets::secret_if;
@@ -95,6 +96,14 @@ impl Record {
             _ if self.current.is(live) => Ownership::Current,
             id @ Some(write) if *id != self.current.id && write.starts_with(&self.instance) => Ownership::Unrecorded,
             _ => Ownership::Foreign,
+        }
+    }
+
+    /// Whether this resource wrote a version, at any time.
+    pub(super) fn has_written(&self, live: &LiveObject) -> bool {
+        match self.earlier.iter().find(|write| write.id.is_some() && write.id == live.attributes.write) {
+            Some(write) => write.is(live),
+            None => self.ownership(live) != Ownership::Foreign,
         }
     }
 

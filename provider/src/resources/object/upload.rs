@@ -17,6 +17,7 @@ use crate::model::requests::{Code, Failure};
 
 /// With one part in the queue and one being filled, an upload holds five parts.
 const MAX_PARALLEL_PARTS: usize = 3;
+const MAX_MULTIPART_ATTEMPTS: usize = 3;
 const CLEANUP_TIMEOUT: Duration = Duration::from_secs(30);
 /// The time for the clean-up after a cancellation, which must fit into the plugin's grace period.
 const CANCELED_CLEANUP_TIMEOUT: Duration = Duration::from_secs(2);
@@ -104,14 +105,24 @@ impl Call<'_> {
     }
 
     async fn transfer(&self, upload: &Upload<'_>, attempt: &mut Attempt) -> Result<Uploaded, Failure> {
+        for _ in 0..MAX_MULTIPART_ATTEMPTS {
+            if let Some(uploaded) = self.transfer_once(upload, attempt).await? {
+                return Ok(uploaded);
+            }
+        }
+        Err(concurrent_write(upload.object))
+    }
+
+    /// Returns `None` after a conflict in the completion of a multipart upload, which S3 requires to start over.
+    async fn transfer_once(&self, upload: &Upload<'_>, attempt: &mut Attempt) -> Result<Option<Uploaded>, Failure> {
         let (services, object) = (self.clients.services, upload.object);
         let failed = |error| failure("upload", object, error);
-        let (mut queue, task) = content::stream(upload.source.clone());
+        let (mut queue, task) = content::stream(upload.source.clone(), upload.digest);
         let Some(first) = queue.recv().await else {
             let Tail { content, sha256, .. } = verified(task, upload).await?;
             attempt.committed = Some(sha256);
             let revision = services.put_object(object, &upload.attributes, &upload.condition, content).await;
-            return Ok(Uploaded { revision: revision.map_err(failed)?, sha256 });
+            return Ok(Some(Uploaded { revision: revision.map_err(failed)?, sha256 }));
         };
         if upload.is_disposable {
             self.abort_earlier_uploads(object).await;
@@ -127,8 +138,11 @@ impl Call<'_> {
             return Err(concurrent_write(object));
         }
         attempt.committed = Some(sha256);
-        let revision = services.complete_upload(object, &upload_id, parts, &upload.condition).await.map_err(failed)?;
-        Ok(Uploaded { revision, sha256 })
+        match services.complete_upload(object, &upload_id, parts, &upload.condition).await {
+            Err(error) if error.is_conflict() => services.abort_upload(object, &upload_id).await.map(|()| None),
+            result => result.map(|revision| Some(Uploaded { revision, sha256 })),
+        }
+        .map_err(failed)
     }
 
     /// Uploads all parts except the last, and reports the progress.

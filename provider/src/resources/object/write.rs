@@ -8,6 +8,7 @@ use super::BucketObject;
 use super::call::Call;
 use super::inputs::{Inputs, Source, UNKNOWN};
 use super::plan::{self, generated_key, key_prefix};
+use super::settings::{self, Settings};
 use super::state::{self, Ownership, Record, State, Write};
 use super::upload::Upload;
 use crate::aws::cloud_control::notices::NoticeKind;
@@ -29,7 +30,7 @@ impl BucketObject<'_> {
         if let Some(live) = &live {
             state.record.push(Write::of(live));
         }
-        call.write(&mut state, &inputs, live.as_ref(), inputs.key.is_none()).await?;
+        call.write(&mut state, (&inputs, Settings::default()), live.as_ref(), inputs.key.is_none()).await?;
         Ok(CreateResult { id: state.id(), properties: state.to_map() })
     }
 
@@ -50,12 +51,20 @@ impl BucketObject<'_> {
                 "a change of settings uploads the object again; set `source`, and remove it from `ignoreChanges`",
             ));
         }
+        let call = Call::new(self, &request.urn, request.timeout, Secrets::of([&request.news]));
         if request.preview {
+            // The import of an earlier release recorded fewer settings, so the plan may lack some.
+            if state.record.unclaimed
+                && let Ok(live) = call.bounded(call.head(&state.location)).await
+            {
+                call.unmanaged_settings(&state.record, &inputs, live.as_ref()).await;
+            }
             return Ok(state::preview(&inputs, Some(&state.location.key)));
         }
-        let call = Call::new(self, &request.urn, request.timeout, Secrets::of([&request.news]));
+        let recorded = state.record.clone();
         let live = call.bounded(call.prepare_update(&mut state)).await?;
-        call.write(&mut state, &inputs, live.as_ref(), false).await?;
+        let unmanaged = call.unmanaged_settings(&recorded, &inputs, live.as_ref()).await;
+        call.write(&mut state, (&inputs, unmanaged), live.as_ref(), false).await?;
         // An archive is usually code, which Lambda copies only when the function's own inputs change.
         let is_archive = matches!(inputs.source, Some(Source::Archive(_)));
         if is_archive && is_other_content && state.record.current.version.is_none() {
@@ -126,22 +135,50 @@ impl Call<'_> {
         Ok(Some(live))
     }
 
-    /// Uploads the source in place of `live` and records the result.
+    /// Returns the settings that the upload carries along, and warns about them and about those that it discards.
+    async fn unmanaged_settings(&self, record: &Record, inputs: &Inputs, live: Option<&LiveObject>) -> Settings {
+        // The headers of a killed update are this program's own.
+        let Some(live) = live.filter(|live| record.current.is(live)) else { return Settings::default() };
+        let mentioned = [&record.settings, &inputs.settings];
+        // Later on, lifecycle rules and scanners change the class and the tags of what we uploaded, as they should.
+        if record.unclaimed {
+            self.warn_about_discarded(live, mentioned).await;
+        }
+        let unmanaged = Settings::unmanaged(live, mentioned);
+        let names = Vec::from_iter(unmanaged.names()).join(", ");
+        if !names.is_empty() {
+            let message = format!(
+                "the upload keeps values of the object that the program does not set: {names}; add them to the program, \
+                 where you can then change or remove them"
+            );
+            self.show(NoticeKind::Warning, message).await;
+        }
+        unmanaged
+    }
+
+    pub(super) async fn warn_about_discarded(&self, live: &LiveObject, mentioned: [&Settings; 2]) {
+        let names = Vec::from_iter(settings::discarded(live, mentioned)).join(", ");
+        if !names.is_empty() {
+            let message = format!(
+                "an upload does not carry over {names} of the imported object; set what you need in the program, or as a \
+                 default of the bucket"
+            );
+            self.show(NoticeKind::Warning, message).await;
+        }
+    }
+
+    /// Uploads the source in place of `live` and records the result. The unmanaged settings are sent but not recorded.
     async fn write(
         &self,
         state: &mut State,
-        inputs: &Inputs,
+        (inputs, unmanaged): (&Inputs, Settings),
         live: Option<&LiveObject>,
         is_disposable: bool,
     ) -> Result<(), Failure> {
         let ((source, digest), settings) = (content(inputs)?, &inputs.settings);
         let id = Some(format!("{}-{}", state.record.instance, random_id()));
-        let default_type = matches!(source, Source::Archive(_)).then(|| "application/zip".to_owned());
-        let default_encryption = settings.kms_key_id.as_ref().map(|_| "aws:kms".to_owned());
         let attributes = Attributes {
-            content_type: settings.content_type.clone().or(default_type),
-            encryption: settings.server_side_encryption.clone().or(default_encryption),
-            kms_key: settings.kms_key_id.clone(),
+            headers: settings.merged(unmanaged).headers(plan::default_type(&state.location.key, source)),
             owner: Some(self.owner(&state.location)),
             write: id.clone(),
         };

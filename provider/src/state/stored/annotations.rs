@@ -8,7 +8,7 @@ use value::{Map, Value};
 use super::first_program::Blanks;
 use super::{StoredState, is_set};
 use crate::model::resource_type::ResourceType;
-use crate::state_keys::{ASSUMED, CREATED, MARKED, PREVIOUS, REGION, UNCLAIMED, is_envelope};
+use crate::state_keys::{ASSUMED, CREATED, FORCE_DESTROY, MARKED, PREVIOUS, REGION, UNCLAIMED, is_envelope};
 
 /// How long a replaced state is kept. No call reports its deletion to the state that replaced it.
 const RETENTION: Duration = Duration::from_hours(30 * 24);
@@ -24,6 +24,8 @@ pub(crate) struct Annotations {
     pub(crate) is_new_import: bool,
     /// Set if the converter supplied the state, and no program has completed it.
     pub(crate) blanks: Option<Blanks>,
+    /// True, possibly as a secret.
+    pub(crate) force_destroy: Option<Value>,
 }
 
 /// A resource that was replaced by creating first, and that exists until a run ends successfully.
@@ -50,6 +52,7 @@ impl Annotations {
             previous: previous.iter().filter_map(Predecessor::parse).filter(is_recent).collect(),
             is_new_import: is_set(outputs.remove(MARKED)),
             blanks: outputs.remove(ASSUMED).as_ref().map(Blanks::parse),
+            force_destroy: outputs.remove(FORCE_DESTROY).filter(|flag| flag.unsecret().as_bool() == Some(true)),
         }
     }
 
@@ -58,6 +61,7 @@ impl Annotations {
         outputs.extend(self.region.map(|region| (REGION.to_owned(), hide(region.into()))));
         outputs.extend(self.is_new_import.then(|| (MARKED.to_owned(), true.into())));
         outputs.extend(self.blanks.map(|blanks| (ASSUMED.to_owned(), blanks.serialize())));
+        outputs.extend(self.force_destroy.map(|flag| (FORCE_DESTROY.to_owned(), flag)));
         if !self.previous.is_empty() {
             let previous = self.previous.into_iter().take(MAX_PREVIOUS).map(Predecessor::serialize);
             outputs.insert(PREVIOUS.to_owned(), Value::secret(previous.collect::<Value>()));

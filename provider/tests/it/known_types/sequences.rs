@@ -147,17 +147,18 @@ async fn e03_the_first_update_of_go_state_records_what_aws_adds() {
 
 #[tokio::test]
 async fn g14_an_input_for_the_delete_handler_is_reported_when_it_is_set() {
-    let (live, set) = (json!({}), json!({ "emptyOnDelete": true }));
-    let mut stack = Stack::created("ecr:Repository", &json!({ "emptyOnDelete": false }), &live).await;
+    let (live, set) = (json!({}), json!({ "name": "w", "recursiveDeleteOption": true }));
+    let mut stack =
+        Stack::created("athena:WorkGroup", &json!({ "name": "w", "recursiveDeleteOption": false }), &live).await;
     assert_eq!(stack.warnings(), "");
     stack.update(&set, &live).await;
-    assert!(stack.warnings().starts_with("emptyOnDelete has no effect"), "{}", stack.warnings());
-    let live = json!({ "ImageTagMutability": "IMMUTABLE" });
-    stack.update(&json!({ "emptyOnDelete": true, "imageTagMutability": "IMMUTABLE" }), &live).await;
+    assert!(stack.warnings().starts_with("recursiveDeleteOption has no effect"), "{}", stack.warnings());
+    let live = json!({ "Description": "new" });
+    stack.update(&json!({ "name": "w", "recursiveDeleteOption": true, "description": "new" }), &live).await;
     assert_eq!(stack.warnings(), "");
 
     for (token, program) in [
-        ("ecr:Repository", set),
+        ("athena:WorkGroup", set),
         ("rds:DbInstance", json!({ "deleteAutomatedBackups": false })),
         ("kms:Key", json!({ "pendingWindowInDays": 7 })),
         ("memorydb:Cluster", json!({ "finalSnapshotName": { "$secret": "canary" } })),

@@ -12,6 +12,8 @@ pub enum Action {
     LoseResponse,
     /// Responds with a status, header lines and an error code.
     Respond(u16, &'static str, &'static str),
+    /// Responds with AccessDenied and this message.
+    Deny(&'static str),
 }
 
 /// Starts a relay to `bucket`. `decide` gets the request line and the header lines, and may change them or block.
@@ -39,8 +41,13 @@ fn serve(mut client: &TcpStream, upstream: &str, decide: &dyn Fn(&mut Vec<String
     let mut body = vec![0; length.unwrap_or(0)];
     reader.read_exact(&mut body)?;
     let action = decide(&mut head);
-    if let Action::Respond(status, headers, code) = action {
-        let error = format!("<Error><Code>{code}</Code><Message>no</Message></Error>");
+    let reply = match action {
+        Action::Respond(status, headers, code) => Some((status, headers, code, "no")),
+        Action::Deny(message) => Some((403, "", "AccessDenied", message)),
+        Action::Forward | Action::LoseResponse => None,
+    };
+    if let Some((status, headers, code, message)) = reply {
+        let error = format!("<Error><Code>{code}</Code><Message>{message}</Message></Error>");
         let body = if head[0].starts_with("HEAD") { "" } else { &error };
         let length = body.len();
         return write!(

@@ -18,7 +18,11 @@ pub fn unzip(content: &[u8]) -> Vec<(String, u32, Vec<u8>)> {
     for index in 0..zip.len() {
         let (mut entry, mut content) = (zip.by_index(index).unwrap(), Vec::new());
         entry.read_to_end(&mut content).unwrap();
-        files.push((entry.name().unwrap().into_owned(), entry.unix_mode().unwrap() & 0o777, content));
+        files.push((
+            entry.name().unwrap().into_owned(),
+            entry.unix_mode().unwrap() & if entry.is_symlink() { !0 } else { 0o777 },
+            content,
+        ));
     }
     files
 }
@@ -53,7 +57,7 @@ async fn folders_zip_reproducibly_and_keep_the_executable_bit() {
     let (one, other) = (checkout(0o022, SystemTime::UNIX_EPOCH), checkout(0o077, later));
     let created = object.create(&addressed(archive(&one))).await.unwrap();
     let zip = bucket.get(key(&created)).unwrap();
-    assert_eq!(listing(&zip), ["bootstrap 755 run", "lib/ü.js 644 lib", "linked/ü.js 644 lib", "start 755 run"]);
+    assert_eq!(listing(&zip), ["bootstrap 755 run", "lib/ü.js 644 lib", "linked 120777 lib", "start 120777 bootstrap"]);
     assert!(key(&created).ends_with(".zip") && bucket.header(key(&created), "content-type") == "application/zip");
     assert_eq!(object.changed_paths(&created, &addressed(archive(&other))).await, [""; 0]);
     object.create(&at("other", archive(&other))).await.unwrap();
@@ -61,6 +65,79 @@ async fn folders_zip_reproducibly_and_keep_the_executable_bit() {
 
     write(&other.path().join("bootstrap"), "run", 0o644);
     assert_eq!(object.diff(&created, &addressed(archive(&other))).await.replaces, ["source"]);
+}
+
+/// The layout of pnpm: a package finds its dependencies beside its real path.
+#[tokio::test]
+async fn links_stay_links_so_that_node_resolves_packages() {
+    let (_cloud, bucket) = Bucket::on_emulator();
+    let (_provider, object) = bucket.object().await;
+    let (source, unpacked) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
+    let store = source.path().join("node_modules/.pnpm");
+    write(&source.path().join("index.js"), "console.log(require('web'))", 0o644);
+    write(&store.join("web@1/node_modules/web/index.js"), "module.exports = require('parser')", 0o644);
+    write(&store.join("parser@1/node_modules/parser/index.js"), "module.exports = 'started'", 0o644);
+    symlink(".pnpm/web@1/node_modules/web", source.path().join("node_modules/web")).unwrap();
+    symlink(store.join("parser@1/node_modules/parser"), store.join("web@1/node_modules/parser")).unwrap();
+    symlink("..", source.path().join("node_modules/self")).unwrap();
+    object.create(&at("code", members(json!({"app": archive(&source)})))).await.unwrap();
+    drop(source);
+    zip::ZipArchive::new(Cursor::new(bucket.get("code").unwrap())).unwrap().extract(&unpacked).unwrap();
+    let output = std::process::Command::new("node").arg("app/index.js").current_dir(&unpacked).output().unwrap();
+    assert_eq!(String::from_utf8_lossy(&output.stdout), "started\n", "{output:?}");
+}
+
+#[tokio::test]
+async fn scripts_in_string_assets_are_executable_and_a_member_below_a_link_gets_copies() {
+    let (_cloud, bucket) = Bucket::on_emulator();
+    let (_provider, object) = bucket.object().await;
+    let scripts = json!({"bootstrap": text("a"), "bin/run": text("#!/bin/sh"), "data": text("b")});
+    object.create(&at("scripts", members(scripts))).await.unwrap();
+    assert_eq!(listing(&bucket.get("scripts").unwrap()), ["bin/run 755 #!/bin/sh", "bootstrap 755 a", "data 644 b"]);
+    let folder = checkout(0o022, SystemTime::UNIX_EPOCH);
+    object.create(&at("merged", members(json!({".": archive(&folder), "linked/x": text("x")})))).await.unwrap();
+    assert!(listing(&bucket.get("merged").unwrap()).contains(&"linked/ü.js 644 lib".to_owned()));
+}
+
+/// Release 1.85.1000 stored copies, so its digest is that of a folder with copies in place of the links.
+#[tokio::test]
+async fn object_with_copied_links_stays_until_its_content_changes() {
+    let (_cloud, bucket) = Bucket::on_emulator();
+    let (_provider, object) = bucket.object().await;
+    let (linked, copied) = (checkout(0o022, SystemTime::UNIX_EPOCH), tempfile::tempdir().unwrap());
+    for (name, content, mode) in [
+        ("bootstrap", "run", 0o755),
+        ("lib/ü.js", "lib", 0o644),
+        ("linked/ü.js", "lib", 0o644),
+        ("start", "run", 0o755),
+    ] {
+        write(&copied.path().join(name), content, mode);
+    }
+    let created = object.create(&addressed(archive(&copied))).await.unwrap();
+    let mut inputs = addressed(archive(&linked));
+    assert_eq!(object.changed_paths(&created, &inputs).await, [""; 0]);
+    inputs["cacheControl"] = "no-cache".into();
+    let updated = object.update(&created, &inputs).await.unwrap();
+    assert_eq!((key(&updated), &updated.state["sha256"]), (key(&created), &created.state["sha256"]));
+    write(&linked.path().join("new"), "", 0o644);
+    assert_eq!(object.diff(&updated, &inputs).await.replaces, ["source"]);
+}
+
+#[tokio::test]
+async fn unchanged_source_whose_file_is_gone_keeps_its_digest() {
+    let (_cloud, bucket) = Bucket::on_emulator();
+    let (_provider, object) = bucket.object().await;
+    let folder = checkout(0o022, SystemTime::UNIX_EPOCH);
+    let (asset, code) = (at("asset", file(folder.path().join("lib/ü.js"))), at("code", archive(&folder)));
+    let created = [object.create(&asset).await.unwrap(), object.create(&code).await.unwrap()];
+    fs::remove_file(folder.path().join("lib/ü.js")).unwrap();
+    assert_eq!(object.changed_paths(&created[0], &asset).await, [""; 0]);
+    assert_error(
+        object.check(&created[0].inputs, &at("asset", file(folder.path().join("none")))).await,
+        "failed to read",
+    );
+    symlink("/", folder.path().join("outside")).unwrap();
+    assert_error(object.check(&created[1].inputs, &code).await, "leaves the folder");
 }
 
 #[tokio::test]
@@ -90,25 +167,18 @@ async fn invalid_inputs_fail_check() {
     let path = |name: &str| folder.path().join(name);
     write(&path("code.tar"), "", 0o644);
     write(&path("broken.zip"), "broken", 0o644);
-    for (link, target) in [
-        ("outside/link", "../code.tar"),
-        ("dangling/link", "none"),
-        ("itself/link", "link"),
-        ("cycle/a/link", "../b"),
-        ("cycle/b/link", "../a"),
-    ] {
+    for (link, target) in [("outside/link", "../code.tar"), ("dangling/link", "none"), ("itself/link", "link")] {
         fs::create_dir_all(path(link).parent().unwrap()).unwrap();
         symlink(target, path(link)).unwrap();
     }
     for (source, expected) in [
         (file(path("none")), "none: No such file"),
         (archive(path("none")), "check the path, which is relative to the program"),
-        (file(path("cycle")), "a folder needs an archive"),
+        (file(path("outside")), "a folder needs an archive"),
         (archive(path("code.tar")), "use a file asset to upload it unchanged"),
         (archive(path("outside")), "outside/link leaves the folder for"),
         (archive(path("dangling")), "dangling/link: No such file"),
         (archive(path("itself")), "itself/link: Too many levels"),
-        (archive(path("cycle")), "leads back to a folder that contains it"),
         (members(json!({"a": archive(path("broken.zip"))})), "broken.zip"),
         (members(json!({"../a": text("")})), "is not a path inside the archive"),
         (json!({SIGNATURE_KEY: ASSET_SIGNATURE, "uri": "file:///a"}), "remote assets and archives"),
@@ -123,7 +193,10 @@ async fn invalid_inputs_fail_check() {
         ("key", "", "1 to 1024 bytes"),
         ("contentType", "a\nb", "printable ASCII"),
         ("serverSideEncryption", "kms", "must be AES256"),
-        ("acl", "private", "acl is not an input"),
+        ("acl", "public", "acl must be one of"),
+        ("content", "x", "content is not an input"),
+        ("bucket", "fast--use1-az4--x-s3", "is a directory bucket"),
+        ("metadata", "x", "must be a map of strings"),
     ] {
         let mut inputs = addressed(text(""));
         inputs[name] = value.into();

@@ -8,6 +8,9 @@ use super::Resolver;
 use crate::config::{Endpoints, SERVICES};
 use crate::model::existence::StampCall;
 
+/// The services that [`SERVICES`], whose length is released, lacks.
+const LOOKUP_SERVICES: [&str; 2] = ["ecr", "secretsmanager"];
+
 /// The custom URL of each service that has one.
 #[derive(Debug, Clone)]
 pub(crate) struct ServiceUrls(BTreeMap<&'static str, String>);
@@ -21,12 +24,14 @@ impl Resolver<'_> {
     /// The custom URLs of all services; `configured` takes precedence.
     pub(crate) fn service_urls(&self, configured: &Endpoints) -> ServiceUrls {
         let url = |service| configured.get(service).map(str::to_owned).or_else(|| self.service_url(service));
-        let services = SERVICES.into_iter().chain(StampCall::services());
+        let services = SERVICES.into_iter().chain(LOOKUP_SERVICES).chain(StampCall::services());
         ServiceUrls(services.filter_map(|service| Some((service, url(service)?))).collect())
     }
 
     fn service_url(&self, service: &str) -> Option<String> {
-        let service = service.replace(' ', "_");
+        // Variables and profiles use the service's SDK ID, such as `Secrets Manager`.
+        let service =
+            if service == "secretsmanager" { "secrets_manager".to_owned() } else { service.replace(' ', "_") };
         let services = self.profile().and_then(|profile| self.profiles.section("services", profile.get("services")?));
         self.variable(&format!("AWS_ENDPOINT_URL_{}", service.to_uppercase()))
             .or_else(|| self.variable("AWS_ENDPOINT_URL"))
@@ -58,7 +63,9 @@ mod tests {
 
     #[test]
     fn endpoint_variables_can_be_ignored() {
-        for (ignore, count) in [("false", SERVICES.len() + StampCall::services().count()), ("TRUE", 0)] {
+        for (ignore, count) in
+            [("false", SERVICES.len() + LOOKUP_SERVICES.len() + StampCall::services().count()), ("TRUE", 0)]
+        {
             let environment = |name: &str| match name {
                 "AWS_ENDPOINT_URL" | "AWS_ENDPOINT_URL_STS" => Some("http://localhost".to_owned()),
                 "AWS_IGNORE_CONFIGURED_ENDPOINT_URLS" => Some(ignore.to_owned()),

@@ -1,0 +1,69 @@
+//! Collects the secrets in the provider's settings, in the spellings in which a message can repeat them.
+
+use value::{Map, Value};
+
+use super::region;
+use crate::diagnostics::redact::{self, Secrets};
+
+/// The settings that the error of a later call can quote, because credentials and endpoints are used lazily.
+const CONNECTION: [&str; 8] = [
+    "assumeRole",
+    "assumeRoleWithWebIdentity",
+    "assumeRoles",
+    "endpoints",
+    "profile",
+    "region",
+    "roleArn",
+    "sharedCredentialsFile",
+];
+/// A shorter value, such as the session name `pulumi`, is also a word of unrelated messages.
+const MIN_LATER_LENGTH: usize = 8;
+
+/// The secrets to redact from the messages of CheckConfig, Configure and `doctor`.
+pub(crate) fn secrets(settings: &Map) -> Secrets {
+    collect(settings.iter(), 0)
+}
+
+/// The secrets to redact from the messages of all later calls.
+pub(crate) fn connection_secrets(settings: &Map) -> Secrets {
+    collect(settings.iter().filter(|(key, _)| CONNECTION.contains(&key.as_str())), MIN_LATER_LENGTH)
+}
+
+fn collect<'a>(settings: impl Iterator<Item = (&'a String, &'a Value)>, min_length: usize) -> Secrets {
+    let mut found = Vec::new();
+    settings.for_each(|(key, value)| visit(key, value, false, &mut found));
+    let found = found.into_iter().filter(|secret| secret.len() >= min_length).map(Value::secret);
+    Secrets::of([&Map::from([(String::new(), found.collect())])])
+}
+
+fn visit(key: &str, value: &Value, is_secret: bool, found: &mut Vec<String>) {
+    match value {
+        Value::Secret(inner) => visit(key, inner, true, found),
+        Value::Array(items) => items.iter().for_each(|item| visit(key, item, is_secret, found)),
+        Value::Object(fields) => {
+            // The keys of other objects are the names of settings.
+            let has_own_keys = is_secret && matches!(key, "defaultTags" | "tags");
+            found.extend(fields.keys().filter(|name| has_own_keys && *name != "tags").cloned());
+            fields.iter().for_each(|(name, field)| visit(name, field, is_secret, found));
+        }
+        Value::Number(number) if is_secret => found.push(number.to_string()),
+        Value::String(string) if is_secret => {
+            // SDKs and the stack's configuration send a compound setting as JSON.
+            if let Some(document) = redact::document(string) {
+                visit(key, &value::json::from_json(&document), true, found);
+            }
+            found.extend([string.clone(), string.trim().to_owned()]);
+            found.extend(region::normalize(string).filter(|_| key == "region"));
+            found.extend(url_parts(string).map(str::to_owned));
+        }
+        _ => {}
+    }
+}
+
+/// A message shows a URL without its password or its path, or only the address.
+fn url_parts(url: &str) -> impl Iterator<Item = &str> {
+    let located = url.rsplit_once('@').or_else(|| url.split_once("://")).filter(|_| url.contains("://"));
+    let rest = located.map(|(_, rest)| rest);
+    let address = rest.and_then(|rest| rest.split(['/', '?', '#']).next());
+    [rest, address].into_iter().flatten()
+}

@@ -1,0 +1,70 @@
+//! The input `forceDestroy` of a bucket. It is taken off the inputs before the lifecycle sees them, so it cannot reach
+//! Cloud Control, and a successful write records it as an annotation.
+
+use value::{Map, Value};
+
+use crate::diagnostics::suggest;
+use crate::model::containers::Container;
+use crate::model::requests::{ChangeKind, CheckFailure, CheckResult, DiffResult};
+use crate::resources::Kind;
+use crate::state::stored::annotations::Annotations;
+
+const NAME: &str = Container::Bucket.input();
+
+/// The value in one set of inputs.
+#[derive(Clone, Default)]
+pub(crate) struct ForceDestroy(Option<Value>);
+
+impl ForceDestroy {
+    pub(crate) fn take(kind: Kind, inputs: &mut Map) -> Self {
+        Self(is_bucket(kind).then(|| inputs.remove(NAME)).flatten().filter(|value| !value.unsecret().is_null()))
+    }
+
+    pub(crate) fn put(self, inputs: &mut Map) {
+        inputs.extend(self.0.map(|value| (NAME.to_owned(), value)));
+    }
+
+    /// Validates the value, and returns it to the checked inputs.
+    pub(crate) fn check(self, kind: Kind, checked: &mut CheckResult) {
+        for failure in checked.failures.iter_mut().filter(|_| is_bucket(kind)) {
+            if failure.reason == format!("unknown property {}", failure.property)
+                && suggest::closest(&failure.property, [NAME, "forceDelete", "emptyOnDelete"].into_iter()).is_some()
+            {
+                failure.reason += &format!("; did you mean {NAME:?}?");
+            }
+        }
+        if self.0.as_ref().is_some_and(|value| !matches!(value.unsecret(), Value::Bool(_) | Value::Unknown(_))) {
+            checked
+                .failures
+                .push(CheckFailure { property: NAME.to_owned(), reason: format!("{NAME} must be a boolean") });
+        }
+        self.put(&mut checked.inputs);
+    }
+
+    /// The annotation after a successful write.
+    pub(super) fn recorded(&self) -> Option<Value> {
+        self.0.clone().filter(|value| value.unsecret().as_bool() == Some(true))
+    }
+
+    /// The value after a failed update. Such an update can only withdraw the request.
+    pub(super) fn after_failure(&self, old: &Annotations) -> Self {
+        Self(self.recorded().filter(|_| old.force_destroy.is_some()))
+    }
+
+    pub(crate) fn change(&self, old: &Annotations) -> Option<ChangeKind> {
+        match (&old.force_destroy, self.0.as_ref().map(Value::unsecret)) {
+            (None, None | Some(Value::Bool(false))) | (Some(_), Some(Value::Bool(true))) => None,
+            (None, Some(_)) => Some(ChangeKind::Add),
+            (Some(_), None) => Some(ChangeKind::Delete),
+            (Some(_), Some(_)) => Some(ChangeKind::Update),
+        }
+    }
+
+    pub(crate) fn plan(&self, old: &Annotations, result: &mut DiffResult) {
+        result.detailed.extend(self.change(old).map(|kind| (NAME.to_owned(), kind)));
+    }
+}
+
+fn is_bucket(kind: Kind) -> bool {
+    matches!(kind, Kind::Standard(resource_type) if Container::of(*resource_type) == Some(Container::Bucket))
+}

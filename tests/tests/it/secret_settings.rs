@@ -1,0 +1,84 @@
+//! Secret settings and the keys of secret maps stay out of errors and warnings, through the RPCs. Null settings are unset.
+
+use protocol::pulumirpc as rpc;
+use serde_json::{Value as Json, json};
+use tests::harness::binaries::built;
+use tests::harness::cloud::Cloud;
+use tests::harness::endpoint::{Endpoint, Reply, closed_url};
+use tests::harness::provider::{Process, structure};
+use tests::harness::sandbox::Sandbox;
+
+use crate::support::{Provider, assert_error, secret};
+
+const ROLE: &str = "arn:aws:iam::123456789012:role/deploy";
+
+async fn unconfigured(endpoint: &str) -> Process {
+    let environment =
+        [("AWS_ENDPOINT_URL", endpoint), ("PULUMI_AWS_NATIVE_JOURNAL", "off"), ("PULUMI_AWS_NATIVE_RPC_LOG", "-")];
+    Process::start(&built("pulumi-resource-aws-native").unwrap(), &[], &environment).await.unwrap()
+}
+
+/// The failures, errors and warnings of CheckConfig, Configure and a call to AWS.
+async fn messages(endpoint: &str, mut settings: Json) -> String {
+    settings["maxRetries"] = 1.into();
+    let mut provider = unconfigured(endpoint).await;
+    let check = rpc::CheckRequest { news: Some(structure(&settings)), ..Default::default() };
+    let mut messages = format!("{:?}", provider.client.check_config(check).await.unwrap().into_inner().failures);
+    messages.extend(provider.configure(&settings).await.err().map(|error| error.message().to_owned()));
+    let mut provider = Provider(provider);
+    messages.extend(provider.invoke("index:getAzs", json!({})).await.err().map(|error| error.message().to_owned()));
+    let log = provider.0.log().unwrap();
+    let calls = log.lines().filter_map(|line| serde_json::from_str::<Json>(line).ok());
+    messages + &String::from_iter(calls.filter_map(|call| Some(call.get("log")?.to_string())))
+}
+
+#[tokio::test]
+async fn secret_settings_are_redacted_in_every_message() {
+    let (cloud, closed) = (Cloud::start().unwrap(), closed_url().unwrap());
+    let web = |file: Json| json!({"assumeRoleWithWebIdentity": {"roleArn": ROLE, "webIdentityTokenFile": file}});
+    let encoded = |value: Json| secret(value.to_string());
+    for (settings, context, hidden) in [
+        (json!({"roleArn": secret("canary")}), "roleArn", "canary"),
+        (json!({"assumeRole": {"roleArn": secret(" canary\n")}}), "assumeRole.roleArn", "canary"),
+        (json!({"assumeRole": encoded(json!({"roleArn": "canary"}))}), "assumeRole.roleArn", "canary"),
+        (json!({"assumeRole": encoded(json!({"roleArn": ROLE, "durationSeconds": 77}))}), "out of range", "77"),
+        (json!({"region": secret("canary region")}), "region", "canary"),
+        (json!({"region": secret("EU_WEST_3")}), "region", "eu-west-3"),
+        (json!({"profile": secret("canary-profile")}), "profile", "canary"),
+        (json!({"maxRetryRateTokens": secret("canary")}), "expected an integer", "canary"),
+        (json!({"endpoints": encoded(json!({"sts": "ftp://u:p@canary"}))}), "must start with http", "canary"),
+        (json!({"endpoints": {"ec2": secret(closed.as_str())}}), "Availability Zones", &closed["http://".len()..]),
+        (json!({"defaultTags": encoded(json!({"tags": {"aws:canary": "a"}}))}), "prefix is reserved", "canary"),
+        (web(secret("/canary/token")), "webIdentityTokenFile", "canary"),
+        (web(json!("eyJcanary.payload.signature")), "instead of the path", "canary"),
+    ] {
+        let messages = messages(cloud.url(), settings.clone()).await;
+        assert!(messages.contains(context) && !messages.contains(hidden), "{settings}: {messages}");
+    }
+}
+
+#[tokio::test]
+async fn keys_of_secret_maps_stay_out_of_failures_plans_and_errors() {
+    let (_cloud, provider) = Provider::on_emulator(json!({"strictValidation": true})).await;
+    let parameter = provider.resource("ssm:Parameter");
+    let inputs = |tags: Json| json!({"type": "String", "value": "v", "tags": secret(tags)});
+    let invalid = assert_error(parameter.check(&json!({}), &inputs(json!({"canary": []}))).await, "tags.[secret]");
+    assert!(!invalid.message().contains("canary"), "{invalid}");
+    let created = parameter.create(&inputs(json!({"canary": "a"}))).await.unwrap();
+    assert_eq!(parameter.changed_paths(&created, &inputs(json!({"canary": "b", "other": "c"}))).await, ["tags"]);
+
+    let body = json!({"__type": "InvalidRequestException", "Message": "the tag canary is reserved"}).to_string();
+    let rejecting = Endpoint::start(Reply::Says(400, "application/x-amz-json-1.0", body)).unwrap();
+    let provider = Provider::start_with(rejecting.url(), json!({}), &[]).await;
+    let rejected = provider.resource("ssm:Parameter").create(&inputs(json!({"canary": "a"}))).await;
+    assert_error(rejected, "the tag [secret] is reserved");
+}
+
+#[test]
+fn pulumi_do_configures_the_provider_from_a_file() {
+    let cloud = Cloud::start().unwrap();
+    let sandbox = Sandbox::of_text("name: empty\nruntime: yaml\n", cloud.url()).unwrap();
+    std::fs::write(sandbox.program().join("provider.pp"), "region = \"eu-west-3\"\n").unwrap();
+    let command = ["do", "aws-native:index:getRegion", "--provider-file", "provider.pp", "--input", "pcl"];
+    assert!(sandbox.succeed(&command).unwrap().out.contains("eu-west-3"));
+}
