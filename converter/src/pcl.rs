@@ -76,7 +76,8 @@ impl Term {
     /// Calls a function of the provider.
     pub fn invoke(function: &str, arguments: Vec<(&str, Self)>) -> Self {
         let arguments = arguments.into_iter().map(|(name, value)| (name.to_owned(), value)).collect();
-        let token = Self::String(format!("aws-native:index:{function}"));
+        let module = if function.contains(':') { "" } else { "index:" };
+        let token = Self::String(format!("aws-native:{module}{function}"));
         Self::Call("invoke", vec![token, Self::Object(arguments)])
     }
 

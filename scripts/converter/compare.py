@@ -75,6 +75,7 @@ class Comparison:
 def check(case: Case, facts: Facts) -> Comparison:
     record = json.loads(record_path(case).read_text())
     template = Template(case.template, record["ssm"])
+    template.read_outside()
     for created in record["resources"]:
         # The emulator gives a group without a VPC the default one, and `Ref` depends on what the template set.
         model = {key: value for key, value in created["model"].items() if key != "VpcId" or key in created["desired"]}

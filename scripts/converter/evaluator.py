@@ -65,6 +65,8 @@ class Template:
         self.body = load(path)
         self.exports = Outside()
         self.ssm = Outside(ssm or {})
+        self.secret_keys: set[str] = set()
+        """The JSON keys that references to secrets have selected so far."""
         self.supplied: dict[str, str] = {}
         """The values of the parameters that have no default."""
         self.parameters = {name: self._parameter(name, value) for name, value in self.section("Parameters").items()}
@@ -96,6 +98,11 @@ class Template:
             self.properties(resource)
         for output in self.active("Outputs").values():
             self.resolve(output.get("Value"))
+
+    def secret(self) -> str:
+        """Returns the value of every Secrets Manager secret. It is complete after `read_outside`."""
+        fields = {key: sample_values.for_secret(key) for key in sorted(self.secret_keys)}
+        return json.dumps(fields) if fields else sample_values.for_secret("")
 
     def properties(self, resource: Mapping[str, Any]) -> dict[str, Any]:
         resolved = {key: self.resolve(value) for key, value in (resource.get("Properties") or {}).items()}
@@ -166,7 +173,10 @@ class Template:
             return self.ssm[parts[0]]
         # The id is a name or an ARN, and `SecretString` and the JSON key may follow it.
         selector = parts[7 if parts[0] == "arn" else 1 :]
-        return sample_values.for_secret(selector[1] if len(selector) > 1 else "")
+        if len(selector) < 2 or not selector[1]:
+            return self.secret()
+        self.secret_keys.add(selector[1])
+        return sample_values.for_secret(selector[1])
 
 
 class _Exports:

@@ -180,7 +180,8 @@ def _mocks(case: Case, package: Mapping[str, Any]) -> dict[str, Any]:
         "config": {f"project:{key}": value for key, value in configuration(case.pcl, template).items()},
         "id": ID,
         "outputs": outputs,
-        "functions": {f"aws-native:index:{name}": result for name, result in FUNCTIONS.items()},
+        "functions": {f"aws-native:index:{name}": result for name, result in FUNCTIONS.items()}
+        | {"aws-native:secretsmanager:getSecretVersion": {"secretString": "secret"}},
         "named": {"aws-native:index:importValue": template.exports, "aws-native:index:getSsmParameterString": template.ssm},
     }
 

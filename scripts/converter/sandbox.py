@@ -13,7 +13,8 @@ from typing import Any
 
 from corpus import TOOLS
 from evaluator import STACK_ID, STACK_NAME, Template
-from sample_values import ACCOUNT, REGION, for_secret
+from sample_values import ACCOUNT, REGION
+from secret_server import SecretServer, secret_server
 
 import yaml
 
@@ -31,14 +32,15 @@ class CommandFailed(Exception):
 
 
 class Emulator:
-    def __init__(self, url: str) -> None:
+    def __init__(self, url: str, secrets: SecretServer) -> None:
         self.url = url
+        self.secrets = secrets
 
     def admin(self, method: str, path: str, body: object = None) -> Any:
         return self._call(method, f"/_emu/{path}", body, {})
 
     def prepare(self, path: Path) -> Template:
-        """Evaluates a template, and stores the exports and SSM parameters that it reads."""
+        """Evaluates a template, and stores the exports, secrets and SSM parameters that it reads."""
         template = Template(path)
         template.read_outside()
         # The emulator chooses the values of public parameters, so the template is evaluated again with them.
@@ -46,6 +48,7 @@ class Emulator:
         found = self._ssm("GetParameters", {"Names": public})["Parameters"] if public else []
         template = Template(path, {parameter["Name"]: parameter["Value"] for parameter in found})
         template.read_outside()
+        self.secrets.value = template.secret()
         self.admin("PUT", "exports", template.exports)
         for name, value in template.ssm.items():
             if not name.startswith("/aws/"):
@@ -65,9 +68,9 @@ class Emulator:
 @contextmanager
 def emulator(binaries: Path, *flags: str, account: str = ACCOUNT) -> Iterator[Emulator]:
     command = [str(binaries / "cloudcontrol-emulator"), "--show-secrets", "--default-account", account, *flags]
-    with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL) as process:
+    with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL) as process, secret_server() as secrets:
         try:
-            yield Emulator(json.loads(process.stdout.readline() if process.stdout else "")["url"])
+            yield Emulator(json.loads(process.stdout.readline() if process.stdout else "")["url"], secrets)
         finally:
             process.kill()
 
@@ -95,6 +98,7 @@ class Sandbox:
             "PULUMI_SKIP_CHECKPOINTS": "true",
             "PULUMI_AWS_NATIVE_JOURNAL": "off",
             "AWS_ENDPOINT_URL": aws.url,
+            "AWS_ENDPOINT_URL_SECRETS_MANAGER": aws.secrets.url,
             "AWS_REGION": REGION,
             "AWS_ACCESS_KEY_ID": "test",
             "AWS_SECRET_ACCESS_KEY": "test",
@@ -150,13 +154,10 @@ def configuration(pcl: Path, template: Template) -> dict[str, str]:
     for variable, kind, body in CONFIG_BLOCK.findall((pcl / "main.pp").read_text()):
         logical_name = re.search(r'__logicalName *= "(.*)"', body)
         key = logical_name[1] if logical_name else variable
-        secret = re.search(r"(?i)(?:the key (\S+) of )?the Secrets Manager secret", body)
         if re.search(r"(?m)^ *default *=", body):
             if re.fullmatch(r"stackName(Setting)?", key) and key.lower() not in values:
                 config[key] = STACK_NAME
         elif key.lower() in values:
             value = values[key.lower()]
             config[key] = json.dumps(value.split(",")) if "list" in kind else value
-        elif secret:
-            config[key] = for_secret(secret[1] or "")
     return config

@@ -7,11 +7,13 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
+from sample_values import for_secret
 from sandbox import Emulator, Sandbox
 
 WRITES = ("CreateResource", "UpdateResource", "DeleteResource")
 CONFIG_HINT = re.compile(r"pulumi config set (--secret )?(\w+)")
 PLACE = re.compile(r"AWS has as the input `([^`]+)` of `([^`]+)`")
+SECRET = re.compile(r"(?:the key (\S+) of )?the Secrets Manager secret")
 STEP = re.compile(r'\[(\d+)\]|\["((?:[^"\\]|\\.)*)"\]|\.?([^.\[]+)')
 SIGNATURE = "4dabf18193072939515e22adb298388d"
 
@@ -66,6 +68,8 @@ def _configure(sandbox: Sandbox, warnings: str, known: Mapping[str, str]) -> dic
             state = json.loads(sandbox.pulumi("stack", "export", "--show-secrets"))["deployment"]["resources"]
             inputs = {resource["urn"].split("::", 3)[3]: resource.get("inputs", {}) for resource in state}
         value = (_find(inputs[place[2]], place[1]) if place else None) or known.get(hint[2].lower())
+        if value is None and (secret := SECRET.search(warning)):
+            value = for_secret(secret[1] or "")
         if value is None:
             raise Violation("asks for config that the user cannot know", warning)
         sandbox.pulumi("config", "set", "--secret" if hint[1] else "--plaintext", hint[2], "--", value)

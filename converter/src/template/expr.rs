@@ -82,7 +82,8 @@ pub(crate) enum DynamicReference {
     /// `ssm` or `ssm-secure`. The name may end in `:VERSION`.
     Parameter { name: Expr, is_secure: bool },
     /// `secretsmanager`. `selector` is the rest after the secret id, such as `SecretString:password`.
-    Secret { id: Expr, selector: String },
+    /// `fields` are its parts after `SecretString`: the JSON key, the version stage and the version id.
+    Secret { id: Expr, selector: String, fields: Vec<Expr> },
 }
 
 #[derive(Debug, Clone)]
@@ -175,8 +176,9 @@ impl Expr {
             }
             ExprKind::Cidr(arguments) => arguments.iter().for_each(|argument| argument.walk(visit)),
             ExprKind::Dynamic(reference) => match &**reference {
-                DynamicReference::Parameter { name, .. } | DynamicReference::Secret { id: name, .. } => {
-                    name.walk(visit)
+                DynamicReference::Parameter { name, .. } => name.walk(visit),
+                DynamicReference::Secret { id, fields, .. } => {
+                    [id].into_iter().chain(fields).for_each(|it| it.walk(visit))
                 }
             },
             ExprKind::NoValue
@@ -217,7 +219,8 @@ impl Expr {
             ExprKind::FindInMap { keys, default, .. } => keys.iter_mut().chain(default.as_deref_mut()).collect(),
             ExprKind::Cidr(arguments) => arguments.iter_mut().collect(),
             ExprKind::Dynamic(reference) => match &mut **reference {
-                DynamicReference::Parameter { name, .. } | DynamicReference::Secret { id: name, .. } => vec![name],
+                DynamicReference::Parameter { name, .. } => vec![name],
+                DynamicReference::Secret { id, fields, .. } => [id].into_iter().chain(fields).collect(),
             },
             _ => Vec::new(),
         };
@@ -269,7 +272,7 @@ impl fmt::Display for Expr {
                 DynamicReference::Parameter { name, is_secure } => {
                     write!(formatter, "{{{{resolve:ssm{}:{name}}}}}", if *is_secure { "-secure" } else { "" })
                 }
-                DynamicReference::Secret { id, selector } => {
+                DynamicReference::Secret { id, selector, .. } => {
                     let separator = if selector.is_empty() { "" } else { ":" };
                     write!(formatter, "{{{{resolve:secretsmanager:{id}{separator}{selector}}}}}")
                 }

@@ -153,6 +153,26 @@ fn dynamic_reference(at: &Location, mut parts: Vec<Expr>) -> Result<DynamicRefer
         selector[0] = rest;
         parts.push(id);
     }
+    let fields = split_fields(at, &selector).into_iter().skip(1).collect();
     let selector = joined(at, selector).to_string().trim_end_matches(':').to_owned();
-    Ok(DynamicReference::Secret { id: joined(at, parts), selector })
+    Ok(DynamicReference::Secret { id: joined(at, parts), selector, fields })
+}
+
+/// Splits at the colons in the constant parts.
+fn split_fields(at: &Location, parts: &[Expr]) -> Vec<Expr> {
+    let (mut fields, mut field) = (Vec::new(), Vec::new());
+    for part in parts {
+        let Some(text) = part.constant() else {
+            field.push(part.clone());
+            continue;
+        };
+        for (index, piece) in text.split(':').enumerate() {
+            if index > 0 {
+                fields.push(joined(at, std::mem::take(&mut field)));
+            }
+            field.extend((!piece.is_empty()).then(|| string(at, piece)));
+        }
+    }
+    fields.push(joined(at, field));
+    fields
 }

@@ -65,7 +65,20 @@ impl<'a> Translator<'a> {
                     let value = self.share_call(&last_words(name), call).attribute("value");
                     if *is_secure { Term::Call("secret", vec![value]) } else { value }
                 }
-                DynamicReference::Secret { id, selector } => self.secret(id, selector, &expr.at),
+                DynamicReference::Secret { id, selector, .. } if self.stack.id.is_some() => {
+                    self.secret(id, selector, &expr.at)
+                }
+                DynamicReference::Secret { id, fields, .. } => {
+                    let mut arguments = vec![("secretId", self.secret_id(id))];
+                    for (name, field) in ["jsonKey", "versionStage", "versionId"].into_iter().zip(fields) {
+                        if field.constant() != Some("") {
+                            arguments.push((name, self.string(field)));
+                        }
+                    }
+                    let call = Term::invoke("secretsmanager:getSecretVersion", arguments);
+                    let value = self.share_call(&super::secret_name(reference), call).attribute("secretString");
+                    Term::Call("secret", vec![value])
+                }
             },
             ExprKind::Supplied(supplied) => self.supplied(supplied, &expr.at),
             ExprKind::Invalid => Term::Null,
@@ -77,6 +90,21 @@ impl<'a> Translator<'a> {
             | ExprKind::List(_)
             | ExprKind::Object(_)
             | ExprKind::If { .. } => self.value(expr, shape),
+        }
+    }
+
+    /// A secret that the template creates is named by its ID, so that the lookup waits for it.
+    fn secret_id(&mut self, id: &'a Expr) -> Term {
+        let has_name = |name: &Expr| is_plain(name) && name.to_string() == id.to_string();
+        let resources = &self.stack.template.resources;
+        let created = resources.iter().find(|resource| {
+            resource.type_name == "AWS::SecretsManager::Secret"
+                && resource.condition.is_none()
+                && resource.property("Name").is_some_and(has_name)
+        });
+        match created {
+            Some(secret) => self.physical_id(&secret.name, &id.at),
+            None => self.string(id),
         }
     }
 
@@ -152,6 +180,14 @@ impl<'a> Translator<'a> {
             None if matches!(shape, Shape::Boolean) => truth(value, self.true_spellings.iter().copied()),
             None => value,
         }
+    }
+}
+
+/// Whether the expression's description has all of it, which that of another function does not.
+fn is_plain(expr: &Expr) -> bool {
+    match &expr.kind {
+        ExprKind::Concat(parts) => parts.iter().all(is_plain),
+        kind => matches!(kind, ExprKind::String(_) | ExprKind::Parameter(_) | ExprKind::Pseudo(_)),
     }
 }
 

@@ -1,4 +1,4 @@
-//! Values that CloudFormation supplies: pseudo parameters, secrets and the response bucket of custom resources.
+//! Values that CloudFormation supplies: pseudo parameters, deployed secrets and the response bucket of custom resources.
 //!
 //! They become config if they have no provider function, or if a condition or deletion policy reads them.
 
@@ -86,7 +86,7 @@ impl<'a> Translator<'a> {
         })
     }
 
-    /// Cloud Control cannot read the value of a secret, and PCL cannot parse the JSON in it.
+    /// The value of a secret in a running stack. After a rotation, a lookup would return another one and cause a write.
     pub(super) fn secret(&mut self, id: &Expr, selector: &str, at: &Location) -> Term {
         let mut fields = selector.split(':').skip(1);
         let key = fields.next().unwrap_or_default();
@@ -94,9 +94,6 @@ impl<'a> Translator<'a> {
         description.extend(fields.filter(|version| !version.is_empty()).map(|version| format!(", version {version}")));
         if !key.is_empty() {
             description = format!("the key {key} of {description}");
-        }
-        if !id.resources().is_empty() {
-            description += " (to create that secret first, set any value and run `pulumi up --target`)";
         }
         // The description of a function has only its location, which the copies of a loop share.
         let mut reference = format!("{id}:{selector}");
@@ -166,7 +163,7 @@ impl<'a> Translator<'a> {
 pub(crate) fn secret_name(reference: &DynamicReference) -> String {
     match reference {
         DynamicReference::Parameter { name, .. } => last_words(name),
-        DynamicReference::Secret { id, selector } => {
+        DynamicReference::Secret { id, selector, .. } => {
             format!("{} {}", last_words(id), selector.split(':').nth(1).unwrap_or_default())
         }
     }

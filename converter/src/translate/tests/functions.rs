@@ -70,8 +70,21 @@ fn dynamic_references_are_resolved_across_joins() {
     check_value("'{{resolve:ssm:/app/size:3}}'", &[r#"name = "/app/size:3""#, "value = appSize3.value"]);
     check_value("!Sub 'a{{resolve:ssm-secure:/${Name}}}'", &[r#"name = "/${name}""#, r#""a${secret("#]);
     let joined = "!Join ['', ['{{resolve:secretsmanager:', !Ref Bucket, ':SecretString:password::}}']]";
-    let description = "the key password of the Secrets Manager secret";
-    check_value(joined, &[r#"config "bucketPassword""#, description, "secret = true", "value = bucketPassword"]);
+    let lookup = r#"bucketPassword = invoke("aws-native:secretsmanager:getSecretVersion""#;
+    check_value(joined, &[lookup, r#"jsonKey = "password""#, "value = secret(bucketPassword.secretString)"]);
+    let arn = "!Sub '{{resolve:secretsmanager:arn:aws:secretsmanager:r:1:secret:db::${Name}:AWSPREVIOUS}}'";
+    let id = r#"secretId = "arn:aws:secretsmanager:r:1:secret:db""#;
+    check_value(arn, &[id, "jsonKey = name", r#"versionStage = "AWSPREVIOUS""#]);
+    check_value("'{{resolve:secretsmanager:db::::v1}}'", &[r#"secretId = "db""#, r#"versionId = "v1""#]);
+}
+
+#[test]
+fn lookup_by_name_waits_for_the_secret_that_the_template_creates() {
+    let template = "
+Resources:
+  Topic: {Type: 'AWS::SNS::Topic', Properties: {DisplayName: '{{resolve:secretsmanager:db}}'}}
+  Key: {Type: 'AWS::SecretsManager::Secret', Properties: {Name: db}}";
+    check(template, &["secretId = key.id"], &[]);
 }
 
 #[test]
@@ -168,7 +181,7 @@ Outputs:
     - [a, b]
     - Key${Name}: {Value: !Join ['', ['{{resolve:secretsmanager:', !FindInMap [Secrets, !Ref Name, Id], '}}']]}
       Own${Name}: {Value: !Sub ['${Name}', {Name: local}]}";
-    check(template, &["value = aId", r#"value = "local""#, "value = bId"], &["--secret aId", "--secret bId"]);
+    check(template, &[r#"secretId = "first""#, r#"value = "local""#, r#"secretId = "second""#], &[]);
 }
 
 #[test]
