@@ -14,7 +14,7 @@ pub type Model = serde_json::Map<String, Json>;
 pub type Variables = BTreeMap<String, String>;
 
 /// One resource to test.
-#[derive(Clone, Deserialize)]
+#[derive(Clone, Default, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Case {
     pub name: String,
@@ -37,10 +37,10 @@ pub struct Case {
 pub fn select(prefixes: &str) -> Result<Vec<Vec<Case>>> {
     let all: BTreeMap<String, Vec<Case>> = serde_saphyr::from_str(include_str!("resources.yaml"))?;
     let prefixes: Vec<_> = prefixes.split(',').map(str::trim).collect();
-    for prefix in &prefixes {
+    for prefix in prefixes.iter().filter(|prefix| **prefix != super::features::SELECTOR) {
         ensure!(
             all.values().flatten().any(|case| case.type_name.starts_with(prefix)),
-            "TYPES: no tested type starts with {prefix:?}; choose from tests/src/scenarios/live/resources.yaml"
+            "TYPES: no tested type starts with {prefix:?}; choose `features`, or from tests/src/scenarios/live/resources.yaml"
         );
     }
     let mut groups = Vec::new();

@@ -1,10 +1,11 @@
 //! `make live`: runs the matrix's lifecycle in an AWS account, and tests the inferred rows of `cf-schemas/semantics/`.
 //!
-//! `runner` takes the `cases` through the steps and `probes` tests the `rows`. Every create goes through the `ledger`,
-//! which cleans up.
+//! `runner` takes the `cases` through the steps and `probes` tests the `rows`. `features` has the longer checks. Every
+//! create goes through the `ledger`, which cleans up.
 
 mod aws;
 mod cases;
+mod features;
 mod ledger;
 mod policy;
 mod probes;
@@ -53,7 +54,7 @@ pub struct Arguments {
     /// Only print the IAM policy, one document per line. This needs no credentials.
     #[arg(long)]
     policy: bool,
-    /// Comma-separated prefixes of CloudFormation type names. Their parents run too.
+    /// Comma-separated prefixes of CloudFormation type names, whose parents run too, or `features`.
     #[arg(long, default_value = "")]
     types: String,
     /// The file for the redacted report.
@@ -87,7 +88,8 @@ pub fn run(arguments: &Arguments) -> Result<()> {
     let groups = cases::select(&arguments.types)?;
     let provider = built("pulumi-resource-aws-native")?;
     let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(1).enable_all().build()?;
-    let policy = policy::documents(&runtime, &provider, &groups)?.join("\n");
+    let has_features = arguments.types.split(',').any(|word| matches!(word.trim(), "" | features::SELECTOR));
+    let policy = policy::documents(&runtime, &provider, &groups, has_features)?.join("\n");
     let (Some(account), Some(region), false) = (&arguments.account, &arguments.region, arguments.policy) else {
         return Ok(writeln!(stdout(), "{policy}")?);
     };
@@ -115,6 +117,7 @@ pub fn run(arguments: &Arguments) -> Result<()> {
         ledger: Ledger::new(prefix),
         progress: ProgressBar::new(groups.iter().flatten().count() as u64).with_style(style),
         groups,
+        has_features,
         rows,
         stop: CancellationToken::new(),
         results: Default::default(),

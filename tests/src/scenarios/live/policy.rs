@@ -15,18 +15,22 @@ use crate::scenarios::matrix::engine::Engine;
 /// IAM's limit for a managed policy, in characters.
 const MAX_POLICY_LENGTH: usize = 6144;
 
+/// Actions that no schema lists. ELB's guide has the first for CreateTargetGroup, and a check pushes an image.
+const UNLISTED_ACTIONS: [&str; 2] = ["ec2:DescribeInternetGateways", "ecr:PutImage"];
+
 /// Returns the policy documents. A provider without access to AWS derives the actions from the handlers' permissions.
-pub fn documents(runtime: &Runtime, provider: &Path, groups: &[Vec<Case>]) -> Result<Vec<String>> {
+pub fn documents(runtime: &Runtime, provider: &Path, groups: &[Vec<Case>], has_features: bool) -> Result<Vec<String>> {
     let environment = [("AWS_ENDPOINT_URL", &*closed_url()?), ("PULUMI_AWS_NATIVE_JOURNAL", "off")];
     let mut provider = runtime.block_on(Process::start_with_stub_engine(provider, &environment))?;
     runtime.block_on(provider.configure(&json!({"skipCredentialsValidation": true})))?;
-    let types = groups.iter().flatten().map(|case| Value::from(case.type_name.as_str())).collect();
+    let types = groups.iter().flatten().map(|case| case.type_name.as_str());
+    let types = types.chain(super::features::NEEDS.into_iter().filter(|_| has_features)).map(Value::from).collect();
     let engine = Engine { runtime, client: &provider.client, urn: String::new() };
     let result = engine.invoke("aws-native:cloudcontrol:getPermissions", &Map::from_iter([("types".into(), types)]))?;
     let actions = result.get("actions").and_then(Value::as_array).context("getPermissions returned no actions")?;
 
     let (mut documents, mut batch) = (Vec::new(), Vec::new());
-    for action in actions.iter().filter_map(Value::as_str) {
+    for action in actions.iter().filter_map(Value::as_str).chain(UNLISTED_ACTIONS) {
         if document(&batch).len() + action.len() + r#","""#.len() > MAX_POLICY_LENGTH {
             documents.push(document(&std::mem::take(&mut batch)));
         }

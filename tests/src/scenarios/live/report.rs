@@ -17,6 +17,8 @@ pub struct Results {
     pub skipped: BTreeMap<String, String>,
     /// By the index of the row.
     pub verdicts: BTreeMap<usize, Verdict>,
+    /// The claim of each feature check, with the reason if it was not tested or failed.
+    pub features: Vec<(&'static str, Result<Option<String>, String>)>,
     pub panicked: bool,
 }
 
@@ -40,16 +42,20 @@ impl Report<'_> {
         let is_passed = |case: &&&Case| self.outcomes(case).len() == Step::ALL.len() && self.failures(case).is_empty();
         format!(
             "{} of {} resources passed their lifecycle. Inferred rows: {confirmed} confirmed, {contradicted} \
-             contradicted, {} not tested. Leftovers: {}.",
+             contradicted, {} not tested. Features: {} of {} passed. Leftovers: {}.",
             self.cases.iter().filter(is_passed).count(),
             self.cases.len(),
             self.rows.len() - confirmed - contradicted,
+            self.results.features.iter().filter(|(_, outcome)| *outcome == Ok(None)).count(),
+            self.results.features.len(),
             self.leftovers.len()
         )
     }
 
     pub fn has_failures(&self) -> bool {
-        self.results.panicked || self.cases.iter().any(|case| !self.failures(case).is_empty())
+        self.results.panicked
+            || self.results.features.iter().any(|(_, outcome)| outcome.is_err())
+            || self.cases.iter().any(|case| !self.failures(case).is_empty())
     }
 
     fn outcomes(&self, case: &Case) -> &[Outcome] {
@@ -122,6 +128,12 @@ impl fmt::Display for Report<'_> {
         writeln!(f, "{}", self.summary())?;
         write_list(f, "Leftovers", self.leftovers.iter().map(|leftover| self.message(leftover)))?;
         self.write_steps(f)?;
+        let describe = |(claim, outcome): &(&str, Result<Option<String>, String>)| match outcome {
+            Ok(None) => format!("ok: {claim}"),
+            Ok(Some(obstacle)) => format!("not tested: {claim}: {}", self.message(obstacle)),
+            Err(error) => format!("FAILED: {claim}: {}", self.message(error)),
+        };
+        write_list(f, "Features", self.results.features.iter().map(describe))?;
         self.write_rows(f)
     }
 }

@@ -1,4 +1,4 @@
-# The resources of `make live`. None may cost anything while idle, or leave anything behind when it is deleted.
+# The resources of `make live`. None may cost more than a cent for the length of a run, or leave anything behind when it is deleted.
 #
 # Groups run concurrently. Within a group, resources are created in order and deleted in reverse.
 #
@@ -283,3 +283,25 @@ addresses:
     inputs: { Scope: REGIONAL, IPAddressVersion: IPV4, Addresses: [192.0.2.0/24] }
     update: { Addresses: [192.0.2.0/24, 198.51.100.0/24] }
     replace: { Name: '${prefix}-renamed' }
+
+# The creates of these two overwrite a resource of the same name.
+alarm:
+  - name: alarm
+    type: AWS::CloudWatch::Alarm
+    inputs:
+      Namespace: Live
+      MetricName: Errors
+      Statistic: Sum
+      Period: 300
+      EvaluationPeriods: 1
+      ComparisonOperator: GreaterThanThreshold
+      Threshold: 1
+    update: { Threshold: 2 }
+    replace: { AlarmName: '${prefix}-renamed' }
+
+dashboard:
+  - name: dashboard
+    type: AWS::CloudWatch::Dashboard
+    inputs: { DashboardBody: '{"widgets":[{"type":"text","properties":{"markdown":"first"}}]}' }
+    update: { DashboardBody: '{"widgets":[{"type":"text","properties":{"markdown":"second"}}]}' }
+    replace: { DashboardName: '${prefix}-renamed' }

@@ -9,6 +9,7 @@ use value::Map;
 
 use super::aws::Aws;
 use super::cases::{Case, Variables};
+use super::features;
 use super::ledger::Ledger;
 use super::probes;
 use super::report::Results;
@@ -27,6 +28,7 @@ pub struct Runner {
     pub client: Client,
     pub ledger: Ledger,
     pub groups: Vec<Vec<Case>>,
+    pub has_features: bool,
     pub rows: Vec<Row>,
     /// After this, no step starts. Requests in progress finish, so that every create reports its identifier.
     pub stop: CancellationToken,
@@ -44,7 +46,8 @@ impl Runner {
         ]);
         std::thread::scope(|scope| {
             let workers = self.groups.iter().map(|group| scope.spawn(|| self.run_cases(group, variables.clone())));
-            for worker in workers.collect::<Vec<_>>() {
+            let features = self.has_features.then(|| scope.spawn(|| self.check_features()));
+            for worker in workers.chain(features).collect::<Vec<_>>() {
                 let panicked = worker.join().is_err();
                 self.results().panicked |= panicked;
             }
@@ -54,6 +57,16 @@ impl Runner {
 
     pub fn results(&self) -> MutexGuard<'_, Results> {
         self.results.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn check_features(&self) {
+        for (name, claim, check) in features::CHECKS.into_iter().take_while(|_| !self.stop.is_cancelled()) {
+            let outcome = check(&features::Stack { runner: self, name }).map_err(|error| format!("{error:#}"));
+            if !self.stop.is_cancelled() {
+                self.results().features.push((claim, outcome));
+            }
+            self.ledger.clean_up(&self.aws, Some(&format!("f{name}")));
+        }
     }
 
     /// Runs the first case, and the others before its Delete step, because they may depend on its resource.
