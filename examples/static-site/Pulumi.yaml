@@ -3,6 +3,7 @@ runtime: yaml
 description: A folder as a private S3 bucket behind CloudFront, with one object per file.
 
 variables:
+  # Every file becomes public, including hidden ones.
   files:
     fn::invoke:
       function: aws-native:listFiles

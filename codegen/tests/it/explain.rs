@@ -45,7 +45,7 @@ fn check_all(output: &Output, documents: &BTreeMap<String, Value>) -> usize {
     for (token, definition) in &output.package.types {
         let explanation = lookup(&format!("#/types/{token}"));
         if explanation.cfn_type.is_none() {
-            assert!(token.starts_with("aws-native:index:") || token.starts_with("aws-native:config:"), "{token}");
+            assert!(crate::common::is_hand_written(token), "{token}");
             continue;
         }
         check_pointers(&explanation, documents);

@@ -50,7 +50,8 @@ fn commit_inventory(checkout: &Path) {
     fs::write(folder.join("some.tsv"), text).unwrap();
     let hand_written = fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../cf-schemas/inventory/index.tsv"));
     fs::write(folder.join("index.tsv"), hand_written.unwrap()).unwrap();
-    for module in ["config", "cloudcontrol", "cloudformation", "s3"] {
+    let modules = ["config", "cloudcontrol", "cloudformation", "ec2", "ecr", "s3", "secretsmanager"];
+    for module in modules {
         let path = format!("{}/../cf-schemas/inventory/{module}.tsv", env!("CARGO_MANIFEST_DIR"));
         let text = fs::read_to_string(path).unwrap();
         // Retain only the hand-written part of a service module.
@@ -59,14 +60,18 @@ fn commit_inventory(checkout: &Path) {
                 *own
             } else {
                 matches!(module, "config" | "cloudcontrol")
-                    || ["\tCustomResourceEmulator\t", "\tBucketObject\t"].iter().any(|name| line.contains(name))
+                    || line.starts_with("function\t")
+                    || line.split(['\t', '\n']).nth(1).is_some_and(|name| {
+                        ["CustomResourceEmulator", "BucketObject", "GetAmiFilter", "GetDefaultVpcSubnet"]
+                            .contains(&name)
+                    })
             };
             Some(own.then_some(line))
         });
         fs::write(folder.join(format!("{module}.tsv")), blocks.flatten().collect::<String>()).unwrap();
     }
-    let files = ["some", "index", "config", "cloudcontrol", "cloudformation", "s3"]
-        .map(|module| (module, fs::read_to_string(folder.join(format!("{module}.tsv"))).unwrap()));
+    let read = |module| (module, fs::read_to_string(folder.join(format!("{module}.tsv"))).unwrap());
+    let files = Vec::from_iter(["some", "index"].into_iter().chain(modules).map(read));
     let inventory = Inventory::parse(files.iter().map(|(module, text)| (*module, text.as_str()))).unwrap();
     let lock = NameLock::default().after(&BTreeMap::new(), &inventory);
     fs::write(checkout.join("cf-schemas/names.lock"), lock.render()).unwrap();

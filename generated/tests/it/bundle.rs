@@ -31,6 +31,7 @@ fn every_resource_is_in_the_package_schema() {
         let published = &package["resources"][resource.token()];
         let inputs = published["inputProperties"].as_object().map_or(0, |inputs| inputs.len());
         let ours = resource.properties().iter().filter(|property| property.input()).count();
-        assert_eq!(inputs, ours, "{}", resource.token());
+        // `forceDestroy` is not a property of AWS.
+        assert_eq!(inputs, ours + usize::from(resource.token() == "aws-native:s3:Bucket"), "{}", resource.token());
     }
 }

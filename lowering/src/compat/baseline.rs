@@ -40,6 +40,8 @@ impl Baseline {
             let Some((module, name)) = parts(&token) else { continue };
             let Some(locked) = lock.modules.get(module).and_then(|module| module.resources.get(name)) else { continue };
             retain_locked(&mut facts.properties, &locked.properties);
+            // Preserving it like a property that AWS has dropped would send it to Cloud Control.
+            facts.properties.retain(|name, _| (token.as_str(), name.as_str()) != crate::package::header::FORCE_DESTROY);
             baseline.resources.insert(token, facts);
         }
         for (token, mut facts) in inventory.types {

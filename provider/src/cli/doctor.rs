@@ -64,6 +64,8 @@ pub(super) fn run(stack: Option<&str>, out: &mut impl Write) -> Result<()> {
 }
 
 async fn check_aws(settings: &value::Map, report: &mut Report<impl Write>) -> Result<()> {
+    let failures = Vec::from_iter(config::check::failures(settings).into_iter().map(|failure| failure.reason));
+    ensure!(failures.is_empty(), "{}", failures.join("; "));
     let no_variables = BTreeMap::new();
     let configuration = Configuration { max_attempts: Some(1), ..config::read(settings, &no_variables, &variable)? };
     let connection = Connection::read(settings, &no_variables)?;

@@ -1,9 +1,10 @@
-//! Collects the secrets in the provider's settings, in the spellings in which a message can repeat them.
+//! Keeps the secrets in the provider's settings out of messages, in every spelling in which one can repeat them.
 
 use value::{Map, Value};
 
-use super::region;
+use super::{check, region};
 use crate::diagnostics::redact::{self, Secrets};
+use crate::model::requests::CheckFailure;
 
 /// The settings that the error of a later call can quote, because credentials and endpoints are used lazily.
 const CONNECTION: [&str; 8] = [
@@ -19,9 +20,32 @@ const CONNECTION: [&str; 8] = [
 /// A shorter value, such as the session name `pulumi`, is also a word of unrelated messages.
 const MIN_LATER_LENGTH: usize = 8;
 
-/// The secrets to redact from the messages of CheckConfig, Configure and `doctor`.
+/// The secrets to redact from the messages of Configure and `doctor`.
 pub(crate) fn secrets(settings: &Map) -> Secrets {
     collect(settings.iter(), 0)
+}
+
+/// The failures of CheckConfig, which quote no value. The engine unwraps every secret for that call, and prints the
+/// setting beside its failure, as `[secret]` if it is one.
+pub(crate) fn failures(settings: &Map) -> Vec<CheckFailure> {
+    let marked = all_secret(settings);
+    let without_values = |CheckFailure { property, reason }| {
+        let own = collect(marked.iter().filter(|(key, _)| **key == property), 0);
+        let reason = own.hide(reason).replace("the secret value", "the value");
+        CheckFailure { property, reason: reason.replace("\"[secret]\"", "the value").replace("[secret]", "*") }
+    };
+    check::failures(&marked).into_iter().map(without_values).collect()
+}
+
+/// The warnings that quote a value and so wait for Configure, which knows the secrets, and then the others.
+pub(crate) fn warnings(settings: &Map) -> (Vec<String>, Vec<String>) {
+    let warnings = super::warnings(settings);
+    let values = if warnings.is_empty() { Secrets::NONE } else { secrets(&all_secret(settings)) };
+    warnings.into_iter().partition(|warning| values.hide(warning.clone()) != *warning)
+}
+
+fn all_secret(settings: &Map) -> Map {
+    settings.iter().map(|(key, value)| (key.clone(), Value::secret(value.unsecret().clone()))).collect()
 }
 
 /// The secrets to redact from the messages of all later calls.

@@ -36,7 +36,10 @@ pub(super) fn policy(arguments: Arguments<'_>, context: &Context<'_>) -> Result<
     let operations: Vec<_> = OPERATIONS.into_iter().filter(|(name, _)| selected.contains(name)).collect();
     let mut actions = BTreeSet::new();
     for name in types {
-        if let Some(function) = Function::find(name, context.resource_by_token) {
+        // YAML programs omit the module `index`.
+        let in_index = name.replacen("aws-native:", "aws-native:index:", 1);
+        let find = |token| Function::find(token, context.resource_by_token);
+        if let Some(function) = find(name).or_else(|| find(&in_index)) {
             actions.extend(function_actions(function));
             continue;
         }

@@ -21,13 +21,10 @@ impl Provider {
     pub(super) async fn check_config(&self, request: &pb::CheckRequest) -> Result<pb::CheckResponse, Status> {
         let inputs = self.with_inherited_settings(&request.urn, &request.news)?;
         let news = decode::field(&inputs, decode::CONFIGURATION, "checkConfig failed because of malformed inputs")?;
-        let marked = decode::field(&inputs, decode::ARGUMENTS, "checkConfig failed because of malformed inputs")?;
-        let secrets = redaction::secrets(&marked);
-        let redacted = |failure: CheckFailure| CheckFailure { reason: secrets.hide(failure.reason), ..failure };
-        let failures: Vec<_> = config::check::failures(&marked).into_iter().map(redacted).map(check_failure).collect();
-        let mut warnings = config::warnings(&marked);
+        let failures: Vec<_> = redaction::failures(&news).into_iter().map(check_failure).collect();
+        let (_, mut warnings) = redaction::warnings(&news);
         warnings.extend(region::fallback_warning(&news, &|inputs| self.fallback_region(inputs)));
-        self.warn_about_settings(&request.urn, warnings, &secrets).await;
+        self.warn(&request.urn, &warnings).await;
         // Return the raw inputs, not the parsed ones, to preserve settings that this version does not know.
         let mut inputs = inputs.unwrap_or_default();
         let olds = decode::field(&request.olds, decode::RECORDED, "malformed old inputs").unwrap_or_default();
@@ -46,12 +43,7 @@ impl Provider {
             decode::NEW_CONFIGURATION,
             "diffConfig failed because of malformed resource inputs",
         )?;
-        let mut warning = former_region::change_warning(&olds, &news, &|inputs| self.fallback_region(inputs));
-        for side in [&request.olds, &request.news] {
-            let secrets =
-                redaction::secrets(&decode::field(side, decode::ARGUMENTS, "malformed provider configuration")?);
-            warning = warning.map(|warning| secrets.hide(warning));
-        }
+        let warning = former_region::change_warning(&olds, &news, &|inputs| self.fallback_region(inputs));
         self.warn(&request.urn, warning.as_slice()).await;
         let (run, former) = (self.run(), FormerRegion::of(&olds, &|inputs| self.fallback_region(inputs)));
         run.memory.compared_providers(former, run.configured.get().is_some());
@@ -75,6 +67,10 @@ impl Provider {
         let args = self.with_inherited_settings(request.urn.as_deref().unwrap_or_default(), &request.args)?;
         let args = decode::field(&args, decode::ARGUMENTS, "malformed provider configuration")?;
         let secrets = redaction::secrets(&args);
+        if self.run().configured.get().is_none() {
+            let urn = request.urn.as_deref().unwrap_or_default();
+            self.warn_about_settings(urn, redaction::warnings(&args).0, &secrets).await;
+        }
         self.apply_settings(request, &args, &secrets).await.map_err(|error| status::redacted(error, &secrets))
     }
 

@@ -29,6 +29,9 @@ fn the_package_schema_has_every_key_that_the_provider_reads() {
         for (key, expected) in PROPERTIES {
             assert_eq!(properties(key), *expected, "{key}");
         }
-        assert_eq!(properties("endpoints"), SERVICES.map(|service| service.replace(' ', "")));
+        let mut services =
+            Vec::from_iter(SERVICES.iter().chain(&["ecr", "secretsmanager"]).map(|service| service.replace(' ', "")));
+        services.sort_unstable();
+        assert_eq!(properties("endpoints"), services);
     }
 }

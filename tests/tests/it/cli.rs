@@ -206,7 +206,7 @@ fn doctor_applies_stack_settings_and_prints_no_secret() {
     assert_contains(&report, &["us-west-2", "access keys from the provider configuration", "123456789012"]);
     assert!(!report.contains("hidden"), "{report}");
 
-    for key in ["profile", "roleArn"] {
+    for key in ["protectData", "roleArn"] {
         project.sandbox.configure(&format!("aws-native:{key}"), "hidden-value", true).unwrap();
         let report = project.run(&["doctor"], 1);
         assert!(report.contains(key) && !report.contains("hidden"), "{report}");

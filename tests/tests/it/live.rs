@@ -118,9 +118,9 @@ fn whole_run_passes_and_leaves_only_foreign_resources() {
     assert!(ok && err.is_empty(), "{err}{report}");
     assert_eq!(cloud.all_resources().unwrap(), foreign);
     assert!(out.contains("\"iam:CreateRole\"") && out.contains("34 of 34 resources passed"), "{out}");
-    assert!(out.contains("Features: 10 of 10 passed"), "{report}");
-    let confirmed = report.split("## ").find(|part| part.starts_with("Confirmed")).unwrap();
-    assert!(confirmed.contains("overwriting, AWS::CloudWatch::Alarm"), "{report}");
+    // The emulator neither substitutes nor overwrites.
+    assert!(out.contains("Features: 9 of 10 passed") && report.contains("without its substitutions"), "{report}");
+    assert!(report.contains("overwriting, AWS::CloudWatch::Alarm: a second create"), "{report}");
     // Guards against steps that stop applying.
     assert!(report.matches(" n/a ").count() <= 10, "{report}");
     assert!(report.contains("may not come from AWS") && !report.contains(ACCOUNT), "{report}");
@@ -211,13 +211,10 @@ fn failed_delete_names_the_leftover_and_the_report_is_redacted() {
 #[test]
 fn failed_feature_fails_the_run_and_leaves_nothing() {
     let (cloud, foreign) = shared_account();
-    let deny = json!({"when": {"operation": "s3:CreateMultipartUpload"}, "then": {"error": {"code": "AccessDeniedException"}}});
+    let deny = json!({"when": {"operation": "update", "type": "AWS::DynamoDB::Table"}, "then": {"error": {"code": "AccessDeniedException"}}});
     cloud.rule(&deny).unwrap();
     let Output { ok, report, .. } = Live::of_types(cloud.url(), "features", no_rows()).wait();
-    assert!(
-        !ok && report.contains("- FAILED: BucketObject") && report.contains("Features: 9 of 10 passed"),
-        "{report}"
-    );
+    assert!(!ok && report.contains("- FAILED: a table") && report.contains("Features: 8 of 10 passed"), "{report}");
     assert_eq!(cloud.all_resources().unwrap(), foreign);
 }
 

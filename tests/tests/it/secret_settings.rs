@@ -18,11 +18,20 @@ async fn unconfigured(endpoint: &str) -> Process {
     Process::start(&built("pulumi-resource-aws-native").unwrap(), &[], &environment).await.unwrap()
 }
 
+/// The settings as the engine sends them to CheckConfig.
+fn unwrapped(value: &Json) -> Json {
+    match value {
+        _ if *value == secret(value["value"].clone()) => unwrapped(&value["value"]),
+        Json::Object(members) => members.iter().map(|(key, member)| (key.clone(), unwrapped(member))).collect(),
+        other => other.clone(),
+    }
+}
+
 /// The failures, errors and warnings of CheckConfig, Configure and a call to AWS.
 async fn messages(endpoint: &str, mut settings: Json) -> String {
     settings["maxRetries"] = 1.into();
     let mut provider = unconfigured(endpoint).await;
-    let check = rpc::CheckRequest { news: Some(structure(&settings)), ..Default::default() };
+    let check = rpc::CheckRequest { news: Some(structure(&unwrapped(&settings))), ..Default::default() };
     let mut messages = format!("{:?}", provider.client.check_config(check).await.unwrap().into_inner().failures);
     messages.extend(provider.configure(&settings).await.err().map(|error| error.message().to_owned()));
     let mut provider = Provider(provider);
@@ -72,6 +81,21 @@ async fn keys_of_secret_maps_stay_out_of_failures_plans_and_errors() {
     let provider = Provider::start_with(rejecting.url(), json!({}), &[]).await;
     let rejected = provider.resource("ssm:Parameter").create(&inputs(json!({"canary": "a"}))).await;
     assert_error(rejected, "the tag [secret] is reserved");
+}
+
+#[test]
+fn preview_prints_no_part_of_a_secret_setting() {
+    let cloud = Cloud::start().unwrap();
+    let program = "name: p\nruntime: yaml\nresources:\n  queue: {type: 'aws-native:sqs:Queue'}\n  \
+                   other: {type: 'pulumi:providers:aws-native', properties: {region: eu-west-1, \
+                   roleArn: {fn::secret: {fn::fromBase64: Y2FuYXJ5}}}}\n";
+    let sandbox = Sandbox::of_text(program, cloud.url()).unwrap();
+    let explicit = sandbox.run(&["preview"]).unwrap().all();
+    sandbox.configure("aws-native:assumeRole", r#"{"roleArn": "canary"}"#, true).unwrap();
+    sandbox.write_program(program.split("  other").next().unwrap()).unwrap();
+    for output in [explicit, sandbox.run(&["preview"]).unwrap().all()] {
+        assert!(output.contains("the value is not an ARN") && !output.contains("canary"), "{output}");
+    }
 }
 
 #[test]

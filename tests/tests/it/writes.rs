@@ -278,18 +278,22 @@ async fn t4_generated_names_avoid_reserved_prefixes() {
 
 #[tokio::test]
 async fn misspelled_key_under_an_untyped_union_is_named() {
-    let account = Account::start().await;
+    let mut account = Account::start().await;
     let table = account.provider.resource("dynamodb:Table");
     let check = async |key: Json| {
         let definitions = json!([{"attributeName": "pk", "attributeType": "S"}]);
         let inputs = json!({"keySchema": [key], "attributeDefinitions": definitions, "billingMode": "PAY_PER_REQUEST"});
         table.check(&json!({}), &inputs).await
     };
-    assert_error(check(json!({"attributeName": "pk", "kind": "HASH"})).await, "unknown property keySchema[0].kind");
-    assert_error(check(json!({"attributeName": "pk", "keyTyp": "HASH"})).await, r#"did you mean "keyType""#);
     for valid in [json!({"attributeName": "pk", "keyType": "HASH"}), json!({"AttributeName": "pk", "KeyType": "HASH"})]
     {
         check(valid).await.unwrap();
+    }
+    assert!(!account.provider.0.log().unwrap().contains("unknown property"));
+    // A warning, because the schema may be what is wrong.
+    for (key, expected) in [("kind", "unknown property keySchema[0].kind"), ("keyTyp", "did you mean")] {
+        check(json!({"attributeName": "pk", key: "HASH"})).await.unwrap();
+        assert!(account.provider.0.log().unwrap().contains(expected), "{key}");
     }
 }
 

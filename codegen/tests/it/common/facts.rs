@@ -131,7 +131,7 @@ fn view_type(ty: &Type) -> String {
 
 fn types(text: &mut String, output: &Output) {
     for (token, definition) in &output.package.types {
-        if token.starts_with("aws-native:index:") || token.starts_with("aws-native:config:") {
+        if super::is_hand_written(token) {
             continue;
         }
         match definition {

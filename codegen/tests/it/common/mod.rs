@@ -90,3 +90,9 @@ pub fn members(output: &Output, name: &str) -> Vec<String> {
 pub fn view<'o>(output: &'o Output, cfn_type: &str) -> &'o model::Resource {
     output.resources.iter().find(|resource| resource.cfn_type == cfn_type).unwrap()
 }
+
+/// Whether a type is part of every package.
+pub fn is_hand_written(token: &str) -> bool {
+    ["aws-native:index:", "aws-native:config:"].iter().any(|prefix| token.starts_with(prefix))
+        || ["aws-native:ec2:GetAmiFilter", "aws-native:ec2:GetDefaultVpcSubnet"].contains(&token)
+}

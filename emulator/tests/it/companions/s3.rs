@@ -71,7 +71,8 @@ fn recreated_bucket_is_empty() {
     let bucket = json!({"BucketName": "orders"});
     client.create("AWS::S3::Bucket", &bucket);
     assert_eq!(client.send("PUT", "/orders/a", "", "x").status, 200);
-    assert_eq!(client.delete("AWS::S3::Bucket", "orders")["OperationStatus"], "SUCCESS");
+    assert_eq!(client.delete("AWS::S3::Bucket", "orders")["OperationStatus"], "FAILED");
+    client.emulator.admin().remove(&emulator::ResourceFilter::one("AWS::S3::Bucket", "orders")).unwrap();
     assert_eq!(code(&client.send("GET", "/orders/a", "", "")), (404, Some("NoSuchBucket".to_owned())));
     client.emulator.admin().advance(std::time::Duration::from_secs(5));
     client.create("AWS::S3::Bucket", &bucket);

@@ -38,12 +38,15 @@ pub(crate) fn examples() -> [(&'static str, Value); 3] {
     ]
 }
 
+/// The resource and the name of an input that the provider implements, and that no metadata has.
+pub(crate) const FORCE_DESTROY: (&str, &str) = ("aws-native:s3:Bucket", "forceDestroy");
+
 /// Adds the input that the provider implements itself. The runtime metadata lacks it, so it never reaches Cloud Control.
 pub(crate) fn add_force_destroy(package: &mut Package) {
     let description = "Whether deleting or replacing the bucket first deletes all of its objects, with every version. \
                        This cannot be undone. A change takes effect once it is deployed.";
-    if let Some(bucket) = package.resources.get_mut("aws-native:s3:Bucket") {
-        bucket.inputs.insert("forceDestroy".to_owned(), described(TypeSpec::Boolean, description));
+    if let Some(bucket) = package.resources.get_mut(FORCE_DESTROY.0) {
+        bucket.inputs.insert(FORCE_DESTROY.1.to_owned(), described(TypeSpec::Boolean, description));
     }
 }
 

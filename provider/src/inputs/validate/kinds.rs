@@ -21,7 +21,7 @@ enum Strictness {
 }
 
 /// The failures of a value that goes through the untyped arm of a union, against the only typed arm of its JSON type.
-/// They apply if the schema rejects the value too.
+/// They replace the schema's doubts about the value, which are less specific.
 pub(super) struct Mistyped {
     pub property: String,
     pub failures: Vec<CheckFailure>,

@@ -64,7 +64,7 @@ impl Validation {
                     .is_some_and(|rest| rest.is_empty() || rest.starts_with(['.', '[']))
             };
             if found.doubts.extract_if(.., is_inside).count() > 0 {
-                found.failures.extend(failures);
+                found.doubts.extend(failures);
             }
         }
         found

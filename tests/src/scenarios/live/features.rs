@@ -254,7 +254,13 @@ fn substitution(stack: &Stack<'_>) -> Result<Option<String>> {
         json!({"roleArn": string(&outputs, "arn"), "definitionString": definition, "definitionSubstitutions": {"word": word}})
     };
     let mut machine = stack.create("AWS::StepFunctions::StateMachine", &inputs("first"))?;
+    let has = |model: Option<&Json>, word| {
+        model.and_then(|it| it["DefinitionString"].as_str()).is_some_and(|it| it.contains(word))
+    };
+    let created = stack.runner.aws.get(machine.subject.resource, &machine.state.id)?;
     machine.update(&inputs("second"))?;
-    let is_changed = |model: &Json| model["DefinitionString"].as_str().is_some_and(|it| it.contains("second"));
-    machine.expect("the new value in the definition", |model| model.is_some_and(is_changed))
+    if has(created.as_ref(), "${word}") {
+        return Ok(Some("a read returns the definition without its substitutions".into()));
+    }
+    machine.expect("the new value in the definition", |model| has(model, "second"))
 }

@@ -139,7 +139,7 @@ fn alternatives() {
         &[
             (json!("x"), ""),
             (json!({ "A": 1 }), ""),
-            (json!({}), "free: matches none of the 3 alternatives in the schema"),
+            (json!({}), "free: A must be set"),
             (json!(1), "free: matches none of the 3 alternatives in the schema"),
         ],
     );
