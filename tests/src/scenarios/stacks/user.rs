@@ -56,8 +56,12 @@ impl User {
                 continue;
             };
             // The engine's own errors about an import.
-            if ["does not exist", "remove the `import` declaration"].iter().any(|words| message.contains(words)) {
+            if message.contains("does not exist") {
                 has_acted |= node.import.take().is_some();
+            }
+            // The import itself may have succeeded, and then the declaration is gone already.
+            if message.contains("remove the `import` declaration") {
+                (node.import, has_acted) = (None, true);
             }
             let current = failure
                 .state
