@@ -34,6 +34,8 @@ pub(super) struct Past {
     pub(super) unfinished: Vec<Identity>,
     /// Imported resources whose edited value no program has set.
     pub(super) imported: Vec<Identity>,
+    /// Resources that `--replace` has replaced in a run that failed before their deletion.
+    pub(super) forced: Vec<Identity>,
     pub(super) has_failure: bool,
 }
 

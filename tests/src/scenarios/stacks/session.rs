@@ -5,7 +5,7 @@ use anyhow::Result;
 use super::history::{Fault, Flavor, History, Step};
 use super::kind::Kind;
 use super::oracle::{Past, Run, Snapshot, has_namesake_groups};
-use super::program::{Program, Setting};
+use super::program::{Program, Setting, slot_of};
 use super::pulumi::{Output, Pulumi};
 use super::user::{Failure, User};
 use super::world::{Identity, Physical, World};
@@ -230,7 +230,10 @@ impl Session<'_> {
             self.fail(violation);
         }
         // If the create of a renamed resource fails, the engine deletes the old one although it skips the dependents.
-        if continues && output.errors.iter().any(|(_, error)| error.contains("refers to missing dependency")) {
+        let dangles = |error: &str| {
+            ["missing dependency", "unknown provider"].iter().any(|it| error.contains(&format!("refers to {it}")))
+        };
+        if continues && output.errors.iter().any(|(_, error)| dangles(error)) {
             self.outcome.exceptions.push("with `--continue-on-error`, the engine drops a dependency from the state");
             self.has_ended = true;
         }
@@ -241,9 +244,17 @@ impl Session<'_> {
                 .keys()
                 .any(|slot| plan.has_step(*slot, &["create"]) && before.lists_in(*slot, &old.identity))
         };
-        let both = before.cloud.iter().filter(|old| after.find(&old.identity).is_none() && was_recreated(old));
+        // After `--replace`, the engine has not called Diff, so a revert cannot take the old resource back.
+        let was_forced = |old: &Physical| self.past.forced.contains(&old.identity);
+        let deleted = before.cloud.iter().filter(|old| after.find(&old.identity).is_none());
+        let both = deleted.filter(|old| was_recreated(old) || was_forced(old));
         if has_namesake_groups(after.cloud.iter().chain(both)) {
             self.end_with_namesakes();
+        }
+        for flag in flags {
+            let Flavor::Replace(slot) = flag else { continue };
+            let replaced = after.state.iter().filter(|entry| entry.is_replaced && slot_of(&entry.urn) == Some(*slot));
+            self.past.forced.extend(replaced.flat_map(|entry| after.named_by(entry)).map(|old| old.identity.clone()));
         }
         let has_succeeded = output.has_succeeded;
         self.remember(program, &output, &before, &after);
