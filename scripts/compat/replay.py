@@ -169,6 +169,9 @@ def answers(provider, facts, groups, only):
                 # the finished resource, or use up an error that is meant for the read after the create.
                 if rec["rpc"] == "Create":
                     rec.setdefault("stub", {})["free"] = True
+                # A run does not delete what it has recovered from an interrupted create, and these cases share one id.
+                if rec["id"].startswith("crud/special/delete-"):
+                    runner.drop(rec["conf"])
                 got = runner.send(rec)
                 updates.align(rec, got)
                 yield rec, got
