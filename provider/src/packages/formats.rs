@@ -83,7 +83,8 @@ impl Contents {
             json if is_hook_or_module(&json) => {
                 self.warnings.push(format!("skipped {origin}, which describes a hook or module, not a resource"));
             }
-            json => {
+            mut json => {
+                super::remote::inline(&mut json);
                 let faults = faults(&json).into_iter();
                 self.warnings.extend(faults.map(|fault| format!("{origin} at {}: {}", fault.pointer, fault.what)));
                 self.documents.push(Document { origin: origin.to_owned(), json });

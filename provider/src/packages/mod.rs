@@ -15,6 +15,7 @@ mod layout;
 mod loaded;
 mod package;
 mod parameter;
+mod remote;
 pub(crate) mod sources;
 
 const MIB: usize = 1 << 20;

@@ -53,7 +53,7 @@ async fn lifecycle_of_five_types_with_unknowns() {
     let (vpc, parameter) = (json!({"cidrBlock": "10.0.0.0/16"}), json!({"type": "String", "value": "a"}));
     lifecycle("aws-native:sqs:Queue", json!({"delaySeconds": 1}), ("delaySeconds", json!(5)), "queueName").await;
     lifecycle("aws-native:logs:LogGroup", json!({}), ("retentionInDays", json!(7)), "logGroupName").await;
-    lifecycle("aws-native:ec2:Vpc", vpc, ("enableDnsHostnames", json!(true)), "cidrBlock").await;
+    lifecycle("aws:ec2/vpc:VPC", vpc, ("enableDnsHostnames", json!(true)), "cidrBlock").await;
     lifecycle("aws-native:ssm:Parameter", parameter, ("value", json!("b")), "name").await;
     lifecycle("aws:sns/topic:Topic", json!({"topicName": "news"}), ("displayName", json!("News")), "topicName").await;
 }

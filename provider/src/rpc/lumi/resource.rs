@@ -155,11 +155,14 @@ pub(super) fn reject_failures(subject: &str, failures: &[pb::CheckFailure]) -> R
     }
 }
 
-/// Converts a token in the style of 2017, such as `aws:s3/bucket:Bucket`.
+/// Converts a token in the style of 2017, such as `aws:s3/bucket:Bucket`. Case is ignored, because it has
+/// `VPC` for today's `Vpc`.
 fn current_token(token: &str) -> String {
     match token.split(':').collect::<Vec<_>>()[..] {
         ["aws" | "aws-native", module, name] => {
-            format!("aws-native:{}:{name}", module.split('/').next().unwrap_or(module))
+            let token = format!("aws-native:{}:{name}", module.split('/').next().unwrap_or(module));
+            let similar = || generated::resources().find(|known| known.token().eq_ignore_ascii_case(&token));
+            generated::resource(&token).or_else(similar).map(|known| known.token().to_owned()).unwrap_or(token)
         }
         _ => token.to_owned(),
     }

@@ -96,3 +96,18 @@ async fn p12_handler_projects_and_their_archives_are_read() {
         assert!(package == expected, "{layout}");
     }
 }
+
+#[tokio::test]
+async fn reference_into_the_remote_section_gives_its_type() {
+    let (_cloud, provider) = Provider::on_emulator(json!({})).await;
+    let owner = json!({"type": "object", "properties": {"Team": {"type": "string"}}, "additionalProperties": false});
+    let (mut local, mut remote): (Json, Json) = (SCHEMA.parse().unwrap(), SCHEMA.parse().unwrap());
+    local["properties"]["Steward"] = json!({"$ref": "#/definitions/Steward"});
+    local["definitions"]["Steward"] = owner.clone();
+    remote["properties"]["Steward"] = json!({"$ref": "#/remote/schema0/definitions/Steward"});
+    remote["remote"] = json!({"schema0": {"$comment": "file:///common.json", "definitions": {"Steward": owner}}});
+    let load = async |schema: Json| load_files(&provider, "", &[("a.json", schema.to_string().as_bytes())]).await;
+    let (local, remote) = (load(local).await.unwrap(), load(remote).await.unwrap());
+    assert!(remote["types"].as_object().unwrap().keys().any(|token| token.ends_with("Steward")));
+    assert_eq!((&remote["types"], &remote["resources"]), (&local["types"], &local["resources"]));
+}
