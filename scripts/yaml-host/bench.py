@@ -14,6 +14,7 @@ from harness import HOST, PROVIDER, REFERENCE, Stack, emulator, progress, server
 from stub_engine import host_seconds
 
 MAX_REPETITION_GROWTH = 11
+MAX_SELECTION_GROWTH = 12
 
 
 def write_program(project: Path, resources: int) -> None:
@@ -33,6 +34,16 @@ def write_repeated_program(project: Path, instances: int) -> None:
     resource = {"type": "pulumi:index:Stash", "properties": {"input": "item-${index}"}}
     resources = {"item": {"fn::pulumi:for": {"in": instances, "as": "index", "resource": resource}}}
     (project / "Pulumi.yaml").write_text(json.dumps({"name": "bench", "runtime": "yaml", "resources": resources}))
+
+
+def write_selecting_program(project: Path, instances: int) -> None:
+    """Adds as many resources, each of which selects one of the IDs of the first."""
+    write_repeated_program(project, instances)
+    program = json.loads((project / "Pulumi.yaml").read_text())
+    program["variables"] = {"ids": {"fn::pulumi:for": {"in": "${item}", "as": "it", "value": "${it.id}"}}}
+    resource = {"type": "pulumi:index:Stash", "properties": {"input": {"fn::select": ["${index}", "${ids}"]}}}
+    program["resources"]["user"] = {"fn::pulumi:for": {"in": instances, "as": "index", "resource": resource}}
+    (project / "Pulumi.yaml").write_text(json.dumps(program))
 
 
 def deploy(host: Path, provider: Path, endpoint: str, cleanup: ExitStack) -> Stack:
@@ -80,15 +91,20 @@ def time_row(name: str, samples: list[list[float]]) -> None:
 
 
 def repetition_rows(host: Path, runs: int) -> None:
-    """Fails if the CPU time of a repeated resource grows faster than its instances."""
-    seconds = []
-    with tempfile.TemporaryDirectory() as work:
-        for instances in (1000, 10_000):
-            write_repeated_program(Path(work), instances)
-            seconds.append(median(host_seconds(host, Path(work), instances) for _ in range(runs)))
-            print(f"| host CPU, {instances} repeated resources | {1000 * seconds[-1]:.1f} ms | | |", flush=True)
-    if seconds[1] > MAX_REPETITION_GROWTH * seconds[0]:
-        sys.exit(f"ten times the instances cost {seconds[1] / seconds[0]:.1f} times the CPU time")
+    """Fails if the CPU time of repeated resources grows faster than their instances."""
+    cases = [
+        ("repeated resources", write_repeated_program, 1, 1000, MAX_REPETITION_GROWTH),
+        ("resources that select from as many IDs", write_selecting_program, 2, 200, MAX_SELECTION_GROWTH),
+    ]
+    for label, write, loops, fewest, limit in cases:
+        seconds = []
+        with tempfile.TemporaryDirectory() as work:
+            for instances in (fewest, 10 * fewest):
+                write(Path(work), instances)
+                seconds.append(median(host_seconds(host, Path(work), loops * instances) for _ in range(runs)))
+                print(f"| host CPU, {instances} {label} | {1000 * seconds[-1]:.1f} ms | | |", flush=True)
+        if seconds[1] > limit * seconds[0]:
+            sys.exit(f"ten times the {label} cost {seconds[1] / seconds[0]:.1f} times the CPU time")
 
 
 def main() -> None:

@@ -111,6 +111,14 @@ impl Component {
         let name = &self.name.text;
         if name.contains(':') { name.clone() } else { format!("{LOCAL_PACKAGE}:index:{name}") }
     }
+
+    /// Expands a short form of `components:index:NAME`. The module can be omitted, and the project can be the package.
+    pub fn short_token(written: &str, project: Option<&str>) -> Option<String> {
+        let (package, rest) = written.split_once(':')?;
+        let name = rest.strip_prefix("index:").unwrap_or(rest);
+        let is_local = (package == LOCAL_PACKAGE || Some(package) == project) && !name.contains(':');
+        is_local.then(|| format!("{LOCAL_PACKAGE}:index:{name}"))
+    }
 }
 
 impl Resource {
@@ -132,8 +140,12 @@ impl Body {
 
     /// Returns the default provider that applies to `target`.
     pub fn default_provider(&self, target: &Target) -> Option<&DefaultProvider> {
-        let applies = target.provided_package().is_none() && !target.options.contains_key(&OptionName::Provider);
-        self.default_providers.get(target.package()).filter(|_| applies)
+        self.fallback_provider(target).filter(|_| !target.options.contains_key(&OptionName::Provider))
+    }
+
+    /// Returns the default provider that applies to `target` if its option `provider` is absent or null.
+    pub fn fallback_provider(&self, target: &Target) -> Option<&DefaultProvider> {
+        self.default_providers.get(target.package()).filter(|_| target.provided_package().is_none())
     }
 
     /// Returns the pin of `target`, with the version of its default provider filled in.

@@ -17,6 +17,7 @@ use std::mem::Discriminant;
 use std::rc::Rc;
 
 use assign::Assignment;
+pub(crate) use operation::never_equal;
 
 use crate::ast::{Config, ConfigType, Declaration, DeclarationKind, Expr, Name, OptionName, Pin, Resource, Target};
 use crate::diagnostic::{Diagnostics, Severity};
@@ -79,7 +80,7 @@ struct Checker<'a> {
 impl<'a> Checker<'a> {
     fn declaration(&mut self, declaration: &'a Declaration) -> Inferred<'a> {
         if let Some(resource) = declaration.as_resource() {
-            resource.repetition.iter().for_each(|repetition| self.enter_repetition(repetition));
+            resource.repetition.iter().for_each(|repetition| self.enter_repetition(&resource.logical_name, repetition));
             resource.instance_exprs().for_each(|expr| self.infer_tree(expr));
             self.locals.clear();
         } else if !self.graph.is_supplied(declaration) {

@@ -1,14 +1,16 @@
-//! The command line: `check`, or the arguments that the engine starts a language host with.
+//! The command line: `check`, `schema`, or the arguments that the engine starts a language host with.
 
 mod check;
 mod local_schemas;
+mod schema;
 
 use std::env;
+use std::io::{self, Write as _};
 use std::process::ExitCode;
 
 use clap::Parser;
 
-use crate::rpc::host;
+use crate::rpc::{host, worker};
 use crate::settings::Settings;
 
 const PROGRAM: &str = "pulumi-language-yaml";
@@ -22,6 +24,8 @@ const OBSOLETE_FLAGS: [&str; 2] = ["root", "compiler"];
 enum Command {
     /// Type-check a program or component plugin, without a stack or credentials
     Check(check::Arguments),
+    /// Print a JSON Schema for programs, for editors with yaml-language-server
+    Schema(schema::Arguments),
 }
 
 /// Runs the program with the arguments and environment of the process.
@@ -32,8 +36,16 @@ pub fn main() -> ExitCode {
     if arguments.first().is_none_or(|first| is_engine_argument(first)) {
         return host::serve(PROGRAM, without_obsolete_flags(arguments), settings);
     }
-    let Command::Check(arguments) = Command::parse();
-    check::main(arguments, settings)
+    let command = Command::parse();
+    let work = worker::run(async move || match command {
+        Command::Check(arguments) => check::main(&arguments, settings),
+        Command::Schema(arguments) => schema::main(&arguments),
+    });
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
+    runtime.map_err(Into::into).and_then(|runtime| runtime.block_on(work)).unwrap_or_else(|status| {
+        let _ = writeln!(io::stderr(), "error: {}", status.message());
+        ExitCode::FAILURE
+    })
 }
 
 /// The engine passes logging flags and its address.

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use value::{Map, Value};
 
 use crate::ast::{Body, Config, ConfigType, DeclarationKind, ExprKind, Name};
-use crate::diagnostic::{Diagnostics, Result, error};
+use crate::diagnostic::{Diagnostics, Result, error, warning};
 use crate::marks::Marks;
 use crate::settings::Settings;
 
@@ -58,6 +58,13 @@ impl Inputs {
             };
             let Some(raw) = diagnostics.recover(raw) else { continue };
             if let Some(value) = diagnostics.recover(raw.convert(config, &declaration.name)) {
+                if matches!((value.unsecret(), infer(&raw.text)), (Value::String(ours), Value::String(theirs)) if *ours != theirs)
+                {
+                    let quoted =
+                        format!("config `{key}` keeps the quotes around its value, which the reference host removes");
+                    let help = "remove them with `pulumi config set`, or set PULUMI_YAML_LEGACY_VALUES=true";
+                    diagnostics.report(warning(declaration.name.span, quoted).help(help));
+                }
                 inputs.insert(name, value, raw, settings);
                 if !matches!(config.ty, ConfigType::Any | ConfigType::String) {
                     inputs.other_readings.remove(name);
@@ -112,7 +119,7 @@ impl RawConfig {
     }
 }
 
-fn has_type(value: &Value, ty: &ConfigType) -> bool {
+pub(crate) fn has_type(value: &Value, ty: &ConfigType) -> bool {
     match (ty, value) {
         (ConfigType::Integer, Value::Number(number)) => number.fract() == 0.0,
         (ConfigType::List(ty), Value::Array(items)) => items.iter().all(|item| item.is_null() || has_type(item, ty)),

@@ -142,6 +142,10 @@ impl Diagnostics {
         self.extensions.borrow_mut().insert((span, feature.to_owned()));
     }
 
+    pub fn has_extensions(&self) -> bool {
+        !self.extensions.borrow().is_empty()
+    }
+
     /// Returns the feature of each use of an extension.
     pub fn extension_features(&self) -> Vec<String> {
         self.extensions.borrow().iter().map(|(_, feature)| feature.clone()).collect()

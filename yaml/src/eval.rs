@@ -10,15 +10,20 @@
 //! and so does a resource that uses it. [`Marks`] carries these facts.
 
 mod access;
+mod aliases;
+mod budget;
 mod builtins;
+mod collections;
 mod component;
 pub(crate) mod effects;
+mod equality;
 mod expr;
 mod format;
 pub(crate) mod inputs;
 mod invoke;
 mod loops;
 mod method;
+mod missing;
 mod operand;
 mod operation;
 mod options;
@@ -29,6 +34,7 @@ mod scope;
 mod shared;
 mod size;
 mod state;
+mod strings;
 
 use std::cell::{Cell, OnceCell, RefCell};
 use std::collections::{BTreeMap, HashMap, HashSet};
@@ -100,8 +106,12 @@ pub(crate) async fn evaluate(ctx: Context<'_>) -> Outcome<Map> {
     for descriptor in ctx.packages.declared {
         package_refs.insert(descriptor.clone(), ctx.monitor.register_package(descriptor).await?);
     }
-    let registry = Registry { root: ctx.root.urn.to_string(), package_refs, ..Registry::default() };
-    Evaluator::new(ctx, Rc::new(registry)).run_body().await
+    budget::start_run();
+    let (root, is_extended) = (ctx.root.urn.to_string(), ctx.diagnostics.has_extensions());
+    let registry = Rc::new(Registry { root, is_extended, package_refs, ..Registry::default() });
+    let outputs = Evaluator::new(ctx, Rc::clone(&registry)).run_body().await;
+    registry.missing_keys.report(ctx.diagnostics);
+    outputs
 }
 
 /// The evaluation of a body, seen from one scope. Clones are cheap.
@@ -139,7 +149,10 @@ struct Run<'a> {
 struct Registry {
     /// The URN of the outermost root.
     root: String,
+    /// The program uses an extension. Any other makes exactly the reference host's calls.
+    is_extended: bool,
     package_refs: HashMap<Descriptor, String>,
+    missing_keys: missing::MissingKeys,
     /// The number of resources that loops and local components have started.
     instances: Cell<usize>,
     /// Resources by URN.
@@ -225,6 +238,11 @@ impl<'a> Evaluator<'a> {
 
     async fn config(&self, name: &Name, config: &Config) -> Outcome<Shared> {
         let value = match (self.input(&name.text), &config.default) {
+            (Some(value), None) if value.is_null() && self.ctx.root.is_local => {
+                let mut marks = Marks::default();
+                value.peel(&mut marks);
+                Shared::missing().marked(marks)
+            }
             (Some(value), _) => value,
             (None, Some(default)) => self.share(default).await?,
             (None, None) => {

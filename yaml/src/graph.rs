@@ -109,13 +109,14 @@ impl<'a> Graph<'a> {
             .suggest(name.text.trim(), candidates.chain(["pulumi"]))
     }
 
-    /// Makes invokes and local components wait for their default providers, and everything for the check of the CLI
-    /// version. Declarations that the provider or the check itself depends on are exempt.
+    /// Makes whatever may use a default provider wait for it, and everything for the check of the CLI version.
+    /// Declarations that the provider or the check itself depends on are exempt.
     fn add_implicit_dependencies(&mut self) {
         let body = self.body;
         for provider in body.default_providers.values().map(|provider| provider.declaration) {
             self.add_prerequisite(provider, |declaration| {
-                let mut defaults = declaration.targets().into_iter().filter_map(|target| body.default_provider(target));
+                let mut defaults =
+                    declaration.targets().into_iter().filter_map(|target| body.fallback_provider(target));
                 defaults.any(|default| default.declaration == provider)
                     || declaration.as_resource().is_some_and(|resource| resource.target.component.is_some())
             });

@@ -12,7 +12,7 @@
 //! | `marks`, `config` | secrets and dependencies of values; stack configuration |
 //! | `graph`, `check` | name resolution and ordering; type checking |
 //! | `eval` | evaluation against a resource monitor |
-//! | `component_schema`, `pcl` | schemas of components; translation of PCL for `pulumi convert` and `pulumi import` |
+//! | `component_schema`, `editor_schema`, `pcl` | schemas of components, and of programs for editors; translation of PCL for `pulumi convert` and `pulumi import` |
 //! | `project` | programs, package declarations and data files on disk |
 //! | `rpc` | gRPC services and clients |
 //! | `cli` | the command line |
@@ -26,6 +26,7 @@ pub mod cli;
 mod component_schema;
 mod config;
 mod diagnostic;
+mod editor_schema;
 mod eval;
 mod graph;
 mod marks;

@@ -9,6 +9,9 @@ use value::{Output, Unknown, Value};
 
 pub(crate) const UNKNOWN: Value = Value::Unknown(Unknown::String);
 
+/// An [`Output`] has one list of URNs, so those of [`Marks::ordering`] get this prefix. It never reaches the engine.
+const ORDERING_PREFIX: &str = "after ";
+
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Marks {
     pub secret: bool,
@@ -19,6 +22,13 @@ pub(crate) struct Marks {
     pub typed: bool,
     /// URNs of the resources that the value derives from.
     pub dependencies: BTreeSet<String>,
+    /// URNs of the resources that only decided which items exist, or which one was taken.
+    ///
+    /// When the engine deletes a resource before it replaces it, it also deletes those that have a property with one
+    /// of its `dependencies`. These become `dependsOn`, which only orders the operations.
+    pub ordering: BTreeSet<String>,
+    /// On a field of an object, the URNs that its key derives from. They are dependencies of the object as a whole.
+    pub key: BTreeSet<String>,
 }
 
 impl Marks {
@@ -26,7 +36,19 @@ impl Marks {
         self.secret |= other.secret;
         self.unknown |= other.unknown;
         self.typed |= other.typed;
-        self.dependencies.extend(other.dependencies.iter().cloned());
+        self.dependencies.extend(other.dependencies.iter().chain(&other.key).cloned());
+        self.ordering.extend(other.ordering.iter().cloned());
+    }
+
+    /// Returns the marks of a value that decides which items exist, or which one is taken.
+    pub fn deciding(mut self) -> Self {
+        self.ordering.append(&mut self.dependencies);
+        self
+    }
+
+    /// Returns every resource that must exist before the value does.
+    pub fn resources(&self) -> impl Iterator<Item = &String> {
+        self.dependencies.iter().chain(&self.key).chain(&self.ordering)
     }
 
     /// Removes the outer wrappers of `value`.
@@ -39,7 +61,12 @@ impl Marks {
             Value::Output(output) => {
                 self.secret |= output.secret;
                 self.typed = true;
-                self.dependencies.extend(output.dependencies.iter().cloned());
+                for urn in &output.dependencies {
+                    match urn.strip_prefix(ORDERING_PREFIX) {
+                        Some(urn) => self.ordering.insert(urn.to_owned()),
+                        None => self.dependencies.insert(urn.clone()),
+                    };
+                }
                 self.peel(output.value.as_ref().unwrap_or(const { &UNKNOWN }))
             }
             _ => {
@@ -61,8 +88,9 @@ impl Marks {
     /// Wraps `value`, or an unknown in its place if an unknown was read.
     pub fn apply(self, value: Value) -> Value {
         let value = Some(value).filter(|value| !self.unknown && !matches!(value, Value::Unknown(_)));
-        if self.typed || !self.dependencies.is_empty() {
-            let dependencies = self.dependencies.into_iter().collect();
+        if self.typed || self.resources().next().is_some() {
+            let ordering = self.ordering.iter().map(|urn| format!("{ORDERING_PREFIX}{urn}"));
+            let dependencies = self.dependencies.into_iter().chain(self.key).chain(ordering).collect();
             return Value::Output(Box::new(Output { value, secret: self.secret, dependencies }));
         }
         let value = value.unwrap_or(UNKNOWN);

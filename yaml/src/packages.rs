@@ -46,6 +46,12 @@ pub(crate) struct LoadedPackage {
     schema: Package,
 }
 
+impl LoadedPackage {
+    pub fn resource_token(&self, written: &str) -> Option<String> {
+        self.schema.resources.resolve(written).map(str::to_owned)
+    }
+}
+
 pub(crate) struct Packages<'a> {
     source: &'a dyn SchemaSource,
     pub declared: &'a [Descriptor],

@@ -50,4 +50,6 @@ mod ubx;
 mod unsupported_types;
 mod validation;
 mod writes;
+mod yaml_editor;
 mod yaml_host;
+mod yaml_loops;

@@ -174,6 +174,12 @@ impl Expr {
         }
     }
 
+    /// Returns the place of the value of a field, or of the whole expression if the field is computed.
+    pub fn field_span(&self, key: &str) -> Span {
+        let field = if let ExprKind::Object(object) = &self.kind { object.fields.get(key) } else { None };
+        field.map_or(self.span, |field| field.value.span)
+    }
+
     /// Visits this expression and those inside it, children before their parent.
     pub fn walk<'a>(&'a self, visit: &mut dyn FnMut(&'a Expr)) {
         self.children().into_iter().for_each(|child| child.walk(visit));

@@ -15,11 +15,18 @@ pub(crate) enum Operator {
     Arithmetic(Arithmetic),
     Can,
     Compare(Comparison),
+    Concat,
+    Contains,
+    Element,
     Entries,
     Equals,
+    Flatten,
+    FromJson,
     If,
     Index,
     Lookup,
+    Lower,
+    Merge,
     Not,
     NotEquals,
     NotImplemented,
@@ -27,6 +34,7 @@ pub(crate) enum Operator {
     Range,
     ToString,
     Try,
+    Upper,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -52,9 +60,14 @@ impl Operator {
         ("add", Self::Arithmetic(Arithmetic::Add)),
         ("and", Self::And),
         ("can", Self::Can),
+        ("concat", Self::Concat),
+        ("contains", Self::Contains),
         ("divide", Self::Arithmetic(Arithmetic::Divide)),
+        ("element", Self::Element),
         ("entries", Self::Entries),
         ("equals", Self::Equals),
+        ("flatten", Self::Flatten),
+        ("fromJSON", Self::FromJson),
         ("greaterOrEqual", Self::Compare(Comparison::GreaterOrEqual)),
         ("greaterThan", Self::Compare(Comparison::GreaterThan)),
         ("if", Self::If),
@@ -62,6 +75,8 @@ impl Operator {
         ("lessOrEqual", Self::Compare(Comparison::LessOrEqual)),
         ("lessThan", Self::Compare(Comparison::LessThan)),
         ("lookup", Self::Lookup),
+        ("lower", Self::Lower),
+        ("merge", Self::Merge),
         ("modulo", Self::Arithmetic(Arithmetic::Modulo)),
         ("multiply", Self::Arithmetic(Arithmetic::Multiply)),
         ("not", Self::Not),
@@ -72,12 +87,25 @@ impl Operator {
         ("subtract", Self::Arithmetic(Arithmetic::Subtract)),
         ("toString", Self::ToString),
         ("try", Self::Try),
+        ("upper", Self::Upper),
     ];
 
     /// Returns the number and the usage of the arguments, or `None` if there is one argument that is not in a list.
     pub fn argument_list(self) -> Option<(RangeInclusive<usize>, &'static str)> {
         Some(match self {
-            Self::Can | Self::Entries | Self::Not | Self::NotImplemented | Self::ToString => return None,
+            Self::Can
+            | Self::Concat
+            | Self::Entries
+            | Self::Flatten
+            | Self::FromJson
+            | Self::Lower
+            | Self::Merge
+            | Self::Not
+            | Self::NotImplemented
+            | Self::ToString
+            | Self::Upper => return None,
+            Self::Contains => (2..=2, "[COLLECTION, VALUE]"),
+            Self::Element => (2..=2, "[LIST, INDEX]"),
             Self::And | Self::Or | Self::Try | Self::Arithmetic(Arithmetic::Add | Arithmetic::Multiply) => {
                 (2..=usize::MAX, "[A, B, …]")
             }
@@ -109,6 +137,12 @@ pub(crate) struct Comprehension {
 impl Loop {
     pub fn locals(&self) -> Vec<&Name> {
         self.key.iter().chain([&self.value]).collect()
+    }
+
+    /// Returns the local for the key, or a free name for a hint to use.
+    pub fn key_name<'n>(&'n self, suggestion: &'n str) -> &'n str {
+        let free = if self.value.text == suggestion { "key" } else { suggestion };
+        self.key.as_ref().map_or(free, |name| &name.text)
     }
 
     pub fn exprs(&self) -> impl Iterator<Item = &Expr> {

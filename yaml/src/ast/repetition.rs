@@ -1,7 +1,7 @@
 //! Repeated and conditional resources.
 
-use super::{Expr, Loop};
-use crate::diagnostic::{Result, Span, error};
+use super::{Expr, ExprKind, Loop, Operator};
+use crate::diagnostic::{Diagnostic, Result, Span, error, warning};
 
 /// The most resources that the loops and local components of one run can create.
 pub(crate) const MAX_INSTANCES: usize = 100_000;
@@ -18,6 +18,20 @@ impl Repetition {
             Self::If(condition) => vec![condition],
             Self::For { header, key } => header.exprs().chain(key).collect(),
         }
+    }
+
+    /// Returns the warning for the resource `name`, whose loop has a list and no `key`. A range needs none.
+    pub fn unkeyed_list(name: &str, header: &Loop) -> Option<Diagnostic> {
+        let (index, item) = (header.key_name("index"), &header.value.text);
+        let message = "the instances are named by their position in this list, so removing an item deletes the last \
+                       instance and moves the later items to others";
+        let help = format!(
+            "write `as: [{index}, {item}]` and `key: ${{{item}}}`, or a field that identifies the item; for one \
+             deployment with the list unchanged, add the option `aliases: [{{name: \"{name}-${{{index}}}\"}}]`; \
+             `key: ${{{index}}}` keeps the names as they are"
+        );
+        let is_range = matches!(header.collection.kind, ExprKind::Operation(Operator::Range, _));
+        (!is_range).then(|| warning(header.collection.span, message).help(help))
     }
 
     /// Checks a number of instances. The messages omit it, because it may be secret.

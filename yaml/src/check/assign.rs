@@ -43,6 +43,19 @@ impl<'c, 'a> Assignment<'c, 'a> {
         if let ExprKind::Operation(Operator::If, arguments) = &expr.kind {
             return arguments.iter().skip(1).for_each(|branch| self.expr(branch, expected, parent));
         }
+        if let ExprKind::Operation(operator, arguments) = &expr.kind
+            && let [Expr { kind: ExprKind::List(parts), .. }] = arguments.as_slice()
+        {
+            // A part of a merge need not have the required properties.
+            let part_type = match (operator, expected) {
+                (Operator::Concat, Ty::List(_)) | (Operator::Merge, Ty::Map(_)) => Some(expected.clone()),
+                (Operator::Merge, Ty::Object(object)) => Some(super::all_optional(object)),
+                _ => None,
+            };
+            if let Some(ty) = part_type {
+                return parts.iter().for_each(|part| self.expr(part, &ty, parent));
+            }
+        }
         let indirect = parent.indirect || matches!(expr.kind, ExprKind::Reference(_) | ExprKind::Call(..));
         self.value(&self.checker.type_of(expr), expected, Site { span: expr.span, indirect, ..parent });
     }

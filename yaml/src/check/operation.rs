@@ -4,7 +4,7 @@ use value::Value;
 
 use super::{ANY, Checker, Inferred};
 use crate::ast::{Accessor, Comprehension, Expr, ExprKind, Loop, Operator, Step};
-use crate::diagnostic::{Severity, error, warning};
+use crate::diagnostic::{Diagnostic, Severity, Span, error, warning};
 use crate::packages::types::Ty;
 
 /// A value with more possible types than this counts as untyped.
@@ -28,6 +28,12 @@ impl<'a> Inferred<'a> {
     }
 }
 
+/// The evaluator reports the same for types that the checker does not know.
+pub(crate) fn never_equal(left: &str, right: &str, span: Span) -> Diagnostic {
+    warning(span, format!("{left} never equals {right}"))
+        .help("values are not converted; add or remove the quotes, or apply `fn::pulumi:toString`")
+}
+
 impl<'a> Checker<'a> {
     /// Infers the arguments of an operator, and then its result.
     pub(super) fn operation(&mut self, operator: Operator, arguments: &'a [Expr]) -> Inferred<'a> {
@@ -44,6 +50,20 @@ impl<'a> Checker<'a> {
             Operator::Arithmetic(_) => self.uniform(arguments, &Ty::Number, Ty::Number),
             Operator::Can => Inferred::Typed(Ty::Boolean),
             Operator::Compare(_) => self.uniform(arguments, &Ty::Number, Ty::Boolean),
+            Operator::Concat => self.uniform(arguments, &Ty::Any.list().list(), Ty::Any.list()),
+            Operator::Contains => {
+                let collection = Ty::Union([Ty::Any.list(), Ty::Any.map(), Ty::String].into());
+                self.uniform(&arguments[..1], &collection, Ty::Boolean)
+            }
+            Operator::Element => {
+                self.expect(&arguments[0], &Ty::Any.list(), Severity::Error);
+                self.expect(&arguments[1], &Ty::Number, Severity::Error);
+                self.item(&self.type_of(&arguments[0]))
+            }
+            Operator::Flatten => self.uniform(arguments, &Ty::Any.list(), Ty::Any.list()),
+            Operator::FromJson => self.uniform(arguments, &Ty::String, Ty::Any),
+            Operator::Lower | Operator::Upper => self.uniform(arguments, &Ty::String, Ty::String),
+            Operator::Merge => self.uniform(arguments, &Ty::Any.map().list(), Ty::Any.map()),
             Operator::Entries => {
                 self.uniform(arguments, &Ty::Union([Ty::Any.list(), Ty::Any.map()].into()), Ty::Any.map().list())
             }
@@ -123,8 +143,7 @@ impl<'a> Checker<'a> {
         let types = [left, right].map(|operand| self.type_of(operand).widen());
         let are_scalars = types.iter().all(|ty| matches!(ty, Ty::Boolean | Ty::Number | Ty::String));
         if are_scalars && std::mem::discriminant(&types[0]) != std::mem::discriminant(&types[1]) {
-            let never = warning(right.span, format!("a {} never equals a {}", types[0], types[1]));
-            self.diagnostics.report(never.help("values are not converted; add or remove the quotes"));
+            self.diagnostics.report(never_equal(&format!("a {}", types[0]), &format!("a {}", types[1]), right.span));
         }
         Inferred::Typed(Ty::Boolean)
     }

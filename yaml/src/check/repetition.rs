@@ -13,7 +13,7 @@ const CHECKED_LEVELS: usize = 4;
 
 impl<'a> Checker<'a> {
     /// Checks a loop or condition, and leaves its locals in scope.
-    pub(super) fn enter_repetition(&mut self, repetition: &'a Repetition) {
+    pub(super) fn enter_repetition(&mut self, name: &str, repetition: &'a Repetition) {
         match repetition {
             Repetition::If(condition) => {
                 self.infer_tree(condition);
@@ -31,6 +31,10 @@ impl<'a> Checker<'a> {
                 if let Some(key) = key {
                     self.infer_tree(key);
                     self.expect_key(key);
+                } else if matches!(self.type_of(&header.collection).widen(), Ty::List(item) if !matches!(*item, Ty::Number))
+                {
+                    // Numbers may come from a range, which only the evaluator can tell.
+                    Repetition::unkeyed_list(name, header).into_iter().for_each(|it| self.diagnostics.report(it));
                 }
             }
         }

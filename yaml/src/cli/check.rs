@@ -17,7 +17,6 @@ use crate::marks::UNKNOWN;
 use crate::packages::Packages;
 use crate::project::Project;
 use crate::project::files::{list_directory, read_source};
-use crate::rpc::worker;
 use crate::settings::Settings;
 use crate::syntax::{Node, reader};
 
@@ -42,17 +41,10 @@ pub(super) struct Arguments {
     strict: bool,
 }
 
-pub(super) fn main(arguments: Arguments, settings: Settings) -> ExitCode {
-    let work = worker::run(async move || {
-        let diagnostics = Diagnostics::default();
-        diagnostics.recover(check_project(&arguments, settings, &diagnostics));
-        print(&arguments, &diagnostics)
-    });
-    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
-    runtime.map_err(Into::into).and_then(|runtime| runtime.block_on(work)).unwrap_or_else(|status| {
-        let _ = writeln!(io::stderr(), "error: {}", status.message());
-        ExitCode::FAILURE
-    })
+pub(super) fn main(arguments: &Arguments, settings: Settings) -> ExitCode {
+    let diagnostics = Diagnostics::default();
+    diagnostics.recover(check_project(arguments, settings, &diagnostics));
+    print(arguments, &diagnostics)
 }
 
 #[allow(clippy::disallowed_methods, reason = "the command line reads the environment")]
@@ -72,8 +64,7 @@ fn print(arguments: &Arguments, diagnostics: &Diagnostics) -> ExitCode {
 
 fn check_project(arguments: &Arguments, settings: Settings, diagnostics: &Diagnostics) -> Result<()> {
     let root = &arguments.directory;
-    let manifest = PROJECT_FILES.into_iter().map(|name| root.join(name)).find(|path| path.exists());
-    let manifest = manifest.map(|path| read_data(root, &path, diagnostics)).transpose()?;
+    let manifest = read_manifest(root, diagnostics)?;
     if let Some(compiler) = manifest.as_ref().and_then(|node| node.get("runtime")?.get("options")?.get("compiler")) {
         return Err(error(compiler.span, "`check` does not run compilers").help("use `pulumi preview`"));
     }
@@ -99,6 +90,11 @@ fn check_project(arguments: &Arguments, settings: Settings, diagnostics: &Diagno
     let components = project.program.components.iter().chain(&project.program.local_components);
     components.for_each(|component| check_body(&component.body, Inputs::default()));
     Ok(())
+}
+
+pub(super) fn read_manifest(root: &Path, diagnostics: &Diagnostics) -> Result<Option<Node>> {
+    let manifest = PROJECT_FILES.into_iter().map(|name| root.join(name)).find(|path| path.exists());
+    manifest.map(|path| read_data(root, &path, diagnostics)).transpose()
 }
 
 /// Reads a project or stack file. Its warnings are dropped, because it may be read again as the program.

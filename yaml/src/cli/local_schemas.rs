@@ -10,6 +10,7 @@ use package_schema::Package;
 
 use crate::diagnostic::{Result, error};
 use crate::packages::SchemaSource;
+use crate::packages::compact::Compactor;
 use crate::packages::descriptor::Descriptor;
 use crate::project::plugins;
 use crate::rpc::schemas;
@@ -29,10 +30,8 @@ impl<'a> LocalSchemas<'a> {
         };
         Ok(Self { root, manifest, files: paths.iter().map(read).collect::<Result<_>>()? })
     }
-}
 
-impl SchemaSource for LocalSchemas<'_> {
-    fn schema(&self, descriptor: &Descriptor) -> Result<Bytes, String> {
+    pub fn load(&self, descriptor: &Descriptor, compactor: Compactor) -> Result<Bytes, String> {
         if let Some(schema) = self.files.get(descriptor.name()) {
             return Ok(schema.clone());
         }
@@ -40,7 +39,13 @@ impl SchemaSource for LocalSchemas<'_> {
         let executable = declared
             .or_else(|| plugins::find(descriptor))
             .ok_or("its plugin is not installed, and no `--schema` file has it")?;
-        schemas::from_plugin(executable, descriptor.parameter().cloned())
+        schemas::from_plugin(executable, descriptor.parameter().cloned(), compactor)
+    }
+}
+
+impl SchemaSource for LocalSchemas<'_> {
+    fn schema(&self, descriptor: &Descriptor) -> Result<Bytes, String> {
+        self.load(descriptor, Compactor::default())
     }
 }
 

@@ -14,12 +14,18 @@ impl Evaluator<'_> {
     pub(super) async fn access(&self, access: &Access) -> Outcome<Shared> {
         let mut marks = Marks::default();
         let mut value = self.root(access).ok_or(Failure::Reported)?;
-        for step in &access.steps {
+        for (position, step) in access.steps.iter().enumerate() {
             let receiver = value.peel(&mut marks).structured();
             value = match self.child(receiver, step, &mut marks).await {
-                Ok(Some(child)) => child,
+                Ok(Some(child)) => {
+                    self.note_found(access, step);
+                    child
+                }
                 // A missing property is null, except inside `try` and `can`, which test for it.
-                Ok(None) if !self.is_attempt() && !matches!(receiver.kind(), Kind::List(_)) => Value::Null.into(),
+                Ok(None) if !self.is_attempt() && !matches!(receiver.kind(), Kind::List(_)) => {
+                    self.note_missing(access, position, receiver, marks.secret);
+                    Shared::missing()
+                }
                 failed => {
                     self.record_read(&Shared::from(Value::Null).marked(marks));
                     return Err(failed.err().unwrap_or_else(|| missing(receiver, step.span, None).into()));
@@ -35,23 +41,27 @@ impl Evaluator<'_> {
         let mut value = self.share(receiver).await?;
         for key in keys {
             let parent = value.peel(&mut marks).structured();
-            let Some(text) = self.key_text(&self.share(key).await?, key.span, &mut marks)? else {
-                return Ok(Shared::unknown().marked(marks));
-            };
-            let step = Step { accessor: accessor(parent, &text, key.span)?, span: key.span };
+            let mut key_marks = Marks::default();
+            let text = self.key_text(&self.share(key).await?, key.span, &mut key_marks)?;
+            marks.merge(&key_marks.deciding());
+            let Some(text) = text else { return Ok(Shared::unknown().marked(marks)) };
+            let accessor = accessor(parent.known_part().unwrap_or(parent), &text, key.span)?;
+            let step = Step { accessor, span: key.span };
             value = match (self.child(parent, &step, &mut marks).await?, default) {
                 (Some(child), _) => child,
-                (None, Some(default)) => self.share(default).await?,
+                (None, Some(default)) => {
+                    marks = marks.deciding();
+                    self.share(default).await?
+                }
                 (None, None) => return Err(missing(parent, key.span, (!marks.secret).then_some(&text)).into()),
             };
         }
         self.accessed(&value, marks, receiver.span).await
     }
 
-    async fn accessed(&self, value: &Shared, mut marks: Marks, span: Span) -> Outcome<Shared> {
-        let value = value.peel(&mut marks);
+    async fn accessed(&self, value: &Shared, marks: Marks, span: Span) -> Outcome<Shared> {
         // Pulumi's SDKs fetch every resource that they receive, which adds the built-in provider to the stack's state.
-        if let Some(Value::Reference(reference)) = value.leaf() {
+        if let Some(Value::Reference(reference)) = value.unmarked().leaf() {
             self.state(reference, span).await?;
         }
         Ok(value.marked(marks))
@@ -73,12 +83,16 @@ impl Evaluator<'_> {
     /// A null output of a resource counts as missing.
     async fn child(&self, parent: &Shared, step: &Step, marks: &mut Marks) -> Outcome<Option<Shared>> {
         let message = match (parent.kind(), &step.accessor) {
-            (Kind::Leaf(Value::Unknown(_)), _) => return Ok(Some(parent.clone())),
-            (Kind::List(items), Accessor::Index(index)) => return Ok(items.get(*index).cloned()),
-            (Kind::Object(fields), Accessor::Key(key)) => {
+            (Kind::Leaf(Value::Unknown(_)), accessor) => {
+                let known = parent.known_part().and_then(|known| item(known, accessor));
+                marks.unknown = known.is_none();
+                return Ok(Some(known.unwrap_or_else(Shared::unknown)));
+            }
+            (Kind::List(_), Accessor::Index(_)) => return Ok(item(parent, &step.accessor)),
+            (Kind::Object(_), Accessor::Key(_)) => {
                 // A provider's preview of an object may lack properties that the real object will have.
                 let is_incomplete = parent.contents().unknown && !marks.dependencies.is_empty();
-                return Ok(fields.get(key).cloned().or_else(|| is_incomplete.then(Shared::unknown)));
+                return Ok(item(parent, &step.accessor).or_else(|| is_incomplete.then(Shared::unknown)));
             }
             (Kind::Leaf(Value::Reference(reference)), Accessor::Key(key)) => {
                 return self.output(reference, key, step.span, marks).await;
@@ -95,6 +109,7 @@ impl Evaluator<'_> {
     async fn output(&self, reference: &Reference, key: &str, span: Span, marks: &mut Marks) -> Outcome<Option<Shared>> {
         let state = self.state(reference, span).await?;
         marks.dependencies.insert(reference.urn.clone());
+        self.warn_if_never_known(&state, key, span);
         Ok(match (key, &reference.id) {
             ("urn", _) => Some(Value::from(reference.urn.as_str()).into()),
             ("id", Some(id)) => Some(id.into()),
@@ -115,6 +130,15 @@ impl Evaluator<'_> {
             &deployment.stack,
         ];
         PULUMI_PROPERTIES.into_iter().zip(values.map(|value| Value::from(value.as_str()))).collect()
+    }
+}
+
+/// Returns an item of an unmarked list or object.
+pub(super) fn item(collection: &Shared, accessor: &Accessor) -> Option<Shared> {
+    match (collection.kind(), accessor) {
+        (Kind::List(items), Accessor::Index(index)) => items.get(*index).cloned(),
+        (Kind::Object(fields), Accessor::Key(key)) => fields.get(key).map(|field| field.without_key().1),
+        _ => None,
     }
 }
 

@@ -1,5 +1,9 @@
 //! Built-in functions. A result has the marks of everything in the arguments, and is unknown if any part is.
 //! `fn::secret` and `fn::unsecret` add or remove a mark, and `fn::stackReference` adds those of the output it reads.
+//!
+//! That is the reference host's rule. With loops it would tie each instance to all others, as in a selection from the
+//! IDs of all subnets. So in a program with extensions, a function that does not read the items passes on only their
+//! secrecy.
 
 use base64::prelude::{BASE64_STANDARD, Engine as _};
 use unicode_segmentation::UnicodeSegmentation as _;
@@ -9,33 +13,38 @@ use super::effects::{Failure, FilePath, Outcome};
 use super::operand::Operand;
 use super::shared::{Kind, Shared};
 use super::size::Size;
-use super::{Evaluator, access, format};
+use super::{Evaluator, budget, collections, format};
 use crate::ast::{Builtin, Expr, ExprKind};
 use crate::check::signatures;
-use crate::diagnostic::{Result, Span, error};
-use crate::marks::Marks;
+use crate::diagnostic::{Result, error};
+use crate::marks::{Marks, UNKNOWN};
 
 impl Evaluator<'_> {
     pub(super) async fn call(&self, builtin: Builtin, arguments: &[Expr]) -> Outcome<Shared> {
         let mut marks = Marks::default();
-        let shared: Vec<_> = self.list(arguments).await?.iter().map(|value| value.flatten(&mut marks)).collect();
-        marks.secret = builtin == Builtin::Secret || (marks.secret && builtin != Builtin::Unsecret);
+        let mut shared = self.list(arguments).await?;
+        // The parser guarantees the number of arguments.
+        let skips_items = matches!(builtin, Builtin::Secret | Builtin::Select | Builtin::Unsecret)
+            || (builtin == Builtin::Length && shared[0].unmarked().leaf().is_none());
+        if !(skips_items && self.registry.is_extended) {
+            shared = shared.iter().map(|value| value.flatten(&mut marks)).collect();
+        }
+        marks.secret |= builtin == Builtin::Secret || shared.iter().any(|value| value.contents().secret);
+        marks.secret &= builtin != Builtin::Unsecret;
+        marks.typed |= shared.iter().any(|value| value.contents().typed);
         if marks.unknown {
             return Ok(Shared::unknown().marked(marks));
         }
-        // The parser guarantees the number of arguments. Functions that only pass them on or count them need no copy.
-        let needs_no_copy = matches!(builtin, Builtin::Secret | Builtin::Select | Builtin::Unsecret)
-            || (builtin == Builtin::Length && shared[0].leaf().is_none());
         let mut values = Vec::new();
         for ((value, ty), expr) in shared.iter().zip(signatures::builtin(builtin).0).zip(arguments) {
-            values.push(if needs_no_copy { Value::Null } else { self.read_as(value, &ty, expr.span) });
+            values.push(if skips_items { Value::Null } else { self.read_as(value, &ty, expr.span) });
         }
         let operand = |index: usize| Operand::new(&values[index], arguments[index].span);
         let first = operand(0);
         let file = || {
             let constant = matches!(arguments[0].kind, ExprKind::Literal(_));
             let path = FilePath { text: first.string()?, span: first.span, constant, secret: marks.secret };
-            self.ctx.files.read(&path).map_err(Failure::Fatal)
+            self.ctx.files.read(&path).inspect(|bytes| budget::spend(0, bytes.len())).map_err(Failure::Fatal)
         };
         let result = match builtin {
             Builtin::AssetArchive => asset_archive(first)?,
@@ -45,7 +54,8 @@ impl Evaluator<'_> {
             Builtin::FileBase64Sha256 => BASE64_STANDARD.encode(<sha2::Sha256 as sha2::Digest>::digest(file()?)).into(),
             Builtin::FromBase64 => from_base64(first)?,
             Builtin::Join => join(first, operand(1))?,
-            Builtin::Length => Value::Number(length(&shared[0], first.span)? as f64),
+            Builtin::Length if skips_items => count(&shared[0], &mut marks),
+            Builtin::Length => Value::Number(length(first)? as f64),
             Builtin::Max => extremum(first, f64::max)?,
             Builtin::Min => extremum(first, f64::min)?,
             Builtin::ReadFile => utf8(file()?, first, "use `fn::filebase64` for binary files")?,
@@ -53,8 +63,11 @@ impl Evaluator<'_> {
             Builtin::RemoteAsset => Asset::uri(first.string()?).into(),
             Builtin::ResourceName => first.urn()?.name().into(),
             Builtin::ResourceType => first.urn()?.type_token().into(),
-            Builtin::Secret | Builtin::Unsecret => return Ok(shared[0].marked(marks)),
-            Builtin::Select => return Ok(select(&shared, arguments)?.marked(marks)),
+            Builtin::Secret | Builtin::Unsecret => return Ok(shared[0].revealed().marked(marks)),
+            Builtin::Select => {
+                let item = collections::select(&shared[0], &shared[1], [first.span, arguments[1].span])?;
+                return Ok(item.revealed().marked(marks));
+            }
             Builtin::Sha1 => format!("{:x}", <sha1::Sha1 as sha1::Digest>::digest(first.bytes()?)).into(),
             Builtin::SingleOrNone => single_or_none(first)?,
             Builtin::Split => split(first.string()?, operand(1))?,
@@ -101,21 +114,21 @@ fn split(delimiter: &str, text: Operand<'_>) -> Outcome<Value> {
     Ok(parts.map(Value::from).collect())
 }
 
-fn select<'v>(values: &'v [Shared], arguments: &[Expr]) -> Result<&'v Shared> {
-    let (index, list, span) = (values[0].structured(), values[1].structured(), arguments[0].span);
-    let index = index.leaf().and_then(Value::as_number).filter(|number| *number >= 0.0 && number.fract() == 0.0);
-    let index = index.ok_or_else(|| error(span, "the index must be a non-negative integer"))?;
-    let Kind::List(items) = list.kind() else { return Err(list.expected("a list", arguments[1].span)) };
-    items.get(index as usize).ok_or_else(|| access::missing(list, span, None))
+/// Counts the items of a list or object.
+fn count(value: &Shared, marks: &mut Marks) -> Value {
+    let value = value.peel(marks);
+    let count = match value.kind() {
+        Kind::List(items) => items.len(),
+        // A provider's preview of an object may lack properties that the real object will have.
+        Kind::Object(fields) if !value.contents().unknown || marks.dependencies.is_empty() => fields.len(),
+        _ => return UNKNOWN,
+    };
+    Value::Number(count as f64)
 }
 
-fn length(value: &Shared, span: Span) -> Result<usize> {
-    match value.kind() {
-        Kind::List(items) => Ok(items.len()),
-        Kind::Object(fields) => Ok(fields.len()),
-        Kind::Leaf(Value::String(text)) => Ok(text.graphemes(true).count()),
-        _ => Err(value.expected("a list, object or string", span)),
-    }
+fn length(text: Operand<'_>) -> Result<usize> {
+    let length = text.value.as_str().map(|text| text.graphemes(true).count());
+    length.ok_or_else(|| text.expected("a list, object or string"))
 }
 
 fn extremum(list: Operand<'_>, pick: fn(f64, f64) -> f64) -> Result<Value> {

@@ -3,16 +3,16 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use value::{Map, Reference, Urn};
+use value::{Map, Reference, Urn, Value};
 
 use super::effects::{Options, Pending, ResourceRequest};
-use super::operand::Operand;
+use super::operand::{Operand, describe};
 use super::options::provider_entry;
 use super::state::ResourceState;
 use super::{Context, Evaluator, Root};
-use crate::ast::{Body, DeclarationKind};
-use crate::config::Inputs;
-use crate::diagnostic::{Result, Span, error};
+use crate::ast::{Body, Config, DeclarationKind, Resource};
+use crate::config::{Inputs, has_type};
+use crate::diagnostic::{Result, Span, error, warning};
 use crate::graph::Graph;
 use crate::marks::Marks;
 use crate::packages::types::ResourceType;
@@ -53,6 +53,33 @@ impl Evaluator<'_> {
         })
     }
 
+    /// Compares computed inputs with their declarations, which the checker cannot.
+    pub(super) fn check_inputs(&self, body: &Body, inputs: &Map, resource: &Resource, span: Span) {
+        for (name, value) in inputs {
+            let mut marks = Marks::default();
+            let value = marks.flatten(value);
+            let span = resource.properties.as_ref().map_or(span, |properties| properties.field_span(name));
+            let is_opaque = |part: &Value| {
+                matches!(part, Value::Unknown(_) | Value::Reference(_) | Value::Asset(_) | Value::Archive(_))
+            };
+            let problem = match inputs_of(body).find(|(declared, _)| declared == name) {
+                None if marks.secret => warning(span, "the component has no input with one of these secret names"),
+                None => warning(span, format!("the component has no input `{name}`"))
+                    .suggest(name, inputs_of(body).map(|(declared, _)| declared)),
+                Some((_, config)) if value.is_null() && config.default.is_none() => {
+                    warning(span, format!("the required input `{name}` is null"))
+                        .help("check the names in this value; to make the input optional, give it `default: null`")
+                }
+                Some((_, config)) if !value.is_null() && !value.any(&is_opaque) && !has_type(&value, &config.ty) => {
+                    warning(span, format!("the input `{name}` is {}, which does not fit its type", describe(&value)))
+                        .help("correct the value, or change the input's `type`")
+                }
+                Some(_) => continue,
+            };
+            self.ctx.diagnostics.report(problem);
+        }
+    }
+
     /// Passes the default providers of this body on to a component, unless it has its own for the package.
     pub(super) fn pass_default_providers(&self, options: &mut Options, span: Span) -> Result<()> {
         let mut providers = BTreeMap::new();
@@ -69,12 +96,18 @@ impl Evaluator<'_> {
     }
 }
 
+fn inputs_of(body: &Body) -> impl Iterator<Item = (&str, &Config)> {
+    body.declarations.iter().filter_map(|declaration| match &declaration.kind {
+        DeclarationKind::Config(config) => Some((declaration.name.text.as_str(), config)),
+        _ => None,
+    })
+}
+
 /// Selects the declared inputs. Null selects the default, if there is one.
 fn declared_inputs(body: &Body, mut given: Map) -> Map {
     let mut inputs = Map::new();
-    for declaration in &body.declarations {
-        let DeclarationKind::Config(config) = &declaration.kind else { continue };
-        let Some((name, value)) = given.remove_entry(&declaration.name.text) else { continue };
+    for (name, config) in inputs_of(body) {
+        let Some((name, value)) = given.remove_entry(name) else { continue };
         if config.default.is_none() || !Marks::default().peel(&value).is_null() {
             inputs.insert(name, value);
         }

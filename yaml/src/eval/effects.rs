@@ -88,6 +88,8 @@ pub(crate) struct ResourceRequest {
 pub(crate) struct Properties {
     pub values: Map,
     pub dependencies: BTreeMap<String, BTreeSet<String>>,
+    /// The URNs that come first although no value derives from them.
+    pub ordering: BTreeSet<String>,
 }
 
 /// Evaluated resource options. Resources are URNs.
@@ -127,7 +129,7 @@ pub(crate) struct Timeouts {
 }
 
 /// A former identity: a whole URN, or the parts that differed. Empty strings are unset.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct Alias {
     pub urn: String,
     pub name: String,

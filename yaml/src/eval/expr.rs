@@ -9,7 +9,7 @@ use super::effects::{Outcome, Pending};
 use super::operand::{Operand, describe};
 use super::shared::{Kind, Shared};
 use super::size::Size;
-use super::{Evaluator, format};
+use super::{Evaluator, budget, format};
 use crate::ast::{Access, Expr, ExprKind, Object, Part};
 use crate::diagnostic::{Result, Span, error, warning};
 use crate::marks::Marks;
@@ -29,10 +29,12 @@ impl Evaluator<'_> {
             ExprKind::Template(parts) => Box::pin(self.template(parts)),
             ExprKind::List(items) => Box::pin(async { Ok(Shared::new(Kind::List(self.list(items).await?))) }),
             ExprKind::Object(object) => Box::pin(self.object(object)),
-            ExprKind::Call(builtin, arguments) => Box::pin(self.call(*builtin, arguments)),
+            ExprKind::Call(builtin, arguments) => Box::pin(within_budget(self.call(*builtin, arguments), expr.span)),
             ExprKind::Invoke(invoke) => Box::pin(async { self.invoke(invoke).await.map(Shared::from) }),
             ExprKind::Method(method) => Box::pin(async { self.method(method).await.map(Shared::from) }),
-            ExprKind::Operation(operator, arguments) => Box::pin(self.operation(*operator, arguments)),
+            ExprKind::Operation(operator, arguments) => {
+                Box::pin(within_budget(self.operation(*operator, arguments), expr.span))
+            }
             ExprKind::For(comprehension) => Box::pin(self.comprehension(comprehension)),
         };
         if !self.is_attempt() {
@@ -110,6 +112,11 @@ impl Evaluator<'_> {
             .report(warning(span, format!("{} is inserted into a string", describe(&value))).help(help));
         Ok(text)
     }
+}
+
+async fn within_budget(work: impl Future<Output = Outcome<Shared>>, span: Span) -> Outcome<Shared> {
+    let value = work.await?;
+    budget::check(span).map(|()| value)
 }
 
 pub(super) fn unreserved(key: String, span: Span) -> Result<String> {

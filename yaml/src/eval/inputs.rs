@@ -1,12 +1,10 @@
 //! Prepares values for the engine: conversions, and marks in their wire form.
 
-use std::collections::BTreeSet;
-
 use value::{Map, Value};
 
 use super::effects::{Outcome, Properties};
 use super::shared::Kind;
-use super::{Evaluator, format};
+use super::{Evaluator, budget, format};
 use crate::ast::{Expr, ExprKind};
 use crate::config::parse_number;
 use crate::marks::{Marks, UNKNOWN};
@@ -25,27 +23,32 @@ pub(crate) enum Tracking {
 pub(crate) fn lower_properties(values: &Map, tracking: Tracking) -> Properties {
     let mut properties = Properties::default();
     for (key, value) in values.iter().filter(|(_, value)| !value.is_null()) {
-        let value = lower(value, tracking, properties.dependencies.entry(key.clone()).or_default());
+        let mut found = Marks::default();
+        let value = lower(value, tracking, &mut found);
+        properties.dependencies.insert(key.clone(), found.dependencies);
+        properties.ordering.append(&mut found.ordering);
         properties.values.extend((!value.is_null()).then(|| (key.clone(), value)));
     }
     properties
 }
 
-pub(super) fn lower(value: &Value, tracking: Tracking, dependencies: &mut BTreeSet<String>) -> Value {
+/// Adds the resources of every part to `found`.
+pub(super) fn lower(value: &Value, tracking: Tracking, found: &mut Marks) -> Value {
     let mut marks = Marks::default();
     let lowered = match marks.peel(value) {
-        Value::Array(items) => items.iter().map(|item| lower(item, tracking, dependencies)).collect(),
+        Value::Array(items) => items.iter().map(|item| lower(item, tracking, found)).collect(),
         Value::Object(fields) => {
-            let fields = fields.iter().map(|(key, field)| (key, lower(field, tracking, dependencies)));
+            let fields = fields.iter().map(|(key, field)| (key, lower(field, tracking, found)));
             fields.filter(|(_, field)| !field.is_null()).collect()
         }
         leaf => leaf.clone(),
     };
-    dependencies.extend(marks.dependencies.iter().cloned());
+    found.dependencies.extend(marks.dependencies.iter().cloned());
+    found.ordering.extend(std::mem::take(&mut marks.ordering));
     if tracking == Tracking::PerProperty {
         marks.dependencies.clear();
         if let Value::Reference(reference) = &lowered {
-            dependencies.insert(reference.urn.clone());
+            found.dependencies.insert(reference.urn.clone());
         }
     }
     Marks { typed: false, ..marks }.apply(lowered)
@@ -56,6 +59,9 @@ impl Evaluator<'_> {
     pub(super) async fn properties(&self, expr: Option<&Expr>, ty: &ObjectType) -> Outcome<Map> {
         let Some(expr) = expr else { return Ok(Map::new()) };
         let value = self.share(expr).await?;
+        // Nothing releases this: the copy is in a request, and then in the resource's outputs.
+        budget::allocate(value.size().copied_bytes());
+        budget::check(expr.span)?;
         let mut marks = Marks::default();
         let value = value.peel(&mut marks).structured();
         let mut properties = Map::new();

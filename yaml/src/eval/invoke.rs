@@ -21,12 +21,12 @@ impl Evaluator<'_> {
         self.conform_object(&mut arguments, &function.arguments);
         let mut marks = Marks { typed: true, dependencies: options.depends_on, ..Marks::default() };
         arguments.values_mut().for_each(|argument| *argument = marks.flatten(argument));
-        if marks.unknown || marks.dependencies.iter().any(|urn| self.is_pending(urn)) {
+        if marks.unknown || marks.resources().any(|urn| self.is_pending(urn)) {
             return Ok(marks.apply(UNKNOWN));
         }
         let arguments = lower_properties(&arguments, Tracking::PerProperty).values;
         let may_be_unconfigured = route.provider.as_ref().is_some_and(|it| self.may_be_unconfigured(it, invoke));
-        let request = InvokeRequest { route, arguments, depends_on: marks.dependencies.clone() };
+        let request = InvokeRequest { route, arguments, depends_on: marks.resources().cloned().collect() };
         let response = self.ctx.monitor.invoke(request, target.token.span).await?;
         // In a preview, the engine returns an empty result for a provider whose configuration is unknown.
         let Some(mut response) = response.filter(|it| !(it.is_empty() && may_be_unconfigured)) else {

@@ -1,12 +1,13 @@
 //! Iteration over lists, objects and counts.
 //!
-//! The marks of the collection, the filter and the keys apply to the whole result of a comprehension, because they
-//! decide its shape. Each item keeps its own.
+//! The collection, the filter and the keys decide the shape of a comprehension. If they are secret, so is all of it,
+//! but their resources only order it. Each item keeps its own marks.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use value::Value;
 
+use super::collections::collection;
 use super::effects::{Failure, Outcome};
 use super::expr::unreserved;
 use super::operand::Operand;
@@ -26,6 +27,8 @@ pub(super) struct Iteration<'a> {
     pub key: Value,
     /// The evaluator with the loop's locals in scope.
     pub scope: Evaluator<'a>,
+    /// The resources that the filter and the key of this item read.
+    pub ordering: BTreeSet<String>,
 }
 
 impl<'a> Evaluator<'a> {
@@ -42,18 +45,27 @@ impl<'a> Evaluator<'a> {
                 continue;
             };
             let name = size.admit(scope.share(key).await?, key.span)?;
-            let Some(name) = self.key_text(&name, key.span, &mut marks)? else { break };
+            let mut key_marks = Marks::default();
+            let name = self.key_text(&name, key.span, &mut key_marks)?;
+            let key_dependencies = name.is_some().then(|| std::mem::take(&mut key_marks.dependencies));
+            marks.merge(&key_marks.deciding());
+            let Some((name, key_dependencies)) = name.zip(key_dependencies) else { continue };
             if fields.contains_key(&name) {
                 let name = if marks.secret { "a secret key".to_owned() } else { format!("the key `{name}`") };
                 let duplicate = error(key.span, format!("the loop produces {name} more than once"));
                 return Err(duplicate.help("make the keys unique, or skip items with `if`").into());
             }
-            fields.insert(unreserved(name, key.span)?, size.admit(scope.share(value).await?, value.span)?);
+            let field = size.admit(scope.share(value).await?, value.span)?;
+            fields.insert(unreserved(name, key.span)?, field.with_key(key_dependencies));
         }
-        Ok(Shared::new(if key.is_some() { Kind::Object(fields) } else { Kind::List(items) }).marked(marks))
+        // A key that is still unknown cannot replace a known one, because a duplicate is an error.
+        Ok(match key {
+            Some(_) => collection(Kind::Object(fields), marks),
+            None => Shared::new(Kind::List(items)).marked(marks),
+        })
     }
 
-    /// Evaluates the header of a loop. Returns no items, and sets `marks.unknown`, if they are not known yet.
+    /// Evaluates the header of a loop. Sets `marks.unknown` if it may have more items than are known yet.
     pub(super) async fn iterate(&self, header: &Loop, marks: &mut Marks) -> Outcome<Vec<Iteration<'a>>> {
         self.iterate_over(header, self.share(&header.collection).await?, marks).await
     }
@@ -69,25 +81,33 @@ impl<'a> Evaluator<'a> {
         let mut collection = collection.peel(&mut inherited).structured().clone();
         if let Some(count) = collection.leaf().and_then(|leaf| Operand::new(leaf, span).number().ok()) {
             collection = operation::range(0.0, count, span)?;
+            inherited = inherited.deciding();
         }
         let pairs = pairs(&collection).ok_or_else(|| collection.expected("a list, an object or a count", span))?;
-        marks.merge(&inherited);
+        let shape = inherited.clone().deciding();
+        marks.merge(&shape);
         self.count_iterations(pairs.len(), span)?;
         let mut iterations = Vec::new();
         for (key, item) in pairs {
+            let (mut ordering, item) = item.without_key();
             let mut scope = self.clone();
             if let Some(name) = &header.key {
-                scope = scope.with_local(&name.text, Shared::from(&key).marked(inherited.clone()));
+                let mut key_marks = if key.as_str().is_some() { &inherited } else { &shape }.clone();
+                key_marks.dependencies.extend(ordering.iter().cloned());
+                scope = scope.with_local(&name.text, Shared::from(&key).marked(key_marks), None);
             }
-            scope = scope.with_local(&header.value.text, item.marked(inherited.clone()));
+            scope = scope.with_local(&header.value.text, item.marked(inherited.clone()), Some(collection.clone()));
             if let Some(filter) = &header.filter {
-                match scope.condition(filter, marks).await? {
-                    Some(true) => {}
-                    Some(false) => continue,
-                    None => return Ok(Vec::new()),
+                let mut decided = Marks::default();
+                let holds = scope.condition(filter, &mut decided).await?;
+                let mut decided = decided.deciding();
+                marks.merge(&decided);
+                ordering.append(&mut decided.ordering);
+                if holds != Some(true) {
+                    continue;
                 }
             }
-            iterations.push(Iteration { key, scope });
+            iterations.push(Iteration { key, scope, ordering });
         }
         Ok(iterations)
     }
@@ -99,7 +119,9 @@ impl<'a> Evaluator<'a> {
         let mut size = Size::default();
         let mut entries = Vec::new();
         for (key, value) in pairs {
-            let fields = [("key".to_owned(), key.into()), ("value".to_owned(), value.clone())];
+            let (dependencies, value) = value.without_key();
+            let key = Shared::from(key).marked(Marks { dependencies, ..Marks::default() });
+            let fields = [("key".to_owned(), key), ("value".to_owned(), value)];
             entries.push(size.admit(Shared::new(Kind::Object(fields.into())), expr.span)?);
         }
         Ok(Shared::new(Kind::List(entries)))

@@ -4,11 +4,11 @@ use std::rc::Rc;
 
 use value::Value;
 
-use super::Evaluator;
 use super::effects::{Failure, Outcome};
 use super::operand::Operand;
 use super::shared::{Kind, Shared};
 use super::size::Size;
+use super::{Evaluator, strings};
 use crate::ast::{Arithmetic, Comparison, Expr, Operator};
 use crate::diagnostic::{Result, Span, error};
 use crate::marks::Marks;
@@ -31,15 +31,34 @@ impl Evaluator<'_> {
             Operator::Compare(operator) => {
                 self.numbers(arguments, &mut marks).await?.map(|pair| boolean(compare(operator, pair[0], pair[1])))
             }
+            Operator::Concat | Operator::Flatten => {
+                Some(self.concat(&arguments[0], operator == Operator::Flatten).await?)
+            }
+            Operator::Contains => self.contains(&arguments[0], &arguments[1], &mut marks).await?.map(boolean),
+            Operator::Element => Some(self.element(&arguments[0], &arguments[1]).await?),
+            Operator::FromJson => self
+                .text(&arguments[0], &mut marks)
+                .await?
+                .map(|text| strings::from_json(&text, arguments[0].span))
+                .transpose()?,
+            Operator::Lower => self.text(&arguments[0], &mut marks).await?.map(|text| strings::lower(&text)),
+            Operator::Merge => Some(self.merge(&arguments[0]).await?),
+            Operator::Upper => self.text(&arguments[0], &mut marks).await?.map(|text| strings::upper(&text)),
             Operator::Entries => Some(self.entries(&arguments[0], &mut marks).await?),
             Operator::Equals | Operator::NotEquals => {
                 let (left, right) = (self.share(&arguments[0]).await?, self.share(&arguments[1]).await?);
-                Some(boolean(equals(&left, &right, &mut marks) == (operator == Operator::Equals)))
+                Some(boolean(
+                    self.equals(&left, &right, arguments[1].span, &mut marks) == (operator == Operator::Equals),
+                ))
             }
-            Operator::If => match self.condition(&arguments[0], &mut marks).await? {
-                Some(holds) => Some(self.share(&arguments[if holds { 1 } else { 2 }]).await?),
-                None => None,
-            },
+            Operator::If => {
+                let holds = self.condition(&arguments[0], &mut marks).await?;
+                marks = marks.deciding();
+                match holds {
+                    Some(holds) => Some(self.share(&arguments[if holds { 1 } else { 2 }]).await?),
+                    None => None,
+                }
+            }
             Operator::Index => Some(self.index(&arguments[0], &arguments[1..], None).await?),
             Operator::Lookup => Some(self.index(&arguments[0], &arguments[1..2], Some(&arguments[2])).await?),
             Operator::Not => self.condition(&arguments[0], &mut marks).await?.map(|holds| boolean(!holds)),
@@ -52,12 +71,7 @@ impl Evaluator<'_> {
                 let bounds = self.numbers(arguments, &mut marks).await?;
                 bounds.map(|bounds| range(bounds[0], bounds[1], arguments[1].span)).transpose()?
             }
-            Operator::ToString => {
-                let (value, span) = (self.share(&arguments[0]).await?, arguments[0].span);
-                let text = self.key_text(&value, span, &mut marks);
-                let text = text.map_err(|_| value.peel(&mut marks).expected("a string, number or boolean", span))?;
-                text.map(|text| Value::String(text).into())
-            }
+            Operator::ToString => self.text(&arguments[0], &mut marks).await?.map(|text| Value::String(text).into()),
             Operator::Try => Some(self.first_success(arguments, &mut marks).await?),
         };
         Ok(result.unwrap_or_else(Shared::unknown).marked(marks))
@@ -81,7 +95,7 @@ impl Evaluator<'_> {
     }
 
     /// Returns `None` if any number is unknown.
-    async fn numbers(&self, operands: &[Expr], marks: &mut Marks) -> Outcome<Option<Vec<f64>>> {
+    pub(super) async fn numbers(&self, operands: &[Expr], marks: &mut Marks) -> Outcome<Option<Vec<f64>>> {
         let mut numbers = Vec::new();
         for operand in operands {
             let value = self.share(operand).await?;
@@ -102,7 +116,7 @@ impl Evaluator<'_> {
             let (value, reads) = self.attempt(expr).await?;
             if value.is_none() || reads.unknown {
                 // The fallback reveals that the attempt failed, so it is as secret as the cause.
-                marks.merge(&reads);
+                marks.merge(&reads.deciding());
             }
             if let Some(value) = value {
                 return Ok(value);
@@ -173,32 +187,6 @@ fn compare(operator: Comparison, left: f64, right: f64) -> bool {
         Comparison::GreaterThan => left > right,
         Comparison::LessOrEqual => left <= right,
         Comparison::LessThan => left < right,
-    }
-}
-
-/// Compares values, and reads their parts only if both are lists or both are objects.
-fn equals(left: &Shared, right: &Shared, marks: &mut Marks) -> bool {
-    let (left, right) = (left.peel(marks), right.peel(marks));
-    // Config `14` equals both the number and the string.
-    let (left, right) = match (left.leaf(), right.leaf()) {
-        (Some(Value::String(_)), Some(Value::String(_))) => (left, right),
-        (Some(Value::String(_)), _) if left.other_reading().is_none() => (left, right.textual()),
-        (_, Some(Value::String(_))) if right.other_reading().is_none() => (left.textual(), right),
-        _ => (left.structured(), right.structured()),
-    };
-    match (left.kind(), right.kind()) {
-        (Kind::Leaf(Value::Reference(left)), Kind::Leaf(Value::Reference(right))) => left.urn == right.urn,
-        (Kind::Leaf(left), Kind::Leaf(right)) => left == right,
-        (Kind::List(left), Kind::List(right)) => {
-            left.len() == right.len() && left.iter().zip(right).all(|(left, right)| equals(left, right, marks))
-        }
-        (Kind::Object(left_fields), Kind::Object(right_fields)) => {
-            // A provider's preview of an object may lack properties that the real object will have.
-            marks.unknown |= left.contents().unknown || right.contents().unknown;
-            left_fields.keys().eq(right_fields.keys())
-                && left_fields.values().zip(right_fields.values()).all(|(left, right)| equals(left, right, marks))
-        }
-        _ => false,
     }
 }
 

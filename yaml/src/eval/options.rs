@@ -3,7 +3,8 @@
 use value::{ProviderReference, Value};
 
 use super::Evaluator;
-use super::effects::{Alias, Options, Outcome, Route, Timeouts};
+use super::aliases::add_alias;
+use super::effects::{Options, Outcome, Route, Timeouts};
 use super::inputs::{Tracking, lower};
 use super::operand::Operand;
 use crate::ast::{OptionName, Target};
@@ -18,15 +19,25 @@ impl Evaluator<'_> {
     pub(super) async fn options(&self, target: &Target) -> Outcome<Options> {
         let root = self.ctx.root;
         let mut options = Options { parent: root.urn.to_string(), ..Options::default() };
+        let mut has_provider = false;
+        for (name, expr) in &target.options {
+            let value = self.share(expr).await?;
+            // A field or resource that is missing must not select another provider, or drop an import or a protection.
+            if value.is_null() && !value.is_missing() && *name != OptionName::ReplacementTrigger {
+                continue;
+            }
+            has_provider |= *name == OptionName::Provider;
+            let copy = self.read_as(&value, &signatures::option(*name), expr.span);
+            self.set_option(&mut options, *name, &copy, expr.span).map_err(|cause| match value.is_missing() {
+                true => cause.help("this value does not exist; to omit the option then, select `null` with `fn::pulumi:lookup` or `fn::pulumi:if`"),
+                false => cause,
+            })?;
+        }
         // An invoke that the default provider itself depends on runs before it, and so cannot use it.
-        if let Some(provider) = self.ctx.graph.body.default_provider(target)
+        if let Some(provider) = self.ctx.graph.body.fallback_provider(target).filter(|_| !has_provider)
             && let Some(value) = self.values[provider.declaration].get()
         {
             options.provider = Some(provider_entry(Operand::new(&value.to_value(), target.token.span))?);
-        }
-        for (name, expr) in &target.options {
-            let value = self.eval(expr, &signatures::option(*name)).await?;
-            self.set_option(&mut options, *name, &value, expr.span)?;
         }
         if target.component.is_some() {
             self.pass_default_providers(&mut options, target.token.span)?;
@@ -58,7 +69,9 @@ impl Evaluator<'_> {
         let operand = Operand::new(&plain, span);
         match name {
             OptionName::ReplacementTrigger => {
-                options.replacement_trigger = Some(lower(value, Tracking::PerProperty, &mut options.depends_on));
+                let mut found = Marks::default();
+                options.replacement_trigger = Some(lower(value, Tracking::PerProperty, &mut found));
+                options.depends_on.extend(found.resources().cloned());
             }
             _ if marks.secret && plain.any(&|part| part.as_str().is_some()) => {
                 let secret = error(span, "this option cannot be secret, because the state stores it unencrypted");
@@ -145,38 +158,4 @@ fn add_providers(options: &mut Options, operand: Operand<'_>, is_secret: bool) -
         options.providers.insert(package, provider);
     }
     Ok(())
-}
-
-/// Accepts a URN, a former name, or an object.
-fn add_alias(options: &mut Options, operand: Operand<'_>, is_secret: bool) -> Result<()> {
-    match operand.value.as_str() {
-        Some(urn) if urn.is_empty() || urn.starts_with("urn:") => {
-            options.aliases.push(Alias { urn: urn.to_owned(), ..Alias::default() });
-        }
-        Some(name) => options.former_names.push(name.to_owned()),
-        None => options.aliases.push(alias_object(operand, is_secret)?),
-    }
-    Ok(())
-}
-
-fn alias_object(operand: Operand<'_>, is_secret: bool) -> Result<Alias> {
-    let mut alias = Alias::default();
-    for (key, field) in operand.fields()? {
-        let text = || field.string().map(str::to_owned);
-        match key {
-            "urn" => alias.urn = text()?,
-            "name" => alias.name = text()?,
-            "type" => alias.token = text()?,
-            "stack" => alias.stack = text()?,
-            "project" => alias.project = text()?,
-            "parent" => alias.parent = field.resource().map(|parent| parent.urn.clone()).or_else(|_| text())?,
-            "noParent" => alias.no_parent = field.boolean()?,
-            _ if is_secret => return Err(error(operand.span, "a secret key is not a field of an alias")),
-            _ => {
-                let fields = ["urn", "name", "type", "stack", "project", "parent", "noParent"];
-                return Err(error(operand.span, format!("unknown alias field `{key}`")).suggest(key, fields));
-            }
-        }
-    }
-    Ok(alias)
 }

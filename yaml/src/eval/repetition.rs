@@ -5,16 +5,17 @@
 
 use std::collections::{BTreeSet, HashSet};
 
-use futures_util::stream::{self, StreamExt as _};
+use futures_util::stream::{FuturesUnordered, StreamExt as _};
 use value::Value;
 
 use super::Evaluator;
 use super::effects::{Failure, Outcome};
+use super::expr::unreserved;
 use super::loops::Iteration;
 use super::operand::Operand;
 use super::shared::{Kind, Shared};
 use crate::ast::{Expr, Loop, MAX_INSTANCES, Name, Repetition, Resource};
-use crate::diagnostic::{Result, Span, error, warning};
+use crate::diagnostic::{Diagnostic, Result, Span, error, warning};
 use crate::marks::Marks;
 
 /// The most instances of one declaration that are in progress, which bounds the memory for their requests.
@@ -25,7 +26,7 @@ const MAX_CONCURRENT: usize = 1024;
 pub(super) struct Instance {
     /// The suffix of the name.
     pub key: Option<String>,
-    /// The resources that the collection or condition derives from.
+    /// The resources that decided that it exists.
     pub dependencies: BTreeSet<String>,
 }
 
@@ -45,7 +46,7 @@ enum Shape {
 
 struct Plan<'a> {
     shape: Shape,
-    instances: Vec<(Option<String>, Evaluator<'a>)>,
+    instances: Vec<(Instance, Evaluator<'a>)>,
 }
 
 impl<'a> Evaluator<'a> {
@@ -53,17 +54,18 @@ impl<'a> Evaluator<'a> {
         let mut marks = Marks::default();
         let (plan, span) = match repetition {
             Repetition::If(condition) => (self.plan_condition(condition, &mut marks).await?, condition.span),
-            Repetition::For { header, key } => {
-                (self.plan_loop(header, key.as_ref(), &mut marks).await?, header.collection.span)
-            }
+            Repetition::For { header, key } => (
+                self.plan_loop(&resource.logical_name, header, key.as_ref(), &mut marks).await?,
+                header.collection.span,
+            ),
         };
         let Some(Plan { shape, instances }) = plan else { return self.unknown_instances(name, span) };
         self.reserve_instances(instances.len(), span)?;
-        let registrations = instances.iter().enumerate().map(async |(position, (key, scope))| {
-            let instance = Instance { key: key.clone(), dependencies: marks.dependencies.clone() };
-            (position, scope.resource(name, resource, instance).await)
+        let registrations = instances.iter().enumerate().map(async |(position, (own, scope))| {
+            let dependencies = marks.resources().chain(&own.dependencies).cloned().collect();
+            (position, scope.resource(name, resource, Instance { key: own.key.clone(), dependencies }).await)
         });
-        let mut outcomes: Vec<_> = stream::iter(registrations).buffer_unordered(MAX_CONCURRENT).collect().await;
+        let mut outcomes = run_in_batches(registrations).await;
         outcomes.sort_unstable_by_key(|(position, _)| *position);
         let mut references = Vec::new();
         for (_, outcome) in outcomes {
@@ -76,10 +78,10 @@ impl<'a> Evaluator<'a> {
             return Err(Failure::Reported);
         }
         Ok(match shape {
-            Shape::Optional => references.pop().unwrap_or_else(|| Value::Null.into()),
+            Shape::Optional => references.pop().unwrap_or_else(Shared::missing),
             Shape::List => Shared::new(Kind::List(references)),
             Shape::Object => {
-                let keys = instances.into_iter().filter_map(|(key, _)| key);
+                let keys = instances.into_iter().filter_map(|(instance, _)| instance.key);
                 Shared::new(Kind::Object(keys.zip(references).collect()))
             }
         })
@@ -88,11 +90,20 @@ impl<'a> Evaluator<'a> {
     /// Returns `None` if the condition is unknown.
     async fn plan_condition(&self, condition: &Expr, marks: &mut Marks) -> Outcome<Option<Plan<'a>>> {
         let Some(exists) = self.condition(condition, marks).await? else { return Ok(None) };
-        Ok(Some(Plan { shape: Shape::Optional, instances: Vec::from_iter(exists.then(|| (None, self.clone()))) }))
+        Ok(Some(Plan {
+            shape: Shape::Optional,
+            instances: Vec::from_iter(exists.then(|| (Instance::default(), self.clone()))),
+        }))
     }
 
     /// Returns `None` if the collection, a filter or a key is unknown. `marks` gets those of the collection.
-    async fn plan_loop(&self, header: &Loop, key: Option<&Expr>, marks: &mut Marks) -> Outcome<Option<Plan<'a>>> {
+    async fn plan_loop(
+        &self,
+        name: &str,
+        header: &Loop,
+        key: Option<&Expr>,
+        marks: &mut Marks,
+    ) -> Outcome<Option<Plan<'a>>> {
         let span = header.collection.span;
         let collection = self.share(&header.collection).await?;
         let mut collection = collection.peel(marks).structured().clone();
@@ -105,6 +116,9 @@ impl<'a> Evaluator<'a> {
                 collection = Value::Number(u8::from(exists).into()).into();
             }
         }
+        if key.is_none() && has_movable_items(&collection) {
+            Repetition::unkeyed_list(name, header).into_iter().for_each(|it| self.ctx.diagnostics.report(it));
+        }
         let mut header_marks = Marks::default();
         let iterations = self.iterate_over(header, collection.marked(marks.clone()), &mut header_marks).await?;
         if header_marks.unknown {
@@ -112,35 +126,30 @@ impl<'a> Evaluator<'a> {
         }
         let mut keys = HashSet::new();
         let mut instances = Vec::new();
-        for Iteration { key: item_key, scope } in iterations {
+        for Iteration { key: item_key, scope, ordering: mut dependencies } in iterations {
             let (value, span) = match (key, &shape) {
                 (Some(key), _) => (scope.share(key).await?, key.span),
                 (None, Shape::Object) => (Shared::from(item_key).marked(marks.clone()), span),
                 (None, Shape::List) => (item_key.into(), span),
                 (None, Shape::Optional) => {
-                    instances.push((None, scope));
+                    instances.push((Instance { key: None, dependencies }, scope));
                     continue;
                 }
             };
-            let Some(text) = self.instance_key(&value, span)? else { return Ok(None) };
+            let mut key_marks = Marks::default();
+            let text = self.key_text(&value, span, &mut key_marks)?;
+            if key_marks.secret {
+                return Err(secret_key(header, key.is_some(), span).into());
+            }
+            let Some(text) = text.map(|text| unreserved(text, span)).transpose()? else { return Ok(None) };
+            dependencies.extend(key_marks.resources().cloned());
             if !keys.insert(text.clone()) {
                 let duplicate = error(span, format!("the loop produces the key `{text}` more than once"));
                 return Err(duplicate.help("make the keys unique, or skip items with `if`").into());
             }
-            instances.push((Some(text), scope));
+            instances.push((Instance { key: Some(text), dependencies }, scope));
         }
         Ok(Some(Plan { shape: if key.is_some() { Shape::Object } else { shape }, instances }))
-    }
-
-    fn instance_key(&self, key: &Shared, span: Span) -> Result<Option<String>> {
-        let mut marks = Marks::default();
-        let text = self.key_text(key, span, &mut marks)?;
-        if marks.secret {
-            let secret =
-                error(span, "the key of an instance cannot be secret, because it is part of the resource's name");
-            return Err(secret.help("set `key` to a value that is not secret, or wrap it in `fn::unsecret`"));
-        }
-        text.map(|text| super::expr::unreserved(text, span)).transpose()
     }
 
     fn unknown_instances(&self, name: &Name, span: Span) -> Outcome<Shared> {
@@ -168,4 +177,36 @@ impl<'a> Evaluator<'a> {
         }
         Ok(())
     }
+}
+
+/// Starts more futures once half have finished. One new request per response would cost a thread switch and a write each.
+async fn run_in_batches<F: Future>(mut waiting: impl Iterator<Item = F>) -> Vec<F::Output> {
+    let (mut running, mut outputs) = (FuturesUnordered::new(), Vec::new());
+    loop {
+        if running.len() <= MAX_CONCURRENT / 2 {
+            running.extend(waiting.by_ref().take(MAX_CONCURRENT - running.len()));
+        }
+        let Some(output) = running.next().await else { return outputs };
+        outputs.push(output);
+    }
+}
+
+/// Whether `collection` is a list other than `[0, 1, …]`.
+fn has_movable_items(collection: &Shared) -> bool {
+    let Kind::List(items) = collection.kind() else { return false };
+    let is_index = |(index, item): (usize, &Shared)| item.unmarked().leaf() == Some(&Value::Number(index as f64));
+    !items.iter().enumerate().all(is_index)
+}
+
+/// One secret in a config object makes all of it secret, so the advice must not reveal the collection.
+fn secret_key(header: &Loop, has_key: bool, span: Span) -> Diagnostic {
+    let (name, item) = (header.key_name("name"), &header.value.text);
+    let help = match has_key {
+        true => "if the key may be public, wrap only `key` in `fn::unsecret`, never `in`".to_owned(),
+        false => format!(
+            "if the keys may be public, write `as: [{name}, {item}]` and `key: {{fn::unsecret: \"${{{name}}}\"}}`; \
+             the items stay secret"
+        ),
+    };
+    error(span, "the key of an instance cannot be secret, because it is part of the resource's name").help(help)
 }

@@ -11,7 +11,7 @@ use super::inputs::{Tracking, lower_properties};
 use super::operand::Operand;
 use super::repetition::Instance;
 use super::state::ResourceState;
-use crate::ast::{ExprKind, Name, Resource};
+use crate::ast::{Name, Resource};
 use crate::diagnostic::{Result, Span, warning};
 use crate::marks::{Marks, UNKNOWN};
 use crate::packages::STACK_REFERENCE;
@@ -36,10 +36,9 @@ impl Evaluator<'_> {
             &inputs,
             if is_component && !is_local { Tracking::PerValue } else { Tracking::PerProperty },
         );
-        options.depends_on.extend(properties.dependencies.values().flatten().chain(&instance.dependencies).cloned());
-        for name in std::mem::take(&mut options.former_names) {
-            options.aliases.push(Alias { name: self.ctx.root.child_name(&instance.name(&name)), ..Alias::default() });
-        }
+        let dependencies = properties.dependencies.values().chain([&properties.ordering, &instance.dependencies]);
+        options.depends_on.extend(dependencies.flatten().cloned());
+        self.resolve_aliases(&mut options, target, &ty, &instance);
         self.warn_about_component_inputs(resource, &properties.values);
         let registered_name = self.registered_name(&instance.name(&resource.logical_name), &ty, &mut options);
         self.add_schema_options(&ty, &mut options);
@@ -49,7 +48,11 @@ impl Evaluator<'_> {
         };
         let request = ResourceRequest { route, name: registered_name, is_component, is_local, properties, options };
         let state = match target.component {
-            Some(index) => self.construct(&self.ctx.components[index].body, request, ty, inputs, name.span).await?,
+            Some(index) => {
+                let body = &self.ctx.components[index].body;
+                self.check_inputs(body, &inputs, resource, name.span);
+                self.construct(body, request, ty, inputs, name.span).await?
+            }
             None => self.send(request, id, Some(ty), name.span).await?,
         };
         Ok(Value::Reference(Box::new(state.reference.clone())))
@@ -142,8 +145,7 @@ impl Evaluator<'_> {
         let Some(properties) = resource.properties.as_ref().filter(|_| may_be_portable) else { return };
         let is_component = |part: &Value| matches!(part, Value::Reference(reference) if reference.id.is_none());
         for (key, _) in inputs.iter().filter(|(_, value)| value.any(&is_component)) {
-            let field = if let ExprKind::Object(object) = &properties.kind { object.fields.get(key) } else { None };
-            let span = field.map_or(properties.span, |field| field.value.span);
+            let span = properties.field_span(key);
             let differs = warning(span, "this input contains a component, which the reference host sends with an ID");
             self.ctx.diagnostics.report(differs.help("expect one update of the resource after switching hosts"));
         }
@@ -163,6 +165,6 @@ impl Evaluator<'_> {
 fn read_id(id: &Value, span: Span, options: &mut Options) -> Result<String> {
     let mut marks = Marks::default();
     let id = Operand::new(marks.peel(id), span);
-    options.depends_on.extend(marks.dependencies);
+    options.depends_on.extend(marks.resources().cloned());
     Ok(if marks.unknown { Unknown::String.sentinel() } else { id.string()? }.to_owned())
 }

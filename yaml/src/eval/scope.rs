@@ -20,19 +20,30 @@ pub(super) struct Scope {
 struct Local {
     name: String,
     value: Shared,
+    /// The unmarked collection that the value is an item of. `None` for its key.
+    collection: Option<Shared>,
     outer: Option<Rc<Local>>,
 }
 
 impl Evaluator<'_> {
-    pub(super) fn with_local(&self, name: &str, value: Shared) -> Self {
+    pub(super) fn with_local(&self, name: &str, value: Shared, collection: Option<Shared>) -> Self {
         let mut inner = self.clone();
-        inner.scope.locals = Some(Rc::new(Local { name: name.to_owned(), value, outer: self.scope.locals.clone() }));
+        let outer = self.scope.locals.clone();
+        inner.scope.locals = Some(Rc::new(Local { name: name.to_owned(), value, collection, outer }));
         inner
     }
 
     pub(super) fn local(&self, name: &str) -> Option<Shared> {
+        self.find_local(name).map(|local| local.value.clone())
+    }
+
+    pub(super) fn collection_of(&self, name: &str) -> Option<&Shared> {
+        self.find_local(name)?.collection.as_ref()
+    }
+
+    fn find_local(&self, name: &str) -> Option<&Local> {
         let mut locals = std::iter::successors(self.scope.locals.as_deref(), |local| local.outer.as_deref());
-        locals.find(|local| local.name == name).map(|local| local.value.clone())
+        locals.find(|local| local.name == name)
     }
 
     pub(super) fn is_attempt(&self) -> bool {

@@ -2,11 +2,12 @@
 //!
 //! Expressions produce these. A [`Value`] is a copy, made where one is needed, as for a request or a function.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use value::Value;
 
+use super::budget;
 use super::operand::{describe, is_byte_string};
 use super::size::Size;
 use crate::diagnostic::{Diagnostic, Span, error};
@@ -19,7 +20,34 @@ struct Node {
     kind: Kind,
     size: Size,
     contents: Contents,
-    other_reading: Option<Box<OtherReading>>,
+    note: Option<Box<Note>>,
+}
+
+enum Note {
+    OtherReading(OtherReading),
+    /// On an unknown list or object, its first items or some of its fields.
+    KnownPart(Shared),
+    /// On null that no one wrote: a field or an output that does not exist, or a resource whose condition is false.
+    Missing,
+}
+
+impl Node {
+    /// Estimates the memory, without that of the parts.
+    fn bytes(&self) -> usize {
+        size_of::<Self>()
+            + match &self.kind {
+                Kind::Leaf(_) => self.size.copied_bytes(),
+                Kind::List(items) => size_of_val(items.as_slice()),
+                Kind::Object(fields) => fields.keys().map(|key| 2 * size_of::<String>() + key.len()).sum(),
+                Kind::Marked(marks, _) => size_of::<Marks>() + marks.resources().map(String::len).sum::<usize>(),
+            }
+    }
+}
+
+impl Drop for Node {
+    fn drop(&mut self) {
+        budget::release(self.bytes());
+    }
 }
 
 #[derive(Clone)]
@@ -37,6 +65,8 @@ pub(super) enum Kind {
 pub(super) struct Contents {
     pub unknown: bool,
     pub marks: bool,
+    pub secret: bool,
+    pub typed: bool,
     pub other_readings: bool,
 }
 
@@ -49,35 +79,59 @@ pub(super) struct OtherReading {
 impl Shared {
     pub fn new(kind: Kind) -> Self {
         let mut size = Size::default();
-        let mut contents = Contents { marks: matches!(kind, Kind::Marked(..)), ..Contents::default() };
+        let mut contents = Contents::default();
+        if let Kind::Marked(marks, _) = &kind {
+            contents = Contents { marks: true, secret: marks.secret, typed: marks.typed, ..contents };
+        }
         let mut include = |part: &Self, key_bytes: usize| {
             size.include(part.size(), key_bytes);
             contents.unknown |= part.contents().unknown;
             contents.marks |= part.contents().marks;
+            contents.secret |= part.contents().secret;
+            contents.typed |= part.contents().typed;
             contents.other_readings |= part.contents().other_readings;
         };
         match &kind {
             Kind::Leaf(value) => {
                 let contents = Contents { unknown: value.is_unknown(), ..contents };
-                return Self(Rc::new(Node { size: Size::of_leaf(value), contents, kind, other_reading: None }));
+                return Self::of_node(Node { size: Size::of_leaf(value), contents, kind, note: None });
             }
             Kind::List(items) => items.iter().for_each(|item| include(item, 0)),
             Kind::Object(fields) => fields.iter().for_each(|(key, field)| include(field, key.len())),
             Kind::Marked(_, inner) => include(inner, 0),
         }
-        Self(Rc::new(Node { kind, size: size.enclosed(), contents, other_reading: None }))
+        Self::of_node(Node { kind, size: size.enclosed(), contents, note: None })
+    }
+
+    fn of_node(node: Node) -> Self {
+        budget::allocate(node.bytes());
+        Self(Rc::new(node))
     }
 
     pub fn unknown() -> Self {
         Self::new(Kind::Leaf(UNKNOWN))
     }
 
+    /// Returns an unknown list or object, from which the items of `known` can already be taken.
+    pub fn partly_known(known: Kind) -> Self {
+        Self::unknown().with_note(Note::KnownPart(Self::new(known)))
+    }
+
+    pub fn missing() -> Self {
+        Self::from(Value::Null).with_note(Note::Missing)
+    }
+
     pub fn with_other_reading(&self, other: OtherReading) -> Self {
         let mut marks = Marks::default();
-        let Node { kind, size, contents, .. } = &*self.peel(&mut marks).0;
-        let contents = Contents { other_readings: true, ..*contents };
-        let node = Node { kind: kind.clone(), size: *size, contents, other_reading: Some(Box::new(other)) };
-        Self(Rc::new(node)).marked(marks)
+        self.peel(&mut marks).with_note(Note::OtherReading(other)).marked(marks)
+    }
+
+    fn with_note(&self, note: Note) -> Self {
+        let Node { kind, size, contents, .. } = &*self.0;
+        let other_readings = contents.other_readings || matches!(note, Note::OtherReading(_));
+        let secret = contents.secret || matches!(&note, Note::KnownPart(known) if known.contents().secret);
+        let contents = Contents { other_readings, secret, ..*contents };
+        Self::of_node(Node { kind: kind.clone(), size: *size, contents, note: Some(Box::new(note)) })
     }
 
     pub fn kind(&self) -> &Kind {
@@ -93,7 +147,33 @@ impl Shared {
     }
 
     pub fn other_reading(&self) -> Option<&OtherReading> {
-        self.0.other_reading.as_deref()
+        if let Note::OtherReading(other) = self.0.note.as_deref()? { Some(other) } else { None }
+    }
+
+    pub fn known_part(&self) -> Option<&Self> {
+        if let Note::KnownPart(known) = self.0.note.as_deref()? { Some(known) } else { None }
+    }
+
+    pub fn is_null(&self) -> bool {
+        self.unmarked().leaf().is_some_and(Value::is_null)
+    }
+
+    pub fn is_unknown(&self) -> bool {
+        self.unmarked().leaf().is_some_and(Value::is_unknown)
+    }
+
+    pub fn is_missing(&self) -> bool {
+        matches!(self.unmarked().0.note.as_deref(), Some(Note::Missing))
+    }
+
+    pub fn is_same(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+
+    /// Returns the value inside the outer marks, for a decision that no result depends on.
+    pub fn unmarked(&self) -> &Self {
+        budget::spend(1, 0);
+        if let Kind::Marked(_, inner) = self.kind() { inner } else { self }
     }
 
     pub fn leaf(&self) -> Option<&Value> {
@@ -102,16 +182,52 @@ impl Shared {
 
     /// Adds marks. The result is unknown if an unknown was read.
     pub fn marked(&self, mut marks: Marks) -> Self {
+        let has_read_unknown = marks.unknown;
         let inner = self.peel(&mut marks);
-        let inner = if std::mem::take(&mut marks.unknown) { Self::unknown() } else { inner.clone() };
-        marks.typed |= !marks.dependencies.is_empty();
+        let is_replaced = std::mem::take(&mut marks.unknown) && (has_read_unknown || inner.known_part().is_none());
+        let inner = if is_replaced { Self::unknown() } else { inner.clone() };
+        let has_resources = marks.resources().next().is_some();
+        marks.typed |= has_resources;
         if marks.secret || marks.typed { Self::new(Kind::Marked(Box::new(marks), inner)) } else { inner }
+    }
+
+    /// Returns the field of an object whose key derives from `key`.
+    pub fn with_key(&self, key: BTreeSet<String>) -> Self {
+        if key.is_empty() { self.clone() } else { self.marked(Marks { key, ..Marks::default() }) }
+    }
+
+    /// Takes a field out of its object. Returns what its key derives from, and the value, which those only precede.
+    pub fn without_key(&self) -> (BTreeSet<String>, Self) {
+        let Kind::Marked(marks, inner) = self.kind() else { return (BTreeSet::new(), self.clone()) };
+        if marks.key.is_empty() {
+            return (BTreeSet::new(), self.clone());
+        }
+        let mut own = marks.clone();
+        own.ordering.append(&mut own.key);
+        (marks.key.clone(), Self::new(Kind::Marked(own, inner.clone())))
+    }
+
+    /// Removes secrecy at every depth, and keeps the other marks.
+    pub fn revealed(&self) -> Self {
+        match self.kind() {
+            _ if !self.contents().secret => self.clone(),
+            Kind::Marked(marks, inner) => inner.revealed().marked(Marks { secret: false, ..(**marks).clone() }),
+            Kind::List(items) => Self::new(Kind::List(items.iter().map(Self::revealed).collect())),
+            Kind::Object(fields) => {
+                Self::new(Kind::Object(fields.iter().map(|(key, field)| (key.clone(), field.revealed())).collect()))
+            }
+            Kind::Leaf(_) => self
+                .known_part()
+                .map_or_else(Self::unknown, |known| Self::partly_known(known.revealed().kind().clone())),
+        }
     }
 
     /// Removes the outer marks, and adds them to `marks`.
     pub fn peel(&self, marks: &mut Marks) -> &Self {
+        budget::spend(1, 0);
         match self.kind() {
             Kind::Marked(own, inner) => {
+                budget::spend(own.dependencies.len() + own.ordering.len(), 0);
                 marks.merge(own);
                 inner.peel(marks)
             }
@@ -139,6 +255,7 @@ impl Shared {
     }
 
     pub fn to_value(&self) -> Value {
+        budget::spend(0, self.0.bytes());
         match self.kind() {
             Kind::Leaf(value) => value.clone(),
             Kind::List(items) => items.iter().map(Self::to_value).collect(),

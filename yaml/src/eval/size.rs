@@ -4,6 +4,7 @@
 
 use value::{Archive, ArchiveMember, ArchiveSource, Asset, AssetSource, MAX_DEPTH, Value};
 
+use super::budget;
 use super::effects::{Failure, Outcome};
 use super::shared::Shared;
 use crate::diagnostic::{Span, error};
@@ -40,6 +41,11 @@ impl Size {
         self.depth = self.depth.max(part.depth);
     }
 
+    /// Estimates the memory of a copy.
+    pub fn copied_bytes(self) -> usize {
+        self.elements * size_of::<Value>() + self.bytes
+    }
+
     /// Returns the size of the collection or wrapper that has these parts.
     pub fn enclosed(self) -> Self {
         Self { elements: self.elements + 1, depth: self.depth + 1, ..self }
@@ -60,7 +66,7 @@ impl Size {
         } else if self.depth > MAX_DEPTH {
             format!("{MAX_DEPTH} levels of nesting")
         } else {
-            return Ok(());
+            return budget::check(span);
         };
         let help = "look for loops or variables that repeat a large value";
         Err(Failure::Fatal(error(span, format!("the value exceeds {exceeded}")).help(help)))

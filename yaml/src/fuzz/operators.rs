@@ -28,17 +28,23 @@ const INPUTS: [&str; 2] = [
 #[rustfmt::skip]
 const GRAMMAR: [(char, &[&str]); 6] = [
     ('B', &["true", "false", "'${x.b}'", "{~not: #B}", "{~and: [#B, #B]}", "{~or: [#B, #B]}", "{~can: #A}",
-        "{~equals: [#A, #A]}", "{~notEquals: [#L, #L]}", "{~lessThan: [#N, #N]}", "{~greaterOrEqual: [#N, #N]}"]),
+        "{~equals: [#A, #A]}", "{~notEquals: [#L, #L]}", "{~lessThan: [#N, #N]}", "{~greaterOrEqual: [#N, #N]}",
+        "{~contains: [#L, #N]}", "{~contains: [#M, #S]}"]),
     ('N', &["1", "'${x.n}'", "'${i}'", "{~add: [#N, #N]}", "{~subtract: [#N, #N]}", "{~divide: [#N, #N]}",
         "{~modulo: [#N, 2]}", "{fn::length: #M}", "{~max: [#N, #N]}", "{~index: [#L, #N]}", "{~try: [#N, #N]}",
-        "{~lookup: [#M, #S, #N]}", "{~if: [#B, #N, #N]}", "{~index: [[#A, #N], 1]}", "'${x.m.a}'"]),
-    ('S', &["a", "'${x.s}'", "'k${i}'", "{fn::toJSON: #A}", "{~if: [#B, #S, #S]}", "{~try: ['${x.m.k}-', #S]}"]),
+        "{~lookup: [#M, #S, #N]}", "{~if: [#B, #N, #N]}", "{~index: [[#A, #N], 1]}", "'${x.m.a}'",
+        "{fn::select: [#N, #L]}", "{~element: [#L, #N]}", "{fn::length: #L}", "{~index: [#M, #S]}"]),
+    ('S', &["a", "'${x.s}'", "'k${i}'", "{fn::toJSON: #A}", "{~if: [#B, #S, #S]}", "{~try: ['${x.m.k}-', #S]}",
+        "{~lower: #S}"]),
     ('L', &["[]", "[1, 2]", "'${x.l}'", "[#N, #N]", "{~range: #N}", "{~if: [#B, #L, #L]}", "{~try: [#L, #L]}",
-        "{~for: {in: #L, as: i, if: #B, value: #N}}", "{~for: {in: #M, as: [k, i], value: #N}}"]),
+        "{~for: {in: #L, as: i, if: #B, value: #N}}", "{~for: {in: #M, as: [k, i], value: #N}}",
+        "{~concat: [#L, #L]}", "{~flatten: [#L, #N]}", "{fn::secret: #L}"]),
     ('M', &["{}", "{a: 1}", "'${x.m}'", "{a: #N, k1: #N}", "{'${x.s}': #N}", "{~try: [#M, #M]}",
-        "{~for: {in: #L, as: [i, v], key: #S, value: #N}}"]),
+        "{~for: {in: #L, as: [i, v], key: #S, value: #N}}", "{~merge: [#M, #M]}",
+        "{~for: {in: [a, #S], as: k, if: #B, key: '${k}', value: #N}}"]),
     ('A', &["null", "'${x}'", "'${x.m.k}'", "#B", "#N", "#S", "#L", "#M", "{~entries: #M}", "[#A, #A]",
-        "{~try: [#A, #A]}", "{~for: {in: #A, as: i, value: #A}}", "{~index: [#A, #A]}", "{~multiply: [#A, #A]}"]),
+        "{~try: [#A, #A]}", "{~for: {in: #A, as: i, value: #A}}", "{~index: [#A, #A]}", "{~multiply: [#A, #A]}",
+        "{~fromJSON: #S}", "{~merge: #A}", "{~flatten: #A}", "{~contains: [#A, #A]}"]),
 ];
 
 #[test]

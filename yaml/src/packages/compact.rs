@@ -6,6 +6,7 @@ pub(crate) struct Compactor {
     state: State,
     /// The current string is a description, which becomes empty.
     dropping: bool,
+    keeps_descriptions: bool,
 }
 
 #[derive(Default, Clone, Copy)]
@@ -17,13 +18,17 @@ enum State {
 }
 
 impl Compactor {
+    pub fn new(keeps_descriptions: bool) -> Self {
+        Self { keeps_descriptions, ..Self::default() }
+    }
+
     pub fn push(&mut self, mut chunk: &[u8]) {
         while let Some(&byte) = chunk.first() {
             let mut length = 1;
             match (self.state, byte) {
                 (State::OutsideString, b' ' | b'\t' | b'\r' | b'\n') => {}
                 (State::OutsideString, b'"') => {
-                    self.dropping = self.json.ends_with(br#""description":"#);
+                    self.dropping = !self.keeps_descriptions && self.json.ends_with(br#""description":"#);
                     self.json.push(byte);
                     self.state = State::InString;
                 }

@@ -25,9 +25,12 @@ impl Parser<'_> {
         self.diagnostics.recover(kind).map_or_else(|| null(node.span), |kind| Expr { span: node.span, kind })
     }
 
-    /// Parses a mapping with literal keys, which is never a function call. Any other node is an ordinary expression.
+    /// Parses a mapping with literal keys, or the call of an extension. Any other node is an ordinary expression.
     pub(super) fn properties(&self, entry: &Entry) -> Expr {
         let NodeKind::Mapping(entries) = &entry.value.kind else { return self.expr(&entry.value) };
+        if matches!(&entries[..], [call] if call.key.starts_with(EXTENSION_PREFIX)) {
+            return self.expr(&entry.value);
+        }
         let fields =
             self.without_duplicates(entries).into_iter().map(|entry| (entry.key.to_string(), self.field(entry)));
         Expr { span: entry.key_span, kind: ExprKind::Object(Object { fields: fields.collect(), computed: Vec::new() }) }

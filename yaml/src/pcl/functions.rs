@@ -22,7 +22,6 @@ const UNARY: &[(&str, &str, bool, Kind)] = &[
     ("notImplemented", "pulumi:notImplemented", true, Kind::Unknown),
     ("pulumiResourceName", "pulumiResourceName", false, Kind::String),
     ("pulumiResourceType", "pulumiResourceType", false, Kind::String),
-    ("range", "pulumi:range", false, Kind::Unknown),
     ("readFile", "readFile", true, Kind::String),
     ("remoteArchive", "remoteArchive", true, Kind::Unknown),
     ("remoteAsset", "remoteAsset", true, Kind::Unknown),
@@ -32,6 +31,9 @@ const UNARY: &[(&str, &str, bool, Kind)] = &[
     ("toBase64", "toBase64", true, Kind::String),
     ("toJSON", "toJSON", false, Kind::String),
 ];
+
+/// The most numbers that PCL's `range` returns.
+const MAX_RANGE: i64 = 1024;
 
 impl Translator<'_> {
     pub(super) fn function(&mut self, call: &FuncCall, expected: &Ty) -> Result<Term> {
@@ -69,10 +71,16 @@ impl Translator<'_> {
                 Term::call(name, Term::list(arguments), Kind::String)
             }
             ("split", [_, _]) => Term::call(name, self.arguments(&arguments, &Ty::String)?, Kind::Unknown),
-            ("range", [_, _]) => Term::call("pulumi:range", self.arguments(&arguments, &Ty::Number)?, Kind::Unknown),
+            ("range", [_] | [_, _]) => self.range(&arguments)?,
             ("element", [list, position]) => {
-                let list = self.expr(list, &Ty::Any)?;
-                Term::call("select", Term::list([self.expr(position, &Ty::Number)?, list]), Kind::Unknown)
+                let length = list.as_array().map(|items| items.len()).filter(|length| *length > 0);
+                let (list, position) = (self.expr(list, &Ty::Any)?, self.expr(position, &Ty::Number)?);
+                // The index wraps around, so `fn::select` only fits where it is known to be in the list.
+                match (position.integer(), length) {
+                    (Some(index), Some(length)) => select(index.rem_euclid(length as i64), list),
+                    (Some(0), None) => select(0, list),
+                    _ => Term::call("pulumi:element", Term::list([list, position]), Kind::Unknown),
+                }
             }
             ("min" | "max", [_, ..]) => self.extremum(name, &arguments, None)?,
             ("lookup", [map, key]) => self.read_key(map, None, key, call)?,
@@ -104,6 +112,19 @@ impl Translator<'_> {
 
     fn arguments(&mut self, arguments: &[&Expression], expected: &Ty) -> Result<Term> {
         Ok(Term::list(arguments.iter().map(|argument| self.expr(argument, expected)).collect::<Result<Vec<_>>>()?))
+    }
+
+    /// PCL counts down if the end is below the start, which `fn::pulumi:range` rejects.
+    fn range(&mut self, bounds: &[&Expression]) -> Result<Term> {
+        let mut bounds = bounds.iter().map(|bound| self.expr(bound, &Ty::Number)).collect::<Result<Vec<_>>>()?;
+        let start = if bounds.len() == 2 { bounds[0].integer() } else { Some(0) };
+        if let Some((start, end)) = start.zip(bounds.last().and_then(Term::integer))
+            && (1..=MAX_RANGE).contains(&start.saturating_sub(end))
+        {
+            return Ok(Term::list((end + 1..=start).rev().map(|number| Term::number(number as f64))));
+        }
+        let argument = if bounds.len() == 1 { bounds.swap_remove(0) } else { Term::list(bounds) };
+        Ok(Term::call("pulumi:range", argument, Kind::Unknown))
     }
 
     /// Translates `min` or `max` of `numbers` and of the items of `expanded`.
@@ -143,4 +164,8 @@ impl Translator<'_> {
         self.guarded = guarded;
         term
     }
+}
+
+fn select(index: i64, list: Term) -> Term {
+    Term::call("select", Term::list([Term::number(index as f64), list]), Kind::Unknown)
 }

@@ -10,7 +10,33 @@ use crate::packages::types::{FunctionType, Ty};
 
 type Fields = Vec<(&'static str, Term)>;
 
+/// The functions of Pulumi's `std` package that an extension replaces exactly, with their parameters and result.
+/// Its `flatten` is not among them, because it removes every level.
+const STANDARD: &[(&str, &str, &[&str], Kind)] = &[
+    ("concat", "pulumi:concat", &["input"], Kind::Unknown),
+    ("contains", "pulumi:contains", &["input", "element"], Kind::Boolean),
+    ("jsondecode", "pulumi:fromJSON", &["input"], Kind::Unknown),
+    ("lower", "pulumi:lower", &["input"], Kind::String),
+    ("merge", "pulumi:merge", &["input"], Kind::Unknown),
+    ("upper", "pulumi:upper", &["input"], Kind::String),
+];
+
 impl Translator<'_> {
+    /// Translates `invoke("std:index:NAME", {…}).result` to an extension, which needs no plugin and tracks each item.
+    pub(super) fn standard_call(&mut self, call: &FuncCall) -> Result<Option<Term>> {
+        let arguments: Vec<_> = call.args.iter().collect();
+        let ("invoke", [token, object]) = (call.name.name.as_str(), arguments.as_slice()) else { return Ok(None) };
+        let name = token.as_str().and_then(|token| token.strip_prefix("std:index:").or(token.strip_prefix("std::")));
+        let Some((_, extension, parameters, result)) = STANDARD.iter().find(|(known, ..)| Some(*known) == name) else {
+            return Ok(None);
+        };
+        let values = parameters.iter().map(|name| field(object, name)).collect::<Option<Vec<_>>>();
+        let Some(values) = values else { return Ok(None) };
+        let mut terms = values.into_iter().map(|value| self.expr(value, &Ty::Any)).collect::<Result<Vec<_>>>()?;
+        let argument = if terms.len() == 1 { terms.swap_remove(0) } else { Term::list(terms) };
+        Ok(Some(Term::call(extension, argument, *result)))
+    }
+
     /// Translates `invoke(…)` or `call(…)`, or its property `selected`. Returns `None` for other functions, and if the
     /// result of an invoke may lack `selected`.
     pub(super) fn remote_call(&mut self, call: &FuncCall, selected: Option<&str>) -> Result<Option<Term>> {

@@ -56,6 +56,10 @@ impl Term {
         }
     }
 
+    pub fn integer(&self) -> Option<i64> {
+        if let Self::Scalar(text, Kind::Number) = self { text.parse().ok() } else { None }
+    }
+
     /// Applies PCL's implicit conversions: of a known number or boolean to a string, and of a constant string back.
     pub fn convert(self, expected: &Ty) -> Self {
         match (self, expected) {

@@ -36,7 +36,10 @@ impl Translator<'_> {
                 let is_shadowed = self.locals.iter().any(|local| local.source_name == "range");
                 Ok(if is_shadowed { None } else { self.local(&format!("range.{name}")) })
             }
-            Expression::FuncCall(call) if is_last => self.remote_call(call, Some(name)),
+            Expression::FuncCall(call) => match if name == "result" { self.standard_call(call)? } else { None } {
+                None if is_last => self.remote_call(call, Some(name)),
+                standard => Ok(standard),
+            },
             _ => Ok(None),
         }
     }

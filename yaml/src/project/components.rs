@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use crate::ast::{Body, Component, DeclarationKind, LOCAL_PACKAGE, Program};
+use crate::ast::{Body, Component, DeclarationKind, Program};
 use crate::diagnostic::{Diagnostics, Result, error};
 
 /// Bounds the recursion of the evaluator.
@@ -29,18 +29,12 @@ pub(super) fn link(program: &mut Program, diagnostics: &Diagnostics) {
     program.local_components = components;
 }
 
-/// A component's type is its name if that is a whole token, or else `components:index:NAME`. In the latter, the module
-/// can be omitted, and the project's name can be the package.
 fn link_body(body: &mut Body, project: Option<&str>, indexes: &HashMap<String, usize>, diagnostics: &Diagnostics) {
     for declaration in &mut body.declarations {
         let DeclarationKind::Resource(resource) = &mut declaration.kind else { continue };
         let written = &resource.target.token.text;
-        let Some((package, rest)) = written.split_once(':') else { continue };
-        let is_local = package == LOCAL_PACKAGE || Some(package) == project;
-        let full = format!("{LOCAL_PACKAGE}:index:{}", rest.strip_prefix("index:").unwrap_or(rest));
-        if let Some((token, index)) =
-            indexes.get_key_value(written).or(indexes.get_key_value(&full).filter(|_| is_local))
-        {
+        let short = || indexes.get_key_value(&Component::short_token(written, project)?);
+        if let Some((token, index)) = indexes.get_key_value(written).or_else(short) {
             resource.target.component = Some(*index);
             resource.target.token.text.clone_from(token);
             if let Some(id) = &resource.get_id {

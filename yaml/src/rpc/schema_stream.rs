@@ -12,12 +12,17 @@ use crate::packages::compact::Compactor;
 /// The gRPC compression flag and message length, and the tag of the only field. The field's length follows as a varint.
 const FIXED_PREFIX_BYTES: usize = 6;
 
-/// Returns the schema without its descriptions. The loader and providers use the same response format.
-pub(super) async fn get_schema(channel: Channel, service: &str, request: impl prost::Message) -> Result<Bytes, Status> {
+/// The loader and providers use the same response format.
+pub(super) async fn get_schema(
+    channel: Channel,
+    service: &str,
+    request: impl prost::Message,
+    mut compactor: Compactor,
+) -> Result<Bytes, Status> {
     let response = send(channel, service, &request.encode_to_vec()).await.map_err(Status::from_error)?;
     let mut status = Status::from_header_map(response.headers());
     let mut body = response.into_body();
-    let (mut prefix, mut compactor) = (Vec::new(), Compactor::default());
+    let mut prefix = Vec::new();
     while let Some(frame) = body.frame().await.transpose()? {
         if let Some(data) = frame.data_ref() {
             compactor.push(strip_prefix(&mut prefix, data));

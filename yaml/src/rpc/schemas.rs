@@ -17,6 +17,7 @@ use super::connection::channel;
 use super::schema_stream::get_schema;
 use super::worker;
 use crate::packages::SchemaSource;
+use crate::packages::compact::Compactor;
 use crate::packages::descriptor::{Descriptor, Parameter};
 use crate::project::plugins;
 
@@ -40,7 +41,8 @@ impl Loader<'_> {
         let applies = UNVERSIONED_PLUGINS.contains(&descriptor.plugin.as_str())
             && descriptor.pin.download_url.is_none()
             && plugins::uses_default_search(self.project?);
-        from_plugin(applies.then(|| plugins::find(descriptor))??, descriptor.parameter().cloned()).ok()
+        from_plugin(applies.then(|| plugins::find(descriptor))??, descriptor.parameter().cloned(), Compactor::default())
+            .ok()
     }
 }
 
@@ -61,22 +63,32 @@ impl SchemaSource for Loader<'_> {
             }),
         };
         let channel = channel(self.address);
-        let schema = worker::wait(async { get_schema(channel?, loader::loader_server::SERVICE_NAME, request).await });
+        let schema = worker::wait(async {
+            get_schema(channel?, loader::loader_server::SERVICE_NAME, request, Compactor::default()).await
+        });
         schema.map_err(|status| status.message().to_owned())
     }
 }
 
 /// Starts a provider plugin without an engine and returns its schema. The provider is never configured.
-pub(crate) fn from_plugin(executable: PathBuf, parameter: Option<Parameter>) -> Result<Bytes, String> {
+pub(crate) fn from_plugin(
+    executable: PathBuf,
+    parameter: Option<Parameter>,
+    compactor: Compactor,
+) -> Result<Bytes, String> {
     let name = executable.display().to_string();
     let schema = worker::wait(async {
-        let schema = tokio::time::timeout(PLUGIN_TIMEOUT, query_plugin(executable, parameter)).await;
+        let schema = tokio::time::timeout(PLUGIN_TIMEOUT, query_plugin(executable, parameter, compactor)).await;
         schema.map_err(|_| Status::deadline_exceeded("timed out"))?
     });
     schema.map_err(|status| format!("{name}: {}", status.message()))
 }
 
-async fn query_plugin(executable: PathBuf, parameter: Option<Parameter>) -> Result<Bytes, Status> {
+async fn query_plugin(
+    executable: PathBuf,
+    parameter: Option<Parameter>,
+    compactor: Compactor,
+) -> Result<Bytes, Status> {
     let mut plugin = Command::new(executable)
         .stdin(Stdio::null())
         .stdout(Stdio::piped())
@@ -95,5 +107,5 @@ async fn query_plugin(executable: PathBuf, parameter: Option<Parameter>) -> Resu
         let parameters = Some(Parameters::Value(ParametersValue { name, version, value }));
         ResourceProviderClient::new(channel.clone()).parameterize(ParameterizeRequest { parameters }).await?;
     }
-    get_schema(channel, resource_provider_server::SERVICE_NAME, request).await
+    get_schema(channel, resource_provider_server::SERVICE_NAME, request, compactor).await
 }

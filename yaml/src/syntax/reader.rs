@@ -132,7 +132,9 @@ impl<'a> Reader<'a> {
         if !merged.is_empty() {
             let mut keys: HashSet<_> = entries.iter().map(|entry| entry.key.clone()).collect();
             for mapping in merged {
-                entries.extend(mapping.entries()?.iter().filter(|entry| keys.insert(entry.key.clone())).cloned());
+                let help = "a merge key takes an anchor; to merge computed objects, use `fn::pulumi:merge`";
+                let added = mapping.entries().map_err(|cause| cause.help(help))?;
+                entries.extend(added.iter().filter(|entry| keys.insert(entry.key.clone())).cloned());
             }
         }
         Ok(NodeKind::Mapping(entries.into()))

@@ -124,3 +124,14 @@ fn portable_mode_has_no_limit_and_accepts_the_interop_program() {
     let (_, output) = check(&[("Pulumi.yaml", include_str!("../interop/Pulumi.yaml"))], &["--portable"]);
     assert!(!output.contains("is an extension"), "{output}");
 }
+
+#[test]
+fn loop_over_a_list_without_a_key_gets_a_warning() {
+    let program = "config: {names: {type: array, items: {type: string}}}
+resources: {box: {fn::pulumi:for: {in: '${names}', as: name, resource: {type: 'store:Box'}}}}";
+    let (passed, output) = check(&[("Pulumi.yaml", program)], &[]);
+    assert!(passed);
+    assert_contains(&output, &["`key: ${name}`", "`aliases: [{name: \"box-${index}\"}]`"]);
+    let keyed = program.replace("as: name", "as: [index, name], key: '${index}'");
+    assert_eq!(check(&[("Pulumi.yaml", &keyed)], &[]), (true, String::new()));
+}

@@ -108,3 +108,18 @@ async fn uses_of_a_large_value_share_its_memory() {
     assert!(host.run().await.ends_with("succeeded\n"));
     assert!(host.peak_mebibytes() < 120, "{} MiB", host.peak_mebibytes());
 }
+
+#[tokio::test]
+async fn work_and_memory_are_limited_over_the_whole_run() {
+    let work =
+        "variables:\n  v: {fn::pulumi:for: {in: 100000, as: i, value: {fn::length: {fn::pulumi:range: 900000}}}}";
+    check(work, &["exceeds 200 million steps", "Pulumi.yaml:2:", "failed"]).await;
+    let kilobyte = "x".repeat(1000);
+    let mut memory = format!("variables:\n  row: {{fn::join: ['{kilobyte}', [{}]]}}\n", "a,".repeat(1000));
+    for index in 0..12 {
+        memory += &format!("  v{index}: {{fn::pulumi:for: {{in: 100, as: i, value: '${{i}}${{row}}'}}}}\n");
+    }
+    let transcript = Host::with_program(memory).await.run().await;
+    assert_eq!(transcript.matches("exceeds 1024 MiB of values").count(), 1, "{transcript}");
+    assert!(transcript.ends_with("failed\n"));
+}
