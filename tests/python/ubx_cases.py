@@ -361,11 +361,11 @@ def p07_killed_with_its_engine() -> None:
     cloud("POST", f"requests/{requests[0]['token']}/release")
     other = Server("--store=other")
     contains(other.apply(ir).error, "may be running")
-    contains(other.apply(ir, "dev/network").error, "was deployed from")
     server = Server()
     contains(server.apply(ir).expect("vpc create").messages, "removed the lock", "vpc: an earlier run was killed")
     plan = server.plan(ir)
     assert plan.startswith("No changes") and "was killed" not in plan, plan
+    contains(other.plan(ir, "dev/network"), "was deployed from")
     assert len(live()) == 1, live()
 
 
