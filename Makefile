@@ -320,6 +320,12 @@ kill-ubx: pulumi generate $(GRPC_PYTHON) ## Kill a UbxPlugin client, then a serv
 	@$(BUILD) --bins
 	@UBX_KILLS=$(or $(COUNT),20) UBX_KILLS_SEED=$(or $(SEED),1) $(CARGO) test $(QUIET) --workspace --test it -- after_a_killed_client p07_killed_server --nocapture
 
+.PHONY: race-ubx
+race-ubx: pulumi generate $(GRPC_PYTHON) ## Race two UbxPlugin servers for a stack, with kills [COUNT=100] [SEED=N] [ONLY=file|s3|postgres]
+	@$(BUILD) --bins
+	@MINISTACK=required POSTGRES=required UBX_RACES=$(or $(COUNT),100) UBX_RACES_SEED=$(or $(SEED),1) \
+		$(TEST) $(QUIET) --workspace --test it -- servers_race_on_$(ONLY) --nocapture
+
 ##@ Emulator checks
 
 .PHONY: check-clients

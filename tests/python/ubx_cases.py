@@ -81,7 +81,7 @@ class Server:
         return stub(request(**fields), timeout=300)
 
     def send(self, name: str, ir: Any, folder: str = "prod/network", **fields: Any) -> Any:
-        meta = {"name": Path(folder).name or "network"}
+        meta = {"name": Path(folder).name or "network", "backend_uri": fields.pop("backend_uri", "")}
         source = {"stack_dir": folder, "meta": meta, "ir_json": json.dumps(ir).encode()}
         if name in ("Compile", "Plan"):
             return next(self.call(name, **source, **fields))
@@ -347,11 +347,11 @@ def p07_locks() -> None:
     contains(server.apply(ir).expect("a same").messages, "removed the lock")
 
 
-def p07_killed_with_its_engine() -> None:
-    """With `UBX_TEST_BACKEND`, the lock is in a shared backend, where only the store's record proves it stale."""
+def p07_killed_with_its_engine_on_s3() -> None:
+    """The lock is in a shared backend, where only the store's record proves it stale."""
     cloud("POST", "rules", {"when": {"operation": "create", "times": 1}, "then": {"stuck": {}}})
     ir = {"resources": [resource("vpc", "aws.ec2.Vpc", cidr_block="10.0.0.0/16")]}
-    ir["backend"] = json.loads(os.environ["UBX_TEST_BACKEND"])
+    ir["backend"] = {"type": "s3", "bucket": "state", "region": "us-east-1", "endpoint": os.environ["UBX_TEST_S3"]}
     server = Server()
     stream = server.send("Apply", ir)
     while not (requests := cloud("GET", "requests")):
@@ -461,6 +461,10 @@ def p11_targets() -> None:
     contains(server.plan(ir, targets=["e"]), 'unknown resource "e"')
 
 
-if __name__ == "__main__":
+def main(cases: dict[str, Any]) -> None:
     with CLEANUP:
-        globals()[sys.argv[2]](*sys.argv[3:])
+        cases[sys.argv[2]](*sys.argv[3:])
+
+
+if __name__ == "__main__":
+    main(globals())

@@ -38,12 +38,17 @@ pub(crate) struct Manifest {
     pub format: u32,
     pub stack: String,
     pub runtime: Runtime,
-    /// `None` for the store's own backend.
+    /// `None` for the store's own backend, unless `inherits_backend` is set.
     pub backend: Option<String>,
+    /// Whether the request named no backend, so that the server's `PULUMI_BACKEND_URL` applies.
+    #[serde(default)]
+    pub inherits_backend: bool,
     /// Type tokens by name.
     pub resources: BTreeMap<String, String>,
     /// The canonical `stack_dir`, empty if the request had none. `None` in the artifacts of release 45cd0f6.
     pub folder: Option<String>,
+    /// The folder as `ORIGIN/PATH`, if it is in a Git repository with an origin.
+    pub repository: Option<String>,
     pub moved_from: Option<String>,
     /// Compile has no way to return warnings, so Plan and Apply report them.
     #[serde(default)]

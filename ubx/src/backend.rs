@@ -1,28 +1,97 @@
-//! Maps the IR's backend and `meta.backend_uri` to the engine's backend URLs.
+//! Maps the IR's backend, `meta.backend_uri` and `PULUMI_BACKEND_URL` to the engine's backend URLs.
 
 use std::path::Path;
 
 use percent_encoding::percent_decode_str;
-use url::Url;
+use url::{Position, Url, form_urlencoded};
 
 use crate::error::{Error, Result};
 use crate::ir::Backend;
 
-/// The accepted query parameters. Others could carry credentials into the artifact.
-const OPTIONS: [&str; 12] = [
+pub(crate) const VARIABLE: &str = "PULUMI_BACKEND_URL";
+
+/// The query parameters of buckets. Others could carry credentials into the artifact.
+const OPTIONS: [&str; 28] = [
+    "accelerate",
+    "access_id",
+    "anonymous",
     "awssdk",
+    "cdn",
     "disableSSL",
     "disable_https",
     "domain",
+    "dualstack",
     "endpoint",
+    "fips",
+    "hostname_immutable",
     "kmskeyid",
+    "localemu",
+    "prefix",
+    "private_key_path",
     "profile",
+    "protocol",
+    "rate_limiter_capacity",
     "region",
+    "request_checksum_calculation",
+    "response_checksum_validation",
+    "role",
     "s3ForcePathStyle",
     "ssetype",
     "storage_account",
+    "universe_domain",
     "use_path_style",
 ];
+
+/// A backend, and the credentials that its URL had in the server's environment.
+pub(crate) struct Connection {
+    /// The URL for messages and files, which has no credentials.
+    pub url: String,
+    /// The complete URL, only for the engine's environment.
+    pub engine_url: String,
+    secrets: Vec<String>,
+}
+
+impl Connection {
+    pub(crate) fn new(url: String) -> Self {
+        Self { engine_url: url.clone(), url, secrets: Vec::new() }
+    }
+
+    /// Parses the value of [`VARIABLE`]. `resolve` makes the path of a `file://` URL absolute.
+    pub(crate) fn from_variable(value: &str, resolve: impl Fn(&str) -> String) -> Result<Self> {
+        if let Some(rest) = value.strip_prefix("file://") {
+            let (path, options) = rest.split_at(rest.find('?').unwrap_or(rest.len()));
+            if options.split(['?', '&']).any(|option| option.starts_with("prefix=")) {
+                return Err(Error::invalid(VARIABLE, "a folder takes no `prefix`; add it to the path"));
+            }
+            let url = file_url(VARIABLE, Path::new(&resolve(&percent_decode_str(path).decode_utf8_lossy())))?;
+            return Ok(Self { engine_url: format!("{url}{options}"), ..Self::new(url) });
+        }
+        let complete = parse_remote(VARIABLE, value)?;
+        let mut url = complete.clone();
+        let mut secrets = Vec::from_iter(complete.password().map(String::from));
+        // These fail only for a URL without a host, which has no user either.
+        let _ = url.set_password(None);
+        if has_credentials(&url) {
+            let _ = url.set_username("");
+        }
+        let options = complete.query().unwrap_or_default().split('&');
+        let is_public = |option: &&str| {
+            form_urlencoded::parse(option.as_bytes()).all(|(name, value)| is_public_option(&complete, &name, &value))
+        };
+        let (public, private): (Vec<_>, Vec<_>) = options.partition(is_public);
+        url.set_query(Some(public.join("&").as_str()).filter(|query| !query.is_empty()));
+        secrets.extend(private.iter().filter_map(|option| Some(option.split_once('=')?.1.to_owned())));
+        secrets.extend(secrets.clone().iter().map(|secret| percent_decode_str(secret).decode_utf8_lossy().into()));
+        secrets.retain(|secret| !secret.is_empty());
+        Ok(Self { url: remote_url(&url), engine_url: value.to_owned(), secrets })
+    }
+
+    /// Removes the credentials from a message of the engine.
+    pub(crate) fn redact(&self, message: &str) -> String {
+        let message = message.replace(&self.engine_url, &self.url);
+        self.secrets.iter().fold(message, |message, secret| message.replace(secret, "[secret]"))
+    }
+}
 
 /// Returns the URL of the IR's backend, or `None` for the store's own.
 pub(crate) fn from_ir(backend: &Backend, stack_dir: &Path) -> Result<Option<String>> {
@@ -93,20 +162,55 @@ pub(crate) fn reject_parent_segments(location: &str, path: &str) -> Result<()> {
 /// Errors do not quote the URL, which may contain a password.
 fn validate(location: &str, uri: &str) -> Result<String> {
     reject_parent_segments(location, &percent_decode_str(uri).decode_utf8_lossy())?;
-    let unsupported =
-        || Error::invalid(location, "expected file:///FOLDER, s3://BUCKET, gs://BUCKET or azblob://CONTAINER");
-    let url = Url::parse(uri).map_err(|_| unsupported())?;
+    if let Some(url) = Url::parse(uri).ok().filter(|url| url.scheme() == "file") {
+        return file_url(location, &url.to_file_path().map_err(|()| unsupported(location))?);
+    }
+    let url = parse_remote(location, uri)?;
+    let private = url.query_pairs().find(|(name, value)| !is_public_option(&url, name, value));
+    match private {
+        Some((name, _)) if url.scheme() != "postgres" && !OPTIONS.contains(&&*name) && !has_credentials(&url) => {
+            Err(Error::unknown(location, "option", &name, OPTIONS))
+        }
+        None if !has_credentials(&url) => Ok(remote_url(&url)),
+        _ => Err(Error::invalid(
+            location,
+            "the URL contains credentials; set them in the server's environment, such as PGPASSWORD for PostgreSQL",
+        )),
+    }
+}
+
+fn parse_remote(location: &str, uri: &str) -> Result<Url> {
+    let url = Url::parse(uri).map_err(|_| unsupported(location))?;
     match url.scheme() {
-        "file" => return file_url(location, &url.to_file_path().map_err(|()| unsupported())?),
-        "s3" | "gs" | "azblob" if url.has_host() => {}
-        _ => return Err(unsupported()),
+        // The parser ends a password at `/`, `?` or `#`, and the rest of it would then be shown.
+        "postgres" if url[Position::BeforePath..].contains('@') => {
+            Err(Error::invalid(location, "the URL has `@` after its host; percent-encode the password and options"))
+        }
+        "postgres" if url.has_authority() => Ok(url),
+        "s3" | "gs" | "azblob" | "https" | "http" if url.has_host() => Ok(url),
+        _ => Err(unsupported(location)),
     }
-    if url.authority().contains('@') || url.query_pairs().any(|(name, value)| name == "endpoint" && value.contains('@'))
-    {
-        return Err(Error::invalid(location, "the URL contains credentials; set them in the server's environment"));
+}
+
+/// The CLI finds its login to a service by the exact URL, to which the parser adds a slash.
+fn remote_url(url: &Url) -> String {
+    if url.is_special() { url.as_str().trim_end_matches('/') } else { url.as_str() }.to_owned()
+}
+
+fn has_credentials(url: &Url) -> bool {
+    url.password().is_some() || url.scheme() != "postgres" && !url.username().is_empty()
+}
+
+/// PostgreSQL takes any setting of a session as an option, so its options cannot be listed.
+fn is_public_option(url: &Url, name: &str, value: &str) -> bool {
+    match url.scheme() {
+        "postgres" => !name.to_ascii_lowercase().contains("password") && !value.contains("PRIVATE KEY"),
+        _ => OPTIONS.contains(&name) && !(name == "endpoint" && value.contains('@')),
     }
-    match url.query_pairs().find(|(name, _)| !OPTIONS.contains(&name.as_ref())) {
-        Some((name, _)) => Err(Error::unknown(location, "option", &name, OPTIONS)),
-        None => Ok(url.into()),
-    }
+}
+
+fn unsupported(location: &str) -> Error {
+    let reason = "expected file:///FOLDER, s3://BUCKET, gs://BUCKET, azblob://CONTAINER, postgres://HOST/DATABASE or \
+                  https://HOST";
+    Error::invalid(location, reason)
 }

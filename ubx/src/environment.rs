@@ -8,7 +8,9 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::SystemTime;
 
+use crate::backend::{self, Connection};
 use crate::error::{Error, Result};
+use crate::owner;
 
 pub(crate) const TOKEN_VARIABLE: &str = "UBX_TOKEN";
 
@@ -34,8 +36,34 @@ pub(crate) fn host_name() -> String {
     String::from_utf8_lossy(&fs::read("/proc/sys/kernel/hostname").or_else(uname).unwrap_or_default()).trim().to_owned()
 }
 
-pub(crate) fn unix_time() -> i64 {
-    time::OffsetDateTime::from(SystemTime::now()).unix_timestamp()
+pub(crate) fn now() -> time::OffsetDateTime {
+    SystemTime::now().into()
+}
+
+/// Returns the backend that the Pulumi CLI would use in the server's folder.
+pub(crate) fn backend() -> Result<Option<Connection>> {
+    let resolve = |path: &str| canonical_folder(&expand_home(if path.is_empty() { "." } else { path }));
+    variable(backend::VARIABLE).map(|url| Connection::from_variable(&url.to_string_lossy(), resolve)).transpose()
+}
+
+/// Replaces a leading `~`, as the Pulumi CLI does in the path of a backend.
+pub(crate) fn expand_home(path: &str) -> String {
+    match path.strip_prefix('~').filter(|rest| rest.is_empty() || rest.starts_with('/')).zip(env::home_dir()) {
+        Some((rest, home)) => format!("{}{rest}", home.display()),
+        None => path.to_owned(),
+    }
+}
+
+/// Returns the name of an absolute `folder` in its Git repository. `None` without Git, a repository or an origin.
+pub(crate) fn repository_folder(folder: &str) -> Option<String> {
+    let git = |arguments: &[&str]| {
+        // A Git hook sets these variables for its own repository.
+        let mut git = Command::new("git");
+        let output = git.args(arguments).current_dir(folder).env_remove("GIT_DIR").env_remove("GIT_WORK_TREE").output();
+        let stdout = output.ok().filter(|output| output.status.success())?.stdout;
+        Some(String::from_utf8(stdout).ok()?.trim_end_matches('\n').to_owned())
+    };
+    owner::repository_folder(&git(&["remote", "get-url", "origin"])?, &git(&["rev-parse", "--show-prefix"])?)
 }
 
 /// Returns the name that identifies a folder, which need not exist. A relative path starts at the server's folder.

@@ -19,9 +19,10 @@ pub(crate) enum Error {
     Locked(String),
     #[error("stack {0:?} is locked by the engine of a server that was killed; wait for it to stop, then retry")]
     EngineRunning(String),
-    /// `locks` is the engine's description of the locks, one per line.
+    /// `locks` has one line for each lock, which starts with its name.
     #[error(
-        "stack {stack:?} is locked by a process that may be running; wait for it, or run `pulumi cancel` if it is gone: {locks}"
+        "stack {stack:?} is locked by a process that may be running; wait for it, or, if it is gone, run \
+         `ubx-pulumi unlock IR_FILE LOCK` with the name of its lock:\n{locks}"
     )]
     BackendLocked { stack: String, locks: String },
     #[error("stack {stack:?} does not exist in {backend}; check the stack name and the backend")]

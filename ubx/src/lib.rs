@@ -7,10 +7,10 @@
 //! | `error`, `ir`, `backend` | errors, the input format, state backend URLs |
 //! | `program`, `compile` | the checked program, and the passes that produce it |
 //! | `artifact`, `emit` | the stored format, and the YAML and Python generators |
-//! | `stack`, `location` | a stack's record in its backend, the folder that owns it, and its AWS account and region |
+//! | `owner`, `stack`, `location` | the folder that owns a stack, its record in the backend, and its AWS account and region |
 //! | `report` | engine events to plan summaries and progress events |
 //! | `environment`, `store`, `engine` | settings, files and child processes |
-//! | `operations` | Compile, Plan, Apply and Destroy |
+//! | `operations` | Compile, Plan, Apply, Destroy and `unlock` |
 //! | `rpc` | the gRPC server and client |
 //! | `cli` | the `ubx-pulumi` command |
 
@@ -28,6 +28,7 @@ mod error;
 mod ir;
 mod location;
 mod operations;
+mod owner;
 mod program;
 mod report;
 mod rpc;

@@ -1,4 +1,4 @@
-//! Compile, Plan, Apply and Destroy, independent of gRPC.
+//! Compile, Plan, Apply, Destroy and `unlock`, independent of gRPC.
 
 use std::path::Path;
 use std::time::Instant;
@@ -55,7 +55,9 @@ pub(crate) fn build(store: &Store, source: &Source, ir: &Ir, packages: &Packages
     let manifest = Manifest {
         stack: stack.to_owned(),
         runtime: ir.runtime,
-        backend: backend::select(&source.meta.backend_uri, configured.transpose()?.flatten(), Path::new(&folder))?,
+        backend: select_backend(&source.meta.backend_uri, configured.transpose()?.flatten(), &folder)?,
+        inherits_backend: ir.backend.is_none(),
+        repository: Some(folder.as_str()).filter(|folder| !folder.is_empty()).and_then(environment::repository_folder),
         folder: Some(folder),
         moved_from: ir.moved_from.as_ref().map(resolve),
         ..Manifest::default()
@@ -96,12 +98,15 @@ pub(crate) async fn deploy(
     let mut progress = Progress::default();
     let run = async {
         send(Event::phase("prepare", "verifying the artifact and locking the stack"));
-        let artifact = block_in_place(|| load(store, request))?;
+        let artifact = block_in_place(|| load(store, &request.artifact_uri, &request.meta))?;
         let targets = artifact.manifest.target_urns(&request.targets)?;
         progress = Progress::new(&targets);
         let engine = open(store, &artifact, &request.meta.backend_uri, cancel).await?;
         let phase = if request.action == Action::Destroy { "destroy" } else { "apply" };
-        send(Event::phase(phase, format!("stack {} in {}", artifact.manifest.stack, engine.workspace.backend)));
+        send(Event::phase(
+            phase,
+            format!("stack {} in {}", artifact.manifest.stack, engine.workspace.backend.connection.url),
+        ));
         let mut sink = |event| progress.record(event, now_ms()).into_iter().for_each(&send);
         engine.run(request.action, &targets, &mut sink).await
     };
@@ -109,9 +114,24 @@ pub(crate) async fn deploy(
     progress.finish(error, now_ms()).into_iter().for_each(send);
 }
 
-fn load(store: &Store, request: &Deployment) -> Result<Artifact> {
-    let artifact = store.load(&request.artifact_uri)?;
-    let (requested, compiled) = (&request.meta.name, &artifact.manifest.stack);
+/// Removes the named locks from the stack of an artifact, and reports what it did.
+pub(crate) async fn unlock(
+    store: &Store,
+    artifact_uri: &str,
+    meta: &StackMeta,
+    names: &[String],
+    cancel: &CancellationToken,
+    report: impl Fn(&str) + Sync,
+) -> Result<()> {
+    environment::passphrase()?;
+    let artifact = load(store, artifact_uri, meta)?;
+    let engine = open(store, &artifact, &meta.backend_uri, cancel).await?;
+    engine.unlock(names, &mut |event| event.diagnostic.iter().for_each(|it| report(&it.text()))).await
+}
+
+fn load(store: &Store, artifact_uri: &str, meta: &StackMeta) -> Result<Artifact> {
+    let artifact = store.load(artifact_uri)?;
+    let (requested, compiled) = (&meta.name, &artifact.manifest.stack);
     if !requested.is_empty() && requested != compiled {
         let reason = format!("the artifact belongs to stack {compiled:?}; compile the IR for {requested:?} first");
         return Err(Error::invalid("meta.name", reason));
@@ -125,7 +145,12 @@ async fn open<'a>(
     backend_uri: &str,
     cancel: &'a CancellationToken,
 ) -> Result<Engine<'a>> {
-    let stack_dir = Path::new(artifact.manifest.folder.as_deref().unwrap_or_default());
-    let backend = backend::select(backend_uri, artifact.manifest.backend.clone(), stack_dir)?;
+    let folder = artifact.manifest.folder.as_deref().unwrap_or_default();
+    let backend = select_backend(backend_uri, artifact.manifest.backend.clone(), folder)?;
     Ok(Engine { artifact, workspace: store.workspace(artifact, backend, cancel).await?, cancel })
+}
+
+fn select_backend(backend_uri: &str, configured: Option<String>, stack_dir: &str) -> Result<Option<String>> {
+    let expanded = backend_uri.strip_prefix("file://").map(|path| format!("file://{}", environment::expand_home(path)));
+    backend::select(expanded.as_deref().unwrap_or(backend_uri), configured, Path::new(stack_dir))
 }

@@ -1,25 +1,16 @@
-//! A stack's record in its backend, and the rule that only one folder deploys it.
-
-use std::collections::BTreeMap;
+//! A stack's record in its backend: its state and its tags.
 
 use serde::Deserialize;
 use serde_json::value::RawValue;
 use value::Urn;
 
-use crate::artifact::{AWS_PACKAGE, Manifest, Settings, cloud_resource};
-use crate::error::{Error, Result};
+use crate::artifact::{AWS_PACKAGE, Settings, cloud_resource};
+use crate::owner::{Owner, Tags};
 use crate::program::PROVIDER_PREFIX;
-
-/// The stack tag that names the owning folder. It is in the backend, so that every store sees it.
-pub(crate) const FOLDER_TAG: &str = "ubx:folder";
-/// The value of `moved_from` that matches every folder.
-const ANY_FOLDER: &str = "*";
 
 #[derive(Default)]
 pub(crate) struct Stack {
-    pub folder: Option<String>,
-    /// All other tags.
-    pub tags: BTreeMap<String, String>,
+    pub tags: Tags,
     pub state: State,
 }
 
@@ -114,24 +105,8 @@ impl State {
 }
 
 impl Stack {
-    /// Rejects an artifact from another folder, unless `moved_from` allows it, and may return a warning.
     /// A stack without cloud resources has no owner.
-    pub(crate) fn check_folder(&self, manifest: &Manifest) -> Result<Option<String>> {
-        let Some(owner) = self.folder.as_deref().filter(|_| !self.state.is_empty()) else { return Ok(None) };
-        let (stack, moved_from) = (&manifest.stack, manifest.moved_from.as_deref());
-        let owned = format!("stack {stack:?} was deployed from {owner:?}");
-        match manifest.folder.as_deref() {
-            Some(folder) if folder == owner || moved_from == Some(ANY_FOLDER) => Ok(None),
-            None => Ok(Some(format!("{owned}, and this artifact is too old to name its folder; run Compile again"))),
-            Some(folder) if moved_from == Some(owner) => Ok(Some(format!("{owned}, and moves to {folder:?}"))),
-            Some(folder) => Err(Error::invalid(
-                "stack_dir",
-                format!(
-                    "{owned}, not from {folder:?}; give this stack another name or backend, or, if the folder has \
-                     moved, add \"moved_from\": {} to the IR",
-                    serde_json::json!(owner)
-                ),
-            )),
-        }
+    pub(crate) fn owner(&self) -> Option<Owner<'_>> {
+        Owner::from_tags(&self.tags).filter(|_| !self.state.is_empty())
     }
 }

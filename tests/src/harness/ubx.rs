@@ -1,6 +1,6 @@
 //! Runs a UbxPlugin server against the emulator and calls it with its command-line client.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use anyhow::Result;
@@ -39,7 +39,7 @@ impl Ubx {
         sandbox.set_env("PULUMI_PYTHON_CMD", &grpc_python().to_string_lossy());
         sandbox.set_env("UBX_STORE", ".ubx");
         let binary = built("ubx-pulumi")?;
-        let server = Service::start(sandbox.process(&binary)?.arg("serve"))?;
+        let server = serve(&sandbox, &binary)?;
         let ubx = Self { server, sandbox, cloud, binary };
         ubx.write(ir)?;
         Ok(ubx)
@@ -48,7 +48,7 @@ impl Ubx {
     /// Restarts the server with one environment variable changed.
     pub fn restart(&mut self, variable: &str, value: &str) -> Result<()> {
         self.sandbox.set_env(variable, value);
-        self.server = Service::start(self.sandbox.process(&self.binary)?.arg("serve"))?;
+        self.server = serve(&self.sandbox, &self.binary)?;
         Ok(())
     }
 
@@ -68,4 +68,9 @@ impl Ubx {
     pub fn run(&self, arguments: &[&str]) -> Result<String> {
         stdout_of(&mut self.client(arguments)?)
     }
+}
+
+/// The sandbox's backend is for the plain CLI. The server keeps its stacks in its store.
+fn serve(sandbox: &Sandbox, binary: &Path) -> Result<Service> {
+    Service::start(sandbox.process(binary)?.arg("serve").env_remove("PULUMI_BACKEND_URL"))
 }

@@ -36,6 +36,14 @@ pub(super) enum Command {
     },
     #[command(flatten)]
     Call(Call),
+    /// Remove the named locks of a holder that has died; needs the store and environment of a server
+    Unlock {
+        #[command(flatten)]
+        source: StackSource,
+        /// The name of a lock, from the error that reported it
+        #[arg(required = true, value_name = "LOCK")]
+        locks: Vec<String>,
+    },
     /// Print the JSON schema of the IR
     Schema,
 }
@@ -63,11 +71,21 @@ pub(super) struct Targeted {
 
 #[derive(Args)]
 pub(super) struct Stack {
-    /// The IR file; apply and destroy also accept an artifact URI
-    pub source: String,
+    #[command(flatten)]
+    pub source: StackSource,
     /// The server to call; without it, one runs inside this process
     #[arg(long, env = "UBX_SERVER", value_name = "unix:PATH|HOST:PORT")]
     pub server: Option<String>,
+    /// Print the result, or each event, as a line of JSON
+    #[arg(long)]
+    pub json: bool,
+}
+
+#[derive(Args)]
+pub(super) struct StackSource {
+    /// The IR file; apply, destroy and unlock also accept an artifact URI
+    #[arg(value_name = "SOURCE")]
+    pub path: String,
     /// Override the IR's stack name
     #[arg(long = "stack")]
     pub name: Option<String>,
@@ -77,9 +95,6 @@ pub(super) struct Stack {
     /// The version of the IR format
     #[arg(long, default_value = crate::ir::VERSIONS[0], value_name = "VERSION")]
     pub ir_schema_version: String,
-    /// Print the result, or each event, as a line of JSON
-    #[arg(long)]
-    pub json: bool,
 }
 
 impl Call {

@@ -15,12 +15,12 @@ use protocol::plugin::listen::Listener;
 use protocol::plugin::shutdown::on_signals;
 use tokio_util::sync::CancellationToken;
 
-use self::arguments::{Arguments, Call, Command, Stack};
+use self::arguments::{Arguments, Call, Command, StackSource};
 use self::display::Display;
 use crate::engine::Action;
 use crate::environment::{self, TOKEN_VARIABLE};
 use crate::ir::{self, Ir};
-use crate::operations::{Deployment, Source, StackMeta};
+use crate::operations::{self, Deployment, Source, StackMeta};
 use crate::rpc::client::Client;
 use crate::rpc::{ProtoPackage, server};
 use crate::store::{Store, encryption};
@@ -56,14 +56,31 @@ async fn run(arguments: &Arguments) -> Result<()> {
                 send(call, address, package, token.as_deref()).await
             }
             None => {
-                // A token that only this process knows protects the port on every platform.
-                let token = hex::encode(encryption::random_salt()?);
-                let token = Some(token.as_str());
-                with_server(arguments, LOOPBACK, token, async |address, _| send(call, address, package, token).await)
-                    .await
+                with_own_server(arguments, async |address, token, _| send(call, address, package, token).await).await
             }
         },
+        // The protocol has no such method, so only Compile goes through the server.
+        Command::Unlock { source, locks } => {
+            with_own_server(arguments, async |address, token, shutdown| {
+                let uri = artifact_uri(&mut Client::connect(address, package, token).await?, source).await?;
+                let report = |line: &str| drop(writeln!(io::stdout(), "{line}"));
+                let store = Store::new(&arguments.store)?;
+                Ok(operations::unlock(&store, &uri, &meta(source), locks, shutdown, report).await?)
+            })
+            .await
+        }
     }
+}
+
+/// Serves this process alone while `task` runs. `task` receives the address and the access token.
+async fn with_own_server(
+    arguments: &Arguments,
+    task: impl AsyncFnOnce(&str, Option<&str>, &CancellationToken) -> Result<()>,
+) -> Result<()> {
+    // A token that only this process knows protects the port on every platform.
+    let token = hex::encode(encryption::random_salt()?);
+    let token = Some(token.as_str());
+    with_server(arguments, LOOPBACK, token, async |address, shutdown| task(address, token, shutdown).await).await
 }
 
 fn access(token: Option<&str>) -> Result<Access> {
@@ -116,9 +133,9 @@ async fn second_signal(shutdown: &CancellationToken) -> Result<()> {
 }
 
 async fn send(call: &Call, address: &str, package: &ProtoPackage, token: Option<&str>) -> Result<()> {
-    let stack = call.stack();
+    let stack = &call.stack().source;
     let mut client = Client::connect(address, package, token).await?;
-    let mut display = Display::new(stack.json);
+    let mut display = Display::new(call.stack().json);
     let (action, targets) = match call {
         Call::Compile(_) => {
             return client.compile(source(stack)?).await.map(|uri| display.result("artifact_uri", &uri));
@@ -132,25 +149,26 @@ async fn send(call: &Call, address: &str, package: &ProtoPackage, token: Option<
         Call::Apply(apply) => (Action::Apply, apply.targets.clone()),
         Call::Destroy(_) => (Action::Destroy, Vec::new()),
     };
-    let artifact_uri = match stack.source.contains("://") {
-        true => stack.source.clone(),
-        false => client.compile(source(stack)?).await?,
-    };
+    let artifact_uri = artifact_uri(&mut client, stack).await?;
     client.deploy(Deployment { action, artifact_uri, meta: meta(stack), targets }, |event| display.event(event)).await
 }
 
-fn source(stack: &Stack) -> Result<Source> {
+async fn artifact_uri(client: &mut Client, stack: &StackSource) -> Result<String> {
+    if stack.path.contains("://") { Ok(stack.path.clone()) } else { client.compile(source(stack)?).await }
+}
+
+fn source(stack: &StackSource) -> Result<Source> {
     let mut ir_json = Vec::new();
     // One byte past the limit is enough for the server to reject the file.
-    File::open(&stack.source)
+    File::open(&stack.path)
         .and_then(|file| file.take(ir::MAX_BYTES as u64 + 1).read_to_end(&mut ir_json))
-        .with_context(|| format!("cannot read the IR file {}", stack.source))?;
+        .with_context(|| format!("cannot read the IR file {}", stack.path))?;
     // A pipe has no canonical path, and the engine does not understand the prefix of one on Windows.
-    let path = Path::new(&stack.source).canonicalize().unwrap_or_default();
+    let path = Path::new(&stack.path).canonicalize().unwrap_or_default();
     let stack_dir = path.parent().unwrap_or(&path).to_string_lossy().trim_start_matches(r"\\?\").to_owned();
     Ok(Source { stack_dir, meta: meta(stack), ir_json, ir_schema_version: stack.ir_schema_version.clone() })
 }
 
-fn meta(stack: &Stack) -> StackMeta {
+fn meta(stack: &StackSource) -> StackMeta {
     StackMeta { name: stack.name.clone().unwrap_or_default(), backend_uri: stack.backend.clone().unwrap_or_default() }
 }

@@ -6,20 +6,28 @@ use std::time::Duration;
 use tokio::io::AsyncWriteExt as _;
 use tokio::process::Command;
 
+use super::lock::Acquisition;
 use super::process::{self, Interrupter, Spool};
 use super::{Engine, EventSink, lock};
-use crate::environment;
 use crate::error::{Error, Result};
 use crate::report::engine_event::EngineEvent;
+use crate::{backend, environment};
 
 /// The maximum number of error diagnostics that the error of a run repeats.
 const MAX_ERRORS: usize = 10;
 const POLL_INTERVAL: Duration = Duration::from_millis(10);
 
 impl Engine<'_> {
-    /// Runs a short command that takes no lock, and returns its stdout.
+    /// Runs a short command on the stack, and returns its stdout.
     pub(super) async fn output(&self, arguments: &[&str], stdin: &[u8]) -> Result<Vec<u8>> {
-        let mut child = process::spawn(&mut self.command(arguments)?).map_err(Error::io("pulumi"))?;
+        self.capture(&mut self.command(arguments)?, stdin).await
+    }
+
+    pub(super) async fn capture(&self, command: &mut Command, stdin: &[u8]) -> Result<Vec<u8>> {
+        if !stdin.is_empty() {
+            command.stdin(Stdio::piped());
+        }
+        let mut child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().map_err(Error::io("pulumi"))?;
         if let Some(mut pipe) = child.stdin.take() {
             // If the engine exits before reading, its own error is more useful than a broken pipe.
             let _ = pipe.write_all(stdin).await;
@@ -39,21 +47,22 @@ impl Engine<'_> {
         let io_error = Error::io(&self.workspace.folder);
         let (mut stdout, stdout_file) = Spool::new(&self.workspace.folder).map_err(&io_error)?;
         let (mut stderr, stderr_file) = Spool::new(&self.workspace.folder).map_err(&io_error)?;
-        // The engine shares this file's lock through its stdin, so the lock lasts as long as the engine does.
-        let stdin = Stdio::from(self.workspace.engine_lock.try_clone().map_err(&io_error)?);
+        let after = environment::now().unix_timestamp();
         let mut command = self.command(arguments)?;
-        let mut child =
-            command.stdin(stdin).stdout(stdout_file).stderr(stderr_file).spawn().map_err(Error::io("pulumi"))?;
+        let mut child = command.stdout(stdout_file).stderr(stderr_file).spawn().map_err(Error::io("pulumi"))?;
         let mut interrupter = Interrupter::start(&child);
-        if let Some(pid) = child.id().filter(|_| locks) {
-            self.record_start(pid);
-        }
+        // An engine that is refused the lock sends no event, and so is never recorded as its holder.
+        let mut unrecorded = child.id().filter(|_| locks);
         let (mut errors, mut plugin_stderr) = (Vec::new(), Vec::new());
         let mut exit = None;
         let status = loop {
             while let Some(line) = stdout.next_line() {
                 let Ok(event) = serde_json::from_slice::<EngineEvent>(&line) else { continue };
                 interrupter.arm();
+                if let Some(pid) = unrecorded.take() {
+                    let (host, before) = (environment::host_name(), environment::now().unix_timestamp());
+                    self.record(Some(Acquisition { host, pid, after, before }));
+                }
                 for (severity, messages) in [("error", &mut errors), ("info#err", &mut plugin_stderr)] {
                     let found = event.diagnostic.as_ref().filter(|diagnostic| diagnostic.severity == severity);
                     messages.extend(found.filter(|_| messages.len() < MAX_ERRORS).map(|found| found.text()));
@@ -72,9 +81,16 @@ impl Engine<'_> {
         // A YAML host reports type errors only on stderr.
         let errors = if errors.is_empty() { plugin_stderr } else { errors };
         match status.map_err(Error::io("pulumi"))? {
-            status if status.success() => Ok(()),
+            status if status.success() => {
+                if locks {
+                    self.record(None);
+                }
+                Ok(())
+            }
             _ if self.cancel.is_cancelled() => Err(Error::Canceled),
-            _ if !errors.is_empty() => Err(Error::Process(errors.join("\n"))),
+            _ if !errors.is_empty() => {
+                Err(Error::Process(self.workspace.backend.connection.redact(&errors.join("\n"))))
+            }
             status => Err(self.classify(status, &stderr.rest())),
         }
     }
@@ -83,12 +99,19 @@ impl Engine<'_> {
         if self.cancel.is_cancelled() {
             return Err(Error::Canceled);
         }
+        self.cli(&[arguments, &[&format!("--stack={}", self.artifact.manifest.stack)]].concat())
+    }
+
+    /// Returns a command that names no stack, even if the call was canceled.
+    pub(super) fn cli(&self, arguments: &[&str]) -> Result<Command> {
         let mut command = process::interruptible(&environment::pulumi()?);
         command
             .args(arguments)
-            .args(["--non-interactive", "--color=never", &format!("--stack={}", self.artifact.manifest.stack)])
+            .args(["--non-interactive", "--color=never"])
             .current_dir(&self.workspace.folder)
-            .env("PULUMI_BACKEND_URL", &self.workspace.backend)
+            // The engine shares this file's lock through its stdin, so the lock lasts as long as the engine does.
+            .stdin(self.workspace.engine_lock.try_clone().map_err(Error::io(&self.workspace.folder))?)
+            .env(backend::VARIABLE, &self.workspace.backend.connection.engine_url)
             .env("PULUMI_SKIP_UPDATE_CHECK", "true")
             .env("PULUMI_ENABLE_STREAMING_JSON_PREVIEW", "true")
             // A stack that was created from another store has no settings file in this one.
@@ -105,11 +128,12 @@ impl Engine<'_> {
             .filter(|_| !stderr.starts_with("error: "))
             .map_or(&*stderr, |(_, error)| error);
         let message = message.trim().trim_start_matches("error: ");
-        let (stack, backend) = (self.artifact.manifest.stack.clone(), self.workspace.backend.clone());
+        let connection = &self.workspace.backend.connection;
+        let (stack, backend) = (self.artifact.manifest.stack.clone(), connection.url.clone());
         if message.is_empty() {
             Error::Process(format!("the engine stopped with {status}"))
         } else if let Some(locks) = lock::listed_in(message) {
-            Error::BackendLocked { stack, locks: locks.to_owned() }
+            Error::BackendLocked { stack, locks }
         } else if message.contains("no stack named") {
             Error::MissingStack { stack, backend }
         } else if message.contains("incorrect passphrase") {
@@ -118,10 +142,15 @@ impl Engine<'_> {
             .iter()
             .any(|pattern| message.contains(pattern))
         {
-            let hint = "check that it exists and that the server has access to it";
-            Error::Process(format!("cannot open the backend {backend}: {message}; {hint}"))
+            self.inaccessible(&connection.redact(message))
         } else {
-            Error::Process(message.to_owned())
+            Error::Process(connection.redact(message))
         }
+    }
+
+    pub(super) fn inaccessible(&self, cause: &str) -> Error {
+        let (backend, hint) =
+            (&self.workspace.backend.connection.url, "check that it exists and that the server has access to it");
+        Error::Process(format!("cannot open the backend {backend}: {cause}; {hint}"))
     }
 }

@@ -1,6 +1,5 @@
 //! Reads a stack's record from its backend before a run.
 
-use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::{fs, io};
 
@@ -11,9 +10,8 @@ use tokio::task::block_in_place;
 use super::Engine;
 use crate::artifact::PROJECT;
 use crate::error::{Error, Result};
-use crate::stack::{FOLDER_TAG, Stack, State};
-
-type Tags = BTreeMap<String, String>;
+use crate::owner::Tags;
+use crate::stack::{Stack, State};
 
 #[derive(Deserialize)]
 struct Export {
@@ -36,23 +34,27 @@ struct TagsFile {
 }
 
 impl Engine<'_> {
-    pub(super) async fn inspect(&self) -> Result<Stack> {
-        let (state, mut tags) = match block_in_place(|| self.read_files()) {
+    /// Returns `None` if the stack does not exist.
+    pub(super) async fn inspect(&self) -> Result<Option<Stack>> {
+        let (state, tags) = match block_in_place(|| self.read_files()) {
             Some(found) => found,
             None => {
                 let (export, tags) = tokio::join!(
                     self.query::<Export>(&["stack", "export"]),
                     self.query::<Option<Tags>>(&["stack", "tag", "ls", "--json", "--logtostderr"])
                 );
+                if matches!(export, Err(Error::MissingStack { .. })) {
+                    return Ok(None);
+                }
                 (export?.deployment, tags?.unwrap_or_default())
             }
         };
-        Ok(Stack { folder: tags.remove(FOLDER_TAG), tags, state: state.unwrap_or_default() })
+        Ok(Some(Stack { tags, state: state.unwrap_or_default() }))
     }
 
     /// Returns the engine's folder in a backend on this machine.
     pub(super) fn local_backend(&self) -> Option<PathBuf> {
-        Some(PathBuf::from(self.workspace.backend.strip_prefix("file://")?).join(".pulumi"))
+        Some(PathBuf::from(self.workspace.backend.connection.url.strip_prefix("file://")?).join(".pulumi"))
     }
 
     /// Reads the state and tags from a local backend, which saves two engine processes. Returns `None` for anything

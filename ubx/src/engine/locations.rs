@@ -1,4 +1,4 @@
-//! Checks the account and region of each AWS provider before a run, and records them in stack tags.
+//! Checks the account and region of each AWS provider before a run, and derives the stack tags for them.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,7 +8,8 @@ use super::probe::{Probe, Request};
 use super::{Action, Engine};
 use crate::artifact::Settings;
 use crate::error::{Error, Result};
-use crate::location::{self, Location, TAG_PREFIX};
+use crate::location::{self, Location};
+use crate::owner::Tags;
 use crate::stack::Stack;
 
 const RESTORE_ENVIRONMENT: &str = "set AWS_REGION, AWS_PROFILE or the credentials of the server back to that location";
@@ -19,13 +20,13 @@ impl Engine<'_> {
     /// Rejects a run in another location. Returns the reason if a refresh is unsafe because the location is unknown.
     ///
     /// A refresh and Destroy use the provider settings in the state, and the rest of a run uses those of the IR.
-    /// For Apply, this also updates the stack's location tags.
+    /// Also returns the location tags that the stack has after an Apply.
     pub(super) async fn check_locations(
         &self,
         action: Action,
         stack: &Stack,
         secrets: &Settings,
-    ) -> Result<Option<String>> {
+    ) -> Result<(Option<String>, Tags)> {
         let stored = stack.state.aws_providers();
         let declared = Vec::from_iter(self.artifact.manifest.providers.iter().filter(|_| action != Action::Destroy));
         let stored_requests = Vec::from_iter(stored.iter().map(|it| Request::new(&it.settings, &Settings::new())));
@@ -66,14 +67,11 @@ impl Engine<'_> {
                 }
             }
         }
-        if action == Action::Apply {
-            for (new, probe) in declared.iter().zip(declared_probes) {
-                merge(&mut tags, location::tag(&new.name, &new.settings), probe.location.clone());
-            }
-            tags.retain(|_, location| *location != Location::default());
-            self.record_locations(stack, &tags).await?;
+        for (new, probe) in declared.iter().zip(declared_probes) {
+            merge(&mut tags, location::tag(&new.name, &new.settings), probe.location.clone());
         }
-        Ok(unsafe_refresh)
+        tags.retain(|_, location| *location != Location::default());
+        Ok((unsafe_refresh, tags.into_iter().map(|(tag, location)| (tag, location.to_tag())).collect()))
     }
 
     /// Returns one result for each request. Equal requests share a provider process.
@@ -87,22 +85,6 @@ impl Engine<'_> {
         let probes = self.cancel.run_until_cancelled(join_all(runs)).await.ok_or(Error::Canceled)?;
         let probes = BTreeMap::from_iter(distinct.iter().copied().zip(probes));
         Ok(requests.iter().map(|request| probes[request].clone()).collect())
-    }
-
-    /// Runs before the deployment, so that a killed one has its tags too. Unchanged tags cost no engine command.
-    async fn record_locations(&self, stack: &Stack, tags: &BTreeMap<String, Location>) -> Result<()> {
-        for (tag, location) in tags {
-            let value = location.to_tag();
-            if stack.tags.get(tag) != Some(&value) {
-                self.output(&["stack", "tag", "set", tag, &value], &[]).await?;
-            }
-        }
-        for tag in stack.tags.keys() {
-            if tag.starts_with(TAG_PREFIX) && !tags.contains_key(tag) {
-                self.output(&["stack", "tag", "rm", tag], &[]).await?;
-            }
-        }
-        Ok(())
     }
 }
 

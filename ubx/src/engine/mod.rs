@@ -2,26 +2,31 @@
 
 mod command;
 mod inspect;
+mod lease;
 mod locations;
 pub(crate) mod lock;
 mod probe;
 pub(crate) mod process;
 mod provider_client;
 mod recovery;
+mod tags;
+mod unlock;
 
 use tokio::process::Command;
 use tokio_util::sync::CancellationToken;
 
 use self::process::ChildServer;
 use crate::artifact::{Artifact, PROJECT, SECRETS_FILE, SECRETS_KEY, Settings};
-use crate::environment;
 use crate::error::{Error, Result};
 use crate::ir::Runtime;
 use crate::report::engine_event::{EngineEvent, STACK_TYPE};
 use crate::report::refresh::Refresh;
-use crate::stack::{FOLDER_TAG, Stack};
+use crate::stack::Stack;
 use crate::store::encryption;
 use crate::store::workspace::Workspace;
+use crate::{environment, owner};
+
+const CREATE_STACK: [&str; 3] = ["stack", "init", "--no-select"];
 
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) enum Action {
@@ -42,30 +47,73 @@ pub(crate) struct Engine<'a> {
 impl Engine<'_> {
     /// Runs `action`, on `targets` if there are any. Preview and Apply create a missing stack.
     pub(crate) async fn run(&self, action: Action, targets: &[String], sink: EventSink<'_>) -> Result<()> {
+        environment::passphrase()?;
+        // A preview of a stack at rest writes nothing, so it needs neither the lease nor write access.
+        if action == Action::Preview && !self.may_need_recovery() {
+            let (stack, leases) = tokio::join!(self.inspect(), self.leases());
+            if leases?.is_empty()
+                && let Ok(Some(stack)) = stack
+                && stack.state.pending_creates().next().is_none()
+            {
+                return self.check_and_run(action, Some(stack), targets, sink).await;
+            }
+        }
+        let lease = self.acquire(sink).await?;
+        self.remove_partial_files();
+        let result = async { self.check_and_run(action, self.inspect().await?, targets, sink).await }.await;
+        self.release(lease, sink).await;
+        result
+    }
+
+    /// Every check comes before the first write to the backend. `stack` is `None` if it does not exist.
+    async fn check_and_run(
+        &self,
+        action: Action,
+        stack: Option<Stack>,
+        targets: &[String],
+        sink: EventSink<'_>,
+    ) -> Result<()> {
+        let (manifest, backend, exists) = (&self.artifact.manifest, &self.workspace.backend, stack.is_some());
+        if !exists && action == Action::Destroy {
+            return Err(Error::MissingStack { stack: manifest.stack.clone(), backend: backend.connection.url.clone() });
+        }
+        let stack = stack.unwrap_or_default();
+        let claim = owner::claim(stack.owner(), manifest)?;
+        let targets = manifest.resolve_targets(targets, stack.state.urns())?;
         let passphrase = environment::passphrase()?;
-        let (stack, targets) = self.prepare(action, targets, sink).await?;
         let secrets = self.artifact.files.get(SECRETS_FILE).filter(|_| action != Action::Destroy);
         let decrypt =
             |text: &String| encryption::decrypt(&passphrase, text).ok_or(Error::WrongPassphrase("the artifact"));
         let secrets = secrets.map(decrypt).transpose()?;
         let values: Settings = secrets.as_ref().and_then(|json| serde_json::from_slice(json).ok()).unwrap_or_default();
-        let unsafe_refresh = self.check_locations(action, &stack, &values).await?;
+        let (unsafe_refresh, locations) = self.check_locations(action, &stack, &values).await?;
+        let host = if action == Action::Destroy { None } else { self.inline_host().await? };
+        let tags = if action == Action::Apply { tags::changes(&stack.tags, claim.tags, locations) } else { Vec::new() };
+        let has_pending_creates = stack.state.pending_creates().next().is_some();
+        if !exists {
+            self.locking(&CREATE_STACK, sink).await?;
+        } else if has_pending_creates || !tags.is_empty() {
+            self.check_access(sink).await?;
+        }
+        for warning in claim.warning.into_iter().chain(self.warnings(action, &stack)) {
+            sink(EngineEvent::warning(warning));
+        }
         let mut arguments = match action {
             Action::Preview => vec!["preview", "--json"],
             Action::Apply => vec!["up", "--json", "--yes", "--skip-preview"],
-            Action::Destroy => return self.locking(&["destroy", "--json", "--yes", "--skip-preview"], sink).await,
+            Action::Destroy => {
+                let arguments = ["destroy", "--json", "--yes", "--skip-preview"];
+                return self.locking(&arguments, sink).await.inspect(|()| backend.forget());
+            }
         };
         if let Some(secrets) = &secrets {
             // Other users can read a command line, so the value goes through stdin.
             self.output(&["config", "set", "--secret", SECRETS_KEY], secrets).await?;
         }
-        if let Some(folder) = self.artifact.manifest.folder.as_ref().filter(|folder| !folder.is_empty())
-            && action == Action::Apply
-            && stack.folder.as_ref() != Some(folder)
-        {
-            self.output(&["stack", "tag", "set", FOLDER_TAG, folder], &[]).await?;
+        if action == Action::Apply {
+            backend.remember()?;
+            self.write_tags(&tags).await?;
         }
-        let host = self.inline_host().await?;
         arguments.extend(host.iter().flat_map(|host| ["--client", &host.address]));
         // A refresh rejects a literal target that is not in the state yet. This pattern matches only its URN.
         let patterns: Vec<_> = targets.iter().map(|urn| format!("*{urn}")).collect();
@@ -74,28 +122,17 @@ impl Engine<'_> {
             Some(cause) => self.run_without_refresh(action, &arguments, &cause, sink).await?,
             None => self.refresh_and_run(action, &arguments, sink).await?,
         }
-        if action == Action::Apply && targets.is_empty() && stack.state.pending_creates().next().is_some() {
+        if action == Action::Apply && targets.is_empty() && has_pending_creates {
             self.clear_pending_creates(sink).await;
         }
         Ok(())
     }
 
-    /// Opens the stack, checks the request against it and sends the warnings that are known before the run.
-    /// Also returns the URNs of the targets.
-    async fn prepare(&self, action: Action, targets: &[String], sink: EventSink<'_>) -> Result<(Stack, Vec<String>)> {
-        let manifest = &self.artifact.manifest;
-        self.remove_partial_files();
-        let stack = match self.inspect().await {
-            Err(Error::MissingStack { .. }) if action != Action::Destroy => {
-                self.locking(&["stack", "init", "--no-select"], sink).await?;
-                Stack::default()
-            }
-            result => result?,
-        };
-        let mut warnings = Vec::from_iter(stack.check_folder(manifest)?);
-        let targets = manifest.resolve_targets(targets, stack.state.urns())?;
+    /// Returns the warnings that are known before the run. Pending creates must be those of an unlocked stack.
+    fn warnings(&self, action: Action, stack: &Stack) -> Vec<String> {
+        let mut warnings = Vec::from_iter(self.workspace.backend.warning.clone());
         if action != Action::Destroy {
-            warnings.extend(manifest.warnings.iter().cloned());
+            warnings.extend(self.artifact.manifest.warnings.iter().cloned());
         }
         // With `--refresh`, the engine does not report these itself.
         let outcome = match action {
@@ -108,10 +145,7 @@ impl Engine<'_> {
                 "{name}: an earlier run was killed during its create; {outcome}; check for a {token} outside the stack"
             )
         }));
-        for warning in warnings {
-            sink(EngineEvent::warning(warning));
-        }
-        Ok((stack, targets))
+        warnings
     }
 
     /// A refresh uses the provider settings in the state. If those no longer work, only a run without it can fix them.

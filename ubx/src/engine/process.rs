@@ -97,7 +97,7 @@ impl Interrupter {
 }
 
 /// Starts a child with piped streams.
-pub(super) fn spawn(command: &mut Command) -> io::Result<Child> {
+fn spawn(command: &mut Command) -> io::Result<Child> {
     isolate(command).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn()
 }
 

@@ -1,5 +1,6 @@
 //! The store: the folder with artifacts, the working folder of each stack, and the default backend.
 
+mod binding;
 pub(crate) mod encryption;
 pub(crate) mod workspace;
 

@@ -11,6 +11,7 @@ use std::time::{Duration, Instant};
 
 use tokio_util::sync::CancellationToken;
 
+use super::binding::Binding;
 use super::{Store, write_files};
 use crate::artifact::{Artifact, digest};
 use crate::error::{Error, Result};
@@ -25,11 +26,8 @@ pub(super) struct Holders(Mutex<HashMap<PathBuf, CancellationToken>>);
 
 pub(crate) struct Workspace<'a> {
     pub folder: PathBuf,
-    pub backend: String,
-    /// Whether the backend is the one in the store.
-    pub has_own_backend: bool,
-    /// A second lock, which the engine inherits except in short commands. It is never unlocked, only closed, so it
-    /// outlasts a killed server.
+    pub backend: Binding,
+    /// A second lock, which the engine inherits. It is never unlocked, only closed, so it outlasts a killed server.
     pub engine_lock: File,
     lock: File,
     holders: &'a Holders,
@@ -39,16 +37,16 @@ impl Store {
     /// Locks the stack and copies the artifact into its folder.
     ///
     /// Fails if another operation has the lock, unless this process canceled it: then it waits for the engine to stop.
-    /// `backend` is `None` for the store's own.
+    /// `backend` is the one that the request or the artifact names.
     pub(crate) async fn workspace(
         &self,
         artifact: &Artifact,
         backend: Option<String>,
         cancel: &CancellationToken,
     ) -> Result<Workspace<'_>> {
-        let (stack, has_own_backend) = (&artifact.manifest.stack, backend.is_none());
-        let backend = backend.map_or_else(|| self.default_backend(), Ok)?;
-        let folder = self.folder(&format!("stacks/{stack}-{:.16}", digest([stack.as_str(), &backend])))?;
+        let (stack, backend) = (&artifact.manifest.stack, self.bind(&artifact.manifest, backend)?);
+        let folder =
+            self.folder(&format!("stacks/{stack}-{:.16}", digest([stack.as_str(), &backend.connection.url])))?;
         let lock = File::create(folder.join("lock")).map_err(Error::io(&folder))?;
         let engine_lock = File::create(folder.join("engine.lock")).map_err(Error::io(&folder))?;
         let try_lock = || {
@@ -68,7 +66,7 @@ impl Store {
         while !try_lock()? {
             pause(cancel).await?;
         }
-        let workspace = Workspace { folder, backend, has_own_backend, engine_lock, lock, holders: &self.holders };
+        let workspace = Workspace { folder, backend, engine_lock, lock, holders: &self.holders };
         let start = Instant::now();
         loop {
             match workspace.engine_lock.try_lock() {
@@ -83,7 +81,7 @@ impl Store {
     }
 }
 
-async fn pause(cancel: &CancellationToken) -> Result<()> {
+pub(crate) async fn pause(cancel: &CancellationToken) -> Result<()> {
     cancel.run_until_cancelled(tokio::time::sleep(LOCK_POLL_INTERVAL)).await.ok_or(Error::Canceled)
 }
 

@@ -3,7 +3,7 @@ use std::path::Path;
 use serde_json::{Value as Json, json};
 
 use super::assert_error;
-use crate::backend::{from_ir, select};
+use crate::backend::{Connection, from_ir, select};
 use crate::error::Result;
 
 fn url(backend: Json) -> Result<Option<String>> {
@@ -33,6 +33,8 @@ fn request_overrides_the_backend_but_keeps_options_for_the_same_location() {
         ("", configured),
         ("s3://b/k", configured),
         ("gs://other", "gs://other"),
+        ("postgres://me@db/state?sslmode=disable&table=t", "postgres://me@db/state?sslmode=disable&table=t"),
+        ("https://api.example.com", "https://api.example.com"),
         ("file://./my%20state", "file:///dev/my state"),
     ] {
         assert_eq!(select(requested, Some(configured.to_owned()), Path::new("/dev")).unwrap().unwrap(), expected);
@@ -49,8 +51,27 @@ fn escaping_paths_and_credentials_are_rejected() {
         ("file://./../b", "contains `..`"),
         ("--help", "expected file:///FOLDER"),
         ("s3://user:hunter@b", "contains credentials"),
+        ("postgres://me:hunter@db/state", "such as PGPASSWORD"),
+        ("postgres://db/state?password=hunter", "such as PGPASSWORD"),
+        ("postgres://me:1/hunter@db/state", "percent-encode the password"),
         ("azblob://c?sig=hunter", r#"unknown option "sig""#),
     ] {
         assert_error(select(uri, None, Path::new("/dev")), expected);
     }
+}
+
+#[test]
+fn only_the_engine_gets_the_credentials_of_the_variable() {
+    let parse = |value| Connection::from_variable(value, |path| format!("/server/{path}"));
+    for (value, expected) in [
+        ("postgres://me:hun%74er@db/state?table=t", "postgres://me@db/state?table=t"),
+        ("postgres://db/state?password=hunter", "postgres://db/state"),
+        ("azblob://c?sig=hunter&storage_account=a", "azblob://c?storage_account=a"),
+    ] {
+        let connection = parse(value).unwrap();
+        assert_eq!((&*connection.url, &*connection.engine_url), (expected, value));
+        assert_eq!(connection.redact(&format!("{value}: hunter")), format!("{expected}: [secret]"));
+    }
+    assert_eq!(parse("file://state?no_tmp_dir=true").unwrap().url, "file:///server/state");
+    assert_error(parse("mysql://me:hunter@db"), "PULUMI_BACKEND_URL: expected file:///FOLDER");
 }

@@ -2,6 +2,7 @@
 
 mod backends;
 mod compiler;
+mod owner;
 mod plan;
 mod progress;
 mod recovery;

@@ -1,4 +1,4 @@
-//! The cases of `tests/python/ubx_cases.py`, which starts and kills its own servers.
+//! The cases of `tests/python/ubx_*.py`, which start and kill their own servers.
 
 use std::io::Write as _;
 
@@ -8,10 +8,11 @@ use tests::harness::ministack::Ministack;
 use tests::harness::service::{grpc_python, stdout_of};
 use tests::harness::ubx::Ubx;
 
-fn run(case: &str, variables: &[(&str, &str)]) {
+fn run(script: &str, case: &str, variables: &[(&str, &str)]) {
     let ubx = Ubx::start(&json!({})).unwrap();
     let mut python = ubx.sandbox.process(&grpc_python()).unwrap();
-    python.arg("-B").arg(repository().join("tests/python/ubx_cases.py")).arg(built("ubx-pulumi").unwrap()).arg(case);
+    python.arg("-B").arg(repository().join("tests/python").join(script)).arg(built("ubx-pulumi").unwrap()).arg(case);
+    python.env_remove("PULUMI_BACKEND_URL");
     let output = stdout_of(python.envs(variables.iter().copied())).unwrap_or_else(|error| panic!("{error}"));
     if !output.is_empty() {
         // Unlike `println!`, this is not captured, so a skipped test is visible.
@@ -19,16 +20,23 @@ fn run(case: &str, variables: &[(&str, &str)]) {
     }
 }
 
+fn run_with_s3(script: &str, case: &str) {
+    let Some(s3) = Ministack::start().unwrap() else { return };
+    ureq::put(format!("{}/state", s3.url())).send_empty().unwrap();
+    run(script, case, &[("UBX_TEST_S3", s3.url())]);
+}
+
 macro_rules! cases {
-    ($($case:ident),*) => {$(
+    ($run:expr; $($case:ident),*) => {$(
         #[test]
         fn $case() {
-            run(stringify!($case), &[]);
+            $run(stringify!($case));
         }
     )*};
 }
 
 cases!(
+    |case| run("ubx_cases.py", case, &[]);
     p01_other_user,
     p01_socket_and_token,
     p02_folders,
@@ -44,10 +52,23 @@ cases!(
     p11_targets
 );
 
-#[test]
-fn p07_killed_with_its_engine_on_s3() {
-    let s3 = Ministack::start().unwrap().expect("ministack could not be installed");
-    ureq::put(format!("{}/state", s3.url())).send_empty().unwrap();
-    let backend = json!({"type": "s3", "bucket": "state", "region": "us-east-1", "endpoint": s3.url()});
-    run("p07_killed_with_its_engine", &[("UBX_TEST_BACKEND", &backend.to_string())]);
-}
+cases!(|case| run_with_s3("ubx_cases.py", case); p07_killed_with_its_engine_on_s3);
+
+cases!(
+    |case| run("ubx_teams.py", case, &[]);
+    x09_lock_of_the_plain_cli,
+    x10_engine_with_the_same_host_and_process_id,
+    x11a_backend_from_the_environment,
+    x11b_postgres,
+    x11c_checkouts_share_a_stack
+);
+
+cases!(
+    |case| run_with_s3("ubx_teams.py", case);
+    x09a_checks_are_under_the_lock,
+    x09bc_refused_call_changes_and_reports_nothing,
+    x11d_unlock
+);
+
+cases!(|case| run("ubx_race.py", case, &[]); servers_race_on_file, servers_race_on_postgres);
+cases!(|case| run_with_s3("ubx_race.py", case); servers_race_on_s3);
