@@ -38,9 +38,18 @@ fn reference(definition: &str) -> Json {
     json!({"$ref": format!("#/definitions/{definition}")})
 }
 
-/// Also accepts a reference, a function call or null.
+/// Also accepts a reference or a function call. With `anyOf`, editors would complete and report only the call.
 fn computable(schema: Json) -> Json {
-    json!({"anyOf": [schema, reference("expression")]})
+    json!({"if": reference("expression"), "then": reference("value"), "else": schema})
+}
+
+/// Null omits a property or option of any type.
+fn typed(name: &str) -> Json {
+    json!({"type": [name, "null"]})
+}
+
+fn list(item: Json) -> Json {
+    json!({"type": ["array", "null"], "items": item})
 }
 
 /// An object with no keys but those of `properties`. As for the host, it can be empty.

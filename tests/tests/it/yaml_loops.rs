@@ -115,8 +115,8 @@ const MOVES: [(&str, &str); 6] = [
         "all: {~for: {in: [a], as: item, key: '${item}', resource: GROUP, options: {aliases: [{name: '${item}'}]}}}}",
     ),
     (
-        "old: {~for: {in: {a: 1}, as: item, resource: GROUP}}}",
-        "new: {~for: {in: {a: 1}, as: item, resource: GROUP, options: {aliases: [{name: old}]}}}}",
+        "old: {~for: {in: {a: 1, b: 2}, as: item, resource: GROUP}}}",
+        "new: {~for: {in: {a: 1, b: 2}, as: item, resource: GROUP, options: {aliases: [{name: old}]}}}}",
     ),
     (
         "all: {~for: {in: [a, b], as: item, resource: GROUP}}}",
@@ -151,13 +151,15 @@ fn every_recipe_for_moving_a_resource_works_in_every_scope() {
         .replace('~', "fn::pulumi:")
     };
     let cloud = Cloud::start().unwrap();
-    let sandbox = Sandbox::of_text(&program(|it| it.0, "Old", ["  lone: GROUP}\n", ""]), cloud.url()).unwrap();
+    let sandbox =
+        Sandbox::of_text(&program(|it| it.0, "Old", ["  lone: GROUP}\n", "leaving: GROUP}"]), cloud.url()).unwrap();
     sandbox.up().unwrap();
+    let left = "  leaving: GROUP, options: {aliases: [{name: leaving, parent: '${home}'}]}}\n";
     let moved = "lone: GROUP, options: {aliases: [{name: lone, noParent: true}]}}";
-    sandbox.write_program(&program(|it| it.1, "New", ["", moved])).unwrap();
+    sandbox.write_program(&program(|it| it.1, "New", [left, moved])).unwrap();
     cloud.clear_log().unwrap();
     sandbox.up().unwrap();
-    assert_eq!((cloud.mutations().unwrap().len(), sandbox.state().unwrap().len()), (0, 22));
+    assert_eq!((cloud.mutations().unwrap().len(), sandbox.state().unwrap().len()), (0, 26));
 }
 
 #[test]

@@ -139,10 +139,13 @@ impl Loop {
         self.key.iter().chain([&self.value]).collect()
     }
 
-    /// Returns the local for the key, or a free name for a hint to use.
-    pub fn key_name<'n>(&'n self, suggestion: &'n str) -> &'n str {
-        let free = if self.value.text == suggestion { "key" } else { suggestion };
-        self.key.as_ref().map_or(free, |name| &name.text)
+    /// Returns the local for the key, or a name for a hint to use that hides no other.
+    pub fn key_name(&self, suggestion: &str, is_declared: impl Fn(&str) -> bool) -> String {
+        let mut name = suggestion.to_owned();
+        while name == self.value.text || is_declared(&name) {
+            name.push('_');
+        }
+        self.key.as_ref().map_or(name, |key| key.text.clone())
     }
 
     pub fn exprs(&self) -> impl Iterator<Item = &Expr> {

@@ -21,14 +21,16 @@ impl Repetition {
     }
 
     /// Returns the warning for the resource `name`, whose loop has a list and no `key`. A range needs none.
-    pub fn unkeyed_list(name: &str, header: &Loop) -> Option<Diagnostic> {
-        let (index, item) = (header.key_name("index"), &header.value.text);
+    pub fn unkeyed_list(name: &str, header: &Loop, is_declared: impl Fn(&str) -> bool) -> Option<Diagnostic> {
+        let (index, item) = (header.key_name("index", is_declared), &header.value.text);
         let message = "the instances are named by their position in this list, so removing an item deletes the last \
                        instance and moves the later items to others";
         let help = format!(
-            "write `as: [{index}, {item}]` and `key: ${{{item}}}`, or a field that identifies the item; for one \
-             deployment with the list unchanged, add the option `aliases: [{{name: \"{name}-${{{index}}}\"}}]`; \
-             `key: ${{{index}}}` keeps the names as they are"
+            "in the YAML program, write `as: [{index}, {item}]` and `key: ${{{item}}}`, or for objects a field such as \
+             `${{{item}.name}}`; for one deployment with the list unchanged, add the option \
+             `aliases: [{{name: \"{name}-${{{index}}}\"}}]`; `key: ${{{index}}}` keeps the names as they are. \
+             With a key, the instances are an object instead of a list: change each index into them, and first give \
+             any loop over them its own key and alias"
         );
         let is_range = matches!(header.collection.kind, ExprKind::Operation(Operator::Range, _));
         (!is_range).then(|| warning(header.collection.span, message).help(help))

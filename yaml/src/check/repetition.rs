@@ -31,10 +31,12 @@ impl<'a> Checker<'a> {
                 if let Some(key) = key {
                     self.infer_tree(key);
                     self.expect_key(key);
-                } else if matches!(self.type_of(&header.collection).widen(), Ty::List(item) if !matches!(*item, Ty::Number))
+                } else if matches!(self.type_of(&header.collection).widen(), Ty::List(item) if !matches!(*item, Ty::Number | Ty::Resource(_)))
                 {
-                    // Numbers may come from a range, which only the evaluator can tell.
-                    Repetition::unkeyed_list(name, header).into_iter().for_each(|it| self.diagnostics.report(it));
+                    // Numbers may come from a range, which only the evaluator can tell. Resources come from another loop.
+                    Repetition::unkeyed_list(name, header, |name| self.graph.lookup(name).is_some())
+                        .into_iter()
+                        .for_each(|it| self.diagnostics.report(it));
                 }
             }
         }

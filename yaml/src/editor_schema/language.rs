@@ -2,7 +2,7 @@
 
 use serde_json::{Map, Value as Json, json};
 
-use super::{Additions, computable, record, reference};
+use super::{Additions, computable, list, record, reference, typed};
 use crate::ast::{Builtin, EXTENSION_PREFIX, Operator, OptionName};
 use crate::check::signatures;
 use crate::packages::types::Ty;
@@ -12,7 +12,7 @@ pub(super) fn program(additions: Additions) -> Json {
     let is_call =
         json!({"type": "object", "minProperties": 1, "maxProperties": 1, "propertyNames": {"pattern": "^fn::"}});
     let is_reference = json!({"type": "string", "pattern": r"\$\{"});
-    let expression = json!({"anyOf": [is_reference, {"allOf": [is_call, reference("value")]}, {"type": "null"}]});
+    let expression = json!({"anyOf": [is_reference, is_call]});
     definitions.extend(
         [
             ("value", value(functions)),
@@ -33,7 +33,6 @@ pub(super) fn program(additions: Additions) -> Json {
     // Other keys belong to the CLI or hold anchors.
     json!({
         "$schema": "http://json-schema.org/draft-07/schema#",
-        "title": "Pulumi YAML program",
         "type": "object",
         "properties": root,
         "definitions": definitions,
@@ -124,9 +123,9 @@ fn options(names: &[(&str, OptionName)]) -> Json {
     let mut options = json!({"version": {"type": "string"}, "pluginDownloadURL": {"type": "string"}});
     for (name, option) in names {
         options[name] = match signatures::option(*option) {
-            Ty::Boolean => computable(json!({"type": "boolean"})),
-            Ty::List(_) => computable(json!({"type": "array", "items": reference("value")})),
-            Ty::AnyProvider | Ty::AnyResource => reference("expression"),
+            Ty::Boolean => computable(typed("boolean")),
+            Ty::List(_) => computable(list(reference("value"))),
+            Ty::AnyProvider | Ty::AnyResource => computable(json!({"type": "null", "errorMessage": "Write ${name}."})),
             _ => reference("value"),
         };
     }
@@ -136,12 +135,12 @@ fn options(names: &[(&str, OptionName)]) -> Json {
 /// Any value, with the calls in it at every depth.
 fn value(mut functions: Map<String, Json>) -> Json {
     let any = || reference("value");
-    let list = |usage: &str, least: usize, most: usize| {
+    let tuple = |usage: &str, least: usize, most: usize| {
         let most = most.min(u32::MAX as usize);
         json!({"description": usage, "type": "array", "items": any(), "minItems": least, "maxItems": most})
     };
     for (name, builtin) in Builtin::ALL {
-        functions.insert(format!("fn::{name}"), builtin.pair().map_or_else(any, |usage| list(usage, 2, 2)));
+        functions.insert(format!("fn::{name}"), builtin.pair().map_or_else(any, |usage| tuple(usage, 2, 2)));
     }
     let name = json!({"type": "string"});
     let invoke =
@@ -157,14 +156,14 @@ fn value(mut functions: Map<String, Json>) -> Json {
     for (name, operator) in Operator::ALL {
         // A range also takes a single number.
         let arguments = operator.argument_list().filter(|_| *operator != Operator::Range);
-        extensions.push((name, arguments.map_or_else(any, |(count, usage)| list(usage, *count.start(), *count.end()))));
+        extensions
+            .push((name, arguments.map_or_else(any, |(count, usage)| tuple(usage, *count.start(), *count.end()))));
     }
     let known = Vec::from_iter(extensions.iter().map(|(name, _)| *name)).join("|");
     functions.extend(extensions.into_iter().map(|(name, schema)| (format!("{EXTENSION_PREFIX}{name}"), schema)));
-    let unknown = json!({"not": {}, "errorMessage": "Unknown function."});
     json!({
         "properties": functions,
-        "patternProperties": {format!("^{EXTENSION_PREFIX}(?!({known})$)[^:]*$"): unknown},
+        "patternProperties": {format!("^{EXTENSION_PREFIX}(?!({known})$)[^:]*$"): false},
         "additionalProperties": any(),
         "items": any(),
     })

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use serde_json::{Map, Value as Json, json};
 
-use super::{Additions, Selection, computable, record, reference};
+use super::{Additions, Selection, computable, list, record, reference, typed};
 use crate::diagnostic::{Result, error};
 
 /// A description is cut here, because examples in every language follow.
@@ -15,7 +15,8 @@ pub(super) fn add(selection: &Selection<'_>, additions: &mut Additions) -> Resul
     let entries = |section: &str| schema[section].as_object().into_iter().flatten();
     let known: BTreeSet<_> = entries("resources").chain(entries("functions")).map(|(token, _)| module(token)).collect();
     if let Some(unknown) = modules.iter().flatten().find(|module| !known.contains(*module)) {
-        return Err(error(None, format!("package `{name}` has no module `{unknown}`")).suggest(unknown, known));
+        return Err(error(None, format!("package `{name}` has no module `{unknown}`"))
+            .suggest(unknown.split(':').next().unwrap_or(unknown), known));
     }
     let is_selected = |token: &str| modules.as_ref().is_none_or(|modules| modules.contains(&module(token)));
     let mut types = Types { package: name, needed: Vec::new(), seen: BTreeSet::new() };
@@ -69,7 +70,9 @@ impl Types<'_> {
 
     fn named(&mut self, ty: &Json) -> Json {
         match (ty["enum"].as_array(), ty["properties"].as_object()) {
-            (Some(members), _) => json!({"enum": Vec::from_iter(members.iter().map(|member| &member["value"]))}),
+            (Some(members), _) => {
+                json!({"enum": Vec::from_iter(members.iter().map(|member| &member["value"]).chain([&Json::Null]))})
+            }
             (None, Some(properties)) if !properties.is_empty() => self.object(ty, "properties", "required"),
             // Published schemas use an object without properties for free-form JSON.
             (None, _) => reference("value"),
@@ -86,13 +89,13 @@ impl Types<'_> {
                 definition
             }
             (_, Some(members), _) => json!({"anyOf": Vec::from_iter(members.iter().map(|it| self.value(it)))}),
-            (.., Some("array")) => json!({"type": "array", "items": self.value(&ty["items"])}),
+            (.., Some("array")) => list(self.value(&ty["items"])),
             (.., Some("object")) => {
-                json!({"type": "object", "additionalProperties": self.value(&ty["additionalProperties"])})
+                json!({"type": ["object", "null"], "additionalProperties": self.value(&ty["additionalProperties"])})
             }
             // The host lets the provider judge a number or boolean in place of a string.
-            (.., Some("string")) => json!({"type": ["string", "number", "boolean"]}),
-            (.., Some(scalar @ ("boolean" | "integer" | "number"))) => json!({"type": scalar}),
+            (.., Some("string")) => json!({"type": ["string", "number", "boolean", "null"]}),
+            (.., Some(scalar @ ("boolean" | "integer" | "number"))) => typed(scalar),
             _ => return reference("value"),
         })
     }

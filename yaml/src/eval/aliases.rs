@@ -1,5 +1,7 @@
 //! The option `aliases`.
 
+use value::Urn;
+
 use super::Evaluator;
 use super::effects::{Alias, Options};
 use super::operand::Operand;
@@ -37,6 +39,11 @@ impl Evaluator<'_> {
             for name in [alias.name.clone(), instance.name(&alias.name)].into_iter().filter(is_free) {
                 names.push(if alias.no_parent { name } else { root.child_name(&name) });
             }
+            // The former parent may be an instance whose component declared the resource.
+            let owner = Urn::parse(&alias.parent).ok().filter(|parent| {
+                !alias.name.is_empty() && self.ctx.components.iter().any(|it| it.local_token() == parent.type_token())
+            });
+            names.extend(owner.map(|parent| format!("{}-{}", parent.name(), alias.name)));
             names.dedup();
             let tokens = [alias.token.clone()].into_iter().chain(token);
             let pairs = tokens.flat_map(|token| names.iter().map(move |name| (token.clone(), name.clone())));

@@ -32,7 +32,8 @@ impl Evaluator<'_> {
                         merged.clear();
                     }
                     for (name, field) in fields {
-                        let (key, field) = field.without_key();
+                        let (mut key, field) = field.without_key();
+                        key.extend(marks.dependencies.iter().cloned());
                         merged.insert(name.clone(), field.marked(marks.clone()).with_key(key));
                     }
                 }

@@ -44,10 +44,10 @@ impl Evaluator<'_> {
     pub(super) fn note_missing(&self, access: &Access, position: usize, receiver: &Shared, is_secret: bool) {
         let step = &access.steps[position];
         let (Kind::Object(fields), Accessor::Key(key)) = (receiver.kind(), &step.accessor) else { return };
+        let similar = || package_schema::closest(key, fields.keys().map(String::as_str));
         let describe = |message: String| {
-            let similar = package_schema::closest(key, fields.keys().filter(|_| !is_secret).map(String::as_str));
-            let help = similar.map_or_else(|| OPTIONAL.to_owned(), |similar| format!("did you mean `{similar}`?"));
-            warning(step.span, message).help(help)
+            let help = similar().filter(|_| !is_secret).map(|similar| format!("did you mean `{similar}`?"));
+            warning(step.span, message).help(help.unwrap_or_else(|| OPTIONAL.to_owned()))
         };
         let is_resource = |field: &Shared| matches!(field.unmarked().leaf(), Some(Value::Reference(_)));
         let has_instances =
@@ -61,18 +61,22 @@ impl Evaluator<'_> {
                 });
                 known.insert(step.span, absence);
             }
-        } else if has_instances && self.registry.is_extended {
-            let mut known = self.registry.missing_keys.0.borrow_mut();
-            known.entry(step.span).or_insert_with(|| {
-                let warning = describe(format!("no instance has the key `{key}`, so this is null"));
-                Some(Absence { searched: receiver.clone(), warning })
+        } else if self.registry.is_extended {
+            // Any other object may simply lack an optional field, so only a likely misspelling is reported.
+            self.registry.missing_keys.0.borrow_mut().entry(step.span).or_insert_with(|| {
+                let message = match has_instances {
+                    true => format!("no instance has the key `{key}`, so this is null"),
+                    false => similar().map(|_| format!("the object has no field `{key}`, so this is null"))?,
+                };
+                Some(Absence { searched: receiver.clone(), warning: describe(message) })
             });
         }
     }
 
-    fn is_repeated(&self, access: &Access) -> bool {
+    pub(super) fn is_repeated(&self, access: &Access) -> bool {
         let Some(Binding::Declaration(index)) = self.ctx.graph.lookup(&access.root.text) else { return false };
-        self.ctx.graph.body.declarations[index].as_resource().is_some_and(|resource| resource.repetition.is_some())
+        let resource = self.ctx.graph.body.declarations[index].as_resource();
+        !access.is_local && resource.is_some_and(|resource| resource.repetition.is_some())
     }
 
     /// The engine's answer in a preview does not say whether the resource changes, so an update might set the output.

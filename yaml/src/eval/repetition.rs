@@ -14,7 +14,7 @@ use super::expr::unreserved;
 use super::loops::Iteration;
 use super::operand::Operand;
 use super::shared::{Kind, Shared};
-use crate::ast::{Expr, Loop, MAX_INSTANCES, Name, Repetition, Resource};
+use crate::ast::{Expr, ExprKind, Loop, MAX_INSTANCES, Name, Repetition, Resource};
 use crate::diagnostic::{Diagnostic, Result, Span, error, warning};
 use crate::marks::Marks;
 
@@ -116,8 +116,14 @@ impl<'a> Evaluator<'a> {
                 collection = Value::Number(u8::from(exists).into()).into();
             }
         }
-        if key.is_none() && has_movable_items(&collection) {
-            Repetition::unkeyed_list(name, header).into_iter().for_each(|it| self.ctx.diagnostics.report(it));
+        let is_declared = |name: &str| self.ctx.graph.lookup(name).is_some();
+        // The positions of another loop's instances are that loop's concern.
+        let follows_loop =
+            matches!(&header.collection.kind, ExprKind::Reference(it) if it.steps.is_empty() && self.is_repeated(it));
+        if key.is_none() && !follows_loop && has_movable_items(&collection) {
+            Repetition::unkeyed_list(name, header, is_declared)
+                .into_iter()
+                .for_each(|it| self.ctx.diagnostics.report(it));
         }
         let mut header_marks = Marks::default();
         let iterations = self.iterate_over(header, collection.marked(marks.clone()), &mut header_marks).await?;
@@ -139,7 +145,7 @@ impl<'a> Evaluator<'a> {
             let mut key_marks = Marks::default();
             let text = self.key_text(&value, span, &mut key_marks)?;
             if key_marks.secret {
-                return Err(secret_key(header, key.is_some(), span).into());
+                return Err(secret_key(header, key.is_some(), span, is_declared).into());
             }
             let Some(text) = text.map(|text| unreserved(text, span)).transpose()? else { return Ok(None) };
             dependencies.extend(key_marks.resources().cloned());
@@ -199,8 +205,8 @@ fn has_movable_items(collection: &Shared) -> bool {
 }
 
 /// One secret in a config object makes all of it secret, so the advice must not reveal the collection.
-fn secret_key(header: &Loop, has_key: bool, span: Span) -> Diagnostic {
-    let (name, item) = (header.key_name("name"), &header.value.text);
+fn secret_key(header: &Loop, has_key: bool, span: Span, is_declared: impl Fn(&str) -> bool) -> Diagnostic {
+    let (name, item) = (header.key_name("name", is_declared), &header.value.text);
     let help = match has_key {
         true => "if the key may be public, wrap only `key` in `fn::unsecret`, never `in`".to_owned(),
         false => format!(

@@ -11,7 +11,7 @@ use super::inputs::{Tracking, lower_properties};
 use super::operand::Operand;
 use super::repetition::Instance;
 use super::state::ResourceState;
-use crate::ast::{Name, Resource};
+use crate::ast::{ExprKind, Name, Resource};
 use crate::diagnostic::{Result, Span, warning};
 use crate::marks::{Marks, UNKNOWN};
 use crate::packages::STACK_REFERENCE;
@@ -109,6 +109,16 @@ impl Evaluator<'_> {
 
     async fn resource_inputs(&self, resource: &Resource, ty: &ResourceType) -> Outcome<Map> {
         let mut inputs = self.properties(resource.properties.as_ref(), &ty.inputs).await?;
+        let computed = resource.properties.as_ref().filter(|it| matches!(it.kind, ExprKind::Operation(..)));
+        if let Some(expr) = computed
+            && inputs.len() > 1
+            && inputs.values().all(|value| Marks::default().peel(value).is_unknown())
+        {
+            let message =
+                "no property is known yet, so the preview may show a replacement that the update does not make";
+            let help = "for an exact preview, apply the function to single properties";
+            self.ctx.diagnostics.report(warning(expr.span, message).help(help));
+        }
         self.conform_object(&mut inputs, &ty.inputs);
         for (name, value) in &mut inputs {
             if !value.is_null() && ty.inputs.schema.properties.get(name).is_some_and(|property| property.secret) {
