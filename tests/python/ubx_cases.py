@@ -344,7 +344,13 @@ def p07_locks() -> None:
     lock(exited.pid, socket.gethostname())
     (LOCKS / "partial.json.1.tmp").write_text("")
     Path(".ubx/state/.pulumi/stacks/ubx/network.json.attrs").write_text("")
+    # The engine was killed while it created a provider.
+    path, provider = Path(".ubx/state/.pulumi/stacks/ubx/network.json"), "pulumi:providers:aws-native"
+    state, pending = json.loads(path.read_text()), {"urn": f"urn:pulumi:network::ubx::{provider}::p", "type": provider}
+    state["checkpoint"]["latest"]["pending_operations"] = [{"type": "creating", "resource": pending}]
+    path.write_text(json.dumps(state))
     contains(server.apply(ir).expect("a same").messages, "removed the lock")
+    assert "pending_operations" not in path.read_text()
 
 
 def p07_killed_with_its_engine_on_s3() -> None:

@@ -99,6 +99,11 @@ impl State {
         creates.filter_map(|operation| cloud_resource(&operation.resource.urn))
     }
 
+    /// Unlike [`Self::pending_creates`], this includes providers.
+    pub(crate) fn has_pending_create(&self) -> bool {
+        self.pending_operations.iter().flatten().any(|operation| operation.kind == "creating")
+    }
+
     fn is_empty(&self) -> bool {
         self.urns().filter_map(cloud_resource).chain(self.pending_creates()).next().is_none()
     }

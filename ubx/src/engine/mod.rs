@@ -89,10 +89,9 @@ impl Engine<'_> {
         let (unsafe_refresh, locations) = self.check_locations(action, &stack, &values).await?;
         let host = if action == Action::Destroy { None } else { self.inline_host().await? };
         let tags = if action == Action::Apply { tags::changes(&stack.tags, claim.tags, locations) } else { Vec::new() };
-        let has_pending_creates = stack.state.pending_creates().next().is_some();
         if !exists {
             self.locking(&CREATE_STACK, sink).await?;
-        } else if has_pending_creates || !tags.is_empty() {
+        } else if stack.state.pending_creates().next().is_some() || !tags.is_empty() {
             self.check_access(sink).await?;
         }
         for warning in claim.warning.into_iter().chain(self.warnings(action, &stack)) {
@@ -122,7 +121,7 @@ impl Engine<'_> {
             Some(cause) => self.run_without_refresh(action, &arguments, &cause, sink).await?,
             None => self.refresh_and_run(action, &arguments, sink).await?,
         }
-        if action == Action::Apply && targets.is_empty() && has_pending_creates {
+        if action == Action::Apply && targets.is_empty() && stack.state.has_pending_create() {
             self.clear_pending_creates(sink).await;
         }
         Ok(())
