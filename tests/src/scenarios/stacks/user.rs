@@ -77,10 +77,16 @@ impl User {
             let was_left = node.has(Setting::RetainOnDelete)
                 || node.has(Setting::DeletedWith)
                 || failure.state.iter().any(is_left);
+            // Each advice to import has the condition that the stack does not manage the resource.
+            let is_managed = failure.state.iter().any(|entry| {
+                let is_other = entry.kind == node.kind && !entry.is_replaced && slot_of(&entry.urn) != Some(slot);
+                is_other && message.contains(&format!("identifier '{}'", entry.id))
+            });
             let fits = |(at, advice): &(usize, Advice)| match advice {
                 Advice::Alias => former_label.is_some() && node.alias.as_deref() != former_label,
                 Advice::Refresh => is_replacement || message.contains("run `pulumi refresh`"),
                 Advice::DeleteFirst => is_replacement,
+                Advice::Import if is_managed => false,
                 Advice::Import => !message[..*at].ends_with("has left it, set ") || (was_left && is_replacement),
                 Advice::AnotherName => self.may_rename,
             };
