@@ -43,6 +43,8 @@ pub(super) struct Run<'a> {
     /// `None` for a destroy.
     pub(super) program: Option<&'a Program>,
     pub(super) flags: &'a [Flavor],
+    /// A retry can get the run past its fault, and then warn about the failed attempt.
+    pub(super) has_fault: bool,
     pub(super) plan: &'a Output,
     pub(super) output: &'a Output,
     pub(super) before: &'a Snapshot,
@@ -198,7 +200,7 @@ impl Run<'_> {
             .warnings
             .iter()
             .chain(&self.output.warnings)
-            .filter(|_| !past.has_failure && self.output.has_succeeded);
+            .filter(|_| !past.has_failure && !self.has_fault && self.output.has_succeeded);
         for (_, warning) in warnings.filter(|(_, warning)| RECOVERY_WORDS.iter().any(|words| warning.contains(words))) {
             match past.released.iter().any(|identity| warning.contains(&identity.id)) {
                 true => exceptions.push("a warning names a resource that `retainOnDelete` has left"),

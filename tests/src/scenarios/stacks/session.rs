@@ -224,8 +224,15 @@ impl Session<'_> {
             format!("  state: {} {} {}", entry.urn, entry.id, if entry.is_replaced { "(replaced)" } else { "" })
         }));
         self.outcome.transcript.extend(after.cloud.iter().map(|found| format!("  cloud: {:?}", found.identity)));
-        let run =
-            Run { program: program.as_ref(), flags, plan: &plan, output: &output, before: &before, after: &after };
+        let run = Run {
+            program: program.as_ref(),
+            flags,
+            has_fault: fault.is_some(),
+            plan: &plan,
+            output: &output,
+            before: &before,
+            after: &after,
+        };
         if let Err(violation) = run.check(&mut self.past, &mut self.outcome.exceptions) {
             self.fail(violation);
         }
