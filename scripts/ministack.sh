@@ -16,6 +16,10 @@ python3 -c 'import sys, venv, ensurepip; sys.exit(sys.version_info < (3, 11))' 2
 
 requirements=scripts/ministack.txt
 venv=${CARGO_TARGET_DIR:-target}/ministack
+# Tests start at the same time, and one must not remove what another is installing. The lock ends with this script.
+mkdir -p "$(dirname "$venv")"
+exec 9>"$venv.lock"
+python3 -c 'import fcntl; fcntl.flock(9, fcntl.LOCK_EX)'
 # What is installed is what the file says; it is written last, so a run that was cut off starts over.
 if ! cmp -s "$requirements" "$venv/installed.txt"; then
     rm -rf "$venv"
