@@ -102,7 +102,12 @@ impl User {
                     node.settings.insert(Setting::DeleteBeforeReplace);
                     flags.extend(message.contains("force the replacement").then_some(Flavor::Replace(slot)));
                 }
-                Advice::AnotherName => (node.name, node.import) = (10 + u8::try_from(slot).unwrap_or_default(), None),
+                // A retained resource can have the name that an earlier retry chose, so this advice can be repeated.
+                Advice::AnotherName => {
+                    let first = 10 + u8::try_from(slot).unwrap_or_default();
+                    (node.name, node.import) = (first.max(node.name.saturating_add(5)), None);
+                    self.tried.remove(&(slot, advice));
+                }
                 Advice::Import => {
                     let command = message[at + 1..].split('`').next().unwrap_or_default();
                     node.import = command.rsplit(' ').next().map(|id| id.trim_matches('\'').to_owned());
