@@ -29,6 +29,7 @@ from ubx_cases import (
 )
 
 LOCKED = "locked by a process that may be running"
+FOREIGN = "has interrupted creates that this store did not start (vpc)"
 LOCKS = Path("shared/.pulumi/locks/organization/ubx/network")
 VPC = {"resources": [resource("vpc", "aws.ec2.Vpc", cidr_block="10.0.0.0/16")]}
 HOLDER = {"pid": 1, "username": "u", "hostname": "elsewhere", "timestamp": "2026-01-01T00:00:00Z"}
@@ -217,8 +218,9 @@ def x11d_unlock() -> None:
     before = s3_objects()
     contains(unlock(lease), f"error: {lease}: no such lock", lock)
     assert s3_objects() == before
-    contains(unlock(lock), f"removed the lock {lock}", "not locked")
-    contains(b.plan(VPC), "1 to create", "an earlier run was killed")
+    contains(unlock(lock), f"removed the lock {lock}", FOREIGN)
+    contains(unlock("interrupted-creates"), "gave up the create of vpc", "not locked")
+    contains(b.plan(VPC), "1 to create")
 
     # An engine that was killed while it created a stack.
     url = f"{os.environ['UBX_TEST_S3']}/state/.pulumi/locks/organization/ubx/new/init.json"
@@ -227,6 +229,30 @@ def x11d_unlock() -> None:
     contains(unlock("init", "--stack=new"), "removed the lock init")
     assert not [key for key, _ in s3_objects() if "locks" in key]
     contains(b.plan(VPC, "prod/new"), "1 to create")
+
+
+def only_the_store_that_started_a_create_resumes_it() -> None:
+    backend = ubx_backends.folder()
+    a, b = member("a", backend), member("b", backend)
+    # Neither an Apply that succeeded nor one that failed makes a later create B's own.
+    b.apply(groups("first")).expect("first create")
+    cloud("POST", "rules", {"when": {"operation": "create", "times": 1}, "then": {"fail": {"code": "InvalidRequest"}}})
+    assert b.apply(groups("first", "second")).error
+    ir, known = {"resources": groups("first")["resources"] + VPC["resources"]}, len(cloud("GET", "requests"))
+    cloud("POST", "rules", {"when": {"operation": "create", "times": 1}, "then": {"stuck": {}}})
+    start_until(lambda: cloud("GET", "requests")[known:], a, ir)
+    a.kill(lambda _: True)
+    cloud("POST", f"requests/{cloud('GET', 'requests')[known]['token']}/release")
+    # Plan removes the locks of the killed server, but leaves its create.
+    a = member("a", backend)
+    contains(a.plan(ir), "an earlier run was killed")
+    before = files("shared")
+    for text in (b.apply(ir).error, b.plan(ir)):
+        contains(text, FOREIGN, "interrupted-creates")
+    assert files("shared") == before
+    a.apply(ir).expect("first same", "vpc create")
+    b.apply(ir).expect("first same", "vpc same")
+    assert set(live()) == saved(backend, "network") and len(live()) == 2
 
 
 if __name__ == "__main__":

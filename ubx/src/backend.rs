@@ -210,7 +210,7 @@ fn is_public_option(url: &Url, name: &str, value: &str) -> bool {
 }
 
 fn unsupported(location: &str) -> Error {
-    let reason = "expected file:///FOLDER, s3://BUCKET, gs://BUCKET, azblob://CONTAINER, postgres://HOST/DATABASE or \
-                  https://HOST";
+    let reason = "expected file:///FOLDER, file://./FOLDER for a relative one, s3://BUCKET, gs://BUCKET, \
+                  azblob://CONTAINER, postgres://HOST/DATABASE or https://HOST";
     Error::invalid(location, reason)
 }

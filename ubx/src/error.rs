@@ -25,6 +25,12 @@ pub(crate) enum Error {
          `ubx-pulumi unlock IR_FILE LOCK` with the name of its lock:\n{locks}"
     )]
     BackendLocked { stack: String, locks: String },
+    #[error(
+        "stack {stack:?} has interrupted creates that this store did not start ({names}), and Apply would create them \
+         again; apply through a server of the store that started them, which resumes them, or, if that store is lost, \
+         delete those resources in AWS and run `ubx-pulumi unlock IR_FILE interrupted-creates`"
+    )]
+    ForeignCreates { stack: String, names: String },
     #[error("stack {stack:?} does not exist in {backend}; check the stack name and the backend")]
     MissingStack { stack: String, backend: String },
     #[error("no passphrase is set; start the server with PULUMI_CONFIG_PASSPHRASE or PULUMI_CONFIG_PASSPHRASE_FILE")]

@@ -1,6 +1,7 @@
 //! Runs the Pulumi CLI on a workspace.
 
 mod command;
+mod creates;
 mod inspect;
 mod lease;
 mod locations;
@@ -16,10 +17,10 @@ use tokio::process::Command;
 use tokio_util::sync::CancellationToken;
 
 use self::process::ChildServer;
-use crate::artifact::{Artifact, PROJECT, SECRETS_FILE, SECRETS_KEY, Settings};
+use crate::artifact::{Artifact, SECRETS_FILE, SECRETS_KEY, Settings};
 use crate::error::{Error, Result};
 use crate::ir::Runtime;
-use crate::report::engine_event::{EngineEvent, STACK_TYPE};
+use crate::report::engine_event::EngineEvent;
 use crate::report::refresh::Refresh;
 use crate::stack::Stack;
 use crate::store::encryption;
@@ -94,6 +95,9 @@ impl Engine<'_> {
         } else if stack.state.pending_creates().next().is_some() || !tags.is_empty() {
             self.check_access(sink).await?;
         }
+        if action != Action::Destroy {
+            self.check_pending_creates(&stack)?;
+        }
         for warning in claim.warning.into_iter().chain(self.warnings(action, &stack)) {
             sink(EngineEvent::warning(warning));
         }
@@ -112,19 +116,37 @@ impl Engine<'_> {
         if action == Action::Apply {
             backend.remember()?;
             self.write_tags(&tags).await?;
+            self.mark_deployment()?;
         }
         arguments.extend(host.iter().flat_map(|host| ["--client", &host.address]));
         // A refresh rejects a literal target that is not in the state yet. This pattern matches only its URN.
         let patterns: Vec<_> = targets.iter().map(|urn| format!("*{urn}")).collect();
         arguments.extend(patterns.iter().flat_map(|pattern| ["--target", pattern]));
-        match unsafe_refresh {
-            Some(cause) => self.run_without_refresh(action, &arguments, &cause, sink).await?,
-            None => self.refresh_and_run(action, &arguments, sink).await?,
+        let result = match unsafe_refresh {
+            Some(cause) => self.run_without_refresh(action, &arguments, &cause, sink).await,
+            None => self.refresh_and_run(action, &arguments, sink).await,
+        };
+        if action == Action::Apply && self.settle_creates(&stack, targets.is_empty(), &result, sink).await {
+            self.unmark_deployment();
         }
-        if action == Action::Apply && targets.is_empty() && stack.state.has_pending_create() {
-            self.clear_pending_creates(sink).await;
+        result
+    }
+
+    /// Returns whether the stack is without pending creates after an Apply. `before` is the stack at its start.
+    async fn settle_creates(&self, before: &Stack, is_whole: bool, result: &Result<()>, sink: EventSink<'_>) -> bool {
+        match (result, before.state.has_pending_create()) {
+            (Ok(()), false) => true,
+            // A complete Apply has created or reported each of them.
+            (Ok(()), true) if is_whole => {
+                let Err(error) = self.clear_pending_creates(&mut drop).await else { return true };
+                let warning = format!("the next Apply will report the interrupted creates again: {error}");
+                sink(EngineEvent::warning(warning));
+                false
+            }
+            (_, true) => false,
+            // The engine may have been killed.
+            (Err(_), false) => matches!(self.inspect().await, Ok(Some(after)) if !after.state.has_pending_create()),
         }
-        Ok(())
     }
 
     /// Returns the warnings that are known before the run. Pending creates must be those of an unlocked stack.
@@ -140,9 +162,8 @@ impl Engine<'_> {
         };
         warnings.extend(stack.state.pending_creates().map(|urn| {
             let (name, token) = (urn.name(), urn.type_token());
-            format!(
-                "{name}: an earlier run was killed during its create; {outcome}; check for a {token} outside the stack"
-            )
+            let advice = format!("check for a resource of type {token} outside the stack");
+            format!("{name}: an earlier run was killed during its create; {outcome}; {advice}")
         }));
         warnings
     }
@@ -181,16 +202,6 @@ impl Engine<'_> {
             self.events(arguments, false, sink).await
         } else {
             self.locking(arguments, sink).await
-        }
-    }
-
-    /// The engine keeps pending creates forever. A complete Apply has created or reported each of them.
-    async fn clear_pending_creates(&self, sink: EventSink<'_>) {
-        let stack = &self.artifact.manifest.stack;
-        let root = format!("urn:pulumi:{stack}::{PROJECT}::{STACK_TYPE}::{PROJECT}-{stack}");
-        let arguments = ["refresh", "--json", "--yes", "--skip-preview", "--clear-pending-creates", "--target", &root];
-        if let Err(error) = self.locking(&arguments, &mut drop).await {
-            sink(EngineEvent::warning(format!("the next Apply will report the interrupted creates again: {error}")));
         }
     }
 

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use super::creates::UNLOCK_NAME;
 use super::lease::Lease;
 use super::{CREATE_STACK, Engine, EventSink, lock};
 use crate::error::{Error, Result};
@@ -19,22 +20,42 @@ impl Engine<'_> {
         }
         let result = match self.acquire(sink).await {
             Ok(lease) => {
-                let result = self.unlock_engines(&lease, &mut pending, sink).await;
+                let mut result = self.unlock_engines(&lease, &mut pending, sink).await;
+                if result.is_ok() {
+                    result = self.unlock_creates(&mut pending, sink).await;
+                }
                 self.release(lease, sink).await;
                 result
             }
             Err(error) => Err(error),
         };
+        let stack = &self.artifact.manifest.stack;
         let remaining = match result {
-            Ok(()) => "it is not locked".to_owned(),
-            Err(Error::BackendLocked { locks, .. }) => format!("it is still locked by:\n{locks}"),
+            Ok(()) => format!("stack {stack:?} is not locked"),
+            Err(Error::BackendLocked { locks, .. }) => format!("stack {stack:?} is still locked by:\n{locks}"),
+            Err(error @ Error::ForeignCreates { .. }) => error.to_string(),
             Err(error) => return Err(error),
         };
-        let stack = &self.artifact.manifest.stack;
         if let Some(name) = pending.first() {
-            return Err(Error::invalid(name, format!("no such lock was removed from stack {stack:?}; {remaining}")));
+            return Err(Error::invalid(name, format!("no such lock, or it is behind another one; {remaining}")));
         }
-        sink(EngineEvent::warning(format!("stack {stack:?}: {remaining}")));
+        sink(EngineEvent::warning(remaining));
+        Ok(())
+    }
+
+    /// Gives up the interrupted creates if `pending` names them. Otherwise fails if they would stop an Apply.
+    async fn unlock_creates(&self, pending: &mut BTreeSet<&str>, sink: EventSink<'_>) -> Result<()> {
+        let Some(stack) = self.inspect().await? else { return Ok(()) };
+        if !stack.state.has_pending_create() || !pending.remove(UNLOCK_NAME) {
+            return self.check_pending_creates(&stack);
+        }
+        self.clear_pending_creates(&mut drop).await?;
+        for urn in stack.state.pending_creates() {
+            let (name, token) = (urn.name(), urn.type_token());
+            sink(EngineEvent::warning(format!(
+                "gave up the create of {name}; if it left a resource of type {token} in AWS, delete that"
+            )));
+        }
         Ok(())
     }
 

@@ -80,6 +80,11 @@ fn call_error(status: Status) -> anyhow::Error {
             anyhow!("the token is missing or incorrect; set UBX_TOKEN or --token-file to the server's")
         }
         Code::PermissionDenied => anyhow!("{}", status.message()),
+        Code::Unknown | Code::Unavailable | Code::Cancelled => anyhow!(
+            "lost the connection to the server ({}); if the server has stopped, start it again with the same store and \
+             repeat the command",
+            status.message()
+        ),
         code => anyhow!("the call failed ({code:?}): {}; check that the server is running", status.message()),
     }
 }

@@ -60,7 +60,8 @@ cases!(
     x10_engine_with_the_same_host_and_process_id,
     x11a_backend_from_the_environment,
     x11b_postgres,
-    x11c_checkouts_share_a_stack
+    x11c_checkouts_share_a_stack,
+    only_the_store_that_started_a_create_resumes_it
 );
 
 cases!(
