@@ -19,6 +19,8 @@ use crate::schema::{Handler, ResourceType};
 
 /// The maximum number of resources scanned per transaction.
 const SCAN_BATCH_SIZE: usize = 200;
+/// Lambda accepts a function's name or its ARN here, so a permission that was created with one is listed by the other.
+const NAME_OR_ARN: &str = "FunctionName";
 
 pub(super) fn list(call: &Call<'_>, members: &Members<'_>) -> Result<Value, ApiError> {
     let core = call.core;
@@ -29,7 +31,7 @@ pub(super) fn list(call: &Call<'_>, members: &Members<'_>) -> Result<Value, ApiE
     }
     let table = core.table_key(call.scope, &resource.name);
     let filters = effective_filters(&resource, inputs(core, &resource, members.optional("ResourceModel"))?);
-    let list_key = index_keys::list_key(&resource, &filters);
+    let list_key = index_keys::list_key(&resource, &filters).filter(|_| !filters.contains_key(NAME_OR_ARN));
     let filter = Value::Object(filters.clone()).to_string();
     let paginator = Paginator { operation: call.operation, type_name: &resource.name, filter: &filter };
     let now = unix_millis(core.now());
@@ -139,7 +141,8 @@ fn matches_inputs(core: &Core, resource: &ResourceType, filters: &Map<String, Va
     filters.iter().all(|(name, value)| {
         if resource.is_own_list_input(name) {
             let shown = if is_required(resource, name) { &model } else { &visible };
-            return shown.get(name).is_some_and(|own| matches_filter(own, value));
+            let is_same_function = |own: &Value| name == NAME_OR_ARN && function_name(own) == function_name(value);
+            return shown.get(name).is_some_and(|own| matches_filter(own, value) || is_same_function(own));
         }
         let mapped = facts.list_inputs.get(name).map(String::as_str).or_else(|| resource.list_input(name));
         let mapped = mapped.filter(|property| is_required(resource, name) || !is_write_only(resource, property));
@@ -149,6 +152,11 @@ fn matches_inputs(core: &Core, resource: &ResourceType, filters: &Map<String, Va
             value => own.is_some_and(|own| json::equal(own, value)),
         }
     })
+}
+
+/// Returns the name and qualifier in the ARN of a function, or else the value itself.
+fn function_name(value: &Value) -> Option<&str> {
+    value.as_str()?.rsplit(":function:").next()
 }
 
 /// An object filter constrains only the fields that it has, because a handler may accept fewer than the property.

@@ -29,7 +29,8 @@ impl Template {
 /// The alphabets of random placeholders.
 const ALPHABETS: [&str; 5] = ["hex", "upperhex", "lower", "upper", "digits"];
 /// The placeholder functions whose argument is a single name, written as `{function:name}`.
-const FUNCTIONS: [&str; 8] = ["ref", "last", "second", "lowered", "dashed", "count", "table", "zone-id"];
+const FUNCTIONS: [&str; 10] =
+    ["ref", "last", "first", "second", "third", "lowered", "dashed", "count", "table", "zone-id"];
 
 fn check(placeholder: &str) -> Result<(), String> {
     let name = placeholder.trim_start_matches(['?', '/']);

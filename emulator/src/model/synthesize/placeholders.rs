@@ -35,7 +35,10 @@ impl Context<'_> {
             return match function {
                 "ref" => scalar_string(at(model, argument)?),
                 "last" => scalar_string(at(model, argument)?).map(|text| last(&text).to_owned()),
-                "second" => scalar_string(at(model, argument)?)?.split('|').nth(1).map(str::to_owned),
+                "first" | "second" | "third" => {
+                    let position = usize::from(function != "first") + usize::from(function == "third");
+                    scalar_string(at(model, argument)?)?.split('|').nth(position).map(str::to_owned)
+                }
                 "after" => {
                     let (separator, path) = argument.rsplit_once(':')?;
                     scalar_string(at(model, path)?)?.split_once(separator).map(|(_, text)| text.to_owned())

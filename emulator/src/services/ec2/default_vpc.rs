@@ -1,4 +1,4 @@
-//! The default VPC of each account and region, with a subnet per zone. They are not Cloud Control resources.
+//! The default VPC of each account and region, with a subnet per zone and a main route table. They are not Cloud Control resources.
 
 use super::{Filters, identifier};
 use crate::services::ServiceCall;
@@ -38,4 +38,17 @@ pub(super) fn subnets(call: &ServiceCall<'_>) -> Result<String, ServiceError> {
         }
     }
     Ok(format!("<subnetSet>{items}</subnetSet>"))
+}
+
+pub(super) fn route_tables(call: &ServiceCall<'_>) -> Result<String, ServiceError> {
+    let vpc = id(call);
+    let id = identifier(call, "rtb", &vpc);
+    let values = [("route-table-id", id.as_str()), ("vpc-id", &vpc), ("association.main", "true")];
+    let item = Filters::read(&call.form()).pass(&values)?.then(|| {
+        format!(
+            "<item><routeTableId>{id}</routeTableId><vpcId>{vpc}</vpcId>\
+             <associationSet><item><main>true</main></item></associationSet></item>"
+        )
+    });
+    Ok(format!("<routeTableSet>{}</routeTableSet>", item.unwrap_or_default()))
 }

@@ -31,6 +31,7 @@ impl Service for Ec2 {
             "DescribeImages",
             "DescribeVpcs",
             "DescribeSubnets",
+            "DescribeRouteTables",
         ]
     }
 
@@ -41,6 +42,7 @@ impl Service for Ec2 {
             "DescribeImages" => images::describe(call)?,
             "DescribeVpcs" => default_vpc::vpcs(call)?,
             "DescribeSubnets" => default_vpc::subnets(call)?,
+            "DescribeRouteTables" => default_vpc::route_tables(call)?,
             _ => attributes(call),
         };
         let (operation, id) = (call.operation, call.request.id);
