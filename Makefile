@@ -58,6 +58,11 @@ demo-convert: pulumi generate ## Convert and deploy a CloudFormation template, t
 	@$(BUILD) --bins
 	@$(TARGET)/debug/services $@
 
+.PHONY: demo-discover
+demo-discover: pulumi generate ## Find the resources of an account and import them as a program, on the emulator
+	@$(BUILD) --bins
+	@$(TARGET)/debug/services $@
+
 .PHONY: demo-ubx
 demo-ubx: pulumi generate ## Compile, plan, apply and destroy a stack through the UbxPlugin server
 	@$(BUILD) --bins
@@ -247,6 +252,12 @@ check-adoption: pulumi generate $(GRPC_PYTHON) ## Adopt public templates and rec
 	@scripts/converter/run.sh adoption.py $(TARGET)/debug "$(FACTS)" --count $(or $(COUNT),50) --seed $(or $(SEED),1) --only '$(value ONLY)'
 	@$(if $(value ONLY),,scripts/converter/run.sh adopt_recordings.py $(TARGET)/debug "$(FACTS)")
 
+.PHONY: check-discovery
+check-discovery: pulumi generate $(GRPC_PYTHON) ## Discover and import public templates and recorded resources: FACTS=DIR [COUNT=50] [SEED=N] [ONLY=REGEX]
+	@test -n "$(FACTS)" || { echo "check-discovery: set FACTS=DIR, see docs/dev/testing.md" >&2; exit 1; }
+	@$(BUILD) --bins
+	@scripts/converter/run.sh discovery.py $(TARGET)/debug "$(FACTS)" --count $(or $(COUNT),50) --seed $(or $(SEED),1) --only '$(value ONLY)'
+
 .PHONY: check-shared-lists
 check-shared-lists: pulumi generate $(GRPC_PYTHON) ## Edit the shared lists of public templates: FACTS=DIR [COUNT=N] [SEED=N] [ONLY=REGEX]
 	@test -n "$(FACTS)" || { echo "check-shared-lists: set FACTS=DIR, see docs/dev/testing.md" >&2; exit 1; }
@@ -383,6 +394,10 @@ bench-ubx: build pulumi ## Measure the overhead of Compile and Apply [COUNT=1000
 .PHONY: bench-converter
 bench-converter: build ## Measure the converter's CPU time on 500 and 5,000 resources
 	@python3 -B scripts/converter/bench_converter.py bin/pulumi-converter-cloudformation
+
+.PHONY: bench-discover
+bench-discover: build ## Measure a discovery of 1,000 and 10,000 resources, and one under a rate limit
+	@python3 -B scripts/converter/bench_discover.py bin
 
 .PHONY: bench-emulator
 bench-emulator: generate ## Measure the emulator's throughput, latency and memory

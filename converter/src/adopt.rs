@@ -14,14 +14,14 @@
 //! | `report`, `risks` | the report, and warnings about the release |
 //! | `retain`, `release` | the retaining templates, and the script that deletes the stack |
 
-mod checked;
+pub(crate) mod checked;
 mod cloud_control;
-mod cloudformation;
+pub(crate) mod cloudformation;
 mod deployed;
 mod evaluate;
-mod ignored;
+pub(crate) mod ignored;
 mod inputs;
-mod literal;
+pub(crate) mod literal;
 mod masks;
 mod parameters;
 mod patch;
@@ -31,7 +31,7 @@ mod release;
 mod report;
 mod retain;
 mod risks;
-mod sensitive;
+pub(crate) mod sensitive;
 mod survey;
 mod unknowns;
 
@@ -39,7 +39,7 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 
 use provider::aws::CloudFormation;
 use provider::aws::identity::{self, IdentityError, Session};
-use provider::config::ConfigError;
+use provider::config::{ConfigError, Configuration};
 use value::Map;
 
 use self::cloudformation::provider_error;
@@ -134,7 +134,10 @@ pub(crate) async fn imports(request: &Request, diagnostics: &mut Diagnostics) ->
 }
 
 async fn load(request: &Request, diagnostics: &mut Diagnostics) -> Option<Source> {
-    let (session, client) = diagnostics.check(connect(request).await)?;
+    let region_of_arn = request.stack.strip_prefix("arn:").and_then(|rest| rest.split(':').nth(2));
+    let region = request.region.as_deref().or(region_of_arn);
+    let (session, configuration) = diagnostics.check(connect(region, request.profile.as_deref(), None).await)?;
+    let client = CloudFormation::new(&session, &configuration);
     let mut deployed = diagnostics.check(cloudformation::read_stack(&client, &request.stack, &session.region).await)?;
     let expanded = parameters::expand_loops(&mut deployed, diagnostics);
     diagnostics.check(expanded)?;
@@ -156,22 +159,27 @@ async fn load(request: &Request, diagnostics: &mut Diagnostics) -> Option<Source
     Some(Source { client, deployed, stack, survey, program, running, adoption })
 }
 
+/// Resolves the region and the credentials as the provider does. `attempts` applies unless the environment sets a number.
 #[allow(clippy::disallowed_methods, reason = "the edge that resolves credentials")]
-async fn connect(request: &Request) -> Result<(Session, CloudFormation), Diagnostic> {
-    let region_of_arn = request.stack.strip_prefix("arn:").and_then(|rest| rest.split(':').nth(2));
+pub(crate) async fn connect(
+    region: Option<&str>,
+    profile: Option<&str>,
+    attempts: Option<u32>,
+) -> Result<(Session, Configuration), Diagnostic> {
+    let variable = |name: &str| std::env::var(name).ok();
     let mut settings = Map::new();
-    settings.extend(request.region.as_deref().or(region_of_arn).map(|region| ("region".to_owned(), region.into())));
-    settings.extend(request.profile.as_deref().map(|profile| ("profile".to_owned(), profile.into())));
-    let configuration = provider::config::read(&settings, &BTreeMap::new(), &|name| std::env::var(name).ok())
-        .map_err(provider_error)?;
+    settings.extend(region.map(|region| ("region".to_owned(), region.into())));
+    settings.extend(profile.map(|profile| ("profile".to_owned(), profile.into())));
+    let attempts = attempts.filter(|_| variable("AWS_MAX_ATTEMPTS").is_none());
+    settings.extend(attempts.map(|attempts| ("maxRetries".to_owned(), f64::from(attempts).into())));
+    let configuration = provider::config::read(&settings, &BTreeMap::new(), &variable).map_err(provider_error)?;
     let session = identity::connect(&configuration).await.map_err(|failure| match failure {
         IdentityError::Config(ConfigError::MissingRegion) => {
-            error(None, "the region of the stack is not set", "pass --region, or set AWS_REGION")
+            error(None, "the region is not set", "pass --region, or set AWS_REGION")
         }
         failure => provider_error(failure),
     })?;
-    let client = CloudFormation::new(&session, &configuration);
-    Ok((session, client))
+    Ok((session, configuration))
 }
 
 async fn report_exports(client: &CloudFormation, root: &Deployed, diagnostics: &mut Diagnostics) {

@@ -1,6 +1,7 @@
-//! The command line: `convert`, `cf2pulumi`, or the arguments that Pulumi starts a plugin with.
+//! The command line: `convert`, `cf2pulumi`, `discover`, or the arguments that Pulumi starts a plugin with.
 
 mod cf2pulumi;
+mod discover;
 
 use std::env;
 use std::io::{self, IsTerminal as _};
@@ -18,9 +19,10 @@ const USAGE_THROUGH_PULUMI: &str = "\
 Pulumi starts this plugin when it is installed or on PATH:
   pulumi convert --from cloudformation --language LANGUAGE --out DIR -- TEMPLATE
   pulumi convert --from cloudformation --language LANGUAGE --out DIR -- --stack NAME
-  pulumi import --from cloudformation --generate-code=false -- --stack NAME";
+  pulumi import --from cloudformation --generate-code=false -- --stack NAME
+`--discover` with the filters of `discover` can take the place of `--stack NAME`.";
 
-/// Converts CloudFormation templates to Pulumi programs, and adopts running stacks.
+/// Converts CloudFormation templates to Pulumi programs, adopts running stacks, and discovers existing resources.
 #[derive(Parser)]
 #[command(name = PROGRAM, version, after_help = USAGE_THROUGH_PULUMI)]
 enum Command {
@@ -28,6 +30,9 @@ enum Command {
     Convert(Convert),
     /// Print a template as a program. A link to this executable named `cf2pulumi` does the same
     Cf2pulumi(cf2pulumi::Arguments),
+    /// List the resources of a region that nothing manages yet. It only reads
+    #[command(after_help = discover::AFTER_HELP)]
+    Discover(discover::Arguments),
 }
 
 #[derive(clap::Args)]
@@ -57,11 +62,12 @@ pub fn main() -> ExitCode {
         Command::parse()
     };
     let (result, diagnostics) = worker::run(async |diagnostics| match command {
-        Command::Convert(arguments) => convert(arguments, diagnostics).await,
-        Command::Cf2pulumi(arguments) => cf2pulumi::run(arguments, diagnostics).await,
+        Command::Convert(arguments) => convert(arguments, diagnostics).await.map(|()| ExitCode::SUCCESS),
+        Command::Cf2pulumi(arguments) => cf2pulumi::run(arguments, diagnostics).await.map(|()| ExitCode::SUCCESS),
+        Command::Discover(arguments) => discover::run(arguments, diagnostics).await,
     });
     diagnostics.iter().for_each(output::print);
-    if result.is_some() { ExitCode::SUCCESS } else { ExitCode::FAILURE }
+    result.unwrap_or(ExitCode::FAILURE)
 }
 
 /// Pulumi passes a converter no address, only these flags.
@@ -70,7 +76,13 @@ fn is_engine_flag(argument: &str) -> bool {
 }
 
 async fn convert(arguments: Convert, diagnostics: &mut Diagnostics) -> Option<()> {
-    let project = conversion::convert(arguments.source, &env::current_dir().unwrap_or_default(), diagnostics).await?;
+    let project = conversion::convert(
+        arguments.source,
+        &env::current_dir().unwrap_or_default(),
+        Some(&arguments.out),
+        diagnostics,
+    )
+    .await?;
     if !arguments.force {
         let files = project.keys().map(String::as_str);
         diagnostics.check(output::reject_existing(

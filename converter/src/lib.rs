@@ -1,4 +1,4 @@
-//! Converts CloudFormation templates to Pulumi programs, and adopts the resources of running stacks.
+//! Converts CloudFormation templates to Pulumi programs, adopts running stacks, and discovers existing resources.
 //!
 //! A template is read, parsed and translated to PCL, from which Pulumi generates a program in any language.
 //! Only `load` and later modules do I/O. A module may import only modules that are listed before it.
@@ -13,6 +13,7 @@
 //! | `translate` | a template and its nested stacks to a project |
 //! | `load` | template files, local nested stacks and the SAM translator |
 //! | `adopt` | running stacks: their templates, the resources to import, and the release from CloudFormation |
+//! | `discover` | the resources of a region: their search, their owners, their program and their imports |
 //! | `conversion` | the arguments of a conversion, its thread and its output |
 //! | `rpc` | the gRPC service |
 //! | `cli` | the command line |
@@ -24,6 +25,7 @@ mod adopt;
 pub mod cli;
 mod conversion;
 mod diagnostic;
+mod discover;
 mod document;
 mod load;
 mod pcl;

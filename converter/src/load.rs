@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, HashMap};
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
-pub(crate) use file::{find_template, text_in_project};
+pub(crate) use file::{find_template, text_in, text_in_project};
 
 use crate::diagnostic::{Diagnostic, Diagnostics, Location, error};
 use crate::document::{self, Kind, Node};

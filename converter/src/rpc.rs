@@ -14,6 +14,7 @@ use self::wire::converter_server::{Converter, ConverterServer};
 use crate::adopt::{self, Import};
 use crate::conversion::{self, output, worker};
 use crate::diagnostic::Diagnostics;
+use crate::discover;
 
 #[allow(clippy::all, reason = "generated code; the comments are in the proto file")]
 mod wire {
@@ -63,10 +64,15 @@ impl Converter for Service {
         &self,
         request: Request<wire::ConvertStateRequest>,
     ) -> Result<Response<wire::ConvertStateResponse>, Status> {
-        let ImportArguments { stack, region, profile } = arguments::parse(&request.get_ref().args)?;
-        let request = adopt::Request { stack, region, profile };
-        let (imports, diagnostics) =
-            run(async move |diagnostics| Some(adopt::imports(&request, diagnostics).await)).await?;
+        let ImportArguments { stack, discover, region, profile, filters } = arguments::parse(&request.get_ref().args)?;
+        let (imports, diagnostics) = run(async move |diagnostics| {
+            diagnostics.check(filters.require(discover))?;
+            match stack {
+                Some(stack) => Some(adopt::imports(&adopt::Request { stack, region, profile }, diagnostics).await),
+                None => discover::imports(&discover::Request { filters, region, profile }, diagnostics).await,
+            }
+        })
+        .await?;
         let resources = imports.into_iter().flatten().map(to_wire).collect();
         Ok(Response::new(wire::ConvertStateResponse { resources, diagnostics }))
     }
@@ -85,11 +91,12 @@ async fn write_project(
     arguments: ConvertArguments,
     diagnostics: &mut Diagnostics,
 ) -> Option<()> {
-    let project = conversion::convert(arguments.source, Path::new(&request.source_directory), diagnostics).await?;
-    if !arguments.force && !request.generated_project_directory.is_empty() {
+    let out = Some(Path::new(&request.generated_project_directory)).filter(|out| !out.as_os_str().is_empty());
+    let project = conversion::convert(arguments.source, Path::new(&request.source_directory), out, diagnostics).await?;
+    if let Some(out) = out.filter(|_| !arguments.force) {
         let files = project.keys().map(String::as_str).chain(GENERATED_FILES);
         let help = "choose a new directory with `--out DIR` before `--`, or add `--force` after it";
-        diagnostics.check(output::reject_existing(Path::new(&request.generated_project_directory), files, help))?;
+        diagnostics.check(output::reject_existing(out, files, help))?;
     }
     diagnostics.check(output::write(&project, Path::new(&request.target_directory)))
 }

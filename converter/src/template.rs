@@ -92,6 +92,8 @@ pub(crate) struct Resource {
     pub comments: Vec<String>,
     /// The inputs that something else manages, with SDK names.
     pub ignored: Vec<PropertyPath>,
+    /// It has `protect`, whether or not it is retained.
+    pub is_protected: bool,
 }
 
 #[derive(Debug, Clone)]

@@ -1,4 +1,4 @@
-//! The state of a resource that a CloudFormation stack hands over to a converted program.
+//! The state of a resource that a converted program takes over, from a CloudFormation stack or a discovery.
 //!
 //! An import records what AWS returns, so its first `up` must update every resource to record the program. The converter
 //! knows the program, so it stores the state that a create from that program would have left, and the first `up` finds no
@@ -7,6 +7,7 @@
 use metadata::view::Resource;
 use value::{Map, Value};
 
+use crate::lifecycle::SchemaSource;
 use crate::model::existence;
 use crate::model::place::{Object, Place};
 use crate::process::clock;
@@ -27,6 +28,12 @@ pub struct Adopted {
 /// shared lists gain no entries.
 pub fn actual_inputs(resource: Resource, declared: &Map, live: &Map) -> Map {
     StoredState::actual_inputs(resource.into(), declared, live)
+}
+
+/// Returns the inputs that an import would record for `live`.
+pub fn imported_inputs(resource: Resource, live: Map, schemas: &dyn SchemaSource) -> Map {
+    let state = StoredState::parse(resource.into(), &Map::new(), None);
+    state.imported(live, schemas.schema(resource).as_deref()).inputs().cloned().unwrap_or_default()
 }
 
 impl Adopted {

@@ -15,7 +15,7 @@
 //! | `lifecycle` | Check, Diff, Create, Read, Update, Delete and List over plain values |
 //! | `resources`, `functions` | the hand-written resources; Invoke |
 //! | `stack` | rules across the resources, providers and runs of a stack: regions, reverts, claims, data and emptying |
-//! | `adopted` | the state of a resource that the converter takes over from a CloudFormation stack |
+//! | `adopted` | the state of a resource that the converter takes over from a CloudFormation stack or a discovery |
 //! | `packages` | packages that Parameterize builds from a user's schemas |
 //! | `published_sdk` | the schema and the imported inputs for programs on a published SDK |
 //! | `rpc` | the gRPC service |

@@ -6,6 +6,7 @@ use cfn::bundle::Bundle;
 use metadata::view::Resource;
 use provider::inputs::validate::Schemas;
 use provider::lifecycle::{CheckRequest, Lifecycle, Settings};
+use provider::model::requests::CheckResult;
 use value::equality::equal_ignoring_secrets;
 use value::{Map, Urn, Value};
 
@@ -14,16 +15,23 @@ static SCHEMAS: LazyLock<Schemas> =
 
 /// Returns the inputs that the engine would store. The name that CloudFormation generated takes the place of Pulumi's.
 pub(super) fn inputs(resource: Resource, program: &Map, live: &Map, settings: &Settings) -> Map {
+    // The first preview reports what Check rejects.
+    check(resource, program, live, settings).map_or_else(|| program.clone(), |checked| checked.inputs)
+}
+
+pub(crate) fn schemas() -> &'static Schemas {
+    &SCHEMAS
+}
+
+pub(crate) fn check(resource: Resource, program: &Map, live: &Map, settings: &Settings) -> Option<CheckResult> {
     // Check generates no name if there are old inputs.
     let mut olds = Map::from([(String::new(), Value::Null)]);
     let name = resource.auto_name().map(|name| name.property).filter(|name| !program.contains_key(*name));
     olds.extend(name.and_then(|name| live.get_key_value(name)).map(|(name, value)| (name.clone(), value.clone())));
-    let checked = Urn::new("stack", "project", None, resource.token(), "resource").ok().and_then(|urn| {
+    Urn::new("stack", "project", None, resource.token(), "resource").ok().and_then(|urn| {
         let request = CheckRequest { urn, olds, news: program.clone(), random_seed: vec![0], naming: None };
         Lifecycle::new(resource, &*SCHEMAS, None).check(request, settings, None).ok()
-    });
-    // The first preview reports what Check rejects.
-    checked.map_or_else(|| program.clone(), |checked| checked.inputs)
+    })
 }
 
 /// Returns the inputs that a program needs for AWS's values, and the keys of the default tags that the resource lacks.

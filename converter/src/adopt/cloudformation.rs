@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use futures_util::{StreamExt as _, TryStreamExt as _};
 use provider::aws::CloudFormation;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
@@ -14,6 +15,8 @@ use crate::document;
 const MAX_STACKS: usize = 2500;
 const MAX_NESTING: usize = 16;
 const MAX_PAGES: usize = 1000;
+/// CloudFormation throttles reads at about ten per second.
+const MAX_CONCURRENT_LISTS: usize = 3;
 
 /// Reads a root stack with all nested ones.
 pub(super) async fn read_stack(client: &CloudFormation, name: &str, region: &str) -> Result<Deployed, Diagnostic> {
@@ -46,6 +49,33 @@ pub(super) async fn read_stack(client: &CloudFormation, name: &str, region: &str
     Ok(stack)
 }
 
+/// The resources of one stack.
+pub(crate) struct Owned {
+    pub id: String,
+    /// The name of the stack's root.
+    pub root: String,
+    pub members: Vec<Member>,
+}
+
+/// Returns the resources of every stack in the region.
+pub(crate) async fn all_stacks(client: &CloudFormation) -> Result<Vec<Owned>, Diagnostic> {
+    let stacks: Vec<Stack> = list(client, "DescribeStacks", &[], "failed to list the stacks").await?;
+    let owned = async |stack: Stack| {
+        let context = format!("failed to read the stack `{}`", stack.stack_name);
+        let summaries =
+            match list::<Summary>(client, "ListStackResources", &[("StackName", &stack.stack_id)], &context).await {
+                Err(failure) if failure.message.contains("does not exist") => Vec::new(),
+                result => result?,
+            };
+        let existing =
+            summaries.into_iter().filter(|it| !matches!(&*it.resource_status, "DELETE_COMPLETE" | "DELETE_SKIPPED"));
+        let members = existing.map(|it| Member { type_name: it.resource_type, physical_id: it.physical_resource_id });
+        let root = stack.root_id.as_deref().map_or(&*stack.stack_name, crate::template::stack_name).to_owned();
+        Ok(Owned { id: stack.stack_id, root, members: members.collect() })
+    };
+    futures_util::stream::iter(stacks).map(owned).buffered(MAX_CONCURRENT_LISTS).try_collect().await
+}
+
 /// Returns the values of all exports in the region by name.
 pub(super) async fn exports(client: &CloudFormation) -> Result<BTreeMap<String, String>, Diagnostic> {
     let exports: Vec<Export> = list(client, "ListExports", &[], "failed to list the exports").await?;
@@ -62,7 +92,7 @@ pub(super) async fn importers(client: &CloudFormation, export: &str) -> Result<V
 }
 
 /// Splits one of the provider's messages into cause and next step.
-pub(super) fn provider_error(failure: impl std::fmt::Display) -> Diagnostic {
+pub(crate) fn provider_error(failure: impl std::fmt::Display) -> Diagnostic {
     let text = failure.to_string();
     match text.rsplit_once("\n  next step: ") {
         Some((message, help)) => error(None, message, help),

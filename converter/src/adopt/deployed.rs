@@ -42,7 +42,7 @@ pub(super) struct Description {
 
 /// A resource of a stack.
 #[derive(Debug, Clone)]
-pub(super) struct Member {
+pub(crate) struct Member {
     pub type_name: String,
     pub physical_id: String,
 }

@@ -8,7 +8,7 @@ const TABLE: &str = include_str!("../../data/ignored-paths.tsv");
 ///
 /// `differs` tells whether AWS has another value than the template, and `is_used_by` whether a resource of a type refers to
 /// this one.
-pub(super) fn paths(
+pub(crate) fn paths(
     type_name: &str,
     inputs: &Value,
     differs: &dyn Fn(&PropertyPath) -> bool,
@@ -25,6 +25,10 @@ pub(super) fn paths(
             .extend(found.into_iter().map(|(path, _)| (path, manager)).filter(|(path, _)| is_managed || differs(path)));
     }
     ignored
+}
+
+pub(crate) fn comment(path: &PropertyPath, manager: &str) -> String {
+    format!("{path}: {manager} may change it, so edits have no effect while it is ignored.")
 }
 
 fn children<'v>(path: &PropertyPath, value: &'v Value, key: &str) -> Vec<(PropertyPath, &'v Value)> {

@@ -7,7 +7,7 @@ use crate::diagnostic::Location;
 use crate::template::{Expr, ExprKind};
 
 /// Chooses another expression for a scalar. It gets the scalar, which is secret if a container is, and its path.
-pub(super) type Hide<'h> = dyn FnMut(&Value, &PropertyPath) -> Option<ExprKind> + 'h;
+pub(crate) type Hide<'h> = dyn FnMut(&Value, &PropertyPath) -> Option<ExprKind> + 'h;
 
 /// Writes free-form JSON.
 pub(super) fn plain(value: &Value, at: &Location) -> Expr {
@@ -15,7 +15,7 @@ pub(super) fn plain(value: &Value, at: &Location) -> Expr {
 }
 
 /// Writes a value with SDK names, which get CloudFormation's spelling.
-pub(super) fn typed(
+pub(crate) fn typed(
     value: &Value,
     place: Option<Place>,
     path: &PropertyPath,
@@ -42,6 +42,7 @@ pub(super) fn typed(
         Value::String(text) => hide(value, path).unwrap_or_else(|| string(text, at)),
         Value::Number(number) => hide(value, path).unwrap_or_else(|| ExprKind::Number(number.to_string())),
         Value::Bool(boolean) => hide(value, path).unwrap_or(ExprKind::Boolean(*boolean)),
+        unknown if unknown.is_unknown() => hide(value, path).unwrap_or(ExprKind::Null),
         _ => ExprKind::Null,
     };
     Expr { at: at.clone(), kind }
@@ -62,7 +63,7 @@ pub(super) fn member(shape: Shape, name: &str) -> Option<(String, Option<Place>)
 }
 
 /// Text from AWS is no dynamic reference, so no constant may contain the start of one.
-pub(super) fn string(text: &str, at: &Location) -> ExprKind {
+pub(crate) fn string(text: &str, at: &Location) -> ExprKind {
     if !text.contains("{{resolve:") {
         return ExprKind::String(text.to_owned());
     }

@@ -182,7 +182,8 @@ impl Patch<'_, '_> {
             }
             let name = format!("{} {}", without_hash(self.names.0), last_key(path));
             let description = format!("the value that AWS has as {}", self.place(path));
-            let kind = ExprKind::Supplied(Box::new(Supplied { name, description, is_secret: true }));
+            let kind =
+                ExprKind::Supplied(Box::new(Supplied { name, description, is_secret: true, is_optional: false }));
             self.scope.unknowns.supply(&Expr { at: at.clone(), kind: kind.clone() }, scalar.clone());
             Some(kind)
         })

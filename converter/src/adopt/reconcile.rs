@@ -176,9 +176,7 @@ impl Reconciler<'_> {
             &|type_name| context.users.contains(&(resource.name.as_str(), type_name)),
         );
         for (path, manager) in &ignored {
-            resource
-                .comments
-                .push(format!("{path}: {manager} may change it, so edits have no effect while it is ignored."));
+            resource.comments.push(ignored::comment(path, manager));
             resource.ignored.push(path.clone());
         }
         let imported = Imported::new(&inputs, differences, ignored);

@@ -7,7 +7,7 @@ const NAMES: [&str; 9] =
     ["accesskey", "apikey", "credentials", "passphrase", "password", "privatekey", "secret", "secretkey", "token"];
 
 /// Marks the strings under such a name. A `value` goes by the `name` or `key` beside it, and at the top also by `owner`.
-pub(super) fn mark(members: &mut Map, owner: &str) {
+pub(crate) fn mark(members: &mut Map, owner: &str) {
     let mut labels = members.iter().filter(|(key, _)| ["name", "key"].iter().any(|it| key.eq_ignore_ascii_case(it)));
     let is_labeled = is_sensitive(owner) || labels.any(|(_, label)| label.as_str().is_some_and(is_sensitive));
     for (key, member) in members {
@@ -24,7 +24,7 @@ fn mark_value(value: &mut Value, is_sensitive: bool) {
     }
 }
 
-fn is_sensitive(name: &str) -> bool {
+pub(crate) fn is_sensitive(name: &str) -> bool {
     let name = name.to_ascii_lowercase().replace(['_', '-'], "");
     NAMES.iter().any(|end| name.ends_with(end))
 }

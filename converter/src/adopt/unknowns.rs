@@ -176,7 +176,8 @@ impl Scope<'_> {
             _ => ("attribute".to_owned(), format!("the deployed value of {expr}")),
         };
         let description = description + &self.unknowns.hint(expr);
-        let config = expr.with(ExprKind::Supplied(Box::new(Supplied { name, description, is_secret })));
+        let config =
+            expr.with(ExprKind::Supplied(Box::new(Supplied { name, description, is_secret, is_optional: false })));
         known.into_iter().for_each(|value| self.unknowns.supply(&config, value));
         Some(config.kind)
     }

@@ -3,7 +3,7 @@
 //! The generators belong to Pulumi's language plugins, so this runs `pulumi convert` on the PCL in a temporary directory.
 
 use std::ffi::OsString;
-use std::io::{self, Write as _};
+use std::io;
 use std::path::Path;
 use std::process::Command;
 use std::{env, fs};
@@ -62,7 +62,7 @@ impl Language {
 
 pub(super) async fn run(arguments: Arguments, diagnostics: &mut Diagnostics) -> Option<()> {
     let source = Source { template: Some(arguments.template), ..Source::default() };
-    let mut files = conversion::convert(source, &env::current_dir().unwrap_or_default(), diagnostics).await?;
+    let mut files = conversion::convert(source, &env::current_dir().unwrap_or_default(), None, diagnostics).await?;
     let syntax = arguments.language.syntax();
     if arguments.language != Language::Pcl {
         files = diagnostics.check(generate(&files, &syntax))?;
@@ -76,13 +76,7 @@ pub(super) async fn run(arguments: Arguments, diagnostics: &mut Diagnostics) -> 
             "split them, or write them with `pulumi convert --from cloudformation`",
         ));
     }
-    match io::stdout().lock().write_all(concatenate(&files, &syntax).as_bytes()) {
-        Err(cause) if cause.kind() != io::ErrorKind::BrokenPipe => {
-            diagnostics.report(error(None, format!("failed to print the program: {cause}"), "check the redirection"));
-            None
-        }
-        _ => Some(()),
-    }
+    diagnostics.check(output::to_stdout("program", &concatenate(&files, &syntax)))
 }
 
 fn concatenate(files: &Project, syntax: &Syntax) -> String {

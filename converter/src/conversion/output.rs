@@ -49,6 +49,16 @@ fn write_files(project: &Project, directory: &Path) -> io::Result<()> {
     Ok(())
 }
 
+/// Prints the `noun` that a command produces. A reader that has closed the pipe is no error.
+pub(crate) fn to_stdout(noun: &str, text: &str) -> Result<(), Diagnostic> {
+    match io::stdout().lock().write_all(text.as_bytes()) {
+        Err(cause) if cause.kind() != io::ErrorKind::BrokenPipe => {
+            Err(error(None, format!("failed to print the {noun}: {cause}"), "check the redirection"))
+        }
+        _ => Ok(()),
+    }
+}
+
 /// Prints a line on stderr, ignoring errors.
 pub(crate) fn print(message: &impl ToString) {
     let _ = writeln!(io::stderr().lock(), "{}", printable(&message.to_string()));

@@ -32,6 +32,17 @@ pub(super) fn of_stack(stack: &str) -> String {
     sanitize(crate::template::stack_name(stack))
 }
 
+/// Returns the name of the project in a directory, so that its stacks stay with it, or else names one after the directory.
+pub(super) fn of_directory(directory: &Path) -> String {
+    let settings = crate::load::text_in(directory, "Pulumi.yaml").unwrap_or_default();
+    let mut values = settings.lines().filter_map(|line| line.strip_prefix("name:"));
+    let existing = values.next().and_then(|value| value.split_whitespace().next());
+    existing.and_then(|name| parse(name.trim_matches(['"', '\''])).ok()).unwrap_or_else(|| {
+        let path = std::path::absolute(directory).unwrap_or_default();
+        sanitize(&path.file_name().unwrap_or_default().to_string_lossy())
+    })
+}
+
 /// Also replaces periods, which some generators put into package and namespace names.
 fn sanitize(name: &str) -> String {
     let words: Vec<_> = name.split(|it| !is_plain(it)).filter(|word| !word.is_empty()).collect();

@@ -44,7 +44,12 @@ pub(crate) fn text_in_project(name: &str) -> Option<String> {
     let is_project = |directory: &&Path| {
         ["yaml", "yml", "json"].iter().any(|it| directory.join("Pulumi").with_extension(it).is_file())
     };
-    let bytes = read(&current.ancestors().find(is_project)?.join(name), name, None).ok()?;
+    text_in(current.ancestors().find(is_project)?, name)
+}
+
+/// Returns the text of a file, if it can be read.
+pub(crate) fn text_in(directory: &Path, name: &str) -> Option<String> {
+    let bytes = read(&directory.join(name), name, None).ok()?;
     Some(encoding_rs::UTF_8.decode(&bytes).0.into_owned())
 }
 

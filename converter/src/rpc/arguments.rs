@@ -4,8 +4,9 @@ use clap::Parser;
 use tonic::Status;
 
 use crate::conversion::{Source, output};
+use crate::discover::Filters;
 
-/// Converts a CloudFormation template or a running stack to a Pulumi project.
+/// Converts a CloudFormation template, a running stack or discovered resources to a Pulumi project.
 #[derive(Parser)]
 #[command(name = "pulumi convert --from cloudformation --language LANGUAGE --out DIR --", no_binary_name = true)]
 pub(super) struct ConvertArguments {
@@ -16,19 +17,25 @@ pub(super) struct ConvertArguments {
     pub force: bool,
 }
 
-/// Imports the resources of a running CloudFormation stack.
+/// Imports the resources of a running CloudFormation stack, or discovered ones.
 #[derive(Parser)]
 #[command(name = "pulumi import --from cloudformation --", no_binary_name = true)]
+#[command(group = clap::ArgGroup::new("running").args(["stack", "discover"]).required(true))]
 pub(super) struct ImportArguments {
-    /// The name or ARN of the stack
+    /// The name or ARN of the CloudFormation stack
     #[arg(long, value_name = "NAME")]
-    pub stack: String,
-    /// The region of the stack
+    pub stack: Option<String>,
+    /// Import the existing resources that the filters select
+    #[arg(long)]
+    pub discover: bool,
+    /// The region of the stack or the discovery
     #[arg(long)]
     pub region: Option<String>,
-    /// The AWS profile that reads the stack
+    /// The AWS profile that reads the account
     #[arg(long)]
     pub profile: Option<String>,
+    #[command(flatten)]
+    pub filters: Filters,
 }
 
 /// Prints the help or a usage error on stderr, which the CLI forwards. A failure is the only way to stop the CLI.

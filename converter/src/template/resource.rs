@@ -53,6 +53,7 @@ impl Parser<'_> {
             unsupported,
             comments: Vec::new(),
             ignored: Vec::new(),
+            is_protected: false,
         })
     }
 

@@ -80,7 +80,7 @@ impl<'a> Translator<'a> {
                     Term::Call("secret", vec![value])
                 }
             },
-            ExprKind::Supplied(supplied) => self.supplied(supplied, &expr.at),
+            ExprKind::Supplied(supplied) => self.supplied(supplied, shape, &expr.at),
             ExprKind::Invalid => Term::Null,
             ExprKind::NoValue
             | ExprKind::Null

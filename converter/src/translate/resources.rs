@@ -53,7 +53,7 @@ impl<'a> Translator<'a> {
         let options = [
             ("range", self.range(resource)),
             ("dependsOn", self.depends_on(resource)),
-            ("protect", protects),
+            ("protect", protects.or(resource.is_protected.then_some(Term::Boolean(true)))),
             ("retainOnDelete", retains),
             ("ignoreChanges", (!resource.ignored.is_empty()).then_some(Term::List(ignored))),
             ("customTimeouts", custom_timeouts(resource)),

@@ -31,6 +31,7 @@ pub(super) struct Setting {
     /// A noun phrase.
     pub description: String,
     pub default: Option<Term>,
+    pub shape: Shape,
 }
 
 impl<'a> Translator<'a> {
@@ -73,7 +74,8 @@ impl<'a> Translator<'a> {
                 ("stackName", "the value of AWS::StackName".to_owned(), Some(default))
             }
         };
-        Setting { purpose: Purpose::Pseudo(pseudo), name: name.to_owned(), at: at.clone(), description, default }
+        let shape = if pseudo == Pseudo::NotificationArns { Shape::strings() } else { Shape::String };
+        Setting { purpose: Purpose::Pseudo(pseudo), name: name.to_owned(), at: at.clone(), description, default, shape }
     }
 
     pub(super) fn response_bucket(&mut self, at: &Location) -> Term {
@@ -83,6 +85,7 @@ impl<'a> Translator<'a> {
             at: at.clone(),
             description: "an existing bucket in this region for the responses of custom resources".to_owned(),
             default: None,
+            shape: Shape::String,
         })
     }
 
@@ -106,13 +109,17 @@ impl<'a> Translator<'a> {
             (_, text) => reference.extend([" ", text.unwrap_or_default()]),
         });
         let (purpose, name) = (Purpose::Secret(reference), format!("{} {key}", last_words(id)));
-        self.secret_setting(Setting { purpose, name, at: at.clone(), description, default: None })
+        self.secret_setting(Setting { purpose, name, at: at.clone(), description, default: None, shape: Shape::String })
     }
 
-    pub(super) fn supplied(&mut self, supplied: &Supplied, at: &Location) -> Term {
-        let Supplied { name, description, is_secret } = supplied.clone();
+    pub(super) fn supplied(&mut self, supplied: &Supplied, shape: &Shape, at: &Location) -> Term {
+        let Supplied { name, description, is_secret, is_optional } = supplied.clone();
         let purpose = if is_secret { Purpose::Secret } else { Purpose::Value }(description.clone());
-        let setting = Setting { purpose, name, at: at.clone(), description, default: None };
+        // Pulumi converts a string to any scalar.
+        let is_structured = matches!(shape, Shape::List(_) | Shape::Map(_) | Shape::Object(_));
+        let (shape, default) =
+            (if is_structured { shape.clone() } else { Shape::String }, is_optional.then_some(Term::Null));
+        let setting = Setting { purpose, name, at: at.clone(), description, default, shape };
         if is_secret { self.secret_setting(setting) } else { self.setting(setting) }
     }
 
@@ -144,11 +151,10 @@ impl<'a> Translator<'a> {
                     help,
                 ));
             }
-            let is_list = setting.purpose == Purpose::Pseudo(Pseudo::NotificationArns);
             let config = Config {
                 name: name.clone(),
                 key: None,
-                shape: if is_list { Shape::strings() } else { Shape::String },
+                shape: setting.shape.clone(),
                 description: format!("Set this to {}.", setting.description),
                 default: setting.default.clone().filter(|_| !self.is_component),
                 is_secret,

@@ -2,11 +2,13 @@
 
 pub mod cloud_control;
 pub mod identity;
+mod inventory;
 pub mod journal;
 pub(crate) mod partition;
 pub(crate) mod rate_limit;
 pub(crate) mod services;
 
+pub use inventory::{DefaultNetwork, Inventory};
 pub use services::CloudFormation;
 
 /// The clients of one region.

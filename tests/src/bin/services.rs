@@ -1,4 +1,4 @@
-//! `make demo-package`, `make demo-convert`, `make demo-ubx`, `make demo-lumi` and `make bench-ubx`.
+//! `make demo-package`, `make demo-convert`, `make demo-discover`, `make demo-ubx`, `make demo-lumi` and `make bench-ubx`.
 #![allow(clippy::print_stdout, reason = "this program prints a report")]
 
 use std::path::Path;
@@ -16,6 +16,8 @@ enum Arguments {
     DemoPackage,
     /// Converts and deploys a CloudFormation template, and adopts a running stack.
     DemoConvert,
+    /// Discovers the resources of an account, and imports them.
+    DemoDiscover,
     /// Compiles, plans, applies and destroys the example stack.
     DemoUbx,
     /// Runs the lifecycle of a queue.
@@ -39,6 +41,7 @@ fn main() -> Result<()> {
     match clap::Parser::parse() {
         Arguments::DemoPackage => tests::scenarios::package::demo(&mut std::io::stdout()),
         Arguments::DemoConvert => tests::scenarios::convert::demo(&mut std::io::stdout()),
+        Arguments::DemoDiscover => tests::scenarios::discover::demo(&mut std::io::stdout()),
         Arguments::DemoUbx => demo_ubx(),
         Arguments::DemoLumi => demo_lumi(),
         Arguments::BenchUbx { count, rounds } => bench_ubx(count, rounds),

@@ -10,9 +10,11 @@ use crate::harness::binaries::{built, repository};
 use crate::harness::cloud::Cloud;
 use crate::harness::sandbox::Sandbox;
 
-const REGION: &str = "eu-west-1";
-const TEMPLATE: &str = "examples/cloudformation/orders.yaml";
-const CONVERT: [&str; 6] = ["convert", "--from", "cloudformation", "--language", "yaml", "--"];
+pub(super) const REGION: &str = "eu-west-1";
+pub(super) const TEMPLATE: &str = "examples/cloudformation/orders.yaml";
+pub(super) const CONVERT: [&str; 6] = ["convert", "--from", "cloudformation", "--language", "yaml", "--"];
+pub(super) const IMPORT: [&str; 7] =
+    ["import", "--from", "cloudformation", "--generate-code=false", "--yes", "--skip-preview", "--"];
 const UP: [&str; 3] = ["up", "--yes", "--skip-preview"];
 
 /// Creates a sandbox with the provider, the converter and an empty program folder.
@@ -59,8 +61,7 @@ fn adopt(template: &str, out: &mut impl Write) -> Result<()> {
     let title = "Convert `shop`, a running stack of that template with Stage=production";
     step(&sandbox, title, &[&CONVERT[..], &["--stack", "shop"]].concat(), out)?;
     sandbox.succeed(&["stack", "init", "dev"])?;
-    let import = ["import", "--from", "cloudformation", "--generate-code=false", "--yes", "--skip-preview", "--"];
-    step(&sandbox, "Import its resources", &[&import[..], &["--stack", "shop"]].concat(), out)?;
+    step(&sandbox, "Import its resources", &[&IMPORT[..], &["--stack", "shop"]].concat(), out)?;
     ensure!(sandbox.state()?.len() == before.len(), "not every resource was imported");
     step(&sandbox, "Let the program take over", &UP, out)?;
     step(&sandbox, "Confirm that nothing is left to do", &["preview", "--expect-no-changes"], out)?;
@@ -72,7 +73,7 @@ fn adopt(template: &str, out: &mut impl Write) -> Result<()> {
 }
 
 /// Creates what CloudFormation would for the stack `shop`, with names in the style that it generates.
-fn place_stack(cloud: &Cloud, template: &str) -> Result<()> {
+pub(super) fn place_stack(cloud: &Cloud, template: &str) -> Result<()> {
     const ROLE: &str = "shop-WorkerRole-Jd5sWq0bXe7M";
     const BUCKET: &str = "shop-archive-k2v9tq4mzr1c";
     let [orders, failed] = ["shop-Orders-7TqLm2VxR9aB", "shop-FailedOrders-p4ZcN8yHe1Kd"];
@@ -117,7 +118,7 @@ fn place_stack(cloud: &Cloud, template: &str) -> Result<()> {
     cloud.place_stacks(REGION, &json!({"shop": stack}))
 }
 
-fn step(sandbox: &Sandbox, title: &str, arguments: &[&str], out: &mut impl Write) -> Result<()> {
+pub(super) fn step(sandbox: &Sandbox, title: &str, arguments: &[&str], out: &mut impl Write) -> Result<()> {
     writeln!(out, "\n# {title}\n$ pulumi {}", arguments.join(" "))?;
     let output = sandbox.succeed(arguments)?.all();
     for line in output.lines().filter(|line| !is_noise(line)) {

@@ -4,6 +4,7 @@ pub mod bench;
 pub mod chaos;
 pub mod convert;
 pub mod demo;
+pub mod discover;
 pub mod fuzz;
 pub mod histories;
 pub mod interop;

@@ -6,7 +6,7 @@ use tests::harness::ministack::Ministack;
 use tests::harness::sandbox::Sandbox;
 
 /// The program has one resource of each type.
-const TYPES: [&str; 18] = [
+pub(crate) const TYPES: [&str; 18] = [
     "AWS::Backup::BackupVault",
     "AWS::CloudWatch::Alarm",
     "AWS::Cognito::UserPool",

@@ -25,9 +25,10 @@ mod pacer;
 mod tests;
 
 pub(crate) const READ: &str = "GetResource";
+pub(crate) const LIST: &str = "ListResources";
 pub(crate) const POLL: &str = "GetResourceRequestStatus";
 /// The API calls that are limited. Each has its own rate, so that throttled polls do not delay new operations.
-const CALLS: [&str; 5] = [READ, POLL, "CreateResource", "UpdateResource", "DeleteResource"];
+const CALLS: [&str; 6] = [READ, LIST, POLL, "CreateResource", "UpdateResource", "DeleteResource"];
 
 /// The limiter of one client. Register it as an interceptor to let it see responses; clones share their state.
 #[derive(Debug, Clone, Default)]

@@ -1,4 +1,4 @@
-//! Describes Availability Zones, images and the default VPC.
+//! Describes Availability Zones, images, the default VPC and main route tables.
 
 use std::collections::HashSet;
 
@@ -77,6 +77,7 @@ pub(crate) struct Set<T> {
 #[serde(rename_all = "camelCase")]
 struct Page<T> {
     #[serde(alias = "availabilityZoneInfo", alias = "imagesSet", alias = "vpcSet", alias = "subnetSet")]
+    #[serde(alias = "routeTableSet")]
     items: Set<T>,
     #[serde(default)]
     next_token: String,
@@ -86,6 +87,12 @@ struct Page<T> {
 #[serde(rename_all = "camelCase")]
 struct Zone {
     zone_name: String,
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
+struct RouteTable {
+    route_table_id: String,
 }
 
 impl Services {
@@ -120,6 +127,12 @@ impl Services {
         Ok(Some((vpc, subnets)))
     }
 
+    pub(crate) async fn main_route_tables(&self) -> Result<Vec<String>, ServiceError> {
+        let (filter, mut ids) = (filter_parameters(&[("association.main", vec!["true"])]), Vec::new());
+        self.describe("DescribeRouteTables", &filter, |table: RouteTable| ids.push(table.route_table_id)).await?;
+        Ok(ids)
+    }
+
     async fn describe<T: DeserializeOwned>(
         &self,
         action: &'static str,
@@ -128,7 +141,7 @@ impl Services {
     ) -> Result<(), ServiceError> {
         let (mut token, mut seen_tokens) = (String::new(), HashSet::new());
         while seen_tokens.insert(token.clone()) && seen_tokens.len() <= MAX_PAGES {
-            let mut all = vec![VERSION, ("MaxResults", "1000")];
+            let mut all = vec![VERSION, ("MaxResults", if action == "DescribeRouteTables" { "100" } else { "1000" })];
             all.extend(parameters.iter().map(|(name, value)| (name.as_str(), *value)));
             all.extend((!token.is_empty()).then_some(("NextToken", token.as_str())));
             let page: Page<T> = self.query(self.request(Service::Ec2, action, &self.region), &all).await?;

@@ -70,7 +70,7 @@ Resources:
 const LOGS: &str = "Resources: {Logs: {Type: AWS::Logs::LogGroup, Properties: {LogGroupName: orders}}}";
 
 impl Templates {
-    fn create(&self, type_name: &str, model: &Json) -> String {
+    pub(super) fn create(&self, type_name: &str, model: &Json) -> String {
         self.cloud.create_resource(REGION, type_name, model).unwrap()
     }
 

@@ -2,6 +2,7 @@
 
 mod adopt;
 mod cf2pulumi;
+mod discover;
 mod nested;
 mod plugin;
 mod sam;

@@ -1,0 +1,198 @@
+//! Recognizes the resources that AWS creates by itself, from `data/aws-created.tsv` and from their surroundings.
+
+use std::collections::{HashMap, HashSet};
+use std::sync::LazyLock;
+
+use provider::aws::DefaultNetwork;
+use serde_json::Value as Json;
+
+use super::family::Family;
+use super::found::{self, Found, scalar, values_at};
+
+const TABLE: &str = include_str!("../../data/aws-created.tsv");
+
+const DEFAULT_VPC: &str = "the default VPC or a part of it";
+const VPC_PART: &str = "a part of a VPC";
+const INSTANCE_PART: &str = "created with an instance";
+const DEFAULT_RULE: &str = "a default rule of a security group";
+
+/// The types whose parts are AWS's if they are. In the others, such as the default security group, users add their own.
+const CLOSED: [&str; 6] =
+    ["IAM::Role", "EC2::Instance", "EC2::NetworkInterface", "EC2::Volume", "EC2::NetworkAcl", "EC2::DHCPOptions"];
+
+/// For a type, the type that reveals whether AWS created it.
+const WITNESSES: [(&str, &str); 10] = [
+    ("AWS::EC2::InternetGateway", "AWS::EC2::VPCGatewayAttachment"),
+    ("AWS::EC2::NetworkAcl", "AWS::EC2::VPC"),
+    ("AWS::EC2::NetworkInterface", "AWS::EC2::Instance"),
+    ("AWS::EC2::NetworkInterfaceAttachment", "AWS::EC2::NetworkInterface"),
+    ("AWS::EC2::Route", "AWS::EC2::VPCGatewayAttachment"),
+    ("AWS::EC2::SubnetNetworkAclAssociation", "AWS::EC2::NetworkAcl"),
+    ("AWS::EC2::SubnetNetworkAclAssociation", "AWS::EC2::VPC"),
+    ("AWS::EC2::VPCDHCPOptionsAssociation", "AWS::EC2::DHCPOptions"),
+    ("AWS::EC2::Volume", "AWS::EC2::Instance"),
+    ("AWS::EC2::VolumeAttachment", "AWS::EC2::Volume"),
+];
+
+/// The conditions and the reason of each row, by type.
+static RULES: LazyLock<HashMap<&str, Vec<(&str, &str)>>> = LazyLock::new(|| {
+    let mut rules = HashMap::<_, Vec<_>>::new();
+    for [types, conditions, reason] in found::rows(TABLE) {
+        types.split(' ').for_each(|name| rules.entry(name).or_default().push((conditions, reason)));
+    }
+    rules
+});
+
+fn short(type_name: &str) -> &str {
+    type_name.strip_prefix("AWS::").unwrap_or(type_name)
+}
+
+pub(super) fn witnesses(type_name: &str) -> impl Iterator<Item = &'static str> {
+    WITNESSES.iter().filter(move |(name, _)| *name == type_name).map(|(_, witness)| *witness)
+}
+
+pub(super) fn includes_parts(type_name: &str) -> bool {
+    CLOSED.contains(&short(type_name))
+}
+
+/// Returns the reason if the identifier alone gives one.
+pub(super) fn by_identifier(type_name: &str, identifier: &str) -> Option<&'static str> {
+    if identifier.starts_with("arn:") && identifier.split(':').nth(4) == Some("aws") {
+        return Some("managed by AWS");
+    }
+    let mut rules = RULES.get(short(type_name))?.iter();
+    rules.find(|(condition, _)| condition.strip_prefix("id=").is_some_and(|it| matches(it, identifier))).map(|it| it.1)
+}
+
+fn by_model(found: &Found, model: &Json) -> Option<&'static str> {
+    let tags = found.tags(model);
+    let holds = |condition: &str| match (condition.strip_prefix('!'), condition.split_once('=')) {
+        (Some(path), _) => values_at(model, path).iter().all(|value| value.is_null() || *value == ""),
+        (_, Some((path, pattern))) => match path.strip_prefix("tag:") {
+            Some(key) => tags.iter().any(|(name, value)| name == key && matches(pattern, value)),
+            None => values_at(model, path).into_iter().filter_map(scalar).any(|value| matches(pattern, &value)),
+        },
+        _ => false,
+    };
+    let mut rules = [short(found.type_name()), "*"].into_iter().filter_map(|name| RULES.get(name)).flatten();
+    rules.find(|(conditions, _)| conditions.split(" & ").all(holds)).map(|(_, reason)| *reason)
+}
+
+fn matches(pattern: &str, text: &str) -> bool {
+    let Some((first, rest)) = pattern.split_once('*') else { return pattern == text };
+    let (middle, last) = rest.rsplit_once('*').unwrap_or(("", rest));
+    let inner = text.strip_prefix(first).and_then(|text| text.strip_suffix(last));
+    inner.and_then(|inner| middle.split('*').try_fold(inner, |text, piece| Some(text.split_once(piece)?.1))).is_some()
+}
+
+/// Knows the ids that other resources reveal as AWS's.
+pub(super) struct Recognizer<'a> {
+    all: &'a [Found],
+    default_vpc: Option<&'a str>,
+    ids: HashMap<String, &'static str>,
+}
+
+impl<'a> Recognizer<'a> {
+    pub fn new(all: &'a [Found], network: &'a DefaultNetwork) -> Self {
+        let mut ids: HashMap<_, _> = network.main_route_tables.iter().map(|id| (id.clone(), VPC_PART)).collect();
+        ids.extend(network.vpc.iter().chain(&network.subnets).map(|id| (id.clone(), DEFAULT_VPC)));
+        for found in all {
+            let mut add =
+                |values: Vec<&Json>, reason| ids.extend(values.into_iter().filter_map(scalar).map(|id| (id, reason)));
+            match short(found.type_name()) {
+                "EC2::VPC" => add(values_at(&found.model(), "DefaultNetworkAcl"), VPC_PART),
+                "EC2::VPCGatewayAttachment" => {
+                    let model = found.model();
+                    if network.vpc.as_deref().is_some_and(|vpc| model["VpcId"] == vpc) {
+                        add(values_at(&model, "InternetGatewayId"), DEFAULT_VPC);
+                    }
+                }
+                "EC2::Instance" => {
+                    let model = found.model();
+                    let with = |list, flag| {
+                        values_at(&model, list)
+                            .into_iter()
+                            .filter(move |it| it.pointer(flag) == Some(&Json::Bool(true)))
+                    };
+                    let devices: HashSet<_> = with("BlockDeviceMappings/*", "/Ebs/DeleteOnTermination")
+                        .filter_map(|it| it["DeviceName"].as_str())
+                        .collect();
+                    let volumes = values_at(&model, "Volumes/*").into_iter();
+                    let volumes = volumes.filter(|it| it["Device"].as_str().is_some_and(|it| devices.contains(it)));
+                    let interfaces =
+                        with("NetworkInterfaces/*", "/DeleteOnTermination").map(|it| &it["NetworkInterfaceId"]);
+                    add(volumes.map(|it| &it["VolumeId"]).chain(interfaces).collect(), INSTANCE_PART);
+                }
+                _ => {}
+            }
+        }
+        Self { all, default_vpc: network.vpc.as_deref(), ids }
+    }
+
+    pub fn reason(&self, found: &Found, model: &Json, family: &Family) -> Option<&'static str> {
+        let name = short(found.type_name());
+        let by_id = |id: &str| self.ids.get(id).copied().filter(|_| name.starts_with("EC2::"));
+        let known = by_identifier(name, &found.identifier).or_else(|| by_id(&found.identifier));
+        known.or_else(|| by_model(found, model)).or_else(|| {
+            let parent = || family.parents.first().map(|parent| self.all[*parent].model()).unwrap_or_default();
+            let property = |name: &str| model[name].as_str().unwrap_or_default();
+            let is_plain_rule = || property("IpProtocol") == "-1" && property("Description").is_empty();
+            let (reason, holds) = match name {
+                "EC2::VPCGatewayAttachment" => (
+                    DEFAULT_VPC,
+                    self.default_vpc == Some(property("VpcId")) && !property("InternetGatewayId").is_empty(),
+                ),
+                "EC2::Route" => {
+                    let is_default =
+                        by_id(property("GatewayId")).is_some() && by_id(property("RouteTableId")).is_some();
+                    (DEFAULT_VPC, is_default && property("DestinationCidrBlock") == "0.0.0.0/0")
+                }
+                "EC2::VPCCidrBlock" => (VPC_PART, parent()["CidrBlock"] == property("CidrBlock")),
+                // Beside other rules, it must be declared, or a new group would lack it.
+                "EC2::SecurityGroupEgress" if is_plain_rule() && property("CidrIp") == "0.0.0.0/0" => {
+                    (DEFAULT_RULE, values_at(&parent(), "SecurityGroupEgress/*").len() == 1)
+                }
+                "EC2::SecurityGroupIngress"
+                    if is_plain_rule() && property("SourceSecurityGroupId") == property("GroupId") =>
+                {
+                    (DEFAULT_RULE, parent()["GroupName"] == "default")
+                }
+                "Route53::RecordSet" if property("Type") == "NS" => {
+                    let zone = parent();
+                    let apex = zone["Name"].as_str().map(|it| it.trim_end_matches('.'));
+                    ("a part of a hosted zone", apex == Some(property("Name").trim_end_matches('.')))
+                }
+                _ => return None,
+            };
+            holds.then_some(reason)
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn patterns_match_the_whole_value() {
+        assert!(matches("a*b*c", "a-b-c") && matches("*", "") && matches("a*", "a") && matches("a", "a"));
+        assert!(!matches("a*b*c", "a-c") && !matches("a*a", "a") && !matches("a", "ab"));
+    }
+
+    #[test]
+    fn every_row_names_known_types_and_properties() {
+        let mut unknown = Vec::new();
+        for (name, rules) in RULES.iter().filter(|(name, _)| **name != "*") {
+            let properties = generated::resource_by_cfn(&format!("AWS::{name}")).map(|it| it.properties());
+            for condition in rules.iter().flat_map(|(conditions, _)| conditions.split(" & ")) {
+                let first = condition.trim_start_matches('!').split(['=', '/']).next().unwrap();
+                if !properties
+                    .is_some_and(|it| first == "id" || first.starts_with("tag:") || it.get_cfn(first).is_some())
+                {
+                    unknown.push((name, first));
+                }
+            }
+        }
+        assert_eq!(unknown, []);
+    }
+}

@@ -1,0 +1,125 @@
+//! The types that a selection needs, and the IAM actions for them.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use metadata::view::{Operation, Resource};
+
+use super::selection::Selection;
+use super::sources::{self, Source};
+use super::{aws_created, shared_lists};
+
+/// The beginnings of the IAM actions that change nothing. Some schemas list others for a read, such as `iam:PassRole`.
+const READ_VERBS: [&str; 10] =
+    ["BatchDescribe", "BatchGet", "Describe", "Get", "Head", "List", "Lookup", "Read", "Search", "View"];
+
+pub(super) struct Plan {
+    /// The selected types, and those that lead to them or reveal their owner.
+    pub sources: BTreeMap<&'static str, Vec<Source>>,
+    /// The selected types that cannot be listed.
+    pub unlisted: Vec<&'static str>,
+    /// The selected types that are searched only if `--type` names them.
+    pub on_request: Vec<&'static str>,
+}
+
+impl Plan {
+    pub fn new(selection: &Selection, region: Option<&str>) -> Self {
+        let is_offered = |resource| region.and_then(|it| generated::is_offered_in(resource, it)) != Some(false);
+        let is_named = |name: &str| selection.named_types.contains(name);
+        let offered = selection.types.iter().copied();
+        let offered = offered.filter(|name| is_named(name) || generated::resource_by_cfn(name).is_some_and(is_offered));
+        let (on_request, selected): (Vec<_>, Vec<_>) =
+            offered.partition(|name| sources::is_on_request(name) && !is_named(name));
+        let (mut open, mut all) = (selected.clone(), BTreeMap::<_, Vec<Source>>::new());
+        open.extend(selected.iter().flat_map(|name| shared_lists::partners(name)));
+        while let Some(name) = open.pop() {
+            let resource = generated::resource_by_cfn(name).filter(|it| is_named(name) || is_offered(*it));
+            let Some(resource) = resource.filter(|_| !all.contains_key(name)) else { continue };
+            let sources = sources::of(resource, region);
+            open.extend(sources.iter().filter_map(|source| source.parent));
+            open.extend(aws_created::witnesses(name).filter(|_| selection.types.contains(name)));
+            all.insert(name, sources);
+        }
+        // A type is listed only if a chain of parents leads to it from one that needs none.
+        let mut sources = BTreeMap::new();
+        loop {
+            let is_reached = |it: &Source| it.parent.is_none_or(|parent| sources.contains_key(parent));
+            let reached: Vec<_> = all.extract_if(.., |_, sources| sources.iter().any(is_reached)).collect();
+            if reached.is_empty() {
+                let unlisted = selected.into_iter().filter(|name| !sources.contains_key(name)).collect();
+                return Self { sources, unlisted, on_request };
+            }
+            sources.extend(reached);
+        }
+    }
+
+    pub fn needs_default_network(&self) -> bool {
+        ["AWS::EC2::VPC", "AWS::EC2::Subnet", "AWS::EC2::RouteTable", "AWS::EC2::VPCGatewayAttachment"]
+            .iter()
+            .any(|name| self.sources.contains_key(name))
+    }
+
+    /// Returns the actions that only read, and the others that the handlers' schemas list.
+    pub fn actions(&self, selection: &Selection) -> (BTreeSet<String>, BTreeSet<String>) {
+        let listed = self.sources.keys().flat_map(|name| [(*name, Operation::List), (*name, Operation::Read)]);
+        let named = selection.resources.iter().map(|(name, _)| (*name, Operation::Read));
+        let handlers =
+            listed.chain(named).filter_map(|(name, it)| Some(actions(generated::resource_by_cfn(name)?, it)));
+        let mut own = STACK_ACTIONS.to_vec();
+        own.extend(NETWORK_ACTIONS.iter().filter(|_| self.needs_default_network()));
+        handlers.flatten().chain(own.into_iter().map(str::to_owned)).partition(|action| {
+            action.split_once(':').is_some_and(|(_, name)| {
+                READ_VERBS.iter().any(|verb| name.get(..verb.len()).is_some_and(|it| it.eq_ignore_ascii_case(verb)))
+            })
+        })
+    }
+}
+
+pub(super) const STACK_ACTIONS: [&str; 2] = ["cloudformation:DescribeStacks", "cloudformation:ListStackResources"];
+pub(super) const NETWORK_ACTIONS: [&str; 3] = ["ec2:DescribeRouteTables", "ec2:DescribeSubnets", "ec2:DescribeVpcs"];
+
+/// Returns the IAM actions for a list or a read.
+pub(super) fn actions(resource: Resource, operation: Operation) -> Vec<String> {
+    let Some(handler) = resource.handler(operation) else { return Vec::new() };
+    let call = if operation == Operation::List { "cloudformation:ListResources" } else { "cloudformation:GetResource" };
+    // Some schemas write `EC2:`.
+    let normalize =
+        |action: &str| action.trim().split_once(':').map(|(it, name)| format!("{}:{name}", it.to_lowercase()));
+    [call].into_iter().chain(handler.permissions.iter()).filter_map(normalize).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::selection::Filters;
+    use super::*;
+
+    fn plan(types: &[&str]) -> (Plan, Selection) {
+        let types = types.iter().map(|it| (*it).to_owned()).collect();
+        let selection = Selection::new(&Filters { types, ..Filters::default() }).unwrap();
+        (Plan::new(&selection, None), selection)
+    }
+
+    #[test]
+    fn a_child_needs_its_chain_of_parents() {
+        let (plan, _) = plan(&["elasticloadbalancingv2:ListenerRule", "opensearchservice:Domain"]);
+        let nouns: Vec<_> = plan.sources.keys().map(|name| super::super::found::noun(name)).collect();
+        assert_eq!(nouns, ["Listener", "ListenerRule", "LoadBalancer"]);
+        assert_eq!(plan.unlisted, ["AWS::OpenSearchService::Domain"]);
+    }
+
+    #[test]
+    fn nearly_every_type_can_be_listed() {
+        let (plan, selection) = plan(&[]);
+        assert!(plan.unlisted.len() * 100 < selection.types.len() * 7, "{} {:?}", plan.unlisted.len(), plan.unlisted);
+        assert!(plan.on_request.contains(&"AWS::Logs::LogStream"));
+    }
+
+    #[test]
+    fn policy_has_no_action_that_writes() {
+        let (plan, selection) = plan(&[]);
+        let (reads, others) = plan.actions(&selection);
+        assert!(["s3:ListAllMyBuckets", "apigateway:GET", "ec2:DescribeVpcs"].iter().all(|it| reads.contains(*it)));
+        assert!(
+            others.contains("iam:PassRole") && !reads.iter().any(|it| it.contains(":Create") || it.ends_with(":*"))
+        );
+    }
+}

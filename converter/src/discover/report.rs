@@ -1,0 +1,142 @@
+//! Presents a discovery as a table, as JSON, or as the warnings of a conversion.
+
+use std::collections::BTreeMap;
+
+use serde_json::{Value as Json, json};
+
+use super::Discovery;
+use super::selection::Owner;
+use super::verdicts::Reason;
+use crate::diagnostic::{Diagnostics, warning};
+use crate::template::stack_name;
+
+const MAX_EXAMPLES_LENGTH: usize = 60;
+/// The most problems that a conversion warns about one by one.
+const MAX_WARNINGS: usize = 20;
+
+impl Discovery {
+    fn left_out(&self) -> impl Iterator<Item = (usize, &Reason)> {
+        let selected = self.verdicts.iter().enumerate().filter(|(_, verdict)| verdict.is_selected);
+        selected.filter_map(|(position, verdict)| Some((position, verdict.left_out.as_ref()?)))
+    }
+
+    pub(crate) fn json(&self) -> Json {
+        let kept = self.kept().map(|position| {
+            let (found, name) = (&self.found[position], &self.names[position]);
+            json!({"type": found.type_name(), "token": found.resource.token(), "id": found.identifier, "name": name})
+        });
+        let left_out = self.left_out().map(|(position, Reason { owner, detail, is_inherited })| {
+            let found = &self.found[position];
+            json!({"type": found.type_name(), "id": found.identifier, "owner": owner, "detail": detail, "throughParent": is_inherited})
+        });
+        json!({
+            "account": self.account,
+            "region": self.region,
+            "complete": self.is_complete(),
+            "stopped": self.stopped,
+            "resources": kept.collect::<Json>(),
+            "leftOut": left_out.collect::<Json>(),
+            "problems": self.problems,
+            "notSearched": {"unlisted": self.plan.unlisted, "onRequest": self.plan.on_request},
+        })
+    }
+
+    pub(crate) fn table(&self) -> String {
+        let mut types = BTreeMap::<_, Vec<_>>::new();
+        self.kept().for_each(|it| types.entry(self.found[it].type_name()).or_default().push(self.names[it].as_str()));
+        let width = types.keys().map(|name| name.len()).max().unwrap_or_default();
+        let mut lines = Vec::from_iter((!types.is_empty()).then(|| format!("{:width$}  Count  Names", "Type")));
+        lines
+            .extend(types.iter().map(|(name, names)| format!("{name:width$}  {:5}  {}", names.len(), examples(names))));
+        lines.extend((!types.is_empty()).then(String::new));
+        let (account, region) = (&self.account, &self.region);
+        lines.push(format!("Found {} in account {account}, region {region}.", count(self.kept().count(), "resource")));
+        let reasons = self.reasons();
+        if !reasons.is_empty() {
+            lines.push("\nLeft out:".to_owned());
+            lines.extend(reasons.iter().map(|line| format!("  {line}")));
+        }
+        let skipped = [(&self.plan.unlisted, "cannot be listed"), (&self.plan.on_request, "`--type` must name")];
+        let skipped = skipped.into_iter().filter(|(types, _)| !types.is_empty());
+        let skipped =
+            Vec::from_iter(skipped.map(|(types, cause)| format!("{} that {cause}", count(types.len(), "type"))));
+        if !skipped.is_empty() {
+            lines.push(format!("\nNot searched: {}. `--json` lists them.", skipped.join(", and ")));
+        }
+        if !self.is_complete() {
+            lines.push("\nThe result is partial:".to_owned());
+            lines.extend(self.stopped.iter().map(|cause| format!("  The search stopped early: {cause}")));
+            lines.extend(self.problems.iter().map(|it| format!("  {}\n    next step: {}", it.summary(), it.help())));
+        }
+        lines.join("\n") + "\n"
+    }
+
+    /// Returns a line for each reason, with the flag or the command that gets those resources.
+    fn reasons(&self) -> Vec<String> {
+        let mut counts = BTreeMap::<_, (usize, usize)>::new();
+        for (_, reason) in self.left_out() {
+            let (all, inherited) = counts.entry((reason.owner, &reason.detail)).or_default();
+            (*all, *inherited) = (*all + 1, *inherited + usize::from(reason.is_inherited));
+        }
+        let line = |((owner, detail), (all, inherited)): ((Owner, &String), (usize, usize))| {
+            let parts =
+                if inherited > 0 { format!(", {inherited} of them as parts of its resources") } else { String::new() };
+            match owner {
+                Owner::Aws => format!("{all} created by AWS: {detail} (--include aws)"),
+                Owner::Pulumi => format!("{all} in the Pulumi state {detail}{parts} (--include pulumi)"),
+                Owner::Cloudformation => format!(
+                    "{all} owned by the stack {}{parts}; adopt it with `pulumi convert --from cloudformation --language \
+                     LANGUAGE --out DIR -- --stack {}{}`",
+                    stack_name(detail),
+                    shlex::try_quote(detail).unwrap_or_default(),
+                    if detail.starts_with("arn:") { String::new() } else { format!(" --region {}", self.region) },
+                ),
+            }
+        };
+        counts.into_iter().map(line).collect()
+    }
+
+    /// Warns about whatever makes a program or an import differ from the selection.
+    pub(super) fn warn(&self, diagnostics: &mut Diagnostics) {
+        let reasons = self.reasons();
+        if !reasons.is_empty() {
+            let message = format!("some resources are left out:\n  {}", reasons.join("\n  "));
+            diagnostics.report(warning(
+                None,
+                message,
+                "to manage them here, use the flag or the command on their line",
+            ));
+        }
+        let shared = self.kept().filter(|it| self.verdicts[*it].shared_with.is_some());
+        let shared: Vec<_> = shared.map(|it| self.names[it].as_str()).collect();
+        if !shared.is_empty() {
+            let message =
+                format!("another stack also manages {}: {}", count(shared.len(), "resource"), examples(&shared));
+            let help = "retain and remove them there, or a deletion in either stack deletes them for both";
+            diagnostics.report(warning(None, message, help));
+        }
+        for problem in self.problems.iter().take(MAX_WARNINGS) {
+            diagnostics.report(warning(None, problem.summary(), problem.help()));
+        }
+        if !self.is_complete() {
+            let cause = self.stopped.clone().unwrap_or_else(|| count(self.problems.len(), "problem"));
+            let help = "`pulumi-converter-cloudformation discover` with the same filters lists every problem";
+            diagnostics.conclude(warning(None, format!("the discovery is partial: {cause}"), help));
+        }
+    }
+}
+
+pub(super) fn count(number: usize, noun: &str) -> String {
+    format!("{number} {noun}{}", if number == 1 { "" } else { "s" })
+}
+
+/// Lists the first few names.
+pub(super) fn examples(names: &[&str]) -> String {
+    let mut length = 0;
+    let fits = |name: &&&str| {
+        length += name.len() + ", ".len();
+        length <= MAX_EXAMPLES_LENGTH
+    };
+    let shown = names.iter().take_while(fits).count().max(1).min(names.len());
+    names[..shown].join(", ") + if shown < names.len() { ", …" } else { "" }
+}

@@ -1,0 +1,203 @@
+//! The filters of a discovery, which the command, `pulumi convert` and `pulumi import` share.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::PathBuf;
+
+use metadata::view::Resource;
+
+use super::found::{Key, service};
+use crate::diagnostic::{Diagnostic, error, suggest};
+
+/// Selects resources. Without `--type`, `--service` and `--resource`, every type is searched.
+#[derive(Debug, Clone, Default, PartialEq, clap::Args)]
+#[command(about = None, long_about = None)]
+pub(crate) struct Filters {
+    /// Search these types, such as AWS::S3::Bucket or s3:Bucket
+    #[arg(long = "type", value_name = "TYPE", value_delimiter = ',')]
+    pub types: Vec<String>,
+    /// Search the types of these services, such as s3
+    #[arg(long = "service", value_name = "SERVICE", value_delimiter = ',')]
+    pub services: Vec<String>,
+    /// Keep the resources with this tag, and their parts. Several keys must all match, several values of a key any
+    #[arg(long = "tag", value_name = "KEY[=VALUE]")]
+    pub tags: Vec<String>,
+    /// Add one resource by its id, also of a type that cannot be listed
+    #[arg(long = "resource", value_name = "TYPE=ID")]
+    pub resources: Vec<String>,
+    /// Leave out the resources in this output of `pulumi stack export`
+    #[arg(long = "state", value_name = "FILE")]
+    pub states: Vec<PathBuf>,
+    /// Keep what would be left out
+    #[arg(long, value_name = "OWNER", value_delimiter = ',')]
+    pub include: Vec<Owner>,
+    /// The longest wait for one request, with its retries [default: 60]
+    #[arg(long, value_name = "SECONDS", value_parser = clap::value_parser!(u16).range(1..))]
+    pub timeout: Option<u16>,
+}
+
+/// The party that manages a resource which is left out.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, clap::ValueEnum, serde::Serialize)]
+#[serde(rename_all = "lowercase")]
+pub(crate) enum Owner {
+    /// What a file of `--state` lists
+    Pulumi,
+    /// What a CloudFormation stack owns
+    Cloudformation,
+    /// What AWS creates by itself
+    Aws,
+}
+
+impl Filters {
+    /// Returns the flags that select the same resources. The path of a state becomes absolute.
+    pub(super) fn flags(&self) -> Vec<String> {
+        let owners =
+            self.include.iter().filter_map(|it| Some(clap::ValueEnum::to_possible_value(it)?.get_name().to_owned()));
+        let states = Vec::from_iter(
+            self.states.iter().filter_map(|it| Some(std::path::absolute(it).ok()?.display().to_string())),
+        );
+        let lists = [
+            ("--type", &self.types),
+            ("--service", &self.services),
+            ("--tag", &self.tags),
+            ("--resource", &self.resources),
+            ("--state", &states),
+            ("--include", &owners.collect()),
+        ];
+        lists
+            .into_iter()
+            .flat_map(|(flag, values)| values.iter().flat_map(|it| [flag.to_owned(), it.clone()]))
+            .collect()
+    }
+
+    /// Fails if a filter is given that would have no effect.
+    pub fn require(&self, discovers: bool) -> Result<(), Diagnostic> {
+        if discovers || *self == Self::default() {
+            return Ok(());
+        }
+        Err(error(None, "filters such as `--type` apply only to a discovery", "add `--discover`, or remove them"))
+    }
+}
+
+/// Checked filters.
+#[derive(Default)]
+pub(super) struct Selection {
+    /// The types to search.
+    pub types: BTreeSet<&'static str>,
+    /// Those of them that `--type` names.
+    pub named_types: BTreeSet<&'static str>,
+    pub resources: BTreeSet<Key>,
+    /// The accepted values of each key, where `None` is any value.
+    tags: BTreeMap<String, Vec<Option<String>>>,
+    pub include: Vec<Owner>,
+}
+
+impl Selection {
+    pub fn new(filters: &Filters) -> Result<Self, Diagnostic> {
+        let mut selection = Self { include: filters.include.clone(), ..Self::default() };
+        for name in &filters.types {
+            selection.named_types.insert(find_type(name)?.cfn_type());
+        }
+        for name in &filters.services {
+            selection.types.extend(find_service(name)?);
+        }
+        for text in &filters.resources {
+            let Some((name, id)) = text.split_once('=').filter(|(_, id)| !id.is_empty()) else {
+                let help = "write TYPE=ID, such as `--resource s3:Bucket=photos`";
+                return Err(error(None, format!("`--resource {text}` has no id"), help));
+            };
+            selection.resources.insert((find_type(name)?.cfn_type(), id.to_owned()));
+        }
+        for text in &filters.tags {
+            let (key, value) = parse_tag(text)?;
+            selection.tags.entry(key.to_owned()).or_default().push(value.map(str::to_owned));
+        }
+        if filters.types.is_empty() && filters.services.is_empty() && filters.resources.is_empty() {
+            selection.types.extend(generated::resources().map(Resource::cfn_type));
+        }
+        selection.types.extend(&selection.named_types);
+        Ok(selection)
+    }
+
+    pub fn has_tags(&self) -> bool {
+        !self.tags.is_empty()
+    }
+
+    pub fn accepts(&self, tags: &[(String, String)]) -> bool {
+        self.tags.iter().all(|(key, values)| {
+            let is_accepted = |actual| values.iter().any(|value| value.as_ref().is_none_or(|value| value == actual));
+            tags.iter().any(|(name, actual)| name == key && is_accepted(actual))
+        })
+    }
+}
+
+fn parse_tag(text: &str) -> Result<(&str, Option<&str>), Diagnostic> {
+    let (key, value) = text.split_once('=').map_or((text, None), |(key, value)| (key, Some(value)));
+    // The AWS CLI's `Key=team,Values=shop` would silently match nothing.
+    let is_cli_syntax = matches!(key, "Key" | "Name") && value.is_some_and(|value| value.contains(",Value"));
+    if key.trim().is_empty() || is_cli_syntax {
+        let help = "write KEY=VALUE, or KEY for any value, and repeat `--tag` for further tags";
+        return Err(error(None, format!("the tag filter `{text}` is malformed"), help));
+    }
+    Ok((key, value))
+}
+
+fn short_token(resource: Resource) -> &'static str {
+    resource.token().split_once(':').map_or("", |(_, rest)| rest)
+}
+
+fn find_type(name: &str) -> Result<Resource, Diagnostic> {
+    let name = name.trim();
+    let spellings = |it: Resource| [it.cfn_type(), it.token(), short_token(it)];
+    let found = generated::resources().find(|it| spellings(*it).iter().any(|known| known.eq_ignore_ascii_case(name)));
+    found.ok_or_else(|| {
+        if provider::diagnostics::unsupported_types::all().any(|it| it.cfn_type.eq_ignore_ascii_case(name)) {
+            return error(None, format!("Cloud Control does not manage `{name}`"), "import it with another provider");
+        }
+        let style = if name.contains("::") { 0 } else { 3 - name.matches(':').count().clamp(1, 2) };
+        let known = generated::resources().map(|it| spellings(it)[style]);
+        let help = suggest(name, known, "write it like AWS::S3::Bucket or s3:Bucket, or pass a service to `--service`");
+        error(None, format!("unknown resource type `{name}`"), help)
+    })
+}
+
+fn find_service(name: &str) -> Result<Vec<&'static str>, Diagnostic> {
+    let module = |it: Resource| short_token(it).split(':').next().unwrap_or_default();
+    let wanted = name.trim().trim_start_matches("AWS::").replace('-', "");
+    let is_wanted =
+        |it: &Resource| [service(it.cfn_type()), module(*it)].iter().any(|it| it.eq_ignore_ascii_case(&wanted));
+    let types: Vec<_> = generated::resources().filter(is_wanted).map(Resource::cfn_type).collect();
+    if types.is_empty() {
+        let help = "use the middle part of a type's name, such as `logs` for AWS::Logs::LogGroup";
+        let help = suggest(&wanted, generated::resources().map(module), help);
+        return Err(error(None, format!("unknown service `{name}`"), help));
+    }
+    Ok(types)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn strings(items: &[&str]) -> Vec<String> {
+        items.iter().map(|it| (*it).to_owned()).collect()
+    }
+
+    #[test]
+    fn types_have_three_spellings() {
+        let types = strings(&["AWS::S3::Bucket", "aws-native:sqs:Queue", "logs:loggroup"]);
+        let selection = Selection::new(&Filters { types, ..Filters::default() }).unwrap();
+        assert_eq!(Vec::from_iter(selection.types), ["AWS::Logs::LogGroup", "AWS::S3::Bucket", "AWS::SQS::Queue"]);
+    }
+
+    #[test]
+    fn all_keys_and_one_value_of_each_must_match() {
+        let filters = Filters { tags: strings(&["team=a", "team=b=c", "stage"]), ..Filters::default() };
+        let selection = Selection::new(&filters).unwrap();
+        let accepts = |tags: &[(&str, &str)]| {
+            selection
+                .accepts(&tags.iter().map(|(key, value)| ((*key).to_owned(), (*value).to_owned())).collect::<Vec<_>>())
+        };
+        assert!(accepts(&[("team", "b=c"), ("stage", "")]));
+        assert!(!accepts(&[("team", "a")]) && !accepts(&[("team", "b"), ("stage", "x")]));
+    }
+}

@@ -1,0 +1,318 @@
+//! Lists and reads resources, from parents to children. Every call here is a read.
+//!
+//! Lists and reads have separate rate limits, so each has its own queue, and both run at once.
+
+use std::collections::{BTreeMap, HashMap, HashSet, VecDeque};
+use std::pin::Pin;
+use std::time::Duration;
+
+use futures_util::StreamExt as _;
+use futures_util::stream::FuturesUnordered;
+use indicatif::ProgressBar;
+use metadata::view::{Operation, Resource};
+use provider::aws::Inventory;
+use provider::aws::cloud_control::CloudErrorKind;
+use provider::aws::cloud_control::api::RequestError;
+use provider::model::convert;
+use serde_json::Value as Json;
+use tokio::time::timeout;
+
+use super::aws_created;
+use super::found::{Found, Key, Origin};
+use super::plan::Plan;
+use super::problem::{Cause, Problem};
+use super::selection::{Owner, Selection};
+use super::sources::Source;
+use crate::diagnostic::{Diagnostic, error};
+
+/// The most resources of one run, with those that are left out.
+const MAX_RESOURCES: usize = 25_000;
+/// The most pages of one list, and the most in a row without a new resource. Handlers filter after paging.
+const MAX_PAGES: usize = 5_000;
+const MAX_IDLE_PAGES: usize = 200;
+const MAX_LISTS: usize = 16;
+const MAX_READS: usize = 48;
+/// A type is given up after so many requests that were slow or stayed throttled.
+const MAX_STALLS: usize = 3;
+/// The run stops after so many requests in a row that reached no endpoint.
+const MAX_UNREACHABLE: usize = 32;
+
+pub(super) struct Walk<'a> {
+    selection: &'a Selection,
+    account: &'a str,
+    /// The sources that each type is the parent of.
+    children: HashMap<&'static str, Vec<(Resource, &'a Source)>>,
+    lists: VecDeque<List>,
+    reads: VecDeque<Read>,
+    seen: HashSet<Key>,
+    /// The number of listed identifiers.
+    listed: usize,
+    stalls: HashMap<&'static str, usize>,
+    unreachable: usize,
+    found: Vec<Found>,
+    problems: BTreeMap<(&'static str, Cause), Problem>,
+    stopped: Option<String>,
+}
+
+pub(super) struct Walked {
+    /// In the order of their keys.
+    pub found: Vec<Found>,
+    pub problems: Vec<Problem>,
+    /// The reason for an early end.
+    pub stopped: Option<String>,
+}
+
+struct List {
+    resource: Resource,
+    origin: Origin,
+    token: Option<String>,
+    used_tokens: HashSet<String>,
+    idle_pages: usize,
+}
+
+struct Read {
+    resource: Resource,
+    identifier: String,
+    origin: Origin,
+}
+
+/// `None` stands for a timeout.
+type Response<T> = Option<Result<T, RequestError>>;
+
+enum Done {
+    List(List, Response<(Vec<String>, Option<String>)>),
+    Read(Read, Response<(Option<String>, String)>),
+}
+
+impl<'a> Walk<'a> {
+    pub fn new(plan: &'a Plan, selection: &'a Selection, account: &'a str) -> Self {
+        let mut walk = Self {
+            selection,
+            account,
+            children: HashMap::new(),
+            lists: VecDeque::new(),
+            reads: VecDeque::new(),
+            seen: HashSet::new(),
+            listed: 0,
+            stalls: HashMap::new(),
+            unreachable: 0,
+            found: Vec::new(),
+            problems: BTreeMap::new(),
+            stopped: None,
+        };
+        for (name, identifier) in &selection.resources {
+            let resource = generated::resource_by_cfn(name);
+            resource.into_iter().for_each(|it| _ = walk.add_read(it, identifier.clone(), Origin::default()));
+        }
+        for (name, sources) in &plan.sources {
+            let Some(resource) = generated::resource_by_cfn(name) else { continue };
+            for source in sources {
+                match source.parent {
+                    Some(parent) => walk.children.entry(parent).or_default().push((resource, source)),
+                    None => walk.start(resource, source, None, &Json::Null),
+                }
+            }
+        }
+        walk
+    }
+
+    /// Ends early, with what it has, when `interrupt` completes.
+    pub async fn run(
+        mut self,
+        (client, limit): (&Inventory, Duration),
+        progress: &ProgressBar,
+        mut interrupt: Pin<&mut impl Future>,
+    ) -> Result<Walked, Diagnostic> {
+        let (mut lists, mut reads) = (FuturesUnordered::new(), FuturesUnordered::new());
+        while self.stopped.is_none() {
+            while lists.len() < MAX_LISTS
+                && let Some(list) = self.lists.pop_front()
+            {
+                lists.extend(self.admits(list.resource).then(|| send_list(client, list, limit)));
+            }
+            while reads.len() < MAX_READS
+                && let Some(read) = self.reads.pop_front()
+            {
+                reads.extend(self.admits(read.resource).then(|| send_read(client, read, limit)));
+            }
+            let open = self.lists.len() + self.reads.len() + lists.len() + reads.len();
+            if open == 0 {
+                break;
+            }
+            progress.set_message(format!("Found {} resources; {open} requests to go", self.found.len()));
+            let done = tokio::select! {
+                Some(done) = lists.next() => done,
+                Some(done) = reads.next() => done,
+                _ = &mut interrupt => {
+                    self.stopped = Some(super::INTERRUPTED.to_owned());
+                    break;
+                }
+            };
+            match done {
+                Done::List(list, response) => self.accept_page(list, response, limit)?,
+                Done::Read(read, response) => self.accept_model(read, response, limit),
+            }
+        }
+        self.found.sort_by_cached_key(|it| (it.key(), !it.origin.is_named));
+        self.found.dedup_by(|one, other| one.key() == other.key());
+        Ok(Walked { found: self.found, problems: self.problems.into_values().collect(), stopped: self.stopped })
+    }
+
+    fn start(&mut self, resource: Resource, source: &Source, parent: Option<Key>, model: &Json) {
+        for inputs in source.requests(model, self.account) {
+            let origin = Origin { parent: parent.clone(), inputs, is_named: false };
+            if resource.handler(Operation::List).is_some() {
+                self.lists.push_back(List {
+                    resource,
+                    origin,
+                    token: None,
+                    used_tokens: HashSet::new(),
+                    idle_pages: 0,
+                });
+            } else {
+                let parts: Vec<_> = origin.inputs.iter().map(|(_, value)| value.as_str()).collect();
+                self.add_read(resource, parts.join("|"), origin);
+            }
+        }
+    }
+
+    /// Returns whether the identifier is new.
+    fn add_read(&mut self, resource: Resource, identifier: String, origin: Origin) -> bool {
+        let key = (resource.cfn_type(), identifier.clone());
+        // AWS has more than a thousand managed policies, and their identifiers suffice to count them.
+        let is_counted_only = !self.selection.include.contains(&Owner::Aws)
+            && !self.selection.resources.contains(&key)
+            && aws_created::by_identifier(resource.cfn_type(), &identifier).is_some();
+        let is_new = self.seen.insert(key);
+        if is_new && is_counted_only && !self.children.contains_key(resource.cfn_type()) {
+            self.found.push(Found { resource, identifier, text: "{}".into(), origin });
+        } else if is_new {
+            self.reads.push_back(Read { resource, identifier, origin });
+        }
+        is_new
+    }
+
+    /// Counts a request for a type that was given up.
+    fn admits(&mut self, resource: Resource) -> bool {
+        let name = resource.cfn_type();
+        let is_given_up = self.stalls.get(name).is_some_and(|stalls| *stalls >= MAX_STALLS);
+        let cause = [Cause::Slow, Cause::Throttled].into_iter().find(|it| self.problems.contains_key(&(name, *it)));
+        if let Some(problem) = cause.filter(|_| is_given_up).and_then(|it| self.problems.get_mut(&(name, it))) {
+            problem.requests += 1;
+        }
+        !is_given_up
+    }
+
+    fn accept_page(
+        &mut self,
+        mut list: List,
+        response: Response<(Vec<String>, Option<String>)>,
+        limit: Duration,
+    ) -> Result<(), Diagnostic> {
+        // Handlers report a function without a policy, for example, as not found.
+        let may_be_absent = list.origin.parent.is_some() && list.token.is_none();
+        let Some((identifiers, token)) = self.check((list.resource, Operation::List), response, may_be_absent, limit)
+        else {
+            return Ok(());
+        };
+        let before = self.listed;
+        for identifier in identifiers {
+            self.listed += usize::from(self.add_read(list.resource, identifier, list.origin.clone()));
+        }
+        if self.listed > MAX_RESOURCES {
+            let name = list.resource.cfn_type();
+            let message = format!("the list of {name} brings the search above its limit of {MAX_RESOURCES} resources");
+            return Err(error(
+                None,
+                message,
+                "search in several runs with `--type` or `--service`; `--tag` does not help",
+            ));
+        }
+        let Some(token) = token else { return Ok(()) };
+        list.idle_pages = if self.listed > before { 0 } else { list.idle_pages + 1 };
+        let fault = match list.used_tokens.insert(token.clone()) {
+            false => "ListResources returned the same page token twice".to_owned(),
+            true if list.idle_pages >= MAX_IDLE_PAGES => {
+                format!("ListResources returned {MAX_IDLE_PAGES} pages in a row without a new resource")
+            }
+            true if list.used_tokens.len() >= MAX_PAGES => {
+                format!("ListResources returned more than {MAX_PAGES} pages")
+            }
+            true => {
+                self.lists.push_front(List { token: Some(token), ..list });
+                return Ok(());
+            }
+        };
+        self.report(Problem::of_type(list.resource, Operation::List, Cause::Failed, &fault));
+        Ok(())
+    }
+
+    fn accept_model(&mut self, read: Read, response: Response<(Option<String>, String)>, limit: Duration) {
+        let Read { resource, identifier, origin } = read;
+        let is_named = self.selection.resources.contains(&(resource.cfn_type(), identifier.clone()));
+        let Some((primary, text)) = self.check((resource, Operation::Read), response, !is_named, limit) else { return };
+        let model = serde_json::from_str::<Json>(&text).unwrap_or_default();
+        if !model.is_object() || convert::from_cfn(&model, resource.properties()).is_err() {
+            let message = format!("the model of `{identifier}` does not have the structure of its schema");
+            return self.report(Problem::of_type(resource, Operation::Read, Cause::Failed, &message));
+        }
+        // A read by another identifier returns the primary one, which the state needs.
+        let (identifier, origin) = (primary.unwrap_or(identifier), Origin { is_named, ..origin });
+        let found = Found { resource, identifier, text: text.into(), origin };
+        if let Some(children) = self.children.get(resource.cfn_type()).cloned() {
+            let model = found.model();
+            children.into_iter().for_each(|(child, source)| self.start(child, source, Some(found.key()), &model));
+        }
+        self.found.push(found);
+    }
+
+    fn check<T>(
+        &mut self,
+        (resource, operation): (Resource, Operation),
+        response: Response<T>,
+        may_be_absent: bool,
+        limit: Duration,
+    ) -> Option<T> {
+        let is_unreachable = matches!(&response, Some(Err(error)) if error.kind == CloudErrorKind::Unreachable);
+        self.unreachable = if is_unreachable { self.unreachable + 1 } else { 0 };
+        let (cause, message) = match response {
+            Some(Ok(result)) => return Some(result),
+            Some(Err(error)) if may_be_absent && error.is_gone() => return None,
+            Some(Err(error)) => {
+                let message = format!("{} failed: {}", error.call, error.message);
+                if let CloudErrorKind::Credentials { next } = &error.kind {
+                    self.stopped = Some(format!("{message}; {next}"));
+                    return None;
+                }
+                self.stopped = (self.unreachable >= MAX_UNREACHABLE).then(|| message.clone());
+                (Cause::of(&error), message)
+            }
+            None => (Cause::Slow, format!("no result within {} s", limit.as_secs())),
+        };
+        *self.stalls.entry(resource.cfn_type()).or_default() +=
+            usize::from(matches!(cause, Cause::Slow | Cause::Throttled));
+        self.report(Problem::of_type(resource, operation, cause, &message));
+        None
+    }
+
+    fn report(&mut self, problem: Problem) {
+        let empty = || Problem { requests: 0, actions: Vec::new(), ..problem.clone() };
+        let known = self.problems.entry((problem.subject, problem.cause)).or_insert_with(empty);
+        known.requests += 1;
+        known.actions.extend(problem.actions);
+        known.actions.sort();
+        known.actions.dedup();
+    }
+}
+
+async fn send_list(client: &Inventory, list: List, limit: Duration) -> Done {
+    let inputs = &list.origin.inputs;
+    let model = (!inputs.is_empty()).then(|| inputs.iter().cloned().collect::<Json>().to_string());
+    let response = timeout(limit, client.list(list.resource.cfn_type(), model, list.token.clone())).await;
+    Done::List(list, response.ok())
+}
+
+async fn send_read(client: &Inventory, read: Read, limit: Duration) -> Done {
+    let response = timeout(limit, client.read(read.resource.cfn_type(), &read.identifier)).await;
+    Done::Read(read, response.ok())
+}

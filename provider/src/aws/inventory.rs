@@ -1,0 +1,80 @@
+//! The reads with which the converter discovers an account. The items are `pub` only for the converter.
+
+use super::cloud_control::api::{Api as _, RequestError};
+use super::cloud_control::sdk::{SdkApi, request_error};
+use super::identity::Session;
+use super::rate_limit::{self, RateLimiter};
+use super::services::Services;
+use crate::config::Configuration;
+use crate::model::requests::Failure;
+
+/// Lists and reads resources with the provider's credentials, retries and rate limiter.
+pub struct Inventory {
+    client: aws_sdk_cloudcontrol::Client,
+    limiter: RateLimiter,
+    services: Services,
+}
+
+/// The ids of the network resources that EC2 marks as its own. Cloud Control's models lack those marks.
+#[derive(Default)]
+pub struct DefaultNetwork {
+    /// The default VPC.
+    pub vpc: Option<String>,
+    /// Its default subnets.
+    pub subnets: Vec<String>,
+    /// The main route table of each VPC.
+    pub main_route_tables: Vec<String>,
+}
+
+impl Inventory {
+    /// Creates a client in the region of `session`.
+    #[must_use]
+    pub fn new(session: &Session, configuration: &Configuration) -> Self {
+        let (client, limiter) = (session.cloud_control.clone(), session.rate_limiter.clone());
+        Self { client, limiter, services: Services::new(session, configuration, false) }
+    }
+
+    /// Returns a page of identifiers and the token of the next one. `model` is the JSON input of the list handler.
+    ///
+    /// # Errors
+    ///
+    /// Returns AWS's error after the SDK's retries.
+    pub async fn list(
+        &self,
+        type_name: &str,
+        model: Option<String>,
+        token: Option<String>,
+    ) -> Result<(Vec<String>, Option<String>), RequestError> {
+        self.limiter.acquire(rate_limit::LIST).await;
+        let request = self.client.list_resources().type_name(type_name).set_resource_model(model).set_next_token(token);
+        let page = Box::pin(request.send()).await.map_err(|error| request_error(rate_limit::LIST, error))?;
+        let identifiers = page.resource_descriptions.into_iter().flatten().filter_map(|resource| resource.identifier);
+        Ok((identifiers.filter(|it| !it.is_empty()).collect(), page.next_token.filter(|it| !it.is_empty())))
+    }
+
+    /// Returns the primary identifier and the model as JSON.
+    ///
+    /// # Errors
+    ///
+    /// Returns AWS's error after the SDK's retries.
+    pub async fn read(&self, type_name: &str, identifier: &str) -> Result<(Option<String>, String), RequestError> {
+        self.limiter.acquire(rate_limit::READ).await;
+        SdkApi::new(self.client.clone(), None).describe(type_name, identifier).await
+    }
+
+    /// Asks EC2 for the default VPC and the main route tables.
+    ///
+    /// # Errors
+    ///
+    /// Returns AWS's error with a next step.
+    pub async fn default_network(&self) -> Result<DefaultNetwork, Failure> {
+        let failed = |error: super::services::ServiceError| error.into_failure("failed to describe the network");
+        let (vpc, subnets) = Box::pin(self.services.default_vpc()).await.map_err(failed)?.unzip();
+        let subnets = subnets.into_iter().flatten().filter(|subnet| subnet.default_for_az);
+        Ok(DefaultNetwork {
+            vpc: vpc.map(|vpc| vpc.vpc_id),
+            subnets: subnets.map(|subnet| subnet.subnet_id).collect(),
+            main_route_tables: Box::pin(self.services.main_route_tables()).await.map_err(failed)?,
+        })
+    }
+}
