@@ -2,6 +2,7 @@
 
 import hashlib
 import json
+from collections.abc import Iterable
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -31,6 +32,8 @@ class Placed:
     """The token and identifier of each resource."""
     indirect: int
     """The number of resources whose identifier is not a physical ID of the stack."""
+    references: set[tuple[tuple[str, str], tuple[str, str]]]
+    """Each resource with each one that its properties refer to."""
 
 
 def is_nested(case: Case) -> bool:
@@ -78,12 +81,24 @@ def place(case: Case, binaries: Path, aws: Emulator, facts: Facts) -> Placed | F
     resources = {(resource["type"], resource["id"]) for resource in own}
     listed = {resource["physicalId"] for resource in stack["resources"].values()}
     indirect = sum(identifier not in listed for _, identifier in resources)
-    return Placed(PARENT_NAME if is_nested(case) else STACK_NAME, secrets, resources, indirect)
+    return Placed(PARENT_NAME if is_nested(case) else STACK_NAME, secrets, resources, indirect, references(own))
 
 
 def cloud_resources(sandbox: Sandbox) -> dict[str, dict[str, Any]]:
     """Returns the AWS resources in a stack's state, by URN."""
     return {resource["urn"]: resource for resource in sandbox.resources() if resource["type"].startswith("aws-native:")}
+
+
+def references(resources: Iterable[dict[str, Any]]) -> set[tuple[tuple[str, str], tuple[str, str]]]:
+    """Returns the references between the properties of these entries of a state."""
+    by_urn = {resource["urn"]: resource for resource in resources}
+    return {
+        ((source["type"], source["id"]), (by_urn[urn]["type"], by_urn[urn]["id"]))
+        for source in by_urn.values()
+        for urns in source.get("propertyDependencies", {}).values()
+        for urn in urns or []
+        if urn in by_urn
+    }
 
 
 def _is_wrapper(resource: dict[str, Any]) -> bool:

@@ -50,9 +50,9 @@ def adopt(sandbox: Sandbox, aws: Emulator, stack: str, known: Mapping[str, str])
             raise Violation("a secret is in the project or the warnings", key)
     result = Adoption(sections=_read_report((sandbox.project / "adoption.txt").read_text()))
     result.imported = {(it["type"], it["id"]) for it in sandbox.resources() if it["type"].startswith("aws-native:")}
-    result.updates = _up(sandbox, aws)
+    result.updates = up_without_writes(sandbox, aws)
     sandbox.pulumi("preview", "--expect-no-changes", "--diff")
-    _up(sandbox, aws, "--refresh")
+    up_without_writes(sandbox, aws, "--refresh")
     return result
 
 
@@ -87,7 +87,7 @@ def _find(value: Any, path: str) -> str | None:
     return value if isinstance(value, str) else json.dumps(value)
 
 
-def _up(sandbox: Sandbox, aws: Emulator, *flags: str) -> Counter[str]:
+def up_without_writes(sandbox: Sandbox, aws: Emulator, *flags: str) -> Counter[str]:
     log = sandbox.work / "events.jsonl"
     sandbox.environment["PULUMI_DEBUG_COMMANDS"] = "true"
     try:

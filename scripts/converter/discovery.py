@@ -1,0 +1,140 @@
+"""Deploys templates of the corpus on the emulator, forgets their state, and discovers and imports what they created.
+
+Templates are taken in seeded order until COUNT are deployed. The recordings of AWS are then imported in the same way.
+"""
+
+import argparse
+import json
+import re
+import sys
+from dataclasses import dataclass, field
+from pathlib import Path
+
+import adopt_recordings
+import corpus
+from adoption import EMULATOR_FLAGS
+from compare import Facts
+from corpus import Case, Failure, cause_of
+from deploy import first_error, has_custom_resources
+from placement import place
+from recovery import Key, discover, recover
+from sandbox import CommandFailed, Sandbox, emulator
+from takeover import Violation
+
+MIN_RECOVERED_PERCENT = 90
+
+
+@dataclass
+class Result:
+    case: Case
+    skipped: Failure | None = None
+    failure: Failure | None = None
+    resources: int = 0
+    expected: int = 0
+    """The number of references in the template."""
+    missed: list[tuple[Key, Key]] = field(default_factory=list)
+    added: list[tuple[Key, Key]] = field(default_factory=list)
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("binaries", type=Path, help="the directory of the plugins and the emulator")
+    parser.add_argument("facts", type=Path)
+    parser.add_argument("--count", type=int, default=50)
+    parser.add_argument("--seed", type=int, default=1)
+    parser.add_argument("--only", default="", help="a regular expression for template paths, without the recordings")
+    arguments = parser.parse_args()
+    facts, binaries = Facts(arguments.facts), arguments.binaries.resolve()
+    work = binaries.parent / "check-discovery"
+    work.mkdir(exist_ok=True)
+    cases = corpus.load(arguments.facts, work)
+    remaining = [case for case in cases if re.search(arguments.only, case.name) and not has_custom_resources(case)]
+    results: list[Result] = []
+    missing = arguments.count
+    while remaining and missing > 0:
+        batch = corpus.sample(remaining, missing, arguments.seed)
+        remaining = [case for case in remaining if case not in batch]
+        results += corpus.in_parallel("discovering", lambda case: check(case, binaries, facts), batch)
+        missing = arguments.count - sum(not result.skipped for result in results)
+    has_passed = not results or report(results)
+    if arguments.only:
+        return int(not has_passed)
+    return int(not (check_recordings(binaries, arguments.facts) and has_passed and missing <= 0))
+
+
+def check(case: Case, binaries: Path, facts: Facts) -> Result:
+    with emulator(binaries, *EMULATOR_FLAGS) as aws:
+        placed = place(case, binaries, aws, facts)
+        if isinstance(placed, Failure):
+            return Result(case, skipped=placed)
+        aws.admin("PUT", "stacks", {})
+        models = {(stored["type"], stored["identifier"]): stored["model"] for stored in aws.admin("GET", "resources")}
+        result = Result(case, resources=len(placed.resources), expected=len(placed.references))
+        sandbox = Sandbox(case.directory / "discovery", binaries, aws)
+        (sandbox.work / "models.json").write_text(json.dumps(list(models.items()), indent=1))
+        try:
+            recovered = recover(sandbox, aws, models)
+            result.missed = sorted(placed.references - recovered.references)
+            result.added = sorted(recovered.references - placed.references)
+            if lost := sorted(placed.resources - set(recovered.inputs)):
+                raise Violation(f"not imported: {lost[0][0]}", str(lost))
+        except CommandFailed as failure:
+            (sandbox.work / "output.log").write_text(str(failure))
+            message = first_error(str(failure))
+            result.failure = Failure(case, cause_of(message), message)
+        except Violation as violation:
+            result.failure = Failure(case, *violation.args)
+        return result
+
+
+def report(results: list[Result]) -> bool:
+    deployed = [result for result in results if not result.skipped]
+    print(f"Deployed: {len(deployed)} of {len(results)} templates, {sum(it.resources for it in deployed)} resources")
+    failures = [result.failure for result in deployed if result.failure]
+    has_passed = corpus.meets_floor("Imported whole", len(deployed) - len(failures), len(deployed), 100)
+    corpus.print_by_cause(failures)
+    expected, missed = sum(it.expected for it in deployed), sum(len(it.missed) for it in deployed)
+    has_passed &= not expected or corpus.meets_floor("References", expected - missed, expected, MIN_RECOVERED_PERCENT)
+    corpus.print_by_cause(_describe(it.case, pair) for it in deployed for pair in it.missed)
+    invented = [_describe(it.case, pair) for it in deployed for pair in it.added]
+    print(f"Invented references: {len(invented)}")
+    corpus.print_by_cause(invented)
+    return has_passed and not invented
+
+
+def _describe(case: Case, pair: tuple[Key, Key]) -> Failure:
+    (source, source_id), (target, target_id) = pair
+    return Failure(case, f"{source} -> {target}".replace("aws-native:", ""), f"{source_id} -> {target_id}")
+
+
+def check_recordings(binaries: Path, facts: Path) -> bool:
+    with emulator(binaries) as aws:
+        recordings = adopt_recordings.load(facts, aws)
+    accounts = list(enumerate(adopt_recordings.divide(recordings)))
+    counts = corpus.in_parallel("discovering", lambda account: check_account(*account, binaries), accounts)
+    imported, named = (sum(column) for column in zip(*counts, strict=True))
+    print(f"Named with --resource, because their parent was not recorded or they cannot be listed: {named}")
+    return corpus.meets_floor("Recordings imported without a write", imported, len(recordings), 100)
+
+
+def check_account(number: int, recordings: list[adopt_recordings.Recording], binaries: Path) -> tuple[int, int]:
+    """Returns the number of imported recordings, and of those that the search alone does not return."""
+    with emulator(binaries, account=adopt_recordings.PLACE["account"]) as aws:
+        adopt_recordings.place(recordings, aws)
+        aws.admin("PUT", "stacks", {})
+        sandbox = Sandbox(binaries.parent / f"check-discovery/recordings-{number}", binaries, aws)
+        models = {(it.type_name, it.identifier): it.declared | it.live for it in recordings}
+        filters = [f"--type={type_name}" for type_name in sorted({it.type_name for it in recordings})]
+        try:
+            found = {(it["type"], it["id"]) for it in discover(sandbox)["resources"]}
+            named = [f"--resource={type_name}={identifier}" for type_name, identifier in sorted(set(models) - found)]
+            identifiers = {identifier for _, identifier in recover(sandbox, aws, models, *filters, *named).inputs}
+        except (CommandFailed, Violation) as failure:
+            (sandbox.work / "output.log").write_text(str(failure))
+            print(f"{sandbox.work}: {str(failure)[-2000:]}")
+            return 0, 0
+        return sum(it.identifier in identifiers for it in recordings), len(named)
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,93 @@
+"""Discovers and imports the resources on the emulator with the manual's commands, and checks that nothing is written."""
+
+import json
+import re
+import subprocess
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Any
+
+from placement import cloud_resources, references
+from sandbox import CommandFailed, Emulator, Sandbox
+from takeover import CONFIG_HINT, STEP, Violation, up_without_writes
+
+Key = tuple[str, str]
+"""The token and identifier of a resource."""
+
+PLACE = re.compile(r"`([^`]+)` of `([^`]+)`")
+ACRONYM = re.compile(r"[A-Z]+(?=s\b|[A-Z][a-z]|\d|\b)")
+
+
+@dataclass
+class Recovered:
+    inputs: dict[Key, dict[str, Any]]
+    references: set[tuple[Key, Key]]
+
+
+def discover(sandbox: Sandbox, *filters: str) -> dict[str, Any]:
+    command = ["pulumi-converter-cloudformation", "discover", "--json", *filters]
+    result = subprocess.run(command, env=sandbox.environment, capture_output=True, text=True, check=False)
+    (sandbox.work / "discover.json").write_text(result.stdout)
+    if result.returncode:
+        raise CommandFailed(f"error: {result.stderr or json.loads(result.stdout)['problems'][0]}")
+    return dict(json.loads(result.stdout))
+
+
+def recover(sandbox: Sandbox, aws: Emulator, models: Mapping[Key, Any], *filters: str) -> Recovered:
+    """`models` has the values that only the user knows, by CloudFormation type and identifier."""
+    aws.admin("DELETE", "log")
+    source = ("--", "--discover", *filters)
+    target = ("--language", "yaml", "--generate-only", "--out", str(sandbox.project))
+    warnings = sandbox.pulumi("convert", "--from", "cloudformation", *target, *source, with_stderr=True)
+    (sandbox.work / "convert.log").write_text(warnings)
+    sandbox.init({})
+    sandbox.pulumi("import", "--from", "cloudformation", "--yes", "--skip-preview", "--generate-code=false", *source)
+    _configure(sandbox, warnings, models)
+    sandbox.pulumi("preview", "--expect-no-changes", "--diff")
+    if updated := up_without_writes(sandbox, aws, "--refresh"):
+        raise Violation(f"update: {next(iter(updated))}", str(updated))
+    state = cloud_resources(sandbox).values()
+    return Recovered({(it["type"], it["id"]): it.get("inputs", {}) for it in state}, references(state))
+
+
+def _configure(sandbox: Sandbox, warnings: str, models: Mapping[Key, Any]) -> None:
+    """Follows each warning that asks for config."""
+    manifest = json.loads((sandbox.project / "discovery.json").read_text())
+    keys = {entry["name"]: (entry["type"], entry["id"]) for entry in manifest["resources"]}
+    program = "".join(path.read_text() for path in sandbox.project.glob("*.yaml"))
+    settings = []
+    for warning in re.split(r"(?i)\bwarning: ", " ".join(warnings.split())):
+        hint, place = CONFIG_HINT.search(warning), PLACE.search(warning)
+        if not hint:
+            continue
+        value = _find(models[keys[place[2]]], place[1]) if place else None
+        if value is None:
+            raise Violation("asks for config that the user cannot know", warning)
+        # A short value is there by chance.
+        if "AWS has" in warning and len(value) > 12 and value in program + warnings:
+            raise Violation("a secret is in the project or the warnings", hint[2])
+        settings += ["--secret", f"{hint[2]}={value}"]
+    if settings:
+        sandbox.pulumi("config", "set-all", *settings)
+
+
+def _find(value: Any, path: str) -> str | None:
+    """`path` has SDK names, which differ from those of a model only in case."""
+    for index, quoted, name in STEP.findall(path):
+        if isinstance(value, str):
+            value = json.loads(value)
+        key = (json.loads(f'"{quoted}"') if quoted else name).lower()
+        value = value[int(index)] if index else next((it for own, it in value.items() if own.lower() == key), None)
+        if value is None:
+            return None
+    return value if isinstance(value, str) else json.dumps(_with_sdk_names(value))
+
+
+def _with_sdk_names(value: Any) -> Any:
+    """`EBSOptimized` becomes `ebsOptimized`, and `ARNs` becomes `arns`."""
+    if isinstance(value, list):
+        return [_with_sdk_names(item) for item in value]
+    if not isinstance(value, dict):
+        return value
+    names = {key: ACRONYM.sub(lambda run: run[0].capitalize(), key) for key in value}
+    return {name[:1].lower() + name[1:]: _with_sdk_names(value[key]) for key, name in names.items()}
