@@ -166,7 +166,11 @@ impl Linker<'_> {
     fn one_of(&self, types: &[Resource], name: &str, context: Context<'_>) -> Option<&Link> {
         let beside = |part: &str| {
             let mut members = context.objects.iter().rev().flat_map(|object| object.iter());
-            members.find(|(name, _)| *name == part).and_then(|(_, value)| value.as_str()).map(str::to_owned)
+            // A usage plan has the `restApiId` of a stage as `apiId`.
+            let (lower, ending) = (part.to_ascii_lowercase(), stem(part).1);
+            let is_part = |name: &str| name.len() > ending.len() && lower.ends_with(&name.to_ascii_lowercase());
+            let found = members.find(|(name, _)| *name == part || (!ending.is_empty() && is_part(name)));
+            found.and_then(|(_, value)| value.as_str()).map(str::to_owned)
         };
         let mut links = types.iter().filter_map(|target| self.index.named(*target, name, &beside));
         let first = links.next()?;
@@ -246,6 +250,8 @@ mod tests {
             |api: &str| references("ApiGateway::BasePathMapping", &json!({"RestApiId": api, "Stage": "prod"}));
         assert_eq!(mapping("two"), ["stage 5.StageName"]);
         assert_eq!(mapping("three"), [""; 0]);
+        let plan = json!({"ApiStages": [{"ApiId": "one", "Stage": "prod"}]});
+        assert_eq!(references("ApiGateway::UsagePlan", &plan), ["apiStages[0].stage 4.StageName"]);
         let route =
             |api: &str| references("ApiGatewayV2::Route", &json!({"ApiId": api, "Target": "integrations/abcdefg"}));
         assert_eq!((route("one"), route("two").len()), (vec!["target 8.IntegrationId".to_owned()], 0));
