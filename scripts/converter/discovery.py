@@ -9,6 +9,7 @@ import re
 import sys
 from dataclasses import dataclass, field
 from pathlib import Path
+from typing import Any
 
 import adopt_recordings
 import corpus
@@ -18,7 +19,7 @@ from corpus import Case, Failure, cause_of
 from deploy import first_error, has_custom_resources
 from placement import place
 from recovery import Key, discover, recover
-from sandbox import CommandFailed, Sandbox, emulator
+from sandbox import CommandFailed, Emulator, Sandbox, emulator
 from takeover import Violation
 
 MIN_RECOVERED_PERCENT = 90
@@ -32,6 +33,8 @@ class Result:
     resources: int = 0
     expected: int = 0
     """The number of references in the template."""
+    named: list[Key] = field(default_factory=list)
+    """The CloudFormation type and identifier of the resources that no search can find."""
     missed: list[tuple[Key, Key]] = field(default_factory=list)
     added: list[tuple[Key, Key]] = field(default_factory=list)
 
@@ -73,9 +76,11 @@ def check(case: Case, binaries: Path, facts: Facts) -> Result:
         sandbox = Sandbox(case.directory / "discovery", binaries, aws)
         (sandbox.work / "models.json").write_text(json.dumps(list(models.items()), indent=1))
         try:
-            recovered = recover(sandbox, aws, models)
+            identifiers = {identifier for _, identifier in placed.resources}
+            result.named, filters = _search(sandbox, aws, models, {key for key in models if key[1] in identifiers})
+            recovered = recover(sandbox, aws, models, *filters)
             result.missed = sorted(placed.references - recovered.references)
-            result.added = sorted(recovered.references - placed.references)
+            result.added = sorted(recovered.references - _with_indirect(placed.references))
             if lost := sorted(placed.resources - set(recovered.inputs)):
                 raise Violation(f"not imported: {lost[0][0]}", str(lost))
         except CommandFailed as failure:
@@ -87,12 +92,37 @@ def check(case: Case, binaries: Path, facts: Facts) -> Result:
         return result
 
 
+def _search(sandbox: Sandbox, aws: Emulator, models: dict[Key, Any], expected: set[Key]) -> tuple[list[Key], list[str]]:
+    """Searches every type. Returns what it cannot find, and the filters that select everything."""
+    result = discover(sandbox)
+    found = {(it["type"], it["id"]) for it in result["resources"]}
+    missing = sorted(expected - found)
+    named = [it for it in missing if it[0] in result["notSearched"]["unlisted"] or _lacks_parent(aws, models, it)]
+    types = [f"--type={type_name}" for type_name in sorted({type_name for type_name, _ in found})]
+    return named, types + [f"--resource={type_name}={identifier}" for type_name, identifier in named]
+
+
+def _lacks_parent(aws: Emulator, models: dict[Key, Any], key: Key) -> bool:
+    """Whether a list needs the key of a parent that the template takes as a parameter, and that the emulator lacks."""
+    handler = aws.admin("GET", f"schemas/{key[0]}")["schema"]["handlers"].get("list", {}).get("handlerSchema", {})
+    values = [models[key][name] for name in handler.get("properties", {}) if isinstance(models[key].get(name), str)]
+    others = [model for other, model in models.items() if other[0] != key[0]]
+    return bool(values) and not any(value in model.values() for value in values for model in others)
+
+
+def _with_indirect(references: set[tuple[Key, Key]]) -> set[tuple[Key, Key]]:
+    """AWS can return a value that the template derives in two steps, such as the service of a scaling policy."""
+    return references | {(source, end) for source, middle in references for start, end in references if start == middle}
+
+
 def report(results: list[Result]) -> bool:
     deployed = [result for result in results if not result.skipped]
     print(f"Deployed: {len(deployed)} of {len(results)} templates, {sum(it.resources for it in deployed)} resources")
     failures = [result.failure for result in deployed if result.failure]
     has_passed = corpus.meets_floor("Imported whole", len(deployed) - len(failures), len(deployed), 100)
     corpus.print_by_cause(failures)
+    print(f"Found whole by the search alone: {sum(not it.named and not it.failure for it in deployed)}; named by id:")
+    corpus.print_by_cause(Failure(it.case, type_name) for it in deployed for type_name, _ in it.named)
     expected, missed = sum(it.expected for it in deployed), sum(len(it.missed) for it in deployed)
     has_passed &= not expected or corpus.meets_floor("References", expected - missed, expected, MIN_RECOVERED_PERCENT)
     corpus.print_by_cause(_describe(it.case, pair) for it in deployed for pair in it.missed)
