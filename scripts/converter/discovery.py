@@ -153,7 +153,7 @@ def check_account(number: int, recordings: list[adopt_recordings.Recording], bin
         adopt_recordings.place(recordings, aws)
         aws.admin("PUT", "stacks", {})
         sandbox = Sandbox(binaries.parent / f"check-discovery/recordings-{number}", binaries, aws)
-        models = {(it.type_name, it.identifier): it.declared | it.live for it in recordings}
+        models = {(it.type_name, it.identifier): _merged(it.declared, it.live) for it in recordings}
         filters = [f"--type={type_name}" for type_name in sorted({it.type_name for it in recordings})]
         try:
             found = {(it["type"], it["id"]) for it in discover(sandbox)["resources"]}
@@ -164,6 +164,15 @@ def check_account(number: int, recordings: list[adopt_recordings.Recording], bin
             print(f"{sandbox.work}: {str(failure)[-2000:]}")
             return 0, 0
         return sum(it.identifier in identifiers for it in recordings), len(named)
+
+
+def _merged(declared: Any, live: Any) -> Any:
+    """Returns the live value with the write-only parts of the declared one."""
+    if isinstance(declared, dict) and isinstance(live, dict):
+        return declared | {key: _merged(declared.get(key), value) for key, value in live.items()}
+    if isinstance(declared, list) and isinstance(live, list) and len(declared) == len(live):
+        return [_merged(*pair) for pair in zip(declared, live, strict=True)]
+    return live
 
 
 if __name__ == "__main__":
