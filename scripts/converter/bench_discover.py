@@ -17,7 +17,8 @@ from typing import Any
 
 SMALL, LARGE, ROUNDS = 1000, 10_000, 3
 ACCOUNT, REGION = "123456789012", "eu-west-1"
-RATE, BURST = 200, 50
+# As in the benchmark of a refresh.
+RATE, BURST = 30, 60
 MAX_MIB, MAX_GROWTH, MAX_DELAY = 200, 12, 1.15
 TYPES = ("AWS::EC2::VPC", "AWS::EC2::Subnet", "AWS::S3::Bucket", "AWS::SQS::Queue", "AWS::Logs::LogGroup")
 # Proxy variables in the environment must not divert calls to the emulator.
