@@ -47,6 +47,7 @@ fn failing_types_are_reported_and_the_search_goes_on() {
 }
 
 #[test]
+#[allow(clippy::disallowed_methods, reason = "polls another process")]
 fn interrupt_keeps_what_was_found() {
     let account = Templates::new(&[]);
     let api = account.create("AWS::ApiGatewayV2::Api", &json!({"Name": "shop", "ProtocolType": "HTTP"}));
