@@ -23,6 +23,7 @@ from sandbox import CommandFailed, Emulator, Sandbox, emulator
 from takeover import Violation
 
 MIN_RECOVERED_PERCENT = 90
+INCLUDE = "--include=cloudformation"
 
 
 @dataclass
@@ -154,9 +155,10 @@ def check_account(number: int, recordings: list[adopt_recordings.Recording], bin
         aws.admin("PUT", "stacks", {})
         sandbox = Sandbox(binaries.parent / f"check-discovery/recordings-{number}", binaries, aws)
         models = {(it.type_name, it.identifier): _merged(it.declared, it.live) for it in recordings}
-        filters = [f"--type={type_name}" for type_name in sorted({it.type_name for it in recordings})]
+        # Some recordings have the tags of the stack that created them.
+        filters = [f"--type={type_name}" for type_name in sorted({it.type_name for it in recordings})] + [INCLUDE]
         try:
-            found = {(it["type"], it["id"]) for it in discover(sandbox)["resources"]}
+            found = {(it["type"], it["id"]) for it in discover(sandbox, INCLUDE)["resources"]}
             named = [f"--resource={type_name}={identifier}" for type_name, identifier in sorted(set(models) - found)]
             identifiers = {identifier for _, identifier in recover(sandbox, aws, models, *filters, *named).inputs}
         except (CommandFailed, Violation) as failure:
