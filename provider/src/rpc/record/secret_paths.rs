@@ -26,8 +26,13 @@ pub(super) fn learn_live_values(line: &mut Json, redactor: &mut Redactor) {
     }
     known.extend(&sent);
     for call in calls.as_array_mut().into_iter().flatten() {
-        if let Some(live) = call.pointer_mut("/answer/ResourceDescription/Properties") {
-            learn(&known, live, redactor);
+        // A replacement reads the old resource too, whose secrets are not in this request.
+        let created = line["res"]["ok"]["id"].as_str().filter(|_| line["rpc"] == "Create");
+        let is_other = created.is_some_and(|id| call["Identifier"] != id);
+        match call.pointer_mut("/answer/ResourceDescription/Properties") {
+            Some(live) if is_other => *live = json!({}),
+            Some(live) => learn(&known, live, redactor),
+            None => {}
         }
     }
     line["aws"] = calls;
