@@ -11,6 +11,8 @@ use crate::state_keys;
 
 /// The properties of `ExtensionResource` that hold its inputs and its outputs.
 const MODELS: [&str; 2] = ["properties", "outputs"];
+/// Where a logged call has the model that it read.
+const MODEL: &str = "/answer/ResourceDescription/Properties";
 
 /// Registers the secrets in every model that a line's calls read.
 pub(super) fn learn_live_values(line: &mut Json, redactor: &mut Redactor) {
@@ -26,16 +28,30 @@ pub(super) fn learn_live_values(line: &mut Json, redactor: &mut Redactor) {
     }
     known.extend(&sent);
     for call in calls.as_array_mut().into_iter().flatten() {
-        // A replacement reads the old resource too, whose secrets are not in this request.
-        let created = line["res"]["ok"]["id"].as_str().filter(|_| line["rpc"] == "Create");
-        let is_other = created.is_some_and(|id| call["Identifier"] != id);
-        match call.pointer_mut("/answer/ResourceDescription/Properties") {
-            Some(live) if is_other => *live = json!({}),
-            Some(live) => learn(&known, live, redactor),
-            None => {}
+        if let Some(live) = call.pointer_mut(MODEL) {
+            learn(&known, live, redactor);
         }
     }
+    if line["rpc"] == "Create" {
+        omit_other_models(&line["res"], &mut calls);
+    }
     line["aws"] = calls;
+}
+
+/// Keeps only the models of the resource that a Create made. Its request does not say what is secret in any other, such
+/// as the resource that it replaces, overwrites or collides with, which may have the same identifier.
+fn omit_other_models(result: &Json, calls: &mut Json) {
+    let partial = &result["error"]["detail"][0]["pulumirpc.ErrorResourceInitFailed"];
+    let id = result["ok"]["id"].as_str().or(partial["id"].as_str());
+    let mut is_requested = false;
+    for call in calls.as_array_mut().into_iter().flatten() {
+        // A resumed create may only poll.
+        is_requested |= call["op"] == "CreateResource" || call["answer"]["ProgressEvent"]["Operation"] == "CREATE";
+        let is_created = is_requested && id.is_some_and(|id| call["Identifier"] == id);
+        if let Some(model) = call.pointer_mut(MODEL).filter(|_| !is_created) {
+            *model = json!({});
+        }
+    }
 }
 
 /// The secrets that a failed or unfinished update sent. The state has only their paths, so empty secrets stand in.
@@ -111,6 +127,23 @@ mod tests {
         learn_live_values(&mut line, &mut redactor);
         redactor.hide(&mut line);
         line["aws"].to_string()
+    }
+
+    #[test]
+    fn create_logs_only_the_model_of_its_own_resource() {
+        let read = |id: &str, value: &str| json!({"Identifier": id, "answer": {"ResourceDescription": {"Properties": {"Value": value}}}});
+        let calls = json!([read("a", "canary"), {"op": "CreateResource"}, read("b", "canary"), read("a", "own")]);
+        for (result, is_created) in [
+            (json!({"ok": {"id": "a"}}), true),
+            (json!({"error": {"detail": [{"pulumirpc.ErrorResourceInitFailed": {"id": "a"}}]}}), true),
+            (json!({"error": {"text": "already exists"}}), false),
+            (json!({"dropped": true}), false),
+        ] {
+            let mut line = json!({"rpc": "Create", "req": {}, "res": result, "aws": calls});
+            learn_live_values(&mut line, &mut Redactor::default());
+            let logged = line["aws"].to_string();
+            assert_eq!((logged.contains("canary"), logged.contains("own")), (false, is_created), "{line}");
+        }
     }
 
     #[test]
