@@ -1,12 +1,13 @@
 //! Runs ministack, a third-party AWS mock that shares no code or schemas with our emulator.
 
 use std::fs::File;
-use std::net::TcpListener;
+use std::net::Ipv4Addr;
 use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant};
 
 use anyhow::{Context, Result, bail, ensure};
 use serde_json::{Value as Json, json};
+use tokio::net::TcpSocket;
 
 use crate::harness::binaries::repository;
 
@@ -42,11 +43,13 @@ impl Ministack {
     /// Starts the program and waits until it responds.
     fn of_command(command: &mut Command) -> Result<Self> {
         let folder = tempfile::Builder::new().prefix("ministack-").tempdir()?;
-        // ministack cannot bind port 0. If this port gets taken meanwhile, its stderr shows that.
-        let port = TcpListener::bind("127.0.0.1:0")?.local_addr()?.port();
+        let (port, _reservation) = reserve_port()?;
         let process = command
             .env("BIND_HOST", "127.0.0.1")
             .env("GATEWAY_PORT", port.to_string())
+            // These listeners have fixed ports.
+            .envs([("IOT_MTLS_ENABLED", "0"), ("SFTP_ENABLED", "0")])
+            .env("TMPDIR", folder.path())
             .current_dir(folder.path())
             .stdout(Stdio::null())
             .stderr(File::create(folder.path().join(STDERR_FILE))?)
@@ -114,6 +117,15 @@ impl Ministack {
         let tail = lines.get(lines.len().saturating_sub(STDERR_TAIL_LINES)..).unwrap_or_default();
         format!("the end of its stderr:\n{}", tail.join("\n"))
     }
+}
+
+/// ministack cannot bind port 0, and takes seconds to start, during which another test could get a released port. On Linux,
+/// a bound socket that does not listen keeps its port from being assigned, while a server that names it can still bind it.
+fn reserve_port() -> Result<(u16, Option<TcpSocket>)> {
+    let socket = TcpSocket::new_v4()?;
+    socket.set_reuseaddr(true)?;
+    socket.bind((Ipv4Addr::LOCALHOST, 0).into())?;
+    Ok((socket.local_addr()?.port(), cfg!(target_os = "linux").then_some(socket)))
 }
 
 impl Drop for Ministack {
