@@ -4,8 +4,11 @@ use std::time::Duration;
 
 const MAX_RETRY_AFTER: Duration = Duration::from_secs(60);
 
-/// Prevents busy polling when RetryAfter is imminent.
+/// The shortest delay before a retry whose RetryAfter is imminent.
 const MIN_RETRY_AFTER: Duration = Duration::from_millis(50);
+/// The same for the first poll. It doubles with each poll up to [`MIN_POLL_DELAY`], so that a quick operation is not kept
+/// waiting, and a slow one whose RetryAfter is always imminent is not polled busily.
+const MIN_FIRST_POLL_DELAY: Duration = Duration::from_millis(10);
 
 const MIN_POLL_DELAY: Duration = Duration::from_millis(500);
 /// The share of each concurrent wait in the poll delay. Ten polls per second are a third of AWS's usual limit.
@@ -14,7 +17,8 @@ const POLL_DELAY_PER_WAIT: Duration = Duration::from_millis(100);
 /// Returns the delay before the zero-based poll `index`: RetryAfter (clamped), or 0.5 s growing by half up to 5 s.
 pub fn poll_delay(index: u32, retry_after: Option<Duration>) -> Duration {
     if let Some(requested) = retry_after.filter(|requested| !requested.is_zero()) {
-        return requested.clamp(MIN_RETRY_AFTER, MAX_RETRY_AFTER);
+        let shortest = MIN_FIRST_POLL_DELAY.saturating_mul(2_u32.saturating_pow(index)).min(MIN_POLL_DELAY);
+        return requested.clamp(shortest, MAX_RETRY_AFTER);
     }
     Duration::from_secs_f64((MIN_POLL_DELAY.as_secs_f64() * 1.5f64.powi(index.min(16).cast_signed())).min(5.0))
 }
@@ -52,7 +56,13 @@ mod tests {
         assert_eq!(poll_delay(0, Some(Duration::from_secs(7))), Duration::from_secs(7));
         assert_eq!(poll_delay(0, Some(Duration::ZERO)), Duration::from_millis(500));
         assert_eq!(poll_delay(0, Some(Duration::MAX)), Duration::from_secs(60));
-        assert_eq!(poll_delay(0, Some(Duration::from_micros(1))), Duration::from_millis(50));
+    }
+
+    #[test]
+    fn imminent_retry_after_is_followed_less_closely_with_each_poll() {
+        let delays =
+            [0, 1, 2, 5, 6, u32::MAX].map(|index| poll_delay(index, Some(Duration::from_micros(1))).as_millis());
+        assert_eq!(delays, [10, 20, 40, 320, 500, 500]);
     }
 
     #[test]

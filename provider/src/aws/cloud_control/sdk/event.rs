@@ -10,6 +10,10 @@ use super::malformed;
 use crate::aws::cloud_control::api::RequestError;
 use crate::aws::cloud_control::event::{Event, Hook, Status};
 
+/// A RetryAfter that passed at most this long ago did so while its response was in transit or waiting to be handled.
+const MAX_TRANSIT: Duration = Duration::from_millis(250);
+const IMMINENT: Duration = Duration::from_millis(1);
+
 pub(super) fn request_id_of(response: &impl RequestId) -> Option<String> {
     response.request_id().map(str::to_owned)
 }
@@ -45,10 +49,18 @@ pub(super) fn event_of(
     })
 }
 
-/// The time left until `at`; zero when it has passed.
+/// The time left until `at`. Zero means that it is long past, as with a wrong clock, and says nothing about the operation.
 #[allow(clippy::disallowed_methods)] // RetryAfter is a wall-clock time; it is turned into a duration right where it arrives
 pub(crate) fn until(at: SystemTime) -> Duration {
-    at.duration_since(SystemTime::now()).unwrap_or_default()
+    time_left(at, SystemTime::now())
+}
+
+fn time_left(at: SystemTime, now: SystemTime) -> Duration {
+    match at.duration_since(now) {
+        Ok(left) => left.max(IMMINENT),
+        Err(late) if late.duration() <= MAX_TRANSIT => IMMINENT,
+        Err(_) => Duration::ZERO,
+    }
 }
 
 fn hook(hook: HookProgressEvent) -> Hook {
@@ -67,6 +79,12 @@ fn hook(hook: HookProgressEvent) -> Hook {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn retry_after_that_passed_in_transit_is_imminent() {
+        let time = |milliseconds| SystemTime::UNIX_EPOCH + Duration::from_millis(milliseconds);
+        assert_eq!([3000, 1000, 750, 749].map(|at| time_left(time(at), time(1000)).as_millis()), [2000, 1, 1, 0]);
+    }
 
     #[test]
     fn events_need_a_status() {
