@@ -20,6 +20,9 @@ pub struct Schema {
 pub(super) struct Node<'s> {
     schema: &'s Schema,
     keywords: &'s Map<String, Json>,
+    /// The [`keyword_bit`] of each keyword. Validation asks a node for some twenty keywords, of which it has about three,
+    /// so this spares most searches of the map.
+    present: u64,
 }
 
 /// The pattern of a string property.
@@ -106,7 +109,8 @@ impl<'s> Node<'s> {
     const MAX_REF_CHAIN: usize = 48;
 
     fn of(schema: &'s Schema, json: &'s Json) -> Option<Self> {
-        Some(Self { schema, keywords: json.as_object()? })
+        let keywords = json.as_object()?;
+        Some(Self { schema, keywords, present: keywords.keys().fold(0, |bits, keyword| bits | keyword_bit(keyword)) })
     }
 
     /// Follows `$ref`, dropping the keywords beside it. Returns `None` for a reference that is dangling, circular or
@@ -122,7 +126,7 @@ impl<'s> Node<'s> {
     }
 
     pub(super) fn get(self, keyword: &str) -> Option<&'s Json> {
-        self.keywords.get(keyword)
+        if self.present & keyword_bit(keyword) == 0 { None } else { self.keywords.get(keyword) }
     }
 
     pub(super) fn keywords(self) -> impl Iterator<Item = &'s str> {
@@ -214,6 +218,12 @@ impl<'s> Node<'s> {
             one => Self::of(self.schema, one),
         }
     }
+}
+
+/// One of 64 bits. Keywords that share a bit only cost a search.
+fn keyword_bit(keyword: &str) -> u64 {
+    let first = keyword.bytes().next().map_or(0, usize::from);
+    1 << ((first * 5 + keyword.len()) % 64)
 }
 
 /// Returns the strings in a JSON array.
