@@ -23,7 +23,7 @@ use tower::service_fn;
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 /// The provider's shortest delay between polls, which applies when RetryAfter is imminent.
-const POLL_DELAY: Duration = Duration::from_millis(50);
+const POLL_DELAY: Duration = Duration::from_millis(10);
 
 #[allow(clippy::disallowed_methods, reason = "the edge of the program")]
 fn main() -> ExitCode {
@@ -45,8 +45,10 @@ fn route(call: http::Request<Body>, aws: Option<Client>) -> BoxFuture<http::Resp
         "Check" => unary(call, |request: rpc::CheckRequest| async {
             Ok(rpc::CheckResponse { inputs: request.news, failures: Vec::new() })
         }),
-        "Diff" => unary(call, |_: rpc::DiffRequest| async {
-            Ok(rpc::DiffResponse { changes: rpc::diff_response::DiffChanges::DiffNone.into(), ..Default::default() })
+        // An empty response makes the engine compare the inputs.
+        "Diff" => unary(call, |_: rpc::DiffRequest| async { Ok(rpc::DiffResponse::default()) }),
+        "Update" => unary(call, |request: rpc::UpdateRequest| async {
+            Ok(rpc::UpdateResponse { properties: request.news, ..Default::default() })
         }),
         "Create" => unary(call, move |request| create(request, aws.clone())),
         "Read" => unary(call, |rpc::ReadRequest { id, properties, inputs, .. }| async {

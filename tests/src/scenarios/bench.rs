@@ -1,7 +1,6 @@
 //! Black-box benchmarks of a provider and a generator.
 //!
-//! Repeated measurements alternate between our binaries and the Go ones, so their ratios are robust to noise. Whole
-//! Pulumi commands are measured once.
+//! Repeated measurements alternate between our binaries and the Go ones, so their ratios are robust to noise.
 
 pub mod commands;
 pub mod generator;

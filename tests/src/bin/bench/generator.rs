@@ -6,14 +6,14 @@ use anyhow::Result;
 use tests::harness::binaries::{built, repository};
 use tests::scenarios::bench::generator::{Run, printed, run};
 use tests::scenarios::bench::median;
-use tests::scenarios::bench::table::{Row, render};
+use tests::scenarios::bench::table::Row;
 
 const GENERATOR: &str = "pulumi-gen-aws-native";
 const GO_ARGUMENTS: [&str; 7] =
     ["--schema-folder", "aws-cloudformation-schema", "--version", "1.84.0", "--metadata-folder", "meta", "schema"];
 
-/// Returns the table of results, followed by the times of our generator's stages.
-pub(crate) fn report(peer: Option<&Path>, runs: usize) -> Result<String> {
+/// Returns the results, and the times of our generator's stages.
+pub(crate) fn measure(peer: Option<&Path>, runs: usize) -> Result<(Vec<Row>, String)> {
     crate::progress("the generator");
     let (generator, root, folder) = (built(GENERATOR)?, repository(), tempfile::tempdir()?);
     let out = folder.path().join("out").display().to_string();
@@ -33,15 +33,15 @@ pub(crate) fn report(peer: Option<&Path>, runs: usize) -> Result<String> {
         std::fs::remove_dir_all(&out)?;
         go.extend(peer.map(|peer| run(&peer.join(GENERATOR), &GO_ARGUMENTS, &peer.join("src"))).transpose()?);
     }
-    let row = |what, ours: &[Run], target: Option<f64>, metric: fn(&Run) -> f64| {
+    let row = |what, ours: &[Run], metric: fn(&Run) -> f64| {
         let of = |runs: &[Run]| median(runs.iter().map(metric).collect());
-        Row { what, ours: of(ours), peer: peer.and(target).map(|_| of(&go)), target }
+        Row { what, ours: of(ours), peer: peer.map(|_| of(&go)), target: None }
     };
-    let table = render(&[
-        row("generator (s)", &full, Some(1.0 / 3.0), |run| run.seconds),
-        row("generator without typed modules (s)", &untyped, Some(1.0 / 3.0), |run| run.seconds),
-        row("generator, nothing changed (s)", &unchanged, None, |run| run.seconds),
-        row("generator, peak memory (MiB)", &full, Some(0.5), |run| run.mebibytes),
-    ]);
-    Ok(format!("{table}\nStages of our generator:\n{}", printed(&generator, &with(&["--timings"]), &root)?))
+    let rows = vec![
+        row("generator (s)", &full, |run| run.seconds),
+        row("generator without typed modules (s)", &untyped, |run| run.seconds),
+        Row { peer: None, ..row("generator, nothing changed (s)", &unchanged, |run| run.seconds) },
+        row("generator, peak memory (MiB)", &full, |run| run.mebibytes),
+    ];
+    Ok((rows, printed(&generator, &with(&["--timings"]), &root)?))
 }

@@ -3,20 +3,25 @@
 
 use std::io::IsTerminal as _;
 use std::path::PathBuf;
+use std::process::ExitCode;
 
-use anyhow::Result;
+use anyhow::{Result, ensure};
 use clap::{Parser, ValueEnum};
 use tests::harness::binaries::built;
 use tests::scenarios::bench::commands::Scenario;
 use tests::scenarios::bench::report;
-use tests::scenarios::bench::table::render;
+use tests::scenarios::bench::table::{render, verdict};
 
+use commands::Commands;
+
+mod commands;
 mod generator;
 mod provider;
+mod targets;
 
 const PROVIDER: &str = "pulumi-resource-aws-native";
 
-/// Measures the release binaries.
+/// Measures the release binaries, and fails if one misses a target.
 #[derive(Parser)]
 struct Arguments {
     /// Directory with the Go `pulumi-resource-aws-native` and `pulumi-gen-aws-native`, and their schemas in `src/`.
@@ -36,7 +41,7 @@ struct Arguments {
     chart: Option<PathBuf>,
 }
 
-#[derive(Clone, Copy, ValueEnum)]
+#[derive(Clone, Copy, PartialEq, ValueEnum)]
 enum Part {
     Start,
     Calls,
@@ -49,36 +54,54 @@ enum Part {
 }
 
 #[tokio::main(flavor = "current_thread")]
-async fn main() -> Result<()> {
-    let Arguments { peer, runs, calls, only, chart } = Arguments::parse();
+async fn main() -> ExitCode {
+    let Err(error) = run(Arguments::parse()).await else { return ExitCode::SUCCESS };
+    eprintln!("bench: {error:#}");
+    ExitCode::FAILURE
+}
+
+async fn run(Arguments { peer, runs, calls, only, chart }: Arguments) -> Result<()> {
     let providers: Vec<_> =
         std::iter::once(built(PROVIDER)?).chain(peer.iter().map(|peer| peer.join(PROVIDER))).collect();
     let null_provider = built("null-provider")?;
-    let mut scenarios = Vec::new();
+    for binary in &providers {
+        ensure!(binary.is_file(), "{} is missing; see docs/user/performance.md for what PEER needs", binary.display());
+    }
+    let mut commands = Commands { null_provider: &null_provider, providers: &providers, results: Vec::new() };
+    let mut rows = Vec::new();
     for part in if only.is_empty() { Part::value_variants() } else { &only } {
-        match part {
-            Part::Start => println!("{}", render(&provider::start(&providers, runs).await?)),
-            Part::Calls => println!("{}", render(&provider::calls(&null_provider, &providers, runs, calls).await?)),
-            Part::Throughput => println!("{}", render(&provider::throughput(&null_provider, &providers).await?)),
-            Part::Generator => println!("{}", generator::report(peer.as_deref(), runs)?),
-            Part::Stacks => scenarios.extend([100, 1000].map(Scenario::Lifecycle)),
-            Part::Providers => scenarios.push(Scenario::Providers(100)),
-            Part::Chain => scenarios.extend([Scenario::Chain(10), Scenario::ChainWithoutRetryAfter(10)]),
-            Part::RateLimit => scenarios.push(Scenario::RateLimit(1000)),
-        }
+        let mut measured = match part {
+            Part::Start => provider::start(&providers, runs).await?,
+            Part::Calls => provider::calls(&null_provider, &providers, runs, calls).await?,
+            Part::Throughput => provider::throughput(&null_provider, &providers).await?,
+            Part::Generator => {
+                let (rows, stages) = generator::measure(peer.as_deref(), runs)?;
+                println!("Stages of our generator:\n{stages}");
+                rows
+            }
+            Part::Stacks => commands.stacks()?,
+            Part::Providers => vec![commands.single("ten providers / floor (s)", Scenario::Providers(100))?],
+            Part::Chain => vec![
+                commands.single("chain / floor (s)", Scenario::Chain(10))?,
+                commands.single("chain without RetryAfter / floor (s)", Scenario::ChainWithoutRetryAfter(10))?,
+            ],
+            Part::RateLimit => {
+                vec![commands.single("refresh under a rate limit / floor (s)", Scenario::RateLimit(1000))?]
+            }
+        };
+        targets::apply(*part, &mut measured)?;
+        rows.extend(measured);
     }
-    let mut commands = Vec::new();
-    for scenario in scenarios {
-        progress(&scenario.to_string());
-        commands.extend(scenario.compare(&null_provider, &providers)?);
+    if !commands.results.is_empty() {
+        println!("{}", report::table(&commands.results));
     }
-    if !commands.is_empty() {
-        println!("{}", report::table(&commands));
-    }
+    println!("{}", render(&rows));
+    println!("CPU is user and system time of the provider. Pairs are Rust / Go.");
+    println!("The reference is Go, unless the metric names another after a slash.");
     if let Some(path) = chart {
-        std::fs::write(path, report::chart(&commands))?;
+        std::fs::write(path, report::chart(&commands.results))?;
     }
-    println!("CPU is user and system time of the provider. Pairs and targets are Rust / Go.");
+    println!("{}", verdict(&rows)?);
     Ok(())
 }
 

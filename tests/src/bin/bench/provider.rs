@@ -15,12 +15,12 @@ use crate::progress;
 pub(crate) async fn start(providers: &[PathBuf], runs: usize) -> Result<Vec<Row>> {
     progress("start-up");
     let metrics = [
-        ("exec to first RPC (ms)", Some(1.0 / 30.0)),
-        ("idle resident memory (MiB)", Some(0.125)),
-        ("GetSchema (ms per MB)", Some(0.5)),
-        ("package schema (MB)", None),
-        ("resident memory after GetSchema (MiB)", None),
-        ("provider binary (MiB)", Some(0.25)),
+        "exec to first RPC (ms)",
+        "idle resident memory (MiB)",
+        "GetSchema (ms per MB)",
+        "package schema (MB)",
+        "resident memory after GetSchema (MiB)",
+        "provider binary (MiB)",
     ];
     let results = medians(providers, runs, async |binary| {
         let mut provider = Provider::start(binary).await?;
@@ -36,7 +36,7 @@ pub(crate) async fn start(providers: &[PathBuf], runs: usize) -> Result<Vec<Row>
         what: "Parameterize, 50 schemas / Go's start (ms)",
         ours: medians(&providers[..1], runs, parameterize).await?[0][0],
         peer: results.get(1).map(|[start, ..]| *start),
-        target: Some(1.0),
+        target: None,
     };
     Ok([rows(&metrics, &results[0], results.get(1)), vec![package]].concat())
 }
@@ -65,8 +65,8 @@ pub(crate) async fn calls(null_provider: &Path, providers: &[PathBuf], runs: usi
         Ok(<[f64; 2]>::from(provider.check_and_diff(calls).await?))
     })
     .await?;
-    let metrics = [("Check, CPU per call (µs)", Some(0.125)), ("Diff, CPU per call (µs)", Some(0.125))];
-    let floors = [("Check, gRPC alone (µs)", None), ("Diff, gRPC alone (µs)", None)];
+    let metrics = ["Check, CPU per call (µs)", "Diff, CPU per call (µs)"];
+    let floors = ["Check, gRPC alone (µs)", "Diff, gRPC alone (µs)"];
     Ok([rows(&metrics, &results[1], results.get(2)), rows(&floors, &results[0], results.get(2))].concat())
 }
 
@@ -76,18 +76,13 @@ pub(crate) async fn throughput(null_provider: &Path, providers: &[PathBuf]) -> R
         measure(binary, 1000).await.map(|usage| [usage.create, usage.lifecycle, usage.peak])
     })
     .await?;
-    let metrics = [
-        ("1,000 creates, CPU (s)", Some(0.2)),
-        ("1,000 lifecycles, CPU (s)", None),
-        ("1,000 lifecycles, peak memory (MiB)", Some(0.25)),
-    ];
+    let metrics = ["1,000 creates, CPU (s)", "1,000 lifecycles, CPU (s)", "1,000 lifecycles, peak memory (MiB)"];
     let (large, [_, small, _]) = (measure(&providers[0], 10_000).await?, results[1]);
-    let scaling =
-        [("10,000 lifecycles, CPU (multiple of 1,000)", None), ("10,000 lifecycles, peak memory (MiB)", None)];
     Ok([
-        rows(&[("1,000 creates, gRPC and SDK alone (s)", None)], &results[0], results.get(2)),
+        rows(&["1,000 creates, gRPC and SDK alone (s)"], &results[0], results.get(2)),
         rows(&metrics, &results[1], results.get(2)),
-        rows(&scaling, &[large.lifecycle / small, large.peak], None),
+        rows(&["10,000 lifecycles / 1,000, CPU (s)"], &[large.lifecycle], Some(&[small])),
+        rows(&["10,000 lifecycles, peak memory (MiB)"], &[large.peak], None),
     ]
     .concat())
 }
@@ -111,13 +106,9 @@ async fn medians<const N: usize>(
         .collect())
 }
 
-/// `metrics` has the name and target of each leading value.
-fn rows<const N: usize>(metrics: &[(&'static str, Option<f64>)], ours: &[f64; N], peer: Option<&[f64; N]>) -> Vec<Row> {
-    let row = |(index, &(what, target)): (usize, _)| Row {
-        what,
-        ours: ours[index],
-        peer: peer.map(|peer| peer[index]),
-        target,
-    };
+/// `metrics` has the name of each leading value.
+fn rows<const N: usize>(metrics: &[&'static str], ours: &[f64; N], peer: Option<&[f64; N]>) -> Vec<Row> {
+    let row =
+        |(index, &what): (usize, _)| Row { what, ours: ours[index], peer: peer.map(|peer| peer[index]), target: None };
     metrics.iter().enumerate().map(row).collect()
 }

@@ -15,11 +15,13 @@ const PARALLEL: &str = "64";
 /// The limit of the emulator's realistic profile, in requests per second.
 const RATE: f64 = 30.0;
 const BURST: f64 = 60.0;
+/// The name of an `up` that changes every resource.
+const UPDATE: &str = "update";
 
 /// A stack and the commands to measure on it. Each variant has the number of resources.
 #[derive(Debug, Clone, Copy)]
 pub enum Scenario {
-    /// `preview`, `up`, `refresh` and `destroy` of independent resources, whose handlers take no time.
+    /// `preview`, `up`, an update of every resource, `refresh` and `destroy` of independent resources, whose handlers take no time.
     Lifecycle(usize),
     /// `refresh` under a request rate limit.
     RateLimit(usize),
@@ -89,7 +91,7 @@ impl Scenario {
         let stack = Stack::new(provider, &program, &profile)?;
         let live = if calls_aws { count } else { 0 };
         let commands: &[_] = match self {
-            Self::Lifecycle(_) => &[("preview", 0), ("up", live), ("refresh", live), ("destroy", 0)],
+            Self::Lifecycle(_) => &[("preview", 0), ("up", live), (UPDATE, live), ("refresh", live), ("destroy", 0)],
             Self::RateLimit(_) => {
                 stack.measure("up", live)?;
                 stack.cloud.rule(&json!({"then": {"throttle": {"rate": RATE, "burst": BURST}}}))?;
@@ -97,7 +99,13 @@ impl Scenario {
             }
             Self::Chain(_) | Self::ChainWithoutRetryAfter(_) | Self::Providers(_) => &[("up", live)],
         };
-        commands.iter().map(|(command, live)| stack.measure(command, *live)).collect()
+        let measure = |&(command, live): &(&'static str, usize)| {
+            if command == UPDATE {
+                stack.sandbox.write_program(&programs::independent(count, "second"))?;
+            }
+            stack.measure(command, live)
+        };
+        commands.iter().map(measure).collect()
     }
 }
 
@@ -137,7 +145,8 @@ impl Stack {
 
     /// Runs `command`, after which the emulator must have `live` resources.
     fn measure(&self, command: &'static str, live: usize) -> Result<Measurement> {
-        let mut arguments = vec![command, "--suppress-progress", "--parallel", PARALLEL];
+        let subcommand = if command == UPDATE { "up" } else { command };
+        let mut arguments = vec![subcommand, "--suppress-progress", "--parallel", PARALLEL];
         if command != "preview" {
             arguments.extend(["--yes", "--skip-preview"]);
         }
@@ -146,6 +155,8 @@ impl Stack {
         let found = self.cloud.all_resources()?.len();
         ensure!(found == live, "expected {live} resources after pulumi {command}, found {found}");
         let requests = self.cloud.requests()?;
+        let updates = requests.iter().filter(|request| request.operation == "UpdateResource").count();
+        ensure!(command != UPDATE || updates == live, "expected {live} updates, found {updates}");
         let duration = |request: &Json| Some(request["event"]["EventTime"].as_f64()? - request["accepted"].as_f64()?);
         Ok(Measurement {
             cost,
