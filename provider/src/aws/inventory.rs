@@ -11,6 +11,7 @@ use crate::model::requests::Failure;
 /// Lists and reads resources with the provider's credentials, retries and rate limiter.
 pub struct Inventory {
     client: aws_sdk_cloudcontrol::Client,
+    api: SdkApi,
     limiter: RateLimiter,
     services: Services,
 }
@@ -31,7 +32,12 @@ impl Inventory {
     #[must_use]
     pub fn new(session: &Session, configuration: &Configuration) -> Self {
         let (client, limiter) = (session.cloud_control.clone(), session.rate_limiter.clone());
-        Self { client, limiter, services: Services::new(session, configuration, false) }
+        Self {
+            api: SdkApi::new(client.clone(), None),
+            client,
+            limiter,
+            services: Services::new(session, configuration, false),
+        }
     }
 
     /// Returns a page of identifiers and the token of the next one. `model` is the JSON input of the list handler.
@@ -59,7 +65,7 @@ impl Inventory {
     /// Returns AWS's error after the SDK's retries.
     pub async fn read(&self, type_name: &str, identifier: &str) -> Result<(Option<String>, String), RequestError> {
         self.limiter.acquire(rate_limit::READ).await;
-        SdkApi::new(self.client.clone(), None).describe(type_name, identifier).await
+        self.api.describe(type_name, identifier).await
     }
 
     /// Asks EC2 for the default VPC and the main route tables.

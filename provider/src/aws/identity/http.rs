@@ -78,7 +78,7 @@ struct GuardedConnector(SharedHttpConnector);
 
 impl HttpConnector for GuardedConnector {
     fn call(&self, request: HttpRequest) -> HttpConnectorFuture {
-        let endpoint = endpoint(request.uri());
+        let uri = request.uri().to_owned();
         // Only reads of S3 objects use HEAD or a range.
         let reads_object = request.method() == "HEAD" || request.headers().contains_key("range");
         let response = self.0.call(request);
@@ -86,7 +86,7 @@ impl HttpConnector for GuardedConnector {
             match response.await {
                 Ok(response) => guard(response, reads_object).await,
                 Err(error) if never_connected(&error) => {
-                    Err(ConnectorError::io(ConnectError { endpoint, source: error }.into()))
+                    Err(ConnectorError::io(ConnectError { endpoint: endpoint(&uri), source: error }.into()))
                 }
                 Err(error) => Err(error),
             }

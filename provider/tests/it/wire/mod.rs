@@ -17,6 +17,7 @@ mod missing_types;
 mod outages;
 mod outcomes;
 mod ownership;
+mod prepared_calls;
 mod random_scripts;
 mod reads;
 mod resume;

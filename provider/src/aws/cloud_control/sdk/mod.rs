@@ -7,6 +7,13 @@ use std::error::Error as StdError;
 use aws_sdk_cloudcontrol::config::http::HttpResponse;
 use aws_sdk_cloudcontrol::error::{ProvideErrorMetadata, SdkError};
 use aws_sdk_cloudcontrol::operation::RequestId;
+use aws_sdk_cloudcontrol::operation::create_resource::{CreateResource, CreateResourceInput};
+use aws_sdk_cloudcontrol::operation::delete_resource::{DeleteResource, DeleteResourceInput};
+use aws_sdk_cloudcontrol::operation::get_resource::{GetResource, GetResourceInput};
+use aws_sdk_cloudcontrol::operation::get_resource_request_status::{
+    GetResourceRequestStatus, GetResourceRequestStatusInput,
+};
+use aws_sdk_cloudcontrol::operation::update_resource::{UpdateResource, UpdateResourceInput};
 use aws_sdk_cloudcontrol::types::{OperationStatus, ResourceRequestStatusFilter};
 use aws_smithy_types::retry::RetryConfig;
 
@@ -22,9 +29,11 @@ use crate::aws::identity::http::{self, RejectedResponse};
 use crate::aws::identity::is_transient_status;
 use crate::diagnostics::hints::{CHECK_SIGNATURE, RENEW_CREDENTIALS};
 use event::{event_of, request_id_of, with_default_status};
+use prepared::Prepared;
 
 pub(super) mod event;
 mod list;
+mod prepared;
 
 /// The number of ListResourceRequests pages, of 100 each, to search for a conflicting request.
 const MAX_REQUEST_PAGES: usize = 3;
@@ -34,12 +43,25 @@ const MAX_REQUEST_PAGES: usize = 3;
 pub struct SdkApi {
     client: aws_sdk_cloudcontrol::Client,
     role_arn: Option<String>,
+    create: Prepared,
+    update: Prepared,
+    delete: Prepared,
+    status: Prepared,
+    read: Prepared,
 }
 
 impl SdkApi {
     /// Sends through `client`; `role_arn` goes with every resource operation.
     pub fn new(client: aws_sdk_cloudcontrol::Client, role_arn: Option<String>) -> Self {
-        Self { client, role_arn }
+        Self {
+            client,
+            role_arn,
+            create: Prepared::new(&CreateResource::new()),
+            update: Prepared::new(&UpdateResource::new()),
+            delete: Prepared::new(&DeleteResource::new()),
+            status: Prepared::new(&GetResourceRequestStatus::new()),
+            read: Prepared::new(&GetResource::new()),
+        }
     }
 }
 
@@ -50,21 +72,27 @@ impl Api for SdkApi {
         let role = || self.role_arn.clone();
         let response = match mutation {
             Mutation::Create { desired } => {
-                let request = client.create_resource().type_name(type_name).desired_state(desired);
+                let request = CreateResourceInput::builder().type_name(type_name).desired_state(desired);
                 let request = request.client_token(token).set_role_arn(role());
-                let response = Box::pin(request.send()).await.map_err(|error| FailedCall::new(call, error));
+                let set_up = |prepared| client.create_resource().customize().interceptor(prepared).send();
+                let response =
+                    self.create.send(request.build(), set_up).await.map_err(|error| FailedCall::new(call, error));
                 response.map(|response| (request_id_of(&response), response.progress_event))
             }
             Mutation::Update { identifier, patch } => {
-                let request = client.update_resource().type_name(type_name).identifier(identifier);
+                let request = UpdateResourceInput::builder().type_name(type_name).identifier(identifier);
                 let request = request.patch_document(patch).client_token(token).set_role_arn(role());
-                let response = Box::pin(request.send()).await.map_err(|error| FailedCall::new(call, error));
+                let set_up = |prepared| client.update_resource().customize().interceptor(prepared).send();
+                let response =
+                    self.update.send(request.build(), set_up).await.map_err(|error| FailedCall::new(call, error));
                 response.map(|response| (request_id_of(&response), response.progress_event))
             }
             Mutation::Delete { identifier } => {
-                let request = client.delete_resource().type_name(type_name).identifier(identifier);
+                let request = DeleteResourceInput::builder().type_name(type_name).identifier(identifier);
                 let request = request.client_token(token).set_role_arn(role());
-                let response = Box::pin(request.send()).await.map_err(|error| FailedCall::new(call, error));
+                let set_up = |prepared| client.delete_resource().customize().interceptor(prepared).send();
+                let response =
+                    self.delete.send(request.build(), set_up).await.map_err(|error| FailedCall::new(call, error));
                 response.map(|response| (request_id_of(&response), response.progress_event))
             }
         };
@@ -76,8 +104,9 @@ impl Api for SdkApi {
 
     async fn status(&self, request_token: &str) -> Result<Event, RequestError> {
         const CALL: &str = "GetResourceRequestStatus";
-        let request = self.client.get_resource_request_status().request_token(request_token);
-        match Box::pin(request.send()).await.map_err(|error| FailedCall::new(CALL, error)) {
+        let request = GetResourceRequestStatusInput::builder().request_token(request_token);
+        let set_up = |prepared| self.client.get_resource_request_status().customize().interceptor(prepared).send();
+        match self.status.send(request.build(), set_up).await.map_err(|error| FailedCall::new(CALL, error)) {
             Ok(response) => {
                 let request_id = request_id_of(&response);
                 event_of(CALL, response.progress_event, response.hooks_progress_event, request_id)
@@ -92,9 +121,10 @@ impl Api for SdkApi {
 
     async fn describe(&self, type_name: &str, identifier: &str) -> Result<(Option<String>, String), RequestError> {
         const CALL: &str = "GetResource";
-        let request = self.client.get_resource().type_name(type_name).identifier(identifier);
+        let request = GetResourceInput::builder().type_name(type_name).identifier(identifier);
         let request = request.set_role_arn(self.role_arn.clone());
-        let response = Box::pin(request.send()).await.map_err(|error| request_error(CALL, error))?;
+        let set_up = |prepared| self.client.get_resource().customize().interceptor(prepared).send();
+        let response = self.read.send(request.build(), set_up).await.map_err(|error| request_error(CALL, error))?;
         let description =
             response.resource_description.ok_or_else(|| malformed(CALL, "received no ResourceDescription"))?;
         let properties = description.properties.ok_or_else(|| malformed(CALL, "received nil properties"))?;

@@ -1,0 +1,135 @@
+//! Sets up an SDK operation once, instead of for every request.
+//!
+//! For each request, an SDK client merges a dozen plugins, creates metric instruments and formats a user agent. So the
+//! first use of an operation starts a request only to take the result of that setup, and stops it before it is serialized.
+//! Real requests pass that result to the SDK's orchestrator, which still resolves credentials and the endpoint, signs,
+//! retries and parses. The components are shared with the client, so both have one credential cache and one clock skew.
+
+use std::error::Error;
+use std::fmt::Debug;
+use std::sync::{Arc, OnceLock};
+
+use aws_runtime::invocation_id::SharedInvocationIdGenerator;
+use aws_runtime::service_clock_skew::DisableClockSkewCorrection;
+use aws_sdk_cloudcontrol::config::StalledStreamProtectionConfig;
+use aws_smithy_runtime::client::orchestrator::{self, AuthSchemeAndEndpointOrchestrationV2};
+use aws_smithy_runtime::client::retries::RetryPartition;
+use aws_smithy_runtime_api::box_error::BoxError;
+use aws_smithy_runtime_api::client::auth::AuthSchemePreference;
+use aws_smithy_runtime_api::client::interceptors::context::{BeforeSerializationInterceptorContextRef, Input};
+use aws_smithy_runtime_api::client::interceptors::{Intercept, SharedInterceptor};
+use aws_smithy_runtime_api::client::orchestrator::HttpResponse;
+use aws_smithy_runtime_api::client::result::{CreateUnhandledError, SdkError};
+use aws_smithy_runtime_api::client::runtime_components::RuntimeComponents;
+use aws_smithy_runtime_api::client::runtime_plugin::{RuntimePlugin, RuntimePlugins, StaticRuntimePlugin};
+use aws_smithy_types::config_bag::{ConfigBag, FrozenLayer, Layer, Storable, StoreReplace};
+use aws_smithy_types::error::operation::BuildError;
+use aws_smithy_types::retry::RetryConfig;
+use aws_smithy_types::timeout::TimeoutConfig;
+use aws_types::SigningName;
+use aws_types::endpoint_config::{EndpointUrl, UseDualStack, UseFips};
+use aws_types::region::{Region, SigningRegion};
+
+use crate::aws::identity::user_agent::UserAgent;
+
+/// Parts of the names of interceptors whose work is never used: nothing collects metrics, [`UserAgent`] replaces the
+/// header that lists features, and every mutation brings its own client token.
+const UNUSED_INTERCEPTORS: [&str; 5] = ["Metrics", "Telemetry", "FeatureTracker", "UserAgent", "IdempotencyToken"];
+
+/// One operation of one client. Clones share the setup.
+#[derive(Debug, Clone)]
+pub(super) struct Prepared {
+    /// The operation's serializer, deserializer and signing options.
+    operation: Option<FrozenLayer>,
+    plugins: Arc<OnceLock<RuntimePlugins>>,
+}
+
+impl Prepared {
+    pub(super) fn new(operation: &impl RuntimePlugin) -> Self {
+        Self { operation: operation.config(), plugins: Arc::default() }
+    }
+
+    /// Sends `input`. On first use, `set_up` must send the same operation through the client, with the given interceptor.
+    pub(super) async fn send<I, O, E, F>(
+        &self,
+        input: Result<I, BuildError>,
+        set_up: impl FnOnce(Self) -> F,
+    ) -> Result<O, SdkError<E, HttpResponse>>
+    where
+        I: Debug + Send + Sync + 'static,
+        O: Debug + Send + Sync + 'static,
+        E: CreateUnhandledError + Error + Send + Sync + 'static,
+        F: Future<Output = Result<O, SdkError<E, HttpResponse>>>,
+    {
+        let plugins = match self.plugins.get() {
+            Some(plugins) => plugins,
+            None => {
+                let stopped = Box::pin(set_up(self.clone())).await;
+                // Without a setup, the SDK has rejected the client's configuration, and the error says why.
+                let Some(plugins) = self.plugins.get() else { return stopped };
+                plugins
+            }
+        };
+        let input = Input::erase(input.map_err(SdkError::construction_failure)?);
+        // The orchestrator takes the names of the service and the operation from the plugins.
+        match Box::pin(orchestrator::invoke("", "", input, plugins)).await {
+            Ok(output) => output.downcast().map_err(|_| SdkError::construction_failure("unexpected type of output")),
+            Err(error) => Err(error.map_service_error(|error| {
+                error.downcast().unwrap_or_else(|other| E::create_unhandled_error(other.into(), None))
+            })),
+        }
+    }
+}
+
+impl Intercept for Prepared {
+    fn name(&self) -> &'static str {
+        "Prepared"
+    }
+
+    fn read_before_serialization(
+        &self,
+        _context: &BeforeSerializationInterceptorContextRef<'_>,
+        components: &RuntimeComponents,
+        config: &mut ConfigBag,
+    ) -> Result<(), BoxError> {
+        let is_used = |name: &str| name != self.name() && !UNUSED_INTERCEPTORS.iter().any(|part| name.contains(part));
+        let interceptors = components.interceptors().filter(|interceptor| is_used(interceptor.name()));
+        let components =
+            components.to_builder().with_interceptors(interceptors.chain([SharedInterceptor::permanent(UserAgent)]));
+        let operation = self.operation.clone().ok_or("the operation has no configuration")?;
+        let client = StaticRuntimePlugin::new().with_config(client_settings(config).freeze());
+        let operation = StaticRuntimePlugin::new().with_config(operation).with_runtime_components(components);
+        self.plugins.get_or_init(|| RuntimePlugins::new().with_client_plugin(client).with_client_plugin(operation));
+        Err("this request only sets up its operation".into())
+    }
+}
+
+/// Copies the settings that the remaining components read. A `ConfigBag` cannot be cloned or listed, so a test fails if
+/// another version of the SDK has one more.
+fn client_settings(config: &ConfigBag) -> Layer {
+    fn copy<T: Storable<Storer = StoreReplace<T>> + Clone>(config: &ConfigBag, layer: &mut Layer) {
+        if let Some(setting) = config.load::<T>() {
+            layer.store_put(setting.clone());
+        }
+    }
+    let mut layer = Layer::new("prepared");
+    for copy in [
+        copy::<AuthSchemeAndEndpointOrchestrationV2>,
+        copy::<AuthSchemePreference>,
+        copy::<DisableClockSkewCorrection>,
+        copy::<EndpointUrl>,
+        copy::<Region>,
+        copy::<RetryConfig>,
+        copy::<RetryPartition>,
+        copy::<SharedInvocationIdGenerator>,
+        copy::<SigningName>,
+        copy::<SigningRegion>,
+        copy::<StalledStreamProtectionConfig>,
+        copy::<TimeoutConfig>,
+        copy::<UseDualStack>,
+        copy::<UseFips>,
+    ] {
+        copy(config, &mut layer);
+    }
+    layer
+}
