@@ -11,6 +11,8 @@ use crate::state_keys;
 
 /// The properties of `ExtensionResource` that hold its inputs and its outputs.
 const MODELS: [&str; 2] = ["properties", "outputs"];
+/// The methods that read only the resources that their requests describe.
+const READERS: [&str; 4] = ["Read", "Update", "Delete", "Invoke"];
 /// Where a logged call has the model that it read.
 const MODEL: &str = "/answer/ResourceDescription/Properties";
 
@@ -32,14 +34,14 @@ pub(super) fn learn_live_values(line: &mut Json, redactor: &mut Redactor) {
             learn(&known, live, redactor);
         }
     }
-    if line["rpc"] == "Create" {
+    if !READERS.iter().any(|method| line["rpc"] == *method) {
         omit_other_models(&line["res"], &mut calls);
     }
     line["aws"] = calls;
 }
 
-/// Keeps only the models of the resource that a Create made. Its request does not say what is secret in any other, such
-/// as the resource that it replaces, overwrites or collides with, which may have the same identifier.
+/// Keeps only the models of a resource that the call made. Its request does not say what is secret in any other, such as
+/// the resource that a Create replaces or collides with, which may have the same identifier, or those that Cancel reads.
 fn omit_other_models(result: &Json, calls: &mut Json) {
     let partial = &result["error"]["detail"][0]["pulumirpc.ErrorResourceInitFailed"];
     let id = result["ok"]["id"].as_str().or(partial["id"].as_str());
@@ -121,7 +123,8 @@ mod tests {
     /// Returns the logged calls: a read of `live`, and a patch that sends it back.
     fn logged(request: &Json, live: &Json) -> String {
         let read = json!({"answer": {"ResourceDescription": {"Properties": live}}});
-        let mut line = json!({"req": request, "aws": [read, {"PatchDocument": [{"value": live.to_string()}]}]});
+        let mut line =
+            json!({"rpc": "Update", "req": request, "aws": [read, {"PatchDocument": [{"value": live.to_string()}]}]});
         let mut redactor = Redactor::default();
         redactor.learn(&line);
         learn_live_values(&mut line, &mut redactor);
@@ -130,16 +133,17 @@ mod tests {
     }
 
     #[test]
-    fn create_logs_only_the_model_of_its_own_resource() {
+    fn models_that_the_request_does_not_describe_are_omitted() {
         let read = |id: &str, value: &str| json!({"Identifier": id, "answer": {"ResourceDescription": {"Properties": {"Value": value}}}});
         let calls = json!([read("a", "canary"), {"op": "CreateResource"}, read("b", "canary"), read("a", "own")]);
-        for (result, is_created) in [
-            (json!({"ok": {"id": "a"}}), true),
-            (json!({"error": {"detail": [{"pulumirpc.ErrorResourceInitFailed": {"id": "a"}}]}}), true),
-            (json!({"error": {"text": "already exists"}}), false),
-            (json!({"dropped": true}), false),
+        for (method, result, is_created) in [
+            ("Create", json!({"ok": {"id": "a"}}), true),
+            ("Create", json!({"error": {"detail": [{"pulumirpc.ErrorResourceInitFailed": {"id": "a"}}]}}), true),
+            ("Create", json!({"error": {"text": "already exists"}}), false),
+            ("Create", json!({"dropped": true}), false),
+            ("Cancel", json!({"ok": {}}), false),
         ] {
-            let mut line = json!({"rpc": "Create", "req": {}, "res": result, "aws": calls});
+            let mut line = json!({"rpc": method, "req": {}, "res": result, "aws": calls});
             learn_live_values(&mut line, &mut Redactor::default());
             let logged = line["aws"].to_string();
             assert_eq!((logged.contains("canary"), logged.contains("own")), (false, is_created), "{line}");
