@@ -329,7 +329,7 @@ stack-histories: pulumi generate ## Check random histories of whole stacks [COUN
 .PHONY: kill-ubx
 kill-ubx: pulumi generate $(GRPC_PYTHON) ## Kill a UbxPlugin client, then a server, during Apply [COUNT=20] [SEED=N]
 	@$(BUILD) --bins
-	@UBX_KILLS=$(or $(COUNT),20) UBX_KILLS_SEED=$(or $(SEED),1) $(CARGO) test $(QUIET) --workspace --test it -- after_a_killed_client p07_killed_server --nocapture
+	@UBX_KILLS=$(or $(COUNT),20) UBX_KILLS_SEED=$(or $(SEED),1) $(CARGO) test $(QUIET) --workspace --test it -- after_a_killed_client killed_server --nocapture
 
 .PHONY: race-ubx
 race-ubx: pulumi generate $(GRPC_PYTHON) ## Race two UbxPlugin servers for a stack, with kills [COUNT=100] [SEED=N] [ONLY=file|s3|postgres]

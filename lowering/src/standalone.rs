@@ -147,7 +147,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn p06_definition_without_properties_is_any_value() {
+    fn definition_without_properties_is_any_value() {
         let labels = json!({"$ref": "#/definitions/Labels"});
         let schema = json!({
             "typeName": "AWS::Zoo::Ant",
@@ -180,7 +180,7 @@ mod tests {
     }
 
     #[test]
-    fn e04_union_with_a_list_is_untyped_and_its_classes_stay() {
+    fn union_with_a_list_is_untyped_and_its_classes_stay() {
         let leg = json!({"$ref": "#/definitions/Leg"});
         let legs = json!({"oneOf": [leg, {"type": "array", "items": leg}]});
         let schema = json!({

@@ -375,7 +375,7 @@ def p07_killed_with_its_engine_on_s3() -> None:
     assert len(live()) == 1, live()
 
 
-def p07_killed_server() -> None:
+def killed_server() -> None:
     generator = random.Random(int(os.environ.get("UBX_KILLS_SEED", "1")))
     ir = json.loads((Path(__file__).parents[2] / "examples/ubx/network.json").read_text())
     # Slow responses let the kill arrive while a create is in progress.

@@ -136,7 +136,7 @@ fn wait_for_exit(pid: u32) {
 }
 
 #[test]
-fn c97_interrupted_engine_reports_the_pending_create() {
+fn interrupted_engine_reports_the_pending_create() {
     let fixture = Fixture::new();
     let (engine, plugin) = fixture.waiting();
     signal("INT", &engine.id().to_string()).unwrap();
@@ -150,7 +150,7 @@ fn c97_interrupted_engine_reports_the_pending_create() {
 }
 
 #[test]
-fn c97_signaled_provider_reports_the_pending_create() {
+fn signaled_provider_reports_the_pending_create() {
     for name in ["INT", "TERM"] {
         let fixture = Fixture::new();
         let (engine, plugin) = fixture.waiting();

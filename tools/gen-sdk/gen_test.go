@@ -82,7 +82,7 @@ func TestBudgets(t *testing.T) {
 }
 
 // A Go package with a huge file needs many gigabytes to compile.
-func TestC80NoFileOfTheGoSdkMayGrowBeyondItsBudget(t *testing.T) {
+func TestNoFileOfTheGoSdkMayGrowBeyondItsBudget(t *testing.T) {
 	for _, row := range rows(budgetTable) {
 		if row[0] == "go" {
 			biggest := number(row[3])
@@ -95,7 +95,7 @@ func TestC80NoFileOfTheGoSdkMayGrowBeyondItsBudget(t *testing.T) {
 }
 
 // Sizes decide how long an import and an editor take.
-func TestC81ThePythonAndNodeSdksHaveBudgets(t *testing.T) {
+func TestThePythonAndNodeSdksHaveBudgets(t *testing.T) {
 	for _, language := range []string{"python", "nodejs"} {
 		check(t, language, size{1 << 30, 1, 1, "a"}.above(language, budgetTable), "its budget is")
 		check(t, language, size{1, 1 << 40, 1, "a"}.above(language, budgetTable), "its budget is")

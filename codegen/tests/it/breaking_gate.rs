@@ -206,7 +206,7 @@ fn mark_size_removed(path: &Path) {
 }
 
 #[test]
-fn u03_types_without_schema_or_handlers_are_retained() {
+fn types_without_schema_or_handlers_are_retained() {
     let checkout = checkout();
     let path = checkout.path();
     let accepted = fs::read(path.join(MODULE)).unwrap();

@@ -53,7 +53,7 @@ fn enum_members(output: &Output, name: &str) -> Vec<(String, String)> {
 
 /// Keys in free-form JSON such as policy documents must keep their case, so the metadata must identify such values.
 #[test]
-fn c25_free_form_values_are_known_as_free_form() {
+fn free_form_values_are_known_as_free_form() {
     let output = generate_cage(
         json!({
             "AssumeRolePolicyDocument": {"type": ["object", "string"]},
@@ -85,7 +85,7 @@ fn c25_free_form_values_are_known_as_free_form() {
 
 /// Properties declared only in alternatives must be settable.
 #[test]
-fn c32_members_of_alternatives_are_members() {
+fn members_of_alternatives_are_members() {
     let branch = |name: &str| json!({"type": "object", "properties": {name: text()}, "required": [name]});
     let bare = |name: &str| json!({"properties": {name: text()}, "required": [name], "additionalProperties": false});
     let three = |keyword: &str| json!({"type": "object", keyword: [bare("Aws"), bare("GitHub"), bare("Slack")]});
@@ -130,7 +130,7 @@ fn c32_members_of_alternatives_are_members() {
 
 /// A type list must not be reduced to its first type.
 #[test]
-fn c34_several_types_are_all_accepted() {
+fn several_types_are_all_accepted() {
     for (schema, published, own) in [
         (json!({"type": ["object", "string"]}), "any", Type::Any),
         (json!({"type": ["string", "object"]}), "any", Type::Any),
@@ -154,7 +154,7 @@ fn c34_several_types_are_all_accepted() {
 
 /// Acronyms stay intact, and CloudFormation names are stored rather than derived.
 #[test]
-fn c35_names_are_kept_not_guessed() {
+fn names_are_kept_not_guessed() {
     let output = generate_cage(
         json!({
             "IPSets": text(), "ACLName": text(), "EnableECSManagedTags": text(), "readmePath": text(), "Id": text(),
@@ -180,7 +180,7 @@ fn c35_names_are_kept_not_guessed() {
 
 /// Every enum value needs a member name that compiles in all SDKs.
 #[test]
-fn c62_every_enum_has_members_that_compile() {
+fn every_enum_has_members_that_compile() {
     for (values, expected) in [
         (
             json!(["IN_PROGRESS", "FAILED", "SUCCEEDED", ""]),
@@ -219,7 +219,7 @@ fn c62_every_enum_has_members_that_compile() {
 
 /// Package types nest as deeply as all SDKs allow; the metadata has the full depth.
 #[test]
-fn c63_nested_collections_are_known_to_the_provider() {
+fn nested_collections_are_known_to_the_provider() {
     let map = |value: Value| json!({"type": "object", "patternProperties": {".*": value}});
     let list = |items: Value| json!({"type": "array", "items": items});
     let own_list = || Type::Array(Box::new(Type::String));
@@ -242,7 +242,7 @@ fn c63_nested_collections_are_known_to_the_provider() {
 
 /// The Go generator crashes or exits silently on these schemas.
 #[test]
-fn c96_no_schema_stops_the_generator() {
+fn no_schema_stops_the_generator() {
     let six = || json!(["string", "number", "integer", "object", "array", "boolean"]);
     let output = generate_cage(
         json!({

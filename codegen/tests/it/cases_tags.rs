@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 
 /// Default tags need the location, shape and mutability of a type's tags.
 #[test]
-fn c39_every_shape_of_tags_is_data() {
+fn every_shape_of_tags_is_data() {
     let text = || json!({"type": "string"});
     let list = |members: Value| json!({"type": "array", "items": {"type": "object", "properties": members}});
     let map = || json!({"type": "object", "additionalProperties": text()});
@@ -44,7 +44,7 @@ fn c39_every_shape_of_tags_is_data() {
 
 /// Generated names must respect limits declared outside the property itself.
 #[test]
-fn c38_limits_of_names_are_found_where_they_are_stated() {
+fn limits_of_names_are_found_where_they_are_stated() {
     let check = |name: Value, definitions: Value, expected: (u32, u32)| {
         let output = run([cage(json!({"CageName": name}), definitions)]);
         let rule = view(&output, "AWS::Zoo::Cage").auto_name.clone().unwrap();

@@ -261,7 +261,7 @@ fn changes_carry_old_and_new_values() {
 }
 
 #[test]
-fn c83_a_type_that_is_removed_or_renamed_is_breaking_by_name() {
+fn a_type_that_is_removed_or_renamed_is_breaking_by_name() {
     let before = inventory(zoo());
     let [cage, mut keeper] = zoo();
     keeper["handlers"] = json!({});

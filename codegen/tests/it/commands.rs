@@ -352,7 +352,7 @@ fn waiting_run_prints_a_message() {
 }
 
 #[test]
-fn u17_every_command_locates_a_malformed_schema() {
+fn every_command_locates_a_malformed_schema() {
     let checkout = checkout();
     assert!(run(checkout.path(), &["export", "schema", "-o", "base.json", SOURCE[0], SOURCE[1]]).0);
     for (text, cause) in [

@@ -75,7 +75,7 @@ fn is_deprecated(output: &Output, pointer: &str) -> bool {
 }
 
 #[test]
-fn u08_constraint_edits_preserve_types() {
+fn constraint_edits_preserve_types() {
     let formats = json!([{"format": "arn"}, {"enum": [""]}]);
     let map = |patterns: Value| json!({"type": "object", "patternProperties": patterns});
     for (old, new) in [
@@ -101,14 +101,14 @@ fn u08_constraint_edits_preserve_types() {
 }
 
 #[test]
-fn u08_conditions_preserve_unordered_lists() {
+fn conditions_preserve_unordered_lists() {
     let mut door = object(json!({"Keys": {"type": "array", "insertionOrder": false, "items": string()}}));
     door["allOf"] = json!([{"if": {"required": ["Keys"]}, "then": {"properties": {"Keys": {"minItems": 1}}}}]);
     assert_eq!(run([defined("Gate", &door)]).resources[0].unordered, ["door/keys"]);
 }
 
 #[test]
-fn u08_moved_definitions_preserve_type_names() {
+fn moved_definitions_preserve_type_names() {
     for node in [strings(&["a"]), object(json!({"Lock": arm("A"), "Mode": strings(&["a"])}))] {
         assert_preserved(defined("Gate", &node), Some(defined("Hatch", &node)));
         assert_preserved(defined("Gate", &node), Some(inline(&node)));
@@ -117,7 +117,7 @@ fn u08_moved_definitions_preserve_type_names() {
 }
 
 #[test]
-fn u08_new_union_arms_get_new_numbers() {
+fn new_union_arms_get_new_numbers() {
     let released = release(inline(&json!({"oneOf": [arm("A"), arm("B")]})));
     let extended = object(json!({"A": string(), "Extra": string()}));
     let output = refresh(&released, Some(inline(&json!({"oneOf": [arm("New"), arm("B"), extended]}))));
@@ -127,7 +127,7 @@ fn u08_new_union_arms_get_new_numbers() {
 }
 
 #[test]
-fn u08_updatable_tags_keep_their_type() {
+fn updatable_tags_keep_their_type() {
     let tags = json!({"Tags": {"type": "array", "items": object(json!({"Key": string(), "Value": string()}))}});
     let mut old = cage(tags.clone(), json!({}));
     old["createOnlyProperties"] = json!(["/properties/Tags"]);
@@ -185,7 +185,7 @@ fn full_schema() -> Value {
 }
 
 #[test]
-fn u03_removed_properties_stay_deprecated() {
+fn removed_properties_stay_deprecated() {
     let mut schema = full_schema();
     schema["properties"].as_object_mut().unwrap().retain(|name, _| name != "ARN" && name != "Backup");
     schema["definitions"]["Gate"]["properties"].as_object_mut().unwrap().retain(|name, _| name == "Next");
@@ -200,7 +200,7 @@ fn u03_removed_properties_stay_deprecated() {
 }
 
 #[test]
-fn u03_removed_resource_stays_deprecated_until_it_returns() {
+fn removed_resource_stays_deprecated_until_it_returns() {
     let retired = assert_preserved(full_schema(), None);
     assert!(is_deprecated(&retired, &format!("/resources/{CAGE}")));
     assert!(is_deprecated(&retired, "/functions/aws-native:zoo:getCage"));
@@ -225,7 +225,7 @@ fn forgotten_names_are_not_preserved() {
 }
 
 #[test]
-fn u01_runtime_type_has_every_listed_json_type() {
+fn runtime_type_has_every_listed_json_type() {
     let element = || Box::new(Type::String);
     for (node, first) in [
         (json!({"type": ["object", "string"], "properties": {"A": string()}}), Type::Object(0)),

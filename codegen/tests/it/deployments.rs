@@ -86,7 +86,7 @@ fn tagged(property: &str) -> Value {
 }
 
 #[test]
-fn q01_deployment_section_has_a_gate_of_its_own() {
+fn deployment_section_has_a_gate_of_its_own() {
     let checkout = Checkout::accepting(&cage());
     let report = checkout.report(&edited(|schema| {
         schema["required"] = json!(["Zone"]);
@@ -146,7 +146,7 @@ fn change_in_a_shared_type_is_listed_for_its_resource() {
 }
 
 #[test]
-fn q04_both_spellings_of_nested_tags_are_alike_and_a_lost_style_is_breaking() {
+fn both_spellings_of_nested_tags_are_alike_and_a_lost_style_is_breaking() {
     let checkout = Checkout::accepting(&tagged("TagSpecifications"));
     let metadata = checkout.export("metadata");
     assert_eq!(metadata["resources"]["aws-native:zoo:Cage"]["tagsStyle"], "nestedKeyValueArrayWithResourceType");
@@ -162,7 +162,7 @@ fn q04_both_spellings_of_nested_tags_are_alike_and_a_lost_style_is_breaking() {
 }
 
 #[test]
-fn q05_declaring_or_dropping_a_tag_property_keeps_its_type() {
+fn declaring_or_dropping_a_tag_property_keeps_its_type() {
     for (old, new, kept) in [(cage(), tagged("CageTags"), "zoo:CageTag"), (tagged("CageTags"), cage(), "index:Tag")] {
         let checkout = Checkout::accepting(&old);
         assert!(!checkout.report(&new).concat().contains("Type changed"));
@@ -172,7 +172,7 @@ fn q05_declaring_or_dropping_a_tag_property_keeps_its_type() {
 }
 
 #[test]
-fn q07_getter_is_listed_under_its_own_token() {
+fn getter_is_listed_under_its_own_token() {
     let report = Checkout::accepting(&cage()).report(&edited(|schema| {
         schema["primaryIdentifier"] = json!(["/properties/Zone"]);
         schema["properties"]["Note"]["type"] = json!("integer");
@@ -183,7 +183,7 @@ fn q07_getter_is_listed_under_its_own_token() {
 }
 
 #[test]
-fn q08_placeholder_never_replaces_a_working_schema() {
+fn placeholder_never_replaces_a_working_schema() {
     let named = |mut schema: Value| {
         // This type is generated even without handlers.
         schema["typeName"] = json!("AWS::SageMaker::ExperimentTrialComponent");
@@ -202,7 +202,7 @@ fn q08_placeholder_never_replaces_a_working_schema() {
 }
 
 #[test]
-fn q09_every_overlay_of_a_missing_type_is_listed() {
+fn every_overlay_of_a_missing_type_is_listed() {
     let checkout = Checkout::accepting(&cage());
     for name in ["Ant", "Bee", "Cod"] {
         let text = format!("type: AWS::Zoo::{name}\nreason: r\nlink: l\npatch: [{{op: remove, path: /a}}]\n");

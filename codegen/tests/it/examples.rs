@@ -68,7 +68,7 @@ fn violations_are_reported() {
 }
 
 #[test]
-fn c82_properties_of_alternatives_are_annotated() {
+fn properties_of_alternatives_are_annotated() {
     let document = json!({
         "typeName": "AWS::Zoo::Cage",
         "properties": {"Lock": {"$ref": "#/definitions/Lock"}},

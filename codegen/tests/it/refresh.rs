@@ -149,7 +149,7 @@ fn new_schema() -> Value {
 }
 
 #[test]
-fn u13_one_command_moves_both_pins_with_one_download() {
+fn one_command_moves_both_pins_with_one_download() {
     for version in ["latest", "2.0"] {
         let fixture = Fixture::new();
         let messages = fixture.succeed(&["generate", "--schemas", version]);
@@ -163,7 +163,7 @@ fn u13_one_command_moves_both_pins_with_one_download() {
 }
 
 #[test]
-fn u13_report_opens_with_the_worst_changes() {
+fn report_opens_with_the_worst_changes() {
     let fixture = Fixture::new();
     assert!(fixture.succeed(LATEST).contains("\n6 breaking and 4 compatible changes, and 3 deployment risks; review "));
     let report = fixture.read(REPORT);
@@ -202,7 +202,7 @@ fn u13_report_opens_with_the_worst_changes() {
 }
 
 #[test]
-fn u13_obsolete_entries_do_not_block_a_refresh() {
+fn obsolete_entries_do_not_block_a_refresh() {
     let fixture = Fixture::new();
     fixture.overlay("{op: replace, path: /properties/Size/type, value: integer}");
     let limit = "[{type: 'AWS::Some::Thing', property: Name, max: 9, link: l}]";
@@ -222,7 +222,7 @@ fn u13_obsolete_entries_do_not_block_a_refresh() {
 }
 
 #[test]
-fn u13_refresh_updates_the_table_of_unsupported_types() {
+fn refresh_updates_the_table_of_unsupported_types() {
     let fixture = Fixture::new();
     let table = "cf-schemas/semantics/unsupported-types.tsv";
     for (file, text) in [("name-limits", "[]"), ("sets", "rules: []"), ("equality", "[]")] {
@@ -237,7 +237,7 @@ fn u13_refresh_updates_the_table_of_unsupported_types() {
 }
 
 #[test]
-fn u05_changes_are_relative_to_the_accepted_state() {
+fn changes_are_relative_to_the_accepted_state() {
     let fixture = Fixture::new();
     let accepted =
         || [NAMES, "cf-schemas/inventory/some.tsv", "codegen/compat/digests.tsv"].map(|file| fixture.read(file));
@@ -304,7 +304,7 @@ fn interrupted_refresh_changes_nothing_and_can_be_repeated() {
 }
 
 #[test]
-fn k20_tools_are_found_under_their_windows_names() {
+fn tools_are_found_under_their_windows_names() {
     for python in ["python", "py"] {
         let fixture = Fixture::new();
         for name in ["python3", "npm"] {

@@ -99,7 +99,7 @@ fn conflicting_options_are_rejected() {
 }
 
 #[test]
-fn u14_vendor_types_are_added_to_the_pinned_ones() {
+fn vendor_types_are_added_to_the_pinned_ones() {
     let checkout = checkout();
     checkout::pin(
         checkout.path(),

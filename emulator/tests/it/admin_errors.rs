@@ -25,7 +25,7 @@ fn check(client: &Client, route: &str, body: &str, expected: &str) {
 }
 
 #[test]
-fn u17_snapshot_errors_name_the_field_cause_and_position() {
+fn snapshot_errors_name_the_field_cause_and_position() {
     let client = start();
     client.create(TYPE, &json!({"Name": "n"}));
     let admin = client.emulator.admin();
@@ -41,7 +41,7 @@ fn u17_snapshot_errors_name_the_field_cause_and_position() {
 }
 
 #[test]
-fn u17_every_json_body_reports_its_invalid_field() {
+fn every_json_body_reports_its_invalid_field() {
     let client = start();
     for (route, body, expected) in [
         ("POST generate", r#"{"type": 1}"#, "type: expected a string, found integer `1` at line 1 column 10"),

@@ -18,7 +18,7 @@ fn object(value: &Value) -> impl Iterator<Item = (&String, &Value)> {
 }
 
 #[test]
-fn c82_docs_every_property_has_text_without_typographic_quotes() {
+fn docs_every_property_has_text_without_typographic_quotes() {
     let package = package();
     let tokens: Vec<&str> = resources().map(|resource| resource.token()).collect();
     let mut descriptions: Vec<(String, &str)> = Vec::new();
@@ -51,7 +51,7 @@ fn c82_docs_every_property_has_text_without_typographic_quotes() {
 }
 
 #[test]
-fn c66_docs_show_how_every_resource_is_imported() {
+fn docs_show_how_every_resource_is_imported() {
     let package = package();
     for (token, identifier) in [
         ("aws-native:quicksight:DataSet", "AwsAccountId|DataSetId"),
@@ -70,7 +70,7 @@ fn c66_docs_show_how_every_resource_is_imported() {
 }
 
 #[test]
-fn c82_docs_show_an_example_of_every_resource() {
+fn docs_show_an_example_of_every_resource() {
     let package = package();
     for resource in resources() {
         let text = description(&package["resources"][resource.token()]);
@@ -84,7 +84,7 @@ fn c82_docs_show_an_example_of_every_resource() {
 }
 
 #[test]
-fn c25_docs_keep_the_case_of_policy_keys() {
+fn docs_keep_the_case_of_policy_keys() {
     let package = package();
     let role = description(&package["resources"]["aws-native:iam:Role"]);
     assert!(role.contains("      assumeRolePolicyDocument:\n        Statement:\n          - Action: "), "{role}");

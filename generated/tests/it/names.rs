@@ -105,7 +105,7 @@ fn inner(ty: Type) -> Type {
 }
 
 #[test]
-fn c35_every_property_path_of_every_type_converts_back() {
+fn every_property_path_of_every_type_converts_back() {
     let bundle = Bundle::open(RESOURCE_SCHEMAS_ZST).unwrap();
     let (mut paths, mut lower_case, mut errors) = (0, 0, Vec::new());
     for resource in resources() {

@@ -65,7 +65,7 @@ fn resources_are_sorted_by_token() {
 }
 
 #[test]
-fn u04_schemas_are_as_new_as_the_published_sdk() {
+fn schemas_are_as_new_as_the_published_sdk() {
     let bundle = cfn::bundle::Bundle::open(generated::RESOURCE_SCHEMAS_ZST).unwrap();
     for (token, input) in [
         ("aws-native:codebuild:Project", "serviceRole"),

@@ -284,7 +284,7 @@ mod tests {
     }
 
     #[test]
-    fn c82_descriptions_are_found_at_every_level() {
+    fn descriptions_are_found_at_every_level() {
         let schema = described();
         let text = |name: &str| schema.properties.get(name).unwrap().description.as_deref();
         assert_eq!(schema.description.as_deref(), Some("A \"cage\" ."));

@@ -55,7 +55,7 @@ mod tests {
     }
 
     #[test]
-    fn c66_docs_show_identifier_format() {
+    fn docs_show_identifier_format() {
         for (type_name, token, identifier, expected) in [
             (
                 "AWS::QuickSight::DataSet",

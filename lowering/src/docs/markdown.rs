@@ -108,7 +108,7 @@ mod tests {
     }
 
     #[test]
-    fn c82_docs_have_no_typographic_quotes() {
+    fn docs_have_no_typographic_quotes() {
         check("\u{201c}Not Before\" don\u{2019}t", "\"Not Before\" don't");
         check("If you do\u{2028} not", "If you do\n\nnot");
         check("Route\u{a0}53\u{200b}", "Route 53");
@@ -169,7 +169,7 @@ mod tests {
     }
 
     #[test]
-    fn c25_docs_keep_the_case_of_policy_keys() {
+    fn docs_keep_the_case_of_policy_keys() {
         let policy = "{\"Version\": \"2012-10-17\", \"Statement\": [{\"Effect\": \"Allow\"}]}";
         check(&format!("For example `{policy}`."), &format!("For example `{policy}`."));
         let fenced = format!("For example:\n\n```json\n{policy}\n  \"Sid\": \"1\"\n```\n\nThat is all.");

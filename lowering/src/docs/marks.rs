@@ -209,7 +209,7 @@ mod tests {
     }
 
     #[test]
-    fn c82_docs_have_allowed_values_and_marks() {
+    fn docs_have_allowed_values_and_marks() {
         let numbers: Vec<String> = (1..=20).map(|number| format!("V{number}")).collect();
         let schema = ResourceSchema::from_value(json!({
             "typeName": "AWS::Zoo::Cage",

@@ -196,7 +196,7 @@ mod tests {
     }
 
     #[test]
-    fn c29_arn_matches_the_name_it_ends_in() {
+    fn arn_matches_the_name_it_ends_in() {
         let key = "arn:aws:kms:eu-west-1:111122223333:key/1234abcd-12ab-34cd-56ef-1234567890ab";
         check(key, "1234abcd-12ab-34cd-56ef-1234567890ab", true);
         check(key, "key/1234abcd-12ab-34cd-56ef-1234567890ab", true);

@@ -170,7 +170,7 @@ mod tests {
     }
 
     #[test]
-    fn c46_roles_may_be_chained() {
+    fn roles_may_be_chained() {
         let arns = |json: &str| -> Vec<String> { read(json).unwrap().into_iter().map(|role| role.role_arn).collect() };
         let one = r#"{"roleArn":"arn:aws:iam::111122223333:role/a"}"#;
         let other = r#"{"roleArn":"arn:aws:iam::222233334444:role/b"}"#;
@@ -186,7 +186,7 @@ mod tests {
     }
 
     #[test]
-    fn c46_web_identity_token_is_inline_or_in_a_file() {
+    fn web_identity_token_is_inline_or_in_a_file() {
         let role = |rest: &str| format!(r#"{{"roleArn":"arn:aws:iam::111122223333:role/x"{rest}}}"#);
         for (rest, expected) in [
             (r#","webIdentityToken":"e.y.J\n""#, Ok(WebToken::Text(Secret::new("e.y.J".to_owned())))),

@@ -253,7 +253,7 @@ mod tests {
     }
 
     #[test]
-    fn c95_both_forms_of_endpoints_are_read() {
+    fn both_forms_of_endpoints_are_read() {
         let list = r#"[{"STS":"http://a"},{"cloudControl":"http://b","s3":null}]"#;
         let map = r#"{"sts":"http://a","CLOUDCONTROL":"http://b","s3":""}"#;
         for json in [list, map] {

@@ -83,7 +83,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn u16_mistyped_regions_get_a_suggestion() {
+    fn mistyped_regions_get_a_suggestion() {
         for name in ["eu-west-1", "us-gov-west-1", "eusc-de-east-1", "ap-southeast-10", "eu-north-1", "xx-future-1"] {
             assert_eq!(problem(name), None);
         }

@@ -118,7 +118,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn e01_only_enums_change() {
+    fn only_enums_change() {
         let own = zstd::decode_all(generated::PACKAGE_SCHEMA_ZST).unwrap();
         let edits = Edits::of(&own).unwrap();
         let (length, mut served) = (edits.length_after(own.len()), Vec::new());

@@ -150,7 +150,7 @@ mod tests {
     }
 
     #[test]
-    fn c97_shutdown_warnings_name_the_request_and_next_step() {
+    fn shutdown_warnings_name_the_request_and_next_step() {
         let inflight = InFlight::default();
         let _create = inflight.enter("Create", "urn:a");
         let _update = inflight.enter("Update", "urn:b");

@@ -107,7 +107,7 @@ mod tests {
     /// The schema is embedded, not rebuilt per request.
     #[cfg(feature = "embedded")]
     #[test]
-    fn c79_the_schema_is_ready_and_always_the_same() {
+    fn the_schema_is_ready_and_always_the_same() {
         let frame = generated::PACKAGE_SCHEMA_ZST;
         let text = read(frame, &request(0)).unwrap();
         assert_eq!(zstd::zstd_safe::get_frame_content_size(frame).unwrap(), Some(text.len() as u64));

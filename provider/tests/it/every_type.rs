@@ -52,7 +52,7 @@ fn converted_properties_use_schema_names() {
 }
 
 #[test]
-fn c39_default_tags_fit_every_type() {
+fn default_tags_fit_every_type() {
     let defaults = [("team", "a"), ("env", "b")].map(|(key, value)| (key.to_owned(), value.into()));
     let settings = Settings { default_tags: defaults.into(), ..Settings::default() };
     let mut tagged = 0;
@@ -84,7 +84,7 @@ fn c39_default_tags_fit_every_type() {
 
 /// Regardless of the schema's `insertionOrder`.
 #[test]
-fn c24_tags_are_a_set_in_every_type() {
+fn tags_are_a_set_in_every_type() {
     let mut tagged = 0;
     for resource in generated::resources() {
         let Some(tags) = resource.tags().filter(|tags| tags.style != TagsStyle::StringMap) else { continue };

@@ -99,7 +99,7 @@ fn changes(token: &str, old: Json, new: Json, model: Json) {
 }
 
 #[test]
-fn c07_create_only_properties_of_known_types_replace() {
+fn create_only_properties_of_known_types_replace() {
     let container = |image: &str| json!([{ "name": "c", "image": image }]);
     check("ec2:Vpc", "cidrBlock", json!("10.20.0.0/16"), json!("10.21.0.0/16"), Some("cidrBlock"));
     check("ecs:TaskDefinition", "containerDefinitions", container("a"), container("b"), None);
@@ -134,7 +134,7 @@ fn c07_create_only_properties_of_known_types_replace() {
 }
 
 #[test]
-fn c24_reordered_sets_have_no_diff() {
+fn reordered_sets_have_no_diff() {
     let tag = |key: &str| json!({ "key": key, "value": "v" });
     let held = |key: &str| json!({ "Key": key, "Value": "v" });
     assert_equivalent(
@@ -157,7 +157,7 @@ fn c24_reordered_sets_have_no_diff() {
 }
 
 #[test]
-fn c19_tags_of_a_map_are_changed_by_key() {
+fn tags_of_a_map_are_changed_by_key() {
     let application = resource("servicecatalogappregistry:Application");
     let model = json!({ "Name": "n", "Tags": { "env": "a", "aws:servicecatalog:x": "1" } });
     let inputs = |tags: Json| json!({ "name": "n", "tags": tags });
@@ -171,7 +171,7 @@ fn c19_tags_of_a_map_are_changed_by_key() {
 }
 
 #[test]
-fn c26_known_policies_are_compared_semantically() {
+fn known_policies_are_compared_semantically() {
     let own = |extra: Json| {
         let mut statement = json!({ "Effect": "Allow", "Action": "a:Get*", "Principal": { "AWS": "111122223333" } });
         statement.as_object_mut().unwrap().extend(extra.as_object().unwrap().clone());
@@ -206,7 +206,7 @@ fn c26_known_policies_are_compared_semantically() {
 }
 
 #[test]
-fn c27_replica_protection_has_no_false_diff() {
+fn replica_protection_has_no_false_diff() {
     let inputs = |mode: &str| json!({ "fileSystemProtection": { "replicationOverwriteProtection": mode } });
     let model = |mode: &str| json!({ "FileSystemProtection": { "ReplicationOverwriteProtection": mode } });
     assert_equivalent("efs:FileSystem", inputs("DISABLED"), model("REPLICATING"));
@@ -215,7 +215,7 @@ fn c27_replica_protection_has_no_false_diff() {
 }
 
 #[test]
-fn c26_policies_under_other_names_are_compared_semantically() {
+fn policies_under_other_names_are_compared_semantically() {
     let own = json!({ "Statement": [{ "Effect": "Allow", "Principal": "*", "Action": ["es:b", "es:a"] }] });
     let held = json!({ "Statement": { "Effect": "Allow", "Principal": { "AWS": "*" }, "Action": ["es:a", "es:b"] } });
     for (token, sdk_name, cfn_name) in [
@@ -229,7 +229,7 @@ fn c26_policies_under_other_names_are_compared_semantically() {
 }
 
 #[test]
-fn c26_null_in_a_json_string_is_significant() {
+fn null_in_a_json_string_is_significant() {
     let text = |path: &str| format!("{{\"States\":{{\"a\":{{\"Type\":\"Pass\"{path}}}}}}}");
     let (discards, keeps) = (text(",\"ResultPath\":null"), text(""));
     for (old, new) in [(&discards, &keeps), (&keeps, &discards)] {
@@ -248,7 +248,7 @@ fn c26_null_in_a_json_string_is_significant() {
 }
 
 #[test]
-fn c22_stable_outputs_of_known_types_stay_known() {
+fn stable_outputs_of_known_types_stay_known() {
     for (token, own, fixed, other) in [
         ("apigateway:RestApi", json!({ "name": "a" }), "rootResourceId", None),
         ("apigatewayv2:Api", json!({ "name": "a" }), "apiEndpoint", None),

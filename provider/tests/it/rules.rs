@@ -80,7 +80,7 @@ fn named(
 }
 
 #[test]
-fn c38_generated_names_use_allowed_characters_for_every_type() {
+fn generated_names_use_allowed_characters_for_every_type() {
     let schemas = Bundle::open(generated::RESOURCE_SCHEMAS_ZST).unwrap();
     let (mut changed, mut rejected, mut decided) = (0, Vec::new(), Vec::new());
     for resource in generated::resources() {

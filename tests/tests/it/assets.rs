@@ -6,7 +6,7 @@ use value::json::{ASSET_SIGNATURE, SIGNATURE_KEY};
 use crate::support::{Provider, assert_error, secret};
 
 #[tokio::test]
-async fn c76_an_asset_is_sent_as_its_content_and_an_archive_points_to_s3() {
+async fn an_asset_is_sent_as_its_content_and_an_archive_points_to_s3() {
     let (_cloud, provider) = Provider::on_emulator(json!({})).await;
     let function = provider.resource("lambda:Function");
     let inputs = |code: Json| json!({"role": "arn:aws:iam::123456789012:role/app", "runtime": "nodejs22.x", "handler": "index.handler", "code": {"zipFile": code}});

@@ -20,7 +20,7 @@ resources:
 ";
 
 #[test]
-fn p05_attached_provider_serves_run_after_run() {
+fn attached_provider_serves_run_after_run() {
     let cloud = Cloud::start().unwrap();
     let mut sandbox = Sandbox::of_text(PROGRAM, cloud.url()).unwrap();
     let log = sandbox.home().join("rpc.jsonl");
@@ -46,7 +46,7 @@ async fn attach(provider: &Provider, engine: &TcpListener) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn p05_cancel_aborts_operations_and_a_handshake_starts_afresh() {
+async fn cancel_aborts_operations_and_a_handshake_starts_afresh() {
     let (cloud, mut provider) = Provider::on_emulator(json!({})).await;
     let (group, inputs) = (provider.resource("logs:LogGroup"), json!({"logGroupName": "orders"}));
     cloud.rule(&json!({"when": {"operation": "create"}, "then": {"stuck": {}}})).unwrap();
@@ -69,7 +69,7 @@ async fn p05_cancel_aborts_operations_and_a_handshake_starts_afresh() {
 }
 
 #[tokio::test]
-async fn p05_run_without_cancel_ends_only_when_its_engine_is_gone() {
+async fn run_without_cancel_ends_only_when_its_engine_is_gone() {
     let (_cloud, mut provider) = Provider::on_emulator(json!({})).await;
     let [first, second, third] = [(); 3].map(|()| TcpListener::bind("127.0.0.1:0").unwrap());
     attach(&provider, &first).await;

@@ -89,7 +89,7 @@ fn assert_contains(printed: &str, expected: &[&str]) {
 }
 
 #[test]
-fn u19_version_and_help_identify_the_binary() {
+fn version_and_help_identify_the_binary() {
     let lock: Json = serde_json::from_slice(&fs::read(repository().join("cf-schemas/lock.json")).unwrap()).unwrap();
     let pin = format!("cfn-lint {}", lock["version"].as_str().unwrap());
     assert_contains(&output(&mut provider(&["--version"]), 0), &[VERSION, "commit ", &pin]);
@@ -101,7 +101,7 @@ fn u19_version_and_help_identify_the_binary() {
 }
 
 #[test]
-fn u12_version_is_outside_the_range_of_the_go_provider() {
+fn version_is_outside_the_range_of_the_go_provider() {
     assert!(env!("CARGO_PKG_VERSION_PATCH").parse::<u32>().unwrap() >= 1000);
 }
 
@@ -125,7 +125,7 @@ fn t6_schema_names_the_equivalents_of_a_missing_type() {
 }
 
 #[test]
-fn u12_install_switches_a_project_and_uninstall_restores_the_go_plugin() {
+fn install_switches_a_project_and_uninstall_restores_the_go_plugin() {
     let project = Project::new();
     let binary = project.install_other_plugin("the Go plugin");
     let cached_schema = project.write_to_home("schemas/aws-native-1.84.0.json", "{}");
@@ -172,7 +172,7 @@ fn install_replaces_an_interrupted_download() {
 }
 
 #[test]
-fn u11_project_plugin_serves_resources_and_functions_of_any_version() {
+fn project_plugin_serves_resources_and_functions_of_any_version() {
     let project = Project::new();
     project.install_other_plugin("the Go plugin");
     let directory = built(PLUGIN).unwrap().with_file_name("");

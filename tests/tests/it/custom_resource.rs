@@ -210,7 +210,7 @@ async fn second_response_is_reported_and_ignored() {
 }
 
 #[tokio::test]
-async fn c49_s3_use_path_style_moves_the_bucket_into_the_path() {
+async fn s3_use_path_style_moves_the_bucket_into_the_path() {
     // A proxy sees the whole URL, so the host name is never resolved.
     let proxy = Endpoint::scripted(|head, _| {
         Reply::Says(

@@ -13,7 +13,7 @@ resources:
 ";
 
 #[test]
-fn e02_e06_default_tags_update_or_warn_and_reach_a_replacement() {
+fn default_tags_update_or_warn_and_reach_a_replacement() {
     let cloud = Cloud::start().unwrap();
     let sandbox = Sandbox::of_text(PROGRAM, cloud.url()).unwrap();
     let tags_of = |type_name: &str| cloud.resources(type_name).unwrap()[0].1["Tags"].clone();

@@ -15,7 +15,7 @@ fn last_patch(cloud: &Cloud) -> Json {
 }
 
 #[tokio::test]
-async fn c67_extension_patches_what_changed_and_owns_only_what_it_declares() {
+async fn extension_patches_what_changed_and_owns_only_what_it_declares() {
     let (cloud, provider) = Provider::on_emulator(json!({})).await;
     let extension = provider.resource(TOKEN);
     let mut inputs = json!({"type": BUCKET, "properties": {
@@ -55,7 +55,7 @@ async fn c67_extension_patches_what_changed_and_owns_only_what_it_declares() {
 }
 
 #[tokio::test]
-async fn c67_extension_honors_nested_create_only_and_write_only_paths() {
+async fn extension_honors_nested_create_only_and_write_only_paths() {
     let (cloud, provider) = Provider::on_emulator(json!({})).await;
     let extension = provider.resource(TOKEN);
     let mut inputs = json!({
@@ -78,7 +78,7 @@ async fn c67_extension_honors_nested_create_only_and_write_only_paths() {
 }
 
 #[tokio::test]
-async fn c67_extension_imports_by_type_name_and_identifier() {
+async fn extension_imports_by_type_name_and_identifier() {
     let (cloud, provider) = Provider::on_emulator(json!({})).await;
     let extension = provider.resource(TOKEN);
     cloud
@@ -96,7 +96,7 @@ async fn c67_extension_imports_by_type_name_and_identifier() {
 }
 
 #[tokio::test]
-async fn c99_extension_sends_its_generated_name_and_keeps_secrets_under_default_tags() {
+async fn extension_sends_its_generated_name_and_keeps_secrets_under_default_tags() {
     let (cloud, provider) = Provider::on_emulator(json!({"defaultTags": {"tags": {"env": "dev"}}})).await;
     let extension = provider.resource(TOKEN);
     let whole = secret(json!({"DisplayName": "hidden"}));

@@ -161,7 +161,7 @@ async fn import_value_reads_every_page() {
 }
 
 #[tokio::test]
-async fn c49_each_service_follows_its_own_endpoint() {
+async fn each_service_follows_its_own_endpoint() {
     let cloud = Cloud::start().unwrap();
     let named = json!({"name": "a"});
     for (service, function, arguments) in [
@@ -194,7 +194,7 @@ async fn service_calls_retry_throttling_and_name_a_denied_action() {
 }
 
 #[tokio::test]
-async fn c71_getters_join_identifier_parts_and_keep_document_keys() {
+async fn getters_join_identifier_parts_and_keep_document_keys() {
     let (cloud, provider) = Provider::on_emulator(json!({})).await;
     let missing =
         provider.invoke("quicksight:getDataSet", json!({"dataSetId": "ds1", "awsAccountId": "111122223333"})).await;
@@ -212,7 +212,7 @@ async fn c71_getters_join_identifier_parts_and_keep_document_keys() {
 }
 
 #[tokio::test]
-async fn c73_find_resources_filters_by_properties_and_tags_within_bounds() {
+async fn find_resources_filters_by_properties_and_tags_within_bounds() {
     let (cloud, provider) = Provider::on_emulator(json!({})).await;
     for (name, days, team) in [("a", 7, "shop"), ("b", 14, "shop"), ("c", 14, "bank")] {
         let model = json!({"LogGroupName": name, "RetentionInDays": days, "Tags": [{"Key": "team", "Value": team}]});

@@ -55,7 +55,7 @@ async fn children_of_a_parent_are_listed_in_pages_with_ids_that_import() {
 }
 
 #[tokio::test]
-async fn p05_repeated_list_request_returns_the_same_page() {
+async fn repeated_list_request_returns_the_same_page() {
     let (cloud, provider) = Provider::on_emulator(json!({})).await;
     let create = |name| cloud.create_resource(REGION, "AWS::Logs::LogGroup", &json!({"LogGroupName": name})).unwrap();
     let all: Vec<_> = (10..50).map(|index| create(format!("group-{index}"))).collect();

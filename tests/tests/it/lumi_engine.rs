@@ -34,7 +34,7 @@ fn unchanged() -> (Vec<String>, Json) {
 }
 
 #[tokio::test]
-async fn p03_rollback_spares_a_resource_that_existed_before() {
+async fn rollback_spares_a_resource_that_existed_before() {
     // The second identifier is a URL, which cannot be read in advance. The third read is denied.
     for (token, inputs, denies_read) in [
         ("logs:LogGroup", json!({"logGroupName": "orders"}), false),
@@ -55,7 +55,7 @@ async fn p03_rollback_spares_a_resource_that_existed_before() {
 }
 
 #[tokio::test]
-async fn p03_rollback_deletes_a_name_that_was_free() {
+async fn rollback_deletes_a_name_that_was_free() {
     let lumi = start("logs:LogGroup").await;
     let failure = json!({"code": "NotStabilized", "left": "everything"});
     lumi.cloud.rule(&json!({"when": {"operation": "create"}, "then": {"fail": failure}})).unwrap();
@@ -65,7 +65,7 @@ async fn p03_rollback_deletes_a_name_that_was_free() {
 }
 
 #[tokio::test]
-async fn p03_create_that_would_overwrite_is_not_sent() {
+async fn create_that_would_overwrite_is_not_sent() {
     let lumi = start("cloudwatch:Dashboard").await;
     let inputs = json!({"dashboardName": "main", "dashboardBody": "{}"});
     let id = lumi.create(&inputs).await.unwrap();
@@ -76,7 +76,7 @@ async fn p03_create_that_would_overwrite_is_not_sent() {
 }
 
 #[tokio::test]
-async fn p08_unchanged_program_changes_nothing() {
+async fn unchanged_program_changes_nothing() {
     let policy = json!({"Version": "2012-10-17", "Statement": [
         {"Effect": "Allow", "Principal": {"Service": "lambda.amazonaws.com"}, "Action": "sts:AssumeRole"},
     ]});
@@ -119,7 +119,7 @@ async fn p08_unchanged_program_changes_nothing() {
 }
 
 #[tokio::test]
-async fn p08_edits_are_applied_to_olds_with_outputs() {
+async fn edits_are_applied_to_olds_with_outputs() {
     let lumi = start("ec2:Subnet").await;
     let tags =
         |keys: &[&str]| json!({"tags": Json::from_iter(keys.iter().map(|key| json!({"key": key, "value": "1"})))});
@@ -144,7 +144,7 @@ async fn p08_edits_are_applied_to_olds_with_outputs() {
 }
 
 #[tokio::test]
-async fn p08_edit_of_a_nested_write_only_value_is_sent() {
+async fn edit_of_a_nested_write_only_value_is_sent() {
     let lumi = start("lambda:Function").await;
     let function = |code: &str| json!({"role": "arn:aws:iam::111122223333:role/a", "code": {"zipFile": code}});
     let (id, stored) = create(&lumi, &function("old()")).await;
@@ -155,7 +155,7 @@ async fn p08_edit_of_a_nested_write_only_value_is_sent() {
 }
 
 #[tokio::test]
-async fn p08_references_arrive_as_urns() {
+async fn references_arrive_as_urns() {
     let lumi = Lumi::start("aws:ec2/subnet:Subnet", &json!({"strictValidation": true})).await.unwrap();
     let subnet = |vpc: &str| json!({"vpcId": vpc, "cidrBlock": "10.0.1.0/24"});
     let (id, stored) = create(&lumi, &subnet("vpc-0a1")).await;
@@ -183,7 +183,7 @@ async fn p08_references_arrive_as_urns() {
 }
 
 #[tokio::test]
-async fn p08_empty_containers_that_the_engine_drops_force_no_replacement() {
+async fn empty_containers_that_the_engine_drops_force_no_replacement() {
     let lumi = start("ecr:Repository").await;
     let stored = json!({"repositoryName": "images"});
     let news = overlay(&stored, &json!({"encryptionConfiguration": {"encryptionType": "KMS"}}));
@@ -194,13 +194,13 @@ async fn p08_empty_containers_that_the_engine_drops_force_no_replacement() {
 }
 
 #[tokio::test]
-async fn p09_get_of_a_missing_resource_returns_no_properties() {
+async fn get_of_a_missing_resource_returns_no_properties() {
     assert_eq!(start("logs:LogGroup").await.get("absent").await.unwrap(), Json::Null);
 }
 
 /// The engine derives the name from the type's token, passes no address, and fails on any line on stderr.
 #[tokio::test]
-async fn p09_plugin_of_package_aws_logs_to_stdout() {
+async fn plugin_of_package_aws_logs_to_stdout() {
     let cloud = Cloud::start().unwrap();
     let sandbox = Sandbox::empty(cloud.url()).unwrap();
     let link = sandbox.home().join("lumi-resource-aws");

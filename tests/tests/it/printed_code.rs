@@ -42,7 +42,7 @@ fn import(sandbox: &Sandbox, cloud: &Cloud, types: &[&str], file: &str) -> (Stri
 }
 
 #[test]
-fn e01_printed_python_runs_on_the_published_sdk() {
+fn printed_python_runs_on_the_published_sdk() {
     let cloud = Cloud::start().unwrap();
     let sandbox = installed_as_published("name: python\nruntime: python\n", &cloud);
     let host = sandbox.home().with_file_name("host").join("pulumi-language-python");
@@ -74,7 +74,7 @@ fn e01_printed_python_runs_on_the_published_sdk() {
 }
 
 #[test]
-fn e01_yaml_keeps_what_the_published_sdk_lacks() {
+fn yaml_keeps_what_the_published_sdk_lacks() {
     let program = "
 name: newer
 runtime: yaml

@@ -24,7 +24,7 @@ async fn assert_sent(token: &str, inputs: Json, pointer: &str, expected: Json) {
 }
 
 #[tokio::test]
-async fn u01_every_listed_json_type_is_sent() {
+async fn every_listed_json_type_is_sent() {
     let policy = json!({"deadLetterTargetArn": QUEUE_ARN, "maxReceiveCount": 3});
     for policy in [policy.to_string().into(), policy] {
         assert_sent("sqs:Queue", json!({"redrivePolicy": policy}), "/RedrivePolicy", policy).await;
@@ -40,7 +40,7 @@ async fn u01_every_listed_json_type_is_sent() {
 }
 
 #[tokio::test]
-async fn u02_product_info_is_sent_under_its_cloudformation_name() {
+async fn product_info_is_sent_under_its_cloudformation_name() {
     let url = "https://example.com/template.json";
     // The second spelling is from programs for the release in which `info` was untyped.
     for key in ["loadTemplateFromUrl", "LoadTemplateFromURL"] {
@@ -51,7 +51,7 @@ async fn u02_product_info_is_sent_under_its_cloudformation_name() {
 }
 
 #[tokio::test]
-async fn u02_catalog_is_an_object() {
+async fn catalog_is_an_object() {
     let tags = json!([{"catalogId": "123456789012", "tagKey": "k", "tagValues": ["v"]}]);
     let association = json!({"resource": {"catalog": {}}, "lfTags": tags});
     assert_sent("lakeformation:TagAssociation", association, "/Resource/Catalog", json!({})).await;
@@ -63,7 +63,7 @@ async fn u02_catalog_is_an_object() {
 }
 
 #[tokio::test]
-async fn u02_idle_settings_are_sent() {
+async fn idle_settings_are_sent() {
     let app = json!({"appLifecycleManagement": {"idleSettings": {"idleTimeoutInMinutes": 60}}});
     let sent = json!({"AppLifecycleManagement": {"IdleSettings": {"IdleTimeoutInMinutes": 60}}});
     for (token, settings, pointer) in [
@@ -77,7 +77,7 @@ async fn u02_idle_settings_are_sent() {
 }
 
 #[tokio::test]
-async fn u02_receive_count_may_be_a_string() {
+async fn receive_count_may_be_a_string() {
     let policy = json!({"deadLetterTargetArn": QUEUE_ARN, "maxReceiveCount": "3"});
     assert_sent("sqs:Queue", json!({"redrivePolicy": policy}), "/RedrivePolicy", policy).await;
 }
@@ -98,7 +98,7 @@ async fn redrive_policy_equals_the_object_that_aws_returns() {
 }
 
 #[test]
-fn u01_u06_yaml_host_accepts_published_strings() {
+fn yaml_host_accepts_published_strings() {
     let program = "
 name: published
 runtime: yaml
@@ -118,7 +118,7 @@ resources:
 }
 
 #[test]
-fn u03_stack_with_a_retired_type_is_refreshed_and_destroyed() {
+fn stack_with_a_retired_type_is_refreshed_and_destroyed() {
     let program = "
 name: retired
 runtime: yaml
@@ -141,7 +141,7 @@ fn existing(id: &str) -> Recorded {
 
 /// `make check-published` ensures that the generated resources include all published ones.
 #[tokio::test]
-async fn u03_every_resource_is_read_and_deleted() {
+async fn every_resource_is_read_and_deleted() {
     let (sender, calls) = mpsc::channel();
     let endpoint = Endpoint::scripted(move |head, body| {
         let request: Json = serde_json::from_str(body).unwrap();
@@ -166,7 +166,7 @@ async fn u03_every_resource_is_read_and_deleted() {
 }
 
 #[tokio::test]
-async fn u03_type_unknown_to_aws_suggests_state_delete() {
+async fn type_unknown_to_aws_suggests_state_delete() {
     for code in ["TypeNotFoundException", "UnsupportedActionException"] {
         let body = json!({"__type": code, "Message": "unknown type"}).to_string();
         let endpoint = Endpoint::start(Reply::Says(400, JSON, body)).unwrap();
@@ -178,7 +178,7 @@ async fn u03_type_unknown_to_aws_suggests_state_delete() {
 }
 
 #[tokio::test]
-async fn e04_snake_case_keys_are_translated_only_where_a_union_declares_them() {
+async fn snake_case_keys_are_translated_only_where_a_union_declares_them() {
     let (_cloud, provider) = Provider::on_emulator(json!({"strictValidation": true})).await;
     let queue = provider.resource("sqs:Queue");
     let python = json!({"dead_letter_target_arn": QUEUE_ARN, "max_receive_count": 3});

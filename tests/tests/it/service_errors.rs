@@ -42,7 +42,7 @@ fn skewed_aws((time, signed): (i64, &'static str), code: &'static str) -> (Endpo
 }
 
 #[tokio::test]
-async fn m15_every_service_and_presigning_follow_the_clock_of_aws() {
+async fn every_service_and_presigning_follow_the_clock_of_aws() {
     for time in AWS_TIMES {
         for (function, code) in [
             ("index:getAzs", "RequestExpired"),
@@ -66,7 +66,7 @@ async fn m15_every_service_and_presigning_follow_the_clock_of_aws() {
 }
 
 #[tokio::test]
-async fn m15_correction_can_be_disabled() {
+async fn correction_can_be_disabled() {
     let (aws, _) = skewed_aws(AWS_TIMES[0], "RequestExpired");
     let provider = Provider::start_with(aws.url(), json!({}), &[("AWS_DISABLE_CLOCK_SKEW_CORRECTION", "true")]).await;
     assert_error(provider.invoke("index:getAzs", json!({})).await, "the system clock is correct");
@@ -74,7 +74,7 @@ async fn m15_correction_can_be_disabled() {
 }
 
 #[tokio::test]
-async fn m20_bucket_in_another_region_is_named() {
+async fn bucket_in_another_region_is_named() {
     for (status, body, region, advice) in [
         (301, error("PermanentRedirect"), "eu-north-1", "the bucket is in eu-north-1; use a bucket in"),
         (400, error("AuthorizationHeaderMalformed"), "eu-north-1", "the bucket is in eu-north-1"),
@@ -88,7 +88,7 @@ async fn m20_bucket_in_another_region_is_named() {
 }
 
 #[tokio::test]
-async fn m20_auth_failure_in_another_region_suggests_that_it_is_not_enabled() {
+async fn auth_failure_in_another_region_suggests_that_it_is_not_enabled() {
     let body = format!("<Response><Errors>{}</Errors></Response>", error("AuthFailure"));
     let aws = Endpoint::start(Reply::Says(401, "text/xml", body)).unwrap();
     let provider = Provider::start_with(aws.url(), json!({}), &[]).await;

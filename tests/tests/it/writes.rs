@@ -89,7 +89,7 @@ fn tags() -> Json {
 }
 
 #[tokio::test]
-async fn g01_a_restored_database_can_be_updated() {
+async fn a_restored_database_can_be_updated() {
     let account = Account::start().await;
     let program = json!({"dbSnapshotIdentifier": "nightly", "dbInstanceClass": "db.t4g.micro", "engine": "postgres"});
     account.deploy("rds:DbInstance", program).await.converge(json!({"dbInstanceClass": "db.t4g.small"})).await;
@@ -97,7 +97,7 @@ async fn g01_a_restored_database_can_be_updated() {
 }
 
 #[tokio::test]
-async fn g02_unchanged_code_is_not_deployed_again() {
+async fn unchanged_code_is_not_deployed_again() {
     let (account, type_name) = (Account::start().await, "AWS::Lambda::Function");
     let program =
         json!({"role": ROLE, "runtime": "nodejs22.x", "handler": "index.handler", "code": {"zipFile": "placeholder"}});
@@ -111,7 +111,7 @@ async fn g02_unchanged_code_is_not_deployed_again() {
 }
 
 #[tokio::test]
-async fn g04_an_empty_description_does_not_block_an_update() {
+async fn an_empty_description_does_not_block_an_update() {
     let account = Account::start().await;
     let visibility = json!({"cloudWatchMetricsEnabled": false, "metricName": "acl", "sampledRequestsEnabled": false});
     let program = json!({"scope": "REGIONAL", "defaultAction": {"allow": {}}, "visibilityConfig": visibility});
@@ -120,7 +120,7 @@ async fn g04_an_empty_description_does_not_block_an_update() {
 }
 
 #[tokio::test]
-async fn g05_empty_destinations_do_not_block_an_update() {
+async fn empty_destinations_do_not_block_an_update() {
     let account = Account::start().await;
     let program = json!({"functionName": "app", "qualifier": "$LATEST", "maximumRetryAttempts": 1});
     let mut config = account.deploy("lambda:EventInvokeConfig", program).await;
@@ -133,7 +133,7 @@ async fn g05_empty_destinations_do_not_block_an_update() {
 }
 
 #[tokio::test]
-async fn g05_an_empty_destination_that_only_the_handler_rejects_does_not_block_an_update() {
+async fn an_empty_destination_that_only_the_handler_rejects_does_not_block_an_update() {
     let account = Account::start().await;
     let stream = "arn:aws:kinesis:us-east-1:123456789012:stream/orders";
     let program = json!({"functionName": "app", "eventSourceArn": stream, "startingPosition": "LATEST"});
@@ -142,7 +142,7 @@ async fn g05_an_empty_destination_that_only_the_handler_rejects_does_not_block_a
 }
 
 #[tokio::test]
-async fn g06_a_null_tag_filter_does_not_block_an_update() {
+async fn a_null_tag_filter_does_not_block_an_update() {
     let account = Account::start().await;
     let [logs, images] = ["logs", "images"].map(|id| json!({"id": id, "prefix": format!("{id}/")}));
     let mut bucket = account.deploy("s3:Bucket", json!({"metricsConfigurations": [logs]})).await;
@@ -156,7 +156,7 @@ async fn g06_a_null_tag_filter_does_not_block_an_update() {
 }
 
 #[tokio::test]
-async fn g07_filled_in_values_do_not_block_another_volume_type_or_health_check() {
+async fn filled_in_values_do_not_block_another_volume_type_or_health_check() {
     let account = Account::start().await;
     let program = json!({"availabilityZone": "us-east-1a", "size": 10, "volumeType": "gp3"});
     account.deploy("ec2:Volume", program).await.converge(json!({"volumeType": "gp2"})).await;
@@ -169,7 +169,7 @@ async fn g07_filled_in_values_do_not_block_another_volume_type_or_health_check()
 }
 
 #[tokio::test]
-async fn g08_filled_in_capacity_does_not_block_an_update() {
+async fn filled_in_capacity_does_not_block_an_update() {
     let account = Account::start().await;
     let command = json!({"name": "glueetl", "scriptLocation": "s3://scripts/job.py"});
     let program = json!({"role": ROLE, "command": command, "workerType": "G.1X", "numberOfWorkers": 10});
@@ -178,7 +178,7 @@ async fn g08_filled_in_capacity_does_not_block_an_update() {
 }
 
 #[tokio::test]
-async fn g09_a_removed_input_that_stays_is_reported() {
+async fn a_removed_input_that_stays_is_reported() {
     let mut account = Account::start().await;
     let mut queue = account.deploy("sqs:Queue", json!({"sqsManagedSseEnabled": false})).await;
     let policy = json!({"Version": "2012-10-17", "Statement": []});
@@ -192,7 +192,7 @@ async fn g09_a_removed_input_that_stays_is_reported() {
 }
 
 #[tokio::test]
-async fn g10_a_success_without_effect_is_reported_and_stays_in_the_plan() {
+async fn a_success_without_effect_is_reported_and_stays_in_the_plan() {
     let mut account = Account::start().await;
     let mut bucket = account.deploy("s3:Bucket", json!({})).await;
     bucket.update(json!({"objectLockEnabled": true})).await;
@@ -201,7 +201,7 @@ async fn g10_a_success_without_effect_is_reported_and_stays_in_the_plan() {
 }
 
 #[tokio::test]
-async fn g12_a_schedule_in_another_group_is_reported_in_the_preview() {
+async fn a_schedule_in_another_group_is_reported_in_the_preview() {
     let mut account = Account::start().await;
     let mut program = json!({
         "name": "nightly",
@@ -225,7 +225,7 @@ async fn g12_a_schedule_in_another_group_is_reported_in_the_preview() {
 }
 
 #[tokio::test]
-async fn g15_a_gateway_is_deleted_right_after_its_attachment() {
+async fn a_gateway_is_deleted_right_after_its_attachment() {
     let account = Account::start().await;
     let gateway = account.deploy("ec2:TransitGateway", json!({})).await;
     let (vpc, subnet) = ("vpc-0123456789abcdef0", "subnet-0123456789abcdef0");

@@ -27,7 +27,7 @@ resources:
 const VPC_URN: &str = "urn:pulumi:dev::signals::aws-native:ec2:Vpc::network";
 
 #[test]
-fn k01_an_interrupted_create_does_not_adopt_a_foreign_resource() {
+fn an_interrupted_create_does_not_adopt_a_foreign_resource() {
     let fixture = Fixture::of(PROGRAM);
     fixture
         .cloud
@@ -48,7 +48,7 @@ fn k01_an_interrupted_create_does_not_adopt_a_foreign_resource() {
 }
 
 #[test]
-fn k09_a_resource_that_the_engine_could_not_save_is_reported() {
+fn a_resource_that_the_engine_could_not_save_is_reported() {
     let cloud = Cloud::start().unwrap();
     let to_break = Arc::new(Mutex::new(None::<std::path::PathBuf>));
     let folder = Arc::clone(&to_break);
@@ -75,7 +75,7 @@ fn k09_a_resource_that_the_engine_could_not_save_is_reported() {
 }
 
 #[test]
-fn k09_a_forced_replacement_reports_nothing() {
+fn a_forced_replacement_reports_nothing() {
     let cloud = Cloud::start().unwrap();
     let sandbox = Sandbox::of_text(VPC, cloud.url()).unwrap();
     sandbox.succeed(UP).unwrap();
@@ -98,7 +98,7 @@ fn a_forced_replacement_that_returns_the_old_identifier_is_not_deleted() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn k10_a_run_that_ends_with_a_signal_and_no_cancel_is_not_resumed() {
+async fn a_run_that_ends_with_a_signal_and_no_cancel_is_not_resumed() {
     let cloud = Cloud::start().unwrap();
     let journal = tempfile::tempdir().unwrap();
     let settings = json!({"region": "eu-west-1", "accessKey": "test", "secretKey": "test"});

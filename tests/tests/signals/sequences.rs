@@ -58,7 +58,7 @@ fn kill(fixture: &Fixture) {
 }
 
 #[test]
-fn m01_a_create_that_the_state_has_is_not_resumed_after_a_kill() {
+fn a_create_that_the_state_has_is_not_resumed_after_a_kill() {
     let net = "  net:\n    type: aws-native:ec2:Vpc\n    properties: { cidrBlock: 10.0.0.0/16 }\n";
     let fixture = Fixture::of(&format!("{GENERATED}    options: {{ dependsOn: ['${{net}}'] }}\n{net}"));
     kill(&fixture);
@@ -72,7 +72,7 @@ fn m01_a_create_that_the_state_has_is_not_resumed_after_a_kill() {
 }
 
 #[test]
-fn m02_a_failed_create_stays_on_record_through_a_refresh() {
+fn a_failed_create_stays_on_record_through_a_refresh() {
     let net = "  net:
     type: aws-native:ec2:Vpc
     properties: { cidrBlock: 10.0.0.0/16 }
@@ -86,7 +86,7 @@ fn m02_a_failed_create_stays_on_record_through_a_refresh() {
 }
 
 #[test]
-fn m07_a_resumed_create_loses_what_the_program_dropped_and_keeps_its_secrets() {
+fn a_resumed_create_loses_what_the_program_dropped_and_keeps_its_secrets() {
     let dropped = "description: { fn::secret: canary }, tags: [{ key: a, value: b }],";
     let fixture = Fixture::of(&GENERATED.replace("description: one,", dropped));
     kill(&fixture);
@@ -99,7 +99,7 @@ fn m07_a_resumed_create_loses_what_the_program_dropped_and_keeps_its_secrets() {
 }
 
 #[test]
-fn m08_the_read_of_a_resumed_create_is_not_taken_for_aws_form() {
+fn the_read_of_a_resumed_create_is_not_taken_for_aws_form() {
     let fixture = Fixture::of(GENERATED);
     kill(&fixture);
     let name = fixture.cloud.resources("AWS::IAM::Role").unwrap().remove(0).0;
@@ -111,7 +111,7 @@ fn m08_the_read_of_a_resumed_create_is_not_taken_for_aws_form() {
 }
 
 #[test]
-fn m09_k01_an_interrupted_create_travels_in_the_state() {
+fn an_interrupted_create_travels_in_the_state() {
     let mut fixture = Fixture::of(PROGRAM);
     let (engine, _) = fixture.waiting();
     signal("INT", &engine.id().to_string()).unwrap();
@@ -127,7 +127,7 @@ fn m09_k01_an_interrupted_create_travels_in_the_state() {
 }
 
 #[test]
-fn m13_a_create_that_is_throttled_after_its_effect_is_recorded() {
+fn a_create_that_is_throttled_after_its_effect_is_recorded() {
     let generated = ORDERS.replace("logGroupName: orders", "retentionInDays: 7");
     let (cloud, sandbox) = stack(&generated, &[fail_once(LOGS, "Throttling", "everything")]);
     fails(&sandbox, UP);
@@ -136,7 +136,7 @@ fn m13_a_create_that_is_throttled_after_its_effect_is_recorded() {
 }
 
 #[test]
-fn g03_a_later_run_does_not_delete_a_replacement_with_the_old_identifier() {
+fn a_later_run_does_not_delete_a_replacement_with_the_old_identifier() {
     let (cloud, sandbox) = stack(ORDERS, &[]);
     sandbox.succeed(UP).unwrap();
     // With the group gone, the second create succeeds like one that overwrites.
@@ -152,7 +152,7 @@ fn g03_a_later_run_does_not_delete_a_replacement_with_the_old_identifier() {
 }
 
 #[test]
-fn g03_a_create_that_would_overwrite_a_resource_is_not_sent() {
+fn a_create_that_would_overwrite_a_resource_is_not_sent() {
     let board = "  board:\n    type: aws-native:cloudwatch:Dashboard\n    properties: { dashboardName: cpu, dashboardBody: '{}' }\n";
     let (cloud, sandbox) = stack(board, &[]);
     let theirs = json!({"DashboardName": "cpu", "DashboardBody": "{\"widgets\":[]}"});
@@ -163,7 +163,7 @@ fn g03_a_create_that_would_overwrite_a_resource_is_not_sent() {
 }
 
 #[test]
-fn g11_a_named_resource_whose_create_fails_halfway_is_recorded_unless_it_existed() {
+fn a_named_resource_whose_create_fails_halfway_is_recorded_unless_it_existed() {
     let (cloud, sandbox) = stack(ORDERS, &[fail_once(LOGS, "GeneralServiceException", "everything")]);
     fails(&sandbox, UP);
     sandbox.succeed(UP).unwrap();
@@ -178,7 +178,7 @@ fn g11_a_named_resource_whose_create_fails_halfway_is_recorded_unless_it_existed
 }
 
 #[test]
-fn p03_a_create_that_does_not_stabilize_does_not_adopt_a_resource_that_existed() {
+fn a_create_that_does_not_stabilize_does_not_adopt_a_resource_that_existed() {
     let (cloud, sandbox) = stack(ORDERS, &[]);
     cloud.create_resource("eu-west-1", LOGS, &json!({"LogGroupName": "orders"})).unwrap();
     let failure = json!({"code": "NotStabilized", "identifier": "ghost"});
@@ -190,7 +190,7 @@ fn p03_a_create_that_does_not_stabilize_does_not_adopt_a_resource_that_existed()
 }
 
 #[test]
-fn g11_a_denied_read_does_not_stop_the_create() {
+fn a_denied_read_does_not_stop_the_create() {
     let denial =
         json!({"when": {"operation": "read", "times": 1}, "then": {"error": {"code": "AccessDeniedException"}}});
     let (cloud, sandbox) = stack(ORDERS, &[denial]);
@@ -199,7 +199,7 @@ fn g11_a_denied_read_does_not_stop_the_create() {
 }
 
 #[test]
-fn g12_a_resource_that_was_never_readable_does_not_leave_in_silence() {
+fn a_resource_that_was_never_readable_does_not_leave_in_silence() {
     let missing = json!({"error": {"code": "ResourceNotFoundException"}});
     let (_cloud, sandbox) = stack(ORDERS, &[json!({"when": {"operation": ["read", "delete"]}, "then": missing})]);
     assert!(fails(&sandbox, UP).contains("must be deleted by hand"));
@@ -208,7 +208,7 @@ fn g12_a_resource_that_was_never_readable_does_not_leave_in_silence() {
 }
 
 #[test]
-fn e07_a_forced_replacement_that_collides_is_advised_to_delete_first() {
+fn a_forced_replacement_that_collides_is_advised_to_delete_first() {
     let (_cloud, sandbox) = stack(ORDERS, &[]);
     sandbox.succeed(UP).unwrap();
     let replace = [UP, &["--replace", ORDERS_URN]].concat();

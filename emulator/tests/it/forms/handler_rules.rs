@@ -77,7 +77,7 @@ fn tags() -> Value {
 }
 
 #[test]
-fn g01_a_resent_snapshot_identifier_is_not_updatable() {
+fn a_resent_snapshot_identifier_is_not_updatable() {
     let client = realistic();
     let database = Subject::new(&client, "AWS::RDS::DBInstance", json!({"DBSnapshotIdentifier": "nightly"}));
     let resent = json!({"/DBInstanceClass": "db.t4g.small", "/DBSnapshotIdentifier": "nightly"});
@@ -87,7 +87,7 @@ fn g01_a_resent_snapshot_identifier_is_not_updatable() {
 }
 
 #[test]
-fn g02_e09_code_reads_as_empty_and_is_deployed_only_if_sent() {
+fn code_reads_as_empty_and_is_deployed_only_if_sent() {
     for client in [realistic(), start(&[])] {
         let function = Subject::new(&client, "AWS::Lambda::Function", json!({"Code": {"ZipFile": "real"}}));
         assert_eq!(function.read()["Code"], json!({}));
@@ -100,7 +100,7 @@ fn g02_e09_code_reads_as_empty_and_is_deployed_only_if_sent() {
 }
 
 #[test]
-fn g04_an_empty_description_fails_validation() {
+fn an_empty_description_fails_validation() {
     let client = realistic();
     let acl = Subject::new(&client, "AWS::WAFv2::WebACL", json!({}));
     acl.needs_removal(json!({"/DefaultAction": {"Block": {}}}), "#/Description", &["/Description"]);
@@ -108,7 +108,7 @@ fn g04_an_empty_description_fails_validation() {
 }
 
 #[test]
-fn g05_empty_destinations_fail_in_validation_or_in_the_handler() {
+fn empty_destinations_fail_in_validation_or_in_the_handler() {
     let client = realistic();
     let (success, failure) = ("/DestinationConfig/OnSuccess", "/DestinationConfig/OnFailure");
     let config = Subject::new(&client, "AWS::Lambda::EventInvokeConfig", json!({}));
@@ -121,7 +121,7 @@ fn g05_empty_destinations_fail_in_validation_or_in_the_handler() {
 }
 
 #[test]
-fn g06_a_metrics_prefix_is_read_with_a_null_tag_filter() {
+fn a_metrics_prefix_is_read_with_a_null_tag_filter() {
     let client = realistic();
     let metrics = json!({"MetricsConfigurations": [{"Id": "logs", "Prefix": "logs/"}]});
     let bucket = Subject::new(&client, "AWS::S3::Bucket", metrics);
@@ -132,7 +132,7 @@ fn g06_a_metrics_prefix_is_read_with_a_null_tag_filter() {
 }
 
 #[test]
-fn g07_filled_in_values_exclude_another_volume_type_or_health_check() {
+fn filled_in_values_exclude_another_volume_type_or_health_check() {
     let client = realistic();
     let volume = Subject::new(&client, "AWS::EC2::Volume", json!({"VolumeType": "gp3"}));
     volume.needs_removal(json!({"/VolumeType": "gp2"}), "iops is not supported", &["/Iops", "/Throughput"]);
@@ -143,7 +143,7 @@ fn g07_filled_in_values_exclude_another_volume_type_or_health_check() {
 }
 
 #[test]
-fn g08_filled_in_capacity_excludes_workers() {
+fn filled_in_capacity_excludes_workers() {
     let client = realistic();
     let job = Subject::new(&client, "AWS::Glue::Job", json!({"WorkerType": "G.1X", "NumberOfWorkers": 10}));
     job.needs_removal(json!({"/Timeout": 60}), "Max Capacity", &["/MaxCapacity", "/AllocatedCapacity"]);
@@ -151,7 +151,7 @@ fn g08_filled_in_capacity_excludes_workers() {
 }
 
 #[test]
-fn g09_some_removed_values_stay() {
+fn some_removed_values_stay() {
     let properties = json!({"SqsManagedSseEnabled": false, "DelaySeconds": 5});
     for (client, expected) in [(realistic(), json!(false)), (start(&[("defaults", "off")]), Value::Null)] {
         let queue = Subject::new(&client, "AWS::SQS::Queue", properties.clone());
@@ -168,7 +168,7 @@ fn g09_some_removed_values_stay() {
 }
 
 #[test]
-fn g10_enabling_object_lock_succeeds_without_effect() {
+fn enabling_object_lock_succeeds_without_effect() {
     let client = realistic();
     let bucket = Subject::new(&client, "AWS::S3::Bucket", json!({}));
     assert_eq!(bucket.update(json!({"/ObjectLockEnabled": true, "/Tags": tags()})), "SUCCESS");
@@ -178,7 +178,7 @@ fn g10_enabling_object_lock_succeeds_without_effect() {
 }
 
 #[test]
-fn g12_a_schedule_in_another_group_is_created_but_never_found() {
+fn a_schedule_in_another_group_is_created_but_never_found() {
     let client = realistic();
     let schedule = Subject::new(&client, "AWS::Scheduler::Schedule", json!({"GroupName": "batch"}));
     let target = json!({"TypeName": schedule.type_name, "Identifier": schedule.id});
@@ -190,7 +190,7 @@ fn g12_a_schedule_in_another_group_is_created_but_never_found() {
 }
 
 #[test]
-fn g14_images_block_a_delete_despite_empty_on_delete() {
+fn images_block_a_delete_despite_empty_on_delete() {
     let client = realistic();
     let repository = Subject::new(&client, "AWS::ECR::Repository", json!({"EmptyOnDelete": true}));
     let change =
@@ -204,7 +204,7 @@ fn g14_images_block_a_delete_despite_empty_on_delete() {
 }
 
 #[test]
-fn g15_a_deleted_attachment_blocks_the_first_delete_of_its_gateway() {
+fn a_deleted_attachment_blocks_the_first_delete_of_its_gateway() {
     let client = realistic();
     let [gateway, other, late] = [(); 3].map(|()| Subject::new(&client, "AWS::EC2::TransitGateway", json!({})));
     let attach = |to: &Subject<'_>| {
@@ -261,7 +261,7 @@ fn t4_reserved_name_prefixes_are_rejected() {
 }
 
 #[test]
-fn e09_omitted_inputs_are_computed() {
+fn omitted_inputs_are_computed() {
     let client = start(&[]);
     let read = |type_name, properties| Subject::new(&client, type_name, properties).read();
     let provided = read("AWS::EC2::VPCCidrBlock", json!({"AmazonProvidedIpv6CidrBlock": true}));
@@ -279,7 +279,7 @@ fn e09_omitted_inputs_are_computed() {
 }
 
 #[test]
-fn e10_alternatives_for_other_formats_do_not_apply() {
+fn alternatives_for_other_formats_do_not_apply() {
     let client = start(&[]);
     let mut roots = 0;
     // The alternative depends on the value, so each format is tried with several.

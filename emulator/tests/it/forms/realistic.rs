@@ -120,7 +120,7 @@ fn check_exclusive(type_name: &str, first: Value, change: Value, coexists: Value
 }
 
 #[test]
-fn f01_names_are_unique_beside_generated_identifiers() {
+fn names_are_unique_beside_generated_identifiers() {
     let group = json!({"GroupName": "web", "VpcId": "vpc-1"});
     check_exclusive(GROUP, group, json!({"GroupDescription": "two"}), json!({"VpcId": "vpc-2"}));
     let policy = |name: &str| json!({"ManagedPolicyName": name});
@@ -133,7 +133,7 @@ fn f01_names_are_unique_beside_generated_identifiers() {
 }
 
 #[test]
-fn f02_ranges_addresses_and_route_keys_are_exclusive() {
+fn ranges_addresses_and_route_keys_are_exclusive() {
     let range = |range: &str| json!({"CidrBlock": range});
     check_exclusive(
         "AWS::EC2::Subnet",

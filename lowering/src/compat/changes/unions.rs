@@ -68,7 +68,7 @@ mod tests {
     }
 
     #[test]
-    fn u13_only_changed_arms_are_shown() {
+    fn only_changed_arms_are_shown() {
         assert_eq!(abbreviate("[(#A|#B|#C)]", "[(#A|#D|#C)]"), ["[(#B|…)]", "[(#D|…)]"]);
         assert_eq!(abbreviate("string", "(#A|string)"), ["string", "(#A|string)"]);
     }

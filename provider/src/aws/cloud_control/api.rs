@@ -228,7 +228,7 @@ mod tests {
     }
 
     #[test]
-    fn c50_handler_code_is_extracted_from_the_message() {
+    fn handler_code_is_extracted_from_the_message() {
         for (code, message, expected) in [
             ("GeneralServiceException", "no (HandlerErrorCode: AccessDenied, RequestToken: r-1)", "AccessDenied"),
             ("HandlerFailureException", "no (HandlerErrorCode: ServiceTimeout)", "ServiceTimeout"),

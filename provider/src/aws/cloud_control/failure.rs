@@ -176,7 +176,7 @@ mod tests {
     }
 
     #[test]
-    fn c50_empty_message_gets_a_placeholder() {
+    fn empty_message_gets_a_placeholder() {
         let location = Location::default();
         for blank in ["", " \n"] {
             let text = context(&location, None).event(&failed("AccessDenied", blank, vec![])).message;

@@ -190,7 +190,7 @@ mod tests {
     }
 
     #[test]
-    fn k01_only_unpredictable_identifiers_prove_ownership() {
+    fn only_unpredictable_identifiers_prove_ownership() {
         for (identifier, name, generated, expected) in [
             ("orders", "orders", false, Claim::Unproven),
             ("ORDERS|7", "orders", false, Claim::Unproven),

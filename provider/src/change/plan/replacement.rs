@@ -127,7 +127,7 @@ mod tests {
     }
 
     #[test]
-    fn m14_rename_that_changes_only_case_deletes_first() {
+    fn rename_that_changes_only_case_deletes_first() {
         for (identifier, old, new) in [
             (&["name"][..], json!({"name": "Deploy"}), json!({"name": "deploy"})),
             (&["id"], json!({"name": "Übung"}), json!({"name": "üBUNG"})),

@@ -87,7 +87,7 @@ impl Stable {
 #[cfg(all(test, feature = "embedded"))]
 mod tests {
     #[test]
-    fn c22_stable_output_table_lists_real_outputs() {
+    fn stable_output_table_lists_real_outputs() {
         for (cfn_type, names) in super::FIXED {
             let resource = generated::resources().find(|resource| resource.cfn_type() == cfn_type).unwrap();
             for name in names {

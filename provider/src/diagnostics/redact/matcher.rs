@@ -133,7 +133,7 @@ mod tests {
     }
 
     #[test]
-    fn u18_secrets_with_a_common_prefix_cost_one_lookup_per_length() {
+    fn secrets_with_a_common_prefix_cost_one_lookup_per_length() {
         let secrets: Vec<String> = (0..10_000).map(|n| format!("10.0.{}.{}/32", n / 256, n % 256)).collect();
         let matcher = matcher(&secrets.iter().map(String::as_str).collect::<Vec<_>>());
         assert_eq!(matcher.candidates(b"10.0.").len(), 4);

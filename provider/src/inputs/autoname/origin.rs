@@ -97,7 +97,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn k01_only_a_generated_name_with_a_random_part_is_unique() {
+    fn only_a_generated_name_with_a_random_part_is_unique() {
         const URN: &str = "urn:pulumi:dev::p::aws-native:sqs:Queue::orders";
         for (name, origin, is_unique) in [
             ("orders-0a1b2c3", NameOrigin::Generated, true),

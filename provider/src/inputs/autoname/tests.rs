@@ -190,7 +190,7 @@ fn names_at_a_limit_are_recognized() {
 
 /// A 70-character name; the limit of 64 is missing from the schema.
 #[test]
-fn c38_service_limits_apply() {
+fn service_limits_apply() {
     let logical_name = "a".repeat(70);
     let role = real("aws-native:iam:Role");
     let generated_name = apply(naming(role, &logical_name, trim(8)), &Map::new(), &[]).unwrap().unwrap();
@@ -209,7 +209,7 @@ fn c38_service_limits_apply() {
 
 /// The suffix that a FIFO queue demands counts towards the 80 characters.
 #[test]
-fn c38_fifo_counts_towards_the_limit() {
+fn fifo_counts_towards_the_limit() {
     let queue = real("aws-native:sqs:Queue");
     let generated_name = apply(naming(queue, &"q".repeat(90), trim(8)), &Map::new(), &[("fifoQueue", true.into())]);
     let generated_name = generated_name.unwrap().unwrap();
@@ -219,7 +219,7 @@ fn c38_fifo_counts_towards_the_limit() {
 
 /// Uppercase letters and dashes are removed only for services that reject them.
 #[test]
-fn c38_names_use_accepted_case_and_separator() {
+fn names_use_accepted_case_and_separator() {
     let form = |lower_case, separator| AutoName { form: NameForm { lower_case, separator }, ..spec(0, 0) };
     check(form(false, Separator::Dash), "My-Name-dd5306f");
     check(form(true, Separator::Dash), "my-name-dd5306f");
@@ -257,7 +257,7 @@ fn a_name_that_was_secret_stays_secret() {
 
 /// `autoTrim` makes room for the full configured suffix.
 #[test]
-fn c38_a_trimmed_name_has_all_its_random_characters() {
+fn a_trimmed_name_has_all_its_random_characters() {
     check(64, 60, 8, "", "dd5306f8");
     check(64, 63, 8, "", "dd5306f8");
     check(64, 64, 8, "", "dd5306f8");
@@ -286,7 +286,7 @@ fn c38_a_trimmed_name_has_all_its_random_characters() {
 
 /// A name that violates the schema's pattern falls back to a sanitized prefix.
 #[test]
-fn c38_rejected_characters_are_removed() {
+fn rejected_characters_are_removed() {
     let dns = "^[a-z0-9]+(-[a-z0-9]+)*$";
     for (pattern, logical_name, expected) in [
         ("^[a-z0-9.-]+$", "my_bucket", "my-bucket-dd5306f"),

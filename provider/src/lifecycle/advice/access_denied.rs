@@ -85,7 +85,7 @@ mod tests {
     use crate::aws::cloud_control::classify::ErrorClass;
 
     #[test]
-    fn c50_denials_under_generic_codes_are_recognized() {
+    fn denials_under_generic_codes_are_recognized() {
         for (code, message, expected) in [
             ("GeneralServiceException", "User: arn:x is not authorized to perform: sqs:CreateQueue", true),
             ("GeneralService", "You are not authorized to perform this operation. UnauthorizedOperation", true),

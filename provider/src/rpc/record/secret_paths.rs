@@ -151,7 +151,7 @@ mod tests {
     }
 
     #[test]
-    fn m16_live_values_at_secret_paths_are_redacted() {
+    fn live_values_at_secret_paths_are_redacted() {
         let tags = json!([{"key": "a", "value": secret("old")}, {"key": "b", "value": "shown"}]);
         for (inputs, live) in [
             (json!({"value": secret("old"), "name": "x"}), json!({"Value": "canary", "Name": "shown"})),

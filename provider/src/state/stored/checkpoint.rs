@@ -202,7 +202,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn c88_every_checkpoint_format_is_read() {
+    fn every_checkpoint_format_is_read() {
         let plain = Value::object([("n", "a".into())]);
         check(plain.clone(), true);
         check(Value::secret(plain.clone()), true);
@@ -219,7 +219,7 @@ mod tests {
     }
 
     #[test]
-    fn c02_nested_secrets_from_the_wire_are_collapsed() {
+    fn nested_secrets_from_the_wire_are_collapsed() {
         use protocol::codec::{DecodeOptions, EncodeOptions, decode_value, encode_value};
         // Built from wire objects, because the codec never writes nested wrappers.
         let layer = |value: Value| {
@@ -236,7 +236,7 @@ mod tests {
     }
 
     #[test]
-    fn c02_nested_secret_wrappers_are_collapsed() {
+    fn nested_secret_wrappers_are_collapsed() {
         let deep = (0..4).fold(Value::from("t"), |value, _| Value::Secret(Box::new(value)));
         let mut state = Value::object([("env", Value::Secret(Box::new(Value::object([("TOKEN", deep)]))))]);
         collapse_secrets(&mut state);

@@ -123,7 +123,7 @@ fn invariants_2_3_4_unchanged_resource_has_no_diff_for_every_type() {
 }
 
 #[test]
-fn c09_no_import_plans_a_replacement_of_any_type() {
+fn no_import_plans_a_replacement_of_any_type() {
     for_every_type(|resource| {
         // Give every list two different elements.
         let one = sample(resource);

@@ -15,7 +15,7 @@ fn with(base: &Json, name: &str, value: Json) -> Json {
 }
 
 #[test]
-fn g13_a_part_of_the_identifier_replaces_unless_it_is_respelled() {
+fn a_part_of_the_identifier_replaces_unless_it_is_respelled() {
     let record = json!({ "hostedZoneId": "Z", "name": "*.example.com", "type": "A", "setIdentifier": "a", "ttl": "1" });
     let stack = Stack::new("route53:RecordSet", state(record.clone(), record.clone()));
     for (name, value) in [("name", "b.example.com"), ("type", "AAAA"), ("setIdentifier", "b")] {
@@ -28,7 +28,7 @@ fn g13_a_part_of_the_identifier_replaces_unless_it_is_respelled() {
 }
 
 #[test]
-fn p13_a_part_of_the_identifier_replaces_in_any_type() {
+fn a_part_of_the_identifier_replaces_in_any_type() {
     let resource = models::resource(|model| {
         model.properties = ["content", "zoneId"].map(|name| models::prop(name, metadata::model::Type::String)).into();
         model.primary_identifier = vec!["zoneId".to_owned(), "awsId".to_owned()];
@@ -39,7 +39,7 @@ fn p13_a_part_of_the_identifier_replaces_in_any_type() {
 }
 
 #[tokio::test]
-async fn g13_a_part_of_the_identifier_replaces_an_extension_resource() {
+async fn a_part_of_the_identifier_replaces_an_extension_resource() {
     let record = json!({ "HostedZoneId": "Z", "Name": "a.example.com", "Type": "A" });
     let program = |properties| json!({ "type": "AWS::Route53::RecordSet", "properties": properties });
     let mut served = Served::new("index:ExtensionResource", "a.example.com|Z|A|").await;
@@ -81,7 +81,7 @@ async fn request_parameters_of_a_route_are_a_map() {
 }
 
 #[tokio::test]
-async fn e05_an_import_keeps_one_property_of_each_exclusive_group() {
+async fn an_import_keeps_one_property_of_each_exclusive_group() {
     let subnets = json!([{ "SubnetId": "subnet-1" }]);
     let addresses = json!([{ "SubnetId": "subnet-1", "AllocationId": "eipalloc-1" }]);
     let override_of = |template| json!({ "launchTemplateSpecification": template });

@@ -10,7 +10,7 @@ use crate::known_types::stack::{NOTHING, Stack};
 use crate::known_types::values::state;
 
 #[tokio::test]
-async fn f04_an_existing_resource_gets_no_generated_name() {
+async fn an_existing_resource_gets_no_generated_name() {
     // Without recorded inputs, Check treats the resource as new.
     for program in [json!({ "billingMode": "PROVISIONED" }), json!({})] {
         let mut stack = Stack::new("dynamodb:GlobalTable", state(json!({ "tableName": "Xk3PqT7" }), program.clone()));

@@ -22,7 +22,7 @@ fn model(schema: &Json) -> (Json, Json) {
 }
 
 #[tokio::test]
-async fn p04_null_elements_survive_create_refresh_update_and_import() {
+async fn null_elements_survive_create_refresh_update_and_import() {
     let mut served = Served::new("events:Rule", "arn").await;
     let (program, live) = rule(&json!(["Throttled", null]));
     assert_eq!(served.create(&program, &live).await, live);
@@ -116,7 +116,7 @@ async fn t7_a_null_that_an_earlier_provider_dropped_does_not_replace() {
 }
 
 #[test]
-fn p04_nulls_that_mean_unset_are_removed() {
+fn nulls_that_mean_unset_are_removed() {
     for (token, program, expected) in [
         (
             "lambda:Function",
@@ -144,7 +144,7 @@ fn p04_nulls_that_mean_unset_are_removed() {
 }
 
 #[tokio::test]
-async fn p04_an_extension_resource_keeps_the_nulls_that_its_type_allows() {
+async fn an_extension_resource_keeps_the_nulls_that_its_type_allows() {
     let program = |ty, properties: &Json| json!({ "type": ty, "properties": properties });
     let live = json!({ "Name": "r", "EventPattern": { "a": [null], "b": null }, "Targets": [] });
     let written = json!({ "Name": "r", "EventPattern": live["EventPattern"], "Targets": [null], "State": null });

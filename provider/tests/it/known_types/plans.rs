@@ -18,7 +18,7 @@ fn deletes_first(token: &str, old: &Json, change: Json) -> bool {
 }
 
 #[test]
-fn f01_a_replacement_that_keeps_a_fixed_name_deletes_first() {
+fn a_replacement_that_keeps_a_fixed_name_deletes_first() {
     for (token, name, other) in [
         ("ec2:SecurityGroup", "groupName", "groupDescription"),
         ("iam:ManagedPolicy", "managedPolicyName", "description"),
@@ -33,7 +33,7 @@ fn f01_a_replacement_that_keeps_a_fixed_name_deletes_first() {
 }
 
 #[test]
-fn f02_a_replacement_that_keeps_an_exclusive_value_deletes_first() {
+fn a_replacement_that_keeps_an_exclusive_value_deletes_first() {
     let balancer = |mapping: Json| json!({ "name": "a", "subnetMappings": [mapping] });
     let (rename, elb) = (json!({ "name": "b" }), "elasticloadbalancingv2:LoadBalancer");
     for (token, old, change, expected) in [
@@ -78,7 +78,7 @@ fn after_patch(token: &str, old: &Json, new: &Json, live: &Json) -> Json {
 }
 
 #[tokio::test]
-async fn f03_only_the_encoding_that_the_program_gives_is_sent() {
+async fn only_the_encoding_that_the_program_gives_is_sent() {
     let rule = |name: &str, search: Json| json!({ "name": name, "statement": { "byteMatchStatement": search } });
     let held = |name: &str, search: Json| json!({ "Name": name, "Statement": { "ByteMatchStatement": search } });
     let live = json!({ "Rules": [held("a", json!({ "SearchString": "/admin", "SearchStringBase64": "L2FkbWlu" }))] });
@@ -106,7 +106,7 @@ async fn f03_only_the_encoding_that_the_program_gives_is_sent() {
 }
 
 #[test]
-fn f03_a_property_derived_from_a_changed_one_is_not_sent() {
+fn a_property_derived_from_a_changed_one_is_not_sent() {
     let action = |arn: &str| json!({ "defaultActions": [{ "type": "forward", "targetGroupArn": arn }] });
     let forward = json!({ "TargetGroups": [{ "TargetGroupArn": "old", "Weight": 1 }] });
     let live = json!({ "DefaultActions": [{ "Type": "forward", "Order": 1, "TargetGroupArn": "old", "ForwardConfig": forward }] });
@@ -127,7 +127,7 @@ fn range(number: usize) -> String {
 }
 
 #[tokio::test]
-async fn u07_addresses_and_prefix_list_entries_are_sets() {
+async fn addresses_and_prefix_list_entries_are_sets() {
     for (token, list, live_list, keys) in [
         ("wafv2:IpSet", "addresses", "Addresses", None),
         ("ec2:PrefixList", "entries", "Entries", Some(["cidr", "Cidr"])),
@@ -142,7 +142,7 @@ async fn u07_addresses_and_prefix_list_entries_are_sets() {
 }
 
 #[test]
-fn u15_one_new_policy_statement_or_action_is_one_change() {
+fn one_new_policy_statement_or_action_is_one_change() {
     let policy = |first: usize, action: Json| {
         let statement = |n| json!({ "Effect": "Allow", "Action": action, "Resource": format!("r{n}") });
         json!({ "policyDocument": { "Statement": (first..=50).map(statement).collect::<Json>() } })
@@ -155,7 +155,7 @@ fn u15_one_new_policy_statement_or_action_is_one_change() {
 }
 
 #[test]
-fn u18_long_lists_are_matched_like_short_ones() {
+fn long_lists_are_matched_like_short_ones() {
     let rule =
         |n| json!({ "ipProtocol": "tcp", "fromPort": n % 40, "sourceSecurityGroupId": format!("sg-{}", n / 40) });
     let held = |n| {
@@ -172,7 +172,7 @@ fn u18_long_lists_are_matched_like_short_ones() {
 }
 
 #[test]
-fn k18_check_warns_about_a_desired_state_above_the_limit() {
+fn check_warns_about_a_desired_state_above_the_limit() {
     let warnings = |body: String| {
         let program = json!({ "dashboardName": "$unknown", "dashboardBody": { "$secret": body } });
         Stack::new("cloudwatch:Dashboard", Map::new()).check(&program).warnings

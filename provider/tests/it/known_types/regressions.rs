@@ -8,7 +8,7 @@ use serde_json::{Value as Json, json};
 use super::{patched, planned, refreshed, resource};
 
 #[test]
-fn c05_create_only_siblings_stay_out_of_patches() {
+fn create_only_siblings_stay_out_of_patches() {
     let cluster = resource("eks:Cluster");
     let inputs = |version: &str, balanced: bool| {
         let mut network = json!({ "serviceIpv4Cidr": "10.1.0.0/16" });
@@ -41,7 +41,7 @@ fn c05_create_only_siblings_stay_out_of_patches() {
 }
 
 #[test]
-fn c08_known_types_delete_first_only_when_required() {
+fn known_types_delete_first_only_when_required() {
     let first = |token: &str, old: Json, new: Json| {
         let response = planned(resource(token), &old, &new, &json!({}));
         assert!(!response.replaces.is_empty(), "{token}");
@@ -63,7 +63,7 @@ fn c08_known_types_delete_first_only_when_required() {
 }
 
 #[test]
-fn c31_unpatchable_types_warn() {
+fn unpatchable_types_warn() {
     let inputs =
         |name: &str| json!({ "name": name, "domainIdentifier": "d", "projectIdentifier": "p", "type": "GLUE" });
     let response = planned(resource("datazone:DataSource"), &inputs("a"), &inputs("b"), &json!({ "Name": "a" }));
@@ -81,7 +81,7 @@ fn c31_unpatchable_types_warn() {
 }
 
 #[test]
-fn c60_conditional_properties_of_known_types_may_replace() {
+fn conditional_properties_of_known_types_may_replace() {
     let template = |version: &str| json!({ "launchTemplateId": "lt-1", "version": version });
     for (token, name, old, new) in [
         ("ec2:Vpc", "instanceTenancy", json!("dedicated"), json!("default")),
@@ -108,7 +108,7 @@ fn c60_conditional_properties_of_known_types_may_replace() {
 }
 
 #[test]
-fn c91_settable_read_only_inputs_of_known_types_are_preserved() {
+fn settable_read_only_inputs_of_known_types_are_preserved() {
     for (token, inputs, model) in [
         (
             "codeartifact:Domain",
@@ -134,7 +134,7 @@ fn c91_settable_read_only_inputs_of_known_types_are_preserved() {
 }
 
 #[test]
-fn c38_name_limits_missing_from_schemas_apply() {
+fn name_limits_missing_from_schemas_apply() {
     for (token, limit) in [
         ("iam:Role", 64),
         ("lambda:Function", 64),

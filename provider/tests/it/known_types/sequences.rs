@@ -22,7 +22,7 @@ fn live_logs(days: u32, key: Option<&str>) -> Json {
 }
 
 #[tokio::test]
-async fn m03_an_unrelated_update_does_not_hide_a_removed_setting() {
+async fn an_unrelated_update_does_not_hide_a_removed_setting() {
     let mut stack = Stack::created(LOGS, &logs(7, Some("k")), &live_logs(7, Some("k"))).await;
     stack.live = live_logs(7, None);
     stack.update(&logs(30, Some("k")), &live_logs(30, None)).await;
@@ -41,7 +41,7 @@ async fn m03_an_unrelated_update_does_not_hide_a_removed_setting() {
 }
 
 #[tokio::test]
-async fn m05_an_edit_that_the_stored_outputs_already_show_is_recorded() {
+async fn an_edit_that_the_stored_outputs_already_show_is_recorded() {
     let mut stack = Stack::created(LOGS, &logs(7, None), &live_logs(7, None)).await;
     stack.live = live_logs(30, None);
     stack.update(&logs(7, Some("k")), &live_logs(30, Some("k"))).await;
@@ -51,7 +51,7 @@ async fn m05_an_edit_that_the_stored_outputs_already_show_is_recorded() {
 }
 
 #[tokio::test]
-async fn m06_an_update_without_a_refresh_applies_what_a_failed_create_did_not() {
+async fn an_update_without_a_refresh_applies_what_a_failed_create_did_not() {
     let mut stack = Stack::new(LOGS, Map::new());
     stack.fails = true;
     stack.create(&logs(7, Some("k")), &live_logs(7, None)).await;
@@ -61,7 +61,7 @@ async fn m06_an_update_without_a_refresh_applies_what_a_failed_create_did_not() 
 }
 
 #[tokio::test]
-async fn m08_another_value_after_a_create_is_reported_and_stays_drift() {
+async fn another_value_after_a_create_is_reported_and_stays_drift() {
     let tags =
         |count| json!({ "tags": Vec::from_iter((0..count).map(|n| json!({ "key": format!("k{n}"), "value": "v" }))) });
     for (token, program, live, path) in [
@@ -87,7 +87,7 @@ async fn m08_another_value_after_a_create_is_reported_and_stays_drift() {
 }
 
 #[tokio::test]
-async fn m12_a_failed_update_does_not_change_the_plan_of_an_import() {
+async fn a_failed_update_does_not_change_the_plan_of_an_import() {
     let live = json!({ "RetentionInDays": 7, "Tags": [{ "Key": "a", "Value": "1" }, { "Key": "b", "Value": "2" }] });
     let tags = json!([{ "key": "a", "value": "1" }]);
     for (program, plan) in [
@@ -102,7 +102,7 @@ async fn m12_a_failed_update_does_not_change_the_plan_of_an_import() {
 }
 
 #[tokio::test]
-async fn g09_a_removed_input_that_stays_is_named() {
+async fn a_removed_input_that_stays_is_named() {
     let live = json!({ "SqsManagedSseEnabled": false, "KmsMasterKeyId": "canary" });
     let program = json!({ "sqsManagedSseEnabled": false, "kmsMasterKeyId": { "$secret": "canary" } });
     let mut stack = Stack::created("sqs:Queue", &program, &live).await;
@@ -115,7 +115,7 @@ async fn g09_a_removed_input_that_stays_is_named() {
 }
 
 #[tokio::test]
-async fn g10_success_without_the_change_is_named_and_stays_a_difference() {
+async fn success_without_the_change_is_named_and_stays_a_difference() {
     let (program, live) = (json!({ "objectLockEnabled": true }), json!({}));
     let mut stack = Stack::created("s3:Bucket", &json!({}), &live).await;
     stack.update(&program, &live).await;
@@ -126,7 +126,7 @@ async fn g10_success_without_the_change_is_named_and_stays_a_difference() {
 }
 
 #[tokio::test]
-async fn e03_the_first_update_of_go_state_records_what_aws_adds() {
+async fn the_first_update_of_go_state_records_what_aws_adds() {
     let (program, live) = (attributes("a=1"), live_attributes("x=0 a=1 y=0"));
     let written = || state(attributes("x=0 a=1 y=0"), program.clone());
     let mut stack = Stack::new("elasticloadbalancingv2:TargetGroup", written());
@@ -146,7 +146,7 @@ async fn e03_the_first_update_of_go_state_records_what_aws_adds() {
 }
 
 #[tokio::test]
-async fn g14_an_input_for_the_delete_handler_is_reported_when_it_is_set() {
+async fn an_input_for_the_delete_handler_is_reported_when_it_is_set() {
     let (live, set) = (json!({}), json!({ "name": "w", "recursiveDeleteOption": true }));
     let mut stack =
         Stack::created("athena:WorkGroup", &json!({ "name": "w", "recursiveDeleteOption": false }), &live).await;
@@ -172,7 +172,7 @@ async fn g14_an_input_for_the_delete_handler_is_reported_when_it_is_set() {
 }
 
 #[tokio::test]
-async fn g12_an_input_that_hides_the_resource_is_reported_before_the_create() {
+async fn an_input_that_hides_the_resource_is_reported_before_the_create() {
     for (group, is_reported) in [("batch", true), ("default", false)] {
         let (program, live) = (json!({ "groupName": group }), json!({ "GroupName": group }));
         let warnings = Stack::created("scheduler:Schedule", &program, &live).await.warnings();

@@ -36,7 +36,7 @@ fn warns(result: &CheckResult) -> bool {
 }
 
 #[test]
-fn e06_every_taggable_type_gets_the_default_tags_or_a_warning() {
+fn every_taggable_type_gets_the_default_tags_or_a_warning() {
     let (mut tagged, mut warned) = (0, Vec::new());
     for resource in generated::resources() {
         let schema: Json = serde_json::from_str(&embedded_schema(resource.cfn_type()).unwrap()).unwrap();
@@ -58,7 +58,7 @@ fn e06_every_taggable_type_gets_the_default_tags_or_a_warning() {
 }
 
 #[test]
-fn e06_untyped_tags_keep_the_format_of_the_program() {
+fn untyped_tags_keep_the_format_of_the_program() {
     let (own, team) = (json!({ "Key": "a", "Value": "1" }), json!({ "Key": "team", "Value": "core" }));
     for (given, expected) in [
         (Json::Null, json!({ "team": "core" })),
@@ -85,7 +85,7 @@ fn e06_untyped_tags_keep_the_format_of_the_program() {
 }
 
 #[tokio::test]
-async fn e02_no_type_is_replaced_for_default_tags_that_its_state_lacks() {
+async fn no_type_is_replaced_for_default_tags_that_its_state_lacks() {
     let mut served = with_defaults(json!({ "team": "core" })).await;
     let (mut updated, mut withheld) = (0, 0);
     for resource in generated::resources() {
@@ -117,7 +117,7 @@ async fn e02_no_type_is_replaced_for_default_tags_that_its_state_lacks() {
 }
 
 #[tokio::test]
-async fn e02_only_the_programs_tags_replace_a_resource() {
+async fn only_the_programs_tags_replace_a_resource() {
     let own = [tag("app", "shop"), tag("env", "prod")];
     let mut first = with_defaults(json!({ "team": "core", "env": "dev" })).await;
     first.create(&group(&own), &json!({ "Name": "g" })).await;
@@ -150,7 +150,7 @@ async fn e02_only_the_programs_tags_replace_a_resource() {
 }
 
 #[tokio::test]
-async fn e02_an_update_leaves_immutable_tags_and_their_record() {
+async fn an_update_leaves_immutable_tags_and_their_record() {
     const SERVICE: &str = "mediapackage:Channel";
     let program = |description: &str| json!({ "awsId": "c", "description": description });
     let live = |description: &str| json!({ "Id": "c", "Description": description, "Tags": [{ "Key": "team", "Value": "core" }] });

@@ -5,7 +5,7 @@ use serde_json::json;
 use super::{assert_drift, assert_equivalent, changes, refreshed, resource};
 
 #[test]
-fn c28_transformed_values_of_known_types_have_no_diff() {
+fn transformed_values_of_known_types_have_no_diff() {
     let key = "arn:aws:kms:eu-west-1:111122223333:key/1234abcd-12ab-34cd-56ef-1234567890ab";
     assert_equivalent(
         "rds:DbCluster",
@@ -43,7 +43,7 @@ fn c28_transformed_values_of_known_types_have_no_diff() {
 }
 
 #[test]
-fn c28_nested_transforms_use_cloudformation_names() {
+fn nested_transforms_use_cloudformation_names() {
     let key = "arn:aws:kms:eu-west-1:111122223333:key/1234abcd-12ab-34cd-56ef-1234567890ab";
     assert_equivalent(
         "dynamodb:Table",
@@ -81,7 +81,7 @@ fn c28_nested_transforms_use_cloudformation_names() {
 }
 
 #[test]
-fn c29_phone_numbers_match_their_arn_suffix() {
+fn phone_numbers_match_their_arn_suffix() {
     let arn = |id: &str| format!("arn:aws:sms-voice:eu-west-1:111122223333:phone-number/{id}");
     assert_equivalent(
         "smsvoice:Pool",
@@ -96,7 +96,7 @@ fn c29_phone_numbers_match_their_arn_suffix() {
 }
 
 #[test]
-fn c92_suffix_transforms_hide_no_change() {
+fn suffix_transforms_hide_no_change() {
     let key = |key: &str| json!({ "replicas": [{ "region": "r", "sseSpecification": { "kmsMasterKeyId": key } }] });
     let held = |key: &str| json!({ "Replicas": [{ "Region": "r", "SSESpecification": { "KMSMasterKeyId": key } }] });
     changes("dynamodb:GlobalTable", key("alias/k"), key("key/k"), held("k"));
@@ -109,7 +109,7 @@ fn c92_suffix_transforms_hide_no_change() {
 }
 
 #[test]
-fn c92_constant_transforms_of_known_types_hide_no_change() {
+fn constant_transforms_of_known_types_hide_no_change() {
     let key = |account: &str| format!("arn:aws:kms:eu-west-1:{account}:key/1234abcd-12ab-34cd-56ef-1234567890ab");
     let (one, other) = (key("111122223333"), key("444455556666"));
     changes("efs:FileSystem", json!({ "kmsKeyId": one }), json!({ "kmsKeyId": other }), json!({ "KmsKeyId": one }));

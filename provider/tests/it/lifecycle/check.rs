@@ -140,7 +140,7 @@ fn unlisted_enum_values_only_warn() {
 }
 
 #[test]
-fn c87_nulls_are_dropped_outside_free_form_json() {
+fn nulls_are_dropped_outside_free_form_json() {
     let inputs = |news: Json| run(shapes(), json!({}), news).unwrap().inputs;
     let check = |news: Json, expected: Json| assert_eq!(inputs(news), props(expected));
     check(json!({ "name": null, "size": null }), json!({}));

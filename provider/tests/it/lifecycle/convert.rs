@@ -74,7 +74,7 @@ fn unexpected_properties_are_kept_and_nulls_dropped() {
 }
 
 #[test]
-fn c94_integers_are_exact() {
+fn integers_are_exact() {
     let largest = 9_007_199_254_740_992_u64;
     check(
         shapes(),
@@ -113,7 +113,7 @@ fn unions() -> Resource {
 }
 
 #[test]
-fn c93_unions_pick_the_best_arm_and_preserve_keys() {
+fn unions_pick_the_best_arm_and_preserve_keys() {
     check(
         unions(),
         json!({ "config": { "redshift": { "roleArn": "r" } } }),

@@ -33,7 +33,7 @@ async fn create_returns_outputs_and_checkpoint() {
 }
 
 #[tokio::test]
-async fn c11_an_identifier_once_seen_is_never_lost() {
+async fn an_identifier_once_seen_is_never_lost() {
     let partial = |model: Option<Json>| CreateFailure::Partial {
         identifier: "rtbassoc-1".to_owned(),
         model,

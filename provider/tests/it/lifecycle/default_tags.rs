@@ -74,7 +74,7 @@ fn assert_rejected(style: TagsStyle, given: Json, expected: &str) {
 }
 
 #[test]
-fn c39_default_tags_fit_every_shape() {
+fn default_tags_fit_every_shape() {
     let (a, b) = (json!({ "key": "a", "value": "1" }), json!({ "key": "b", "value": "2" }));
     for style in LISTS {
         for absent in [None, Some(Json::Null), Some(json!([])), Some(json!([null]))] {
@@ -111,7 +111,7 @@ fn c39_default_tags_fit_every_shape() {
 }
 
 #[test]
-fn c39_the_tags_property_may_have_another_name() {
+fn the_tags_property_may_have_another_name() {
     for property in ["resourceTags", "userPoolTags"] {
         let found = run(tagged(TagsStyle::StringMap, property), json!({ "name": "n" })).unwrap().inputs;
         assert_eq!(found, props(json!({ "name": "n", property: { "a": "1", "b": "2" } })));
@@ -119,7 +119,7 @@ fn c39_the_tags_property_may_have_another_name() {
 }
 
 #[test]
-fn c39_shapes_that_cannot_be_merged_stay_untouched() {
+fn shapes_that_cannot_be_merged_stay_untouched() {
     use TagsStyle::{NestedKeyValueArrayWithResourceType, Unknown, Untyped};
     for style in [Untyped, Unknown, NestedKeyValueArrayWithResourceType] {
         for given in [None, Some(json!([])), Some(json!([{ "resourceType": "x", "tags": [] }]))] {
@@ -138,7 +138,7 @@ fn c39_shapes_that_cannot_be_merged_stay_untouched() {
 }
 
 #[test]
-fn c39_secret_and_unknown_tags_are_accepted() {
+fn secret_and_unknown_tags_are_accepted() {
     let (a, b) = (json!({ "key": "a", "value": "1" }), json!({ "key": "b", "value": "2" }));
     let all = [TagsStyle::StringMap, TagsStyle::KeyValueArrayWithExtraProperties].into_iter().chain(LISTS);
     for style in all {
@@ -197,7 +197,7 @@ fn invalid_tags_are_rejected_with_compatible_messages() {
 }
 
 #[test]
-fn c87_null_tags_merge_with_default_tags() {
+fn null_tags_merge_with_default_tags() {
     let style = TagsStyle::StringMap;
     assert_merged(style, Some(json!({ "env": null })), Some(json!({ "a": "1", "b": "2" })));
     assert_merged(style, Some(json!({ "a": null })), Some(json!({ "a": "1", "b": "2" })));
@@ -228,7 +228,7 @@ fn merging_is_idempotent() {
 }
 
 #[test]
-fn c39_replacement_caused_only_by_tags_warns() {
+fn replacement_caused_only_by_tags_warns() {
     let mut model = model::Resource::default();
     tag_list(&mut model);
     let fixed = resource(|found| {
@@ -249,7 +249,7 @@ fn c39_replacement_caused_only_by_tags_warns() {
 }
 
 #[test]
-fn c39_secret_default_tags_stay_secret() {
+fn secret_default_tags_stay_secret() {
     let defaults = BTreeMap::from([("a".to_owned(), "1".into()), ("b".to_owned(), value::Value::secret("canary"))]);
     let settings = Settings { default_tags: defaults, ..Settings::default() };
     for style in [TagsStyle::StringMap, TagsStyle::KeyValueArray, TagsStyle::KeyValueArrayWithExtraProperties] {

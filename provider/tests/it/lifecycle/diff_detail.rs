@@ -49,7 +49,7 @@ fn shapes() -> Resource {
 }
 
 #[test]
-fn c92_transform_never_hides_a_change() {
+fn transform_never_hides_a_change() {
     let file_system = resource(|model| {
         model.properties = vec![prop("kmsKeyId", Text)];
         model.property_transforms = vec![("kmsKeyId".to_owned(), "\"arn:.*\"".to_owned())];
@@ -60,7 +60,7 @@ fn c92_transform_never_hides_a_change() {
 }
 
 #[test]
-fn c21_paths_point_to_the_changed_value() {
+fn paths_point_to_the_changed_value() {
     use ChangeKind::{Add, Delete, Update};
     let check = |old, new, expected: &[_]| check(shapes(), old, new, expected);
     check(json!({ "text": "a" }), json!({ "text": "b" }), &[("text", Update)]);
@@ -96,7 +96,7 @@ fn c21_paths_point_to_the_changed_value() {
 }
 
 #[test]
-fn c23_order_matters_for_lists_but_not_sets() {
+fn order_matters_for_lists_but_not_sets() {
     use ChangeKind::{Add, Delete, Update};
     let role = types::role();
     check(role, json!({ "managedPolicyArns": ["z", "a"] }), json!({ "managedPolicyArns": ["a", "z"] }), &[]);

@@ -19,7 +19,7 @@ fn check(resource: Resource, old: Json, new: Json, replaces: &[&str], detailed: 
 }
 
 #[test]
-fn c07_changed_create_only_property_replaces() {
+fn changed_create_only_property_replaces() {
     check(
         types::network(),
         json!({ "cidrBlock": "10.20.0.0/16" }),
@@ -51,7 +51,7 @@ fn c07_changed_create_only_property_replaces() {
 }
 
 #[test]
-fn c07_lists_objects_and_elements_replace_too() {
+fn lists_objects_and_elements_replace_too() {
     let task = resource(|model| {
         let container = object(model, [prop("name", Text), prop("image", Text)]);
         let template = object(model, [prop("templateName", Text), prop("text", Text)]);
@@ -124,7 +124,7 @@ fn repository(strategy: Option<ReplacementStrategy>) -> Resource {
 }
 
 #[test]
-fn c08_deletes_first_only_when_required() {
+fn deletes_first_only_when_required() {
     use ReplacementStrategy::{CreateThenDelete, DeleteThenCreate};
     let check = |resource, old: Json, new: Json, expected: bool| {
         let response = difference(resource, old.clone(), old.clone(), new);
@@ -150,7 +150,7 @@ fn c08_deletes_first_only_when_required() {
 }
 
 #[test]
-fn c08_order_is_reported_for_user_forced_replacements() {
+fn order_is_reported_for_user_forced_replacements() {
     // The engine applies `replaceOnChanges` after Diff returns.
     let check = |name: Json, new: Json, expected: bool| {
         let resource = resource(|model| {
@@ -177,7 +177,7 @@ fn c08_order_is_reported_for_user_forced_replacements() {
 }
 
 #[test]
-fn c31_update_that_cloud_control_may_reject_warns() {
+fn update_that_cloud_control_may_reject_warns() {
     let inputs = |name: &str, kind: &str| json!({ "name": name, "domainIdentifier": "d", "type": kind });
     let warnings = |new: Json| difference(types::data_source(), json!({}), inputs("a", "GLUE"), new).warnings;
     assert_eq!(
@@ -190,7 +190,7 @@ fn c31_update_that_cloud_control_may_reject_warns() {
 }
 
 #[test]
-fn c60_a_conditional_property_may_replace() {
+fn a_conditional_property_may_replace() {
     let response = difference(
         types::network(),
         json!({}),
@@ -224,7 +224,7 @@ fn create_only_tags_warn() {
 }
 
 #[test]
-fn c03_adding_a_create_only_default_does_not_replace() {
+fn adding_a_create_only_default_does_not_replace() {
     use metadata::model::Type::Boolean;
     let fixed = |updatable: bool| {
         resource(|model| {

@@ -49,7 +49,7 @@ fn differing_outputs_are_not_a_change() {
 }
 
 #[test]
-fn m05_an_input_that_the_outputs_already_show_is_recorded_only_after_an_edit() {
+fn an_input_that_the_outputs_already_show_is_recorded_only_after_an_edit() {
     let program = || props(json!({ "backup": "region" }));
     // The Go provider reports no difference for this edit, so only the engine records it.
     for (old_inputs, is_recorded) in [(props(json!({ "name": null })), true), (program(), false)] {
@@ -86,13 +86,13 @@ fn edited_inputs_are_a_change() {
 }
 
 #[test]
-fn c24_tags_are_a_set() {
+fn tags_are_a_set() {
     let tags = |keys: &[&str]| json!({ "tags": keys.iter().map(|key| json!({ "key": key, "value": "v" })).collect::<Vec<_>>() });
     assert_no_diff(types::log_group(), tags(&["A", "Z"]), tags(&["Z", "A"]), tags(&["A", "Z"]));
 }
 
 #[test]
-fn c90_aws_managed_tags_are_ignored() {
+fn aws_managed_tags_are_ignored() {
     let tags = |keys: &[&str]| {
         json!({ "tags": keys.iter().map(|key| match *key {
         "" => json!({}),
@@ -110,7 +110,7 @@ fn c90_aws_managed_tags_are_ignored() {
 }
 
 #[test]
-fn c03_removing_a_default_valued_input_has_no_diff() {
+fn removing_a_default_valued_input_has_no_diff() {
     let live = json!({ "logGroupName": "a", "logGroupClass": "STANDARD", "deletionProtectionEnabled": false,
         "bearerTokenAuthenticationEnabled": false, "arn": "arn" });
     let name = json!({ "logGroupName": "a" });
@@ -124,7 +124,7 @@ fn c03_removing_a_default_valued_input_has_no_diff() {
 }
 
 #[test]
-fn c91_unchanged_settable_read_only_input_has_no_diff() {
+fn unchanged_settable_read_only_input_has_no_diff() {
     let domain = resource(|model| {
         model.properties = vec![prop("domainName", Text), prop("encryptionKey", Text)];
         model.create_only = paths(&["domainName", "encryptionKey"]);
@@ -145,7 +145,7 @@ fn c91_unchanged_settable_read_only_input_has_no_diff() {
 }
 
 #[test]
-fn c98_secretness_change_only_updates_state() {
+fn secretness_change_only_updates_state() {
     let check = |old: Json, new: Json| {
         let response = difference(types::role(), old.clone(), old, new);
         assert!(response.detailed.is_empty() && response.record_only && response.replaces.is_empty(), "{response:?}");
@@ -182,7 +182,7 @@ fn c98_secretness_change_only_updates_state() {
 }
 
 #[test]
-fn c88_state_without_checkpoint_diffs_only_program_inputs() {
+fn state_without_checkpoint_diffs_only_program_inputs() {
     let check = |checkpoint: Json, new: Json, expected: &[&str]| {
         let mut olds = props(json!({ "engine": "abc", "backup": "region", "arn": "x" }));
         if checkpoint != json!("none") {

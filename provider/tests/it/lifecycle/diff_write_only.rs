@@ -27,7 +27,7 @@ fn listener_rule() -> Resource {
 }
 
 #[test]
-fn c09_write_only_value_is_unknown_after_import() {
+fn write_only_value_is_unknown_after_import() {
     let request = |imported: bool, news: Json| {
         let mut olds = state(json!({ "priority": "1", "ruleArn": "r" }), json!({ "priority": "1" }));
         if imported {
@@ -72,7 +72,7 @@ fn nested_write_only() -> Resource {
 }
 
 #[test]
-fn c09_nested_write_only_values_are_unknown_after_import() {
+fn nested_write_only_values_are_unknown_after_import() {
     let domain = |name: &str| json!({ "domainName": name });
     let zoned = |name: &str| json!({ "domainName": name, "zoneId": "z" });
     // Arguments: new inputs, expected changes, expected replacements.
@@ -107,7 +107,7 @@ fn c09_nested_write_only_values_are_unknown_after_import() {
 }
 
 #[test]
-fn c09_write_only_value_of_immutable_type_is_unknown_after_import() {
+fn write_only_value_of_immutable_type_is_unknown_after_import() {
     let builder = resource(|model| {
         model.properties = vec![prop("name", Text), prop("image", Text)];
         model.write_only = paths(&["image"]);

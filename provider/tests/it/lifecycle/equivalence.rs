@@ -72,7 +72,7 @@ fn role() -> Resource {
 }
 
 #[tokio::test]
-async fn c26_equivalent_policies_are_equal() {
+async fn equivalent_policies_are_equal() {
     let one = json!({ "Version": "2012-10-17", "Statement": [
         { "Effect": "Allow", "Action": "s3:Get*", "Resource": ["r1", "r2"], "Principal": { "AWS": "111122223333" } },
         { "Sid": "b", "Effect": "Deny", "Action": ["s3:Put*", "s3:DeleteObject"], "Resource": "*",
@@ -171,7 +171,7 @@ fn arn(id: &str) -> String {
 }
 
 #[tokio::test]
-async fn c29_arn_equals_its_resource_id() {
+async fn arn_equals_its_resource_id() {
     assert_equivalent(pool(), json!({ "key": arn("a") }), json!({ "Key": "a" })).await;
     assert_equivalent(pool(), json!({ "key": "a" }), json!({ "Key": arn("a") })).await;
     assert_equivalent(pool(), json!({ "key": "phone-number/a" }), json!({ "Key": arn("a") })).await;

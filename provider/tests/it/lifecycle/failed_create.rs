@@ -34,7 +34,7 @@ fn bucket() -> Resource {
 }
 
 #[tokio::test]
-async fn c11_unapplied_inputs_of_failed_create_are_planned() {
+async fn unapplied_inputs_of_failed_create_are_planned() {
     let wanted = || {
         json!({
             "name": "n", "class": "c", "versioning": { "status": "on", "mfa": "off" }, "labels": { "a": { "$secret": "1" } },

@@ -43,7 +43,7 @@ async fn empty_object_that_selects_an_option_is_preserved() {
 }
 
 #[tokio::test]
-async fn c09_write_only_inputs_are_reported_and_recorded_later() {
+async fn write_only_inputs_are_reported_and_recorded_later() {
     let rule = resource(|model| {
         model.properties = vec![prop("listenerArn", Text), prop("priority", Text), output("ruleArn", Text)];
         model.create_only = paths(&["listenerArn"]);

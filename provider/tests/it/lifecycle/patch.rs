@@ -29,7 +29,7 @@ pub fn check(resource: Resource, old: Json, new: Json, live: Json, expected: Jso
 }
 
 #[test]
-fn c05_operations_target_the_narrowest_path() {
+fn operations_target_the_narrowest_path() {
     let live = json!({ "Name": "c", "Version": "1.33", "KubernetesNetworkConfig": {
         "ServiceIpv4Cidr": "10.1.0.0/16", "IpFamily": "ipv4", "ElasticLoadBalancing": { "Enabled": false } } });
     let inputs = |version: &str| json!({ "name": "c", "version": version, "kubernetesNetworkConfig": { "serviceIpv4Cidr": "10.1.0.0/16" } });
@@ -68,7 +68,7 @@ fn c05_operations_target_the_narrowest_path() {
 }
 
 #[test]
-fn c12_no_difference_is_an_empty_patch() {
+fn no_difference_is_an_empty_patch() {
     let inputs = json!({ "handler": "h", "role": "r" });
     check(types::function(), inputs.clone(), inputs, json!({ "Handler": "h", "Role": "r" }), json!([]));
     let inputs = json!({ "handler": "h", "role": "r", "code": { "imageUri": "i" } });
@@ -194,7 +194,7 @@ fn worked_examples_of_top_level_changes() {
 }
 
 #[test]
-fn c03_an_input_that_equals_its_default_is_not_removed() {
+fn an_input_that_equals_its_default_is_not_removed() {
     let live = json!({ "LogGroupName": "a", "BearerTokenAuthenticationEnabled": false });
     check(
         types::log_group(),

@@ -58,7 +58,7 @@ async fn read_only_outputs_are_unknown_before_create() {
 }
 
 #[tokio::test]
-async fn c22_stable_outputs_stay_known() {
+async fn stable_outputs_stay_known() {
     let key = resource(|model| {
         model.cfn_type = "AWS::KMS::Key".to_owned();
         model.properties =
@@ -110,7 +110,7 @@ async fn nested_stable_outputs_stay_known_inside_secrets() {
 }
 
 #[tokio::test]
-async fn c22_service_chosen_create_only_values_stay_known() {
+async fn service_chosen_create_only_values_stay_known() {
     let instance = resource(|model| {
         let network = object(model, [prop("family", Text), prop("mode", Text)]);
         model.properties = vec![

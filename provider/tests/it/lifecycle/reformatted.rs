@@ -31,7 +31,7 @@ fn mixed_type() -> Resource {
 }
 
 #[tokio::test]
-async fn c26_json_value_equals_its_serialized_string() {
+async fn json_value_equals_its_serialized_string() {
     for (name, cfn_name, document, other) in [
         ("free", "Free", json!({ "a": [1, { "b": true }] }), json!({ "a": [1] })),
         ("redrive", "Redrive", json!({ "target": "t" }), json!({ "target": "u" })),
@@ -56,7 +56,7 @@ async fn c26_json_value_equals_its_serialized_string() {
 }
 
 #[test]
-fn c21_removal_is_planned_when_service_returns_a_json_string() {
+fn removal_is_planned_when_service_returns_a_json_string() {
     use ChangeKind::{Add, Delete, Update};
     let (one, two) = (json!({ "a": "1" }), json!({ "a": "1", "b": { "c": "2" } }));
     let whole = |value: &Json| json!([{ "op": "replace", "path": "/Free", "value": value }]);
@@ -93,7 +93,7 @@ async fn json_formatting_is_ignored_unless_the_program_changes_it() {
 }
 
 #[tokio::test]
-async fn c27_enum_case_returned_by_the_service_is_ignored() {
+async fn enum_case_returned_by_the_service_is_ignored() {
     for (name, cfn_name) in [("mode", "Mode"), ("either", "Either")] {
         assert_equivalent(mixed_type(), json!({ name: "enabled" }), json!({ cfn_name: "ENABLED" })).await;
         assert_equivalent(mixed_type(), json!({ name: "DISABLED" }), json!({ cfn_name: "Disabled" })).await;
@@ -114,7 +114,7 @@ async fn c27_enum_case_returned_by_the_service_is_ignored() {
 }
 
 #[tokio::test]
-async fn c94_single_precision_rounding_is_ignored() {
+async fn single_precision_rounding_is_ignored() {
     assert_equivalent(mixed_type(), json!({ "weight": 0.3 }), json!({ "Weight": f64::from(0.3_f32) })).await;
     assert_equivalent(mixed_type(), json!({ "weight": 1e21 }), json!({ "Weight": f64::from(1e21_f32) })).await;
     assert_drift(mixed_type(), json!({ "weight": 0.3 }), json!({ "Weight": 0.300_000_02 })).await;

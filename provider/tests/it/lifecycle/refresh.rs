@@ -67,7 +67,7 @@ fn database() -> Resource {
 }
 
 #[tokio::test]
-async fn c27_unlisted_enum_value_can_be_read() {
+async fn unlisted_enum_value_can_be_read() {
     let file_system = resource(|model| {
         let allowed = metadata::model::Type::Enum(paths(&["ENABLED", "DISABLED"]));
         let protection = object(model, [prop("replicationOverwriteProtection", allowed)]);
@@ -152,7 +152,7 @@ async fn never_returned_inputs_are_preserved() {
 }
 
 #[tokio::test]
-async fn c03_refresh_never_adds_inputs() {
+async fn refresh_never_adds_inputs() {
     let live = json!({ "LogGroupName": "a", "LogGroupClass": "STANDARD", "DeletionProtectionEnabled": false,
         "BearerTokenAuthenticationEnabled": false, "Arn": "arn" });
     let inputs = json!({ "logGroupName": "a" });
@@ -162,7 +162,7 @@ async fn c03_refresh_never_adds_inputs() {
 }
 
 #[tokio::test]
-async fn c90_a_refresh_keeps_tags_whatever_their_order() {
+async fn a_refresh_keeps_tags_whatever_their_order() {
     let tags = |keys: &[&str]| json!({ "tags": keys.iter().map(|key| json!({ "key": key, "value": "v" })).collect::<Vec<_>>() });
     let live = |keys: &[&str]| json!({ "Tags": keys.iter().map(|key| json!({ "Key": key, "Value": "v" })).collect::<Vec<_>>() });
     let group = types::log_group();
@@ -172,7 +172,7 @@ async fn c90_a_refresh_keeps_tags_whatever_their_order() {
 }
 
 #[tokio::test]
-async fn c23_inputs_keep_program_order_and_outputs_service_order() {
+async fn inputs_keep_program_order_and_outputs_service_order() {
     let inputs = json!({ "assumeRolePolicyDocument": {}, "managedPolicyArns": ["z", "a"] });
     let live = json!({ "AssumeRolePolicyDocument": {}, "ManagedPolicyArns": ["a", "z"] });
     let found = refreshed(types::role(), state(inputs.clone(), inputs.clone()), live).await;
@@ -181,7 +181,7 @@ async fn c23_inputs_keep_program_order_and_outputs_service_order() {
 }
 
 #[tokio::test]
-async fn c02_repeated_refresh_is_idempotent() {
+async fn repeated_refresh_is_idempotent() {
     let canary = resource(|model| {
         let run = object(model, [prop("environmentVariables", map(Text)), prop("timeoutInSeconds", Integer)]);
         model.properties = vec![prop("name", Text), prop("runConfig", run)];
@@ -207,7 +207,7 @@ async fn c02_repeated_refresh_is_idempotent() {
 }
 
 #[tokio::test]
-async fn c91_refresh_preserves_settable_read_only_inputs() {
+async fn refresh_preserves_settable_read_only_inputs() {
     let domain = resource(|model| {
         model.properties = vec![prop("domainName", Text), prop("encryptionKey", Text)];
         model.create_only = paths(&["domainName", "encryptionKey"]);
@@ -236,7 +236,7 @@ async fn deleted_resource_reads_as_none() {
 }
 
 #[tokio::test]
-async fn c88_state_without_checkpoint_uses_engine_inputs() {
+async fn state_without_checkpoint_uses_engine_inputs() {
     let request = ReadRequest {
         id: "x".to_owned(),
         urn: urn("thing"),

@@ -33,7 +33,7 @@ fn check(resource: Resource, inputs: Json, model: Json, expected: Json) {
 }
 
 #[test]
-fn c86_echoes_of_secrets_are_secret_at_the_same_path() {
+fn echoes_of_secrets_are_secret_at_the_same_path() {
     check(
         types::function(),
         json!({ "environment": { "variables": { "TOKEN": { "$secret": "canary" }, "A": "1" } } }),
@@ -69,7 +69,7 @@ fn c86_echoes_of_secrets_are_secret_at_the_same_path() {
 }
 
 #[test]
-fn c86_secret_renamed_out_of_band_stays_secret() {
+fn secret_renamed_out_of_band_stays_secret() {
     let variables = |variables: Json| json!({ "environment": { "variables": variables } });
     check(
         types::function(),

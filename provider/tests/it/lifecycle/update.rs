@@ -46,7 +46,7 @@ async fn write_only_values_survive_an_update() {
 }
 
 #[tokio::test]
-async fn c12_empty_patch_is_not_sent() {
+async fn empty_patch_is_not_sent() {
     let cloud = FakeCloud::holding(json!({ "Description": "d", "RoleId": "i" }));
     let outputs =
         run(types::role(), &cloud, json!({ "description": "d" }), json!({ "description": "d" })).await.unwrap();
@@ -77,7 +77,7 @@ async fn unordered_refresh_then_up_patches_only_what_changed() {
 }
 
 #[tokio::test]
-async fn c60_rejected_conditional_change_is_explained() {
+async fn rejected_conditional_change_is_explained() {
     let cloud = FakeCloud::holding(json!({ "InstanceTenancy": "dedicated" }));
     cloud.with(|script| script.update_error = Some((service_error("NotUpdatable", "refused"), false)));
     match run(
@@ -103,7 +103,7 @@ async fn c60_rejected_conditional_change_is_explained() {
 }
 
 #[tokio::test]
-async fn c31_unpatchable_type_is_explained() {
+async fn unpatchable_type_is_explained() {
     let inputs =
         |name: &str| json!({ "name": name, "domainIdentifier": "d", "projectIdentifier": "p", "type": "GLUE" });
     for (code, text) in [("NotUpdatable", "refused"), ("InvalidRequest", "required key [DomainIdentifier] not found")] {
@@ -149,7 +149,7 @@ async fn ignored_changes_are_not_sent() {
 }
 
 #[tokio::test]
-async fn c05_ignored_create_only_values_are_not_sent() {
+async fn ignored_create_only_values_are_not_sent() {
     let network = |cidr: &str| json!({ "serviceIpv4Cidr": cidr });
     let cloud = FakeCloud::holding(json!({
         "Name": "c", "Version": "1.33", "KubernetesNetworkConfig": { "ServiceIpv4Cidr": "10.1.0.0/16", "IpFamily": "ipv4" },
@@ -166,7 +166,7 @@ async fn c05_ignored_create_only_values_are_not_sent() {
 }
 
 #[tokio::test]
-async fn c88_every_checkpoint_format_can_be_updated() {
+async fn every_checkpoint_format_can_be_updated() {
     let forms = [
         json!({ "description": "1" }),
         json!({ "$secret": { "$secret": { "description": "1" } } }),

@@ -17,7 +17,7 @@ async fn delete(harness: &Harness) -> String {
 }
 
 #[tokio::test(start_paused = true)]
-async fn c43_a_request_in_flight_is_adopted() {
+async fn a_request_in_flight_is_adopted() {
     // The response to our own delete was lost, and the conflict error has its token.
     let harness =
         Harness::new("delete !ClientTokenConflictException#names r-9\nstatus IN_PROGRESS\nstatus SUCCESS", 25);

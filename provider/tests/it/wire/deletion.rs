@@ -13,7 +13,7 @@ use super::server::{Reply, Server};
 use super::service::{URN, configure, provider, structure};
 
 #[tokio::test(start_paused = true)]
-async fn f07_a_failed_deletion_succeeds_if_the_resource_is_gone() {
+async fn a_failed_deletion_succeeds_if_the_resource_is_gone() {
     for failure in ["IN_PROGRESS\nstatus FAILED/InvalidRequest#bad", "!GeneralServiceException#bad"] {
         for (read, deleted) in
             [("!ResourceNotFoundException", true), ("{}", false), ("?", false), ("!AccessDenied", false)]

@@ -14,7 +14,7 @@ fn create() -> Request<pb::CreateRequest> {
 }
 
 #[tokio::test]
-async fn c01_name_collision_records_no_state() {
+async fn name_collision_records_no_state() {
     let failed = r#"{"ProgressEvent":{"OperationStatus":"FAILED","RequestToken":"t","Identifier":"orders",
         "ErrorCode":"AlreadyExists","StatusMessage":"orders is taken"}}"#;
     let server = Server::start(move |_, _| Reply::json(200, failed)).await;
@@ -30,7 +30,7 @@ async fn c01_name_collision_records_no_state() {
 }
 
 #[tokio::test]
-async fn c50_access_denied_names_the_caller() {
+async fn access_denied_names_the_caller() {
     const IDENTITY: &str = "<GetCallerIdentityResponse xmlns=\"https://sts.amazonaws.com/doc/2011-06-15/\">\
         <GetCallerIdentityResult><Account>111122223333</Account><Arn>arn:aws:iam::111122223333:user/u</Arn>\
         </GetCallerIdentityResult></GetCallerIdentityResponse>";
@@ -49,7 +49,7 @@ async fn c50_access_denied_names_the_caller() {
 }
 
 #[tokio::test]
-async fn c50_handler_access_denied_lists_permissions() {
+async fn handler_access_denied_lists_permissions() {
     let failed = r#"{"ProgressEvent":{"OperationStatus":"FAILED","RequestToken":"t-1","ErrorCode":"AccessDenied",
         "StatusMessage":"User is not authorized to perform: test:CreateThing"}}"#;
     let server = Server::start(move |_, _| Reply::json(200, failed)).await;
@@ -70,7 +70,7 @@ async fn c50_handler_access_denied_lists_permissions() {
 /// The error describes the running request and how to resume it. After Cancel, the provider only cancels the request
 /// and reads the resource.
 #[tokio::test]
-async fn c97_canceled_create_reports_how_to_resume() {
+async fn canceled_create_reports_how_to_resume() {
     let server = Server::start(|target, _| match target {
         "getresource" => Reply::json(400, r#"{"__type":"ResourceNotFoundException","Message":"not yet"}"#),
         _ => Reply::json(
@@ -109,7 +109,7 @@ async fn c97_canceled_create_reports_how_to_resume() {
 }
 
 #[tokio::test]
-async fn c18_timeout_reports_type_resource_request_and_status() {
+async fn timeout_reports_type_resource_request_and_status() {
     let server = Server::start(|target, _| {
         Reply::json(
             200,
@@ -132,7 +132,7 @@ async fn c18_timeout_reports_type_resource_request_and_status() {
 }
 
 #[tokio::test]
-async fn f06_a_rejected_update_explains_how_to_replace() {
+async fn a_rejected_update_explains_how_to_replace() {
     for (code, message, suggested) in [
         ("InvalidRequest", "Volume properties other than type, size and IOPS cannot be updated.", true),
         ("GeneralServiceException", "The size cannot be modified", true),

@@ -74,7 +74,7 @@ async fn an_identifier_of_an_earlier_attempt_is_not_lost() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn m13_a_throttled_create_is_not_repeated_if_its_resource_exists() {
+async fn a_throttled_create_is_not_repeated_if_its_resource_exists() {
     let throttled = |name: &str| format!("create IN_PROGRESS@{name}\nstatus FAILED/Throttling+1\n");
     let harness = Harness::new(&format!("{}get {{}}\nget {{}}", throttled("a")), 25);
     assert_eq!(create(&harness, HOUR).await.0, "partial a");

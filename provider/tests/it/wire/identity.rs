@@ -105,7 +105,7 @@ fn role_credentials(call: &str, name: &str) -> Reply {
 }
 
 #[tokio::test]
-async fn c46_roles_are_chained() {
+async fn roles_are_chained() {
     let server = Server::start(|target, before| match target {
         "assumerole" => role_credentials("AssumeRole", ["one", "two"][before]),
         _ => xml(200, IDENTITY),
@@ -126,7 +126,7 @@ async fn c46_roles_are_chained() {
 }
 
 #[tokio::test]
-async fn c46_a_web_identity_signs_requests() {
+async fn a_web_identity_signs_requests() {
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("token");
     std::fs::write(&file, "header.body.signature\n").unwrap();
@@ -164,7 +164,7 @@ async fn c46_a_web_identity_signs_requests() {
 }
 
 #[tokio::test]
-async fn c46_invalid_web_identity_includes_a_hint() {
+async fn invalid_web_identity_includes_a_hint() {
     for (token, code, expected) in [
         (
             r#""webIdentityToken":"old""#,
@@ -235,7 +235,7 @@ async fn assume_role_error_names_the_role() {
 }
 
 #[tokio::test]
-async fn c46_a_configured_profile_outranks_other_sources() {
+async fn a_configured_profile_outranks_other_sources() {
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("credentials");
     std::fs::write(&file, "[p]\naws_access_key_id = AKIDPROFILE\naws_secret_access_key = s\n").unwrap();
@@ -284,7 +284,7 @@ async fn missing_profile_error_lists_the_searched_files() {
 /// Runs on the virtual clock. No shorter timeout of the surrounding call may end the process.
 #[cfg(unix)]
 #[tokio::test(start_paused = true)]
-async fn k13_a_credential_process_may_run_for_a_minute() {
+async fn a_credential_process_may_run_for_a_minute() {
     let file = tempfile::NamedTempFile::new().unwrap();
     std::fs::write(&file, "[slow]\ncredential_process = exec sleep 600\n").unwrap();
     let server = Server::start(|_, _| xml(200, IDENTITY)).await;

@@ -242,7 +242,7 @@ async fn forced_replacement_does_not_delete_the_resumed_resource() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn m01_an_answered_create_is_not_resumed() {
+async fn an_answered_create_is_not_resumed() {
     let folder = folder();
     let harness = Harness::with_journal(&"create SUCCESS@q-1\nget {}\n".repeat(3), folder.path());
     for _ in 0..2 {

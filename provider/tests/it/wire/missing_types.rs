@@ -36,7 +36,7 @@ fn urn(token: &str) -> String {
 }
 
 #[tokio::test]
-async fn c51_three_reasons_why_a_type_is_missing() {
+async fn three_reasons_why_a_type_is_missing() {
     let server = Server::start(|_, _| {
         Reply::json(
             400,

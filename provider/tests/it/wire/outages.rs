@@ -43,7 +43,7 @@ async fn unreachable_endpoint_is_reported_within_seconds() {
 }
 
 #[tokio::test]
-async fn k05_refused_connections_are_retried() {
+async fn refused_connections_are_retried() {
     let read_after_outage = async |max_attempts, seconds| {
         let (socket, url) = reserved_port();
         let mut configuration = configuration(&url, &[]);
@@ -59,7 +59,7 @@ async fn k05_refused_connections_are_retried() {
 }
 
 #[tokio::test]
-async fn k05_gateway_pages_are_retried_after_a_successful_read() {
+async fn gateway_pages_are_retried_after_a_successful_read() {
     let server =
         Server::start(|_, before| if (1..=3).contains(&before) { gateway_page() } else { Reply::json(200, MODEL) })
             .await;
@@ -71,7 +71,7 @@ async fn k05_gateway_pages_are_retried_after_a_successful_read() {
 }
 
 #[tokio::test]
-async fn k05_sts_is_retried_too() {
+async fn sts_is_retried_too() {
     const IDENTITY: &str = "<GetCallerIdentityResponse><GetCallerIdentityResult><Account>111122223333</Account>\
         </GetCallerIdentityResult></GetCallerIdentityResponse>";
     let server = Server::start(|_, before| if before == 0 { gateway_page() } else { xml(200, IDENTITY) }).await;
@@ -80,7 +80,7 @@ async fn k05_sts_is_retried_too() {
 }
 
 #[tokio::test]
-async fn k06_only_a_rejected_credential_renewal_ends_the_wait() {
+async fn only_a_rejected_credential_renewal_ends_the_wait() {
     // The session has expired already, so every call renews it.
     const SESSION: &str = "<AssumeRoleResponse><AssumeRoleResult><Credentials><AccessKeyId>ASIA</AccessKeyId>\
         <SecretAccessKey>s</SecretAccessKey><SessionToken>t</SessionToken><Expiration>2020-01-01T00:00:00Z</Expiration>\

@@ -248,7 +248,7 @@ async fn unresponsive_engine_does_not_delay_cancellation() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn k01_only_the_final_status_proves_ownership_of_an_explicit_name() {
+async fn only_the_final_status_proves_ownership_of_an_explicit_name() {
     for (rest, cancel, expected) in [
         ("+60\nstatus FAILED/AlreadyExists\ncancel ok", true, "unowned orders"),
         ("+60\nstatus IN_PROGRESS@orders\ncancel ok", true, "unowned orders"),

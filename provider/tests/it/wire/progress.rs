@@ -104,7 +104,7 @@ async fn warn_mode_hook_produces_a_warning() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn c53_a_deletion_is_verified_on_demand() {
+async fn a_deletion_is_verified_on_demand() {
     let warning = "AWS reported AWS::SQS::Queue q-1 as deleted, but still returns it";
     for (verify, script, notices) in [
         (false, "delete SUCCESS", &[][..]),
@@ -123,7 +123,7 @@ async fn c53_a_deletion_is_verified_on_demand() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn c42_access_denied_is_retried_after_creating_a_role() {
+async fn access_denied_is_retried_after_creating_a_role() {
     let denied =
         "create IN_PROGRESS\nstatus FAILED/AccessDenied+40#the role is not authorized to perform: sqs:SendMessage";
     // Without a new role, the denial is final.

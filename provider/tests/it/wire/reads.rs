@@ -13,7 +13,7 @@ use super::server::{Reply, Server};
 use super::service::{URN, configure, provider, structure};
 
 #[tokio::test]
-async fn k18_an_import_records_the_primary_identifier_and_a_refresh_keeps_the_id() {
+async fn an_import_records_the_primary_identifier_and_a_refresh_keeps_the_id() {
     const JSON_ID: &str = r#"{"Name":"q-1"}"#;
     let server = Server::start(|_, _| Reply::json(200, MODEL)).await;
     let provider = provider();

@@ -29,7 +29,7 @@ async fn create_with_short_handler(script: &str, timeout: Option<Duration>) -> (
 }
 
 #[tokio::test(start_paused = true)]
-async fn k16_the_handler_timeout_bounds_each_request_and_a_custom_timeout_the_call() {
+async fn the_handler_timeout_bounds_each_request_and_a_custom_timeout_the_call() {
     let throttled =
         |seconds: u32, times| format!("create IN_PROGRESS\nstatus FAILED/Throttling+{seconds}\n").repeat(times);
     for failures in [throttled(18, 7), throttled(60, 20)] {
@@ -48,7 +48,7 @@ async fn k16_the_handler_timeout_bounds_each_request_and_a_custom_timeout_the_ca
 }
 
 #[tokio::test(start_paused = true)]
-async fn k17_resource_conflicts_are_retried_for_a_short_time() {
+async fn resource_conflicts_are_retried_for_a_short_time() {
     // The window starts at the first conflict, however long that request took.
     for conflict in ["IN_PROGRESS+60\nstatus FAILED/ResourceConflict", "!ResourceConflictException"] {
         let harness = Harness::new(
@@ -76,7 +76,7 @@ async fn a_repeated_internal_failure_is_reported_after_four_attempts() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn f05_a_failure_that_involves_a_new_role_is_retried_in_any_wording() {
+async fn a_failure_that_involves_a_new_role_is_retried_in_any_wording() {
     const ARN: &str = "arn:aws:iam::111122223333:role/service/infra";
     let names_role = format!("InvalidRequest#ServiceAccessDeniedException: ECSInfrastructureRole[{ARN}]");
     for (failure, role, age, retried) in [
@@ -111,7 +111,7 @@ async fn delete_after_a_neighbor(script: &str, age: u64) -> (bool, f64) {
 }
 
 #[tokio::test(start_paused = true)]
-async fn g15_a_delete_is_retried_while_aws_still_sees_a_deleted_neighbor() {
+async fn a_delete_is_retried_while_aws_still_sees_a_deleted_neighbor() {
     for (failure, age, retried) in [
         ("InvalidRequest#tgw-1 has non-deleted VPC Attachments: tgw-attach-1.", 0, true),
         ("GeneralServiceException#Blocked by tgw-attach-1", 0, true),
@@ -134,7 +134,7 @@ async fn g15_a_delete_is_retried_while_aws_still_sees_a_deleted_neighbor() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn g15_a_create_is_retried_while_aws_does_not_see_a_new_neighbor() {
+async fn a_create_is_retried_while_aws_does_not_see_a_new_neighbor() {
     for (failure, subnet, retried) in [
         ("InvalidRequest#The subnet ID 'subnet-1' does not exist", "", true),
         ("NotFound#Invalid reference", "arn:aws:ec2:eu-west-1:111122223333:subnet/subnet-1", true),
@@ -154,7 +154,7 @@ async fn g15_a_create_is_retried_while_aws_does_not_see_a_new_neighbor() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn g15_a_replacement_is_retried_while_aws_still_sees_the_old_resource() {
+async fn a_replacement_is_retried_while_aws_still_sees_the_old_resource() {
     for (failure, name, retried) in [
         ("FAILED@orders/AlreadyExists#exists", "orders", true),
         ("FAILED/InvalidRequest#You must wait 60 seconds after deleting a queue", "orders", true),

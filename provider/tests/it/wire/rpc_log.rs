@@ -221,7 +221,7 @@ async fn invariant_6_no_secret_reaches_the_log() {
 }
 
 #[tokio::test]
-async fn m16_rotated_secret_does_not_reach_the_log() {
+async fn rotated_secret_does_not_reach_the_log() {
     let server = Server::start(|target, _| match target {
         "getresource" => Reply::json(
             200,

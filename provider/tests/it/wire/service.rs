@@ -82,7 +82,7 @@ async fn handshake_and_plugin_info() {
 }
 
 #[tokio::test]
-async fn c89_before_configure() {
+async fn before_configure() {
     let provider = provider();
     let urn = || URN.to_owned();
     let create = pb::CreateRequest { urn: urn(), properties: structure(json!({})), ..Default::default() };
@@ -233,7 +233,7 @@ async fn invariant_9_cancel_stops_running_operations() {
 }
 
 #[tokio::test]
-async fn c50_access_denied_lists_permissions_once() {
+async fn access_denied_lists_permissions_once() {
     let server = Server::start(|_, _| {
         Reply::json(400, r#"{"__type":"AccessDeniedException","Message":"User is not authorized"}"#)
     })

@@ -12,7 +12,7 @@ use super::waiting::first_line;
 use crate::support::lifecycle::update;
 
 #[tokio::test(start_paused = true)]
-async fn c18_custom_timeout_covers_the_whole_operation() {
+async fn custom_timeout_covers_the_whole_operation() {
     let thing = models::resource(|model| {
         model.properties.push(models::prop("name", metadata::model::Type::String));
         model.handlers.update = Some(metadata::model::Handler { timeout_minutes: Some(60), permissions: Vec::new() });

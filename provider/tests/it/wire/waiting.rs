@@ -120,7 +120,7 @@ async fn create_outcomes() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn c11_a_resource_that_cannot_be_read_yet_is_not_lost() {
+async fn a_resource_that_cannot_be_read_yet_is_not_lost() {
     let absent = "get !ResourceNotFoundException\n";
     for count in 1..5 {
         let harness = Harness::new(&format!("create SUCCESS@rtbassoc-1\n{}get {{}}", absent.repeat(count)), 25);
@@ -137,7 +137,7 @@ async fn c11_a_resource_that_cannot_be_read_yet_is_not_lost() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn c17_throttled_operations_are_submitted_again_with_new_tokens() {
+async fn throttled_operations_are_submitted_again_with_new_tokens() {
     let throttled = "create IN_PROGRESS\nstatus FAILED/Throttling+1#Rate exceeded\n";
     let harness = Harness::new(&format!("{throttled}{throttled}{throttled}create SUCCESS@q-1\nget {{}}"), 25);
     assert_eq!(create(&harness, HOUR).await, "created q-1 {}");
@@ -149,7 +149,7 @@ async fn c17_throttled_operations_are_submitted_again_with_new_tokens() {
 
 /// If the failure has an identifier, a retry could create a duplicate.
 #[tokio::test(start_paused = true)]
-async fn c17_transient_failure_is_retried_unless_a_resource_was_created() {
+async fn transient_failure_is_retried_unless_a_resource_was_created() {
     const TRANSIENT: [&str; 6] = [
         "ServiceInternalError+1",
         "ServiceTimeout+1",
@@ -204,7 +204,7 @@ async fn attempts_are_counted() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn c45_completion_is_detected_promptly() {
+async fn completion_is_detected_promptly() {
     // Completion at 4 s is detected before 4.5 s.
     let harness = Harness::new(
         &format!("create IN_PROGRESS@a\n{}status SUCCESS\nget {{}}", "status IN_PROGRESS\n".repeat(7)),
@@ -215,7 +215,7 @@ async fn c45_completion_is_detected_promptly() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn c18_a_deadline_ends_the_wait_and_cancels_the_request() {
+async fn a_deadline_ends_the_wait_and_cancels_the_request() {
     let harness = Harness::new(
         "create IN_PROGRESS@q-1\nstatus IN_PROGRESS\nstatus IN_PROGRESS+2\ncancel ok\nget !AccessDeniedException",
         25,
@@ -303,7 +303,7 @@ async fn a_canceled_provider_starts_nothing() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn c42_retries_while_a_new_role_propagates() {
+async fn retries_while_a_new_role_propagates() {
     let unknown = "create IN_PROGRESS\nstatus FAILED/InvalidRequest+40#The role defined for the function cannot be assumed by Lambda\n";
     let harness = Harness::new(&format!("{unknown}create SUCCESS@q-1\nget {{}}"), 25);
     assert_eq!(create(&harness, HOUR).await, "created q-1 {}");

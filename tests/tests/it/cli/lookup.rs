@@ -54,7 +54,7 @@ impl Project {
 }
 
 #[test]
-fn m18_project_entries_precede_path_and_the_cache() {
+fn project_entries_precede_path_and_the_cache() {
     let mut project = Project::new();
     let cached = project.cached("1.84.0");
     let [package, declared, ambient] = ["package", "declared", "ambient"].map(|name| project.local(name));
@@ -89,7 +89,7 @@ plugins: {providers: [{name: aws-native, path: declared, version: 1.80.0}]}";
 }
 
 #[test]
-fn m18_versions_in_the_cache_are_selected_as_by_the_engine() {
+fn versions_in_the_cache_are_selected_as_by_the_engine() {
     let mut project = Project::new();
     project.assert_loads("", "", None);
     let [old, short, stable, _, _] =
@@ -110,7 +110,7 @@ fn m18_versions_in_the_cache_are_selected_as_by_the_engine() {
 }
 
 #[test]
-fn m18_doctor_fails_where_the_engine_can_start_no_plugin() {
+fn doctor_fails_where_the_engine_can_start_no_plugin() {
     let mut project = Project::new();
     project.cached("1.84.0");
     project.local("local");
@@ -136,7 +136,7 @@ fn m18_doctor_fails_where_the_engine_can_start_no_plugin() {
 }
 
 #[test]
-fn m18_install_announces_the_engines_warning_about_a_newer_version() {
+fn install_announces_the_engines_warning_about_a_newer_version() {
     let project = Project::new();
     for (version, warns) in [("1.84.0", false), ("1.990.0", true)] {
         let warning = format!("is expected to have version >={version}");

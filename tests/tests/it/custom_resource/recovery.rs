@@ -26,7 +26,7 @@ fn invalid() -> Reaction {
 }
 
 #[tokio::test]
-async fn m02_update_after_a_failed_create_deletes_and_creates() {
+async fn update_after_a_failed_create_deletes_and_creates() {
     let (_provider, custom, aws) = start([respond("FAILED", "x"), ok("x"), ok("y")]).await;
     let failed = Recorded::from_failure(&custom.create(&named("A")).await.unwrap_err()).unwrap();
     let created = custom.update(&failed, &named("A")).await.unwrap();
@@ -35,7 +35,7 @@ async fn m02_update_after_a_failed_create_deletes_and_creates() {
 }
 
 #[tokio::test]
-async fn m02_failed_create_stays_until_its_function_receives_delete() {
+async fn failed_create_stays_until_its_function_receives_delete() {
     let rejections = ["AccessDeniedException", "ResourceNotFoundException"].map(Reaction::Reject);
     let (_provider, custom, aws) = start([respond("FAILED", "x")]).await;
     aws.lock().unwrap().reactions.extend(rejections);
@@ -45,7 +45,7 @@ async fn m02_failed_create_stays_until_its_function_receives_delete() {
 }
 
 #[tokio::test]
-async fn m11_other_inputs_follow_a_rollback_even_if_it_fails() {
+async fn other_inputs_follow_a_rollback_even_if_it_fails() {
     for rollback in ["SUCCESS", "FAILED"] {
         let reactions = [ok("x"), respond("FAILED", "y"), respond(rollback, "x"), ok("y"), ok("x")];
         let (_provider, custom, aws) = start(reactions).await;
@@ -60,7 +60,7 @@ async fn m11_other_inputs_follow_a_rollback_even_if_it_fails() {
 }
 
 #[tokio::test]
-async fn m11_late_success_completes_the_update_unless_the_program_changed() {
+async fn late_success_completes_the_update_unless_the_program_changed() {
     for (wanted, events, id) in [("B", &["f Delete x A"][..], "y"), ("A", &["f Update x B>A", "f Delete y B"], "x")] {
         let (_provider, custom, aws) = start([ok("x"), invalid(), ok("x"), ok("x")]).await;
         let failed = fail_update(&custom, &custom.create(&named("A")).await.unwrap(), "B").await;
@@ -73,7 +73,7 @@ async fn m11_late_success_completes_the_update_unless_the_program_changed() {
 }
 
 #[tokio::test]
-async fn m11_canceled_update_is_recorded() {
+async fn canceled_update_is_recorded() {
     let (provider, custom, aws) = start([ok("x"), Reaction::Upload(Vec::new())]).await;
     let created = custom.create(&named("A")).await.unwrap();
     let update = tokio::spawn(async move { fail_update(&custom, &created, "B").await });
@@ -92,7 +92,7 @@ async fn update_that_was_not_sent_leaves_the_state_alone() {
 }
 
 #[tokio::test]
-async fn m17_other_statuses_are_invalid_and_their_resource_is_deleted() {
+async fn other_statuses_are_invalid_and_their_resource_is_deleted() {
     for (response, error) in [
         (json!({"Status": "FAILURE", "Reason": "no room"}), r#"SUCCESS or FAILED, found "FAILURE" (no room)"#),
         (json!({}), "expected a JSON object with a Status"),

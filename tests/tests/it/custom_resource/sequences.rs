@@ -90,7 +90,7 @@ fn silence() -> Reaction {
 }
 
 #[test]
-fn m02_failed_create_is_deleted_and_created_again() {
+fn failed_create_is_deleted_and_created_again() {
     let stack = Stack::new();
     stack.fails(UP, [respond("FAILED", "x")], &["f Create - A"]);
     stack.succeeds(&["refresh"], [], &[]);
@@ -107,7 +107,7 @@ fn m02_failed_create_is_deleted_and_created_again() {
 }
 
 #[test]
-fn m04_late_response_does_not_delete_the_replacement() {
+fn late_response_does_not_delete_the_replacement() {
     let stack = Stack::new();
     stack.write("A", None, "{customTimeouts: {create: 5s}}");
     stack.fails(UP, [silence()], &["f Create - A"]);
@@ -119,7 +119,7 @@ fn m04_late_response_does_not_delete_the_replacement() {
 }
 
 #[test]
-fn m04_pending_clean_up_does_not_delete_the_replacement() {
+fn pending_clean_up_does_not_delete_the_replacement() {
     let stack = Stack::with("x");
     stack.write("B", None, "{}");
     stack.succeeds(UP, [respond("SUCCESS", "y"), respond("FAILED", "x")], &["f Update x A>B", "f Delete x A"]);
@@ -128,7 +128,7 @@ fn m04_pending_clean_up_does_not_delete_the_replacement() {
 }
 
 #[test]
-fn g03_later_run_does_not_delete_the_replacement_of_a_custom_resource() {
+fn later_run_does_not_delete_the_replacement_of_a_custom_resource() {
     let stack = Stack::with("x");
     // The dependent fails, so the run ends before the engine deletes the old resource.
     let interrupt_replacement = || {
@@ -147,7 +147,7 @@ fn g03_later_run_does_not_delete_the_replacement_of_a_custom_resource() {
 }
 
 #[test]
-fn m10_failed_clean_up_warns_and_is_retried_after_the_dependents() {
+fn failed_clean_up_warns_and_is_retried_after_the_dependents() {
     let stack = Stack::with("cert-1");
     stack.write("A", Some("${thing.physicalResourceId}"), "{}");
     stack.succeeds(UP, [respond("SUCCESS", "u")], &["user Create - cert-1"]);
@@ -164,7 +164,7 @@ fn m10_failed_clean_up_warns_and_is_retried_after_the_dependents() {
 }
 
 #[test]
-fn m11_failed_update_is_rolled_back_after_a_revert() {
+fn failed_update_is_rolled_back_after_a_revert() {
     let stack = Stack::with("x");
     stack.write("B", None, "{}");
     let reason = json!({"Status": "FAILED", "Reason": "hunter2-B is too weak"}).to_string();
@@ -179,7 +179,7 @@ fn m11_failed_update_is_rolled_back_after_a_revert() {
 }
 
 #[test]
-fn m11_late_response_to_an_update_is_deleted_by_destroy() {
+fn late_response_to_an_update_is_deleted_by_destroy() {
     let stack = Stack::with("thing-1");
     stack.write("B", None, "{customTimeouts: {update: 5s}}");
     stack.fails(UP, [silence()], &["f Update thing-1 A>B"]);

@@ -3,7 +3,7 @@
 use super::{order, planned, stack};
 
 #[test]
-fn f01_a_group_with_a_fixed_name_is_deleted_before_its_replacement() {
+fn a_group_with_a_fixed_name_is_deleted_before_its_replacement() {
     // The second name looks generated, but the program gives it.
     for name in ["web", "web-dd5306f"] {
         let (cloud, sandbox) = stack(&format!(
@@ -21,7 +21,7 @@ fn f01_a_group_with_a_fixed_name_is_deleted_before_its_replacement() {
 }
 
 #[test]
-fn f04_resources_that_aws_named_are_not_replaced_once_names_are_generated() {
+fn resources_that_aws_named_are_not_replaced_once_names_are_generated() {
     let (cloud, sandbox) = planned(
         "  table:
     type: aws-native:dynamodb:GlobalTable

@@ -70,7 +70,7 @@ fn regenerated_package_updates_an_existing_stack_in_place() {
 }
 
 #[test]
-fn p14_extension_is_managed_by_the_built_in_provider() {
+fn extension_is_managed_by_the_built_in_provider() {
     let (cloud, sandbox) = start().unwrap();
     let add = ["package", "add", "aws-native", "--extension", "--extension --name acme ./schemas"];
     sandbox.succeed(&add).unwrap();

@@ -22,7 +22,7 @@ fn utf16(text: &str, unit: fn(u16) -> [u8; 2]) -> Vec<u8> {
 }
 
 #[tokio::test]
-async fn p12_saved_describe_type_response_is_read() {
+async fn saved_describe_type_response_is_read() {
     let (_cloud, provider) = Provider::on_emulator(json!({})).await;
     let load = async |content: &[u8]| load_files(&provider, "store.json", &[("store.json", content)]).await;
     let schema = SCHEMA.replace("a fictional vendor", "Zoë’s shop");
@@ -55,7 +55,7 @@ async fn p12_saved_describe_type_response_is_read() {
 }
 
 #[tokio::test]
-async fn p12_handler_projects_and_their_archives_are_read() {
+async fn handler_projects_and_their_archives_are_read() {
     let (_cloud, provider) = Provider::on_emulator(json!({})).await;
     let expected = load_files(&provider, "", &[("a.json", SCHEMA.as_bytes())]).await.unwrap();
     let (monitor, guard) = (settings(MONITOR), settings("Acme::Status::Guard"));

@@ -55,7 +55,7 @@ pub(super) fn archive(files: &[(&str, &[u8])]) -> Vec<u8> {
 }
 
 #[tokio::test]
-async fn u14_every_source_gives_the_same_package() {
+async fn every_source_gives_the_same_package() {
     let cloud = Cloud::with_schemas(&repository().join("examples/package/schemas")).unwrap();
     let provider = Provider::start_with(cloud.url(), json!({}), &[]).await;
     let package =
@@ -144,7 +144,7 @@ async fn bad_arguments_and_values_are_rejected() {
 }
 
 #[tokio::test]
-async fn p14_get_schema_serves_the_requested_version() {
+async fn get_schema_serves_the_requested_version() {
     let (_cloud, provider) = Provider::on_emulator(json!({})).await;
     for (version, resource) in [("1.0.0", "::Monitor"), ("2.0.0", "::Probe")] {
         let json = format!("[{}]", SCHEMA.replace("::Monitor", resource));
@@ -181,7 +181,7 @@ async fn p14_get_schema_serves_the_requested_version() {
 }
 
 #[tokio::test]
-async fn p14_extension_from_the_state_does_not_displace_the_one_in_use() {
+async fn extension_from_the_state_does_not_displace_the_one_in_use() {
     let (_cloud, provider) = Provider::on_emulator(json!({})).await;
     let extension = |version, property| {
         let json = format!("[{}]", SCHEMA.replace("IntervalSeconds", property));

@@ -70,7 +70,7 @@ fn python_sdk_creates_updates_refreshes_imports_and_destroys() {
 }
 
 #[test]
-fn e04_python_sets_inputs_that_accept_a_list() {
+fn python_sets_inputs_that_accept_a_list() {
     let cloud = Cloud::start().unwrap();
     let sandbox = Sandbox::of_text("name: python\nruntime: python\n", cloud.url()).unwrap();
     generate_sdk(&sandbox, &stdout(&mut schema_command(&["--services", "dynamodb,apigatewayv2"])));

@@ -47,7 +47,7 @@ cases!(
     p07_outside_changes,
     p07_outdated_provider_settings,
     p07_locks,
-    p07_killed_server,
+    killed_server,
     p10_authors_input,
     p11_targets
 );

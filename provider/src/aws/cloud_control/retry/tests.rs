@@ -5,7 +5,7 @@ use super::*;
 const UPDATE: Mutation<'static> = Mutation::Update { identifier: "a", patch: "[]" };
 
 #[test]
-fn c42_role_propagation_messages_are_recognized() {
+fn role_propagation_messages_are_recognized() {
     for message in [
         "The role defined for the function cannot be assumed by Lambda.",
         "Role with arn: x, could not be assumed because it does not exist or the trusted entity is not correct",
@@ -40,7 +40,7 @@ fn c42_role_propagation_messages_are_recognized() {
 }
 
 #[test]
-fn c42_permissions_of_a_new_role_may_not_be_known_yet() {
+fn permissions_of_a_new_role_may_not_be_known_yet() {
     let create = Mutation::Create { desired: "{}" };
     let denied = "The execution role is not authorized to perform: kinesis:DescribeStream";
     for (mutation, code, message, expected) in [

@@ -72,7 +72,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn k14_no_proxy_follows_go() {
+    fn no_proxy_follows_go() {
         for (no_proxy, url, proxied) in [
             ("", "https://example.test", true),
             ("", "http://example.test", false),

@@ -46,7 +46,7 @@ fn lines_persist_with_owner_only_permissions() {
 }
 
 #[test]
-fn k20_a_separate_lock_file_protects_a_running_process() {
+fn a_separate_lock_file_protects_a_running_process() {
     let home = tempfile::tempdir().unwrap();
     let process = || Files { lock_target: Target::Separate, ..files(home.path()) };
     let mut running = process();

@@ -63,7 +63,7 @@ fn cluster() -> Resource {
 const KEY: &str = "arn:aws:kms:eu-west-1:111122223333:key/1234-abcd";
 
 #[tokio::test]
-async fn c27_disabled_equals_replicating() {
+async fn disabled_equals_replicating() {
     assert_equivalent(cluster(), json!({ "mode": "DISABLED" }), json!({ "Mode": "REPLICATING" })).await;
     assert_equivalent(cluster(), json!({ "mode": "DISABLED" }), json!({ "Mode": "DISABLED" })).await;
     assert_equivalent(cluster(), json!({ "mode": "ENABLED" }), json!({ "Mode": "ENABLED" })).await;
@@ -72,7 +72,7 @@ async fn c27_disabled_equals_replicating() {
 }
 
 #[tokio::test]
-async fn c28_transformed_values_have_no_diff() {
+async fn transformed_values_have_no_diff() {
     assert_equivalent(cluster(), json!({ "identifier": "MyDB" }), json!({ "Identifier": "mydb" })).await;
     assert_equivalent(cluster(), json!({ "identifier": "mydb" }), json!({ "Identifier": "MYDB" })).await;
     assert_drift(cluster(), json!({ "identifier": "MyDB" }), json!({ "Identifier": "mydb2" })).await;
@@ -129,7 +129,7 @@ async fn transforms_can_read_sibling_properties() {
 }
 
 #[tokio::test]
-async fn c92_constant_transforms_suppress_drift() {
+async fn constant_transforms_suppress_drift() {
     // The program is unchanged, so refresh reports nothing.
     for (inputs, model) in [
         (json!({ "domain": "standard" }), json!({ "Domain": "vpc" })),
@@ -214,7 +214,7 @@ fn unknown_operands_do_not_suppress_a_diff() {
 }
 
 #[tokio::test]
-async fn c28_unparsable_transform_is_reported_by_diff_read_and_update() {
+async fn unparsable_transform_is_reported_by_diff_read_and_update() {
     let reported =
         ["AWS::Test::Thing: ignoring the property transform for broken, which cannot be parsed: $lowercase(Broken"];
     let (old, new) = (json!({ "broken": "a" }), json!({ "broken": "b" }));

@@ -84,7 +84,7 @@ fn create_only_element_keeps_its_index() {
 }
 
 #[test]
-fn c23_a_reordered_set_is_not_sent() {
+fn a_reordered_set_is_not_sent() {
     let (old, new) =
         (json!({ "managedPolicyArns": ["z", "a"] }), json!({ "managedPolicyArns": ["a", "z"], "description": "d" }));
     check(

@@ -7,7 +7,7 @@ use crate::lifecycle::models::*;
 use crate::lifecycle::types;
 
 #[test]
-fn c19_managed_tags_are_never_touched() {
+fn managed_tags_are_never_touched() {
     let mapped = resource(tag_map);
     let live = json!({ "Tags": { "env": "a", "aws:x": "1" } });
     check(
@@ -58,7 +58,7 @@ fn c19_managed_tags_are_never_touched() {
 }
 
 #[test]
-fn c90_managed_tags_send_nothing() {
+fn managed_tags_send_nothing() {
     let tag = |key: &str| json!({ "key": key, "value": "v" });
     let held = |key: &str| json!({ "Key": key, "Value": "v" });
     let inputs = |days: u32| json!({ "logGroupName": "a", "retentionInDays": days, "tags": [tag("b"), tag("a")] });

@@ -8,7 +8,7 @@ use crate::lifecycle::models::*;
 use crate::lifecycle::types;
 
 #[test]
-fn c13_write_only_values_are_resent() {
+fn write_only_values_are_resent() {
     let inputs = |handler: &str, image: &str| json!({ "handler": handler, "code": { "imageUri": image }, "role": "r" });
     let live = json!({ "Handler": "a.h", "Role": "r" });
     check(
@@ -102,7 +102,7 @@ fn write_only_fields_of_elements_are_sent_with_the_list() {
 }
 
 #[test]
-fn c59_create_only_write_only_paths_are_never_sent() {
+fn create_only_write_only_paths_are_never_sent() {
     let inputs = |value: &str| json!({ "ipv4IpamPoolId": "p", "ipv4NetmaskLength": 24, "tags": [{ "key": "a", "value": value }] });
     let live = json!({ "VpcId": "v", "Tags": [{ "Key": "a", "Value": "1" }] });
     check(
@@ -117,7 +117,7 @@ fn c59_create_only_write_only_paths_are_never_sent() {
 }
 
 #[test]
-fn c91_settable_read_only_input_is_sent() {
+fn settable_read_only_input_is_sent() {
     let catalog = resource(|model| {
         let grant = object(model, [prop("principal", Text), prop("permissions", list(Text))]);
         let entry = object(model, [prop("domainName", Text), prop("zone", Text)]);

@@ -9,7 +9,7 @@ use crate::lifecycle::types;
 use crate::lifecycle::values::{props, state};
 
 #[tokio::test]
-async fn c86_secret_moved_out_of_band_stays_secret() {
+async fn secret_moved_out_of_band_stays_secret() {
     let environment = |value: Json| json!({ "environment": { "variables": value } });
     let live = |value: Json| json!({ "Environment": { "Variables": value } });
     let cases = [

@@ -76,7 +76,7 @@ fn strict_validation_turns_warnings_into_failures() {
 }
 
 #[test]
-fn c51_a_region_without_the_type_is_a_warning() {
+fn a_region_without_the_type_is_a_warning() {
     let request = CheckRequest {
         urn: urn("thing"),
         olds: props(json!({})),

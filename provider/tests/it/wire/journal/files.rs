@@ -147,7 +147,7 @@ async fn same_named_stacks_do_not_share_entries() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn k19_files_in_an_unknown_format_stay_until_they_expire() {
+async fn files_in_an_unknown_format_stay_until_they_expire() {
     for (known, unknown) in [("\"format\":1", "\"format\":999"), ("\"entry\"", "\"record\""), ("\"time\"", "\"at\"")] {
         let folder = folder();
         killed("create IN_PROGRESS\nstatus ...", folder.path()).await;

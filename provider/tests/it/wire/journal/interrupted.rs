@@ -90,7 +90,7 @@ async fn delete_waits_for_a_pending_create() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn k01_a_resource_whose_creation_ended_with_already_exists_is_not_deleted() {
+async fn a_resource_whose_creation_ended_with_already_exists_is_not_deleted() {
     for script in ["status FAILED/AlreadyExists", "status IN_PROGRESS\nstatus FAILED/AlreadyExists"] {
         let folder = folder();
         killed("create IN_PROGRESS@q\nstatus ...", folder.path()).await;

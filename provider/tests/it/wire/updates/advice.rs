@@ -9,7 +9,7 @@ fn database(change: Json) -> Edit {
 }
 
 #[tokio::test]
-async fn g01_no_replacement_is_advised_unless_a_changed_input_explains_the_rejection() {
+async fn no_replacement_is_advised_unless_a_changed_input_explains_the_rejection() {
     let resized = database(json!({"dbInstanceClass": "db.t4g.small"}));
     let retained = database(json!({"backupRetentionPeriod": 7}));
     let volume = Edit::new("ec2:Volume", &json!({}), json!({"volumeType": "gp2"}), &json!({}));
@@ -27,7 +27,7 @@ async fn g01_no_replacement_is_advised_unless_a_changed_input_explains_the_rejec
 }
 
 #[tokio::test]
-async fn g01_advice_to_replace_names_the_input_and_the_loss() {
+async fn advice_to_replace_names_the_input_and_the_loss() {
     let both = database(json!({"engine": "mysql", "dbInstanceClass": "db.t4g.small"}));
     let volume = Edit::new("ec2:Volume", &json!({}), json!({"encrypted": true}), &json!({}));
     for (edit, code, message, input) in [
@@ -44,7 +44,7 @@ async fn g01_advice_to_replace_names_the_input_and_the_loss() {
 }
 
 #[test]
-fn e08_a_conditional_change_may_be_rejected_but_replaces_nothing() {
+fn a_conditional_change_may_be_rejected_but_replaces_nothing() {
     let template = |version: &str| json!({"launchTemplate": {"launchTemplateId": "lt-1", "version": version}});
     assert_eq!(
         Edit::new("autoscaling:AutoScalingGroup", &template("1"), template("2"), &json!({})).warnings(),

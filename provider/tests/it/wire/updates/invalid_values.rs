@@ -5,7 +5,7 @@ use serde_json::json;
 use super::{Edit, with};
 
 #[tokio::test]
-async fn g04_an_empty_description_is_removed_and_an_empty_action_stays() {
+async fn an_empty_description_is_removed_and_an_empty_action_stays() {
     let rules = json!([{"Name": "theirs", "Action": {"Count": {}}}]);
     let live =
         json!({"Description": "", "DefaultAction": {"Allow": {}}, "Rules": rules, "Tags": [], "TokenDomains": []});
@@ -15,7 +15,7 @@ async fn g04_an_empty_description_is_removed_and_an_empty_action_stays() {
 }
 
 #[tokio::test]
-async fn g04_only_empty_values_that_the_program_did_not_write_are_removed() {
+async fn only_empty_values_that_the_program_did_not_write_are_removed() {
     for (input, live, expected) in [
         (json!(""), "", json!("")),
         // Someone cleared the program's value.
@@ -31,14 +31,14 @@ async fn g04_only_empty_values_that_the_program_did_not_write_are_removed() {
 }
 
 #[tokio::test]
-async fn g04_a_removal_is_never_the_only_operation() {
+async fn a_removal_is_never_the_only_operation() {
     let live = json!({"Addresses": [], "Description": ""});
     let edit = Edit::new("wafv2:IpSet", &json!({"addresses": ["10.0.0.0/8"]}), json!({"addresses": []}), &live);
     assert_eq!(edit.patch().await, json!([]));
 }
 
 #[tokio::test]
-async fn g05_empty_destinations_are_removed() {
+async fn empty_destinations_are_removed() {
     let old = json!({"maximumRetryAttempts": 1});
     let live = json!({"MaximumRetryAttempts": 1, "DestinationConfig": {"OnSuccess": {}, "OnFailure": {}}});
     let arn = "arn:aws:sqs:us-east-1:111122223333:q";
@@ -52,7 +52,7 @@ async fn g05_empty_destinations_are_removed() {
 }
 
 #[tokio::test]
-async fn g05_a_required_empty_value_goes_only_with_its_parent() {
+async fn a_required_empty_value_goes_only_with_its_parent() {
     let old = json!({"maximumRetryAttempts": 1});
     let live =
         json!({"MaximumRetryAttempts": 1, "Qualifier": "", "DestinationConfig": {"OnFailure": {"Destination": null}}});
@@ -61,7 +61,7 @@ async fn g05_a_required_empty_value_goes_only_with_its_parent() {
 }
 
 #[tokio::test]
-async fn g06_null_elements_are_removed_and_never_sent() {
+async fn null_elements_are_removed_and_never_sent() {
     let old = json!({"metricsConfigurations": [{"id": "a", "prefix": "a/"}]});
     let live = json!({"MetricsConfigurations": [{"Id": "a", "Prefix": "a/", "TagFilters": [null]}]});
     assert_eq!(
@@ -79,7 +79,7 @@ async fn g06_null_elements_are_removed_and_never_sent() {
 }
 
 #[tokio::test]
-async fn g06_elements_beside_a_null_stay() {
+async fn elements_beside_a_null_stay() {
     let filter = json!({"Key": "k", "Value": "v"});
     let live = json!({"MetricsConfigurations": [{"Id": "a", "TagFilters": [null, filter, null]}]});
     let edit = Edit::new("s3:Bucket", &json!({}), json!({"tags": [{"key": "k", "value": "v"}]}), &live);
@@ -87,7 +87,7 @@ async fn g06_elements_beside_a_null_stay() {
 }
 
 #[tokio::test]
-async fn g07_a_volume_loses_the_settings_that_its_new_type_lacks() {
+async fn a_volume_loses_the_settings_that_its_new_type_lacks() {
     let (old, live) = (json!({"volumeType": "gp3"}), json!({"VolumeType": "gp3", "Iops": 3000, "Throughput": 125}));
     for (change, expected) in [
         (json!({"volumeType": "gp2"}), json!({"VolumeType": "gp2"})),
@@ -100,7 +100,7 @@ async fn g07_a_volume_loses_the_settings_that_its_new_type_lacks() {
 }
 
 #[tokio::test]
-async fn g07_a_tcp_health_check_loses_its_http_settings() {
+async fn a_tcp_health_check_loses_its_http_settings() {
     let live = json!({"HealthCheckProtocol": "HTTP", "HealthCheckPath": "/", "Matcher": {"HttpCode": "200"}});
     let (old, change) = (json!({"healthCheckProtocol": "HTTP"}), json!({"healthCheckProtocol": "TCP"}));
     let edit = Edit::new("elasticloadbalancingv2:TargetGroup", &old, change, &live);
@@ -108,7 +108,7 @@ async fn g07_a_tcp_health_check_loses_its_http_settings() {
 }
 
 #[tokio::test]
-async fn g08_a_job_keeps_only_the_capacity_that_the_program_sets() {
+async fn a_job_keeps_only_the_capacity_that_the_program_sets() {
     let live = json!({"WorkerType": "G.1X", "NumberOfWorkers": 2, "MaxCapacity": 2, "AllocatedCapacity": 2});
     let workers = json!({"WorkerType": "G.1X", "NumberOfWorkers": 2, "Timeout": 5});
     for (old, expected) in [
@@ -121,7 +121,7 @@ async fn g08_a_job_keeps_only_the_capacity_that_the_program_sets() {
 }
 
 #[tokio::test]
-async fn g08_one_of_excludes_the_other_alternative_in_every_update() {
+async fn one_of_excludes_the_other_alternative_in_every_update() {
     let live = json!({"LocalRoleName": "r", "RoleArn": "arn:aws:iam::111122223333:role/r"});
     let edit = |old| Edit::new("servicecatalog:LaunchRoleConstraint", &old, json!({"description": "d"}), &live);
     assert_eq!(edit(json!({"localRoleName": "r"})).model().await, json!({"LocalRoleName": "r", "Description": "d"}));
@@ -130,7 +130,7 @@ async fn g08_one_of_excludes_the_other_alternative_in_every_update() {
 }
 
 #[tokio::test]
-async fn g08_a_group_excludes_its_other_properties_if_the_input_changes() {
+async fn a_group_excludes_its_other_properties_if_the_input_changes() {
     let token = "elasticloadbalancingv2:LoadBalancer";
     let (old, live) = (json!({"subnets": ["a"]}), json!({"Subnets": ["a"], "SubnetMappings": [{"SubnetId": "a"}]}));
     assert_eq!(Edit::new(token, &old, json!({"subnets": ["b"]}), &live).model().await, json!({"Subnets": ["b"]}));
@@ -143,21 +143,21 @@ async fn g08_a_group_excludes_its_other_properties_if_the_input_changes() {
 }
 
 #[tokio::test]
-async fn g05_an_empty_value_that_only_the_handler_rejects_is_removed() {
+async fn an_empty_value_that_only_the_handler_rejects_is_removed() {
     let live = json!({"DestinationConfig": {"OnFailure": {}}, "FunctionResponseTypes": []});
     let edit = Edit::new("lambda:EventSourceMapping", &json!({}), json!({"batchSize": 5}), &live);
     assert_eq!(edit.model().await, json!({"DestinationConfig": {}, "FunctionResponseTypes": [], "BatchSize": 5}));
 }
 
 #[tokio::test]
-async fn g07_some_values_are_excluded_only_by_a_change() {
+async fn some_values_are_excluded_only_by_a_change() {
     let (old, live) = (json!({"volumeType": "gp2"}), json!({"VolumeType": "gp2", "Iops": 100}));
     let edit = Edit::new("ec2:Volume", &old, json!({"volumeType": "gp3"}), &live);
     assert_eq!(edit.model().await, json!({"VolumeType": "gp3"}));
 }
 
 #[tokio::test]
-async fn g07_a_nested_value_can_exclude_another() {
+async fn a_nested_value_can_exclude_another() {
     let live = json!({"ShardCount": 4, "StreamModeDetails": {"StreamMode": "PROVISIONED"}});
     let change = json!({"streamModeDetails": {"streamMode": "ON_DEMAND"}});
     let edit = Edit::new("kinesis:Stream", &json!({}), change, &live);

@@ -5,7 +5,7 @@ use serde_json::{Value as Json, json};
 use super::{Edit, with};
 
 #[tokio::test]
-async fn g01_the_snapshot_of_a_database_is_not_resent() {
+async fn the_snapshot_of_a_database_is_not_resent() {
     let old = json!({"dbSnapshotIdentifier": "nightly", "dbInstanceClass": "db.t4g.micro", "masterUserPassword": "pw"});
     let live = json!({"DBInstanceClass": "db.t4g.micro"});
     let mut edit = Edit::new("rds:DbInstance", &old, json!({"dbInstanceClass": "db.t4g.small"}), &live);
@@ -18,7 +18,7 @@ async fn g01_the_snapshot_of_a_database_is_not_resent() {
 }
 
 #[tokio::test]
-async fn g01_a_list_is_not_resent_for_conditionally_create_only_values() {
+async fn a_list_is_not_resent_for_conditionally_create_only_values() {
     let old = json!({"blockDeviceMappings": [{"deviceName": "/dev/sdb", "virtualName": "ephemeral0"}]});
     let live = json!({"BlockDeviceMappings": [{"DeviceName": "/dev/sdb"}]});
     let edit = Edit::new("ec2:Instance", &old, json!({"monitoring": true}), &live);
@@ -31,7 +31,7 @@ fn function(change: Json) -> Edit {
 }
 
 #[tokio::test]
-async fn g02_ignored_code_is_never_sent() {
+async fn ignored_code_is_never_sent() {
     let mut edit = function(json!({"memorySize": 256, "architectures": ["arm64"], "code": {"zipFile": "ignored"}}));
     edit.ignore_changes = vec!["code".to_owned()];
     let expected = json!({"Code": {}, "MemorySize": 256, "Architectures": ["arm64"]});
@@ -43,7 +43,7 @@ async fn g02_ignored_code_is_never_sent() {
 }
 
 #[tokio::test]
-async fn g02_code_is_sent_whole_and_only_if_the_update_needs_it() {
+async fn code_is_sent_whole_and_only_if_the_update_needs_it() {
     let edit = function(json!({"memorySize": 256}));
     assert_eq!(edit.patch().await, json!([{"op": "replace", "path": "/MemorySize", "value": 256}]));
     for (edit, key) in [
@@ -104,7 +104,7 @@ async fn t3_an_object_with_only_create_only_properties_is_omitted() {
 }
 
 #[tokio::test]
-async fn g02_a_secret_is_not_generated_again() {
+async fn a_secret_is_not_generated_again() {
     let old = json!({"generateSecretString": {"passwordLength": 32}});
     let edit = Edit::new("secretsmanager:Secret", &old, json!({"description": "d"}), &json!({}));
     assert_eq!(edit.model().await, json!({"Description": "d"}));
@@ -120,7 +120,7 @@ async fn t2_a_state_machine_gets_one_definition() {
 }
 
 #[tokio::test]
-async fn g01_a_listed_conditionally_create_only_value_is_resent() {
+async fn a_listed_conditionally_create_only_value_is_resent() {
     let old = json!({"advancedSecurityOptions": {"enabled": true, "masterUserOptions": {"masterUserName": "u"}}});
     let live = json!({"AdvancedSecurityOptions": {"Enabled": true}});
     let edit = Edit::new("elasticsearch:Domain", &old, json!({"tags": [{"key": "k", "value": "v"}]}), &live);
