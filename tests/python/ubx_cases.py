@@ -163,7 +163,7 @@ def probe(address: str, user: str, path: str) -> None:
         print(error.code().name)
 
 
-def p01_other_user() -> None:
+def other_user() -> None:
     if sys.platform != "linux" or os.geteuid() != 0:
         assert os.environ.get("PYTHON_CLIENTS") != "required", "connecting as another user needs root on Linux"
         print("skipped: connecting as another user needs root on Linux")
@@ -191,7 +191,7 @@ def p01_other_user() -> None:
     assert status(shared, path=name) == "UNAUTHENTICATED"
 
 
-def p01_socket_and_token() -> None:
+def socket_and_token() -> None:
     Path("ir.json").write_text('{"stack_name": "s", "resources": []}')
     Path("token").write_bytes(f"\ufeff{TOKEN}\r\n".encode())
 
@@ -217,7 +217,7 @@ def p01_socket_and_token() -> None:
     assert second.process.wait() == 0 and not Path("socket").exists()
 
 
-def p02_folders() -> None:
+def folders_keep_stacks_apart() -> None:
     Path("state").mkdir()
     Path("prod/network").mkdir(parents=True)
     Path("link").symlink_to("prod")
@@ -288,7 +288,7 @@ def other_location_than_release_45cd0f6() -> None:
     contains(command("plan", ir), "0 to replace")
 
 
-def p07_outside_changes() -> None:
+def outside_changes() -> None:
     server, ir = Server(), groups("deleted", "changed", retention_in_days=7)
     server.apply(ir).expect("changed create", "deleted create")
     cloud("DELETE", f"resources?type={LOG_GROUP}&identifier=deleted&region=eu-west-1")
@@ -302,7 +302,7 @@ def p07_outside_changes() -> None:
     Run(server.send("Destroy", ir)).expect("changed delete", "deleted delete")
 
 
-def p07_outdated_provider_settings() -> None:
+def outdated_provider_settings() -> None:
     def with_profile(name: str) -> Any:
         Path("credentials").write_text(f"[{name}]\naws_access_key_id = test\naws_secret_access_key = test\n")
         config = {"profile": name, "shared_credentials_file": str(Path("credentials").resolve())}
@@ -316,7 +316,7 @@ def p07_outdated_provider_settings() -> None:
     contains(server.plan(with_profile("new")), "No changes", "the refresh failed", "AccessDenied")
 
 
-def p07_locks() -> None:
+def engine_locks() -> None:
     def lock(pid: int, host: str) -> None:
         holder = {"pid": pid, "username": "u", "hostname": host, "timestamp": "2026-01-01T00:00:00+01:00"}
         (LOCKS / "planted.json").write_text(json.dumps(holder))
@@ -353,7 +353,7 @@ def p07_locks() -> None:
     assert "pending_operations" not in path.read_text()
 
 
-def p07_killed_with_its_engine_on_s3() -> None:
+def killed_with_its_engine_on_s3() -> None:
     """The lock is in a shared backend, where only the store's record proves it stale."""
     cloud("POST", "rules", {"when": {"operation": "create", "times": 1}, "then": {"stuck": {}}})
     ir = {"resources": [resource("vpc", "aws.ec2.Vpc", cidr_block="10.0.0.0/16")]}
@@ -407,7 +407,7 @@ def killed_server() -> None:
         server.process.terminate()
 
 
-def p10_authors_input() -> None:
+def authors_input() -> None:
     Path("prod/network/state").mkdir(parents=True)
     tags = {"kind": "local_ref", "name": "common", "key": "tags"}
     rule = {"ip_protocol": "tcp", "from_port": 443, "to_port": 443, "cidr_ip": "10.0.0.0/8"}
@@ -443,7 +443,7 @@ def p10_authors_input() -> None:
     contains(server.send("Compile", ir).error, '-> inputs["rules"][0]: unknown property "form_port"')
 
 
-def p11_targets() -> None:
+def targeted_runs() -> None:
     server, ir = Server(), groups("a", "b", "c")
     ir["outputs"] = [{"name": "b", "value": {"kind": "resource_ref", "binding": "b", "attr": "arn"}}]
     contains(server.plan(ir, targets=["a"]), "1 to create", "0 unchanged", "not targets: b, c")

@@ -76,7 +76,7 @@ def s3_objects() -> list[tuple[str, str]]:
         return re.findall(r"<Key>(.*?)</Key>.*?<ETag>(.*?)</ETag>", response.read().decode())
 
 
-def x09a_checks_are_under_the_lock() -> None:
+def checks_are_under_the_lock() -> None:
     backend, paused = ubx_backends.s3(), Path("paused").resolve()
     CLEANUP.callback(paused.unlink, missing_ok=True)
     path = intercept("up*", f"touch {paused}; while [ -e {paused} ]; do sleep 0.1; done")
@@ -90,7 +90,7 @@ def x09a_checks_are_under_the_lock() -> None:
     assert set(live()) == saved(backend, "network") == {"dev"}
 
 
-def x09bc_refused_call_changes_and_reports_nothing() -> None:
+def refused_call_changes_and_reports_nothing() -> None:
     backend = ubx_backends.s3()
     a, b = member("a", backend), member("b", backend, AWS_REGION="us-east-1")
     run, release = start_stuck(a, groups("prod"))
@@ -105,7 +105,7 @@ def x09bc_refused_call_changes_and_reports_nothing() -> None:
     assert not [key for key, _ in s3_objects() if "locks" in key]
 
 
-def x09_lock_of_the_plain_cli() -> None:
+def lock_of_the_plain_cli() -> None:
     backend = ubx_backends.folder()
     a = member("a", backend)
     contains(a.apply(groups("a"), targets=["b"]).error, "unknown resource")
@@ -129,7 +129,7 @@ def x09_lock_of_the_plain_cli() -> None:
     assert files("shared") == before
 
 
-def x10_engine_with_the_same_host_and_process_id() -> None:
+def engine_with_the_same_host_and_process_id() -> None:
     """Just before each engine starts, its twin in another container takes the lock."""
     lock, kill = LOCKS.resolve() / "twin.json", Path("kill").resolve()
     holder = r"{\"pid\": $$, \"hostname\": \"$(uname -n)\", \"timestamp\": \"$(date -u +%FT%TZ)\"}"
@@ -146,7 +146,7 @@ def x10_engine_with_the_same_host_and_process_id() -> None:
     assert lock.exists() and not live()
 
 
-def x11a_backend_from_the_environment() -> None:
+def backend_from_the_environment() -> None:
     backend = ubx_backends.folder()
     member("a", backend).apply(VPC).expect("vpc create")
     member("b", "file://./shared").apply(VPC).expect("vpc same")
@@ -160,7 +160,7 @@ def x11a_backend_from_the_environment() -> None:
     contains(member("c", backend).plan(VPC | {"backend": {"type": "local"}}), "1 to create")
 
 
-def x11b_postgres() -> None:
+def postgres_backend() -> None:
     backend = ubx_backends.postgres()
     Server("--store=a", PGPASSWORD=PASSWORD).apply(VPC, backend_uri=backend).expect("vpc create")
     complete = backend.replace("@", f":{urllib.parse.quote(PASSWORD, safe='')}@")
@@ -177,7 +177,7 @@ def x11b_postgres() -> None:
     assert len(pulumi(complete, "stack", "ls", "--all", "--json")) == 1
 
 
-def x11c_checkouts_share_a_stack() -> None:
+def checkouts_share_a_stack() -> None:
     def checkout(name: str, origin: str) -> None:
         for folder in ("prod", "dev"):
             Path(name, folder, "network").mkdir(parents=True)
@@ -199,7 +199,7 @@ def x11c_checkouts_share_a_stack() -> None:
     assert not [path for path, content in files("a", "shared").items() if b"canary" in content]
 
 
-def x11d_unlock() -> None:
+def unlock_command() -> None:
     def unlock(*arguments: str) -> str:
         return command("unlock", "prod/network/ir.json", "--store=b", *arguments, PULUMI_BACKEND_URL=backend)
 

@@ -237,7 +237,6 @@ fn rows_that_name_a_changed_path_or_type_are_listed() {
     assert_eq!(listed(edited(|schema| schema["primaryIdentifier"] = json!(["/properties/Note"]))).len(), 2);
 }
 
-/// q03 and q06.
 #[test]
 fn printed_overlay_removes_every_difference_from_a_second_source() {
     let checkout = Checkout::accepting(&edited(|schema| {

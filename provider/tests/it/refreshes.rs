@@ -133,7 +133,6 @@ fn remove(document: &mut Json, pointer: &str, name: &str) {
     document.pointer_mut(pointer).and_then(Json::as_object_mut).map(|members| members.remove(name));
 }
 
-/// q01 and q02.
 #[test]
 fn preserved_inputs_that_aws_rejects_are_reported_and_checked() {
     let mut new = cage();
@@ -174,7 +173,6 @@ fn preserved_inputs_that_aws_rejects_are_reported_and_checked() {
     assert_eq!((valid.failures.len(), valid.warnings.len()), (0, 0));
 }
 
-/// q08.
 #[test]
 fn retired_type_warns_but_never_fails() {
     let retired = Version::release(&cage()).refresh(None);
@@ -185,7 +183,6 @@ fn retired_type_warns_but_never_fails() {
     );
 }
 
-/// q03 and q06.
 #[cfg(feature = "embedded")]
 #[test]
 fn marks_and_limits_follow_aws_where_cfn_lint_differs() {

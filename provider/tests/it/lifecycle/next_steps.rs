@@ -58,7 +58,7 @@ fn creates() {
     for (error, inputs, expected) in [
         (service_error("AlreadyExists", "m"), named(), Some(taken("a|7"))),
         (service_error("AlreadyExistsException", "m"), named(), Some(taken("a|7"))),
-        // c94: large numbers have no exponent.
+        // Large numbers have no exponent.
         (
             service_error("AlreadyExists", "m"),
             json!({ "name": "a", "n": 30_000_000_000_u64 }),

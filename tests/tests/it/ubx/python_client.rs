@@ -37,38 +37,38 @@ macro_rules! cases {
 
 cases!(
     |case| run("ubx_cases.py", case, &[]);
-    p01_other_user,
-    p01_socket_and_token,
-    p02_folders,
+    other_user,
+    socket_and_token,
+    folders_keep_stacks_apart,
     new_store_is_announced,
     other_location_in_the_environment,
     other_location_in_the_ir,
     other_location_than_release_45cd0f6,
-    p07_outside_changes,
-    p07_outdated_provider_settings,
-    p07_locks,
+    outside_changes,
+    outdated_provider_settings,
+    engine_locks,
     killed_server,
-    p10_authors_input,
-    p11_targets
+    authors_input,
+    targeted_runs
 );
 
-cases!(|case| run_with_s3("ubx_cases.py", case); p07_killed_with_its_engine_on_s3);
+cases!(|case| run_with_s3("ubx_cases.py", case); killed_with_its_engine_on_s3);
 
 cases!(
     |case| run("ubx_teams.py", case, &[]);
-    x09_lock_of_the_plain_cli,
-    x10_engine_with_the_same_host_and_process_id,
-    x11a_backend_from_the_environment,
-    x11b_postgres,
-    x11c_checkouts_share_a_stack,
+    lock_of_the_plain_cli,
+    engine_with_the_same_host_and_process_id,
+    backend_from_the_environment,
+    postgres_backend,
+    checkouts_share_a_stack,
     only_the_store_that_started_a_create_resumes_it
 );
 
 cases!(
     |case| run_with_s3("ubx_teams.py", case);
-    x09a_checks_are_under_the_lock,
-    x09bc_refused_call_changes_and_reports_nothing,
-    x11d_unlock
+    checks_are_under_the_lock,
+    refused_call_changes_and_reports_nothing,
+    unlock_command
 );
 
 cases!(|case| run("ubx_race.py", case, &[]); servers_race_on_file, servers_race_on_postgres);
