@@ -1,0 +1,24 @@
+# Deploy an API once it has a method
+resources:
+  api:
+    type: aws-native:apigateway:RestApi
+    properties:
+      name: orders
+  rootMethod:
+    type: aws-native:apigateway:Method
+    properties:
+      restApiId: ${api.restApiId}
+      resourceId: ${api.rootResourceId}
+      httpMethod: GET
+      authorizationType: AWS_IAM
+      integration:
+        type: HTTP_PROXY
+        integrationHttpMethod: GET
+        uri: https://example.com/
+  apiDeployment:
+    type: aws-native:apigateway:Deployment
+    properties:
+      restApiId: ${api.restApiId}
+    options:
+      dependsOn:
+        - ${rootMethod}

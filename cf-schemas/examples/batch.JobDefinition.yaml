@@ -1,0 +1,16 @@
+# A container job for an EC2 compute environment
+resources:
+  job:
+    type: aws-native:batch:JobDefinition
+    properties:
+      type: container
+      containerProperties:
+        image: public.ecr.aws/amazonlinux/amazonlinux:2023
+        command:
+          - echo
+          - Hello
+        resourceRequirements:
+          - type: VCPU
+            value: "1"
+          - type: MEMORY
+            value: "2048"

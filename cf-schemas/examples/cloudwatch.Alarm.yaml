@@ -1,0 +1,23 @@
+# Notify a topic when a function fails
+config:
+  functionName:
+    type: string
+resources:
+  topic:
+    type: aws-native:sns:Topic
+  failures:
+    type: aws-native:cloudwatch:Alarm
+    properties:
+      namespace: AWS/Lambda
+      metricName: Errors
+      dimensions:
+        - name: FunctionName
+          value: ${functionName}
+      statistic: Sum
+      period: 300
+      evaluationPeriods: 1
+      comparisonOperator: GreaterThanThreshold
+      threshold: 0
+      treatMissingData: notBreaching
+      alarmActions:
+        - ${topic.topicArn}

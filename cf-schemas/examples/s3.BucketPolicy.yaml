@@ -1,0 +1,20 @@
+# Deny requests that do not use TLS
+resources:
+  bucket:
+    type: aws-native:s3:Bucket
+  requireTls:
+    type: aws-native:s3:BucketPolicy
+    properties:
+      bucket: ${bucket.id}
+      policyDocument:
+        Version: "2012-10-17"
+        Statement:
+          - Effect: Deny
+            Principal: "*"
+            Action: s3:*
+            Resource:
+              - ${bucket.arn}
+              - ${bucket.arn}/*
+            Condition:
+              Bool:
+                aws:SecureTransport: "false"
