@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Binds the example of every resource as the Pulumi YAML host would, with bin/tools/check-examples, which is built when its
+# Binds every resource example as the Pulumi YAML host would, with bin/tools/check-examples, which is built when its
 # source has changed. The tool's tests then show that it refuses broken examples.
 set -euo pipefail
 cd "$(dirname "$0")/.."

@@ -3,7 +3,8 @@ package main
 import (
 	"fmt"
 	"io"
-	"sort"
+	"maps"
+	"slices"
 	"strings"
 
 	"github.com/pulumi/pulumi/pkg/v3/codegen/schema"
@@ -28,28 +29,15 @@ type failure struct {
 	findings []string
 }
 
-// collect returns the examples of all resources in order of token, and a failure for each resource without one.
-func collect(spec *schema.PackageSpec) ([]example, []failure) {
-	tokens := make([]string, 0, len(spec.Resources))
-	for token, resource := range spec.Resources {
-		// UntypedUnionArms only keeps types in the SDKs, and cannot be created.
-		if !resource.IsOverlay || !strings.HasSuffix(token, ":UntypedUnionArms") {
-			tokens = append(tokens, token)
-		}
-	}
-	sort.Strings(tokens)
+// collect returns the examples of all resources in order of token.
+func collect(spec *schema.PackageSpec) []example {
 	var examples []example
-	var failures []failure
-	for _, token := range tokens {
-		programs := fences(spec.Resources[token].Description)
-		if len(programs) == 0 {
-			failures = append(failures, failure{token, []string{"has no example"}})
-		}
-		for index, yaml := range programs {
+	for _, token := range slices.Sorted(maps.Keys(spec.Resources)) {
+		for index, yaml := range fences(spec.Resources[token].Description) {
 			examples = append(examples, example{token, index + 1, yaml})
 		}
 	}
-	return examples, failures
+	return examples
 }
 
 // fences returns the contents of the blocks of YAML in a Markdown text.

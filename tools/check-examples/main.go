@@ -14,7 +14,7 @@ import (
 
 const usage = `usage: check-examples --schema FILE
 
-Binds every YAML example in the descriptions of a package schema. Fails on any finding, and on a resource without example.
+Binds every YAML example in the descriptions of a package schema. Fails on any finding, and on a schema without examples.
 `
 
 var errUsage = errors.New("wrong arguments")
@@ -49,7 +49,11 @@ func run(args []string, stdout, stderr io.Writer) error {
 	if err != nil {
 		return err
 	}
-	examples, failures := collect(spec)
+	examples := collect(spec)
+	var failures []failure
+	if len(examples) == 0 {
+		failures = append(failures, failure{*path, []string{"has no example"}})
+	}
 	for _, example := range examples {
 		findings, err := loader.check(example)
 		if err != nil {

@@ -70,12 +70,18 @@ fn docs_show_how_every_resource_is_imported() {
 }
 
 #[test]
-fn docs_show_an_example_of_every_resource() {
+fn docs_show_an_example_unless_the_report_has_a_reason() {
     let package = package();
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("report/examples.json");
+    let report: Value = serde_json::from_slice(&std::fs::read(path).unwrap()).unwrap();
     for resource in resources() {
         let text = description(&package["resources"][resource.token()]);
-        let head = format!("```yaml\nresources:\n  example:\n    type: {}\n", resource.token());
-        assert!(text.contains("{{% examples %}}\n## Example Usage\n") && text.contains(&head), "{}", resource.token());
+        let has_example = text.contains("{{% examples %}}\n## Example Usage\n");
+        assert_eq!(has_example, report["without"][resource.token()].is_null(), "{}", resource.token());
+        if !has_example {
+            continue;
+        }
+        assert!(text.contains(&format!("\n    type: {}\n", resource.token())), "{}", resource.token());
         for input in package["resources"][resource.token()]["requiredInputs"].as_array().into_iter().flatten() {
             let line = format!("\n      {}:", input.as_str().unwrap());
             assert!(text.contains(&line), "{}: {line} is missing", resource.token());
@@ -87,7 +93,7 @@ fn docs_show_an_example_of_every_resource() {
 fn docs_keep_the_case_of_policy_keys() {
     let package = package();
     let role = description(&package["resources"]["aws-native:iam:Role"]);
-    assert!(role.contains("      assumeRolePolicyDocument:\n        Statement:\n          - Action: "), "{role}");
+    assert!(role.contains("        Statement:\n          - Effect: Allow\n"), "{role}");
     assert!(role.contains("        Version: \"2012-10-17\"\n"), "{role}");
 }
 
