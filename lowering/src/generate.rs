@@ -9,7 +9,7 @@ use crate::compat::baseline::Baseline;
 use crate::compat::names::{Claims, NameLock, Resolver};
 use crate::docs::coverage::Coverage;
 use crate::docs::example::values::TooLarge;
-use crate::docs::example::{self, Example};
+use crate::docs::example::{Example, ExampleSources, written};
 use crate::docs::{self, Docs};
 use crate::generate::report::Report;
 use crate::lower::go_metadata::RuntimeResource;
@@ -151,21 +151,39 @@ pub struct Output {
 /// Schemas are processed in type name order, because a later resource can overwrite an earlier one's object type.
 /// An unusable schema is recorded in [`Output::skips`] and does not stop the run.
 pub fn generate(input: Input) -> Output {
-    lower_all(input, &Baseline::default(), is_first_party)
+    generate_from(input, None, &ExampleSources::default())
 }
 
 /// Like [`generate()`], but preserves the `baseline` and accepts the inputs of the published SDK.
 ///
 /// To preserve whole resources too, add [`Baseline::retired_schemas`] to the sources.
 pub fn generate_compatible(input: Input, baseline: &Baseline) -> Output {
-    let mut output = lower_all(input, baseline, is_first_party);
+    generate_from(input, Some(baseline), &ExampleSources::default())
+}
+
+/// Like [`generate_compatible`], or [`generate()`] without a baseline, but with the programs of `cf-schemas/examples`.
+///
+/// `documents` has the schemas as JSON by type name, so that synthesized examples are also validated against keywords
+/// that a [`Source`] omits, such as `if`.
+pub fn generate_with_examples(input: Input, baseline: Option<&Baseline>, documents: BTreeMap<&str, &str>) -> Output {
+    generate_from(input, baseline, &ExampleSources { written: written::ALL, documents })
+}
+
+fn generate_from(input: Input, baseline: Option<&Baseline>, examples: &ExampleSources<'_>) -> Output {
+    let Some(baseline) = baseline else { return lower_all(input, &Baseline::default(), examples, is_first_party) };
+    let mut output = lower_all(input, baseline, examples, is_first_party);
     widen::apply(&mut output.package, &mut output.resources);
     header::add_force_destroy(&mut output.package);
     output
 }
 
 /// `shares_types` selects the resources whose nested types a later resource may overwrite, as in the Go provider.
-pub(crate) fn lower_all(mut input: Input, baseline: &Baseline, shares_types: fn(&TypeName) -> bool) -> Output {
+pub(crate) fn lower_all(
+    mut input: Input,
+    baseline: &Baseline,
+    examples: &ExampleSources<'_>,
+    shares_types: fn(&TypeName) -> bool,
+) -> Output {
     let mut sources = std::mem::take(&mut input.sources);
     sources.sort_by(|a, b| (type_name(a), &a.file).cmp(&(type_name(b), &b.file)));
     let mut siblings = docs::describe::Siblings::default();
@@ -180,9 +198,9 @@ pub(crate) fn lower_all(mut input: Input, baseline: &Baseline, shares_types: fn(
     let run = std::thread::scope(|scope| {
         let (sender, described) = std::sync::mpsc::sync_channel(MAX_QUEUED_SCHEMAS);
         scope.spawn(move || sources.into_iter().map(describe).all(|source| sender.send(source).is_ok()));
-        lower_in_order(described, &input, baseline, shares_types)
+        lower_in_order(described, &input, baseline, examples, shares_types)
     });
-    let output = run.finish(input.availability, &input.docs_source, &input.semantics);
+    let output = run.finish(input.availability, &input.docs_source, &input.semantics, examples);
     Output { names: input.names, ..output }
 }
 
@@ -190,6 +208,7 @@ fn lower_in_order(
     sources: impl IntoIterator<Item = Source>,
     input: &Input,
     baseline: &Baseline,
+    examples: &ExampleSources<'_>,
     shares_types: fn(&TypeName) -> bool,
 ) -> Run {
     let mut run = Run::new(input);
@@ -229,6 +248,9 @@ fn lower_in_order(
                 resolver.reserve_tokens(std::mem::take(&mut resource.substitutes));
                 if !shares_types(&schema.type_name) {
                     resolver.reserve_tokens(resource.types.keys().cloned());
+                }
+                if let (Ok(example), Some(document)) = (&mut resource.example, examples.documents.get(name.as_str())) {
+                    example.validate_conditions(document);
                 }
                 run.add(resource);
             }
@@ -273,7 +295,7 @@ impl Run {
         Run {
             sections: header::examples()
                 .map(|(token, inputs)| {
-                    (token.to_owned(), DocSections { import: None, example: Ok(Example { inputs, violations: None }) })
+                    (token.to_owned(), DocSections { import: None, example: Ok(Example::unchecked(inputs)) })
                 })
                 .into(),
             package: header::package(&input.availability.complete(input.regions.clone())),
@@ -333,18 +355,9 @@ impl Run {
     }
 
     /// Appends the example and import sections to resource descriptions.
-    fn append_doc_sections(&mut self) {
+    fn append_doc_sections(&mut self, examples: &ExampleSources<'_>) {
         for (token, DocSections { import, example }) in std::mem::take(&mut self.sections) {
-            let example = match example::section(&self.package, &token, example) {
-                Ok((section, example)) => {
-                    self.report.examples.add(token.clone(), example.violations.as_deref());
-                    Some(section)
-                }
-                Err(reason) => {
-                    self.report.examples.without.insert(token.clone(), reason);
-                    None
-                }
-            };
+            let example = self.report.examples.section(&self.package, &token, examples.written, example);
             let Some(resource) = self.package.resources.get_mut(&token) else { continue };
             let text = resource.description.take();
             let parts = [text.as_deref(), example.as_deref(), import.as_deref()];
@@ -353,8 +366,14 @@ impl Run {
         }
     }
 
-    fn finish(mut self, availability: Availability, docs_source: &str, semantics: &Semantics) -> Output {
-        self.append_doc_sections();
+    fn finish(
+        mut self,
+        availability: Availability,
+        docs_source: &str,
+        semantics: &Semantics,
+        examples: &ExampleSources<'_>,
+    ) -> Output {
+        self.append_doc_sections(examples);
         self.package.language = header::language_block(&self.namespaces);
         self.resources.sort_unstable_by(|a, b| a.token.cmp(&b.token));
         self.report.count(&self.package, &self.skips);

@@ -11,6 +11,7 @@ use serde::Serialize;
 use serde_json::{Value, json};
 
 use crate::compat::baseline::Baseline;
+use crate::docs::example::ExampleSources;
 use crate::generate::{Input, Source, lower_all};
 use crate::package::tokens::{PACKAGE, is_identifier};
 use crate::package::{Package, TypeDefinition, TypeSpec, header, list_unions};
@@ -40,7 +41,7 @@ impl Standalone {
     ) -> Result<(Self, Vec<model::Resource>), Vec<Skip>> {
         let mut skips: Vec<Skip> = sources.iter().filter_map(unmanageable).collect();
         let input = Input { semantics, runtime: false, ..Input::new(sources) };
-        let output = lower_all(input, &Baseline::default(), |_| false);
+        let output = lower_all(input, &Baseline::default(), &ExampleSources::default(), |_| false);
         skips.extend(output.skips);
         if !skips.is_empty() {
             return Err(skips);

@@ -12,7 +12,7 @@ use codegen::compat::inventory::Inventory;
 use codegen::emit::{self, OutputFile, report};
 use codegen::fetch::aws::{self, Arrival, Site};
 use codegen::fetch::{contents::Need, download, lock::Lock, providers, source::schema_files};
-use codegen::generate::generate_compatible;
+use codegen::generate::generate_with_examples;
 use codegen::source::overlay::Overlays;
 use codegen::{Availability, Input, Output, SkipReason, Supported};
 
@@ -203,10 +203,8 @@ fn run_stages(
         Some(baseline) if has_all_types => baseline::add_retired(baseline, &mut input, &mut schemas.documents)?,
         _ => BTreeSet::new(),
     };
-    let generate = || match baseline {
-        Some(baseline) => generate_compatible(input, &baseline),
-        None => codegen::generate(input),
-    };
+    let documents = schemas.documents.iter().map(|(name, document)| (name.as_str(), document.text.as_str()));
+    let generate = move || generate_with_examples(input, baseline.as_ref(), documents.collect());
     let busy = console.busy("generating");
     let output = stages.stage("derive package and metadata", generate, |_| 0);
     busy.finish_and_clear();

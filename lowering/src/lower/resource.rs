@@ -4,7 +4,7 @@ use crate::compat::baseline::{Baseline, property_type};
 use crate::compat::names::{Claim, Claims, Resolver};
 use crate::docs;
 use crate::docs::example::values::{TooLarge, ValueGenerator};
-use crate::docs::example::{Example, groups, validate};
+use crate::docs::example::{Example, groups, strings, validate};
 use crate::lower::autoname::{self, Candidate};
 use crate::lower::create_only;
 use crate::lower::getter;
@@ -149,7 +149,7 @@ pub(crate) fn assemble(
         file: traced_file.unwrap_or_default().to_owned(),
         names: Names::rules(&schema.type_name),
         required: schema.required.clone(),
-        generated_name: auto_named,
+        generated_name: auto_named.clone(),
         no_getter: getter.as_ref().err().cloned(),
         steps: recorder.steps,
         registered: recorder.registered,
@@ -158,7 +158,7 @@ pub(crate) fn assemble(
     let findings =
         Findings { unmarked, renamed_types: renamed, warnings: warnings(schema, &names), effects: found.effects };
     let import = docs::import::section(schema, &names.token);
-    let example = example(schema, &spec, &properties, &types, earlier_types);
+    let example = example(schema, &spec, &properties, &types, earlier_types, auto_named);
     let claims = own_claims(&names, claims);
     let substitutes = substitutes.into_values().collect();
     Ok(Resource {
@@ -211,19 +211,23 @@ fn example(
     properties: &[TopLevel<'_>],
     types: &BTreeMap<Token, Registered>,
     earlier_types: &BTreeMap<Token, TypeDefinition>,
+    auto_named: Option<String>,
 ) -> Result<Example, TooLarge> {
     let lookup = |token: &Token| types.get(token).map(|own| &own.definition).or_else(|| earlier_types.get(token));
     let generator = ValueGenerator::new(Some(schema), &lookup);
-    let required = properties
-        .iter()
-        .filter(|property| property.newly_required || spec.required_inputs.binary_search(&property.sdk_name).is_ok());
+    let required = properties.iter().filter(|property| {
+        let is_required_name = property.required_input && auto_named.as_ref() == Some(&property.sdk_name);
+        property.newly_required
+            || spec.required_inputs.binary_search(&property.sdk_name).is_ok()
+            || (is_required_name && !strings::allows_generated_name(schema.resolve(property.node)))
+    });
     let is_input = |name: &str| find(properties, name).is_some_and(|property| property.input);
     let wanted = groups::members(schema, &schema.rules, required.map(|property| property.cfn_name), is_input);
     let wanted = properties.iter().filter(|property| wanted.contains(property.cfn_name));
     let wanted = wanted.map(|property| (property.sdk_name.as_str(), &property.spec.ty, Some(property.node)));
     let inputs = generator.inputs(wanted)?;
     let violations = validate::violations(schema, &inputs);
-    Ok(Example { inputs, violations })
+    Ok(Example { inputs, violations, auto_named })
 }
 
 /// Warns about a renamed resource, and about an identifier that is missing or names no property.

@@ -37,6 +37,7 @@ mod package_schema;
 mod packages;
 mod printed_code;
 mod published_sdk;
+mod resource_examples;
 mod scale;
 mod secret_settings;
 mod secrets;

@@ -1,81 +1,12 @@
 //! Checks input validation against the generated examples and independent test vectors.
 
-use std::collections::BTreeMap;
-
 use cfn::bundle::Bundle;
 use provider::inputs::validate::Schema;
 use provider::lifecycle::{CheckRequest, Lifecycle, Settings};
 use serde_json::Value as Json;
 use value::{Map, Urn, Value};
 
-/// Types whose example violates the schema, as listed in `report/examples.json`.
-const BROKEN: [&str; 5] = [
-    "aws-native:billingconductor:BillingGroup",
-    "aws-native:codepipeline:Pipeline",
-    "aws-native:evidently:Experiment",
-    "aws-native:lambda:ResourcePolicy",
-    "aws-native:msk:Replicator",
-];
-
-/// Types whose example omits a name that cannot be generated.
-const UNNAMED: [&str; 3] =
-    ["aws-native:amplify:Domain", "aws-native:cognito:Terms", "aws-native:servicediscovery:PublicDnsNamespace"];
-
-/// Types that have left the schemas, which Check warns about whatever the inputs are.
-const RETIRED: [&str; 11] = [
-    "aws-native:datasync:StorageSystem",
-    "aws-native:dynamodb:Backup",
-    "aws-native:iotevents:AlarmModel",
-    "aws-native:iotevents:DetectorModel",
-    "aws-native:iotevents:Input",
-    "aws-native:iotfleethub:Application",
-    "aws-native:lookoutvision:Project",
-    "aws-native:nimblestudio:LaunchProfile",
-    "aws-native:nimblestudio:StreamingImage",
-    "aws-native:nimblestudio:StudioComponent",
-    "aws-native:opsworkscm:Server",
-];
-
-/// Types whose example violates a cfn-lint rule that the example generator ignores: `enumCaseInsensitive` or a
-/// condition.
-const LINTED: [&str; 16] = [
-    "aws-native:amazonmq:Configuration",
-    "aws-native:batch:ComputeEnvironment",
-    "aws-native:batch:JobDefinition",
-    "aws-native:batch:QuotaShare",
-    "aws-native:batch:ServiceEnvironment",
-    "aws-native:cognito:UserPoolDomain",
-    "aws-native:ec2:ClientVpnEndpoint",
-    "aws-native:ec2:FlowLog",
-    "aws-native:ec2:IpamPool",
-    "aws-native:ec2:NatGateway",
-    "aws-native:ec2:TrafficMirrorFilterRule",
-    "aws-native:elasticloadbalancing:LoadBalancer",
-    "aws-native:elasticloadbalancingv2:Listener",
-    "aws-native:elasticloadbalancingv2:ListenerRule",
-    "aws-native:route53resolver:ResolverEndpoint",
-    "aws-native:route53resolver:ResolverRule",
-];
-
-/// The inputs of the published example of every resource type, by token.
-fn examples() -> BTreeMap<String, Map> {
-    let package = zstd::decode_all(generated::PACKAGE_SCHEMA_ZST).unwrap();
-    let package: Json = serde_json::from_slice(&package).unwrap();
-    let mut examples = BTreeMap::new();
-    for (token, resource) in package["resources"].as_object().unwrap() {
-        let description = resource["description"].as_str().unwrap_or_default();
-        let Some((_, rest)) = description.split_once("```yaml\n") else { continue };
-        let (text, _) = rest.split_once("```").unwrap();
-        let program: Json = codegen::yaml::read(token, text).unwrap();
-        let inputs = &program["resources"]["example"]["properties"];
-        let inputs = match value::json::from_json(inputs) {
-            Value::Object(inputs) => inputs,
-            _ => Map::new(),
-        };
-        examples.insert(token.clone(), inputs);
-    }
-    examples
-}
+use crate::resource_examples::{published, written};
 
 /// Returns Check's failures and warnings.
 fn diagnostics(token: &str, news: Map) -> Vec<String> {
@@ -94,29 +25,22 @@ fn diagnostics(token: &str, news: Map) -> Vec<String> {
     response.failures.into_iter().map(|failure| failure.reason).chain(response.warnings).collect()
 }
 
+/// Written examples have references, so `resource_examples` checks them in the engine.
 #[test]
 fn generated_examples_validate_without_warnings() {
-    let examples = examples();
-    let mut silent = 0;
+    let (mut examples, written) = (published(), written());
+    examples.retain(|token, _| generated::resource(token).is_some() && !written.contains_key(token));
     let mut wrong = Vec::new();
-    for (token, inputs) in examples {
-        if generated::resource(&token).is_none() {
-            continue;
-        }
-        let mut diagnostics = diagnostics(&token, inputs);
-        if RETIRED.contains(&token.as_str()) {
-            assert!(diagnostics.pop().is_some_and(|last| last.contains("has left Cloud Control's schemas")), "{token}");
-        }
-        let is_listed = [&BROKEN[..], &UNNAMED, &LINTED].iter().any(|list| list.contains(&token.as_str()));
-        match (diagnostics.is_empty(), is_listed) {
-            (true, false) => silent += 1,
-            (false, true) => {}
-            (true, true) => wrong.push(format!("{token}: is now valid; remove it from the list")),
-            (false, false) => wrong.push(format!("{token}: {diagnostics:?}")),
-        }
+    for (token, text) in &examples {
+        let program: Json = codegen::yaml::read(token, text).unwrap();
+        let inputs = match value::json::from_json(&program["resources"]["example"]["properties"]) {
+            Value::Object(inputs) => inputs,
+            _ => Map::new(),
+        };
+        wrong.extend(diagnostics(token, inputs).iter().map(|message| format!("{token}: {message}")));
     }
-    assert!(wrong.is_empty(), "{} examples:\n{}", wrong.len(), wrong.join("\n"));
-    assert_eq!(silent + BROKEN.len() + UNNAMED.len() + LINTED.len(), generated::resources().len());
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert!(examples.len() >= 1200, "only {} examples; see generated/report/examples.json", examples.len());
 }
 
 /// `tests/vectors/verdicts.jsonl` has another validator's verdicts, ignoring patterns and cfn-lint keywords.

@@ -115,6 +115,12 @@ pub(super) fn text(node: Option<&Node>, name: &str) -> String {
     best(&rules, by_format.chain(by_name))
 }
 
+/// Whether the property's pattern allows a name such as the provider generates.
+pub(crate) fn allows_generated_name(node: Option<&Node>) -> bool {
+    let rules = Rules { max_length: usize::MAX, ..Rules::of(node) };
+    ["example-1a2b3c4", "example1a2b3c4"].iter().any(|name| rules.accepts(&rules.lengthened(name)))
+}
+
 /// Returns a map key that matches `pattern`, if one can be found, or else `example`.
 pub(super) fn key(pattern: &str) -> String {
     let compiled = java_pattern::compile(pattern);

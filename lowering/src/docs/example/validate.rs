@@ -26,7 +26,7 @@ pub(crate) struct Violation {
 }
 
 /// Returns the violations, or `None` if the work limit is reached. Top-level `required` is ignored because of
-/// auto-naming. `dependencies`, `format` and keywords that [`Node`] does not hold, such as `if`, are not checked.
+/// auto-naming. `format` is not checked, and keywords such as `if` only in a schema from [`super::conditions`].
 pub(crate) fn violations(schema: &ResourceSchema, inputs: &Value) -> Option<Vec<Violation>> {
     let steps = Cell::new(0);
     let mut check = Check { schema, violations: Vec::new(), steps: &steps };
@@ -69,7 +69,11 @@ impl Check<'_> {
         let Some(node) = self.schema.resolve(node) else { return };
         let is_type = node.types.is_empty() || node.types.iter().any(|ty| has_type(value, ty));
         self.expect(is_type, path, "type");
-        self.expect(node.enumeration.is_empty() || node.enumeration.contains(value), path, "enum");
+        let is_same = |listed: &Value| match (listed, value) {
+            (Value::String(listed), Value::String(text)) if node.ignores_case => listed.eq_ignore_ascii_case(text),
+            _ => listed == value,
+        };
+        self.expect(node.enumeration.is_empty() || node.enumeration.iter().any(is_same), path, "enum");
         let constraints = node.constraints.as_deref();
         if let Some(constant) = constraints.and_then(|constraints| constraints.constant.as_ref()) {
             self.expect(constant == value, path, "const");

@@ -191,23 +191,8 @@ impl<'m> ValueGenerator<'m> {
     }
 }
 
-/// Generates an untyped value. Policy documents use AWS's key case.
+/// Generates an untyped value.
 fn any(node: Option<&Node>, name: &str) -> Value {
-    let lower = name.to_ascii_lowercase();
-    if lower.ends_with("assumerolepolicydocument") {
-        return json!({
-            "Version": "2012-10-17",
-            "Statement": [
-                {"Effect": "Allow", "Principal": {"Service": "lambda.amazonaws.com"}, "Action": "sts:AssumeRole"}
-            ],
-        });
-    }
-    if lower.ends_with("policydocument") || lower.ends_with("policy") {
-        return json!({
-            "Version": "2012-10-17",
-            "Statement": [{"Effect": "Allow", "Action": "*", "Resource": "*"}],
-        });
-    }
     if let Some(listed) = node.and_then(|node| node.enumeration.first()) {
         return listed.clone();
     }
