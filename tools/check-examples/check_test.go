@@ -36,7 +36,6 @@ func TestBrokenExamplesAreRejected(t *testing.T) {
 		{"another package", "aws-native:sample:Thing", "random:index:Thing", "another package"},
 		{"a reference to nothing", "name: first", "name: ${absent}", "absent"},
 		{"no YAML", "resources:", "resources: [", "yaml"},
-		{"no example", "```yaml", "```json", "has no example"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			page := "Text.\n\n```yaml\n" + sound + "```\n\nMore text."
@@ -115,4 +114,11 @@ func command(t *testing.T, description string) (string, error) {
 	var printed bytes.Buffer
 	err = run([]string{"--schema", path}, &printed, &printed)
 	return printed.String(), err
+}
+
+func TestSchemaWithoutExamplesIsRejected(t *testing.T) {
+	printed, err := command(t, "Text.")
+	if err == nil || !strings.Contains(printed, "schema.json\n  has no example") {
+		t.Errorf("unexpected end: %v\n%s", err, printed)
+	}
 }
