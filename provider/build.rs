@@ -1,4 +1,4 @@
-//! Compiles some of the tables in `cf-schemas/semantics/` to Rust constants, and records the git commit.
+//! Compiles some of the tables in `cf-schemas/semantics/` to Rust constants, records the git commit and sets linker options.
 #![allow(clippy::disallowed_methods, reason = "a build script reads Cargo's environment")]
 
 /// One module per table, named after its file, which explains each field.
@@ -13,6 +13,8 @@ mod build {
     pub mod updates;
     pub mod writes;
 }
+#[path = "build/linker.rs"]
+mod linker;
 
 use std::path::Path;
 use std::process::Command;
@@ -34,6 +36,7 @@ enum Evidence {
 
 fn main() {
     record_commit();
+    linker::configure();
     let results = [
         compile("equivalents", build::equivalents::emit),
         compile("existence", build::existence::emit),
