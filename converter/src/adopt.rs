@@ -145,7 +145,8 @@ async fn load(request: &Request, diagnostics: &mut Diagnostics) -> Option<Source
     let stack = Some(parameters::parse(&deployed, diagnostics)).filter(|_| !diagnostics.has_errors())?;
     let exports = if imports_values(&stack) { cloudformation::exports(&client).await } else { Ok(BTreeMap::new()) };
     let exports = diagnostics.check(exports)?;
-    let mut surveyor = Surveyor { client: &session.cloud_control, diagnostics, owners: HashMap::new() };
+    let reader = cloud_control::Client::new(session.cloud_control.clone());
+    let mut surveyor = Surveyor { client: &reader, diagnostics, owners: HashMap::new() };
     let survey = surveyor.stack(Scope::new(&stack, &deployed, &exports, &Map::new()), None).await;
     if diagnostics.has_errors() {
         return None;

@@ -3,7 +3,6 @@
 use std::cell::Cell;
 use std::collections::BTreeSet;
 
-use aws_sdk_cloudcontrol::Client;
 use aws_sdk_cloudcontrol::error::ProvideErrorMetadata as _;
 use metadata::view::{Operation, Resource};
 use provider::aws::cloud_control::api::{Api as _, RequestError};
@@ -19,6 +18,18 @@ use crate::physical_id::{self, Account};
 const MAX_LIST_PAGES: usize = 200;
 /// A list handler may return only identifiers. A list of at most this length is then read resource by resource.
 const MAX_LISTED_READS: usize = 200;
+
+/// Reads go through the provider's API. Lists use the SDK, because they need the models.
+pub(super) struct Client {
+    api: SdkApi,
+    sdk: aws_sdk_cloudcontrol::Client,
+}
+
+impl Client {
+    pub(super) fn new(sdk: aws_sdk_cloudcontrol::Client) -> Self {
+        Self { api: SdkApi::new(sdk.clone(), None), sdk }
+    }
+}
 
 /// A resource of a stack, with its evaluated properties under CloudFormation's names.
 pub(super) struct Wanted {
@@ -135,7 +146,7 @@ async fn search(
 }
 
 async fn read(client: &Client, resource: Resource, identifier: &str) -> Result<Created, Miss> {
-    let response = SdkApi::new(client.clone(), None).describe(resource.cfn_type(), identifier).await;
+    let response = client.api.describe(resource.cfn_type(), identifier).await;
     let (primary, properties) = response.map_err(|error| read_miss(resource, &error))?;
     match serde_json::from_str(&properties) {
         Ok(model) => Ok(Created { identifier: primary.unwrap_or_else(|| identifier.to_owned()), model }),
@@ -147,7 +158,7 @@ async fn read(client: &Client, resource: Resource, identifier: &str) -> Result<C
 async fn list(client: &Client, resource: Resource, parent: Option<String>) -> Result<Vec<Created>, Miss> {
     let (mut listed, mut token) = (Vec::new(), None);
     for _ in 0..MAX_LIST_PAGES {
-        let request = client.list_resources().type_name(resource.cfn_type()).set_resource_model(parent.clone());
+        let request = client.sdk.list_resources().type_name(resource.cfn_type()).set_resource_model(parent.clone());
         let page = match Box::pin(request.set_next_token(token).send()).await {
             Ok(page) => page,
             Err(error) => {

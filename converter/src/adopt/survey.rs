@@ -2,7 +2,6 @@
 
 use std::collections::{BTreeMap, HashMap};
 
-use aws_sdk_cloudcontrol::Client;
 use futures_util::StreamExt as _;
 use metadata::view::{self, Operation};
 use provider::adopted::Adopted;
@@ -10,7 +9,7 @@ use provider::aws::cloud_control::Created;
 use provider::model::convert;
 use value::{Map, Value};
 
-use super::cloud_control::{self, Miss, Wanted};
+use super::cloud_control::{self, Client, Miss, Wanted};
 use super::evaluate::{self, Scope, UNKNOWN};
 use crate::diagnostic::{Diagnostics, error};
 use crate::template::{ExprKind, Resource, Template};

@@ -4,6 +4,9 @@ use std::time::Duration;
 
 const MAX_RETRY_AFTER: Duration = Duration::from_secs(60);
 
+/// Stands for a RetryAfter that passed in transit. It calls for an early poll, but does not shorten a retry's backoff.
+pub(super) const JUST_PASSED: Duration = Duration::from_nanos(1);
+
 /// The shortest delay before a retry whose RetryAfter is imminent.
 const MIN_RETRY_AFTER: Duration = Duration::from_millis(50);
 /// The same for the first poll. It doubles with each poll up to [`MIN_POLL_DELAY`], so that a quick operation is not kept
@@ -34,7 +37,7 @@ pub(super) fn max_poll_delay(waited: Duration, waits: usize) -> Duration {
 /// Returns the delay after the one-based failure `attempt`: RetryAfter (clamped), or `jitter` (in 0..1) times 2, 4, 8
 /// and 16 s, then 20 s.
 pub fn retry_delay(attempt: u32, jitter: f64, retry_after: Option<Duration>) -> Duration {
-    if let Some(requested) = retry_after.filter(|requested| !requested.is_zero()) {
+    if let Some(requested) = retry_after.filter(|requested| *requested > JUST_PASSED) {
         return requested.clamp(MIN_RETRY_AFTER, MAX_RETRY_AFTER);
     }
     if attempt > 4 { Duration::from_secs(20) } else { Duration::from_secs_f64(jitter * f64::from(1 << attempt)) }
@@ -77,5 +80,6 @@ mod tests {
         assert_eq!(delays, [1, 2, 4, 8, 20, 20]);
         assert_eq!(retry_delay(9, 0.5, Some(Duration::from_secs(3))), Duration::from_secs(3));
         assert_eq!(retry_delay(1, 0.5, Some(Duration::from_micros(1))), Duration::from_millis(50));
+        assert_eq!(retry_delay(1, 0.5, Some(JUST_PASSED)), Duration::from_secs(1));
     }
 }

@@ -16,7 +16,7 @@ pub(crate) struct UserAgent;
 #[aws_smithy_runtime_api::client::interceptors::dyn_dispatch_hint]
 impl Intercept for UserAgent {
     fn name(&self) -> &'static str {
-        "UserAgent"
+        "AwsNativeUserAgent"
     }
 
     fn modify_before_transmit(

@@ -5,7 +5,7 @@ use std::sync::{Arc, Mutex};
 
 use aws_sdk_cloudcontrol::Client;
 use aws_sdk_cloudcontrol::config::interceptors::BeforeTransmitInterceptorContextRef;
-use aws_sdk_cloudcontrol::config::{ConfigBag, Intercept, RuntimeComponents};
+use aws_sdk_cloudcontrol::config::{ConfigBag, Credentials, Intercept, Region, RuntimeComponents};
 use aws_sdk_cloudcontrol::error::BoxError;
 use provider::aws::cloud_control::api::{Api as _, Mutation};
 use provider::aws::cloud_control::sdk::SdkApi;
@@ -20,7 +20,7 @@ struct Parts(Arc<Mutex<Vec<BTreeSet<String>>>>);
 
 impl Intercept for Parts {
     fn name(&self) -> &'static str {
-        "Parts"
+        "PartsForMetrics"
     }
 
     fn read_before_transmit(
@@ -75,6 +75,36 @@ async fn request_equals_the_clients_apart_from_its_second_user_agent() {
     for request in &seen[1..] {
         assert_eq!((headers(&request.head), &request.body), (headers(&seen[0].head), &seen[0].body));
         assert!(request.head.contains("/eu-west-1/cloudcontrolapi/aws4_request"), "{}", request.head);
+    }
+}
+
+#[tokio::test]
+async fn another_programs_client_sends_the_same_bodies_with_its_own_user_agent() {
+    let server = Server::start(|_, _| Reply::json(200, DONE)).await;
+    let ours = identity::connect(&configuration(&server.url, &[])).await.unwrap().cloud_control;
+    let other = aws_sdk_cloudcontrol::Config::builder()
+        .behavior_version_latest()
+        .endpoint_url(&server.url)
+        .region(Region::new("eu-west-1"))
+        .credentials_provider(Credentials::new("test", "test", None, None, "test"))
+        .http_client(identity::http::client());
+    for client in [ours, Client::from_conf(other.build())] {
+        let (api, identifier) = (SdkApi::new(client, Some("r".to_owned())), "i");
+        for mutation in [
+            Mutation::Create { desired: "{}" },
+            Mutation::Update { identifier, patch: "[]" },
+            Mutation::Delete { identifier },
+        ] {
+            api.submit("A::B::C", mutation, "t").await.unwrap();
+        }
+        api.status("t").await.unwrap();
+        api.get("A::B::C", identifier).await.expect_err("the reply has no resource");
+    }
+    let seen = server.seen();
+    assert_eq!(seen.len(), 10);
+    for (ours, other) in seen.iter().zip(&seen[5..]) {
+        assert_eq!(ours.body, other.body);
+        assert!(other.head.contains("\nuser-agent: aws-sdk-rust"), "{}", other.head);
     }
 }
 

@@ -8,11 +8,11 @@ use aws_smithy_types::date_time::Format;
 
 use super::malformed;
 use crate::aws::cloud_control::api::RequestError;
+use crate::aws::cloud_control::backoff::JUST_PASSED;
 use crate::aws::cloud_control::event::{Event, Hook, Status};
 
 /// A RetryAfter that passed at most this long ago did so while its response was in transit or waiting to be handled.
 const MAX_TRANSIT: Duration = Duration::from_millis(250);
-const IMMINENT: Duration = Duration::from_millis(1);
 
 pub(super) fn request_id_of(response: &impl RequestId) -> Option<String> {
     response.request_id().map(str::to_owned)
@@ -57,8 +57,8 @@ pub(crate) fn until(at: SystemTime) -> Duration {
 
 fn time_left(at: SystemTime, now: SystemTime) -> Duration {
     match at.duration_since(now) {
-        Ok(left) => left.max(IMMINENT),
-        Err(late) if late.duration() <= MAX_TRANSIT => IMMINENT,
+        Ok(left) => left.max(JUST_PASSED),
+        Err(late) if late.duration() <= MAX_TRANSIT => JUST_PASSED,
         Err(_) => Duration::ZERO,
     }
 }
@@ -83,7 +83,8 @@ mod tests {
     #[test]
     fn retry_after_that_passed_in_transit_is_imminent() {
         let time = |milliseconds| SystemTime::UNIX_EPOCH + Duration::from_millis(milliseconds);
-        assert_eq!([3000, 1000, 750, 749].map(|at| time_left(time(at), time(1000)).as_millis()), [2000, 1, 1, 0]);
+        let left = [3000, 1000, 750, 749].map(|at| time_left(time(at), time(1000)));
+        assert_eq!(left, [Duration::from_secs(2), JUST_PASSED, JUST_PASSED, Duration::ZERO]);
     }
 
     #[test]

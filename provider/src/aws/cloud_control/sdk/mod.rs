@@ -74,7 +74,10 @@ impl Api for SdkApi {
             Mutation::Create { desired } => {
                 let request = CreateResourceInput::builder().type_name(type_name).desired_state(desired);
                 let request = request.client_token(token).set_role_arn(role());
-                let set_up = |prepared| client.create_resource().customize().interceptor(prepared).send();
+                let set_up = |prepared| {
+                    let request = client.create_resource().type_name(type_name).desired_state(desired);
+                    request.client_token(token).set_role_arn(role()).customize().interceptor(prepared).send()
+                };
                 let response =
                     self.create.send(request.build(), set_up).await.map_err(|error| FailedCall::new(call, error));
                 response.map(|response| (request_id_of(&response), response.progress_event))
@@ -82,7 +85,11 @@ impl Api for SdkApi {
             Mutation::Update { identifier, patch } => {
                 let request = UpdateResourceInput::builder().type_name(type_name).identifier(identifier);
                 let request = request.patch_document(patch).client_token(token).set_role_arn(role());
-                let set_up = |prepared| client.update_resource().customize().interceptor(prepared).send();
+                let set_up = |prepared| {
+                    let request =
+                        client.update_resource().type_name(type_name).identifier(identifier).patch_document(patch);
+                    request.client_token(token).set_role_arn(role()).customize().interceptor(prepared).send()
+                };
                 let response =
                     self.update.send(request.build(), set_up).await.map_err(|error| FailedCall::new(call, error));
                 response.map(|response| (request_id_of(&response), response.progress_event))
@@ -90,7 +97,10 @@ impl Api for SdkApi {
             Mutation::Delete { identifier } => {
                 let request = DeleteResourceInput::builder().type_name(type_name).identifier(identifier);
                 let request = request.client_token(token).set_role_arn(role());
-                let set_up = |prepared| client.delete_resource().customize().interceptor(prepared).send();
+                let set_up = |prepared| {
+                    let request = client.delete_resource().type_name(type_name).identifier(identifier);
+                    request.client_token(token).set_role_arn(role()).customize().interceptor(prepared).send()
+                };
                 let response =
                     self.delete.send(request.build(), set_up).await.map_err(|error| FailedCall::new(call, error));
                 response.map(|response| (request_id_of(&response), response.progress_event))
@@ -105,7 +115,10 @@ impl Api for SdkApi {
     async fn status(&self, request_token: &str) -> Result<Event, RequestError> {
         const CALL: &str = "GetResourceRequestStatus";
         let request = GetResourceRequestStatusInput::builder().request_token(request_token);
-        let set_up = |prepared| self.client.get_resource_request_status().customize().interceptor(prepared).send();
+        let set_up = |prepared| {
+            let request = self.client.get_resource_request_status().request_token(request_token);
+            request.customize().interceptor(prepared).send()
+        };
         match self.status.send(request.build(), set_up).await.map_err(|error| FailedCall::new(CALL, error)) {
             Ok(response) => {
                 let request_id = request_id_of(&response);
@@ -123,7 +136,10 @@ impl Api for SdkApi {
         const CALL: &str = "GetResource";
         let request = GetResourceInput::builder().type_name(type_name).identifier(identifier);
         let request = request.set_role_arn(self.role_arn.clone());
-        let set_up = |prepared| self.client.get_resource().customize().interceptor(prepared).send();
+        let set_up = |prepared| {
+            let request = self.client.get_resource().type_name(type_name).identifier(identifier);
+            request.set_role_arn(self.role_arn.clone()).customize().interceptor(prepared).send()
+        };
         let response = self.read.send(request.build(), set_up).await.map_err(|error| request_error(CALL, error))?;
         let description =
             response.resource_description.ok_or_else(|| malformed(CALL, "received no ResourceDescription"))?;

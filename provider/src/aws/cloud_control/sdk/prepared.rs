@@ -16,8 +16,8 @@ use aws_smithy_runtime::client::orchestrator::{self, AuthSchemeAndEndpointOrches
 use aws_smithy_runtime::client::retries::RetryPartition;
 use aws_smithy_runtime_api::box_error::BoxError;
 use aws_smithy_runtime_api::client::auth::AuthSchemePreference;
+use aws_smithy_runtime_api::client::interceptors::Intercept;
 use aws_smithy_runtime_api::client::interceptors::context::{BeforeSerializationInterceptorContextRef, Input};
-use aws_smithy_runtime_api::client::interceptors::{Intercept, SharedInterceptor};
 use aws_smithy_runtime_api::client::orchestrator::HttpResponse;
 use aws_smithy_runtime_api::client::result::{CreateUnhandledError, SdkError};
 use aws_smithy_runtime_api::client::runtime_components::RuntimeComponents;
@@ -32,9 +32,19 @@ use aws_types::region::{Region, SigningRegion};
 
 use crate::aws::identity::user_agent::UserAgent;
 
-/// Parts of the names of interceptors whose work is never used: nothing collects metrics, [`UserAgent`] replaces the
-/// header that lists features, and every mutation brings its own client token.
-const UNUSED_INTERCEPTORS: [&str; 5] = ["Metrics", "Telemetry", "FeatureTracker", "UserAgent", "IdempotencyToken"];
+/// The SDK's interceptors whose work the provider never uses: nothing collects metrics, [`UserAgent`] replaces the header
+/// that lists features, and every mutation brings its own client token.
+const UNUSED_INTERCEPTORS: [&str; 7] = [
+    "EndpointOverrideFeatureTrackerInterceptor",
+    "IdempotencyTokenInterceptor",
+    "MetricsInterceptor",
+    "ObservabilityFeatureTrackerInterceptor",
+    "RetryModeFeatureTrackerInterceptor",
+    "TelemetryBytesInterceptor",
+    "UserAgentInterceptor",
+];
+/// The end of another such name, which starts with the operation.
+const INPUT_TELEMETRY: &str = "TelemetryInputCaptureInterceptor";
 
 /// One operation of one client. Clones share the setup.
 #[derive(Debug, Clone)]
@@ -49,7 +59,8 @@ impl Prepared {
         Self { operation: operation.config(), plugins: Arc::default() }
     }
 
-    /// Sends `input`. On first use, `set_up` must send the same operation through the client, with the given interceptor.
+    /// Sends `input`. Until there is a setup, `set_up` must send the same request through the client, with the given
+    /// interceptor.
     pub(super) async fn send<I, O, E, F>(
         &self,
         input: Result<I, BuildError>,
@@ -64,9 +75,9 @@ impl Prepared {
         let plugins = match self.plugins.get() {
             Some(plugins) => plugins,
             None => {
-                let stopped = Box::pin(set_up(self.clone())).await;
-                // Without a setup, the SDK has rejected the client's configuration, and the error says why.
-                let Some(plugins) = self.plugins.get() else { return stopped };
+                let result = Box::pin(set_up(self.clone())).await;
+                // Without a setup, the client has sent the request itself, or has rejected its configuration.
+                let Some(plugins) = self.plugins.get() else { return result };
                 plugins
             }
         };
@@ -92,10 +103,15 @@ impl Intercept for Prepared {
         components: &RuntimeComponents,
         config: &mut ConfigBag,
     ) -> Result<(), BoxError> {
-        let is_used = |name: &str| name != self.name() && !UNUSED_INTERCEPTORS.iter().any(|part| name.contains(part));
+        // Another program's client may need what the provider's does not, so its request goes on unchanged.
+        if !components.interceptors().any(|interceptor| interceptor.name() == UserAgent.name()) {
+            return Ok(());
+        }
+        let is_used = |name: &str| {
+            name != self.name() && !UNUSED_INTERCEPTORS.contains(&name) && !name.ends_with(INPUT_TELEMETRY)
+        };
         let interceptors = components.interceptors().filter(|interceptor| is_used(interceptor.name()));
-        let components =
-            components.to_builder().with_interceptors(interceptors.chain([SharedInterceptor::permanent(UserAgent)]));
+        let components = components.to_builder().with_interceptors(interceptors);
         let operation = self.operation.clone().ok_or("the operation has no configuration")?;
         let client = StaticRuntimePlugin::new().with_config(client_settings(config).freeze());
         let operation = StaticRuntimePlugin::new().with_config(operation).with_runtime_components(components);
