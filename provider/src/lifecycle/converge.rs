@@ -66,10 +66,16 @@ pub(super) async fn converge<E>(
             continue;
         }
         let document = Json::Array(operations);
-        if let Some(text) = log(calls, &document) {
-            cloud.debug(calls.update.urn, &text).await;
-        }
-        match cloud.update_tracked(&calls.update.since(calls.started), calls.identifier, &document).await {
+        let text = log(calls, &document);
+        let report = async {
+            if let Some(text) = &text {
+                cloud.debug(calls.update.urn, text).await;
+            }
+        };
+        // A busy engine is slow to accept a message, so the request does not wait for that.
+        let operation = calls.update.since(calls.started);
+        let ((), result) = tokio::join!(report, cloud.update_tracked(&operation, calls.identifier, &document));
+        match result {
             Ok(model) => return Ok(UpdateOutcome::Updated(model)),
             Err((UpdateFailure { model: Some(current), unsettled: false, error }, _))
                 if is_first_attempt && current != model && is_missing_path(&error) =>
