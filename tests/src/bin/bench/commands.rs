@@ -22,7 +22,7 @@ impl Commands<'_> {
     pub(crate) fn stacks(&mut self) -> Result<Vec<Row>> {
         self.measure(Scenario::Lifecycle(100), 1)?;
         let commands = self.measure(Scenario::Lifecycle(1000), LARGE_STACK_ROUNDS)?;
-        let [_preview, up, update, refresh, destroy] = commands.first_chunk().context("a command is missing")?;
+        let [_preview, up, refresh, destroy, update] = commands.first_chunk().context("a command is missing")?;
         let cpu = |provider: usize| -> Option<f64> {
             [up, update, refresh, destroy].iter().map(|command| Some(command.providers.get(provider)?.cost.cpu)).sum()
         };

@@ -69,35 +69,41 @@ async fn run(Arguments { peer, runs, calls, only, chart }: Arguments) -> Result<
     }
     let mut commands = Commands { null_provider: &null_provider, providers: &providers, results: Vec::new() };
     let mut rows = Vec::new();
-    for part in if only.is_empty() { Part::value_variants() } else { &only } {
-        let mut measured = match part {
-            Part::Start => provider::start(&providers, runs).await?,
-            Part::Calls => provider::calls(&null_provider, &providers, runs, calls).await?,
-            Part::Throughput => provider::throughput(&null_provider, &providers).await?,
-            Part::Generator => {
-                let (rows, stages) = generator::measure(peer.as_deref(), runs)?;
-                println!("Stages of our generator:\n{stages}");
-                rows
-            }
-            Part::Stacks => commands.stacks()?,
-            Part::Providers => vec![commands.single("ten providers / floor (s)", Scenario::Providers(100))?],
-            Part::Chain => vec![
-                commands.single("chain / floor (s)", Scenario::Chain(10))?,
-                commands.single("chain without RetryAfter / floor (s)", Scenario::ChainWithoutRetryAfter(10))?,
-            ],
-            Part::RateLimit => {
-                vec![commands.single("refresh under a rate limit / floor (s)", Scenario::RateLimit(1000))?]
-            }
-        };
-        targets::apply(*part, &mut measured)?;
-        rows.extend(measured);
-    }
+    let parts = async {
+        for part in if only.is_empty() { Part::value_variants() } else { &only } {
+            let mut measured = match part {
+                Part::Start => provider::start(&providers, runs).await?,
+                Part::Calls => provider::calls(&null_provider, &providers, runs, calls).await?,
+                Part::Throughput => provider::throughput(&null_provider, &providers).await?,
+                Part::Generator => {
+                    let (rows, stages) = generator::measure(peer.as_deref(), runs)?;
+                    println!("Stages of our generator:\n{stages}");
+                    rows
+                }
+                Part::Stacks => commands.stacks()?,
+                Part::Providers => vec![commands.single("ten providers / floor (s)", Scenario::Providers(100))?],
+                Part::Chain => vec![
+                    commands.single("chain / floor (s)", Scenario::Chain(10))?,
+                    commands.single("chain without RetryAfter / floor (s)", Scenario::ChainWithoutRetryAfter(10))?,
+                ],
+                Part::RateLimit => {
+                    vec![commands.single("refresh under a rate limit / floor (s)", Scenario::RateLimit(1000))?]
+                }
+            };
+            targets::apply(*part, &mut measured)?;
+            rows.extend(measured);
+        }
+        anyhow::Ok(())
+    };
+    // If a part fails, the results of the earlier ones are still printed.
+    let outcome = parts.await;
     if !commands.results.is_empty() {
         println!("{}", report::table(&commands.results));
     }
     println!("{}", render(&rows));
     println!("CPU is user and system time of the provider. Pairs are Rust / Go.");
     println!("The reference is Go, unless the metric names another after a slash.");
+    outcome?;
     if let Some(path) = chart {
         std::fs::write(path, report::chart(&commands.results))?;
     }

@@ -21,7 +21,8 @@ const UPDATE: &str = "update";
 /// A stack and the commands to measure on it. Each variant has the number of resources.
 #[derive(Debug, Clone, Copy)]
 pub enum Scenario {
-    /// `preview`, `up`, an update of every resource, `refresh` and `destroy` of independent resources, whose handlers take no time.
+    /// `preview`, `up`, `refresh` and `destroy` of independent resources, whose handlers take no time. A fifth result is for
+    /// an update of every resource, which runs after `up`.
     Lifecycle(usize),
     /// `refresh` under a request rate limit.
     RateLimit(usize),
@@ -74,7 +75,9 @@ impl Scenario {
             };
             Comparison { name: format!("{}, {self}", engine.command), floor, providers }
         };
-        Ok(engine.iter().enumerate().map(compare).collect())
+        let mut steps: Vec<_> = engine.iter().enumerate().collect();
+        steps.sort_by_key(|(_, step)| step.command == UPDATE);
+        Ok(steps.into_iter().map(compare).collect())
     }
 
     fn run(self, provider: &Path, calls_aws: bool) -> Result<Vec<Measurement>> {
