@@ -103,6 +103,10 @@ exclusive:
   AWS::EC2::VPC: [Ipv4IpamPoolId]
   AWS::ECS::CapacityProvider: [AutoScalingGroupProvider/AutoScalingGroupArn]
   AWS::ECS::Service: [ServiceConnectConfiguration/Services/PortName]
+  # IAM limits the total size of a principal's inline policies, so a renamed copy may not fit beside the original.
+  AWS::IAM::GroupPolicy: [GroupName]
+  AWS::IAM::RolePolicy: [RoleName]
+  AWS::IAM::UserPolicy: [UserName]
   AWS::IAM::VirtualMFADevice: [Users]
   AWS::Lambda::Version: [CodeSha256]
   AWS::Logs::DeliverySource: [ResourceArn]
