@@ -61,7 +61,12 @@ impl Provider {
                 let absent =
                     region.zip(offered_in.as_deref()).map(|(region, offered_in)| Absence { region, offered_in });
                 self.warn(&request.urn, unsupported_types::warning(*resource_type).as_slice()).await;
-                self.lifecycle(resource_type, configured).check(check, settings, absent)
+                let (run, lifecycle) = (self.run(), self.lifecycle(resource_type, configured));
+                let stack = configured.map(|configured| configured.stack(&run.memory));
+                if let Some(name) = stack.and_then(|stack| stack.former_name((*resource_type, lifecycle), &check)) {
+                    check.olds = name;
+                }
+                lifecycle.check(check, settings, absent)
             }
             Kind::Extension(extension) => {
                 extension.check(check, settings, configured.map(|configured| &*configured.journal))

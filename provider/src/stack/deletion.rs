@@ -42,9 +42,9 @@ impl Stack<'_> {
         }
         let revert = self.revert_note(entry, &request.news).unwrap_or_default();
         if is_binding {
-            self.check_data(entry, &format!("{revert}a change of {} would replace", result.replaces.join(", ")), "")?;
+            self.check_data(entry, &format!("a change of {} would replace", result.replaces.join(", ")), &revert)?;
         }
-        result.warnings.push(revert + &cost);
+        result.warnings.push(cost + &revert);
         Ok(())
     }
 

@@ -202,7 +202,7 @@ impl Stack<'_> {
         else {
             // A replacement that never came to exist leaves the state, together with its record of what it replaced.
             if let (Ok(None), Some(entry), true) = (result, entry, self.journal.claims.is_deployment()) {
-                self.remember(entry, None, &[]);
+                self.remember(entry, None, &[], None);
             }
             return;
         };

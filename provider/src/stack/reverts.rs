@@ -6,7 +6,8 @@
 //! update of it.
 //!
 //! No call tells the new state that the old resource was deleted after all, and someone else may have its name by now.
-//! The resource is therefore taken back only with proof: a generated identifier, or the same unique id or creation time.
+//! The resource is therefore taken back only with proof: a generated identifier or name, or the same unique id or
+//! creation time.
 
 use metadata::view::Resource;
 use value::{Map, Urn, Value};
@@ -16,9 +17,12 @@ use crate::aws::Clients;
 use crate::aws::cloud_control::{CloudControl as _, DEFAULT_DEADLINE, Operation, is_generated};
 use crate::change::plan::replacement;
 use crate::config::region::is_same;
+use crate::inputs::autoname::has_generated_name;
 use crate::lifecycle::{Lifecycle, advice};
 use crate::model::place::{Object, lookup};
-use crate::model::requests::{CreateRequest, CreateResult, DiffRequest, DiffResult, Failure, UpdateRequest};
+use crate::model::requests::{
+    CheckRequest, CreateRequest, CreateResult, DiffRequest, DiffResult, Failure, UpdateRequest,
+};
 use crate::model::resource_type::ResourceType;
 use crate::model::{convert, existence};
 use crate::process::clock;
@@ -46,6 +50,10 @@ pub(crate) struct Replaced {
     pub(crate) current: Option<Predecessor>,
     earlier: Vec<Predecessor>,
     ignore_changes: Vec<String>,
+    /// The new inputs, if they call for a replacement and there are earlier resources.
+    planned: Option<Map>,
+    /// Whether Check has supplied the generated name of an earlier resource. A program's name may only look generated.
+    has_former_name: bool,
 }
 
 /// A type and a name in lower case.
@@ -83,11 +91,18 @@ impl Stack<'_> {
                 stamp: None,
                 replaced_at: clock::now(),
             });
-        self.remember(entry, current, &request.ignore_changes);
+        let may_revert = !result.replaces.is_empty() && !entry.annotations.previous.is_empty();
+        self.remember(entry, current, &request.ignore_changes, may_revert.then(|| request.news.clone()));
     }
 
     /// Passes the entry's predecessors, and `current`, to a Create later in this run.
-    pub(super) fn remember(self, entry: Entry, current: Option<Predecessor>, ignore_changes: &[String]) {
+    pub(super) fn remember(
+        self,
+        entry: Entry,
+        current: Option<Predecessor>,
+        ignore_changes: &[String],
+        planned: Option<Map>,
+    ) {
         let (Kind::Standard(ResourceType { resource, .. }), earlier) = (entry.kind, entry.annotations.previous) else {
             return;
         };
@@ -106,20 +121,50 @@ impl Stack<'_> {
             calls.namesakes.extend(name.map(|name| (name, namesake)));
         }
         let ignore_changes = ignore_changes.to_vec();
-        calls.replaced.insert(entry.urn.as_str().to_owned(), Replaced { current, earlier, ignore_changes });
+        calls.replaced.insert(
+            entry.urn.as_str().to_owned(),
+            Replaced { current, earlier, ignore_changes, planned, has_former_name: false },
+        );
     }
 
-    /// Starts a message about a planned replacement that returns to the name of an earlier resource.
+    /// Ends a message about a planned replacement that returns to the name of an earlier resource.
     pub(super) fn revert_note(self, entry: &Entry, news: &Map) -> Option<String> {
         let Kind::Standard(ResourceType { resource, .. }) = entry.kind else { return None };
         let wanted = name(resource, news)?;
         let has_name = |inputs: &Map| name(resource, inputs).as_ref() == Some(&wanted);
         let mut earlier = entry.annotations.previous.iter().filter(|old| self.is_here(resource, old));
-        earlier.any(|old| checkpoint::inputs(&old.state).is_some_and(has_name)).then(|| {
-            "this returns to an earlier name; if a failed run has left that resource, it keeps its data, and what follows \
-             concerns only the resource that replaced it: "
-                .to_owned()
-        })
+        let old = earlier.find(|old| checkpoint::inputs(&old.state).is_some_and(has_name))?;
+        Some(format!(
+            "; this concerns the current resource, {}; if a failed run has left the earlier {}, that one keeps its data",
+            entry.id, old.id
+        ))
+    }
+
+    /// Returns old inputs for the Check of a replacement: the generated name of the resource to which it returns.
+    ///
+    /// With a new name, that resource could not be taken back, and the create would compete with it for its exclusive
+    /// value, such as the priority of a rule.
+    pub(crate) fn former_name(
+        self,
+        (resource, lifecycle): (Resource, Lifecycle<'_>),
+        check: &CheckRequest,
+    ) -> Option<Map> {
+        let CheckRequest { urn, olds, news, naming, .. } = check;
+        let spec = resource.auto_name().filter(|_| olds.is_empty() && naming.is_none())?;
+        if news.get(spec.property).is_some_and(|name| !name.unsecret().is_null()) {
+            return None;
+        }
+        let mut calls = self.memory.calls();
+        let Replaced { earlier, planned, has_former_name, .. } = calls.replaced.get_mut(urn.as_str())?;
+        let former = earlier.iter().filter(|old| self.is_here(resource, old)).find_map(|old| {
+            let inputs = checkpoint::inputs(&old.state).filter(|inputs| has_generated_name(spec, urn, inputs))?;
+            let (name, mut news) = (inputs.get(spec.property)?, planned.clone()?);
+            let current = news.insert(spec.property.to_owned(), name.clone())?;
+            (current.unsecret() != name.unsecret() && can_update(lifecycle, urn, old, news))
+                .then(|| Map::from([(spec.property.to_owned(), name.clone())]))
+        });
+        *has_former_name = former.is_some();
+        former
     }
 
     pub(crate) fn take_replaced(self, urn: &Urn) -> Replaced {
@@ -171,21 +216,10 @@ impl Stack<'_> {
         clients: &Clients,
     ) -> Option<Result<CreateResult, Failure>> {
         let (urn, news, ignore_changes) = (&request.urn, &request.properties, &replaced.ignore_changes);
-        let has_same_fixed_values = |old: &Predecessor| {
-            let (id, olds) = (old.id.clone(), old.state.clone());
-            let diff = DiffRequest {
-                id,
-                urn: urn.clone(),
-                olds,
-                news: news.clone(),
-                old_inputs: None,
-                ignore_changes: Vec::new(),
-            };
-            lifecycle.diff(&diff).replaces.is_empty()
-        };
-        let at =
-            replaced.earlier.iter().position(|old| self.is_here(*resource_type, old) && has_same_fixed_values(old))?;
-        if !self.is_proven(resource_type, urn, &replaced.earlier[at], clients).await {
+        let fits =
+            |old: &Predecessor| self.is_here(*resource_type, old) && can_update(lifecycle, urn, old, news.clone());
+        let at = replaced.earlier.iter().position(fits)?;
+        if !self.is_proven(resource_type, urn, &replaced.earlier[at], replaced.has_former_name, clients).await {
             return None;
         }
         let Predecessor { id, mut state, .. } = replaced.earlier.remove(at);
@@ -215,7 +249,14 @@ impl Stack<'_> {
     }
 
     /// Whether the resource that has the predecessor's identifier is still the predecessor.
-    async fn is_proven(self, resource_type: ResourceType, urn: &Urn, old: &Predecessor, clients: &Clients) -> bool {
+    async fn is_proven(
+        self,
+        resource_type: ResourceType,
+        urn: &Urn,
+        old: &Predecessor,
+        is_name_generated: bool,
+        clients: &Clients,
+    ) -> bool {
         let (resource, type_name) = (resource_type.resource, resource_type.cfn_type());
         let read = Operation { urn: urn.as_str(), type_name, deadline: DEFAULT_DEADLINE, secrets: None };
         let Ok(Some(model)) = clients.cloud.read(&read, &old.id).await else { return false };
@@ -223,7 +264,7 @@ impl Stack<'_> {
             return clients.services.creation_stamp(type_name, &old.id).await == old.stamp;
         }
         convert::from_cfn(&model, resource.properties())
-            .is_ok_and(|live| shows_same_resource(resource_type, old, &live))
+            .is_ok_and(|live| shows_same_resource(resource_type, old, is_name_generated, &live))
     }
 
     fn is_here(self, resource: Resource, old: &Predecessor) -> bool {
@@ -231,11 +272,19 @@ impl Stack<'_> {
     }
 }
 
-/// Whether the identifier is generated, or the unique ids and creation times of the old state are all in a new read.
-fn shows_same_resource(resource_type: ResourceType, old: &Predecessor, live: &Map) -> bool {
-    let desired =
-        checkpoint::inputs(&old.state).and_then(|inputs| convert::to_cfn(inputs, Object::of(resource_type)).ok());
-    let Some(desired) = desired else { return false };
+/// Whether the predecessor has the create-only values of `news`.
+fn can_update(lifecycle: Lifecycle<'_>, urn: &Urn, old: &Predecessor, news: Map) -> bool {
+    let (id, urn, olds) = (old.id.clone(), urn.clone(), old.state.clone());
+    let diff = DiffRequest { id, urn, olds, news, old_inputs: None, ignore_changes: Vec::new() };
+    lifecycle.diff(&diff).replaces.is_empty()
+}
+
+/// Whether the identifier or the name is generated, or the unique ids and creation times of the old state are all in
+/// a new read.
+fn shows_same_resource(resource_type: ResourceType, old: &Predecessor, is_name_generated: bool, live: &Map) -> bool {
+    let Some(inputs) = checkpoint::inputs(&old.state) else { return false };
+    let Ok(desired) = convert::to_cfn(inputs, Object::of(resource_type)) else { return false };
+    let is_random = is_generated(&old.id, &desired, &old.region) || is_name_generated;
     let own_id = format!("{}id", resource_type.cfn_type().rsplit("::").next().unwrap_or_default().to_lowercase());
     let is_stamp = |name: &str, value: &Value| {
         let name = name.to_lowercase();
@@ -250,7 +299,7 @@ fn shows_same_resource(resource_type: ResourceType, old: &Predecessor, live: &Ma
         .filter(|(name, value)| !value.is_null() && is_stamp(name, value))
         .map(|(name, value)| live.get(name) == Some(value))
         .collect();
-    !agreement.contains(&false) && (!agreement.is_empty() || is_generated(&old.id, &desired, &old.region))
+    !agreement.contains(&false) && (!agreement.is_empty() || is_random)
 }
 
 /// The name property, or else the only part of the identifier.

@@ -34,6 +34,28 @@ fn reverted_rename_takes_the_table_back_even_if_the_run_fails_again() {
 }
 
 #[test]
+fn generated_name_returns_with_its_exclusive_value() {
+    const POLICY: &str = "AWS::IAM::RolePolicy";
+    let program = |name: &str| {
+        let policy =
+            resource("iam:RolePolicy", json!({"roleName": "${owner.id}", "policyDocument": {"Statement": []}}));
+        let policy = with_options(policy, json!({"deletedWith": "${owner}"}));
+        json!({"owner": role(json!({"roleName": name})), "policy": policy})
+    };
+    let stack = Stack::deployed(&program("first"));
+    let original = stack.ids(POLICY);
+    stack.cloud.create_resource("eu-west-1", "AWS::Logs::LogGroup", &json!({"LogGroupName": "taken"})).unwrap();
+    let mut failing = program("second");
+    failing["later"] = with_options(log_group("taken"), json!({"dependsOn": ["${policy}"]}));
+    stack.fail(&failing, &[]);
+    assert_contains(&stack.up(&program("first"), &[]), &[&format!("{} is taken back", original[0])]);
+    assert_eq!(stack.ids(POLICY), original);
+    // The second policy is gone by now, so it is created again.
+    assert!(!stack.up(&program("second"), &[]).contains("taken back"));
+    assert!(matches!(&stack.ids(POLICY)[..], [id] if id.ends_with("|second")));
+}
+
+#[test]
 fn retained_role_is_taken_back_by_its_id_and_gets_the_inputs() {
     let named = |name: &str, text: &str| json!({"used": with_options(role(json!({"roleName": name, "description": text})), json!({"retainOnDelete": true}))});
     let stack = Stack::deployed(&named("first", "one"));
