@@ -109,10 +109,10 @@ pub fn create(resource: Resource, urn: &Urn, inputs: &Map, error: &CloudError) -
             const KEEPERS: &str = "`retainOnDelete`, `deletedWith` or a failed replacement";
             // A forced replacement looks like any other create, so this cannot be limited to replacements.
             let retained = json_identifier(resource, &id)
-                .map(|id| format!("; if {KEEPERS} has left it, set `import: {id}` for one run"));
+                .map(|id| format!(";\n    if {KEEPERS} has left it, set `import: {id}` for one run"));
             format!(
-                "{ALIASES}; if this run replaces it, as with `--replace` or `replaceWith`, set the resource option \
-                 `deleteBeforeReplace` and force the replacement with `--replace`{}{}; if the stack does not have it, run \
+                "{ALIASES};\n    if this run replaces it, as with `--replace` or `replaceWith`, set the resource option \
+                 `deleteBeforeReplace` and force the replacement with `--replace`{}{};\n    if the stack does not have it, run \
                  {import} to manage it, or choose another name",
                 data::cost(resource.cfn_type()).map(|cost| format!(" ({cost})")).unwrap_or_default(),
                 retained.unwrap_or_default()

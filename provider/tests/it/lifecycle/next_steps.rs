@@ -48,9 +48,10 @@ fn creates() {
         let (name, n) = id.split_once('|').unwrap();
         let retained = json!({"Name": name, "N": n});
         format!(
-            "{aliases}; if this run replaces it, as with `--replace` or `replaceWith`, set the resource option \
-             `deleteBeforeReplace` and force the replacement with `--replace`; if `retainOnDelete`, `deletedWith` or a failed replacement has left it, set \
-             `import: '{retained}'` for one run; if the stack does not have it, run {} to manage it, or choose another name",
+            "{aliases};\n    if this run replaces it, as with `--replace` or `replaceWith`, set the resource option \
+             `deleteBeforeReplace` and force the replacement with `--replace`;\n    \
+             if `retainOnDelete`, `deletedWith` or a failed replacement has left it, set \
+             `import: '{retained}'` for one run;\n    if the stack does not have it, run {} to manage it, or choose another name",
             import(id)
         )
     };
@@ -314,7 +315,6 @@ fn rejected_properties_use_program_names() {
 
 #[test]
 fn every_error_code_is_documented_and_has_a_next_step() {
-    let page = std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/user/errors.md")).unwrap();
     let mut groups: Vec<(ErrorClass, &str, Vec<&str>)> = Vec::new();
     for (code, class) in ErrorClass::known() {
         let policy = retry_policy(if code == "GeneralService" { "GeneralServiceException" } else { code });
@@ -333,19 +333,22 @@ fn every_error_code_is_documented_and_has_a_next_step() {
         };
         let grpc = format!("{:?}", provider::aws::cloud_control::status::for_class(class));
         let codes: Vec<String> = codes.iter().map(|code| format!("`{code}`")).collect();
-        let start = format!(
-            "| {} | {blame} | {} | {policy} | ",
-            codes.join(", ").replace("`any other`", "any other"),
-            screaming(&grpc)
-        );
-        if !page.lines().any(|line| line.starts_with(&start)) {
-            missing.push(start);
+        let listed = codes.join(", ").replace("`any other`", "any other");
+        let rows = [
+            ("docs/user/errors.md", format!("| {listed} | {blame} | {policy} | ")),
+            ("docs/dev/protocol.md", format!("| {listed} | {} |", screaming(&grpc))),
+        ];
+        for (path, start) in rows {
+            let page = std::fs::read_to_string(format!("{}/../{path}", env!("CARGO_MANIFEST_DIR"))).unwrap();
+            if !page.lines().any(|line| line.starts_with(&start)) {
+                missing.push(format!("{path}: {start}"));
+            }
         }
         for message in error_messages(codes[0].trim_matches('`')) {
             assert!(next_step(&message).is_some(), "no next step in: {message}");
         }
     }
-    assert!(missing.is_empty(), "not in docs/user/errors.md:\n{}", missing.join("\n"));
+    assert!(missing.is_empty(), "missing rows:\n{}", missing.join("\n"));
 }
 
 /// Returns the error message of each operation for a code.
