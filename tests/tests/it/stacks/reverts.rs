@@ -39,7 +39,6 @@ fn generated_name_returns_with_its_exclusive_value() {
     let program = |name: &str| {
         let policy =
             resource("iam:RolePolicy", json!({"roleName": "${owner.id}", "policyDocument": {"Statement": []}}));
-        let policy = with_options(policy, json!({"deletedWith": "${owner}"}));
         json!({"owner": role(json!({"roleName": name})), "policy": policy})
     };
     let stack = Stack::deployed(&program("first"));
