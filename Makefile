@@ -26,7 +26,7 @@ STATIC_BUILD = $(CARGO) --config scripts/static.toml build --workspace
 STATIC_TARGET = $(TARGET)/$(shell rustc --print host-tuple)
 GENERATE_FLAGS = $(if $(SCHEMAS),--schemas "$(SCHEMAS)") $(if $(SOURCE),--source "$(SOURCE)") $(if $(ADD),--add "$(ADD)") $(if $(REGIONS),--region "$(REGIONS)") $(if $(STRICT),--strict)
 # The targets that `make help` lists.
-EVERYDAY := help help-all demo build install sdk live test lint generate accept
+EVERYDAY := help help-all demo build install sdk reference live test lint generate accept
 
 ##@ Users
 
@@ -89,8 +89,13 @@ install: release-generate pulumi ## Build the plugin and install it into the Pul
 	@scripts/install.sh
 
 .PHONY: sdk
-sdk: generate ## Generate SDKs into sdk/ [SDK=python|nodejs|go|all] [SERVICES=s3,lambda,iam]
+sdk: generate ## Generate SDKs into sdk/ [SDK=python|nodejs|go|java|dotnet|all] [SERVICES=s3,lambda,iam]
 	@SDK_SERVICES="$(SERVICES)" SDK_ADD="$(ADD)" scripts/sdk.sh "$(or $(SDK),all)"
+
+.PHONY: reference
+reference: generate ## Build the API reference as static pages into reference/ [SERVICES=s3,lambda,iam]
+	@$(BUILD) --bin $(PLUGIN)
+	@scripts/reference.sh build "$(SERVICES)"
 
 .PHONY: live
 live: ## Test the provider in your AWS account: ACCOUNT=ID REGION=NAME [TYPES=AWS::S3,...] [REPORT=FILE], or POLICY=1
@@ -180,12 +185,18 @@ check-published: pulumi generate ## Compare inputs and imported code with the pu
 	@scripts/check-published.sh
 
 .PHONY: check-sdk
-check-sdk: generate ## Generate, compile and use all SDKs
-	@scripts/check-sdk.sh
+check-sdk: generate ## Generate, compile and use all SDKs and their examples [WHOLE_JAVA=1]
+	@$(BUILD) --bins
+	@WHOLE_JAVA="$(WHOLE_JAVA)" scripts/check-sdk.sh
 
 .PHONY: check-examples
 check-examples: generate ## Type-check the generated example of every resource
 	@scripts/check-examples.sh
+
+.PHONY: check-reference
+check-reference: generate ## Build a slim reference and test its links, escaping and search
+	@$(BUILD) --bin $(PLUGIN)
+	@scripts/reference.sh check
 
 .PHONY: check-types
 check-types: generate ## Compile the Rust types of all services
