@@ -2,6 +2,8 @@
 # Makes all SDKs and shows that they work: within budget, every Python file compiles and a program runs against the engine's
 # library, the whole Node SDK and a program type-check, the Go SDK declares nothing twice and a program builds. The tests
 # of gen-sdk then show that each of these checks fails on an SDK that is broken. Downloads stay in target/check-sdk.
+# The examples type-check, the .NET SDK parses, and a slim Java SDK (all of it with WHOLE_JAVA=1) compiles and deploys.
+# Without a JDK and Maven, Java is only generated, unless JAVA_CHECKS=required.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 root=$PWD
@@ -16,6 +18,14 @@ need() {
 need go "Go 1.26"
 need python3 "Python 3.11 with pip and venv"
 need npm "Node 20 with npm"
+java=
+if [ "${JAVA_CHECKS:-}" = required ] || [ -n "${WHOLE_JAVA:-}" ] || { javac --release 17 -version && command -v mvn; } >/dev/null 2>&1; then
+  need javac "JDK 17 or later"
+  need mvn "Maven"
+  java=yes
+fi
+examples=$work/examples
+export CLASSPATH=${java:+$work/jars/*} GOGC=${GOGC:-200}
 
 # step NAME COMMAND...: runs a part of the check and says how long it took.
 step() {
@@ -47,6 +57,44 @@ prepare_nodejs() {
   stamp "$source/package-lock.json" >"$work/nodejs/.stamp"
 }
 
+prepare_java() {
+  local pom=tools/check-sdk/java/pom.xml
+  scripts/tools.sh pulumi pulumi-language-java || return
+  [ "$(cat "$work/jars/.stamp" 2>/dev/null)" = "$(stamp "$pom")" ] && return
+  rm -rf "$work/jars"
+  mvn --quiet --batch-mode --file "$pom" org.apache.maven.plugins:maven-dependency-plugin:2.8:copy-dependencies \
+    -DoutputDirectory="$work/jars" || return
+  stamp "$pom" >"$work/jars/.stamp"
+}
+
+generate() {
+  rm -rf "$examples" "$work/nodejs/examples"
+  scripts/sdk.sh all --check-budget --examples "$examples" && cp -R "$examples/nodejs" "$work/nodejs/examples"
+}
+
+compile_java() {
+  local sdk=sdk
+  rm -rf "$work/classes"
+  if [ -z "${WHOLE_JAVA:-}" ]; then
+    sdk=$work/slim
+    # Lex has descriptions with backslashes.
+    SDK_SERVICES=lex,sqs,ssm scripts/sdk.sh java --out "$sdk" >/dev/null || return
+  fi
+  tools/check-sdk/java/compile.sh "$sdk/java" "$work/classes"
+}
+
+# Pyright parses all of an SDK, so it gets one with only the examples' services.
+python_examples() {
+  local services
+  services=$(grep -oh 'aws-native:[a-z0-9]*' cf-schemas/examples/*.yaml | cut -d: -f2 | grep -vx index | sort -u | paste -sd, -)
+  SDK_SERVICES=$services scripts/sdk.sh python --out "$work/slim" >/dev/null || return
+  echo '{"extraPaths": ["../../slim/python"]}' >"$examples/python/pyrightconfig.json"
+  "$work/nodejs/node_modules/.bin/pyright" --warnings --pythonpath "$work/python/bin/python" --project "$examples/python"
+}
+
+deploy_java() { PATH=$(dirname "$work")/debug:$root/bin/tools:$PATH tools/check-sdk/java/deploy.sh "$work/classes" "$work/jars"; }
+go_examples() { CGO_ENABLED=0 go -C tools/check-sdk/go run -trimpath ./typecheck "$root/sdk" "$examples"/go/*/main.go; }
+
 # The SDK is installed as people install it, since it reads its version from the installed package.
 run_python() {
   local build=$work/python-build python=$work/python/bin/python
@@ -65,15 +113,27 @@ type_check() { (cd "$work/nodejs" && node_modules/.bin/tsc --project .); }
 build_go() { (cd "$root/tools/check-sdk/go" && CGO_ENABLED=0 go build -trimpath -o /dev/null .); }
 prove() {
   (cd "$root/tools/gen-sdk" && CHECK_PYTHON=$work/python/bin/python CHECK_TSC=$work/nodejs/node_modules/.bin/tsc \
-    CHECK_NODE_MODULES=$work/nodejs/node_modules CGO_ENABLED=0 go test -trimpath -count=1 ./...)
+    GEN_JAVA=$root/bin/tools/gen-java CHECK_NODE_MODULES=$work/nodejs/node_modules CGO_ENABLED=0 go test -trimpath -count=1 -skip "${skipped_tests:-}" ./...)
 }
 
 step "Python's packages" prepare_python
 step "Node's packages" prepare_nodejs
-step "all SDKs made, no finding, within budget" scripts/sdk.sh all --check-budget
+step "all SDKs made, no finding, within budget" generate
 step "every Python file compiles" "$work/python/bin/python" tools/check-sdk/python/check.py sdk/python
 step "a Python program runs" run_python
 step "Python constructs every resource" construct_examples
-step "the Node SDK and a TypeScript program type-check" type_check
+step "the Python examples type-check" python_examples
+step "the Node SDK, its examples and a TypeScript program type-check" type_check
 step "a Go program builds" build_go
+step "the Go examples type-check" go_examples
+step "the .NET SDK and its examples parse" "$work/python/bin/python" tools/check-sdk/dotnet/parse_csharp.py sdk/dotnet "$examples/dotnet"
+if [ -n "$java" ]; then
+  step "Java's packages" prepare_java
+  step "the Java examples compile" tools/check-sdk/java/examples.sh sdk/java "$examples/java"
+  step "a Java SDK compiles" compile_java
+  step "a Java program deploys" deploy_java
+else
+  echo "check-sdk: skipped: compiling and running Java needs a JDK and Maven"
+  skipped_tests=Text/java
+fi
 step "the checks fail on broken SDKs" prove

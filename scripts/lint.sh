@@ -18,4 +18,4 @@ files '*.py' ':!tests/' | xargs "$venv/bin/mypy" --strict --config-file scripts/
 # The flags of the tools' own builds, so that both share compiled packages.
 export CGO_ENABLED=0
 go run -trimpath github.com/rhysd/actionlint/cmd/actionlint@v1.7.12 .github/workflows/*.yml
-for tool in check-clients check-examples gen-sdk pulumi-cli; do go -C "tools/$tool" vet -trimpath ./...; done
+for tool in check-clients check-examples gen-java gen-sdk pulumi-cli; do go -C "tools/$tool" vet -trimpath ./...; done

@@ -1,11 +1,12 @@
 #!/usr/bin/env bash
-# usage: [SDK_SERVICES=s3,iam] [SDK_ADD=PATH] sdk.sh python|nodejs|go|all [--check-budget]
+# usage: [SDK_SERVICES=s3,iam] [SDK_ADD=PATH] sdk.sh python|nodejs|go|java|dotnet|all [--check-budget] [--examples FOLDER] [--out FOLDER]
 # Makes SDKs in sdk/ from the package schema, with bin/tools/gen-sdk, which is built when its source has changed.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 language=$1
 shift
 scripts/tools.sh gen-sdk
+case $language in java | all) scripts/tools.sh gen-java ;; esac
 tool=bin/tools/gen-sdk
 generator=${CARGO_TARGET_DIR:-target}/debug/pulumi-gen-aws-native
 [ -x "$generator" ] || { echo "sdk: $generator is missing; run make generate" >&2; exit 1; }

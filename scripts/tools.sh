@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Provides the real Pulumi CLI and the reference Pulumi YAML language host in bin/tools: the ones on PATH, else built from
 # the Go modules pinned under tools/. Quiet when there is nothing to do.
-# usage: tools.sh [pulumi] [pulumi-language-yaml] [pulumi-test-language] [pulumi-session] [gen-sdk] [bind-pcl]; without arguments, the first two.
+# usage: tools.sh [pulumi] [pulumi-language-yaml] [pulumi-test-language] [pulumi-session] [gen-sdk] [gen-java] [pulumi-language-java] [bind-pcl]; without arguments, the first two.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 out=$PWD/bin/tools
@@ -51,6 +51,13 @@ for tool; do
       # Go builds nothing when nothing has changed; only the first build deserves a word.
       [ -x "$out/gen-sdk" ] || echo "tools: building gen-sdk from tools/gen-sdk (a few minutes, once)"
       (cd tools/gen-sdk && CGO_ENABLED=0 go build -trimpath -ldflags "-s -w" -o "$out/gen-sdk" .) ;;
+    gen-java)
+      command -v go >/dev/null || { echo "tools: no Go found; install Go 1.26" >&2; exit 1; }
+      [ -x "$out/gen-java" ] || echo "tools: building gen-java from tools/gen-java (a few minutes, once)"
+      (cd tools/gen-java && CGO_ENABLED=0 go build -trimpath -ldflags "-s -w" -o "$out/gen-java" .) ;;
+    pulumi-language-java)
+      provide pulumi-language-java gen-java github.com/pulumi/pulumi-java/pkg/cmd/pulumi-language-java github.com/pulumi/pulumi-java \
+        github.com/pulumi/pulumi-java/pkg/version.Version ;;
     bind-pcl)
       command -v go >/dev/null || { echo "tools: no Go found; install Go 1.26" >&2; exit 1; }
       (cd tools/gen-sdk && CGO_ENABLED=0 go build -trimpath -ldflags "-s -w" -o "$out/bind-pcl" ./bind-pcl) ;;

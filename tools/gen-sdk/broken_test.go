@@ -103,7 +103,7 @@ func sdkError(t *testing.T, spec *schema.PackageSpec, name string, check func(*t
 	if err != nil {
 		t.Fatal(err)
 	}
-	made, err := selected[0].run(pkg)
+	made, err := selected[0].run(spec, pkg)
 	if err != nil {
 		return err.Error()
 	}

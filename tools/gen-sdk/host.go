@@ -35,6 +35,9 @@ func serve(name string, stdout io.Writer) error {
 	if err != nil {
 		return err
 	}
+	if selected[0].program == nil {
+		return fmt.Errorf("cannot act as a language host for %s; install %s%s", name, hostPrefix, name)
+	}
 	handle, err := rpcutil.ServeWithOptions(rpcutil.ServeOptions{Init: func(server *grpc.Server) error {
 		pulumirpc.RegisterLanguageRuntimeServer(server, &host{language: selected[0]})
 		return nil

@@ -8,6 +8,7 @@ import (
 
 	"github.com/hashicorp/hcl/v2"
 
+	dotnet "github.com/pulumi/pulumi-dotnet/pulumi-language-dotnet/v3/codegen"
 	gogen "github.com/pulumi/pulumi/pkg/v3/codegen/go"
 	"github.com/pulumi/pulumi/pkg/v3/codegen/nodejs"
 	"github.com/pulumi/pulumi/pkg/v3/codegen/pcl"
@@ -24,11 +25,19 @@ type language struct {
 	// name is the command-line argument and the output directory.
 	name string
 	// generate returns the files that the official language plugin would write.
-	generate func(*schema.Package) (map[string][]byte, error)
+	generate func(*schema.PackageSpec, *schema.Package) (map[string][]byte, error)
 	// program prints a bound program in this language.
 	program func(*pcl.Program) (map[string][]byte, hcl.Diagnostics, error)
 	// project writes a bound program and its project files to a directory.
 	project func(string, workspace.Project, *pcl.Program) error
+	// externalProgram prints PCL source, for a generator in another process. It replaces program and project.
+	externalProgram func(*schema.PackageSpec, string) (files, error)
+	// fence is the language's name in Markdown, and mainFile the file of a printed program.
+	fence, mainFile string
+	// synthesizedExamples converts all examples, where `make check-sdk` can afford to type-check them.
+	synthesizedExamples bool
+	// fixExample optionally corrects a printed example.
+	fixExample func(string) string
 	// extras optionally returns additional files of the published SDK.
 	extras func(files) files
 	// beside optionally returns files for the SDK's parent directory.
@@ -41,37 +50,63 @@ type language struct {
 // same name the files are the same.
 var languages = []language{
 	{
-		name:    "python",
-		program: python.GenerateProgram,
+		name:     "python",
+		fence:    "python",
+		mainFile: "__main__.py",
+		program:  python.GenerateProgram,
 		project: func(directory string, project workspace.Project, program *pcl.Program) error {
 			return python.GenerateProject(directory, project, program, nil, "", "")
 		},
-		generate: func(pkg *schema.Package) (map[string][]byte, error) {
+		generate: func(_ *schema.PackageSpec, pkg *schema.Package) (map[string][]byte, error) {
 			return python.GeneratePackage("pulumi-language-python", pkg, nil, noLoader)
 		},
 		extras: pythonReadme,
 	},
 	{
-		name:    "nodejs",
-		program: nodejs.GenerateProgram,
+		name:                "nodejs",
+		fence:               "typescript",
+		mainFile:            "index.ts",
+		synthesizedExamples: true,
+		program:             nodejs.GenerateProgram,
 		project: func(directory string, project workspace.Project, program *pcl.Program) error {
 			return nodejs.GenerateProject(directory, project, program, nil, false, "nodejs")
 		},
-		generate: func(pkg *schema.Package) (map[string][]byte, error) {
+		generate: func(_ *schema.PackageSpec, pkg *schema.Package) (map[string][]byte, error) {
 			return nodejs.GeneratePackage("pulumi-language-nodejs", pkg, nil, nil, false, noLoader)
 		},
 	},
 	{
-		name:    "go",
-		program: gogen.GenerateProgram,
+		name:     "go",
+		fence:    "go",
+		mainFile: "main.go",
+		program:  gogen.GenerateProgram,
 		project: func(directory string, project workspace.Project, program *pcl.Program) error {
 			return gogen.GenerateProject(directory, project, program, nil)
 		},
-		generate: func(pkg *schema.Package) (map[string][]byte, error) {
+		generate: func(_ *schema.PackageSpec, pkg *schema.Package) (map[string][]byte, error) {
 			return gogen.GeneratePackage("pulumi-language-go", pkg, nil)
 		},
-		beside:   goModule,
-		findings: goFindings,
+		beside:     goModule,
+		findings:   goFindings,
+		fixExample: fixGoExample,
+	},
+	{
+		name:            "java",
+		fence:           "java",
+		mainFile:        "MyStack.java",
+		externalProgram: genJava,
+		generate:        javaPackage,
+	},
+	{
+		name:     "dotnet",
+		fence:    "csharp",
+		mainFile: "Program.cs",
+		program:  dotnet.GenerateProgram,
+		project: func(directory string, project workspace.Project, program *pcl.Program) error {
+			return dotnet.GenerateProject(directory, project, program, nil)
+		},
+		generate:   dotnetPackage,
+		fixExample: fixDotnetExample,
 	},
 }
 
@@ -92,14 +127,14 @@ func selectLanguages(name string) ([]language, error) {
 
 // run generates the SDK of pkg. Generators panic on invalid schemas, such as colliding enum members,
 // so a panic is converted to an error.
-func (l language) run(pkg *schema.Package) (made files, err error) {
+func (l language) run(spec *schema.PackageSpec, pkg *schema.Package) (made files, err error) {
 	defer func() {
 		if reason := recover(); reason != nil {
 			text := strings.TrimSpace(fmt.Sprint(reason))
 			err = fmt.Errorf("the %s generator panicked: %s\n%s", l.name, text, debug.Stack())
 		}
 	}()
-	generated, err := l.generate(pkg)
+	generated, err := l.generate(spec, pkg)
 	if err != nil {
 		return nil, fmt.Errorf("the %s generator failed: %w", l.name, err)
 	}

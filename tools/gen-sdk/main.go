@@ -1,4 +1,4 @@
-// Command gen-sdk generates the Python, Node and Go SDKs with the same generators as
+// Command gen-sdk generates the Python, Node, Go, Java and .NET SDKs with the same generators as
 // `pulumi package gen-sdk`, without needing language plugins.
 // It fails on binder diagnostics, dangling references, duplicate Go declarations
 // and, optionally, an exceeded size budget.
@@ -16,15 +16,17 @@ import (
 	"github.com/blang/semver"
 )
 
-const usage = `usage: gen-sdk python|nodejs|go|all --schema FILE --out FOLDER --version X.Y.Z [--check-budget]
+const usage = `usage: gen-sdk python|nodejs|go|java|dotnet|all --schema FILE --out FOLDER --version X.Y.Z [--check-budget] [--examples FOLDER]
 
-Writes OUT/python, OUT/nodejs, OUT/go (with OUT/go.mod, as the published Go module is laid out).
+Writes OUT/LANGUAGE, and for Go also OUT/go.mod, as the published module is laid out.
+--examples also writes the examples to FOLDER/LANGUAGE, and fails if a written one cannot be converted.
 `
 
 // options holds the command-line arguments.
 type options struct {
 	languages   []language
 	schema, out string
+	examples    string
 	version     semver.Version
 	checkBudget bool
 }
@@ -57,11 +59,18 @@ func run(args []string, stdout io.Writer, stderr *os.File) error {
 	if err != nil {
 		return err
 	}
+	escapeText(spec)
 	var exceeded []error
 	for _, language := range options.languages {
+		progress.show("converting the examples to " + language.name)
+		translated := translate(spec, language)
+		progress.clear()
+		if err := reportExamples(translated, options.examples, language, stderr); err != nil {
+			return err
+		}
 		progress.show("binding the schema for " + language.name)
 		// A fresh package each time, since generators rename enum members in place.
-		pkg, findings, err := bind(spec, options.version)
+		pkg, findings, err := bind(translated.spec, options.version)
 		if err != nil {
 			return err
 		}
@@ -70,7 +79,7 @@ func run(args []string, stdout io.Writer, stderr *os.File) error {
 			return fmt.Errorf("%s: %w", options.schema, findingsError(findings))
 		}
 		progress.show("generating " + language.name)
-		made, err := language.run(pkg)
+		made, err := language.run(translated.spec, pkg)
 		if err != nil {
 			return err
 		}
@@ -88,6 +97,20 @@ func run(args []string, stdout io.Writer, stderr *os.File) error {
 	return errors.Join(exceeded...)
 }
 
+// reportExamples warns about omitted examples. Given a folder, it writes the examples there and requires every written one.
+func reportExamples(translated translation, folder string, l language, stderr io.Writer) error {
+	if folder != "" {
+		return errors.Join(append(translated.failures, writeFiles(filepath.Join(folder, l.name), translated.programs))...)
+	}
+	for _, failure := range translated.failures {
+		// A slim SDK is expected to lack the services of some examples.
+		if !errors.Is(failure, errNotInPackage) {
+			fmt.Fprintln(stderr, "gen-sdk: warning:", failure)
+		}
+	}
+	return nil
+}
+
 var errUsage = errors.New("wrong arguments")
 
 func parse(args []string, stderr io.Writer) (options, error) {
@@ -97,6 +120,7 @@ func parse(args []string, stderr io.Writer) (options, error) {
 	flags.Usage = func() { fmt.Fprint(stderr, usage) }
 	flags.StringVar(&parsed.schema, "schema", "", "")
 	flags.StringVar(&parsed.out, "out", "", "")
+	flags.StringVar(&parsed.examples, "examples", "", "")
 	version := flags.String("version", "", "")
 	flags.BoolVar(&parsed.checkBudget, "check-budget", false, "")
 	if len(args) == 0 {

@@ -1,0 +1,46 @@
+package main
+
+import (
+	"slices"
+
+	"github.com/hashicorp/hcl/v2"
+	"github.com/zclconf/go-cty/cty"
+
+	"github.com/pulumi/pulumi/pkg/v3/codegen"
+	"github.com/pulumi/pulumi/pkg/v3/codegen/hcl2/model"
+	"github.com/pulumi/pulumi/pkg/v3/codegen/pcl"
+	"github.com/pulumi/pulumi/pkg/v3/codegen/schema"
+)
+
+// avoidPanics rewrites expressions on which the program generator panics: quoted keys and calls without arguments.
+func avoidPanics(expression model.Expression) (model.Expression, hcl.Diagnostics) {
+	switch expression := expression.(type) {
+	case *model.ObjectConsExpression:
+		for index, item := range expression.Items {
+			if key := stringLiteral(item.Key); key != nil {
+				expression.Items[index].Key = key
+			}
+		}
+	case *model.FunctionCallExpression:
+		if expression.Name == pcl.Invoke && len(expression.Args) == 2 {
+			if arguments, ok := expression.Args[1].(*model.ObjectConsExpression); ok && len(arguments.Items) == 0 {
+				expression.Args[1] = &model.LiteralValueExpression{Value: cty.NullVal(cty.DynamicPseudoType)}
+			}
+		}
+	}
+	return expression, nil
+}
+
+// hideUntypedInputs keeps lists intact. For a known input, the generator prints a list as variadic arguments,
+// which for an untyped one compiles but passes the only element instead of the list.
+func hideUntypedInputs(pkg *schema.Package) {
+	untyped := func(property *schema.Property) bool { return codegen.UnwrapType(property.Type) == schema.AnyType }
+	for _, resource := range pkg.Resources {
+		resource.InputProperties = slices.DeleteFunc(resource.InputProperties, untyped)
+	}
+	for _, typ := range pkg.Types {
+		if object, ok := typ.(*schema.ObjectType); ok {
+			object.Properties = slices.DeleteFunc(object.Properties, untyped)
+		}
+	}
+}

@@ -1,0 +1,76 @@
+package main
+
+import (
+	"bytes"
+	"strings"
+	"testing"
+
+	"github.com/blang/semver"
+
+	"github.com/pulumi/pulumi/pkg/v3/codegen/schema"
+)
+
+const thing = "aws-native:sample:Thing"
+
+func TestEverySdkShowsTheExampleInItsLanguage(t *testing.T) {
+	expected := map[string]string{
+		"python": `sample.Thing("mine"`, "nodejs": `sample.Thing("mine"`, "go": `sample.NewThing(ctx, "mine"`,
+		"java": ".mode(Mode.Fast)", "dotnet": `Sample.Thing("mine"`,
+	}
+	for _, l := range languages {
+		translated := translate(specWithExample("A thing", thing, "fast"), l)
+		pkg, _, err := bind(translated.spec, semver.MustParse("1.2.3"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		made, err := l.run(translated.spec, pkg)
+		check(t, l.name, err, "")
+		found := false
+		for _, contents := range made {
+			found = found || bytes.Contains(contents, []byte(expected[l.name]))
+		}
+		if !found {
+			t.Errorf("the %s SDK lacks %s: %s %v", l.name, expected[l.name], translated.programs, translated.failures)
+		}
+	}
+}
+
+func TestUnconvertibleExamplesAreOmitted(t *testing.T) {
+	for _, test := range []struct{ title, token, mode, warning, failure string }{
+		{"Invalid", thing, "${missing}", "example for " + thing, "example for " + thing},
+		{"Outside of a slim SDK", "aws-native:other:Thing", "fast", "", "aws-native:other:Thing is not in this SDK"},
+		{synthesizedTitle, thing, "${missing}", "", ""},
+	} {
+		for _, l := range languages {
+			translated := translate(specWithExample(test.title, test.token, test.mode), l)
+			if description := translated.spec.Resources[thing].Description; description != "Before.\n\nAfter." {
+				t.Errorf("%s in %s: the example should be gone: %q", test.title, l.name, description)
+			}
+			var warnings strings.Builder
+			check(t, test.title, reportExamples(translated, "", l, &warnings), "")
+			expect(t, l.name, test.warning, warnings.String())
+			check(t, test.title, reportExamples(translated, t.TempDir(), l, &warnings), test.failure)
+		}
+	}
+}
+
+// Java would also compile with the element in place of the list.
+func TestJavaExamplesKeepAListInAnUntypedInput(t *testing.T) {
+	spec := specWithExample("A list", thing, "[only]")
+	spec.Resources[thing].InputProperties["mode"] = schema.PropertySpec{TypeSpec: schema.TypeSpec{Ref: "pulumi.json#/Any"}}
+	java, err := selectLanguages("java")
+	check(t, "java", err, "")
+	if description := translate(spec, java[0]).spec.Resources[thing].Description; !strings.Contains(description, `asList("only")`) {
+		t.Errorf("expected a list: %s", description)
+	}
+}
+
+func specWithExample(title, token, mode string) *schema.PackageSpec {
+	spec := specWith([]schema.EnumValueSpec{member("Fast", "fast")})
+	resource := spec.Resources[thing]
+	resource.Description = "Before.\n\n{{% examples %}}\n## Example Usage\n\n{{% example %}}\n### " + title +
+		"\n\n```yaml\nresources:\n  mine:\n    type: " + token + "\n    properties:\n      mode: " + mode +
+		"\n```\n\n{{% /example %}}\n{{% /examples %}}\n\nAfter."
+	spec.Resources[thing] = resource
+	return spec
+}
