@@ -27,7 +27,7 @@ func TestDanglingReferences(t *testing.T) {
 func TestUsageErrors(t *testing.T) {
 	for _, test := range []struct{ arguments, expected string }{
 		{"", "no language"},
-		{"cobol --schema s --out o --version 1.0.0", `no SDK for "cobol"; known: python, nodejs, go, all`},
+		{"cobol --schema s --out o --version 1.0.0", `no SDK for "cobol"; known: python, nodejs, go, java, dotnet, all`},
 		{"go --schema s --out o --version one", `--version "one"`},
 		{"go --schema s --version 1.0.0", "--schema and --out are required"},
 		{"go --schema absent.json --out o --version 1.0.0", "generate it with `pulumi-gen-aws-native export schema -o FILE`"},
@@ -105,6 +105,10 @@ func TestThePythonAndNodeSdksHaveBudgets(t *testing.T) {
 func TestTables(t *testing.T) {
 	for name, table := range map[string]string{"budgets": budgetTable, "published": publishedTable} {
 		for _, language := range languages {
+			// The published Java and .NET SDKs have not been measured.
+			if name == "published" && (language.name == "java" || language.name == "dotnet") {
+				continue
+			}
 			found := 0
 			for _, row := range rows(table) {
 				if row[0] == language.name {

@@ -1,6 +1,6 @@
 """Constructs every resource of a package schema through the installed Python SDK, on the engine's mocks.
 
-Each resource gets its example, and then a value for every input. The mocks return the inputs as outputs.
+Each resource gets its synthesized example, if any, and then a value for every input. The mocks return the inputs as outputs.
 Usage: python examples.py SCHEMA
 """
 
@@ -104,13 +104,14 @@ async def check(schema: Json) -> int:
     failures = 0
     for token, spec in resources.items():
         complete = Sampler(schema["types"]).properties(spec.get("inputProperties", {}))
-        for kind, inputs in [("example", example(spec["description"])), ("every input", complete)]:
+        cases = [("example", example(spec["description"]))] if "### Required inputs" in spec["description"] else []
+        for kind, inputs in [*cases, ("every input", complete)]:
             try:
                 await construct(mocks, token, f"{token}, {kind}", inputs)
             except (AssertionError, AttributeError, KeyError, TypeError, ValueError) as error:
                 failures += 1
                 print(f"{token}, {kind}: {type(error).__name__}: {str(error)[-300:]}")
-    print(f"{len(resources)} resources constructed twice, {failures} failures")
+    print(f"{len(resources)} resources constructed, {failures} failures")
     return 1 if failures or not resources else 0
 
 
