@@ -1,12 +1,13 @@
 //! Builds the descriptions of resources and properties, including constraints, examples and import instructions.
 
+pub(crate) mod constraints;
 pub mod coverage;
 pub(crate) mod describe;
 pub mod example;
 pub(crate) mod import;
 pub mod markdown;
-pub(crate) mod marks;
+pub(crate) mod notes;
 pub mod source;
 
-pub use marks::UNDESCRIBED;
+pub use constraints::UNDESCRIBED;
 pub use source::{Docs, DocsError, TypeDocs};

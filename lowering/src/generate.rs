@@ -10,6 +10,7 @@ use crate::compat::names::{Claims, NameLock, Resolver};
 use crate::docs::coverage::Coverage;
 use crate::docs::example::values::TooLarge;
 use crate::docs::example::{Example, ExampleSources, written};
+use crate::docs::notes::{self, PackageKind};
 use crate::docs::{self, Docs};
 use crate::generate::report::Report;
 use crate::lower::go_metadata::RuntimeResource;
@@ -170,10 +171,12 @@ pub fn generate_with_examples(input: Input, baseline: Option<&Baseline>, documen
 }
 
 fn generate_from(input: Input, baseline: Option<&Baseline>, examples: &ExampleSources<'_>) -> Output {
-    let Some(baseline) = baseline else { return lower_all(input, &Baseline::default(), examples, is_first_party) };
-    let mut output = lower_all(input, baseline, examples, is_first_party);
-    widen::apply(&mut output.package, &mut output.resources);
-    header::add_force_destroy(&mut output.package);
+    let mut output = lower_all(input, baseline.unwrap_or(&Baseline::default()), examples, is_first_party);
+    if baseline.is_some() {
+        widen::apply(&mut output.package, &mut output.resources);
+        header::add_force_destroy(&mut output.package);
+    }
+    notes::append(&mut output.package, &output.resources, PackageKind::BuiltIn);
     output
 }
 

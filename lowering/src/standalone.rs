@@ -12,6 +12,7 @@ use serde_json::{Value, json};
 
 use crate::compat::baseline::Baseline;
 use crate::docs::example::ExampleSources;
+use crate::docs::notes::{self, PackageKind};
 use crate::generate::{Input, Source, lower_all};
 use crate::package::tokens::{PACKAGE, is_identifier};
 use crate::package::{Package, TypeDefinition, TypeSpec, header, list_unions};
@@ -41,11 +42,12 @@ impl Standalone {
     ) -> Result<(Self, Vec<model::Resource>), Vec<Skip>> {
         let mut skips: Vec<Skip> = sources.iter().filter_map(unmanageable).collect();
         let input = Input { semantics, runtime: false, ..Input::new(sources) };
-        let output = lower_all(input, &Baseline::default(), &ExampleSources::default(), |_| false);
+        let mut output = lower_all(input, &Baseline::default(), &ExampleSources::default(), |_| false);
         skips.extend(output.skips);
         if !skips.is_empty() {
             return Err(skips);
         }
+        notes::append(&mut output.package, &output.resources, PackageKind::Standalone);
         let standalone = Self { name: name.to_owned(), package: without_built_ins(output.package) };
         let mut resources = output.resources;
         for resource in &mut resources {
@@ -178,6 +180,34 @@ mod tests {
         }
         assert_eq!(inputs["leg"]["$ref"], "#/types/my:zoo:AntLeg");
         assert_eq!(schema["types"]["my:zoo:AntLabels"]["type"], "object");
+    }
+
+    #[test]
+    fn notes_follow_paths_through_shared_and_recursive_types() {
+        let rule = json!({"$ref": "#/definitions/Rule"});
+        let schema = json!({
+            "typeName": "AWS::ECR::Repository",
+            "definitions": {"Rule": {"type": "object", "properties": {"Key": {"type": "string"}, "Next": rule}}},
+            "properties": {"Name": {}, "EmptyOnDelete": {}, "Rule": rule, "Rules": {"type": "array", "items": rule}},
+            "primaryIdentifier": ["/properties/Name"],
+            "createOnlyProperties": ["/properties/Rules/*/Key", "/properties/Rule/Typo"],
+            "handlers": {"create": {}, "read": {}, "update": {}, "delete": {}},
+        });
+        let sources = vec![Source::from_document("repository", schema)];
+        let schema = Standalone::lower("my", sources, Semantics::default()).unwrap().0.schema();
+        let inputs = &schema["resources"]["my:ecr:Repository"]["inputProperties"];
+        let nested = &schema["types"]["my:ecr:RepositoryRule"]["properties"];
+        for (property, note, expected) in [
+            (&inputs["name"], "\nChanges force replacement.", true),
+            (&inputs["rules"], "\nFor `key`: Changes force replacement.", true),
+            (&inputs["rule"], "replacement", false),
+            (&nested["key"], "\nDepending on the enclosing input: Changes force replacement.", true),
+            (&nested["next"], "replacement", false),
+            // Only the built-in package empties a repository.
+            (&inputs["emptyOnDelete"], "has no effect", true),
+        ] {
+            assert_eq!(property["description"].as_str().unwrap().contains(note), expected, "{property}");
+        }
     }
 
     #[test]

@@ -6,5 +6,6 @@ mod bundle;
 mod descriptions;
 mod generated_names;
 mod names;
+mod notes;
 mod records;
 mod regions;

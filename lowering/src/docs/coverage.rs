@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use serde::Serialize;
 
-use super::marks::UNDESCRIBED;
+use super::constraints::UNDESCRIBED;
 use crate::package::{Package, Properties, PropertySpec, Token, TypeDefinition, TypeSpec};
 
 /// Described and undescribed properties of a package.

@@ -22,7 +22,28 @@ pub fn clean(text: &str) -> String {
         }
         text = next;
     }
-    text
+    separate_escapes(text)
+}
+
+/// Puts an invisible word joiner into the sequences that an SDK's toolchain would interpret inside a comment.
+///
+/// javac decodes `\u` there, and rejects it without four hex digits. Harmless escapes stay, so that patterns can be
+/// copied. Pulumi's generators read `{{%` as the start of a shortcode.
+pub(super) fn separate_escapes(text: String) -> String {
+    if !text.contains("\\u") && !text.contains("{{%") {
+        return text;
+    }
+    let mut parts = text.split("\\u");
+    let mut out = parts.next().unwrap_or_default().to_owned();
+    for part in parts {
+        let digits = part.get(..4).filter(|digits| digits.bytes().all(|digit| digit.is_ascii_hexdigit()));
+        // An escaped `*` or `/` could end the comment, and an escaped backslash could start another escape.
+        let is_harmless =
+            digits.is_some_and(|digits| !matches!(u8::from_str_radix(digits, 16), Ok(b'*' | b'/' | b'\\')));
+        out.push_str(if is_harmless { "\\u" } else { "\\\u{2060}u" });
+        out.push_str(part);
+    }
+    out.replace("{{%", "{{\u{2060}%")
 }
 
 /// Normalizes quotes and whitespace, and drops invisible characters.
@@ -41,7 +62,7 @@ fn normalize_character(character: char) -> Option<char> {
         '\u{2018}' | '\u{2019}' | '\u{201a}' | '\u{201b}' => Some('\''),
         '\u{2028}' | '\u{2029}' | '\r' => Some('\n'),
         '\u{a0}' | '\u{2007}' | '\u{202f}' | '\t' => Some(' '),
-        '\u{200b}'..='\u{200f}' | '\u{2060}' | '\u{feff}' => None,
+        '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{2069}' | '\u{feff}' => None,
         '\n' => Some('\n'),
         control if control.is_control() => None,
         other => Some(other),
@@ -166,6 +187,19 @@ mod tests {
         check("no \"*/\" here", "no \"*&#47;\" here");
         check("matches `^a*/[0-9]+$` only", "matches `^a*`/`[0-9]+$` only");
         check("except \"/\", \"\"\", or \"@\"", "except \"/\", `\"`, or \"@\"");
+    }
+
+    #[test]
+    fn escapes_in_comments_stay_text() {
+        for (text, expected) in [
+            (r"as in \u or C:\users\u00e", r"as in \~u or C:\~users\~u00e"),
+            (r"\u002a\u002F \u005Cu \u+123 \u123é", r"\~u002a\~u002F \~u005Cu \~u+123 \~u123é"),
+            (r"`[\u0020-\uD7FF]`", r"`[\u0020-\uD7FF]`"),
+            ("```\n\\u\n```", "```\n\\~u\n```"),
+            ("{{% examples %}}\u{202e}", "{{~% examples %}}"),
+        ] {
+            check(text, &expected.replace('~', "\u{2060}"));
+        }
     }
 
     #[test]

@@ -159,12 +159,6 @@ pub(crate) fn with_members_of_alternatives<'n>(node: &'n Node, schema: &'n Resou
     Cow::Owned(merged)
 }
 
-/// Finds a property's declaration in the node, or else in the first alternative that has one.
-pub(crate) fn declaration<'n>(node: &'n Node, schema: &'n ResourceSchema, member: &str) -> Option<&'n Node> {
-    let of_alternatives = || members_of_alternatives(node, schema).remove(member)?.first().copied();
-    node.properties.get(member).or_else(of_alternatives)
-}
-
 /// Collects the distinct declarations of the properties that only a node's alternatives declare.
 fn members_of_alternatives<'n>(node: &'n Node, schema: &'n ResourceSchema) -> BTreeMap<&'n str, Vec<&'n Node>> {
     let mut found: BTreeMap<&str, Vec<&Node>> = BTreeMap::new();

@@ -274,7 +274,7 @@ fn top_level<'a>(
         let released_type = released.and_then(|facts| property_type(&names.token, &sdk_name, facts));
         let typed = builder.type_as(released_type.clone(), &lower_acronyms(cfn_name), node)?;
         let mut spec = PropertySpec::new(typed.spec);
-        spec.description = Some(builder.marks.text(schema, node, node));
+        spec.description = Some(docs::constraints::describe(schema, node));
         if names.resource.eq_ignore_ascii_case(cfn_name) {
             // A C# member cannot have the name of its class.
             spec.extras_mut().csharp_name = Some(format!("{cfn_name}Value"));

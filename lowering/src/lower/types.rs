@@ -11,7 +11,6 @@ mod unions;
 
 use crate::compat::baseline::Baseline;
 use crate::compat::names::Resolver;
-use crate::docs::marks::Marks;
 use crate::lower::combine::{merge_object_union, with_members_of_alternatives};
 use crate::lower::model::Registered;
 use crate::lower::pointers::declaring;
@@ -128,8 +127,6 @@ pub(crate) struct TypeBuilder<'a> {
     restored: HashMap<Token, u32>,
     /// The derived name of each renamed object, by the released token that it keeps.
     successors: HashMap<Token, String>,
-    /// Annotations for descriptions.
-    pub(crate) marks: Marks,
     /// Types of the resources before this one.
     earlier_types: &'a BTreeMap<Token, TypeDefinition>,
     /// This resource's types, added to the package only if lowering succeeds.
@@ -171,7 +168,6 @@ impl<'a> TypeBuilder<'a> {
             released: None,
             restored: HashMap::new(),
             successors: HashMap::new(),
-            marks: Marks::new(schema),
             earlier_types,
             registered: BTreeMap::new(),
             by_definition: HashMap::new(),

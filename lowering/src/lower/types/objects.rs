@@ -4,7 +4,8 @@ use super::{Registered, TypeBuilder, Typed};
 use crate::compat::baseline::property_type;
 use crate::compat::inventory::Members;
 use crate::compat::names::NameStatus;
-use crate::lower::combine::{declaration, with_members_of_alternatives};
+use crate::docs::constraints;
+use crate::lower::combine::with_members_of_alternatives;
 use crate::lower::pointers::declaring;
 use crate::lower::retired;
 use crate::package::deprecation::NOW_REQUIRED;
@@ -51,9 +52,7 @@ impl<'a> TypeBuilder<'a> {
         self.by_token.insert(token.clone(), index);
         // An object breaks inlining cycles.
         let outer_inlining = std::mem::take(&mut self.inlining);
-        // The node may be a copy, and annotations are keyed by address.
-        let origin = self.schema.definitions.get(definition).unwrap_or(node);
-        let object = self.object(&token, name, node, origin, self.baseline.unshared_object(&token));
+        let object = self.object(&token, name, node, self.baseline.unshared_object(&token));
         self.inlining = outer_inlining;
         let (object, members) = object?;
         self.registered.insert(token.clone(), Registered { definition: TypeDefinition::Object(object), inline: false });
@@ -70,7 +69,7 @@ impl<'a> TypeBuilder<'a> {
         self.note(Rule::InlineName);
         let token = self.renamed_object(&name).unwrap_or_else(|| self.object_token(&name));
         let index = self.reserve(&token);
-        let (object, members) = self.object(&token, &name, node, node, self.baseline.unshared_object(&token))?;
+        let (object, members) = self.object(&token, &name, node, self.baseline.unshared_object(&token))?;
         self.registered.insert(token.clone(), Registered { definition: TypeDefinition::Object(object), inline: true });
         self.trace_registered(&token);
         self.fill(index, members);
@@ -129,13 +128,12 @@ impl<'a> TypeBuilder<'a> {
         token
     }
 
-    /// Lowers the properties of `node` and the `released` ones. `origin` is the schema node behind `node`.
+    /// Lowers the properties of `node` and the `released` ones.
     pub(super) fn object(
         &mut self,
         token: &str,
         name: &str,
         node: &Node,
-        origin: &Node,
         released: Option<&Members>,
     ) -> Result<(ObjectType, Vec<model::Property>), LowerError> {
         let mut node = with_members_of_alternatives(node, self.schema);
@@ -164,11 +162,7 @@ impl<'a> TypeBuilder<'a> {
             let released_type = facts.and_then(|facts| property_type(token, &sdk_name, facts));
             let typed = self.type_as(released_type, &format!("{name}{}", lower_acronyms(cfn_name)), property)?;
             let mut spec = PropertySpec::new(typed.spec);
-            spec.description = Some(self.marks.text(
-                self.schema,
-                property,
-                declaration(origin, self.schema, cfn_name).unwrap_or(property),
-            ));
+            spec.description = Some(constraints::describe(self.schema, property));
             if let Some((_, to, _)) = CSHARP_NAMES.iter().find(|(from, ..)| *from == cfn_name) {
                 spec.extras_mut().csharp_name = Some((*to).to_owned());
             }

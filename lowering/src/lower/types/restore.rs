@@ -76,7 +76,7 @@ impl TypeBuilder<'_> {
         self.restored.insert(token.clone(), index);
         let required = properties.values().filter(|facts| facts.required).map(|facts| facts.cfn_name.clone());
         let node = Node { required: required.collect(), ..Node::default() };
-        let (object, members) = self.object(token, "", &node, &node, Some(properties))?;
+        let (object, members) = self.object(token, "", &node, Some(properties))?;
         self.register_restored(token, TypeDefinition::Object(object));
         self.fill(index, members);
         Ok(index)

@@ -1,12 +1,12 @@
-//! Annotates property descriptions with allowed values, limits, and replacement and write-only notes.
+//! Annotates property descriptions with allowed values and limits.
 
-use std::collections::HashSet;
 use std::fmt::Write as _;
 
 use cfn::schema::JsonType;
-use cfn::{Node, PropertyPath, ResourceSchema};
+use cfn::{Node, ResourceSchema};
 use serde_json::Value;
 
+use super::markdown::separate_escapes;
 use crate::package::Text;
 use crate::package::text::{value_text, visible};
 
@@ -28,69 +28,15 @@ const MAX_PATTERN_CHARS: usize = 40;
 /// Larger length limits are omitted.
 const MAX_SHOWN_LENGTH_LIMIT: u64 = 512;
 
-/// The create-only and write-only properties of a schema, by node address, which is stable while the schema is
-/// borrowed.
-#[derive(Debug, Default)]
-pub(crate) struct Marks {
-    create_only: HashSet<usize>,
-    conditional: HashSet<usize>,
-    write_only: HashSet<usize>,
-}
-
-impl Marks {
-    pub(crate) fn new(schema: &ResourceSchema) -> Marks {
-        let addresses = |paths: &[PropertyPath]| paths.iter().flat_map(|path| addresses(schema, path)).collect();
-        Marks {
-            create_only: addresses(&schema.create_only),
-            conditional: addresses(&schema.conditional_create_only),
-            write_only: addresses(&schema.write_only),
-        }
+/// Returns the description of a property, followed by its constraints.
+pub(crate) fn describe(schema: &ResourceSchema, node: &Node) -> Text {
+    let mut text = node.description.clone().unwrap_or_else(|| UNDESCRIBED.to_owned());
+    let remarks: Vec<String> =
+        [values(schema, node, &text), limits(schema, node, &text)].into_iter().flatten().collect();
+    if !remarks.is_empty() {
+        let _ = write!(text, "\n\n{}", remarks.join(" "));
     }
-
-    /// Returns the annotated description. `declared` is the schema's own node; `node` may be a copy.
-    pub(crate) fn text(&self, schema: &ResourceSchema, node: &Node, declared: &Node) -> Text {
-        let mut text = node.description.clone().unwrap_or_else(|| UNDESCRIBED.to_owned());
-        let remarks: Vec<String> = [values(schema, node, &text), limits(schema, node, &text)]
-            .into_iter()
-            .flatten()
-            .chain(self.behavior(declared).map(str::to_owned))
-            .collect();
-        if !remarks.is_empty() {
-            let _ = write!(text, "\n\n{}", remarks.join(" "));
-        }
-        Text::from(text)
-    }
-
-    fn behavior(&self, node: &Node) -> impl Iterator<Item = &'static str> {
-        let address = address(node);
-        [
-            (&self.create_only, "Changes force replacement."),
-            (&self.conditional, "Changes may force replacement."),
-            (&self.write_only, "Write-only: cannot be read back."),
-        ]
-        .into_iter()
-        .filter(move |(addresses, _)| addresses.contains(&address))
-        .map(|(_, remark)| remark)
-    }
-}
-
-fn address(node: &Node) -> usize {
-    std::ptr::from_ref(node).addr()
-}
-
-/// Returns the addresses of the property nodes at `path`, without resolving their references.
-fn addresses(schema: &ResourceSchema, path: &PropertyPath) -> Vec<usize> {
-    let Some((last, parents)) = path.segments().split_last() else { return Vec::new() };
-    let Some(name) = last.name() else { return Vec::new() };
-    if parents.is_empty() {
-        return schema.properties.get(name).map(address).into_iter().collect();
-    }
-    let parent = parents.iter().fold(String::from("/properties"), |mut pointer, segment| {
-        let _ = write!(pointer, "/{}", segment.name().unwrap_or("*"));
-        pointer
-    });
-    let holders = schema.nodes_at(&PropertyPath::parse(&parent));
-    holders.into_iter().filter_map(|holder| holder.properties.get(name)).map(address).collect()
+    Text::from(text)
 }
 
 /// Lists the allowed values, unless the description already does.
@@ -141,8 +87,8 @@ fn allowed<'a>(schema: &'a ResourceSchema, node: &'a Node) -> Vec<&'a Value> {
 }
 
 /// Formats a value as one line of code, or in quotes if a code span cannot hold it.
-fn code(value: &str) -> String {
-    let value = visible(value);
+pub(super) fn code(value: &str) -> String {
+    let value = separate_escapes(visible(value).into_owned());
     match value.is_empty() || value.contains('`') || value.contains("*/") {
         true => format!("\"{}\"", value.replace('`', "'").replace("*/", "*&#47;")),
         false => format!("`{value}`"),
@@ -172,7 +118,7 @@ fn limits(schema: &ResourceSchema, node: &Node, text: &str) -> Option<String> {
             && !text.to_lowercase().contains("pattern")
     };
     if let Some(pattern) = pattern.filter(is_helpful) {
-        remarks.push(format!("Pattern: `{pattern}`."));
+        remarks.push(separate_escapes(format!("Pattern: `{pattern}`.")));
     }
     (!remarks.is_empty()).then(|| remarks.join(" "))
 }
@@ -184,10 +130,6 @@ mod tests {
     use serde_json::json;
 
     use super::*;
-
-    fn text_of(marks: &Marks, schema: &ResourceSchema, node: &Node) -> String {
-        marks.text(schema, node, node).to_string()
-    }
 
     #[test]
     fn values_match_whole_words() {
@@ -209,7 +151,7 @@ mod tests {
     }
 
     #[test]
-    fn docs_have_allowed_values_and_marks() {
+    fn docs_have_allowed_values_and_limits() {
         let numbers: Vec<String> = (1..=20).map(|number| format!("V{number}")).collect();
         let schema = ResourceSchema::from_value(json!({
             "typeName": "AWS::Zoo::Cage",
@@ -220,30 +162,19 @@ mod tests {
                 "Many": {"type": "string", "enum": numbers},
                 "Name": {"type": "string", "minLength": 1, "maxLength": 64, "pattern": "^[a-z]+$"},
                 "Long": {"type": "string", "maxLength": 9000, "pattern": "x".repeat(99)},
-                "Lock": {"$ref": "#/definitions/Lock"},
-                "Locks": {"type": "array", "items": {"$ref": "#/definitions/Lock"}},
             },
             "definitions": {
                 "Mood": {"type": "string", "enum": ["GOOD", ""]},
-                "Lock": {"type": "object", "properties": {"Key": {"type": "string"}, "Kind": {"type": "string"}}},
             },
-            "createOnlyProperties": ["/properties/Name", "/properties/Locks/*/Kind"],
-            "conditionalCreateOnlyProperties": ["/properties/Many"],
-            "writeOnlyProperties": ["/properties/Lock/Key"],
         }))
         .unwrap();
-        let marks = Marks::new(&schema);
-        let text = |name: &str| text_of(&marks, &schema, schema.properties.get(name).unwrap());
+        let text = |name: &str| describe(&schema, schema.properties.get(name).unwrap()).to_string();
         assert_eq!(text("Mood"), "How it feels.\n\nAllowed values: `GOOD`, \"\".");
         assert_eq!(text("Moods"), format!("{UNDESCRIBED}\n\nAllowed values: `GOOD`, \"\"."));
         assert_eq!(text("Said"), "Either A or B.");
-        assert!(text("Many").ends_with("`V11`, `V12` and 8 more. Changes may force replacement."), "{}", text("Many"));
-        let name = format!("{UNDESCRIBED}\n\n1 to 64 characters. Pattern: `^[a-z]+$`. Changes force replacement.");
+        assert!(text("Many").ends_with("`V11`, `V12` and 8 more."), "{}", text("Many"));
+        let name = format!("{UNDESCRIBED}\n\n1 to 64 characters. Pattern: `^[a-z]+$`.");
         assert_eq!(text("Name"), name);
         assert_eq!(text("Long"), UNDESCRIBED);
-        let lock = schema.definitions.get("Lock").unwrap();
-        let member = |name: &str| text_of(&marks, &schema, lock.properties.get(name).unwrap());
-        assert!(member("Key").ends_with("Write-only: cannot be read back."));
-        assert!(member("Kind").ends_with("Changes force replacement."));
     }
 }

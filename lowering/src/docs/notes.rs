@@ -1,0 +1,117 @@
+//! Appends the provider's behavior to the descriptions of a finished package.
+//!
+//! The notes come from the runtime metadata and the semantics tables, on which the provider acts too. They follow AWS's
+//! text, so that a deprecation notice and the summary stay first.
+
+mod facts;
+mod features;
+mod nested;
+mod scope;
+mod tables;
+
+use std::collections::BTreeMap;
+
+use metadata::model;
+
+use crate::package::{Package, Properties, Text, TypeDefinition};
+use facts::Facts;
+pub(crate) use facts::PackageKind;
+use scope::{Note, Scope};
+
+/// An input's description names at most this many nested paths per note.
+const MAX_PATHS: usize = 12;
+
+/// Annotates `resources` in `package`, with their getters and nested types.
+pub(crate) fn append(package: &mut Package, resources: &[model::Resource], kind: PackageKind) {
+    let facts: Vec<_> = resources.iter().map(|resource| Facts::of(resource, kind)).collect();
+    for (resource, facts) in resources.iter().zip(&facts) {
+        let Some(spec) = package.resources.get_mut(&resource.token) else { continue };
+        let scope = facts.scope();
+        for property in resource.properties.iter().filter(|property| property.input) {
+            let notes = input_notes(facts, &scope.enter(&property.name));
+            for properties in [&mut spec.inputs, &mut spec.properties] {
+                if let Some(property) = properties.get_mut(&property.name) {
+                    push_paragraph(&mut property.description, &notes);
+                }
+            }
+        }
+        let mut import = split_off_section(&mut spec.description, "## Import\n");
+        let examples = split_off_section(&mut spec.description, "{{% examples %}}");
+        push_paragraph(&mut spec.description, &facts.resource.join(" "));
+        add_equivalents(&resource.token, &mut spec.description, [&mut spec.inputs, &mut spec.properties]);
+        add_equivalents(&resource.token, &mut import, []);
+        examples.iter().chain(&import).for_each(|section| push_paragraph(&mut spec.description, section));
+        if let Some(getter) = resource.getter.as_ref().and_then(|getter| package.functions.get_mut(&getter.token)) {
+            let objects = getter.inputs.iter_mut().chain([&mut getter.outputs]);
+            add_equivalents(&resource.token, &mut getter.description, objects.map(|object| &mut object.properties));
+        }
+    }
+    let uses = nested::Uses::of(resources.iter().zip(&facts));
+    for (token, definition) in &mut package.types {
+        match definition {
+            TypeDefinition::Enum(enumeration) => add_equivalents(token, &mut enumeration.description, []),
+            TypeDefinition::Object(object) => {
+                for (name, property) in &mut object.properties {
+                    push_paragraph(&mut property.description, &uses.notes(token, name));
+                }
+                add_equivalents(token, &mut object.description, [&mut object.properties]);
+            }
+        }
+    }
+}
+
+/// Returns the notes on a top-level input, then those on paths inside it, which may be untyped or in a shared type.
+fn input_notes(facts: &Facts, scope: &Scope<'_>) -> String {
+    let own = scope.notes();
+    let mut inner: BTreeMap<&Note, Vec<String>> = BTreeMap::new();
+    for (path, note) in scope.below().filter(|(_, note)| !own.iter().any(|outer| outer.supersedes(note))) {
+        let names: Vec<_> = path.split('/').filter(|segment| *segment != "*").collect();
+        inner.entry(note).or_default().push(super::constraints::code(&names.join(".")));
+    }
+    let mut sentences: Vec<_> = own.iter().map(|note| note.text().to_owned()).collect();
+    for (note, paths) in &inner {
+        let (shown, rest) = paths.split_at(paths.len().min(MAX_PATHS));
+        let more = if rest.is_empty() { String::new() } else { format!(" and {} more", rest.len()) };
+        sentences.push(format!("For {}{more}: {}", shown.join(", "), note.text()));
+    }
+    if facts.holds_data && own.iter().chain(inner.keys()).any(|note| note.can_replace()) {
+        sentences.push("A replacement does not get the old resource's data.".to_owned());
+    }
+    sentences.join(" ")
+}
+
+fn add_equivalents<'p>(
+    token: &str,
+    description: &'p mut Option<Text>,
+    properties: impl IntoIterator<Item = &'p mut Properties>,
+) {
+    // The first module manages real CloudFormation stacks, where the features exist. The others have no text from AWS.
+    if matches!(token.split(':').nth(1), Some("cloudformation" | "config" | "index")) {
+        return;
+    }
+    let properties = properties.into_iter().flatten().map(|(_, property)| &mut property.description);
+    for description in properties.chain([description]) {
+        if let Some(paragraph) = description.as_deref().and_then(features::equivalents) {
+            push_paragraph(description, &paragraph);
+        }
+    }
+}
+
+/// Removes and returns the end of a description, from the last occurrence of `start`.
+fn split_off_section(description: &mut Option<Text>, start: &str) -> Option<Text> {
+    let position = description.as_ref()?.rfind(start)?;
+    let text = description.take()?;
+    let (before, section) = text.split_at(position);
+    push_paragraph(description, before.trim_end());
+    Some(section.into())
+}
+
+fn push_paragraph(description: &mut Option<Text>, paragraph: &str) {
+    if paragraph.is_empty() {
+        return;
+    }
+    *description = Some(match description {
+        Some(text) => [text, "\n\n", paragraph].concat().into(),
+        None => paragraph.into(),
+    });
+}

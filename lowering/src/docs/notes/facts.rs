@@ -1,0 +1,193 @@
+//! Collects the notes on one resource type and on the paths of its inputs.
+
+use metadata::model::{Property, Resource, Type};
+
+use super::scope::{Note, Scope};
+use super::tables::{Row, SharedList, TABLES, Tables, Updates, Writes};
+
+const HOLDS_DATA: &str = "**This resource holds data**, which is lost when it is deleted or replaced. The resource \
+    option `protect` and the provider setting `protectData` prevent both once they are deployed, and \
+    `retainOnDelete` keeps the old resource.";
+
+/// The input of `delete-only` that the provider implements itself in the built-in package.
+const EMPTY_ON_DELETE: (&str, &str) = ("AWS::ECR::Repository", "emptyOnDelete");
+
+/// The package that is being described.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum PackageKind {
+    BuiltIn,
+    Standalone,
+}
+
+#[derive(Default)]
+pub(super) struct Facts {
+    /// Sentences for the resource's own description.
+    pub resource: Vec<String>,
+    pub holds_data: bool,
+    /// Notes by SDK path. The empty path is the whole resource.
+    inputs: Vec<(String, Note)>,
+}
+
+impl Facts {
+    pub(super) fn of(resource: &Resource, kind: PackageKind) -> Self {
+        let mut facts = Self::default();
+        facts.add_metadata(resource);
+        // The tables list only AWS's types, so a package of third-party types does not parse them.
+        if resource.cfn_type.starts_with("AWS::")
+            && let Ok(tables) = &*TABLES
+        {
+            facts.add_tables(resource, tables, kind);
+        }
+        facts
+    }
+
+    pub(super) fn scope(&self) -> Scope<'_> {
+        self.inputs.iter().map(|(path, note)| (path.as_str(), note)).collect()
+    }
+
+    /// Adds a note, unless the path leads to no property, as some in AWS's schemas do.
+    fn add(&mut self, resource: &Resource, path: &str, note: Note) {
+        let path = sdk_path(resource, path.trim_end_matches("/*"));
+        self.inputs.extend(path.map(|path| (path, note)));
+    }
+
+    fn add_metadata(&mut self, resource: &Resource) {
+        if resource.handlers.update.is_none() && resource.handlers.create.is_some() {
+            self.inputs.push((String::new(), Note::Replaces));
+        }
+        // An update cannot change the id, whether or not the schema lists its parts as create-only.
+        let identifier = resource.primary_identifier.iter().filter(|path| !is_within(path, &resource.read_only));
+        resource.create_only.iter().chain(identifier).for_each(|path| self.add(resource, path, Note::Replaces));
+        resource.conditional_create_only.iter().for_each(|path| self.add(resource, path, Note::Conditional));
+        resource.write_only.iter().for_each(|path| self.add(resource, path, Note::WriteOnly));
+        if let Some(tags) = resource.tags.as_ref().filter(|tags| !tags.updatable) {
+            self.add(resource, &tags.property, Note::Conditional);
+        }
+    }
+
+    fn add_tables(&mut self, resource: &Resource, tables: &Tables, kind: PackageKind) {
+        self.holds_data = tables.existence.stateful.contains(&resource.cfn_type);
+        if self.holds_data {
+            self.resource.push(HOLDS_DATA.to_owned());
+        }
+        if let Some(path) = tables.names.get(&resource.cfn_type).and_then(|rule| rule.nested.as_ref()) {
+            self.add(resource, path, Note::Replaces);
+        }
+        for list in tables.shared_lists.iter().filter(|list| list.r#type == resource.cfn_type) {
+            self.add(resource, &list.path, shared_list(list));
+        }
+        self.add_updates(resource, &tables.updates);
+        self.add_writes(resource, &tables.writes, kind);
+    }
+
+    fn add_updates(&mut self, resource: &Resource, updates: &Updates) {
+        for (_, path) in paths(&updates.accepted, resource).filter(|(row, _)| row.only.is_empty() && row.is.is_empty())
+        {
+            let accepted = sdk_path(resource, path);
+            self.inputs.retain(|(path, note)| *note != Note::Conditional || !is_within(path, accepted.as_slice()));
+        }
+        paths(&updates.conditional, resource).for_each(|(_, path)| self.add(resource, path, Note::Conditional));
+        paths(&updates.unchangeable, resource).for_each(|(_, path)| self.add(resource, path, Note::Unchangeable));
+        for (row, path) in paths(&updates.removed, resource) {
+            if let Some(advice) = &row.advice {
+                self.add(resource, path, Note::Other(format!("A removed value may stay in effect; {advice}.")));
+            }
+        }
+    }
+
+    fn add_writes(&mut self, resource: &Resource, writes: &Writes, kind: PackageKind) {
+        let cfn_type = resource.cfn_type.as_str();
+        if writes.overwriting.iter().any(|row| row.r#type == cfn_type) {
+            let text =
+                "AWS would overwrite an existing resource of the same name, so the provider rejects such a create.";
+            self.resource.push(text.to_owned());
+        }
+        if let Some(names) = writes.adjusted.get(cfn_type) {
+            self.resource.push(format!("AWS may adjust the values of `{}`.", names.join("`, `")));
+        }
+        for name in writes.extended.get(cfn_type).into_iter().flatten() {
+            self.add(resource, name, Note::Other("AWS adds entries of its own.".to_owned()));
+        }
+        for row in writes.delete_only.iter().filter(|row| row.r#type == cfn_type) {
+            let text = if kind == PackageKind::BuiltIn && (cfn_type, row.property.as_str()) == EMPTY_ON_DELETE {
+                "The provider deletes the images, also in a replacement. Deploy a change with `pulumi up` before you \
+                 delete the repository."
+                    .to_owned()
+            } else {
+                let assumed =
+                    row.assumed.as_ref().map(|value| format!(", which assumes `{value}`")).unwrap_or_default();
+                format!(
+                    "**This input has no effect**: Cloud Control does not pass it to the delete{assumed}; {}.",
+                    row.advice
+                )
+            };
+            self.add(resource, &row.property, Note::Other(text));
+        }
+        for row in writes.unreadable.iter().filter(|row| row.r#type == cfn_type) {
+            let value = row.assumed.as_ref().map_or("set".to_owned(), |value| format!("not `{value}`"));
+            let text =
+                format!("**Cloud Control cannot read or delete the resource** if this is {value}; {}.", row.advice);
+            self.add(resource, &row.property, Note::Other(text));
+        }
+    }
+}
+
+fn shared_list(list: &SharedList) -> Note {
+    let default = if list.default.is_empty() { "" } else { " First setting the list removes AWS's default entry." };
+    Note::Other(format!(
+        "Shared list: the program owns only the entries that it lists. Others, such as those from `{}`, stay unless \
+         the provider setting `exclusiveLists` has this type.{default}",
+        list.filled_by.join("` or `")
+    ))
+}
+
+fn paths<'t>(rows: &'t [Row], resource: &Resource) -> impl Iterator<Item = (&'t Row, &'t String)> {
+    let rows = rows.iter().filter(|row| row.r#type == resource.cfn_type);
+    rows.flat_map(|row| row.paths.iter().map(move |path| (row, path)))
+}
+
+fn is_within(path: &str, outers: &[String]) -> bool {
+    outers.iter().filter_map(|outer| path.strip_prefix(outer)).any(|rest| rest.is_empty() || rest.starts_with('/'))
+}
+
+/// Resolves a path of SDK or CloudFormation names. Keys of maps and untyped values stay as they are.
+fn sdk_path(resource: &Resource, path: &str) -> Option<String> {
+    let mut segments = path.split('/');
+    let first = find(&resource.properties, segments.next()?)?;
+    let (mut names, mut types) = (vec![first.name.as_str()], vec![&first.ty]);
+    for segment in segments {
+        let (mut name, mut children) = (segment, Vec::new());
+        while let Some(ty) = types.pop() {
+            let child = match ty {
+                Type::Union(arms) => {
+                    types.extend(arms);
+                    continue;
+                }
+                Type::Array(element) | Type::Map(element) => &**element,
+                Type::Any => ty,
+                Type::Object(index) => match resource.types.get(*index as usize)?.properties.as_slice() {
+                    [] => ty,
+                    properties => {
+                        let Some(property) = find(properties, segment) else { continue };
+                        name = &property.name;
+                        &property.ty
+                    }
+                },
+                Type::Boolean | Type::Integer | Type::Number | Type::String | Type::Enum(_) => continue,
+            };
+            if !children.contains(&child) {
+                children.push(child);
+            }
+        }
+        names.push(name);
+        types = children;
+    }
+    (!types.is_empty()).then(|| names.join("/"))
+}
+
+fn find<'r>(properties: &'r [Property], name: &str) -> Option<&'r Property> {
+    match properties.binary_search_by(|property| property.name.as_str().cmp(name)) {
+        Ok(index) => properties.get(index),
+        Err(_) => properties.iter().find(|property| property.cfn_name == name),
+    }
+}
