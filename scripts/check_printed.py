@@ -48,6 +48,7 @@ class Missing:
             elif our.token in self.ours.enums:
                 self.enum(our.token, any(arm.token in self.published.enums for arm in published))
             elif our.token in self.ours.objects:
+                self.object_name(published, ours, our.token)
                 self.object(published, our)
 
     def enum(self, token: str, is_published_as_enum: bool) -> None:
@@ -61,8 +62,15 @@ class Missing:
         elif ours.keys() - theirs.keys():
             self.rows.add(f"{token}\tenum")
 
+    def object_name(self, published: Type, ours: Type, token: str) -> None:
+        """Go, C# and Java code names object types, so each must be the SDK's type for this input, or untyped."""
+        theirs = [arm.token for arm in published if arm.token in self.published.objects]
+        if token not in theirs:
+            is_renamed = len(theirs) == len(ours) == 1
+            self.rows.add(f"{token}\tobject\t{theirs[0]}" if is_renamed else f"{token}\tobject")
+
     def object(self, published: Type, our: Arm) -> None:
-        """Pairs objects by name or else by their properties, since Python and TypeScript code does not name them."""
+        """Pairs objects by name or else by their properties, and compares those."""
         ours = self.ours.objects[our.token]
         tokens = [arm.token for arm in published if arm.token in self.published.objects]
         closest = max(
@@ -88,7 +96,7 @@ def main() -> None:
         sys.exit(f"{args.wheel}: found no resources; expected a wheel of pulumi-aws-native")
     table = {line for line in args.table.read_text(encoding="utf-8").splitlines() if not line.startswith("#")}
     needed = Missing(published, read_schema(args.own)).rows
-    # An import omits the listed inputs and warns about the listed resources. Enums must be gone from the schema.
+    # An import omits the listed inputs and warns about the listed resources. Listed types must be unreferenced.
     handled = {row for row in table if row.endswith(("\tinput", "\tresource"))}
     served = Missing(published, read_schema(args.served))
     printable = served.rows - handled

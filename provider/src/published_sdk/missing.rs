@@ -1,4 +1,4 @@
-//! The resources, inputs and enums that the published SDK lacks. `make check-published` verifies the table.
+//! The resources, inputs and types that the published SDK lacks. `make check-published` verifies the table.
 
 use std::collections::BTreeMap;
 
@@ -9,8 +9,16 @@ pub(super) const SDK_VERSION: &str = "1.84.0";
 
 const TABLE: &str = include_str!("../../compat/missing-from-published-sdk.tsv");
 
-/// The rows of the table: the kind of each name.
+/// The rows of the table: the remaining columns by name.
 pub(super) struct Missing(BTreeMap<&'static str, &'static str>);
+
+/// The type that the served schema has in place of one that the SDK lacks.
+pub(super) enum Substitute {
+    String,
+    Any,
+    /// The SDK's token for the same object type.
+    Renamed(String),
+}
 
 impl Missing {
     pub(super) fn load() -> Self {
@@ -29,7 +37,11 @@ impl Missing {
         self.kind(&format!("{owner}.{name}")).is_some()
     }
 
-    pub(super) fn lacks_enum(&self, token: &str) -> bool {
-        self.kind(token) == Some("enum")
+    pub(super) fn substitute(&self, token: &str) -> Option<Substitute> {
+        match self.kind(token)? {
+            "enum" => Some(Substitute::String),
+            "object" => Some(Substitute::Any),
+            columns => columns.strip_prefix("object\t").map(|name| Substitute::Renamed(format!("{PACKAGE}:{name}"))),
+        }
     }
 }

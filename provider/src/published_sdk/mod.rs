@@ -1,8 +1,8 @@
 //! Makes the code that `pulumi import` prints run with a published SDK.
 //!
-//! The engine prints the inputs that Read returns, with the enums of the served schema. Under the version of a published
-//! SDK, an import outside a YAML project omits the inputs listed in [`missing`], and the schema types the enums listed
-//! there as strings. The schema keeps every resource and input, because YAML programs use them without an SDK.
+//! The engine prints the inputs that Read returns, with the types of the served schema. Under the version of a published
+//! SDK, an import outside a YAML project omits the inputs listed in [`missing`], and the schema replaces the types listed
+//! there. The schema keeps every resource and input, because YAML programs use them without an SDK.
 
 use std::path::Path;
 

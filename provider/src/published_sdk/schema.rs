@@ -1,6 +1,7 @@
-//! Edits the package schema so that code generators name only the enums of the published SDK.
+//! Edits the package schema so that code generators name only the types of the published SDK.
 //!
 //! A missing enum becomes a string. The other enums stay, because a string would not compile in their place in Go.
+//! A missing object type gets the SDK's name for it, or becomes untyped.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::io::{self, Cursor, Read};
@@ -9,7 +10,7 @@ use serde::Deserialize;
 use serde_json::value::RawValue;
 use serde_json::{Value as Json, json};
 
-use super::missing::Missing;
+use super::missing::{Missing, Substitute};
 
 const REFERENCE: &str = "#/types/";
 
@@ -35,18 +36,26 @@ impl Edits {
         let Sections { functions, resources, types } = serde_json::from_slice(schema)?;
         let (missing, references) = (Missing::load(), memchr::memmem::Finder::new(REFERENCE));
         let mut edits = Vec::new();
-        for entry in [functions, resources, types].into_iter().flat_map(BTreeMap::into_values) {
+        for (token, entry) in functions.iter().chain(&resources).chain(&types) {
+            let alias = match missing.substitute(token) {
+                Some(Substitute::Renamed(alias)) if !types.contains_key(alias.as_str()) => Some(alias),
+                _ => None,
+            };
             let source = entry.get();
             let starts = references.find_iter(source.as_bytes());
             let mut targets = starts.filter_map(|start| source.get(start + REFERENCE.len()..)?.split('"').next());
-            if !targets.any(|token| missing.lacks_enum(token)) {
+            if alias.is_none() && !targets.any(|token| missing.substitute(token).is_some()) {
                 continue;
             }
             let mut entry: Json = serde_json::from_str(source)?;
-            replace_enums(&mut entry, &missing);
+            replace_types(&mut entry, &missing);
+            let replacement = match alias {
+                Some(alias) => format!("{entry},{}:{entry}", json!(alias)),
+                None => entry.to_string(),
+            };
             // `source` borrows from `schema`, so the difference of their addresses is its offset.
             let start = source.as_ptr().addr() - schema.as_ptr().addr();
-            edits.push(Edit { start, length: source.len(), replacement: Cursor::new(entry.to_string()) });
+            edits.push(Edit { start, length: source.len(), replacement: Cursor::new(replacement) });
         }
         edits.sort_by_key(|edit| edit.start);
         Ok(Self(edits.into()))
@@ -63,25 +72,31 @@ impl Edits {
     }
 }
 
-fn replace_enums(spec: &mut Json, missing: &Missing) {
+fn replace_types(spec: &mut Json, missing: &Missing) {
     let Json::Object(fields) = spec else { return };
-    fields.values_mut().for_each(|field| replace_enums(field, missing));
+    fields.values_mut().for_each(|field| replace_types(field, missing));
     let target = fields.get("$ref").and_then(Json::as_str).and_then(|reference| reference.strip_prefix(REFERENCE));
-    let mut is_string = target.is_some_and(|token| missing.lacks_enum(token));
+    let mut replacement = target.and_then(|token| missing.substitute(token)).map(|substitute| match substitute {
+        Substitute::String => json!({"type": "string"}),
+        Substitute::Any => json!({"$ref": "pulumi.json#/Any"}),
+        Substitute::Renamed(token) => json!({"$ref": format!("{REFERENCE}{token}")}),
+    });
     if let Some(Json::Array(arms)) = fields.get_mut("oneOf") {
         let mut distinct = Vec::new();
         for mut arm in arms.drain(..) {
-            replace_enums(&mut arm, missing);
+            replace_types(&mut arm, missing);
             if !distinct.contains(&arm) {
                 distinct.push(arm);
             }
         }
-        is_string = distinct == [json!({"type": "string"})];
+        if let [only] = distinct.as_slice() {
+            replacement = Some(only.clone());
+        }
         *arms = distinct;
     }
-    if is_string {
+    if let Some(Json::Object(replacement)) = replacement {
         fields.retain(|key, _| key != "$ref" && key != "oneOf");
-        fields.insert("type".to_owned(), "string".into());
+        fields.extend(replacement);
     }
 }
 
@@ -115,22 +130,36 @@ impl<R: Read> Read for Edited<R> {
 #[cfg(test)]
 #[cfg(feature = "embedded")]
 mod tests {
+    use std::collections::BTreeSet;
+
     use super::*;
 
     #[test]
-    fn only_enums_change() {
+    fn only_references_to_missing_types_change() {
         let own = zstd::decode_all(generated::PACKAGE_SCHEMA_ZST).unwrap();
         let edits = Edits::of(&own).unwrap();
         let (length, mut served) = (edits.length_after(own.len()), Vec::new());
         edits.apply(own.as_slice()).read_to_end(&mut served).unwrap();
         assert_eq!(served.len(), length);
+        let (missing, text) = (Missing::load(), String::from_utf8(served.clone()).unwrap());
 
         let [own, served] = [own, served].map(|schema| serde_json::from_slice::<Json>(&schema).unwrap());
         let tenancy = &served["resources"]["aws-native:ec2:Vpc"]["inputProperties"]["instanceTenancy"];
         assert!(tenancy["type"] == "string" && tenancy["description"].is_string() && tenancy.get("oneOf").is_none());
+        let redrive = &served["resources"]["aws-native:sqs:Queue"]["inputProperties"]["redrivePolicy"];
+        assert!(redrive["$ref"] == "pulumi.json#/Any" && redrive.get("oneOf").is_none(), "{redrive}");
+        for token in text.split(REFERENCE).skip(1).filter_map(|rest| rest.split('"').next()) {
+            assert!(missing.substitute(token).is_none(), "{token}");
+        }
         let names = |properties: &Json| properties.as_object().map(|all| all.keys().cloned().collect::<Vec<_>>());
         for section in ["functions", "resources", "types"] {
-            assert_eq!(names(&served[section]), names(&own[section]));
+            let aliases = names(&own[section]).unwrap().into_iter().filter_map(|token| {
+                let Substitute::Renamed(alias) = missing.substitute(&token)? else { return None };
+                assert_eq!(names(&served[section][&alias]["properties"]), names(&own[section][&token]["properties"]));
+                Some(alias)
+            });
+            let expected: BTreeSet<_> = aliases.chain(names(&own[section]).unwrap()).collect();
+            assert_eq!(BTreeSet::from_iter(names(&served[section]).unwrap()), expected);
             for (token, entry) in own[section].as_object().unwrap() {
                 for key in ["inputProperties", "properties"] {
                     assert_eq!(names(&served[section][token][key]), names(&entry[key]), "{token}");
