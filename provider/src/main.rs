@@ -19,10 +19,11 @@ static RUN: OnceLock<(InFlight, Option<String>)> = OnceLock::new();
 
 fn main() -> ExitCode {
     if std::env::args_os().nth(1).is_some_and(|argument| cli::is_command(&argument)) {
-        return cli::main(Embedded {
+        let embedded = Embedded {
             package_schema: generated::PACKAGE_SCHEMA_ZST,
             resource_by_cfn_type: generated::resource_by_cfn,
-        });
+        };
+        return cli::run(embedded, Some(generated::resource));
     }
     install_panic_hook();
     let code = match provider::rpc::lumi::arguments(std::env::args_os()) {

@@ -1,16 +1,17 @@
-//! Commands that people run on the plugin binary: `install`, `uninstall`, `doctor` and `schema`.
+//! Commands that people run on the plugin binary: `install`, `uninstall`, `doctor`, `explain` and `schema`.
 
 use std::ffi::OsStr;
 use std::io::{self, Write};
 use std::process::ExitCode;
 
-use anyhow::Result;
+use anyhow::{Context, Result};
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 use semver::Version;
 
 use crate::rpc::VERSION;
 
 mod doctor;
+mod explain;
 mod install;
 mod plugin_cache;
 mod plugin_lookup;
@@ -60,6 +61,8 @@ enum Command {
         #[arg(long, short)]
         stack: Option<String>,
     },
+    /// Describe a resource or function: inputs, outputs, replacement, import id, permissions and an example
+    Explain(explain::Arguments),
     /// Print the package schema, or one entry of it, as JSON
     Schema {
         /// A resource, function or type, such as aws-native:s3:Bucket or AWS::S3::Bucket
@@ -80,9 +83,15 @@ pub fn is_command(argument: &OsStr) -> bool {
     })
 }
 
-/// Runs the command given by the process's arguments.
+/// Like [`run`], but `explain` fails, because [`Embedded`] cannot find a resource by its token.
 #[must_use]
 pub fn main(embedded: Embedded) -> ExitCode {
+    run(embedded, None)
+}
+
+/// Runs the command given by the process's arguments. Only `explain` needs `resource_by_token`.
+#[must_use]
+pub fn run(embedded: Embedded, resource_by_token: Option<fn(&str) -> Option<metadata::view::Resource>>) -> ExitCode {
     let plugin_usage = format!(
         "As a plugin (with --lumi, for the 2017 lumirpc protocol):\n{}",
         protocol::plugin::arguments::usage(PROGRAM)
@@ -94,6 +103,9 @@ pub fn main(embedded: Embedded) -> ExitCode {
         Command::Install { versions } => install::install(versions, out),
         Command::Uninstall { versions } => install::uninstall(versions, out),
         Command::Doctor { stack } => doctor::run(stack.as_deref(), out),
+        Command::Explain(arguments) => resource_by_token
+            .context("this build has no resource metadata; use `schema` instead")
+            .and_then(|resource_by_token| explain::run(embedded, resource_by_token, &arguments, out)),
         Command::Schema { token, services } => schema::print(embedded, token.as_deref(), &services, out),
     };
     match result {

@@ -1,9 +1,9 @@
-//! The `schema` command.
+//! The `schema` command, and the lookup of entries that it shares with `explain`.
 
 use std::collections::BTreeMap;
 use std::io::Write;
 
-use anyhow::{Context, Result, anyhow};
+use anyhow::{Context, Result, bail};
 use lowering::package::slim::select_services;
 use serde::Deserialize;
 use serde_json::value::RawValue;
@@ -15,20 +15,19 @@ use crate::diagnostics::unsupported_types;
 type Entries<'a> = BTreeMap<&'a str, &'a RawValue>;
 
 #[derive(Deserialize)]
-struct Package<'a> {
+pub(super) struct Package<'a> {
     #[serde(borrow)]
-    resources: Entries<'a>,
-    functions: Entries<'a>,
-    types: Entries<'a>,
+    pub resources: Entries<'a>,
+    pub functions: Entries<'a>,
+    pub types: Entries<'a>,
 }
 
 /// Prints the package schema with its version, limited to any `services`, or the entry that `name` selects.
 pub(super) fn print(embedded: Embedded, name: Option<&str>, services: &[String], out: &mut impl Write) -> Result<()> {
-    let json =
-        zstd::decode_all(embedded.package_schema).context("the embedded schema is corrupt; reinstall the plugin")?;
+    let json = decode(embedded)?;
     let output = if let Some(name) = name {
-        let token = (embedded.resource_by_cfn_type)(name).map_or(name, |resource| resource.token());
-        let entry: serde_json::Value = serde_json::from_str(find(&serde_json::from_slice(&json)?, token)?.get())?;
+        let (_, entry) = serde_json::from_slice::<Package<'_>>(&json)?.find(embedded, name)?;
+        let entry: serde_json::Value = serde_json::from_str(entry.get())?;
         serde_json::to_string_pretty(&entry)?
     } else {
         let json = if services.is_empty() { json } else { select_services(&json, services)? };
@@ -40,22 +39,46 @@ pub(super) fn print(embedded: Embedded, name: Option<&str>, services: &[String],
     Ok(writeln!(out, "{output}")?)
 }
 
-fn find<'a>(package: &Package<'a>, token: &str) -> Result<&'a RawValue> {
-    let sections = [&package.resources, &package.functions, &package.types];
-    let short = token.trim_start_matches("aws-native:").trim_start_matches("AWS::");
-    let full = format!("aws-native:{short}");
-    sections.iter().find_map(|entries| entries.get(full.as_str()).copied()).ok_or_else(|| {
+pub(super) fn decode(embedded: Embedded) -> Result<Vec<u8>> {
+    zstd::decode_all(embedded.package_schema).context("the embedded schema is corrupt; reinstall the plugin")
+}
+
+impl<'a> Package<'a> {
+    /// Finds a token and its entry by CloudFormation name or by token, which may omit the package and `index`.
+    pub(super) fn find(&self, embedded: Embedded, name: &str) -> Result<(&'a str, &'a RawValue)> {
+        let token = (embedded.resource_by_cfn_type)(name).map_or(name, |resource| resource.token());
+        let sections = [&self.resources, &self.functions, &self.types];
+        let short = token.trim_start_matches("aws-native:").trim_start_matches("AWS::");
+        let full = format!("aws-native:{}{short}", if short.contains(':') { "" } else { "index:" });
+        if let Some((token, entry)) = sections.iter().find_map(|entries| entries.get_key_value(full.as_str())) {
+            return Ok((*token, *entry));
+        }
         if let Some(missing) =
             unsupported_types::all().find(|missing| missing.token == full || missing.cfn_type == token)
         {
-            return anyhow!("the schema has no resource `{token}`: {}", missing.advice());
+            bail!("the schema has no resource `{token}`: {}", missing.advice());
         }
-        let known =
-            sections.iter().flat_map(|entries| entries.keys().filter_map(|key| key.strip_prefix("aws-native:")));
-        let hint = match closest(short, known) {
-            Some(similar) => format!("did you mean `aws-native:{similar}`?"),
-            None => "expected a token such as `aws-native:s3:Bucket`".to_owned(),
+        let known: Vec<_> = sections
+            .iter()
+            .flat_map(|entries| entries.keys().filter_map(|key| key.strip_prefix("aws-native:")))
+            .collect();
+        let hint = match suggestions(short, &known).as_slice() {
+            [] => "expected a token such as `aws-native:s3:Bucket`".to_owned(),
+            similar => format!("did you mean `aws-native:{}`?", similar.join("` or `aws-native:")),
         };
-        anyhow!("the schema has no resource, function or type `{token}`; {hint}")
-    })
+        bail!("the schema has no resource, function or type `{token}`; {hint}")
+    }
+}
+
+/// Returns the closest token. If the module is missing or far off, returns those of any module with the closest name.
+fn suggestions<'a>(short: &str, known: &[&'a str]) -> Vec<&'a str> {
+    if let Some(similar) = closest(short, known.iter().copied()).filter(|_| short.contains(':')) {
+        return vec![similar];
+    }
+    let name = closest(unqualified(short), known.iter().copied().map(unqualified));
+    known.iter().copied().filter(|token| Some(unqualified(token)) == name).collect()
+}
+
+fn unqualified(token: &str) -> &str {
+    token.rsplit_once(':').map_or(token, |(_, name)| name)
 }

@@ -14,6 +14,7 @@ use crate::model::requests::{Code, Failure};
 use crate::resources::{custom, extension, object};
 
 use arguments::Arguments;
+pub(crate) use permissions::actions_by_operation;
 
 mod arguments;
 mod cidr;

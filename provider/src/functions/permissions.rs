@@ -61,6 +61,26 @@ pub(super) fn policy(arguments: Arguments<'_>, context: &Context<'_>) -> Result<
     Ok(outputs([("actions", actions.into_iter().map(Value::from).collect()), ("policy", policy.to_string().into())]))
 }
 
+/// Returns the sorted actions of a resource or function, for each operation that needs any.
+pub(crate) fn actions_by_operation(
+    token: &str,
+    resource_by_token: fn(&str) -> Option<Resource>,
+) -> Vec<(&'static str, Vec<&'static str>)> {
+    let actions = |name: &str, operation| match hand_written_actions(name, operation) {
+        Some(needed) => needed.split_whitespace().collect(),
+        None => resource_by_token(name).map_or_else(Vec::new, |resource| handler_actions(resource, operation)),
+    };
+    let mut rows = Vec::from(OPERATIONS.map(|(name, operation)| (name, actions(token, operation))));
+    rows.push(("forceDestroy", actions(&format!("{token}.forceDestroy"), Operation::Delete)));
+    rows.extend(Function::find(token, resource_by_token).map(|function| ("invoke", function_actions(function))));
+    rows.retain(|(_, actions)| !actions.is_empty());
+    for (_, actions) in &mut rows {
+        actions.sort_unstable();
+        actions.dedup();
+    }
+    rows
+}
+
 fn handler_actions(resource: Resource, operation: Operation) -> Vec<&'static str> {
     if resource.handler(operation).is_none() {
         return Vec::new();

@@ -2,6 +2,7 @@
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, reason = "a test stops at its first failure")]
 
 mod every_type;
+mod explain;
 mod invariants;
 mod known_types;
 mod lifecycle;

@@ -1,0 +1,65 @@
+//! The Markdown of a page's sections on replacement, import and permissions.
+
+use super::page::Property;
+use crate::resources::{custom, extension, object};
+
+/// The notes that `lowering::docs::notes` appends to an input, each with the introduction of its list.
+/// They combine the metadata with several semantics tables, so reading them keeps a page consistent with the SDKs.
+const NOTES: [(&str, &str); 3] = [
+    ("Changes force replacement.", "A change to these inputs replaces the resource:"),
+    ("Changes may need a replacement:", "If AWS rejects a change to these inputs, use `replaceOnChanges`:"),
+    ("AWS rejects changes after creation.", "AWS rejects any change to these inputs:"),
+];
+
+pub(super) fn replacement(token: &str, inputs: &[Property]) -> String {
+    let mut text = String::new();
+    for (note, introduction) in NOTES {
+        let items: String = inputs.iter().filter_map(|input| list_item(input, note)).collect();
+        if !items.is_empty() {
+            text += &format!("{introduction}\n\n{items}\n");
+        }
+    }
+    match token {
+        object::TOKEN => {
+            "A change to `bucket` or `key` replaces the resource. So does new content, unless `key` is set."
+        }
+        extension::TOKEN => "A change to `type`, or to a property that `createOnly` lists, replaces the resource.",
+        custom::TOKEN => "The function decides: if an update returns a new physical id, the old one is deleted.",
+        _ if text.is_empty() => "No input forces a replacement.",
+        _ => &text,
+    }
+    .to_owned()
+}
+
+/// The import section of a hand-written resource. The others have one in their description.
+pub(super) fn import(token: &str) -> Option<&'static str> {
+    match token {
+        object::TOKEN => Some("The identifier is `BUCKET/KEY`."),
+        extension::TOKEN => Some("The identifier is `TypeName#identifier`, such as `AWS::Logs::LogGroup#orders`."),
+        custom::TOKEN => Some("A custom resource can be imported only by adopting its CloudFormation stack."),
+        _ => None,
+    }
+}
+
+pub(super) fn permissions(token: &str, operations: &[(&str, Vec<&str>)]) -> String {
+    if operations.is_empty() {
+        return "None.".to_owned();
+    }
+    let mut text = "The IAM actions include those of optional features, so you may need fewer.".to_owned();
+    if matches!(token, extension::TOKEN | "aws-native:cloudcontrol:findResources") {
+        text += " Add those of the resource type that you pass.";
+    }
+    for (operation, actions) in operations {
+        text += &format!("\n\n- {operation}: `{}`", actions.join("`, `"));
+    }
+    text
+}
+
+/// Lists the input if it has the note. A note on nested paths has the format "For `a.b`, `c`: NOTE".
+fn list_item(input: &Property, note: &str) -> Option<String> {
+    let (before, _) = input.text.rsplit_once(note)?;
+    Some(match before.strip_suffix(": ").and_then(|before| before.rsplit_once("For `")) {
+        Some((_, paths)) => format!("- in `{}`: `{paths}\n", input.name),
+        None => format!("- `{}`\n", input.name),
+    })
+}

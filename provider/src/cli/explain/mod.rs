@@ -1,0 +1,64 @@
+//! The `explain` command. It prints pages as text, or as the JSON from which `tools/reference` builds static pages.
+
+use std::io::Write;
+
+use anyhow::Result;
+use lowering::package::slim::select_services;
+use metadata::view::Resource;
+
+use super::Embedded;
+use super::schema::{Package, decode};
+use page::Source;
+
+mod lifecycle;
+mod page;
+mod text;
+
+#[derive(Debug, clap::Args)]
+pub(super) struct Arguments {
+    /// Such as aws-native:s3:Bucket, s3:getBucket or AWS::S3::Bucket; s3:Bucket.tags selects a property
+    #[arg(value_name = "TYPE", required_unless_present = "pages")]
+    name: Option<String>,
+    /// Also show nested types, at any depth
+    #[arg(long)]
+    nested: bool,
+    /// Print every page of these services, or of all, as JSON lines. The format is internal to `make reference`.
+    #[arg(long, hide = true, conflicts_with = "name")]
+    pages: Option<String>,
+}
+
+pub(super) fn run(
+    embedded: Embedded,
+    resource_by_token: fn(&str) -> Option<Resource>,
+    arguments: &Arguments,
+    out: &mut impl Write,
+) -> Result<()> {
+    let services = arguments.pages.as_deref().unwrap_or_default().split([',', ' ']);
+    let services: Vec<_> = services.filter(|service| !service.is_empty()).map(str::to_owned).collect();
+    let json = decode(embedded)?;
+    let json = if services.is_empty() { json } else { select_services(&json, &services)? };
+    let package: Package<'_> = serde_json::from_slice(&json)?;
+    let source = Source { package: &package, resource_by_token };
+    if let Some(argument) = &arguments.name {
+        let (name, path) = argument.split_once('.').unwrap_or((argument, ""));
+        let (token, entry) = package.find(embedded, name)?;
+        let mut page = source.page(token, &serde_json::from_str(entry.get())?);
+        for property in path.split_terminator('.') {
+            source.select(&mut page, property)?;
+        }
+        if arguments.nested {
+            source.add_nested_types(&mut page, usize::MAX)?;
+        }
+        return Ok(out.write_all(text::render(&page).as_bytes())?);
+    }
+    for (token, entry) in package.resources.iter().chain(&package.functions) {
+        let spec: serde_json::Value = serde_json::from_str(entry.get())?;
+        // Overlays exist only for the SDK generators.
+        if spec["isOverlay"] != true {
+            let mut page = source.page(token, &spec);
+            source.add_nested_types(&mut page, usize::MAX)?;
+            writeln!(out, "{}", serde_json::to_string(&page)?)?;
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,147 @@
+//! The `explain` command. `make check-reference` tests the static pages.
+
+use std::process::{Command, Stdio};
+
+use metadata::view::Operation;
+use serde_json::Value;
+
+#[test]
+fn resource_page_has_every_section() {
+    let page = check(
+        "aws-native:sqs:Queue",
+        &[
+            "aws-native:sqs:Queue (resource, AWS::SQS::Queue)\n",
+            "\nEXAMPLE\n",
+            "\n        type: aws-native:sqs:Queue\n",
+            "\nINPUTS\n",
+            "\n  tags: list of index:Tag\n",
+            "\nOUTPUTS\n",
+            "\n  arn: string\n",
+            "replaces the resource:\n\n  - `fifoQueue`\n  - `queueName`\n",
+            "pulumi import aws-native:sqs:Queue example \"QueueUrl\"",
+            "- create: `cloudformation:",
+            "`sqs:CreateQueue`",
+            "- delete:",
+            "`sqs:DeleteQueue`",
+        ],
+    );
+    for markup in ["{{%", "```", "](http", "## "] {
+        assert!(!page.contains(markup), "{markup} in {page}");
+    }
+    assert_eq!(page.lines().find(|line| line.chars().count() > 80 && line.trim().contains(' ')), None);
+    for name in ["sqs:Queue", "AWS::SQS::Queue"] {
+        assert_eq!(check(name, &[]), page);
+    }
+}
+
+#[test]
+fn hand_written_resources_and_functions_have_pages() {
+    let object = ["bucket: string (required)", "acl:", "`bucket` or `key`", "`BUCKET/KEY`", "`s3:PutObject`"];
+    check("s3:BucketObject", &object);
+    check("ExtensionResource", &["properties: map of any", "`TypeName#identifier`", "cloudformation:CreateResource"]);
+    check("cloudformation:CustomResourceEmulator", &["new physical id", "adopting", "lambda:InvokeFunction"]);
+    check("sqs:getQueue", &["(function)", "queueUrl: string (required)", "OUTPUTS", "sqs:GetQueueAttributes"]);
+    check("ec2:getAmi", &["- invoke: `ec2:DescribeImages`"]);
+    check("aws-native:getRegion", &["region: string", "PERMISSIONS\n  None."]);
+    check("s3:Bucket", &["- forceDestroy:", "s3:ListBucketVersions"]);
+}
+
+#[test]
+fn nested_types_are_reached_by_token_path_or_flag() {
+    check("s3:BucketVersioningConfiguration", &["(type)", "status: s3:", "add --nested"]);
+    check("AWS::S3::Bucket.VersioningConfiguration.Status", &["Values: `\"Enabled\"`, `\"Suspended\"`"]);
+    // A resource has the same token as this type.
+    check("ec2:SecurityGroup.securityGroupEgress", &["TYPE ec2:SecurityGroupEgress\n", "ipProtocol: string"]);
+    let recursive = check("wafv2:WebAcl --nested", &[]);
+    assert_eq!(recursive.matches("\nTYPE wafv2:WebAclStatement\n").count(), 1);
+    assert!(!recursive.contains("add --nested"));
+}
+
+#[test]
+fn deprecation_notice_appears_once() {
+    let page = check("sagemaker:ExperimentTrialComponent", &["Deprecated:"]);
+    assert_eq!(page.matches("Cloud Control does not support").count(), 1);
+}
+
+#[test]
+fn unknown_names_get_a_next_step() {
+    for (arguments, expected) in [
+        ("s3:Buckt", "did you mean `aws-native:s3:Bucket`?"),
+        ("AWS::SQS::Qeue", "did you mean `aws-native:sqs:Queue`?"),
+        ("aws:sqs/queue:Queue", "`aws-native:sqs:Queue`"),
+        ("bucket", "`aws-native:s3:Bucket`"),
+        ("AWS::IAM::Policy", "use aws-native:iam:RolePolicy"),
+        ("s3:Bucket.tag", "has no property `tag`; did you mean `tags`?"),
+        ("s3:Bucket.arn.arn", "see `explain aws-native:s3:Bucket.arn`"),
+        ("é.", "expected a token"),
+        ("--pages=lamda", "lambda"),
+    ] {
+        let output = explain(arguments).output().unwrap();
+        let error = String::from_utf8_lossy(&output.stderr);
+        assert!(error.contains(expected), "{arguments}: {error}");
+        assert_eq!((output.status.code(), output.stdout.len()), (Some(1), 0));
+    }
+}
+
+#[test]
+fn closed_pipe_is_not_an_error() {
+    for arguments in ["s3:Bucket --nested", "--pages=s3"] {
+        let mut child = explain(arguments).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
+        drop(child.stdout.take());
+        let output = child.wait_with_output().unwrap();
+        assert!(output.status.success() && output.stderr.is_empty(), "{output:?}");
+    }
+}
+
+/// Pages read the generator's notes, so this fails if their wording changes on one side only.
+#[test]
+fn replacement_distinguishes_nested_conditional_and_rejected_changes() {
+    check("glue:Database", &["REPLACEMENT", "- in `databaseInput`: `name`"]);
+    check("ec2:Instance", &["REPLACEMENT", "- `imageId`", "use `replaceOnChanges`:"]);
+    check("connect:User", &["REPLACEMENT", "AWS rejects any change", "- `password`"]);
+}
+
+#[test]
+fn every_resource_page_agrees_with_the_metadata() {
+    let mut count = 0;
+    for line in check("--pages=", &[]).lines() {
+        let page: Value = serde_json::from_str(line).unwrap();
+        let token = page["token"].as_str().unwrap();
+        let Some(resource) = generated::resource(token) else { continue };
+        count += 1;
+        let sections = page["sections"].as_array().unwrap();
+        let section = |title: &str| sections.iter().find(|section| section["title"] == title).unwrap_or(&Value::Null);
+        let text = |title: &str| section(title)["text"].as_str().expect(token);
+        assert!(text("Import").contains(token), "{token}");
+        for (row, operation) in [("- create: ", Operation::Create), ("- update: ", Operation::Update)] {
+            assert_eq!(text("Permissions").contains(row), resource.handler(operation).is_some(), "{token}");
+        }
+        let replacing = text("Replacement").strip_prefix("A change").and_then(|rest| rest.split("\n\n").nth(1));
+        for input in section("Inputs")["properties"].as_array().into_iter().flatten() {
+            let name = input["name"].as_str().unwrap();
+            if resource.create_only().iter().any(|path| path.eq_ignore_ascii_case(name)) {
+                assert!(replacing.expect(token).contains(&format!("- `{name}`")), "{token}.{name}");
+            }
+        }
+    }
+    assert_eq!(count, generated::resources().len());
+}
+
+/// Returns the output, which must have the `expected` strings in that order.
+#[track_caller]
+fn check(arguments: &str, expected: &[&str]) -> String {
+    let output = explain(arguments).output().unwrap();
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+    let page = String::from_utf8(output.stdout).unwrap();
+    let mut rest = page.as_str();
+    for part in expected {
+        rest = rest.split_once(part).unwrap_or_else(|| panic!("{arguments}: no {part:?} in {rest}")).1;
+    }
+    page
+}
+
+fn explain(arguments: &str) -> Command {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_pulumi-resource-aws-native"));
+    command.arg("explain").args(arguments.split(' '));
+    command
+}
