@@ -1,0 +1,29 @@
+#!/usr/bin/env bash
+# Builds the API reference into reference/, or tests a slim one in a temporary folder. The provider must be built.
+# usage: reference.sh build [SERVICES] | check
+set -euo pipefail
+cd "$(dirname "$0")/.."
+command -v npm >/dev/null || { echo "reference: npm not found; install Node.js 20 or later" >&2; exit 1; }
+tool=tools/reference
+if ! cmp -s $tool/package-lock.json $tool/node_modules/installed.json; then
+  [ ! -t 2 ] || echo "reference: installing Eleventy and Pagefind (once)" >&2
+  (cd $tool && npm ci --ignore-scripts --no-audit --no-fund --no-update-notifier --loglevel=error >/dev/null)
+  cp $tool/package-lock.json $tool/node_modules/installed.json
+fi
+
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+pages() { "${CARGO_TARGET_DIR:-target}/debug/pulumi-resource-aws-native" explain --pages="$1" >"$work/pages.jsonl"; }
+case ${1:-} in
+  build)
+    [ ! -t 2 ] || echo "reference: reading the schema" >&2
+    pages "${2:-}"
+    node $tool/build.js "$work/pages.jsonl" "$work/site"
+    rm -rf reference
+    mv "$work/site" reference
+    echo "Built reference/. To browse and search it, run: python3 -m http.server --bind 127.0.0.1 --directory reference" ;;
+  check)
+    pages s3,sqs,resourceexplorer2
+    PAGES=$work/pages.jsonl node --test-reporter=spec $tool/site.test.js ;;
+  *) echo "usage: reference.sh build [SERVICES] | check" >&2; exit 2 ;;
+esac

@@ -1,0 +1,87 @@
+// The HTML of the site. The content of a page comes from provider/src/cli/explain/page.rs.
+import { escape, markdown } from "./markdown.js";
+
+/** Maps each path to a function that renders it. Only a service's page lists its types, so the size is linear. */
+export function routes(pages) {
+  const site = new Map();
+  const services = new Map();
+  for (const page of pages) {
+    const [, service] = page.token.split(":");
+    if (!services.has(service)) services.set(service, []);
+    services.get(service).push(page);
+    site.set(`${service}/${pathOf(page)}`, () => typePage(service, page));
+  }
+  for (const [service, members] of services) site.set(`${service}/index.html`, () => servicePage(service, members));
+  return site.set("index.html", () => homePage([...services.keys()].sort()));
+}
+
+const nameOf = (page) => page.token.split(":")[2];
+// The folder keeps a resource named `Index` apart from index.html on file systems that ignore case.
+const pathOf = (page) => `${page.kind}s/${nameOf(page)}.html`;
+const link = (target, label) => `<a href="${escape(target)}">${escape(label)}</a>`;
+const list = (items) => `<ul class="columns">${items.map((item) => `<li>${item}</li>`).join("")}</ul>`;
+
+function homePage(services) {
+  const links = services.map((service) => link(`${service}/index.html`, service));
+  return layout("Services", "./", `<h1>Services</h1>${list(links)}`);
+}
+
+function servicePage(service, pages) {
+  const groups = Object.entries({ resource: "Resources", function: "Functions" }).map(([kind, title]) => {
+    const links = pages.filter((page) => page.kind === kind).map((page) => link(pathOf(page), nameOf(page)));
+    return links.length ? `<h2>${title}</h2>${list(links)}` : "";
+  });
+  return layout(service, "../", `<h1>${escape(service)}</h1>${groups.join("")}`);
+}
+
+function typePage(service, page) {
+  const contents = page.sections.map(({ title }) => link(`#${title}`, title));
+  let body = page.sections.map((part) => section(part, "h2")).join("");
+  if (page.types.length) {
+    contents.push(link("#Types", "Types"));
+    // A getter repeats the types of its resource.
+    const search = page.kind === "function" ? "data-pagefind-ignore" : "";
+    body += `<div ${search}><h2 id="Types">Types</h2>${page.types.map((type) => section(type, "h3")).join("")}</div>`;
+  }
+  const title = `${service}:${nameOf(page)}`;
+  const cfnType = page.cfn_type ? `, <code>${escape(page.cfn_type)}</code>` : "";
+  return layout(title, "../../", `<article data-pagefind-body>
+<h1>${escape(title)}</h1>
+<p data-pagefind-weight="10">The ${link("../index.html", service)} ${page.kind} ${escape(nameOf(page))}:
+<code>${escape(page.token)}</code>${cfnType}</p>
+<nav>${contents.join(" ")}</nav>
+<div data-pagefind-weight="0.1">${markdown(page.text)}${body}</div>
+</article>`);
+}
+
+function section({ title, text, properties }, heading) {
+  const rows = properties.map((property) => {
+    const id = `${title}.${property.name}`;
+    const type = escape(property.type).replace(/\w+:\w+/g, (name) => link(`#${name}`, name));
+    const required = property.required ? " <strong>required</strong>" : "";
+    return `<dt id="${escape(id)}">${link(`#${id}`, property.name)} <span>${type}</span>${required}</dt>
+<dd>${markdown(property.text)}</dd>`;
+  });
+  return `<${heading} id="${escape(title)}">${escape(title)}</${heading}>${markdown(text)}<dl>${rows.join("\n")}</dl>`;
+}
+
+function layout(title, root, main) {
+  return `<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<title>${escape(title)} · aws-native</title>
+<link rel="icon" href="data:,">
+<link rel="stylesheet" href="${root}pagefind/pagefind-ui.css">
+<link rel="stylesheet" href="${root}style.css">
+<script defer src="${root}pagefind/pagefind-ui.js"></script>
+<script defer src="${root}search.js"></script>
+</head>
+<body>
+<header>${link(`${root}index.html`, "aws-native reference")}<div id="search"></div></header>
+<main>${main}</main>
+</body>
+</html>
+`;
+}
