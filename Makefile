@@ -190,7 +190,7 @@ check-sdk: generate ## Generate, compile and use all SDKs and their examples [WH
 	@WHOLE_JAVA="$(WHOLE_JAVA)" scripts/check-sdk.sh
 
 .PHONY: check-examples
-check-examples: generate ## Type-check the generated example of every resource
+check-examples: generate ## Type-check the examples in the package schema
 	@scripts/check-examples.sh
 
 .PHONY: check-reference
