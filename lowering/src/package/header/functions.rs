@@ -10,11 +10,24 @@ pub(super) fn all() -> BTreeMap<String, FunctionSpec> {
     let strings = || TypeSpec::array(TypeSpec::String);
     let name = || ("name", TypeSpec::String, "");
     [
-        function("getAccountId", None, &[("accountId", TypeSpec::String, "")], &["accountId"]),
-        function("getRegion", None, &[("region", TypeSpec::String, "")], &["region"]),
-        function("getUrlSuffix", None, &[("urlSuffix", TypeSpec::String, "")], &["urlSuffix"]),
+        function(
+            "getAccountId",
+            "Returns the id of the account that the provider's credentials belong to.",
+            None,
+            &[("accountId", TypeSpec::String, "")],
+            &["accountId"],
+        ),
+        function("getRegion", "Returns the provider's region.", None, &[("region", TypeSpec::String, "")], &["region"]),
+        function(
+            "getUrlSuffix",
+            "Returns the domain of AWS's endpoints in the provider's region, for example `amazonaws.com`.",
+            None,
+            &[("urlSuffix", TypeSpec::String, "")],
+            &["urlSuffix"],
+        ),
         function(
             "getPartition",
+            "Returns the partition of the provider's region.",
             None,
             &[
                 ("partition", TypeSpec::String, "The partition, for example `aws`."),
@@ -22,23 +35,48 @@ pub(super) fn all() -> BTreeMap<String, FunctionSpec> {
             ],
             &["partition", "dnsSuffix"],
         ),
-        function("getAzs", Some((&[("region", TypeSpec::String, "")], &[])), &[("azs", strings(), "")], &["azs"]),
+        function(
+            "getAzs",
+            "Lists the Availability Zones of a region, and the Local Zones that the account has enabled.",
+            Some((&[("region", TypeSpec::String, "Default: the provider's region.")], &[])),
+            &[("azs", strings(), "")],
+            &["azs"],
+        ),
         function(
             "cidr",
+            "Divides an IPv4 or IPv6 block into subnets.",
             Some((
                 &[
-                    ("ipBlock", TypeSpec::String, ""),
-                    ("count", TypeSpec::Integer, ""),
-                    ("cidrBits", TypeSpec::Integer, ""),
+                    ("ipBlock", TypeSpec::String, "The block, for example `10.0.0.0/16`."),
+                    ("count", TypeSpec::Integer, "The number of subnets, up to 256."),
+                    ("cidrBits", TypeSpec::Integer, "The number of host bits in each subnet: 8 gives an IPv4 /24."),
                 ],
                 &["ipBlock", "count", "cidrBits"],
             )),
             &[("subnets", strings(), "")],
             &["subnets"],
         ),
-        function("getSsmParameterString", Some((&[name()], &["name"])), &[("value", TypeSpec::String, "")], &["value"]),
-        function("getSsmParameterList", Some((&[name()], &["name"])), &[("value", strings(), "")], &["value"]),
-        function("importValue", Some((&[name()], &["name"])), &[("value", TypeSpec::Any, "")], &[]),
+        function(
+            "getSsmParameterString",
+            "Returns the value of a Systems Manager parameter. A `SecureString` is decrypted and is a secret.",
+            Some((&[name()], &["name"])),
+            &[("value", TypeSpec::String, "")],
+            &["value"],
+        ),
+        function(
+            "getSsmParameterList",
+            "Returns the values of a Systems Manager parameter of the type `StringList`.",
+            Some((&[name()], &["name"])),
+            &[("value", strings(), "")],
+            &["value"],
+        ),
+        function(
+            "importValue",
+            "Returns a value that a CloudFormation stack in the provider's region exports.",
+            Some((&[name()], &["name"])),
+            &[("value", TypeSpec::Any, "")],
+            &[],
+        ),
         find_resources(),
         get_permissions(),
         list_files(),
@@ -120,12 +158,13 @@ fn list_files() -> (String, FunctionSpec) {
 
 fn function(
     name: &str,
+    description: &str,
     inputs: Option<(Members<'_>, &[&str])>,
     outputs: Members<'_>,
     required: &[&str],
 ) -> (String, FunctionSpec) {
     let spec = FunctionSpec {
-        description: None,
+        description: Some(description.into()),
         inputs: inputs.map(|(members, required)| object(members, required)),
         outputs: object(outputs, required),
     };
