@@ -151,7 +151,7 @@ pub fn emit(input: Input<'_>, schemas: impl Iterator<Item = SchemaText> + Send) 
 
 /// Like [`emit`], but runs each stage through `around` so that the caller can time it.
 ///
-/// One thread prints Rust; the other compresses, then helps print. A third is not worth its memory.
+/// Two threads each compress a file, and then share the typed modules. A third is not worth its memory.
 ///
 /// # Errors
 ///
@@ -190,15 +190,15 @@ pub fn emit_with_download_url(
     let services = typed::services(typed_entries);
     let types = |name| stage(name, &mut || typed::emit(&services, input.package));
     let compress = || {
-        let mut files = stage("resource schemas, compressed", &mut || {
-            Ok(vec![resource_schemas(schemas.take().into_iter().flatten())?])
-        })?;
-        files.extend(stage("package schema, compressed", &mut || Ok(vec![package_schema(&package)?]))?);
+        let mut files = stage("package schema, compressed", &mut || Ok(vec![package_schema(&package)?]))?;
         files.extend(types("Rust: typed modules, thread 2")?);
         Ok::<_, EmitError>(files)
     };
-    let print = || {
-        let mut files = stage("Rust: metadata records", &mut || services::emit(&entries))?;
+    let mut print = || {
+        let mut files = stage("resource schemas, compressed", &mut || {
+            Ok(vec![resource_schemas(schemas.take().into_iter().flatten())?])
+        })?;
+        files.extend(stage("Rust: metadata records", &mut || services::emit(&entries))?);
         files.extend(types("Rust: typed modules, thread 1")?);
         Ok::<_, EmitError>(files)
     };

@@ -160,6 +160,10 @@ impl Job<'_> {
         let (mut accepted, names_digest) = self.load_accepted()?;
         let forgotten = accepted.names.as_mut().map(|names| names::forget(names, &options.forget_names)).transpose()?;
         let mut run = pipeline::run_timed(workspace, console, input, documentation, accepted, stages)?;
+        if !self.accepts() {
+            // Free the lock before the comparison, when memory use peaks.
+            run.output.names = None;
+        }
         let compare = || changes::since_accepted(workspace, &mut run);
         let (inventory, mut review) = stages.stage("inventory and change report", compare, |_| 0)?;
         self.enforce(&run, review.as_ref())?;
@@ -176,8 +180,7 @@ impl Job<'_> {
         }
         let changes = report::review(review.as_ref())?;
         let remarks = run.messages(options.verbose);
-        // Free these before rendering, when memory use peaks.
-        drop((inventory, review, run.output.names.take()));
+        drop((inventory, review));
 
         let files = run.into_files(console, stages, &changes, !options.without_types, input.download_url())?;
         let write = || self.write(&files, &committed, names_digest);

@@ -12,7 +12,7 @@ use std::time::{Duration, SystemTime};
 
 use anyhow::{Context, Result};
 use serde::{Deserialize, Serialize};
-use sha2::{Digest, Sha256};
+use twox_hash::XxHash3_128;
 
 use super::summary::Summary;
 
@@ -30,7 +30,7 @@ pub type Files = BTreeMap<String, Fingerprint>;
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Fingerprint {
-    /// SHA-256 of the contents, or the I/O error kind.
+    /// XXH3 of the contents, or the I/O error kind. It detects edits; downloads are verified with SHA-256 elsewhere.
     hash: String,
     /// File system metadata from before hashing, if it is reliable.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -84,7 +84,7 @@ pub fn is_same(one: &Files, other: &Files) -> bool {
 
 /// Fingerprints a file that was just written.
 pub fn of_contents(contents: &[u8]) -> Fingerprint {
-    Fingerprint { hash: hex::encode(Sha256::digest(contents)), state: None }
+    Fingerprint { hash: format!("{:032x}", XxHash3_128::oneshot(contents)), state: None }
 }
 
 fn fingerprint_file(path: &Path, known: Option<&Fingerprint>) -> Fingerprint {
@@ -105,11 +105,11 @@ fn fingerprint_file(path: &Path, known: Option<&Fingerprint>) -> Fingerprint {
 }
 
 fn hash(path: &Path) -> io::Result<String> {
-    let (mut file, mut digest, mut buffer) = (File::open(path)?, Sha256::new(), vec![0; 1 << 18]);
+    let (mut file, mut digest, mut buffer) = (File::open(path)?, XxHash3_128::new(), [0; 1 << 14]);
     loop {
         match file.read(&mut buffer)? {
-            0 => return Ok(hex::encode(digest.finalize())),
-            count => digest.update(buffer.get(..count).unwrap_or_default()),
+            0 => return Ok(format!("{:032x}", digest.finish_128())),
+            count => digest.write(buffer.get(..count).unwrap_or_default()),
         }
     }
 }

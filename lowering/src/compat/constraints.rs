@@ -55,11 +55,32 @@ pub(super) type Facts = BTreeMap<String, String>;
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct Place {
-    pub facts: Facts,
+    /// The facts as in the file, each after a tab. Most are only compared, and a map for each place takes 40 MB.
+    pub text: String,
     /// The shortest SDK path to a property. It is not stored, because new properties can change it.
     pub path: String,
     /// The token of a nested property's object type. It is not stored either.
     pub owner: Option<String>,
+}
+
+impl Place {
+    fn new(facts: &Facts) -> Self {
+        let fields =
+            facts.iter().flat_map(|(name, value)| ["\t", name, if value.is_empty() { "" } else { "=" }, value]);
+        Self { text: fields.collect(), ..Self::default() }
+    }
+
+    pub(super) fn fact(&self, wanted: &str) -> Option<&str> {
+        self.fields().find(|(name, _)| *name == wanted).map(|(_, value)| value)
+    }
+
+    pub(super) fn facts(&self) -> Facts {
+        self.fields().map(|(name, value)| (name.to_owned(), value.to_owned())).collect()
+    }
+
+    fn fields(&self) -> impl Iterator<Item = (&str, &str)> {
+        self.text.split('\t').skip(1).map(|fact| fact.split_once('=').unwrap_or((fact, "")))
+    }
 }
 
 impl Constraints {
@@ -70,11 +91,18 @@ impl Constraints {
             resource.types.iter().for_each(|ty| _ = owners.entry(&ty.token).or_default().insert(&resource.token));
         }
         let is_shared = |token: &str| owners.get(token).is_some_and(|owners| owners.len() > 1);
-        let places = |resource: &model::Resource| {
-            let schema = document(&resource.cfn_type)?.parse().ok()?;
-            Some((resource.token.clone(), collect::places(resource, schema, &is_shared)))
+        let documents = Vec::from_iter(resources.iter().filter_map(|it| Some((it, document(&it.cfn_type)?))));
+        let places = |(resource, document): &(&model::Resource, &str)| {
+            Some((resource.token.clone(), collect::places(resource, document.parse().ok()?, &is_shared)))
         };
-        Self { resources: resources.iter().filter_map(places).collect() }
+        // Large schemas cluster by service, so the threads take every other one.
+        let half = |first| BTreeMap::from_iter(documents.iter().skip(first).step_by(2).filter_map(places));
+        std::thread::scope(|scope| {
+            let other = scope.spawn(|| half(1));
+            let mut resources = half(0);
+            resources.extend(other.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)));
+            Self { resources }
+        })
     }
 
     /// Parses the text form.
@@ -97,11 +125,8 @@ impl Constraints {
                     current = line;
                 }
                 (Some(line), Some(places)) => {
-                    let mut fields = line.split('\t');
-                    let place = fields.next().unwrap_or_default().to_owned();
-                    let facts = fields.map(|fact| fact.split_once('=').unwrap_or((fact, "")));
-                    let facts = facts.map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
-                    if places.insert(place, Place { facts, ..Place::default() }).is_some() {
+                    let (place, text) = line.split_at(line.find('\t').unwrap_or(line.len()));
+                    if places.insert(place.to_owned(), Place { text: text.to_owned(), ..Place::default() }).is_some() {
                         return Err(format!("{number}: this place is listed twice"));
                     }
                 }
@@ -123,12 +148,8 @@ impl fmt::Display for Constraints {
         writeln!(f, "{HEADER}")?;
         for (token, places) in &self.resources {
             writeln!(f, "{token}")?;
-            for (name, Place { facts, .. }) in places.iter().filter(|(_, place)| !place.facts.is_empty()) {
-                write!(f, "\t{name}")?;
-                for (name, value) in facts {
-                    write!(f, "\t{name}{}{value}", if value.is_empty() { "" } else { "=" })?;
-                }
-                writeln!(f)?;
+            for (name, Place { text, .. }) in places.iter().filter(|(_, place)| !place.text.is_empty()) {
+                writeln!(f, "\t{name}{text}")?;
             }
         }
         Ok(())

@@ -77,22 +77,24 @@ pub(super) fn changes(inventory: &Inventory, before: &Constraints, after: &Const
         let none = Place::default();
         for name in BTreeSet::from_iter(old.keys().chain(new.keys())) {
             let [old, new] = [old, new].map(|places| places.get(name).unwrap_or(&none));
+            if old.text == new.text {
+                continue;
+            }
+            let [was_shared, is_shared] = [old, new].map(|place| place.fact("shared").is_some());
             let path = match name.strip_prefix('/') {
                 _ if name == ROOT => None,
                 Some(path) if exists(inventory, released, path) => Some(path),
                 // A type that resources share is not preserved, so its property can vanish.
-                None if old.facts.contains_key("shared") && new.path.is_empty() => {
+                None if was_shared && new.path.is_empty() => {
                     entries.push(Entry::new(Category::Deployment(DeploymentKind::RemovedByAws), token, Some(name)));
                     continue;
                 }
                 // Sharing starts or ends with another resource, and changes which requirements are recorded.
-                None if old.facts.contains_key("shared") != new.facts.contains_key("shared") => continue,
-                None if old.facts.contains_key("shared") || was_released(inventory, released, new) => {
-                    Some(new.path.as_str())
-                }
+                None if was_shared != is_shared => continue,
+                None if was_shared || was_released(inventory, released, new) => Some(new.path.as_str()),
                 _ => continue,
             };
-            for (kind, before, after) in compare(&old.facts, &new.facts) {
+            for (kind, before, after) in compare(&old.facts(), &new.facts()) {
                 entries.push(Entry { before, after, ..Entry::new(Category::Deployment(kind), token, path) });
             }
         }
@@ -111,8 +113,8 @@ pub(super) fn changed<'c>(before: &Constraints, after: &'c Constraints) -> impl 
     after.resources.iter().filter(move |(token, new)| differs(token, new)).map(|(token, _)| token)
 }
 
-fn root_fact<'p>(places: &'p Places, name: &str) -> Option<&'p String> {
-    places.get(ROOT)?.facts.get(name)
+fn root_fact<'p>(places: &'p Places, name: &str) -> Option<&'p str> {
+    places.get(ROOT)?.fact(name)
 }
 
 /// The constraints of a new property affect no existing program.

@@ -1,9 +1,10 @@
 //! Walks a resource's SDK types beside its schema. The types include what a refresh has preserved, so a property without a
 //! schema is one that AWS has removed.
 
-use std::collections::{BTreeSet, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use metadata::model::{self, Property, TagsStyle, Type};
+use serde::Serialize;
 use serde_json::{Value, json};
 use sha2::{Digest as _, Sha256};
 
@@ -74,7 +75,8 @@ impl<'a> Walk<'a> {
             )
         };
         let facts = [
-            ("digest", Some(digest(&json!([self.schema, resource]), 6))),
+            // As a `Value`, the resource has sorted keys.
+            ("digest", Some(digest(&(self.schema, json!(resource)), 6))),
             ("retired", self.schema.get(RETIRED_KEYWORD).map(|_| String::new())),
             ("tags", tags.map(|tags| format!("{} ({:?})", tags.property, tags.style))),
             ("taggable", (self.schema["tagging"]["taggable"] == false && tags.is_some()).then(|| "false".to_owned())),
@@ -82,14 +84,16 @@ impl<'a> Walk<'a> {
             ("rules", rules(nodes)),
         ];
         let facts = facts.into_iter().filter_map(|(name, value)| Some((name.to_owned(), value?))).collect();
-        self.places.insert(ROOT.to_owned(), Place { facts, ..Place::default() });
+        self.places.insert(ROOT.to_owned(), Place::new(&facts));
         let unordered = resource.unordered.iter().map(|path| (path, "unordered", String::new()));
         let transforms =
             resource.property_transforms.iter().map(|(path, it)| (path, "transform", digest(&json!(it), 3)));
         let hints = resource.equality.iter().map(|(path, hint)| (path, "equality", format!("{hint:?}")));
+        let mut paths = BTreeMap::<String, Facts>::new();
         for (path, name, value) in unordered.chain(transforms).chain(hints) {
-            self.places.entry(format!("/{}", path.escape_debug())).or_default().facts.insert(name.to_owned(), value);
+            paths.entry(format!("/{}", path.escape_debug())).or_default().insert(name.to_owned(), value);
         }
+        self.places.extend(paths.into_iter().map(|(path, facts)| (path, Place::new(&facts))));
     }
 
     fn members(&mut self, properties: &[Property], owner: Option<&String>, nodes: &Nodes<'a>, parent: &str) {
@@ -113,7 +117,8 @@ impl<'a> Walk<'a> {
             }
             let key =
                 owner.map_or_else(|| name.clone(), |it| format!("{}.{name}", it.rsplit(':').next().unwrap_or(it)));
-            self.places.entry(key.escape_debug().to_string()).or_insert(Place { facts, path, owner: owner.cloned() });
+            let place = Place { path, owner: owner.cloned(), ..Place::new(&facts) };
+            self.places.entry(key.escape_debug().to_string()).or_insert(place);
         }
     }
 
@@ -125,7 +130,7 @@ impl<'a> Walk<'a> {
             other => *other == Type::Any,
         };
         if is_free_form {
-            return add("rules", Some(digest(&json!(self.closure(own)), 3)));
+            return add("rules", Some(digest(&self.closure(own), 3)));
         }
         for keyword in LIMITS {
             let is_void = |limit: &f64| *limit == 0.0 && ["minLength", "minItems", "minProperties"].contains(&keyword);
@@ -213,6 +218,6 @@ fn rules(nodes: &Nodes<'_>) -> Option<String> {
     (!found.is_empty()).then(|| digest(&Value::Array(found), 3))
 }
 
-fn digest(value: &Value, bytes: usize) -> String {
-    hex::encode(&Sha256::digest(value.to_string())[..bytes])
+fn digest(value: &impl Serialize, bytes: usize) -> String {
+    hex::encode(&Sha256::digest(serde_json::to_vec(value).unwrap_or_default())[..bytes])
 }
