@@ -8,8 +8,6 @@ use crate::config::region::is_same;
 use crate::lifecycle::advice::data;
 use crate::model::existence;
 use crate::model::requests::{Code, DiffRequest, DiffResult, Failure};
-use crate::resources::Kind;
-use crate::state::stored::StoredState;
 
 const DESTROY: &str = ", which `pulumi destroy` reads only with `--run-program`";
 
@@ -35,9 +33,7 @@ impl Stack<'_> {
         let Some(cost) = entry.type_name.as_deref().filter(|_| !result.replaces.is_empty()).and_then(data::cost) else {
             return Ok(());
         };
-        // No read has ever found such a resource.
-        if matches!(entry.kind, Kind::Standard(resource_type) if StoredState::parse(resource_type, &request.olds, None).is_missing())
-        {
+        if entry.is_missing(&request.olds) {
             return Ok(());
         }
         let revert = self.revert_note(entry, &request.news).unwrap_or_default();
@@ -48,12 +44,23 @@ impl Stack<'_> {
         Ok(())
     }
 
+    /// Notes the resource that a Create of this URN would replace. `replaceOnChanges` can make any change a replacement.
+    pub(super) fn remember_changed(self, entry: &Entry, request: &DiffRequest, result: &DiffResult) {
+        let has_change = !(result.detailed.is_empty() && result.replaces.is_empty());
+        if has_change
+            && !entry.is_missing(&request.olds)
+            && let Some((key, _)) = entry.identity(&request.olds)
+        {
+            self.memory.calls().changed.insert(entry.urn.as_str().to_owned(), key);
+        }
+    }
+
     /// Returns a warning if the entry must leave the state without a deletion. Objects and custom resources consult the
     /// claims themselves, because they may have versions and leftovers that must still go.
     ///
     /// # Errors
     ///
-    /// The resource is protected, or this run cannot know whether another entry has it.
+    /// The resource is protected, its replacement has failed, or this run cannot know whether another entry has it.
     pub(crate) fn spare(self, entry: &Entry, outputs: &Map) -> Result<Option<String>, Failure> {
         let (urn, id, claims) = (entry.urn.as_str(), &entry.id, &self.journal.claims);
         // A forced replacement compares no state, and `--continue-on-error` deletes the old entries after it has failed.
@@ -68,13 +75,25 @@ impl Stack<'_> {
         }
         // The client has its own message for a create that it has resumed.
         let is_resumed = is_same(entry.region(), self.region) && self.journal.was_resumed(urn, id);
-        let claim = match entry.identity(outputs) {
-            Some((key, mark @ Mark::Time(_))) if !is_resumed => claims.outranking(&key, &mark),
+        let identity = entry.identity(outputs);
+        let claim = match &identity {
+            Some((key, mark @ Mark::Time(_))) if !is_resumed => claims.outranking(key, mark),
             _ => None,
         };
         let holder = match claim {
             Some(Claim::Created) => "the resource that this run created",
             Some(Claim::Current(_) | Claim::Listed(_)) => "its replacement in the state",
+            // With `--continue-on-error`, the engine deletes the original although it has skipped the dependents. A role
+            // would take its inline policies along, and the state would still list them.
+            None if identity.is_some_and(|(key, _)| self.memory.calls().half_replaced.contains(&key)) => {
+                return Err(Failure::Refused {
+                    code: Code::FailedPrecondition,
+                    message: format!(
+                        "{id} was not deleted: its replacement failed, so other resources may still use it; fix that \
+                         error and run `pulumi up` again"
+                    ),
+                });
+            }
             None => return self.check_data(entry, "this run would delete", DESTROY).map(|()| None),
         };
         Ok(Some(format!("{id} was not deleted: {holder} has the same identifier")))

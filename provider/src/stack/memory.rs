@@ -4,6 +4,7 @@ use std::collections::{HashMap, HashSet};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use super::reverts::{Name, Namesake, Replaced};
+use crate::aws::journal::claims::Key;
 use crate::config::former_region::FormerRegion;
 
 #[derive(Default)]
@@ -18,6 +19,10 @@ pub(super) struct Calls {
     pub(super) seen: HashSet<String>,
     /// The URNs that are not in `seen` and whose create failed without leaving a resource.
     pub(super) unknown: HashSet<String>,
+    /// By URN, the existing resource for which Diff has found a change.
+    pub(super) changed: HashMap<String, Key>,
+    /// The resources whose replacement has failed but is in the state.
+    pub(super) half_replaced: HashSet<Key>,
     /// The region of this provider before the run.
     pub(super) former_region: Option<FormerRegion>,
     /// By URN, the region of the provider that a resource is leaving.
@@ -58,6 +63,17 @@ impl Memory {
         if !calls.seen.contains(urn) {
             calls.unknown.insert(urn.to_owned());
         }
+    }
+
+    /// Records a create that left the resource `new`.
+    pub(super) fn created(&self, urn: &str, new: &Key, has_failed: bool) {
+        let calls = &mut *self.calls();
+        let Some(old) = calls.changed.get(urn).filter(|old| *old != new) else { return };
+        // An error hook can repeat a failed create.
+        match has_failed {
+            true => calls.half_replaced.insert(old.clone()),
+            false => calls.half_replaced.remove(old),
+        };
     }
 
     pub(super) fn calls(&self) -> MutexGuard<'_, Calls> {

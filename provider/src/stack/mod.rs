@@ -4,7 +4,7 @@
 //! |---|---|
 //! | `regions` | a resource is managed in the region where it exists, and moves only when its provider's setting changes |
 //! | `reverts` | a create takes back the resource that a failed run has replaced |
-//! | `deletion` | a Delete spares what another entry has claimed, and what `protectData` protects |
+//! | `deletion` | a Delete spares what another entry has claimed, the original of a failed replacement, and what `protectData` protects |
 //! | `emptying`, `force_destroy` | a Delete empties a bucket or a repository if the state requests it |
 //! | `memory` | what one call of a run passes to a later one |
 
@@ -56,6 +56,11 @@ impl Entry {
     /// The region whose clients manage the resource.
     pub(crate) fn region(&self) -> &str {
         &self.location.region
+    }
+
+    /// Whether no read has ever found the resource.
+    fn is_missing(&self, outputs: &Map) -> bool {
+        matches!(self.kind, Kind::Standard(resource_type) if StoredState::parse(resource_type, outputs, None).is_missing())
     }
 
     /// What the entry with these outputs claims.
@@ -134,6 +139,7 @@ impl Stack<'_> {
         let is_binding = is_current || request.news.values().any(|input| input.unsecret().is_unknown());
         self.name_lost_data(&entry, request, result, is_binding)?;
         if is_binding && claims.is_deployment() {
+            self.remember_changed(&entry, request, result);
             self.remember_replaced(entry, request, result);
         }
         Ok(())
@@ -147,7 +153,8 @@ impl Stack<'_> {
         (previous, force_destroy): (Vec<Predecessor>, &ForceDestroy),
         result: &mut Result<CreateResult, Failure>,
     ) {
-        let force_destroy = force_destroy.recorded().filter(|_| result.is_ok());
+        let has_failed = result.is_err();
+        let force_destroy = force_destroy.recorded().filter(|_| !has_failed);
         let (Ok(CreateResult { id, properties }) | Err(Failure::InitFailed { id, properties, .. })) = result else {
             return self.memory.not_created(urn.as_str());
         };
@@ -159,7 +166,10 @@ impl Stack<'_> {
             Annotations { previous, force_destroy, ..Annotations::default() },
         );
         match entry.identity(properties) {
-            Some((key, Mark::Time(_))) => self.journal.claims.created(urn.as_str(), id, key),
+            Some((key, Mark::Time(_))) => {
+                self.memory.created(urn.as_str(), &key, has_failed);
+                self.journal.claims.created(urn.as_str(), id, key);
+            }
             Some((key, mark)) => self.journal.claims.add(key, Claim::Current(mark)),
             None => {}
         }
