@@ -95,7 +95,7 @@
   unless: [SiteWise, asset]
   note: A template's logical ID corresponds to the resource's name in the program.
 - phrases: [CloudFormation generates a unique, CloudFormation generates a name]
-  note: Where the provider generates an omitted name, the default is the resource's name in the program and a random suffix.
+  note: Where the provider names a new resource, the default is the resource's name in the program and a random suffix.
 - phrases: [stack update, stack updates, stack operation, stack operations, update-stack, stack deletion, updating stacks, update the stack]
   unless: [Git sync, CFN_STACKSET]
   note: The stack operations are `pulumi up` and `pulumi destroy`.

@@ -10,8 +10,8 @@ use cfn::schema::AdditionalProperties;
 use cfn::{Node, ResourceSchema};
 use heck::ToSnakeCase;
 
-use super::markdown::clean;
 use super::source::{Docs, TypeDocs};
+use super::{corrections, markdown};
 
 /// Fallbacks for common properties. Columns: definition (empty = the resource, `*` = any), property, description.
 const COMMON: &[(&str, &str, &str)] = &[
@@ -108,7 +108,8 @@ pub(crate) fn describe(schema: &mut ResourceSchema, all_docs: &Docs, siblings: &
         }
     }
     for (name, node) in schema.properties.iter_mut() {
-        describer.property("", name, docs.and_then(|docs| docs.property(name)), node);
+        let text = corrections::property(schema.type_name.as_str(), name).or_else(|| docs?.property(name));
+        describer.property("", name, text, node);
     }
     for (name, node) in schema.definitions.iter_mut() {
         describer.children(name, node);
@@ -132,8 +133,16 @@ pub(crate) fn describe(schema: &mut ResourceSchema, all_docs: &Docs, siblings: &
 
 /// Returns the first non-empty description, cleaned.
 fn best(source: Option<&str>, own: Option<String>) -> Option<String> {
-    let source = source.map(clean).filter(|text| !text.is_empty());
+    let source = source.map(clean_documentation).filter(|text| !text.is_empty());
     source.or_else(|| own.map(|own| clean(&own)).filter(|text| !text.is_empty()))
+}
+
+fn clean(text: &str) -> String {
+    markdown::clean(&corrections::phrases(text))
+}
+
+fn clean_documentation(text: &str) -> String {
+    clean(&corrections::restore_kms(text))
 }
 
 /// Descriptions from the service's other types.
@@ -148,7 +157,7 @@ impl ServiceDocs<'_> {
     fn text(&self, definition: &str, member: &str) -> Option<String> {
         let key = || (format!("{}.{definition}", self.service), member.to_owned());
         let found = self.docs.elsewhere(&self.cfn_type, definition, member);
-        found.or_else(|| self.siblings.descriptions.get(&key()).map(String::as_str)).map(clean)
+        found.map(clean_documentation).or_else(|| self.siblings.descriptions.get(&key()).map(|text| clean(text)))
     }
 }
 

@@ -62,6 +62,11 @@ impl<'a> Package<'a> {
             .iter()
             .flat_map(|entries| entries.keys().filter_map(|key| key.strip_prefix("aws-native:")))
             .collect();
+        let in_service = |token: &&'a str| token.strip_prefix("aws-native:").filter(|it| service(it) == short);
+        let resources = Vec::from_iter(self.resources.keys().filter_map(in_service));
+        if !resources.is_empty() {
+            bail!("`{short}` is a service; name one of its resources: {}", resources.join(", "));
+        }
         let hint = match suggestions(short, &known).as_slice() {
             [] => "expected a token such as `aws-native:s3:Bucket`".to_owned(),
             similar => format!("did you mean `aws-native:{}`?", similar.join("` or `aws-native:")),
@@ -76,7 +81,14 @@ fn suggestions<'a>(short: &str, known: &[&'a str]) -> Vec<&'a str> {
         return vec![similar];
     }
     let name = closest(unqualified(short), known.iter().copied().map(unqualified));
-    known.iter().copied().filter(|token| Some(unqualified(token)) == name).collect()
+    let named = Vec::from_iter(known.iter().copied().filter(|token| Some(unqualified(token)) == name));
+    // As in `aws:sqs/queue:Queue`.
+    let in_service = named.iter().copied().find(|token| short.split([':', '/']).any(|part| part == service(token)));
+    in_service.map_or(named, |token| vec![token])
+}
+
+fn service(short: &str) -> &str {
+    short.split_once(':').map_or(short, |(service, _)| service)
 }
 
 fn unqualified(token: &str) -> &str {

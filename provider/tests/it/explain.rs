@@ -64,11 +64,20 @@ fn deprecation_notice_appears_once() {
 }
 
 #[test]
+fn defects_in_the_documentation_are_repaired() {
+    check("sqs:Queue", &["The URL of the queue."]);
+    for (name, defect) in [("kms:Key.multiRegion", "in the **"), ("lambda:Function.code", "LAMlong")] {
+        assert!(!check(name, &["AWS KMS"]).contains(defect), "{name}");
+    }
+}
+
+#[test]
 fn unknown_names_get_a_next_step() {
     for (arguments, expected) in [
         ("s3:Buckt", "did you mean `aws-native:s3:Bucket`?"),
         ("AWS::SQS::Qeue", "did you mean `aws-native:sqs:Queue`?"),
-        ("aws:sqs/queue:Queue", "`aws-native:sqs:Queue`"),
+        ("aws:sqs/queue:Queue", "did you mean `aws-native:sqs:Queue`?"),
+        ("sqs.Queue", "name one of its resources: sqs:Queue, "),
         ("bucket", "`aws-native:s3:Bucket`"),
         ("AWS::IAM::Policy", "use aws-native:iam:RolePolicy"),
         ("s3:Bucket.tag", "has no property `tag`; did you mean `tags`?"),
