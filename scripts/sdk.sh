@@ -5,6 +5,10 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 language=$1
 shift
+case $language in
+  python | nodejs | go | java | dotnet | all) ;;
+  *) echo "sdk: unknown language '$language'; expected python, nodejs, go, java, dotnet or all" >&2; exit 2 ;;
+esac
 scripts/tools.sh gen-sdk
 case $language in java | all) scripts/tools.sh gen-java ;; esac
 tool=bin/tools/gen-sdk

@@ -5,5 +5,7 @@ if (location.protocol === "file:") {
 } else {
   // By default, a short page such as RouteTable outranks the exact match, Route.
   const ranking = { pageLength: 0, termFrequency: 0, termSimilarity: 10 };
-  new PagefindUI({ element: "#search", showImages: false, pageSize: 8, ranking });
+  // The pages have visibilityTimeout for Python's visibility_timeout.
+  const processTerm = (term) => term.replace(/([a-z0-9])_(?=[a-z])/g, "$1");
+  new PagefindUI({ element: "#search", showImages: false, pageSize: 8, ranking, processTerm });
 }
