@@ -7,7 +7,7 @@ use super::invocation::{Call, EventError, new_request};
 use super::messages::{Event, Inputs, PROPERTIES, Route};
 use super::state::{self, Creation, Physical, State};
 use crate::diagnostics::redact::Secrets;
-use crate::model::requests::{Failure, UpdateRequest};
+use crate::model::requests::{Code, Failure, UpdateRequest};
 use crate::process::clock;
 use crate::resources::inputs::changes;
 
@@ -63,6 +63,10 @@ impl Call<'_> {
             let paths: Vec<_> = changes(&[PROPERTIES], state.inputs(), failed).into_keys().collect();
             if !paths.is_empty() {
                 message.push_str(&format!("\n  may still have the values of that update: {}", paths.join(", ")));
+            }
+            // A canceled run shows no warning, so the step would look successful.
+            if self.clients.cancellation.is_cancelled() {
+                return Err(Failure::Refused { code: Code::Unknown, message });
             }
             if plan.update && error.was_sent() {
                 state.rollback_skipped();
