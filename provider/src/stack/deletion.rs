@@ -44,17 +44,6 @@ impl Stack<'_> {
         Ok(())
     }
 
-    /// Notes the resource that a Create of this URN would replace. `replaceOnChanges` can make any change a replacement.
-    pub(super) fn remember_changed(self, entry: &Entry, request: &DiffRequest, result: &DiffResult) {
-        let has_change = !(result.detailed.is_empty() && result.replaces.is_empty());
-        if has_change
-            && !entry.is_missing(&request.olds)
-            && let Some((key, _)) = entry.identity(&request.olds)
-        {
-            self.memory.calls().changed.insert(entry.urn.as_str().to_owned(), key);
-        }
-    }
-
     /// Returns a warning if the entry must leave the state without a deletion. Objects and custom resources consult the
     /// claims themselves, because they may have versions and leftovers that must still go.
     ///

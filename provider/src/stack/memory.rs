@@ -65,11 +65,11 @@ impl Memory {
         }
     }
 
-    /// Records a create that left the resource `new`.
-    pub(super) fn created(&self, urn: &str, new: &Key, has_failed: bool) {
+    /// Records a create or an update that left the resource `new`.
+    pub(super) fn written(&self, urn: &str, new: &Key, has_failed: bool) {
         let calls = &mut *self.calls();
         let Some(old) = calls.changed.get(urn).filter(|old| *old != new) else { return };
-        // An error hook can repeat a failed create.
+        // After an error hook, the engine finishes a failed create with an Update.
         match has_failed {
             true => calls.half_replaced.insert(old.clone()),
             false => calls.half_replaced.remove(old),

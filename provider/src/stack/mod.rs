@@ -124,7 +124,8 @@ impl Stack<'_> {
         // A refresh also compares entries that await their deletion, but calls no Check first.
         let is_current = self.memory.compared(urn);
         claims.compared(urn, &entry.id);
-        match entry.identity(&request.olds) {
+        let identity = entry.identity(&request.olds);
+        match identity.clone() {
             Some((key, mark @ Mark::Token(_))) if is_current => claims.add(key, Claim::Current(mark)),
             Some((key, mark)) if is_current && claims.is_deployment() => claims.add(key, Claim::Current(mark)),
             Some((key, Mark::Time(Some(time)))) => claims.add(key, Claim::Listed(time)),
@@ -139,8 +140,12 @@ impl Stack<'_> {
         let is_binding = is_current || request.news.values().any(|input| input.unsecret().is_unknown());
         self.name_lost_data(&entry, request, result, is_binding)?;
         if is_binding && claims.is_deployment() {
-            self.remember_changed(&entry, request, result);
-            self.remember_replaced(entry, request, result);
+            // `replaceOnChanges` can turn any change into a replacement.
+            let may_replace = !(result.detailed.is_empty() && result.replaces.is_empty());
+            if let Some((key, _)) = identity.filter(|_| may_replace && !self.journal.steps.replaces_missing(urn)) {
+                self.memory.calls().changed.insert(urn.to_owned(), key);
+            }
+            self.remember_replaced(entry, request, result, may_replace);
         }
         Ok(())
     }
@@ -167,7 +172,7 @@ impl Stack<'_> {
         );
         match entry.identity(properties) {
             Some((key, Mark::Time(_))) => {
-                self.memory.created(urn.as_str(), &key, has_failed);
+                self.memory.written(urn.as_str(), &key, has_failed);
                 self.journal.claims.created(urn.as_str(), id, key);
             }
             Some((key, mark)) => self.journal.claims.add(key, Claim::Current(mark)),
@@ -189,10 +194,13 @@ impl Stack<'_> {
             }
             _ => force_destroy.recorded(),
         };
+        let has_failed = result.is_err();
         let (Ok(properties) | Err(Failure::InitFailed { properties, .. })) = result else { return };
-        // The update of a custom resource can change its physical id.
-        if let Some((key, mark @ Mark::Token(_))) = entry.identity(properties) {
-            self.journal.claims.add(key, Claim::Current(mark));
+        match entry.identity(properties) {
+            Some((key, Mark::Time(_))) => self.memory.written(entry.urn.as_str(), &key, has_failed),
+            // The update of a custom resource can change its physical id.
+            Some((key, mark)) => self.journal.claims.add(key, Claim::Current(mark)),
+            None => {}
         }
         (entry.annotations.is_new_import, entry.annotations.blanks) = (false, None);
         self.annotate(entry, properties);

@@ -77,11 +77,9 @@ impl Replaced {
 }
 
 impl Stack<'_> {
-    pub(super) fn remember_replaced(self, entry: Entry, request: &DiffRequest, result: &DiffResult) {
+    pub(super) fn remember_replaced(self, entry: Entry, request: &DiffRequest, result: &DiffResult, may_replace: bool) {
         let Kind::Standard(ResourceType { resource, .. }) = entry.kind else { return };
-        // `replaceOnChanges` can turn any change into a replacement.
-        let may_create_first =
-            !(result.delete_before_replace || (result.detailed.is_empty() && result.replaces.is_empty()));
+        let may_create_first = may_replace && !result.delete_before_replace;
         let is_unique = |inputs: &Map| replacement::deletes_first(resource, &entry.urn, inputs, inputs);
         let current =
             (may_create_first && checkpoint::inputs(&request.olds).is_some_and(is_unique)).then(|| Predecessor {
@@ -223,7 +221,12 @@ impl Stack<'_> {
             return None;
         }
         let Predecessor { id, mut state, .. } = replaced.earlier.remove(at);
-        let warning = format!("{id} is taken back with its data: a failed run replaced it but did not delete it");
+        // The engine replaces those children without a Diff and skips their Delete, so the provider never sees them.
+        let warning = format!(
+            "{id} is taken back with its data: a failed run replaced it but did not delete it; if that run also replaced \
+             resources whose `deletedWith` names this one, their originals stay in AWS outside the state, so import or \
+             delete them"
+        );
         clients.cloud.warn(urn.as_str(), &warning).await;
         annotations::mark_claimed_at(&mut state, clock::now());
         let update = UpdateRequest {
