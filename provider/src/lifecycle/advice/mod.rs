@@ -111,7 +111,9 @@ pub fn create(resource: Resource, urn: &Urn, inputs: &Map, error: &CloudError) -
             let retained = json_identifier(resource, &id)
                 .map(|id| format!(";\n    if {KEEPERS} has left it, set `import: {id}` for one run"));
             format!(
-                "{ALIASES};\n    if this run replaces it, as with `--replace` or `replaceWith`, set the resource option \
+                "{ALIASES};\n    if another resource of the stack has the name and gives it up in this run, first run \
+                 `pulumi up --target-dependents --target` with its URN, which deletes that resource;\n    \
+                 if this run replaces this resource, as with `--replace` or `replaceWith`, set the resource option \
                  `deleteBeforeReplace` and force the replacement with `--replace`{}{};\n    if the stack does not have it, run \
                  {import} to manage it, or choose another name",
                 data::cost(resource.cfn_type()).map(|cost| format!(" ({cost})")).unwrap_or_default(),

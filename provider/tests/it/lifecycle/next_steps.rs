@@ -48,7 +48,9 @@ fn creates() {
         let (name, n) = id.split_once('|').unwrap();
         let retained = json!({"Name": name, "N": n});
         format!(
-            "{aliases};\n    if this run replaces it, as with `--replace` or `replaceWith`, set the resource option \
+            "{aliases};\n    if another resource of the stack has the name and gives it up in this run, first run \
+             `pulumi up --target-dependents --target` with its URN, which deletes that resource;\n    \
+             if this run replaces this resource, as with `--replace` or `replaceWith`, set the resource option \
              `deleteBeforeReplace` and force the replacement with `--replace`;\n    \
              if `retainOnDelete`, `deletedWith` or a failed replacement has left it, set \
              `import: '{retained}'` for one run;\n    if the stack does not have it, run {} to manage it, or choose another name",

@@ -65,6 +65,14 @@ pub(super) enum Flavor {
     /// The program fails after its last resource.
     Throws,
     Replace(usize),
+    /// Only this slot and its dependents.
+    Target(usize),
+}
+
+impl Flavor {
+    pub(super) fn is_target(&self) -> bool {
+        matches!(self, Self::Target(_))
+    }
 }
 
 impl Step {

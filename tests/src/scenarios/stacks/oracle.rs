@@ -100,7 +100,7 @@ impl Run<'_> {
             if self.plan.has_step(*slot, &["replace"]) && !self.may_replace(*slot, node, program) {
                 return Err("a resource is replaced without a cause");
             }
-            if self.output.has_succeeded {
+            if self.output.has_succeeded && !self.flags.iter().any(Flavor::is_target) {
                 self.result(*slot, node, program, past, exceptions)?;
             }
         }

@@ -39,7 +39,7 @@ pub(super) fn run(history: &History, cloud: &Cloud, runner: &Runner<'_>) -> Resu
     for step in &history.0 {
         session.outcome.steps += 1;
         session.step(*step)?;
-        if session.outcome.violation.is_some() || session.has_ended {
+        if session.is_over() {
             return Ok(session.outcome);
         }
     }
@@ -167,7 +167,11 @@ impl Session<'_> {
                 }
             }
             is_fresh = false;
-            if self.command(Some(self.program.clone()), &flags)? || self.outcome.violation.is_some() || self.has_ended {
+            let targets = Vec::from_iter(flags.extract_if(.., |flag| flag.is_target()));
+            if !targets.is_empty() {
+                self.command(Some(self.program.clone()), &targets)?;
+            }
+            if self.is_over() || self.command(Some(self.program.clone()), &flags)? || self.is_over() {
                 // Options that were set on advice go again.
                 for (slot, settings) in settings {
                     self.program.nodes.entry(slot).and_modify(|node| node.settings = settings);
@@ -194,6 +198,9 @@ impl Session<'_> {
                     let node =
                         program.nodes.get(slot).filter(|node| before.state.iter().any(|entry| entry.urn == node.urn()));
                     arguments.extend(node.map(|node| format!("--replace={}", node.urn())));
+                }
+                (Flavor::Target(slot), _) => {
+                    arguments.extend([format!("--target=**::r{slot}*"), "--target-dependents".to_owned()]);
                 }
                 _ => {}
             }
@@ -263,7 +270,9 @@ impl Session<'_> {
             let replaced = after.state.iter().filter(|entry| entry.is_replaced && slot_of(&entry.urn) == Some(*slot));
             self.past.forced.extend(replaced.flat_map(|entry| after.named_by(entry)).map(|old| old.identity.clone()));
         }
-        let has_succeeded = output.has_succeeded;
+        // A targeted run does not deploy the program.
+        let has_succeeded = output.has_succeeded && !flags.iter().any(Flavor::is_target);
+        let output = Output { has_succeeded, ..output };
         self.remember(program, &output, &before, &after);
         self.failed = (!has_succeeded).then(|| (flags.to_vec(), plan, output));
         Ok(has_succeeded)
@@ -329,6 +338,10 @@ impl Session<'_> {
                 .filter_map(|(slot, _)| after.of_node(*slot, &program));
             self.deployed = Some((program.clone(), named.map(|found| found.identity.clone()).collect()));
         }
+    }
+
+    fn is_over(&self) -> bool {
+        self.outcome.violation.is_some() || self.has_ended
     }
 
     fn snapshot(&self) -> Result<Snapshot> {

@@ -9,6 +9,7 @@ use super::pulumi::{Entry, Output};
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Advice {
     Alias,
+    HolderFirst,
     Refresh,
     DeleteFirst,
     Import,
@@ -16,8 +17,9 @@ enum Advice {
 }
 
 /// The words by which each advice is recognized.
-const WORDS: [(&str, Advice); 7] = [
+const WORDS: [(&str, Advice); 8] = [
     ("`aliases`", Advice::Alias),
+    ("--target` with its URN", Advice::HolderFirst),
     ("add `--refresh`", Advice::Refresh),
     ("run `pulumi refresh`", Advice::Refresh),
     ("option `deleteBeforeReplace`", Advice::DeleteFirst),
@@ -46,7 +48,7 @@ impl User {
 
     /// Edits the program or the command. Returns false if the errors have no advice left that fits.
     pub(super) fn follow(&mut self, failure: &Failure<'_>, program: &mut Program, flags: &mut Vec<Flavor>) -> bool {
-        let mut has_acted = false;
+        let (mut has_acted, declared) = (false, program.clone());
         for (urn, message) in &failure.run.errors {
             // The engine rejects `--replace` for a resource that its refresh has dropped.
             if message.contains("could not be found in the stack") {
@@ -78,15 +80,17 @@ impl User {
                 || node.has(Setting::DeletedWith)
                 || failure.state.iter().any(is_left);
             // Each advice to import has the condition that the stack does not manage the resource.
-            let is_managed = failure.state.iter().any(|entry| {
+            let holder = failure.state.iter().find(|entry| {
                 let is_other = entry.kind == node.kind && !entry.is_replaced && slot_of(&entry.urn) != Some(slot);
                 is_other && message.contains(&format!("identifier '{}'", entry.id))
             });
+            let leaving = holder.filter(|entry| gives_up_name(entry, &declared)).and_then(|entry| slot_of(&entry.urn));
             let fits = |(at, advice): &(usize, Advice)| match advice {
                 Advice::Alias => former_label.is_some() && node.alias.as_deref() != former_label,
+                Advice::HolderFirst => leaving.is_some(),
                 Advice::Refresh => is_replacement || message.contains("run `pulumi refresh`"),
                 Advice::DeleteFirst => is_replacement,
-                Advice::Import if is_managed => false,
+                Advice::Import if holder.is_some() => false,
                 Advice::Import => !message[..*at].ends_with("has left it, set ") || (was_left && is_replacement),
                 Advice::AnotherName => self.may_rename,
             };
@@ -97,6 +101,7 @@ impl User {
             };
             match advice {
                 Advice::Alias => node.alias = former_label.map(str::to_owned),
+                Advice::HolderFirst => flags.extend(leaving.map(Flavor::Target)),
                 Advice::Refresh => flags.push(Flavor::Refresh),
                 Advice::DeleteFirst => {
                     node.settings.insert(Setting::DeleteBeforeReplace);
@@ -118,4 +123,10 @@ impl User {
         }
         has_acted
     }
+}
+
+/// Whether the program removes the entry's resource or names it otherwise. A resource keeps a name that is only omitted.
+fn gives_up_name(entry: &Entry, program: &Program) -> bool {
+    let node = slot_of(&entry.urn).and_then(|slot| program.nodes.get(&slot));
+    node.is_none_or(|node| node.urn() != entry.urn || node.name > 0)
 }
