@@ -164,11 +164,24 @@ impl Run<'_> {
                     exceptions.push("`retainOnDelete` leaves a resource outside the state");
                     past.released.push(identity.clone());
                 }
+            } else if entries == 0 && self.reports_child_of_restored(identity, &model["RoleName"]) {
+                exceptions.push("a resource with `deletedWith` stays, with a warning, when the other is taken back");
+                past.released.push(identity.clone());
             } else if entries == 0 || !self.program.is_some_and(is_current) {
                 return Err("a resource is left outside the state");
             }
         }
         Ok(())
+    }
+
+    /// Whether a failed run replaced both the child and its parent, this run restores the parent, and a warning names the
+    /// child. The engine calls neither Diff nor Delete for that child.
+    fn reports_child_of_restored(&self, child: &Identity, parent: &Json) -> bool {
+        let mut replaced = self.before.state.iter().filter(|entry| entry.is_replaced);
+        replaced.clone().any(|entry| lists(entry, child) && entry.deleted_with.is_some())
+            && replaced.any(|entry| *parent == entry.id)
+            && self.after.state.iter().any(|entry| *parent == entry.id && !entry.is_replaced)
+            && self.output.warnings.iter().any(|(_, warning)| warning.contains(&child.id))
     }
 
     fn manual_changes(&self, past: &mut Past, exceptions: &mut Vec<&'static str>) -> Verdict {
