@@ -50,6 +50,8 @@ pub(super) struct Write {
     /// Whether it made a new object or removed one.
     pub(super) changed_existence: bool,
     pub(super) changed: Vec<Field>,
+    /// The fields that were excused before the request.
+    pub(super) excused: BTreeSet<Field>,
     pub(super) hit_foreign: bool,
     pub(super) hit_broken: bool,
 }
@@ -130,6 +132,7 @@ impl Ledger {
         let values = values.unwrap_or_else(|| object.values.clone());
         let changed: Vec<Field> =
             fields.iter().copied().filter(|field| values.get(field) != object.values.get(field)).collect();
+        let excused = object.excused.clone();
         object.excused.retain(|field| action != Action::Create && !changed.contains(field));
         object.never_returned.retain(|field, _| !changed.contains(field));
         object.values = values;
@@ -138,6 +141,7 @@ impl Ledger {
             id: id.to_owned(),
             changed_existence: existed != object.exists,
             changed,
+            excused,
             hit_foreign: object.is_foreign,
             hit_broken: object.is_broken,
         };

@@ -110,7 +110,7 @@ impl Oracle {
                 object.is_unconfirmed |= write.changed_existence && (is_unanswered || turn.was_killed_before_saving());
                 // Nothing records a killed update, nor a killed create that overwrote the state's resource.
                 if turn.was_killed_before_saving() && !write.changed_existence {
-                    object.excused.extend(&write.changed);
+                    object.excused.extend(write.changed.iter().chain(&write.excused));
                     self.has_lost_secrecy |= write.changed.contains(&Field::Secret);
                 }
                 if may_have_warned {
