@@ -20,6 +20,7 @@ mod manifest;
 mod names;
 mod output;
 mod ownership;
+mod parallel;
 mod pipeline;
 mod refresh;
 mod schemas;

@@ -82,7 +82,8 @@ pub fn constraints(folder: &Path) -> Result<Option<Constraints>> {
 }
 
 /// Returns the files that make `run` the accepted state. Takes the name lock out of the run.
-pub fn files(workspace: &Workspace, run: &mut Run, inventory: &Inventory) -> Result<Vec<OutputFile>> {
+pub fn files(workspace: &Workspace, run: &mut Run) -> Result<Vec<OutputFile>> {
+    let inventory = &run.inventory();
     let mut files = inventory::files(inventory);
     files.push(OutputFile::new(format!("{INVENTORY}/{BEHAVIOR}"), serde_json::to_string_pretty(&run.behavior)? + "\n"));
     files.push(OutputFile::new(format!("{INVENTORY}/{CONSTRAINTS}"), run.constraints().to_string()));

@@ -13,7 +13,7 @@ use super::accepted::{self, Accepted};
 use super::console::{Console, counted};
 use super::pipeline::Run;
 use super::workspace::Workspace;
-use super::{InputArgs, Outcome, inventory, names, pipeline, swap};
+use super::{InputArgs, Outcome, inventory, names, parallel, pipeline, swap};
 
 /// Decompression limit for a package schema.
 const MAX_SCHEMA_BYTES: usize = 1 << 30;
@@ -64,7 +64,7 @@ pub fn report(workspace: &Workspace, console: &Console, input: &InputArgs, optio
         );
     }
     let run = pipeline::run_with(workspace, console, input, accepted, pipeline::Keep::default())?;
-    let changes = review(workspace, base, path, &before, &run, &run.inventory())?;
+    let changes = review(workspace, base, path, &before, &run, run.inventory())?;
     let text = match options.json {
         true => serde_json::to_string_pretty(&changes)? + "\n",
         false => changes.markdown(),
@@ -145,18 +145,13 @@ fn unpack(bytes: &[u8]) -> std::io::Result<Vec<u8>> {
     zstd::bulk::decompress(bytes, size.min(MAX_SCHEMA_BYTES))
 }
 
-/// Returns a run's inventory and, unless nothing was ever accepted, its comparison with the accepted state.
-/// Takes the accepted inventory out of the run.
-pub fn since_accepted(workspace: &Workspace, run: &mut Run) -> Result<(Inventory, Option<Review>)> {
+/// Compares a run with the accepted state, unless nothing was ever accepted.
+///
+/// It reads the inventory again, because a second copy would raise the peak memory of lowering.
+pub fn since_accepted(workspace: &Workspace, run: &Run) -> Result<Option<Review>> {
     let folder = workspace.inventory();
-    let before = match run.accepted_inventory.take() {
-        Some(before) => Some(before),
-        // A run with `--without-lock` has not read it.
-        None => inventory::read(&folder)?,
-    };
-    let after = run.inventory();
-    let review = before.map(|before| review(workspace, Base::Inventory, &folder, &before, run, &after)).transpose()?;
-    Ok((after, review))
+    let (before, after) = parallel::join(|| inventory::read(&folder), || run.inventory());
+    before?.map(|before| review(workspace, Base::Inventory, &folder, &before, run, after)).transpose()
 }
 
 /// Returns the review of a state that was just accepted.
@@ -171,15 +166,20 @@ fn review(
     path: &Path,
     before: &Inventory,
     run: &Run,
-    after: &Inventory,
+    after: Inventory,
 ) -> Result<Review> {
-    let mut review = Review::new(Changes::between(base, before, after), &run.output.claims);
+    let (changes, constraints) = parallel::join(
+        || Changes::between(base, before, &after),
+        || (base == Base::Inventory).then(|| accepted::constraints(path)).transpose(),
+    );
+    let mut review = Review::new(changes, &run.output.claims);
     if base == Base::Inventory
         && let Some(behavior) = accepted::behavior(path)?
     {
-        review.add_behavior((before, &behavior), (after, &run.behavior));
+        review.add_behavior((before, &behavior), (&after, &run.behavior));
     }
-    match (base == Base::Inventory).then(|| accepted::constraints(path)).transpose()? {
+    drop(after);
+    match constraints? {
         Some(Some(constraints)) => {
             if let Some(token) = constraints.missing(before) {
                 bail!("{}: _constraints.txt lacks {token}; restore it from version control", path.display());

@@ -27,11 +27,11 @@ pub fn check(workspace: &Workspace, console: &Console, input: &InputArgs, out: O
         Accepted::load(workspace, input)?
     };
     let mut run = pipeline::run_with(workspace, console, input, accepted, pipeline::Keep::default())?;
-    let (inventory, review) = changes::since_accepted(workspace, &mut run)?;
+    let review = changes::since_accepted(workspace, &run)?;
     let changes = report::review(review.as_ref())?;
     let mut committed = Vec::new();
     if input.is_default() && out.is_none() {
-        committed = accepted::files(workspace, &mut run, &inventory)?;
+        committed = accepted::files(workspace, &mut run)?;
         if !Committed::find(&committed, workspace.root())?.paths().is_empty() {
             fix_command = "make accept".to_owned();
         }

@@ -157,21 +157,26 @@ impl Job<'_> {
 
     fn run(&self, documentation: Documentation, cache: Cache<'_>) -> Result<()> {
         let Self { workspace, console, input, options, dest, stages } = self;
-        let (mut accepted, names_digest) = self.load_accepted()?;
-        let forgotten = accepted.names.as_mut().map(|names| names::forget(names, &options.forget_names)).transpose()?;
-        let mut run = pipeline::run_timed(workspace, console, input, documentation, accepted, stages)?;
+        let (mut names_digest, mut forgotten) = (None, None);
+        let load_accepted = || {
+            let mut accepted;
+            (accepted, names_digest) = self.load_accepted()?;
+            forgotten = accepted.names.as_mut().map(|names| names::forget(names, &options.forget_names)).transpose()?;
+            Ok(accepted)
+        };
+        let mut run = pipeline::run_timed(workspace, console, input, documentation, load_accepted, stages)?;
         if !self.accepts() {
             // Free the lock before the comparison, when memory use peaks.
             run.output.names = None;
         }
-        let compare = || changes::since_accepted(workspace, &mut run);
-        let (inventory, mut review) = stages.stage("inventory and change report", compare, |_| 0)?;
+        let compare = || changes::since_accepted(workspace, &run);
+        let mut review = stages.stage("inventory and change report", compare, |_| 0)?;
         self.enforce(&run, review.as_ref())?;
 
         let mut summary = Summary::new(&run, dest.folder);
         let mut committed = if self.writes_checkout() { run.committed(workspace)? } else { Vec::new() };
         if self.accepts() {
-            committed.extend(accepted::files(workspace, &mut run, &inventory)?);
+            committed.extend(accepted::files(workspace, &mut run)?);
             if let Some(review) = review.replace(changes::none()) {
                 summary.add_accepted(&review);
             }
@@ -180,7 +185,7 @@ impl Job<'_> {
         }
         let changes = report::review(review.as_ref())?;
         let remarks = run.messages(options.verbose);
-        drop((inventory, review));
+        drop(review);
 
         let files = run.into_files(console, stages, &changes, !options.without_types, input.download_url())?;
         let write = || self.write(&files, &committed, names_digest);

@@ -23,7 +23,7 @@ use super::schemas::{self, Document, Files};
 use super::selection::Selection;
 use super::timing::Stages;
 use super::workspace::{PINS, Workspace};
-use super::{InputArgs, baseline, manifest, unsupported_types};
+use super::{InputArgs, baseline, manifest, parallel, unsupported_types};
 
 /// Whether an input was cached or had to be downloaded or unpacked.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -39,8 +39,6 @@ pub struct Run {
     pub remarks: Vec<String>,
     pub output: Output,
     pub behavior: Behavior,
-    /// The accepted inventory, if the run has read it.
-    pub accepted_inventory: Option<Inventory>,
     /// The patched schemas, by type name.
     documents: BTreeMap<String, Document>,
     /// The loaded overlays, except those whose patch failed.
@@ -115,7 +113,7 @@ pub fn run_with(
     fetch_aws(workspace, console, &selection)?;
     ensure_pinned(workspace, console, &selection)?;
     let documentation = documentation::load(workspace, console, input)?;
-    let run = run_stages(workspace, console, input, documentation, accepted, &Stages::start(), keep)?;
+    let run = run_stages(workspace, console, input, documentation, || Ok(accepted), &Stages::start(), keep)?;
     run.messages(false).iter().for_each(|line| console.summary(line));
     Ok(run)
 }
@@ -126,10 +124,10 @@ pub fn run_timed(
     console: &Console,
     args: &InputArgs,
     documentation: Documentation,
-    accepted: Accepted,
+    load_accepted: impl FnOnce() -> Result<Accepted> + Send,
     stages: &Stages,
 ) -> Result<Run> {
-    run_stages(workspace, console, args, documentation, accepted, stages, Keep::default())
+    run_stages(workspace, console, args, documentation, load_accepted, stages, Keep::default())
 }
 
 fn run_stages(
@@ -137,7 +135,7 @@ fn run_stages(
     console: &Console,
     args: &InputArgs,
     documentation: Documentation,
-    accepted: Accepted,
+    load_accepted: impl FnOnce() -> Result<Accepted> + Send,
     stages: &Stages,
     keep: Keep,
 ) -> Result<Run> {
@@ -147,11 +145,10 @@ fn run_stages(
     let (overlays, semantics) = (workspace.overlays()?, workspace.semantics()?);
     let bar = console.bar("reading schemas", sources.iter().map(|source| source.files.len()).sum());
     let load = || schemas::load(sources, &overlays, &bar);
-    let schemas =
-        stages.stage("read and patch schemas", load, |schemas| schemas.as_ref().map_or(0, |schemas| schemas.bytes));
+    let size = |schemas: &Result<schemas::Schemas>| schemas.as_ref().map_or(0, |schemas| schemas.bytes);
+    let (schemas, accepted) = parallel::join(|| stages.stage("read and patch schemas", load, size), load_accepted);
     bar.finish_and_clear();
-    let mut schemas = schemas?;
-    let Accepted { names, inventory: accepted_inventory } = accepted;
+    let (Accepted { names, inventory }, mut schemas) = (accepted?, schemas?);
     let needs_behavior = selection.is_pinned() || names.is_some();
     let accepted_behavior = if needs_behavior { accepted::behavior(&workspace.inventory())? } else { None };
     let mut version = String::new();
@@ -195,8 +192,8 @@ fn run_stages(
     if let Some(list) = &args.supported {
         input.supported = supported(list, &schemas.documents, &mut remarks)?;
     }
-    let baseline = (input.names.as_ref())
-        .map(|names| Baseline::new(accepted_inventory.clone().unwrap_or_default(), accepted_behavior, names));
+    let baseline =
+        input.names.as_ref().map(|names| Baseline::new(inventory.unwrap_or_default(), accepted_behavior, names));
     // A folder, an archive or `--supported` may omit types on purpose.
     let has_all_types = args.supported.is_none() && (selection.is_pinned() || !selection.aws_regions().is_empty());
     let retired = match &baseline {
@@ -216,7 +213,7 @@ fn run_stages(
     let behavior =
         Behavior::new(version, &output.resources, &retired).with_getter_outputs(&output.resources, &output.package);
     let failed_overlays = schemas.stale_overlays.len();
-    Ok(Run { remarks, output, behavior, accepted_inventory, documents: schemas.documents, overlays, failed_overlays })
+    Ok(Run { remarks, output, behavior, documents: schemas.documents, overlays, failed_overlays })
 }
 
 /// Reads the `--supported` list and warns about names without a schema.
@@ -272,8 +269,8 @@ impl Run {
             stages.stage(part, work, |bytes| *bytes);
         });
         busy.finish_and_clear();
-        // Freeing the package takes longer than writing the files.
-        std::thread::spawn(move || drop(output));
+        // Freeing the package takes longer than writing the files, and the process ends after that.
+        std::mem::forget(output);
         Ok(files?)
     }
 
