@@ -18,6 +18,9 @@ const MAX_RATE: f64 = 100_000.0;
 const DECREASE_FACTOR: f64 = 0.9;
 /// The relative increase for an accepted request, multiplied by the number of those since the last decrease.
 const INCREASE_STEP: f64 = 1e-4;
+/// The relative increase for an accepted request until one is throttled. A larger one would save at most 0.2 s, and
+/// overshoot a large burst allowance further.
+const INITIAL_INCREASE: f64 = 0.02;
 /// How far requests may run ahead of their schedule.
 const BURST: Duration = Duration::from_millis(100);
 /// The pause after a decrease. Requests that are throttled during it were sent at the old rate.
@@ -31,7 +34,8 @@ pub(super) struct Pacer {
     /// When the next request is due if requests are evenly spaced.
     due: Instant,
     paused_until: Instant,
-    accepted_since_decrease: u32,
+    /// `None` before the first decrease.
+    accepted_since_decrease: Option<u32>,
     /// The moving average of accepted requests per second, as of `measured_at`.
     throughput: f64,
     measured_at: Instant,
@@ -43,7 +47,7 @@ impl Pacer {
             rate: INITIAL_RATE,
             due: now,
             paused_until: now,
-            accepted_since_decrease: 0,
+            accepted_since_decrease: None,
             throughput: 0.0,
             measured_at: now,
         }
@@ -61,8 +65,9 @@ impl Pacer {
     pub(super) fn accepted(&mut self, now: Instant) {
         self.throughput = self.throughput_at(now) + 1.0 / AVERAGE_SECONDS;
         self.measured_at = now;
-        self.accepted_since_decrease = self.accepted_since_decrease.saturating_add(1);
-        self.rate = MAX_RATE.min(self.rate * (1.0 + INCREASE_STEP * f64::from(self.accepted_since_decrease)));
+        self.accepted_since_decrease = self.accepted_since_decrease.map(|count| count.saturating_add(1));
+        let increase = self.accepted_since_decrease.map_or(INITIAL_INCREASE, |count| INCREASE_STEP * f64::from(count));
+        self.rate = MAX_RATE.min(self.rate * (1.0 + increase));
     }
 
     pub(super) fn throttled(&mut self, now: Instant) {
@@ -70,7 +75,7 @@ impl Pacer {
             // While demand is low, the allowed rate rises far above the one in use.
             let in_use = self.rate.min(self.throughput_at(now).max(TYPICAL_RATE));
             self.rate = MIN_RATE.max(in_use * DECREASE_FACTOR);
-            self.accepted_since_decrease = 0;
+            self.accepted_since_decrease = Some(0);
             self.paused_until = now + COOLDOWN;
             self.due = self.due.max(self.paused_until + BURST);
         }

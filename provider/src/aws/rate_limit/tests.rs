@@ -64,9 +64,9 @@ async fn converges_on_the_limit_with_little_throttling() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn adds_under_a_second_without_throttling() {
+async fn adds_a_quarter_of_a_second_without_throttling() {
     let (seconds, _) = simulate(256, 5, || true).await;
-    assert!(seconds < 1.0, "{seconds}");
+    assert!(seconds < 0.25, "{seconds}");
 }
 
 #[tokio::test(start_paused = true)]
