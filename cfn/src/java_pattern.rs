@@ -24,11 +24,12 @@ pub struct Pattern {
 impl Pattern {
     /// Whether the pattern matches anywhere in `text`, or `None` if a size or work limit is exceeded.
     pub fn is_found(&self, text: &str) -> Option<bool> {
-        let text: Vec<u32> = text.chars().take(LONGEST_TEXT + 1).map(u32::from).collect();
-        if text.len() > LONGEST_TEXT {
+        let mut points = Vec::with_capacity(text.len().min(LONGEST_TEXT + 1));
+        points.extend(text.chars().take(LONGEST_TEXT + 1).map(u32::from));
+        if points.len() > LONGEST_TEXT {
             return None;
         }
-        self.program.is_found(&text)
+        self.program.is_found(&points)
     }
 }
 

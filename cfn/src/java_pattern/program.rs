@@ -174,7 +174,7 @@ impl Program {
     /// Returns `None` if a limit is exceeded.
     pub(super) fn is_found(&self, text: &[u32]) -> Option<bool> {
         let states = self.insts.len().checked_mul(text.len() + 1).filter(|states| *states <= MAX_STATES)?;
-        let mut matcher = Matcher { insts: &self.insts, text, work: 0 };
+        let mut matcher = Matcher { insts: &self.insts, text, work: 0, branches: Vec::with_capacity(2 * text.len()) };
         let mut visited = Visited::Dense(vec![0; states / 64 + 1]);
         for start in 0..=text.len() {
             if matcher.run(self.begin, start, &mut visited, None)?.is_some() {
@@ -209,14 +209,18 @@ struct Matcher<'w> {
     insts: &'w [Inst],
     text: &'w [u32],
     work: usize,
+    /// The (instruction, position) pairs still to try.
+    branches: Vec<(usize, usize)>,
 }
 
 impl Matcher<'_> {
     /// Runs from instruction `begin` at position `start` and returns the end of the match, which must equal `end` if
     /// given. Returns `Some(None)` if there is no match, and `None` if the work limit is exceeded.
     fn run(&mut self, begin: usize, start: usize, visited: &mut Visited, end: Option<usize>) -> Option<Option<usize>> {
-        let mut branches = vec![(begin, start)];
-        while let Some((inst, at)) = branches.pop() {
+        let outer = self.branches.len();
+        // The preferred branch is followed at once, so that only its alternatives pass through the stack.
+        let mut preferred = Some((begin, start));
+        while let Some((inst, at)) = preferred.take().or_else(|| self.backtrack(outer)) {
             self.work += 1;
             if self.work > MAX_WORK {
                 return None;
@@ -224,29 +228,36 @@ impl Matcher<'_> {
             if !visited.add(inst * (self.text.len() + 1) + at) {
                 continue;
             }
-            let matches_next = |one: &CharMatcher| self.text.get(at).is_some_and(|point| one.contains(*point));
-            match self.insts.get(inst)? {
-                Inst::Match if end.is_none_or(|end| end == at) => return Some(Some(at)),
-                Inst::Match => {}
-                Inst::Jump(next) => branches.push((*next, at)),
-                Inst::Split(first, second) => branches.extend([(*second, at), (*first, at)]),
-                Inst::One(one) if matches_next(one) => branches.push((inst - 1, at + 1)),
-                Inst::One(_) => {}
+            let step_if = |holds: bool| holds.then(|| (inst - 1, at));
+            preferred = match self.insts.get(inst)? {
+                Inst::Match if end.is_none_or(|end| end == at) => {
+                    self.branches.truncate(outer);
+                    return Some(Some(at));
+                }
+                Inst::Match => None,
+                Inst::Jump(next) => Some((*next, at)),
+                Inst::Split(first, second) => {
+                    self.branches.push((*second, at));
+                    Some((*first, at))
+                }
+                Inst::One(one) => self.text.get(at).filter(|point| one.contains(**point)).map(|_| (inst - 1, at + 1)),
                 Inst::Many { one, min, max, is_lazy } => {
                     let rest = self.text.get(at..).unwrap_or_default().iter().take(*max);
                     let count = rest.take_while(|point| one.contains(**point)).count();
                     self.work += count;
                     let reached = (*min..=count).map(|count| (inst - 1, at + count));
-                    if *is_lazy { branches.extend(reached.rev()) } else { branches.extend(reached) }
+                    match is_lazy {
+                        true => self.branches.extend(reached.rev()),
+                        false => self.branches.extend(reached),
+                    }
+                    None
                 }
-                Inst::Start if at == 0 => branches.push((inst - 1, at)),
-                Inst::End if self.is_end(at) => branches.push((inst - 1, at)),
-                Inst::AbsoluteEnd if at == self.text.len() => branches.push((inst - 1, at)),
-                Inst::WordBoundary(is_wanted) if self.is_boundary(at) == *is_wanted => branches.push((inst - 1, at)),
-                Inst::Start | Inst::End | Inst::AbsoluteEnd | Inst::WordBoundary(_) => {}
+                Inst::Start => step_if(at == 0),
+                Inst::End => step_if(self.is_end(at)),
+                Inst::AbsoluteEnd => step_if(at == self.text.len()),
+                Inst::WordBoundary(is_wanted) => step_if(self.is_boundary(at) == *is_wanted),
                 Inst::Atomic { begin, next } => {
-                    let found = self.run(*begin, at, &mut self.nested_visited(), None)?;
-                    branches.extend(found.map(|end| (*next, end)));
+                    self.run(*begin, at, &mut self.nested_visited(), None)?.map(|end| (*next, end))
                 }
                 Inst::Look { begin, next, is_ahead, is_negated } => {
                     let is_found = if *is_ahead {
@@ -254,13 +265,16 @@ impl Matcher<'_> {
                     } else {
                         self.matches_behind(*begin, at)?
                     };
-                    if is_found != *is_negated {
-                        branches.push((*next, at));
-                    }
+                    (is_found != *is_negated).then_some((*next, at))
                 }
-            }
+            };
         }
         Some(None)
+    }
+
+    /// Takes the latest untried branch, unless it is among the `outer` ones that belong to enclosing runs.
+    fn backtrack(&mut self, outer: usize) -> Option<(usize, usize)> {
+        if self.branches.len() > outer { self.branches.pop() } else { None }
     }
 
     /// Returns an empty set for a lookaround or an atomic group, which can run once per position.

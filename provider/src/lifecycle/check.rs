@@ -59,8 +59,10 @@ pub(super) fn check_inputs(
     nested::copy_name(resource_type.resource, &olds, &mut news);
     let (mut generated, mut missing_name) = (None, None);
     // Do not name an existing unnamed resource, because that would rename or replace it.
-    if let Some(spec) = resource_type.auto_name().filter(|spec| olds.is_empty() || olds.contains_key(spec.property)) {
-        generated = (!news.contains_key(spec.property)).then_some(spec.property);
+    if let Some(spec) = resource_type.auto_name().filter(|spec| olds.is_empty() || olds.contains_key(spec.property))
+        && !news.contains_key(spec.property)
+    {
+        generated = Some(spec.property);
         let seed = if random_seed.is_empty() { system_seed() } else { random_seed };
         let naming = Naming {
             spec,

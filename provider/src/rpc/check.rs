@@ -23,7 +23,8 @@ impl Provider {
     pub(super) async fn check_resource(&self, request: pb::CheckRequest) -> Result<pb::CheckResponse, Status> {
         let urn = decode::urn(&request.urn)?;
         let kind = self.kind(urn.type_token(), "resource")?;
-        self.run().packages.note_use(urn.type_token());
+        let run = self.run();
+        run.packages.note_use(urn.type_token());
         let mut check = CheckRequest {
             urn,
             olds: match (kind, decode::field(&request.olds, decode::RECORDED, "malformed old inputs")) {
@@ -42,7 +43,7 @@ impl Provider {
         // The Delete of `lumirpc` carries no state, so there the input stays unknown.
         let force_destroy = (!self.is_lumi).then(|| ForceDestroy::take(kind, &mut check.news));
         ForceDestroy::take(kind, &mut check.olds);
-        self.run().memory.checked(&request.urn);
+        run.memory.checked(&request.urn);
         let has_assets =
             check.news.values().any(|input| input.any(&|value| matches!(value, Value::Asset(_) | Value::Archive(_))));
         let failures = if has_assets && !matches!(kind, Kind::Object) {
@@ -50,7 +51,7 @@ impl Provider {
         } else {
             Vec::new()
         };
-        let (configured, defaults) = (self.run().configured.get(), Settings::default());
+        let (configured, defaults) = (run.configured.get(), Settings::default());
         let configured = configured.as_deref();
         let settings = configured.map_or(&defaults, |configured| &configured.configuration.settings);
         let checked = match kind {
@@ -61,7 +62,7 @@ impl Provider {
                 let absent =
                     region.zip(offered_in.as_deref()).map(|(region, offered_in)| Absence { region, offered_in });
                 self.warn(&request.urn, unsupported_types::warning(*resource_type).as_slice()).await;
-                let (run, lifecycle) = (self.run(), self.lifecycle(resource_type, configured));
+                let lifecycle = self.lifecycle(resource_type, configured);
                 let stack = configured.map(|configured| configured.stack(&run.memory));
                 if let Some(name) = stack.and_then(|stack| stack.former_name((*resource_type, lifecycle), &check)) {
                     check.olds = name;

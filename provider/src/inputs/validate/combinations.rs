@@ -183,12 +183,11 @@ pub(super) fn groups<'v>(
     let sdk = |name: &str| members.sdk_name(name).to_owned();
     let mut validity = Validity::Yes;
     for (keyword, exactly_one) in [("requiredXor", true), ("requiredOr", false)] {
-        let listed: Vec<&str> = node.names(keyword).collect();
-        if listed.is_empty() {
+        let listed = || node.names(keyword);
+        if listed().next().is_none() || (!exactly_one && listed().any(|name| members.is_given(name))) {
             continue;
         }
-        let results: Vec<Validity> = listed
-            .iter()
+        let results: Vec<Validity> = listed()
             .map(|name| match presence(name) {
                 Presence::Given => Validity::Yes,
                 Presence::Maybe => Validity::Unknown,
@@ -197,13 +196,13 @@ pub(super) fn groups<'v>(
             .collect();
         let combined = combine(&results, exactly_one);
         if combined == Validity::No {
-            let names = listed.into_iter().map(sdk).collect();
+            let names = listed().map(sdk).collect();
             found.push(if exactly_one { Violation::ExactlyOne(names) } else { Violation::AtLeastOne(names) });
         }
         validity = validity.min(combined);
     }
     for keyword in ["dependentRequired", "dependencies"] {
-        for (name, needed) in node.entries(keyword).filter(|(name, _)| presence(name) == Presence::Given) {
+        for (name, needed) in node.entries(keyword).filter(|(name, _)| members.is_given(name)) {
             for needed in names(Some(needed)) {
                 validity = validity.min(match presence(needed) {
                     Presence::Given => Validity::Yes,
@@ -216,8 +215,8 @@ pub(super) fn groups<'v>(
             }
         }
     }
-    for (name, excluded) in node.entries("dependentExcluded").filter(|(name, _)| presence(name) == Presence::Given) {
-        for excluded in names(Some(excluded)).filter(|excluded| presence(excluded) == Presence::Given) {
+    for (name, excluded) in node.entries("dependentExcluded").filter(|(name, _)| members.is_given(name)) {
+        for excluded in names(Some(excluded)).filter(|excluded| members.is_given(excluded)) {
             validity = Validity::No;
             // Most schemas list both directions; report only one.
             let is_first = name < excluded || !excludes(node, excluded, name);

@@ -43,7 +43,7 @@ fn prune(evaluator: &Evaluator, instance: &Instance<'_>, node: Node<'_>, value: 
                 if surplus.contains(&name) {
                     inputs.remove(key);
                 } else if let Some(input) = inputs.get_mut(key) {
-                    node.member(name).into_iter().for_each(|below| prune(evaluator, member, below, input, depth + 1));
+                    node.member(name).for_each(|below| prune(evaluator, member, below, input, depth + 1));
                 }
             }
         }

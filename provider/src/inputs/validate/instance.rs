@@ -1,7 +1,5 @@
 //! Inputs as a JSON Schema instance: under CloudFormation names, with secrets and unknowns tracked.
 
-use std::collections::BTreeMap;
-
 use metadata::view::{Properties, Type};
 use value::{Map, Value};
 
@@ -35,8 +33,8 @@ pub(super) enum Shape<'a> {
 /// The non-null entries of an object or map.
 #[derive(Clone)]
 pub(super) struct Members<'a> {
-    /// By CloudFormation name.
-    entries: BTreeMap<&'a str, (Step<'a>, Instance<'a>)>,
+    /// Sorted by CloudFormation name.
+    entries: Vec<(&'a str, (Step<'a>, Instance<'a>))>,
     /// The declared properties, if any.
     properties: Option<Properties>,
 }
@@ -111,7 +109,9 @@ fn declared(members: &Map, properties: Properties, secret: bool, depth: usize) -
         }
         None => (name.as_str(), (Step::key(name, secret), Instance::of(value, Type::Any, secret, depth + 1))),
     });
-    Members { entries: entries.collect(), properties: Some(properties) }
+    let mut entries = Vec::from_iter(entries);
+    entries.sort_unstable_by_key(|(name, _)| *name);
+    Members { entries, properties: Some(properties) }
 }
 
 impl<'a> Members<'a> {
@@ -127,13 +127,18 @@ impl<'a> Members<'a> {
 
     /// Looks up a property by CloudFormation name.
     pub(super) fn get(&self, name: &str) -> Option<&Instance<'a>> {
-        self.entries.get(name).map(|(_, instance)| instance)
+        let at = self.entries.binary_search_by_key(&name, |(name, _)| name).ok()?;
+        self.entries.get(at).map(|(_, (_, instance))| instance)
+    }
+
+    pub(super) fn is_given(&self, name: &str) -> bool {
+        self.get(name).is_some_and(|instance| !matches!(instance.shape, Shape::Unknown))
     }
 
     /// Returns the object with only some of its properties, by CloudFormation name.
     pub(super) fn select(&self, names: &[&str]) -> Self {
         let entries = self.entries.iter().filter(|(name, _)| names.contains(name));
-        Self { entries: entries.map(|(name, entry)| (*name, entry.clone())).collect(), properties: self.properties }
+        Self { entries: entries.cloned().collect(), properties: self.properties }
     }
 
     /// Whether a property is present. `secret` is the secretness of the object.

@@ -71,30 +71,23 @@ pub(super) fn display_value<'v>(value: DisplayValue<'v>, instance: &Instance<'_>
 }
 
 fn check_enum<'v>(node: Node<'v>, value: DisplayValue<'v>, instance: &Instance<'_>, found: &mut Vec<Violation<'v>>) {
-    let equals = |json: &&Json| match value {
+    let equals = |json: &Json| match value {
         DisplayValue::String(text) => json.as_str() == Some(text),
         DisplayValue::Number(number) => json.as_f64() == Some(number),
         DisplayValue::Bool(boolean) => json.as_bool() == Some(boolean),
         DisplayValue::Secret => true,
     };
-    let equals_ignoring_case = |json: &&Json| match (value, json.as_str()) {
+    let equals_ignoring_case = |json: &Json| match (value, json.as_str()) {
         (DisplayValue::String(text), Some(allowed)) => text.eq_ignore_ascii_case(allowed),
         _ => equals(json),
     };
-    let listed = |keyword| -> Vec<&Json> { node.get(keyword).and_then(Json::as_array).into_iter().flatten().collect() };
-    let allowed = match listed("enum") {
-        allowed if allowed.is_empty() => node.get("const").into_iter().collect(),
-        allowed => allowed,
-    };
-    let case_insensitive = listed("enumCaseInsensitive");
-    for (allowed, met) in [
-        (&allowed, allowed.is_empty() || allowed.iter().any(equals)),
-        (&case_insensitive, case_insensitive.is_empty() || case_insensitive.iter().any(equals_ignoring_case)),
-    ] {
-        if !met {
-            found.push(Violation::NotInEnum { value: display_value(value, instance), allowed: allowed.clone() });
-            return;
-        }
+    let listed = |keyword| node.get(keyword).and_then(Json::as_array).map(Vec::as_slice).filter(|all| !all.is_empty());
+    let unmet = listed("enum")
+        .or_else(|| node.get("const").map(std::slice::from_ref))
+        .filter(|allowed| !allowed.iter().any(equals))
+        .or_else(|| listed("enumCaseInsensitive").filter(|allowed| !allowed.iter().any(equals_ignoring_case)));
+    if let Some(allowed) = unmet {
+        found.push(Violation::NotInEnum { value: display_value(value, instance), allowed: allowed.iter().collect() });
     }
 }
 
@@ -141,7 +134,7 @@ fn check_array<'v>(node: Node<'v>, items: &[Instance<'_>], found: &mut Vec<Viola
     if !range.contains_count(items.len()) {
         found.push(Violation::Items { count: items.len(), range });
     }
-    if !node.boolean("uniqueItems") {
+    if items.len() < 2 || !node.boolean("uniqueItems") {
         return false;
     }
     let mut undecided = false;

@@ -25,14 +25,15 @@ pub(super) fn violations<'a>(
     let missing = missing.filter_map(|name| properties.get_cfn(name));
     let missing = missing.filter(|property| !property.required() && Some(property.name()) != generated);
     let mut found = Vec::from_iter(missing.map(|property| (property.name(), Violation::NowRequired)));
+    let declared = node.get("properties");
     for (cfn_name, step, _) in members.iter() {
         let Step::Member(name) = step else { continue };
         let is_kept_input = |resource: Resource| {
-            properties.get(name).is_some_and(|property| property.input())
-                && resource.read_only().contains(name)
+            resource.read_only().contains(name)
+                && properties.get(name).is_some_and(|property| property.input())
                 && !resource.create_only().contains(name)
         };
-        if node.get("properties").is_some()
+        if declared.is_some_and(|declared| declared.get(cfn_name).is_none())
             && node.allows_member(cfn_name) == Some(false)
             && !declares(node, cfn_name, 0)
         {

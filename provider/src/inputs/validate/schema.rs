@@ -125,6 +125,7 @@ impl<'s> Node<'s> {
         None
     }
 
+    #[inline]
     pub(super) fn get(self, keyword: &str) -> Option<&'s Json> {
         if self.present & keyword_bit(keyword) == 0 { None } else { self.keywords.get(keyword) }
     }
@@ -182,17 +183,11 @@ impl<'s> Node<'s> {
     }
 
     /// Returns the `properties` and `patternProperties` schemas for a name, or else `additionalProperties`.
-    pub(super) fn member(self, name: &str) -> Vec<Self> {
-        let mut found: Vec<Self> = self.below("properties", name).into_iter().collect();
-        for (pattern, json) in self.entries("patternProperties") {
-            if self.finds(pattern, name) == Some(true) {
-                found.extend(Self::of(self.schema, json));
-            }
-        }
-        if found.is_empty() {
-            found.extend(self.node("additionalProperties"));
-        }
-        found
+    pub(super) fn member(self, name: &str) -> impl Iterator<Item = Self> + use<'s> {
+        let patterns = self.entries("patternProperties").filter(|(pattern, _)| self.finds(pattern, name) == Some(true));
+        let matching = Vec::from_iter(patterns.filter_map(|(_, json)| Self::of(self.schema, json)));
+        let additional = || self.node("additionalProperties").filter(|_| matching.is_empty());
+        self.below("properties", name).or_else(additional).into_iter().chain(matching)
     }
 
     /// Whether a property may have this name, or `None` if a pattern cannot be evaluated.
