@@ -99,9 +99,9 @@ async fn run(Arguments { peer, runs, calls, only, chart }: Arguments) -> Result<
     let outcome = parts.await;
     if !commands.results.is_empty() {
         println!("{}", report::table(&commands.results));
+        println!("CPU is user and system time of the provider. Pairs are ours / Go.\n");
     }
     println!("{}", render(&rows));
-    println!("CPU is user and system time of the provider. Pairs are Rust / Go.");
     println!("The reference is Go, unless the metric names another after a slash.");
     outcome?;
     if let Some(path) = chart {

@@ -41,7 +41,7 @@ pub fn verdict(rows: &[Row]) -> Result<String> {
 /// Renders rows in aligned columns.
 #[must_use]
 pub fn render(rows: &[Row]) -> String {
-    let mut text = format!("{:<44}{:>12}{:>12}{:>10}{:>10}\n", "metric", "Rust", "reference", "ratio", "target");
+    let mut text = format!("{:<44}{:>12}{:>12}{:>10}{:>10}\n", "metric", "ours", "reference", "ratio", "max ratio");
     for row in rows {
         let number = |value: f64| if value >= 100.0 { format!("{value:.0}") } else { format!("{value:.2}") };
         let verdict = if row.is_missed() { "  missed" } else { "" };
