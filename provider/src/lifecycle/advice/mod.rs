@@ -111,8 +111,8 @@ pub fn create(resource: Resource, urn: &Urn, inputs: &Map, error: &CloudError) -
             let retained = json_identifier(resource, &id)
                 .map(|id| format!(";\n    if {KEEPERS} has left it, set `import: {id}` for one run"));
             format!(
-                "{ALIASES};\n    if another resource of the stack has the name and gives it up in this run, first run \
-                 `pulumi up --target-dependents --target` with its URN, which deletes that resource;\n    \
+                "{ALIASES};\n    if another resource of the stack has the name and gives it up in this run, delete it first: \
+                 run `pulumi up` with a `--target` for it and for each of its dependents;\n    \
                  if this run replaces this resource, as with `--replace` or `replaceWith`, set the resource option \
                  `deleteBeforeReplace` and force the replacement with `--replace`{}{};\n    if the stack does not have it, run \
                  {import} to manage it, or choose another name",

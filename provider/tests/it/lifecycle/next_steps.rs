@@ -48,8 +48,8 @@ fn creates() {
         let (name, n) = id.split_once('|').unwrap();
         let retained = json!({"Name": name, "N": n});
         format!(
-            "{aliases};\n    if another resource of the stack has the name and gives it up in this run, first run \
-             `pulumi up --target-dependents --target` with its URN, which deletes that resource;\n    \
+            "{aliases};\n    if another resource of the stack has the name and gives it up in this run, delete it first: \
+             run `pulumi up` with a `--target` for it and for each of its dependents;\n    \
              if this run replaces this resource, as with `--replace` or `replaceWith`, set the resource option \
              `deleteBeforeReplace` and force the replacement with `--replace`;\n    \
              if `retainOnDelete`, `deletedWith` or a failed replacement has left it, set \

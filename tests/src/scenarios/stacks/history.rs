@@ -65,7 +65,6 @@ pub(super) enum Flavor {
     /// The program fails after its last resource.
     Throws,
     Replace(usize),
-    /// Only this slot and its dependents.
     Target(usize),
 }
 

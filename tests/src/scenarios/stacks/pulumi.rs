@@ -36,6 +36,7 @@ pub(super) struct Entry {
     pub(super) kind: Kind,
     pub(super) id: String,
     pub(super) inputs: Json,
+    pub(super) dependencies: Vec<String>,
     /// It was replaced, and awaits its deletion.
     pub(super) is_replaced: bool,
     /// It was deleted, and awaits its replacement.
@@ -124,6 +125,7 @@ impl Pulumi {
                 kind: Kind::of_token(resource["type"].as_str()?)?,
                 id: text(&resource["id"]),
                 inputs: resource["inputs"].clone(),
+                dependencies: resource["dependencies"].as_array().into_iter().flatten().map(text).collect(),
                 is_replaced: resource["delete"] == true,
                 is_deleted: resource["pendingReplacement"] == true,
                 is_retained: resource["retainOnDelete"] == true,

@@ -199,9 +199,7 @@ impl Session<'_> {
                         program.nodes.get(slot).filter(|node| before.state.iter().any(|entry| entry.urn == node.urn()));
                     arguments.extend(node.map(|node| format!("--replace={}", node.urn())));
                 }
-                (Flavor::Target(slot), _) => {
-                    arguments.extend([format!("--target=**::r{slot}*"), "--target-dependents".to_owned()]);
-                }
+                (Flavor::Target(slot), _) => arguments.push(format!("--target=**::r{slot}*")),
                 _ => {}
             }
         }

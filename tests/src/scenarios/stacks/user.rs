@@ -19,7 +19,7 @@ enum Advice {
 /// The words by which each advice is recognized.
 const WORDS: [(&str, Advice); 8] = [
     ("`aliases`", Advice::Alias),
-    ("--target` with its URN", Advice::HolderFirst),
+    ("a `--target` for it", Advice::HolderFirst),
     ("add `--refresh`", Advice::Refresh),
     ("run `pulumi refresh`", Advice::Refresh),
     ("option `deleteBeforeReplace`", Advice::DeleteFirst),
@@ -84,7 +84,7 @@ impl User {
                 let is_other = entry.kind == node.kind && !entry.is_replaced && slot_of(&entry.urn) != Some(slot);
                 is_other && message.contains(&format!("identifier '{}'", entry.id))
             });
-            let leaving = holder.filter(|entry| gives_up_name(entry, &declared)).and_then(|entry| slot_of(&entry.urn));
+            let leaving = holder.filter(|entry| gives_up_name(entry, &declared));
             let fits = |(at, advice): &(usize, Advice)| match advice {
                 Advice::Alias => former_label.is_some() && node.alias.as_deref() != former_label,
                 Advice::HolderFirst => leaving.is_some(),
@@ -101,7 +101,7 @@ impl User {
             };
             match advice {
                 Advice::Alias => node.alias = former_label.map(str::to_owned),
-                Advice::HolderFirst => flags.extend(leaving.map(Flavor::Target)),
+                Advice::HolderFirst => flags.extend(leaving.into_iter().flat_map(|it| targets(it, failure.state))),
                 Advice::Refresh => flags.push(Flavor::Refresh),
                 Advice::DeleteFirst => {
                     node.settings.insert(Setting::DeleteBeforeReplace);
@@ -129,4 +129,15 @@ impl User {
 fn gives_up_name(entry: &Entry, program: &Program) -> bool {
     let node = slot_of(&entry.urn).and_then(|slot| program.nodes.get(&slot));
     node.is_none_or(|node| node.urn() != entry.urn || node.name > 0)
+}
+
+/// The resource and its dependents, which the state lists after their dependencies.
+fn targets(resource: &Entry, state: &[Entry]) -> Vec<Flavor> {
+    let mut urns = vec![&resource.urn];
+    for entry in state {
+        if entry.dependencies.iter().any(|urn| urns.contains(&urn)) {
+            urns.push(&entry.urn);
+        }
+    }
+    urns.into_iter().filter_map(|urn| slot_of(urn)).map(Flavor::Target).collect()
 }
