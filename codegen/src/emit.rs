@@ -199,6 +199,14 @@ pub fn emit_with_download_url(
             Ok(vec![resource_schemas(schemas.take().into_iter().flatten())?])
         })?;
         files.extend(stage("Rust: metadata records", &mut || services::emit(&entries))?);
+        files.extend(stage("Rust: index", &mut || {
+            Ok(vec![
+                index::emit(&entries)?,
+                regions::emit(&entries, input.availability)?,
+                typed::emit_modules(typed_entries),
+            ])
+        })?);
+        files.extend(stage("reports", &mut || report::emit(input.report, input.skips))?);
         files.extend(types("Rust: typed modules, thread 1")?);
         Ok::<_, EmitError>(files)
     };
@@ -208,14 +216,6 @@ pub fn emit_with_download_url(
     });
     let mut files = printed?;
     files.extend(compressed.unwrap_or_else(|panic| std::panic::resume_unwind(panic))?);
-    files.extend(stage("Rust: index", &mut || {
-        Ok(vec![
-            index::emit(&entries)?,
-            regions::emit(&entries, input.availability)?,
-            typed::emit_modules(typed_entries),
-        ])
-    })?);
-    files.extend(stage("reports", &mut || report::emit(input.report, input.skips))?);
     files.extend_from_slice(input.changes);
     let mut paths: Vec<&str> = files.iter().map(|file| file.path.as_str()).chain([LIST]).collect();
     paths.sort_unstable();

@@ -14,9 +14,10 @@ use crate::docs::notes::{self, PackageKind};
 use crate::docs::{self, Docs};
 use crate::generate::report::Report;
 use crate::lower::go_metadata::RuntimeResource;
-use crate::lower::resource::{self, Resource};
+use crate::lower::resource::{self, Context, Resource};
 use crate::lower::retired;
 use crate::lower::trace::ResourceTrace;
+use crate::lower::unordered::{self, Found};
 use crate::lower::unprovisionable;
 use crate::package::data::Region;
 use crate::package::header;
@@ -191,24 +192,25 @@ pub(crate) fn lower_all(
     sources.sort_by(|a, b| (type_name(a), &a.file).cmp(&(type_name(b), &b.file)));
     let mut siblings = docs::describe::Siblings::default();
     sources.iter().filter_map(|source| source.schema.as_ref().ok()).for_each(|schema| siblings.add(schema));
-    let describe = |mut source: Source| {
+    let prepare = |mut source: Source| {
         if let Some(schema) = source.schema.as_mut().ok().filter(|schema| !retired::is_retired_resource(schema)) {
             docs::describe::describe(schema, &input.docs, &siblings);
         }
-        source
+        let found = source.schema.as_ref().ok().and_then(|schema| unordered::find(schema, &input.semantics).ok());
+        (source, found)
     };
-    // Descriptions are a third of the work and do not depend on how earlier schemas were lowered.
+    // That work does not depend on how earlier schemas were lowered, so a second thread does it ahead.
     let run = std::thread::scope(|scope| {
-        let (sender, described) = std::sync::mpsc::sync_channel(MAX_QUEUED_SCHEMAS);
-        scope.spawn(move || sources.into_iter().map(describe).all(|source| sender.send(source).is_ok()));
-        lower_in_order(described, &input, baseline, examples, shares_types)
+        let (sender, prepared) = std::sync::mpsc::sync_channel(MAX_QUEUED_SCHEMAS);
+        scope.spawn(move || sources.into_iter().map(prepare).all(|source| sender.send(source).is_ok()));
+        lower_in_order(prepared, &input, baseline, examples, shares_types)
     });
     let output = run.finish(input.availability, &input.docs_source, &input.semantics, examples);
     Output { names: input.names, ..output }
 }
 
 fn lower_in_order(
-    sources: impl IntoIterator<Item = Source>,
+    sources: impl IntoIterator<Item = (Source, Option<Found>)>,
     input: &Input,
     baseline: &Baseline,
     examples: &ExampleSources<'_>,
@@ -217,7 +219,7 @@ fn lower_in_order(
     let mut run = Run::new(input);
     let mut resolver = Resolver::new(input.names.as_ref());
     let mut previous: Option<(String, String)> = None;
-    for Source { file, schema, faults } in sources {
+    for (Source { file, schema, faults }, found) in sources {
         let mut schema = match schema {
             Ok(schema) => schema,
             Err(error) => {
@@ -241,10 +243,12 @@ fn lower_in_order(
             continue;
         }
         unprovisionable::deprecate(&mut schema, &input.supported);
-        retired::add_properties(&mut schema, &names.token, baseline);
+        let is_changed = retired::add_properties(&mut schema, &names.token, baseline);
+        let found = found.filter(|_| !is_changed);
         let traced_file = input.trace.then_some(file.as_str());
-        match resource::assemble(&schema, names, &resolver, baseline, &run.package.types, &input.semantics, traced_file)
-        {
+        let context =
+            Context { resolver: &resolver, baseline, earlier_types: &run.package.types, semantics: &input.semantics };
+        match resource::assemble(&schema, names, found, context, traced_file) {
             Ok(mut resource) => {
                 let to_warning = |fault: Fault| format!("{name} ({file}) at {}: {}", fault.pointer, fault.what);
                 resource.findings.warnings.extend(faults.into_iter().map(to_warning));

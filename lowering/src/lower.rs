@@ -16,5 +16,5 @@ pub(crate) mod resource;
 pub(crate) mod retired;
 pub mod trace;
 mod types;
-mod unordered;
+pub(crate) mod unordered;
 pub(crate) mod unprovisionable;

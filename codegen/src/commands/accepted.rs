@@ -33,6 +33,8 @@ pub struct Accepted {
     pub names: Option<NameLock>,
     /// Also `None` in a checkout that has accepted nothing yet.
     pub inventory: Option<Inventory>,
+    /// The source of `inventory`.
+    pub text: Option<inventory::Text>,
 }
 
 impl Accepted {
@@ -40,7 +42,8 @@ impl Accepted {
         if input.without_lock {
             return Ok(Self::default());
         }
-        Ok(Self { names: Some(names::read(workspace)?), inventory: inventory::read(&workspace.inventory())? })
+        let (names, text) = (names::read(workspace)?, inventory::Text::read(&workspace.inventory())?);
+        Ok(Self { names: Some(names), inventory: text.as_ref().map(inventory::Text::parse).transpose()?, text })
     }
 
     /// Like [`Self::load`], but fails after an interrupted run or on an inconsistent state.

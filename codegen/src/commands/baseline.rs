@@ -1,13 +1,41 @@
-//! Adds the released resources that left the schemas.
+//! Prepares the released API for lowering, including the resources that left the schemas.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use anyhow::Result;
 use codegen::compat::baseline::Baseline;
+use codegen::compat::names::NameLock;
 use codegen::{Input, Source};
 
+use super::accepted::{self, Accepted};
+use super::inventory;
 use super::schemas::Document;
-use super::workspace::INVENTORY;
+use super::selection::Selection;
+use super::workspace::{INVENTORY, Workspace};
+
+/// The accepted state, indexed for lowering.
+pub struct Preserved {
+    pub names: Option<NameLock>,
+    pub baseline: Option<Baseline>,
+    /// The version of the accepted schemas.
+    pub version: Option<String>,
+    /// The source of `baseline`.
+    pub text: Option<inventory::Text>,
+}
+
+impl Preserved {
+    pub fn of(
+        Accepted { names, inventory, text }: Accepted,
+        workspace: &Workspace,
+        selection: &Selection,
+    ) -> Result<Self> {
+        let needs_behavior = selection.is_pinned() || names.is_some();
+        let behavior = if needs_behavior { accepted::behavior(&workspace.inventory())? } else { None };
+        let version = behavior.as_ref().map(|behavior| behavior.schemas().to_owned());
+        let baseline = names.as_ref().map(|names| Baseline::new(inventory.unwrap_or_default(), behavior, names));
+        Ok(Self { names, baseline, version, text })
+    }
+}
 
 /// Adds a rebuilt schema for each released type that is missing from `input` or has lost the handlers that it needs.
 /// Returns the names of those types.

@@ -27,7 +27,7 @@ pub fn check(workspace: &Workspace, console: &Console, input: &InputArgs, out: O
         Accepted::load(workspace, input)?
     };
     let mut run = pipeline::run_with(workspace, console, input, accepted, pipeline::Keep::default())?;
-    let review = changes::since_accepted(workspace, &run)?;
+    let review = changes::since_accepted(workspace, &mut run)?;
     let changes = report::review(review.as_ref())?;
     let mut committed = Vec::new();
     if input.is_default() && out.is_none() {

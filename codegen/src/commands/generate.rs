@@ -169,7 +169,7 @@ impl Job<'_> {
             // Free the lock before the comparison, when memory use peaks.
             run.output.names = None;
         }
-        let compare = || changes::since_accepted(workspace, &run);
+        let compare = || changes::since_accepted(workspace, &mut run);
         let mut review = stages.stage("inventory and change report", compare, |_| 0)?;
         self.enforce(&run, review.as_ref())?;
 

@@ -5,7 +5,6 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::{Context, Result, bail};
-use codegen::compat::baseline::Baseline;
 use codegen::compat::behavior::Behavior;
 use codegen::compat::constraints::Constraints;
 use codegen::compat::inventory::Inventory;
@@ -16,14 +15,15 @@ use codegen::generate::generate_with_examples;
 use codegen::source::overlay::Overlays;
 use codegen::{Availability, Input, Output, SkipReason, Supported};
 
-use super::accepted::{self, Accepted};
+use super::accepted::Accepted;
+use super::baseline::Preserved;
 use super::console::Console;
 use super::documentation::{self, Documentation};
 use super::schemas::{self, Document, Files};
 use super::selection::Selection;
 use super::timing::Stages;
 use super::workspace::{PINS, Workspace};
-use super::{InputArgs, baseline, manifest, parallel, unsupported_types};
+use super::{InputArgs, baseline, inventory, manifest, parallel, unsupported_types};
 
 /// Whether an input was cached or had to be downloaded or unpacked.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -44,6 +44,8 @@ pub struct Run {
     /// The loaded overlays, except those whose patch failed.
     pub overlays: Overlays,
     pub failed_overlays: usize,
+    /// The accepted inventory that the run preserved.
+    pub accepted: Option<inventory::Text>,
 }
 
 /// Downloads or repairs the pinned schemas. Returns whether that was necessary.
@@ -146,17 +148,17 @@ fn run_stages(
     let bar = console.bar("reading schemas", sources.iter().map(|source| source.files.len()).sum());
     let load = || schemas::load(sources, &overlays, &bar);
     let size = |schemas: &Result<schemas::Schemas>| schemas.as_ref().map_or(0, |schemas| schemas.bytes);
-    let (schemas, accepted) = parallel::join(|| stages.stage("read and patch schemas", load, size), load_accepted);
+    let index = || Preserved::of(load_accepted()?, workspace, &selection);
+    let (schemas, preserved) = parallel::join(|| stages.stage("read and patch schemas", load, size), index);
     bar.finish_and_clear();
-    let (Accepted { names, inventory }, mut schemas) = (accepted?, schemas?);
-    let needs_behavior = selection.is_pinned() || names.is_some();
-    let accepted_behavior = if needs_behavior { accepted::behavior(&workspace.inventory())? } else { None };
+    let (Preserved { names, baseline, version: accepted_version, text: accepted }, mut schemas) =
+        (preserved?, schemas?);
     let mut version = String::new();
     if selection.is_pinned() {
         version = Lock::read(&workspace.lock())?.version;
         schemas.stale_overlays.extend(overlays.unknown_types(|name| schemas.documents.contains_key(name)));
         // Overlays can only be repaired once the new schemas are in place, so they may fail until those are accepted.
-        let is_accepted = accepted_behavior.as_ref().is_some_and(|old| old.schemas() == version);
+        let is_accepted = accepted_version.is_some_and(|old| old == version);
         if is_accepted && args.add.is_empty() && !schemas.stale_overlays.is_empty() {
             bail!("{}", Vec::from_iter(schemas.stale_overlays.iter().map(ToString::to_string)).join("\n"));
         }
@@ -192,8 +194,6 @@ fn run_stages(
     if let Some(list) = &args.supported {
         input.supported = supported(list, &schemas.documents, &mut remarks)?;
     }
-    let baseline =
-        input.names.as_ref().map(|names| Baseline::new(inventory.unwrap_or_default(), accepted_behavior, names));
     // A folder, an archive or `--supported` may omit types on purpose.
     let has_all_types = args.supported.is_none() && (selection.is_pinned() || !selection.aws_regions().is_empty());
     let retired = match &baseline {
@@ -213,7 +213,7 @@ fn run_stages(
     let behavior =
         Behavior::new(version, &output.resources, &retired).with_getter_outputs(&output.resources, &output.package);
     let failed_overlays = schemas.stale_overlays.len();
-    Ok(Run { remarks, output, behavior, documents: schemas.documents, overlays, failed_overlays })
+    Ok(Run { remarks, output, behavior, documents: schemas.documents, overlays, failed_overlays, accepted })
 }
 
 /// Reads the `--supported` list and warns about names without a schema.

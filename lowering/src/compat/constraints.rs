@@ -55,7 +55,7 @@ pub(super) type Facts = BTreeMap<String, String>;
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct Place {
-    /// The facts as in the file, each after a tab. Most are only compared, and a map for each place takes 40 MB.
+    /// The facts as in the file, each after a tab. Most are only compared, so they are not parsed into a map.
     pub text: String,
     /// The shortest SDK path to a property. It is not stored, because new properties can change it.
     pub path: String,

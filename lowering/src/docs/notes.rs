@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 
 use metadata::model;
 
-use crate::package::{Package, Properties, Text, TypeDefinition};
+use crate::package::{Package, Properties, Text, Token, TypeDefinition};
 use facts::Facts;
 pub(crate) use facts::PackageKind;
 use scope::{Note, Scope};
@@ -24,7 +24,16 @@ const MAX_PATHS: usize = 12;
 /// Annotates `resources` in `package`, with their getters and nested types.
 pub(crate) fn append(package: &mut Package, resources: &[model::Resource], kind: PackageKind) {
     let facts: Vec<_> = resources.iter().map(|resource| Facts::of(resource, kind)).collect();
-    for (resource, facts) in resources.iter().zip(&facts) {
+    let mut types = std::mem::take(&mut package.types);
+    std::thread::scope(|scope| {
+        scope.spawn(|| append_to_types(&mut types, &nested::Uses::of(resources.iter().zip(&facts))));
+        append_to_resources(package, resources, &facts);
+    });
+    package.types = types;
+}
+
+fn append_to_resources(package: &mut Package, resources: &[model::Resource], facts: &[Facts]) {
+    for (resource, facts) in resources.iter().zip(facts) {
         let Some(spec) = package.resources.get_mut(&resource.token) else { continue };
         let scope = facts.scope();
         for property in resource.properties.iter().filter(|property| property.input) {
@@ -46,8 +55,10 @@ pub(crate) fn append(package: &mut Package, resources: &[model::Resource], kind:
             add_equivalents(&resource.token, &mut getter.description, objects.map(|object| &mut object.properties));
         }
     }
-    let uses = nested::Uses::of(resources.iter().zip(&facts));
-    for (token, definition) in &mut package.types {
+}
+
+fn append_to_types(types: &mut BTreeMap<Token, TypeDefinition>, uses: &nested::Uses<'_>) {
+    for (token, definition) in types {
         match definition {
             TypeDefinition::Enum(enumeration) => add_equivalents(token, &mut enumeration.description, []),
             TypeDefinition::Object(object) => {

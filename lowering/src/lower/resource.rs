@@ -67,14 +67,23 @@ pub(crate) struct Findings {
     pub effects: Effects,
 }
 
-/// Lowers `schema`. `earlier_types` holds the types of earlier resources. Records a trace if `traced_file` is set.
+/// What the lowering of one schema needs from the rest of the run.
+#[derive(Clone, Copy)]
+pub(crate) struct Context<'a> {
+    pub resolver: &'a Resolver<'a>,
+    pub baseline: &'a Baseline,
+    /// The types of earlier resources.
+    pub earlier_types: &'a BTreeMap<Token, TypeDefinition>,
+    pub semantics: &'a Semantics,
+}
+
+/// Lowers `schema`. `found` is the result of [`unordered::find`], if the caller has it. Records a trace if `traced_file`
+/// is set.
 pub(crate) fn assemble(
     schema: &ResourceSchema,
     names: Names,
-    resolver: &Resolver<'_>,
-    baseline: &Baseline,
-    earlier_types: &BTreeMap<Token, TypeDefinition>,
-    semantics: &Semantics,
+    found: Option<unordered::Found>,
+    Context { resolver, baseline, earlier_types, semantics }: Context<'_>,
     traced_file: Option<&str>,
 ) -> Result<Resource, LowerError> {
     let (paths, listed) = (Paths::new(schema), Listed::new(schema));
@@ -84,7 +93,7 @@ pub(crate) fn assemble(
     builder.restore_unreferenced_types()?;
     let TypeBuilder { registered: mut types, view: view_types, renamed, claims, substitutes, trace, .. } = builder;
 
-    let mut found = unordered::find(schema, semantics)?;
+    let mut found = found.map_or_else(|| unordered::find(schema, semantics), Ok)?;
     let naming = auto_name(schema, &properties, semantics, &mut found.effects);
     let list_schema = list_inputs::ListHandlerSchema::of(schema, |description| text::clean(description).into_owned());
     let mut spec = ResourceSpec {

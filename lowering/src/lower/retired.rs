@@ -35,8 +35,9 @@ pub(super) fn missing_properties(
 }
 
 /// Adds placeholders for retired top-level properties, and the path list entries of retired properties at any depth.
-pub(crate) fn add_properties(schema: &mut ResourceSchema, token: &str, baseline: &Baseline) {
-    let Some(released) = baseline.resource(token) else { return };
+/// Returns whether it added anything.
+pub(crate) fn add_properties(schema: &mut ResourceSchema, token: &str, baseline: &Baseline) -> bool {
+    let Some(released) = baseline.resource(token) else { return false };
     let retired_paths = |paths: &BTreeSet<String>, current: &[PropertyPath]| -> Vec<PropertyPath> {
         let current: BTreeSet<String> = current.iter().map(PropertyPath::to_sdk_path).collect();
         let dropped = paths.difference(&current).filter_map(|path| baseline.pointer(released, path));
@@ -45,10 +46,13 @@ pub(crate) fn add_properties(schema: &mut ResourceSchema, token: &str, baseline:
     let create_only = retired_paths(&released.create_only, &schema.create_only);
     let read_only = retired_paths(&released.read_only, &schema.read_only);
     let write_only = retired_paths(&released.write_only, &schema.write_only);
+    let missing = missing_properties(Some(&released.properties), &schema.properties, top_level_sdk_name);
+    let added = missing.len() + create_only.len() + read_only.len() + write_only.len();
     schema.create_only.extend(create_only);
     schema.read_only.extend(read_only);
     schema.write_only.extend(write_only);
-    for cfn_name in missing_properties(Some(&released.properties), &schema.properties, top_level_sdk_name) {
+    for cfn_name in missing {
         schema.properties.insert(cfn_name, placeholder());
     }
+    added > 0
 }

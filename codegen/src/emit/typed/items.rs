@@ -5,9 +5,8 @@ use syn::punctuated::Punctuated;
 use syn::token;
 use syn::{
     AngleBracketedGenericArguments, AttrStyle, Attribute, Expr, ExprLit, Field, FieldModifiers, Fields, FieldsNamed,
-    FieldsUnnamed, GenericArgument, Generics, ItemEnum, ItemMacro, ItemMod, ItemStruct, Lit, LitStr, Macro,
-    MacroDelimiter, Meta, MetaList, MetaNameValue, Path, PathArguments, PathSegment, Type, TypePath, Variant,
-    Visibility, parse_quote,
+    FieldsUnnamed, GenericArgument, Generics, ItemEnum, ItemMacro, ItemMod, ItemStruct, Lit, Macro, MacroDelimiter,
+    Meta, MetaList, MetaNameValue, Path, PathArguments, PathSegment, Type, TypePath, Variant, Visibility, parse_quote,
 };
 
 use super::names::{OTHER_MEMBER, OTHER_VARIANT};
@@ -174,7 +173,10 @@ fn attributes(doc: Option<&str>, traits: &[&str]) -> Vec<Attribute> {
 
 /// Builds a doc comment, escaping line breaks and the bidirectional controls that rustc rejects.
 fn doc_attribute(text: &str) -> Attribute {
-    let text = Lit::Str(LitStr::new(&format!(" {}", visible(text)), Span::call_site()));
+    let text = visible(text);
+    // A raw string saves escaping each character, which the printer would only undo.
+    let raw = (!text.contains("\"#")).then(|| ["r#\" ", &text, "\"#"].concat()).and_then(|raw| raw.parse().ok());
+    let text = Lit::new(raw.unwrap_or_else(|| Literal::string(&format!(" {text}"))));
     Attribute {
         pound_token: token::Pound::default(),
         style: AttrStyle::Outer,
@@ -247,4 +249,18 @@ fn macro_call(name: &str, tokens: Vec<TokenTree>) -> syn::Item {
         },
         semi_token: Some(token::Semi::default()),
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn quotes_and_backslashes_stay_in_the_comment() {
+        for text in ["ends with \"", "a \"#fff\" color", "\"#; fn f() {} r#\"", "^\\d+\\n$", "größer"] {
+            let (attribute, mut printed) = (doc_attribute(text), String::new());
+            crate::emit::services::add_item(&mut printed, parse_quote! { #attribute struct A; });
+            assert_eq!(printed, format!("/// {text}\nstruct A;\n"));
+        }
+    }
 }

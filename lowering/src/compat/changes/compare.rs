@@ -160,6 +160,10 @@ impl Comparison<'_> {
 
     /// Compares the properties of a resource or object type.
     fn members(&mut self, token: &str, old: &Members, new: &Members) {
+        // A renamed type is gone from `after`, so equal members cannot refer to one.
+        if old == new {
+            return;
+        }
         let renamed = match self.base {
             Base::Inventory | Base::NameLock => renamed_members(old, new),
             Base::PackageSchema => BTreeMap::new(),

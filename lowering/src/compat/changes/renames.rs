@@ -21,7 +21,7 @@ impl Renames {
             let mut found: BTreeMap<String, String> = BTreeMap::new();
             for (old, new) in renames.pairs(before, after) {
                 for (name, old) in old {
-                    let Some(new) = new.get(name) else { continue };
+                    let Some(new) = new.get(name).filter(|new| new.ty != old.ty) else { continue };
                     let (old, new) = (tokens_in(&old.ty), tokens_in(&new.ty));
                     if old.len() != new.len() {
                         continue;
