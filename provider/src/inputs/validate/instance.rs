@@ -110,7 +110,9 @@ fn declared(members: &Map, properties: Properties, secret: bool, depth: usize) -
         None => (name.as_str(), (Step::key(name, secret), Instance::of(value, Type::Any, secret, depth + 1))),
     });
     let mut entries = Vec::from_iter(entries);
-    entries.sort_unstable_by_key(|(name, _)| *name);
+    // With both `queueName` and a misspelled `QueueName`, the declared property counts.
+    entries.sort_unstable_by_key(|(name, (step, _))| (*name, !matches!(step, Step::Member(_))));
+    entries.dedup_by_key(|(name, _)| *name);
     Members { entries, properties: Some(properties) }
 }
 

@@ -8,7 +8,7 @@ use super::*;
 fn resource() -> Resource {
     let property = |name: &str, ty: Type, required: bool| model::Property {
         name: name.to_owned(),
-        cfn_name: name.to_owned(),
+        cfn_name: name.to_uppercase(),
         ty,
         input: name != "output",
         required,
@@ -108,4 +108,16 @@ fn secrets_are_validated_but_not_quoted() {
     fn check(name: &str, value: Value, expected: &[&str]) {
         assert_eq!(said(&[(name, value)]), expected, "{name}");
     }
+}
+
+#[test]
+fn declared_property_hides_its_cloudformation_spelling() {
+    let schema = Schema::parse(r#"{"properties": {"STRING": {"type": "string", "maxLength": 2}}}"#);
+    let violations = |declared: &str, misspelled: &str| {
+        let inputs = Map::from([("string".to_owned(), declared.into()), ("STRING".to_owned(), misspelled.into())]);
+        let found = Validation::of(resource(), &inputs, Given { schema: schema.as_ref(), generated: None });
+        Vec::from_iter(found.doubts.into_iter().map(|doubt| doubt.property))
+    };
+    assert_eq!(violations("long", "ok"), ["string"]);
+    assert_eq!(violations("ok", "long"), [""; 0]);
 }
