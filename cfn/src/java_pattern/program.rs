@@ -106,10 +106,10 @@ impl Program {
     fn add(&mut self, node: &Node, next: usize) -> Option<usize> {
         let emit = |program: &mut Program, inst: Inst| {
             // An instruction without a target falls through to the preceding index.
-            let jump = program.push(Inst::Jump(next))?;
-            let at = program.push(inst)?;
-            debug_assert_eq!(at, jump + 1);
-            Some(at)
+            if next + 1 != program.insts.len() {
+                program.push(Inst::Jump(next))?;
+            }
+            program.push(inst)
         };
         match node {
             Node::Sequence(nodes) => nodes.iter().rev().try_fold(next, |next, node| self.add(node, next)),
@@ -236,6 +236,7 @@ impl Matcher<'_> {
                 }
                 Inst::Match => None,
                 Inst::Jump(next) => Some((*next, at)),
+                Inst::Split(first, second) if self.fails_at_once(*first, at) => Some((*second, at)),
                 Inst::Split(first, second) => {
                     self.branches.push((*second, at));
                     Some((*first, at))
@@ -270,6 +271,11 @@ impl Matcher<'_> {
             };
         }
         Some(None)
+    }
+
+    /// Whether a branch starts with a character that the text does not have there, as most arms of a choice do.
+    fn fails_at_once(&self, inst: usize, at: usize) -> bool {
+        matches!(self.insts.get(inst), Some(Inst::One(one)) if self.text.get(at).is_none_or(|point| !one.contains(*point)))
     }
 
     /// Takes the latest untried branch, unless it is among the `outer` ones that belong to enclosing runs.

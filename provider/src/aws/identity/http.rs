@@ -110,7 +110,7 @@ async fn guard(mut response: HttpResponse, reads_object: bool) -> Result<HttpRes
         }
         body.extend_from_slice(&chunk);
     }
-    if is_parsed && matches!(body.first(), Some(b'{' | b'[')) && depth(&body) > MAX_DEPTH {
+    if is_parsed && body.len() > MAX_DEPTH && matches!(body.first(), Some(b'{' | b'[')) && depth(&body) > MAX_DEPTH {
         return Err(reject(RejectedResponse::TooDeep));
     }
     *response.body_mut() = SdkBody::from(body);

@@ -36,7 +36,8 @@ const TCP_KEEPALIVE: Duration = Duration::from_secs(30);
 /// An HTTP/1.1 client. Clones share the connection pool.
 #[derive(Debug, Clone)]
 pub(super) struct Transport {
-    client: Client<Connector, SdkBody>,
+    /// Cloning the client itself would copy its settings for every request.
+    client: Arc<Client<Connector, SdkBody>>,
     proxies: Arc<Proxies>,
 }
 
@@ -44,7 +45,8 @@ impl Transport {
     pub(super) fn new(trust: Trust, proxies: Proxies) -> Self {
         let proxies = Arc::new(proxies);
         let connector = Connector { tls: Arc::new(trust.into_client_config()), proxies: proxies.clone() };
-        Self { client: Client::builder(TokioExecutor::new()).pool_timer(TokioTimer::new()).build(connector), proxies }
+        let client = Client::builder(TokioExecutor::new()).pool_timer(TokioTimer::new()).build(connector);
+        Self { client: Arc::new(client), proxies }
     }
 
     /// This client in the form that the SDK takes.

@@ -20,6 +20,17 @@ pub(super) enum Validity {
     Yes,
 }
 
+/// Whether a requirement for the property is met.
+impl From<Presence> for Validity {
+    fn from(presence: Presence) -> Self {
+        match presence {
+            Presence::Given => Self::Yes,
+            Presence::Maybe => Self::Unknown,
+            Presence::Absent => Self::No,
+        }
+    }
+}
+
 /// Evaluates subschemas within a budget, because nested alternatives multiply the work.
 #[derive(Debug)]
 pub(super) struct Evaluator {
@@ -53,7 +64,12 @@ impl Evaluator {
         let mut validity = keywords::check(node, instance, &mut Vec::new());
         match &instance.shape {
             Shape::Members(members) => {
-                validity = validity.min(required(node, members, instance.secret, &mut Vec::new()));
+                let required = node.names("required").map(|name| members.presence(name, instance.secret).into());
+                validity = required.fold(validity, Validity::min);
+                // Most conditions fail here.
+                if validity == Validity::No {
+                    return validity;
+                }
                 validity = validity.min(groups(node, members, instance.secret, &mut Vec::new()));
                 for (name, _, member) in members.iter() {
                     validity = validity.min(match node.allows_member(name) {
@@ -152,24 +168,9 @@ pub(super) fn combine(results: &[Validity], exactly_one: bool) -> Validity {
 }
 
 /// Reports missing required properties.
-pub(super) fn required<'v>(
-    node: Node<'v>,
-    members: &Members<'_>,
-    secret: bool,
-    found: &mut Vec<Violation<'v>>,
-) -> Validity {
-    let mut validity = Validity::Yes;
-    for name in node.names("required") {
-        validity = validity.min(match members.presence(name, secret) {
-            Presence::Given => Validity::Yes,
-            Presence::Maybe => Validity::Unknown,
-            Presence::Absent => {
-                found.push(Violation::Missing(members.sdk_name(name).to_owned()));
-                Validity::No
-            }
-        });
-    }
-    validity
+pub(super) fn required<'v>(node: Node<'v>, members: &Members<'_>, secret: bool, found: &mut Vec<Violation<'v>>) {
+    let missing = node.names("required").filter(|name| members.presence(name, secret) == Presence::Absent);
+    found.extend(missing.map(|name| Violation::Missing(members.sdk_name(name).to_owned())));
 }
 
 /// Reports violations of `requiredXor`, `requiredOr` and the dependency keywords, except schemas under `dependencies`.
@@ -187,13 +188,7 @@ pub(super) fn groups<'v>(
         if listed().next().is_none() || (!exactly_one && listed().any(|name| members.is_given(name))) {
             continue;
         }
-        let results: Vec<Validity> = listed()
-            .map(|name| match presence(name) {
-                Presence::Given => Validity::Yes,
-                Presence::Maybe => Validity::Unknown,
-                Presence::Absent => Validity::No,
-            })
-            .collect();
+        let results: Vec<Validity> = listed().map(|name| presence(name).into()).collect();
         let combined = combine(&results, exactly_one);
         if combined == Validity::No {
             let names = listed().map(sdk).collect();

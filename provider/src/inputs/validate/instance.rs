@@ -129,7 +129,11 @@ impl<'a> Members<'a> {
 
     /// Looks up a property by CloudFormation name.
     pub(super) fn get(&self, name: &str) -> Option<&Instance<'a>> {
-        let at = self.entries.binary_search_by_key(&name, |(name, _)| name).ok()?;
+        // A test for equality usually ends at the lengths, so it is faster for the few members of most objects.
+        let at = match self.entries.len() {
+            ..=16 => self.entries.iter().position(|(other, _)| *other == name)?,
+            _ => self.entries.binary_search_by_key(&name, |(name, _)| name).ok()?,
+        };
         self.entries.get(at).map(|(_, (_, instance))| instance)
     }
 

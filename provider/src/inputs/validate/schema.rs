@@ -11,7 +11,9 @@ use value::Value;
 /// A parsed schema. Patterns are compiled on first use.
 #[derive(Debug)]
 pub struct Schema {
+    /// The document without its definitions.
     root: Json,
+    definitions: HashMap<String, Json>,
     patterns: Mutex<HashMap<String, Option<Arc<Pattern>>>>,
 }
 
@@ -47,8 +49,12 @@ impl<'s> NamePattern<'s> {
 impl Schema {
     /// Parses a schema. Returns `None` unless it is a JSON object.
     pub fn parse(text: &str) -> Option<Self> {
-        let root: Json = serde_json::from_str(text).ok()?;
-        root.is_object().then(|| Self { root, patterns: Mutex::default() })
+        let mut root: Json = serde_json::from_str(text).ok()?;
+        let definitions = match root.as_object_mut()?.remove("definitions") {
+            Some(Json::Object(definitions)) => definitions.into_iter().collect(),
+            _ => HashMap::new(),
+        };
+        Some(Self { root, definitions, patterns: Mutex::default() })
     }
 
     /// Returns the pattern of a top-level string property, if it has one.
@@ -120,7 +126,7 @@ impl<'s> Node<'s> {
         for _ in 0..Self::MAX_REF_CHAIN {
             let Some(reference) = node.text("$ref") else { return Some(node) };
             let name = reference.strip_prefix("#/definitions/")?;
-            node = Self::of(self.schema, self.schema.root.get("definitions")?.get(name)?)?;
+            node = Self::of(self.schema, self.schema.definitions.get(name)?)?;
         }
         None
     }
