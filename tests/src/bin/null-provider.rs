@@ -8,7 +8,7 @@ use std::convert::Infallible;
 use std::process::ExitCode;
 use std::time::Duration;
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 use aws_sdk_cloudcontrol::config::{Credentials, Region, StalledStreamProtectionConfig};
 use aws_sdk_cloudcontrol::types::OperationStatus;
 use aws_sdk_cloudcontrol::{Client, Config};
@@ -96,9 +96,11 @@ async fn create(request: rpc::CreateRequest, aws: Option<Client>) -> Result<rpc:
     Ok(rpc::CreateResponse { id, properties: request.properties, ..Default::default() })
 }
 
-/// Sends the requests that any provider needs: the create, polls and one read.
+/// Sends the same requests as our provider: a read that finds the name free, the create, polls and one more read.
 async fn create_log_group(aws: Client) -> Result<()> {
     const TYPE: &str = "AWS::Logs::LogGroup";
+    let existing = Box::pin(aws.get_resource().type_name(TYPE).identifier("free").send()).await;
+    ensure!(existing.is_err_and(|error| error.into_service_error().is_resource_not_found_exception()), "name not free");
     let request = aws
         .create_resource()
         .type_name(TYPE)

@@ -2,6 +2,7 @@
 
 use tests::harness::binaries::built;
 use tests::scenarios::bench::commands::Scenario;
+use tests::scenarios::bench::provider::Provider;
 use tests::scenarios::bench::{report, throughput};
 use tests::scenarios::scale::{Side, measure, table};
 
@@ -31,4 +32,16 @@ async fn throughput_benchmark_drives_both_providers() {
         let usage = throughput::measure(&built(name).unwrap(), 70).await.unwrap();
         assert!(usage.create > 0.0 && usage.lifecycle > usage.create, "{name}: {usage:?}");
     }
+}
+
+#[tokio::test]
+async fn call_benchmark_measures_each_provider() {
+    let mut providers = Vec::new();
+    for name in ["pulumi-resource-aws-native", "null-provider"] {
+        let mut provider = Provider::start(&built(name).unwrap()).await.unwrap();
+        provider.configure().await.unwrap();
+        providers.push(provider);
+    }
+    let costs = Provider::check_and_diff_in_turns(&mut providers, 260).await.unwrap();
+    assert_eq!(costs.concat().into_iter().filter(|cost| *cost > 0.0).count(), 4, "{costs:?}");
 }

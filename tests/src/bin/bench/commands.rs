@@ -2,13 +2,15 @@
 
 use std::path::{Path, PathBuf};
 
-use anyhow::{Context as _, Result};
+use anyhow::Result;
 use tests::scenarios::bench::commands::{Comparison, Scenario};
 use tests::scenarios::bench::median;
 use tests::scenarios::bench::table::Row;
 
+use crate::rounds::combine;
+
 /// The commands of a large stack take only seconds, so one run says little.
-const LARGE_STACK_ROUNDS: usize = 3;
+const LARGE_STACK_ROUNDS: usize = 5;
 
 /// Runs scenarios, and collects their results for the table and the chart.
 pub(crate) struct Commands<'a> {
@@ -21,27 +23,27 @@ pub(crate) struct Commands<'a> {
 impl Commands<'_> {
     pub(crate) fn stacks(&mut self) -> Result<Vec<Row>> {
         self.measure(Scenario::Lifecycle(100), 1)?;
-        let commands = self.measure(Scenario::Lifecycle(1000), LARGE_STACK_ROUNDS)?;
-        let [_preview, up, refresh, destroy, update] = commands.first_chunk().context("a command is missing")?;
-        let cpu = |provider: usize| -> Option<f64> {
-            [up, update, refresh, destroy].iter().map(|command| Some(command.providers.get(provider)?.cost.cpu)).sum()
+        let rounds = self.measure(Scenario::Lifecycle(1000), LARGE_STACK_ROUNDS)?;
+        let [_preview, up, refresh, destroy, update] = std::array::from_fn(|step| step);
+        let cpu = |round: &[Comparison], provider: usize| -> Option<f64> {
+            [up, update, refresh, destroy].iter().map(|step| Some(round[*step].providers.get(provider)?.cost.cpu)).sum()
         };
-        let ours = cpu(0).context("no provider was measured")?;
+        let cpu = rounds.iter().map(|round| (cpu(round, 0).unwrap_or_default(), cpu(round, 1)));
         Ok(vec![
-            Row { what: "up, update, refresh and destroy, CPU (s)", ours, peer: cpu(1), target: None },
-            beside_floor("up / floor (s)", up),
-            beside_floor("update / floor (s)", update),
-            beside_floor("destroy / floor (s)", destroy),
+            combine("up, update, refresh and destroy, CPU (s)", cpu),
+            beside_floor("up / floor (s)", &rounds, up),
+            beside_floor("update / floor (s)", &rounds, update),
+            beside_floor("destroy / floor (s)", &rounds, destroy),
         ])
     }
 
     /// Measures a scenario that has one command.
     pub(crate) fn single(&mut self, what: &'static str, scenario: Scenario) -> Result<Row> {
-        Ok(beside_floor(what, &self.measure(scenario, 1)?[0]))
+        Ok(beside_floor(what, &self.measure(scenario, 1)?, 0))
     }
 
-    /// Returns the first round, with the median times of all rounds.
-    fn measure(&mut self, scenario: Scenario, rounds: usize) -> Result<Vec<Comparison>> {
+    /// Returns the commands of each round. The table gets the first round, with the median times of all.
+    fn measure(&mut self, scenario: Scenario, rounds: usize) -> Result<Vec<Vec<Comparison>>> {
         let round = |number| {
             crate::progress(&format!("{scenario}, round {number} of {rounds}"));
             scenario.compare(self.null_provider, self.providers)
@@ -56,11 +58,11 @@ impl Commands<'_> {
                 run.cost.cpu = median(samples().map(|sample| sample.providers[provider].cost.cpu).collect());
             }
         }
-        self.results.extend_from_slice(&commands);
-        Ok(commands)
+        self.results.extend(commands);
+        Ok(rounds)
     }
 }
 
-fn beside_floor(what: &'static str, command: &Comparison) -> Row {
-    Row { what, ours: command.providers[0].cost.wall, peer: Some(command.floor), target: None }
+fn beside_floor(what: &'static str, rounds: &[Vec<Comparison>], step: usize) -> Row {
+    combine(what, rounds.iter().map(|round| (round[step].providers[0].cost.wall, Some(round[step].floor))))
 }

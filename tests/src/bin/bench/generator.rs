@@ -5,8 +5,9 @@ use std::path::Path;
 use anyhow::Result;
 use tests::harness::binaries::{built, repository};
 use tests::scenarios::bench::generator::{Run, printed, run};
-use tests::scenarios::bench::median;
 use tests::scenarios::bench::table::Row;
+
+use crate::rounds::combine;
 
 const GENERATOR: &str = "pulumi-gen-aws-native";
 const GO_ARGUMENTS: [&str; 7] =
@@ -28,19 +29,18 @@ pub(crate) fn measure(peer: Option<&Path>, runs: usize) -> Result<(Vec<Row>, Str
         full.push(run(&generator, &arguments, &root)?);
         unchanged.push(run(&generator, &arguments, &root)?);
         std::fs::remove_dir_all(&out)?;
+        go.extend(peer.map(|peer| run(&peer.join(GENERATOR), &GO_ARGUMENTS, &peer.join("src"))).transpose()?);
         // The Go generator emits no typed modules.
         untyped.push(run(&generator, &with(&["--without-types"]), &root)?);
         std::fs::remove_dir_all(&out)?;
-        go.extend(peer.map(|peer| run(&peer.join(GENERATOR), &GO_ARGUMENTS, &peer.join("src"))).transpose()?);
     }
     let row = |what, ours: &[Run], metric: fn(&Run) -> f64| {
-        let of = |runs: &[Run]| median(runs.iter().map(metric).collect());
-        Row { what, ours: of(ours), peer: peer.map(|_| of(&go)), target: None }
+        combine(what, ours.iter().enumerate().map(|(round, run)| (metric(run), go.get(round).map(metric))))
     };
     let rows = vec![
         row("generator (s)", &full, |run| run.seconds),
         row("generator without typed modules (s)", &untyped, |run| run.seconds),
-        Row { peer: None, ..row("generator, nothing changed (s)", &unchanged, |run| run.seconds) },
+        combine("generator, nothing changed (s)", unchanged.iter().map(|run| (run.seconds, None))),
         row("generator, peak memory (MiB)", &full, |run| run.mebibytes),
     ];
     Ok((rows, printed(&generator, &with(&["--timings"]), &root)?))

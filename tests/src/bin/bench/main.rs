@@ -17,6 +17,7 @@ use commands::Commands;
 mod commands;
 mod generator;
 mod provider;
+mod rounds;
 mod targets;
 
 const PROVIDER: &str = "pulumi-resource-aws-native";
@@ -27,7 +28,7 @@ struct Arguments {
     /// Directory with the Go `pulumi-resource-aws-native` and `pulumi-gen-aws-native`, and their schemas in `src/`.
     #[arg(long)]
     peer: Option<PathBuf>,
-    /// Number of runs per startup, GetSchema, Check, Diff and generator measurement.
+    /// Number of rounds in the parts that run no Pulumi command.
     #[arg(long, default_value_t = 7)]
     runs: usize,
     /// Number of sequential Check and Diff calls.
@@ -74,7 +75,7 @@ async fn run(Arguments { peer, runs, calls, only, chart }: Arguments) -> Result<
             let mut measured = match part {
                 Part::Start => provider::start(&providers, runs).await?,
                 Part::Calls => provider::calls(&null_provider, &providers, runs, calls).await?,
-                Part::Throughput => provider::throughput(&null_provider, &providers).await?,
+                Part::Throughput => provider::throughput(&null_provider, &providers, runs).await?,
                 Part::Generator => {
                     let (rows, stages) = generator::measure(peer.as_deref(), runs)?;
                     println!("Stages of our generator:\n{stages}");

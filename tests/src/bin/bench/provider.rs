@@ -3,27 +3,37 @@
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
-use anyhow::Result;
+use anyhow::{Context as _, Result};
 use tests::harness::binaries::repository;
-use tests::scenarios::bench::median;
 use tests::scenarios::bench::provider::Provider;
 use tests::scenarios::bench::table::Row;
 use tests::scenarios::bench::throughput::measure;
 
 use crate::progress;
+use crate::rounds::combine;
+
+/// The `N` metrics of each binary in one round.
+type Round<const N: usize> = Vec<[f64; N]>;
 
 pub(crate) async fn start(providers: &[PathBuf], runs: usize) -> Result<Vec<Row>> {
     progress("start-up");
     let metrics = [
-        "exec to first RPC (ms)",
-        "idle resident memory (MiB)",
+        "start to first response (ms)",
+        "idle memory (MiB)",
         "GetSchema (ms per MB)",
         "package schema (MB)",
-        "resident memory after GetSchema (MiB)",
+        "memory after GetSchema (MiB)",
         "provider binary (MiB)",
     ];
-    let results = medians(providers, runs, async |binary| {
-        let mut provider = Provider::start(binary).await?;
+    // The resident size depends on how a binary got into the page cache, so start new copies, as after an installation.
+    let (folder, mut copies) = (tempfile::tempdir()?, BTreeMap::new());
+    for (index, binary) in providers.iter().enumerate() {
+        let copy = folder.path().join(index.to_string());
+        std::fs::copy(binary, &copy).with_context(|| format!("copying {}", binary.display()))?;
+        copies.insert(binary.clone(), copy);
+    }
+    let results = in_turn(providers, runs, async |binary| {
+        let mut provider = Provider::start(&copies[binary]).await?;
         let idle = provider.resident_mib();
         let (milliseconds, megabytes) = provider.schema().await?;
         let size = std::fs::metadata(binary)?.len() as f64 / f64::from(1 << 20);
@@ -32,13 +42,13 @@ pub(crate) async fn start(providers: &[PathBuf], runs: usize) -> Result<Vec<Row>
     .await?;
     let schemas = sample_schemas(50)?;
     let parameterize = async |binary: &Path| Ok([Provider::start(binary).await?.parameterize(schemas.path()).await?]);
-    let package = Row {
-        what: "Parameterize, 50 schemas / Go's start (ms)",
-        ours: medians(&providers[..1], runs, parameterize).await?[0][0],
-        peer: results.get(1).map(|[start, ..]| *start),
-        target: None,
-    };
-    Ok([rows(&metrics, &results[0], results.get(1)), vec![package]].concat())
+    let (mut all, packages) = (rows(&metrics, &results, 0, 1), in_turn(&providers[..1], runs, parameterize).await?);
+    let go_start = all[0].peer;
+    all.push(combine(
+        "Parameterize, 50 schemas / Go's start (ms)",
+        packages.iter().map(|round| (round[0][0], go_start)),
+    ));
+    Ok(all)
 }
 
 /// Copies `count` pinned schemas, evenly spaced by type name, to a new folder.
@@ -59,56 +69,72 @@ fn sample_schemas(count: usize) -> Result<tempfile::TempDir> {
 
 pub(crate) async fn calls(null_provider: &Path, providers: &[PathBuf], runs: usize, calls: u32) -> Result<Vec<Row>> {
     progress("Check and Diff");
-    let results = medians(&[&[null_provider.to_owned()], providers].concat(), runs, async |binary| {
-        let mut provider = Provider::start(binary).await?;
-        provider.configure().await?;
-        Ok(<[f64; 2]>::from(provider.check_and_diff(calls).await?))
-    })
-    .await?;
+    let (binaries, mut results) = ([&[null_provider.to_owned()], providers].concat(), Vec::new());
+    for _ in 0..runs {
+        let mut started = Vec::new();
+        for binary in &binaries {
+            let context = || format!("starting {}", binary.display());
+            let mut provider = Provider::start(binary).await.with_context(context)?;
+            provider.configure().await.with_context(context)?;
+            started.push(provider);
+        }
+        results.push(Provider::check_and_diff_in_turns(&mut started, calls).await?);
+    }
     let metrics = ["Check, CPU per call (µs)", "Diff, CPU per call (µs)"];
     let floors = ["Check, gRPC alone (µs)", "Diff, gRPC alone (µs)"];
-    Ok([rows(&metrics, &results[1], results.get(2)), rows(&floors, &results[0], results.get(2))].concat())
+    Ok([rows(&metrics, &results, 1, 2), rows(&floors, &results, 0, 2)].concat())
 }
 
-pub(crate) async fn throughput(null_provider: &Path, providers: &[PathBuf]) -> Result<Vec<Row>> {
+pub(crate) async fn throughput(null_provider: &Path, providers: &[PathBuf], runs: usize) -> Result<Vec<Row>> {
     progress("1,000 and 10,000 resources over gRPC");
-    let results = medians(&[&[null_provider.to_owned()], providers].concat(), 3, async |binary| {
+    let results = in_turn(&[&[null_provider.to_owned()], providers].concat(), runs, async |binary| {
         measure(binary, 1000).await.map(|usage| [usage.create, usage.lifecycle, usage.peak])
     })
     .await?;
     let metrics = ["1,000 creates, CPU (s)", "1,000 lifecycles, CPU (s)", "1,000 lifecycles, peak memory (MiB)"];
-    let (large, [_, small, _]) = (measure(&providers[0], 10_000).await?, results[1]);
     Ok([
-        rows(&["1,000 creates, gRPC and SDK alone (s)"], &results[0], results.get(2)),
-        rows(&metrics, &results[1], results.get(2)),
-        rows(&["10,000 lifecycles / 1,000, CPU (s)"], &[large.lifecycle], Some(&[small])),
-        rows(&["10,000 lifecycles, peak memory (MiB)"], &[large.peak], None),
+        rows(&["1,000 creates, gRPC and SDK alone (s)"], &results, 0, 2),
+        rows(&metrics, &results, 1, 2),
+        growth(&providers[0]).await?,
     ]
     .concat())
 }
 
-/// Measures the binaries in turn, `runs` times, and returns the median of each metric for each binary.
-async fn medians<const N: usize>(
+/// Runs ten processes with 1,000 resources, one after another, while one with 10,000 runs under the same conditions.
+async fn growth(binary: &Path) -> Result<Vec<Row>> {
+    let small = async {
+        let mut mean = 0.0;
+        for _ in 0..10 {
+            mean += measure(binary, 1000).await?.lifecycle / 10.0;
+        }
+        Ok(mean)
+    };
+    let (large, small) = tokio::try_join!(measure(binary, 10_000), small)?;
+    Ok(vec![
+        Row { what: "10,000 lifecycles / 1,000, CPU (s)", ours: large.lifecycle, peer: Some(small), target: None },
+        Row { what: "10,000 lifecycles, peak memory (MiB)", ours: large.peak, peer: None, target: None },
+    ])
+}
+
+/// Measures the binaries in turn, `runs` times.
+async fn in_turn<const N: usize>(
     binaries: &[PathBuf],
     runs: usize,
     measure: impl AsyncFn(&Path) -> Result<[f64; N]>,
-) -> Result<Vec<[f64; N]>> {
-    let mut samples = vec![Vec::new(); binaries.len()];
-    for _ in 0..runs {
-        for (binary, samples) in binaries.iter().zip(&mut samples) {
-            samples
-                .push(measure(binary).await.map_err(|error| error.context(format!("measuring {}", binary.display())))?);
+) -> Result<Vec<Round<N>>> {
+    let mut rounds = vec![Vec::new(); runs];
+    for round in &mut rounds {
+        for binary in binaries {
+            round.push(measure(binary).await.with_context(|| format!("measuring {}", binary.display()))?);
         }
     }
-    Ok(samples
-        .iter()
-        .map(|runs| std::array::from_fn(|metric| median(runs.iter().map(|run| run[metric]).collect())))
-        .collect())
+    Ok(rounds)
 }
 
-/// `metrics` has the name of each leading value.
-fn rows<const N: usize>(metrics: &[&'static str], ours: &[f64; N], peer: Option<&[f64; N]>) -> Vec<Row> {
-    let row =
-        |(index, &what): (usize, _)| Row { what, ours: ours[index], peer: peer.map(|peer| peer[index]), target: None };
+/// Compares the binaries at two positions of each round. `metrics` has the name of each leading value.
+fn rows<const N: usize>(metrics: &[&'static str], rounds: &[Round<N>], ours: usize, peer: usize) -> Vec<Row> {
+    let row = |(metric, &what): (usize, _)| {
+        combine(what, rounds.iter().map(|round| (round[ours][metric], round.get(peer).map(|peer| peer[metric]))))
+    };
     metrics.iter().enumerate().map(row).collect()
 }

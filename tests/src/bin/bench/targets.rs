@@ -10,8 +10,8 @@ use crate::Part;
 /// The reference is the Go implementation unless the name has another one after a slash.
 /// For creates and stacks, the limit is the measured level plus noise; docs/user/performance.md has the goals.
 const TARGETS: &[(Part, &str, f64)] = &[
-    (Part::Start, "exec to first RPC (ms)", 1.0 / 50.0),
-    (Part::Start, "idle resident memory (MiB)", 1.0 / 8.0),
+    (Part::Start, "start to first response (ms)", 1.0 / 50.0),
+    (Part::Start, "idle memory (MiB)", 1.0 / 8.0),
     (Part::Start, "provider binary (MiB)", 1.0 / 3.0),
     (Part::Start, "GetSchema (ms per MB)", 1.0 / 2.0),
     (Part::Start, "Parameterize, 50 schemas / Go's start (ms)", 1.0),

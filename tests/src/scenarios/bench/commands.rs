@@ -54,18 +54,24 @@ pub struct Measurement {
     pub requests: usize,
     /// The requests that a fault rule rejected, which these scenarios use only to throttle.
     pub throttled: usize,
-    command: &'static str,
     /// The total duration of the stack's operations so far.
     handler_seconds: f64,
 }
 
 impl Scenario {
     /// Runs the scenario with each of `providers`, and with the `null-provider` binary for the engine's share of the floor.
+    /// All run one command before any runs the next, so that the compared times are from the same few seconds.
     pub fn compare(self, null_provider: &Path, providers: &[impl AsRef<Path>]) -> Result<Vec<Comparison>> {
-        let engine = self.run(null_provider, false)?;
-        let runs: Vec<_> = providers.iter().map(|binary| self.run(binary.as_ref(), true)).collect::<Result<_>>()?;
-        let compare = |(step, engine): (usize, &Measurement)| {
-            let providers: Vec<_> = runs.iter().map(|run| run[step].clone()).collect();
+        let engine = self.stack(null_provider, false)?;
+        let stacks: Vec<_> = providers.iter().map(|binary| self.stack(binary.as_ref(), true)).collect::<Result<_>>()?;
+        let commands: &[_] = match self {
+            Self::Lifecycle(_) => &["preview", "up", UPDATE, "refresh", "destroy"],
+            Self::RateLimit(_) => &["refresh"],
+            Self::Chain(_) | Self::ChainWithoutRetryAfter(_) | Self::Providers(_) => &["up"],
+        };
+        let compare = |command: &&str| {
+            let engine = engine.measure(command)?;
+            let providers: Vec<_> = stacks.iter().map(|stack| stack.measure(command)).collect::<Result<_>>()?;
             let handler_seconds = providers.first().map_or(0.0, |run| run.handler_seconds);
             let floor = match self {
                 Self::Lifecycle(_) | Self::Providers(_) => engine.cost.wall,
@@ -73,14 +79,15 @@ impl Scenario {
                 Self::RateLimit(count) => engine.cost.wall.max((count as f64 - BURST) / RATE),
                 Self::Chain(_) | Self::ChainWithoutRetryAfter(_) => engine.cost.wall + handler_seconds,
             };
-            Comparison { name: format!("{}, {self}", engine.command), floor, providers }
+            Ok(Comparison { name: format!("{command}, {self}"), floor, providers })
         };
-        let mut steps: Vec<_> = engine.iter().enumerate().collect();
-        steps.sort_by_key(|(_, step)| step.command == UPDATE);
-        Ok(steps.into_iter().map(compare).collect())
+        let mut results: Vec<_> = commands.iter().map(compare).collect::<Result<_>>()?;
+        results.sort_by_key(|result| result.name.starts_with(UPDATE));
+        Ok(results)
     }
 
-    fn run(self, provider: &Path, calls_aws: bool) -> Result<Vec<Measurement>> {
+    /// Prepares a stack for the first command.
+    fn stack(self, provider: &Path, calls_aws: bool) -> Result<Stack> {
         let (count, program, profile) = match self {
             Self::Lifecycle(count) | Self::RateLimit(count) => {
                 (count, programs::independent(count, "first"), json!({}))
@@ -91,24 +98,12 @@ impl Scenario {
                 (count, programs::chain(count), json!({"extends": "realistic", "switches": {"retry-after": "off"}}))
             }
         };
-        let stack = Stack::new(provider, &program, &profile)?;
-        let live = if calls_aws { count } else { 0 };
-        let commands: &[_] = match self {
-            Self::Lifecycle(_) => &[("preview", 0), ("up", live), (UPDATE, live), ("refresh", live), ("destroy", 0)],
-            Self::RateLimit(_) => {
-                stack.measure("up", live)?;
-                stack.cloud.rule(&json!({"then": {"throttle": {"rate": RATE, "burst": BURST}}}))?;
-                &[("refresh", live)]
-            }
-            Self::Chain(_) | Self::ChainWithoutRetryAfter(_) | Self::Providers(_) => &[("up", live)],
-        };
-        let measure = |&(command, live): &(&'static str, usize)| {
-            if command == UPDATE {
-                stack.sandbox.write_program(&programs::independent(count, "second"))?;
-            }
-            stack.measure(command, live)
-        };
-        commands.iter().map(measure).collect()
+        let stack = Stack::new(provider, &program, &profile, count, calls_aws)?;
+        if matches!(self, Self::RateLimit(_)) {
+            stack.measure("up")?;
+            stack.cloud.rule(&json!({"then": {"throttle": {"rate": RATE, "burst": BURST}}}))?;
+        }
+        Ok(stack)
     }
 }
 
@@ -127,10 +122,13 @@ impl std::fmt::Display for Scenario {
 struct Stack {
     cloud: Cloud,
     sandbox: Sandbox,
+    /// The number of resources in the program.
+    count: usize,
+    calls_aws: bool,
 }
 
 impl Stack {
-    fn new(provider: &Path, program: &str, profile: &Json) -> Result<Self> {
+    fn new(provider: &Path, program: &str, profile: &Json, count: usize, calls_aws: bool) -> Result<Self> {
         let file = tempfile::NamedTempFile::with_suffix(".yaml")?;
         std::fs::write(&file, profile.to_string())?;
         let cloud = Cloud::start_with(&file.path().to_string_lossy(), 1)?;
@@ -143,11 +141,15 @@ impl Stack {
         // Warm up, to exclude the cost of a plugin's first use.
         sandbox.succeed(&["preview"])?;
         sandbox.write_program(program)?;
-        Ok(Self { cloud, sandbox })
+        Ok(Self { cloud, sandbox, count, calls_aws })
     }
 
-    /// Runs `command`, after which the emulator must have `live` resources.
-    fn measure(&self, command: &'static str, live: usize) -> Result<Measurement> {
+    /// Runs `command`, and verifies its effect on the emulator.
+    fn measure(&self, command: &str) -> Result<Measurement> {
+        if command == UPDATE {
+            self.sandbox.write_program(&programs::independent(self.count, "second"))?;
+        }
+        let live = if self.calls_aws && !matches!(command, "preview" | "destroy") { self.count } else { 0 };
         let subcommand = if command == UPDATE { "up" } else { command };
         let mut arguments = vec![subcommand, "--suppress-progress", "--parallel", PARALLEL];
         if command != "preview" {
@@ -165,7 +167,6 @@ impl Stack {
             cost,
             requests: requests.len(),
             throttled: requests.iter().filter(|request| request.is_refused && !request.met.is_empty()).count(),
-            command,
             handler_seconds: self.cloud.accepted()?.iter().filter_map(duration).sum(),
         })
     }

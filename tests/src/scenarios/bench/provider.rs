@@ -10,6 +10,9 @@ use serde_json::{Value as Json, json};
 use super::{cpu_nanoseconds, memory_kib};
 use crate::harness::provider::{Process, structure};
 
+/// The calls that one provider gets before it is the next one's turn.
+const CALLS_PER_TURN: u32 = 250;
+
 /// A provider under measurement.
 pub struct Provider {
     pub(super) process: Process,
@@ -80,6 +83,11 @@ impl Provider {
 
     /// CPU microseconds of one Check and of one Diff of a small bucket, averaged over `calls` sequential calls.
     pub async fn check_and_diff(&mut self, calls: u32) -> Result<(f64, f64)> {
+        Ok(Self::check_and_diff_in_turns(std::slice::from_mut(self), calls).await?[0].into())
+    }
+
+    /// Like [`Self::check_and_diff`] for each of `providers`. They take short turns, so all see the same machine speed.
+    pub async fn check_and_diff_in_turns(providers: &mut [Self], calls: u32) -> Result<Vec<[f64; 2]>> {
         let urn = "urn:pulumi:dev::p::aws-native:s3:Bucket::b";
         let (old_inputs, new_inputs) = (bucket("b", 30), bucket("c", 31));
         let mut outputs = old_inputs.clone();
@@ -101,21 +109,34 @@ impl Provider {
             news: Some(structure(&new_inputs)),
             ..Default::default()
         };
-        // Warm up, to exclude one-time initialization.
-        self.process.client.check(check.clone()).await?;
-        self.process.client.diff(diff.clone()).await?;
-        let before = cpu_nanoseconds(self.process.id());
-        for _ in 0..calls {
-            self.process.client.check(check.clone()).await?;
-        }
-        let between = cpu_nanoseconds(self.process.id());
-        for _ in 0..calls {
-            self.process.client.diff(diff.clone()).await?;
-        }
-        let after = cpu_nanoseconds(self.process.id());
-        let each = |from: u64, to: u64| (to - from) as f64 / f64::from(calls) / 1e3;
-        Ok((each(before, between), each(between, after)))
+        let check = async |process: &mut Process| process.client.check(check.clone()).await;
+        let diff = async |process: &mut Process| process.client.diff(diff.clone()).await;
+        let (check, diff) = (cpu_per_call(providers, calls, check).await?, cpu_per_call(providers, calls, diff).await?);
+        Ok(check.into_iter().zip(diff).map(Into::into).collect())
     }
+}
+
+/// Returns the CPU microseconds per call of each provider, including what it does between its turns.
+async fn cpu_per_call<T>(
+    providers: &mut [Provider],
+    calls: u32,
+    call: impl AsyncFn(&mut Process) -> Result<T, tonic::Status>,
+) -> Result<Vec<f64>> {
+    let mut before = Vec::new();
+    for Provider { process, .. } in &mut *providers {
+        // Warm up, to exclude one-time initialization.
+        call(process).await?;
+        before.push(cpu_nanoseconds(process.id()));
+    }
+    for done in (0..calls).step_by(CALLS_PER_TURN as usize) {
+        for Provider { process, .. } in &mut *providers {
+            for _ in 0..CALLS_PER_TURN.min(calls - done) {
+                call(process).await?;
+            }
+        }
+    }
+    let used = providers.iter().zip(before).map(|(it, before)| cpu_nanoseconds(it.process.id()).saturating_sub(before));
+    Ok(used.map(|nanoseconds| nanoseconds as f64 / f64::from(calls) / 1e3).collect())
 }
 
 fn bucket(tag: &str, days: u32) -> Json {
