@@ -10,15 +10,24 @@ use tests::scenarios::bench::table::Row;
 use crate::rounds::combine;
 
 const GENERATOR: &str = "pulumi-gen-aws-native";
+const GO_SCHEMAS: &str = "src/aws-cloudformation-schema";
+/// What the Go generator needs in the peer's folder.
+pub(crate) const PEER_PATHS: [&str; 5] = [
+    GENERATOR,
+    GO_SCHEMAS,
+    "src/meta",
+    "src/aws-cloudformation-user-guide/doc_source",
+    "src/aws-cloudformation-docs/CloudFormationDocumentation.json",
+];
 const GO_ARGUMENTS: [&str; 7] =
-    ["--schema-folder", "aws-cloudformation-schema", "--version", "1.84.0", "--metadata-folder", "meta", "schema"];
+    ["--schema-folder", "aws-cloudformation-schema", "--version", "1.74.1", "--metadata-folder", "meta", "schema"];
 
 /// Returns the results, and the times of our generator's stages.
 pub(crate) fn measure(peer: Option<&Path>, runs: usize) -> Result<(Vec<Row>, String)> {
     crate::progress("the generator");
     let (generator, root, folder) = (built(GENERATOR)?, repository(), tempfile::tempdir()?);
     let out = folder.path().join("out").display().to_string();
-    let source = peer.map(|peer| peer.join("src/aws-cloudformation-schema").display().to_string());
+    let source = peer.map(|peer| peer.join(GO_SCHEMAS).display().to_string());
     // The Go generator has no documentation to read.
     let mut arguments = vec!["generate", "--without-docs", "--out", &out];
     arguments.extend(source.iter().flat_map(|source| ["--source", source]));

@@ -2,18 +2,19 @@
 #![allow(clippy::print_stdout, clippy::print_stderr, reason = "printing the tables is what this program is for")]
 
 use std::io::IsTerminal as _;
-use std::path::PathBuf;
 use std::process::ExitCode;
 
-use anyhow::{Result, ensure};
-use clap::{Parser, ValueEnum};
+use anyhow::{Context as _, Result};
+use clap::Parser as _;
 use tests::harness::binaries::built;
 use tests::scenarios::bench::commands::Scenario;
 use tests::scenarios::bench::report;
 use tests::scenarios::bench::table::{render, verdict};
 
+use arguments::{Arguments, Part};
 use commands::Commands;
 
+mod arguments;
 mod commands;
 mod generator;
 mod provider;
@@ -22,38 +23,6 @@ mod targets;
 
 const PROVIDER: &str = "pulumi-resource-aws-native";
 
-/// Measures the release binaries, and fails if one misses a target.
-#[derive(Parser)]
-struct Arguments {
-    /// Directory with the Go `pulumi-resource-aws-native` and `pulumi-gen-aws-native`, and their schemas in `src/`.
-    #[arg(long)]
-    peer: Option<PathBuf>,
-    /// Number of rounds in the parts that run no Pulumi command.
-    #[arg(long, default_value_t = 7)]
-    runs: usize,
-    /// Number of sequential Check and Diff calls.
-    #[arg(long, default_value_t = 3000)]
-    calls: u32,
-    /// Comma-separated parts to run; the default is all.
-    #[arg(long, value_delimiter = ',')]
-    only: Vec<Part>,
-    /// SVG file for a chart of the Pulumi commands.
-    #[arg(long)]
-    chart: Option<PathBuf>,
-}
-
-#[derive(Clone, Copy, PartialEq, ValueEnum)]
-enum Part {
-    Start,
-    Calls,
-    Throughput,
-    Generator,
-    Stacks,
-    Providers,
-    Chain,
-    RateLimit,
-}
-
 #[tokio::main(flavor = "current_thread")]
 async fn main() -> ExitCode {
     let Err(error) = run(Arguments::parse()).await else { return ExitCode::SUCCESS };
@@ -61,17 +30,16 @@ async fn main() -> ExitCode {
     ExitCode::FAILURE
 }
 
-async fn run(Arguments { peer, runs, calls, only, chart }: Arguments) -> Result<()> {
+async fn run(arguments: Arguments) -> Result<()> {
+    let Arguments { peer, runs, calls, only, chart } = arguments.checked()?;
+    let (runs, calls) = (runs.get(), calls.get());
     let providers: Vec<_> =
         std::iter::once(built(PROVIDER)?).chain(peer.iter().map(|peer| peer.join(PROVIDER))).collect();
     let null_provider = built("null-provider")?;
-    for binary in &providers {
-        ensure!(binary.is_file(), "{} is missing; see docs/user/performance.md for what PEER needs", binary.display());
-    }
     let mut commands = Commands { null_provider: &null_provider, providers: &providers, results: Vec::new() };
     let mut rows = Vec::new();
     let parts = async {
-        for part in if only.is_empty() { Part::value_variants() } else { &only } {
+        for part in &only {
             let mut measured = match part {
                 Part::Start => provider::start(&providers, runs).await?,
                 Part::Calls => provider::calls(&null_provider, &providers, runs, calls).await?,
@@ -100,13 +68,18 @@ async fn run(Arguments { peer, runs, calls, only, chart }: Arguments) -> Result<
     let outcome = parts.await;
     if !commands.results.is_empty() {
         println!("{}", report::table(&commands.results));
-        println!("CPU is user and system time of the provider. Pairs are ours / Go.\n");
+        let pairs = if peer.is_some() { " Pairs are ours / Go." } else { "" };
+        println!("CPU is user and system time of the provider.{pairs}\n");
     }
-    println!("{}", render(&rows));
-    println!("The reference is Go, unless the metric names another after a slash.");
+    if !rows.is_empty() {
+        println!("{}", render(&rows));
+        println!("The reference is Go, unless the metric names another after a slash.");
+        println!("Rows with \"alone\" measure a provider without rules of its own, in place of ours.");
+    }
     outcome?;
     if let Some(path) = chart {
-        std::fs::write(path, report::chart(&commands.results))?;
+        std::fs::write(&path, report::chart(&commands.results))
+            .with_context(|| format!("writing {}", path.display()))?;
     }
     println!("{}", verdict(&rows)?);
     Ok(())

@@ -3,7 +3,7 @@
 //! The speed of a shared machine can change by a third within a minute. So each round measures both sides within seconds,
 //! and is kept or dropped as a whole.
 
-use tests::scenarios::bench::table::Row;
+use ::tests::scenarios::bench::table::Row;
 
 /// Averages rounds of our result and its reference, without the quarters that have the lowest and the highest ratios.
 pub(crate) fn combine(what: &'static str, rounds: impl IntoIterator<Item = (f64, Option<f64>)>) -> Row {
