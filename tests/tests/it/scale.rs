@@ -23,7 +23,8 @@ fn rate_limited_refresh_reads_each_resource_once_and_is_rarely_throttled() {
     assert_eq!(run.requests - run.throttled, 200, "{table}");
     // At most the requests in flight when the burst runs out.
     assert!(run.throttled <= 64, "{table}");
-    assert!(report::chart(&rows).contains(">refresh, 200 under a rate limit<"));
+    let chart = report::chart(&rows);
+    assert!(chart.contains(">refresh, 200 under a rate limit<") && !chart.contains("Go provider"), "{chart}");
 }
 
 #[tokio::test]

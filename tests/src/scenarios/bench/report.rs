@@ -39,8 +39,9 @@ pub fn chart(rows: &[Comparison]) -> String {
         r#"<rect width="100%" height="100%" fill="white"/>"#.to_owned(),
         r#"<text x="10" y="20" font-weight="bold">Wall time as a multiple of the floor (dashed); lower is better</text>"#.to_owned(),
     ];
+    let measured = SERIES.iter().take(rows.first().map_or(0, |row| row.providers.len()));
     svg.extend(
-        SERIES.iter().enumerate().map(|(index, (name, color))| bar(LABEL_WIDTH + 130 * index, 32, 12.0, color, name)),
+        measured.enumerate().map(|(index, (name, color))| bar(LABEL_WIDTH + 130 * index, 32, 12.0, color, name)),
     );
     for (row, top) in rows.iter().zip((LEGEND_HEIGHT..).step_by(ROW_HEIGHT)) {
         svg.push(format!(r#"<text x="10" y="{}">{}</text>"#, top + 16, row.name));
