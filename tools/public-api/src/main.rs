@@ -12,6 +12,9 @@ type Result<T> = std::result::Result<T, Box<dyn std::error::Error>>;
 
 const USAGE: &str = "usage: check-api check|accept|release RUSTDOC_JSON_DIR LISTING_DIR";
 
+/// The crate whose released items stay, but whose new items are not API.
+const TEST_SUPPORT: &str = "tests";
+
 fn main() -> ExitCode {
     let arguments: Vec<String> = std::env::args().skip(1).collect();
     let result = match arguments.as_slice() {
@@ -31,7 +34,10 @@ fn run(mode: &str, json: &Path, folder: &Path) -> Result<()> {
     for file in files::with_extension(&released_folder, "txt")? {
         released.extend(files::read(&file)?);
     }
-    let crates = listing::of_folder(json, &released)?;
+    let mut crates = listing::of_folder(json, &released)?;
+    if let Some(lines) = crates.get_mut(TEST_SUPPORT) {
+        lines.retain(|line| released.contains(line));
+    }
     let current: BTreeSet<String> = crates.values().flatten().cloned().collect();
 
     // Every mode starts with this, so that no update of the listing drops a released line.

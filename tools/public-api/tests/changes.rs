@@ -18,10 +18,14 @@ const RELEASED: &str = "
 ";
 
 fn document(folder: &Path, source: &str) {
-    fs::write(folder.join("zoo.rs"), source).unwrap();
+    document_file(folder, "zoo.rs", source);
+}
+
+fn document_file(folder: &Path, file: &str, source: &str) {
+    fs::write(folder.join(file), source).unwrap();
     let rustdoc = Command::new(concat!(env!("CARGO_MANIFEST_DIR"), "/rustdoc.sh"))
         .args(["-Zunstable-options", "--output-format=json", "--document-hidden-items", "--edition=2024", "--out-dir"])
-        .args([folder, &folder.join("zoo.rs")])
+        .args([folder, &folder.join(file)])
         .status();
     assert!(rustdoc.unwrap().success(), "{source}");
 }
@@ -78,4 +82,18 @@ fn compatible_changes_pass_once_accepted() {
         assert_eq!(run(folder.path(), "accept"), None);
         assert_eq!(run(folder.path(), "check"), None);
     }
+}
+
+#[test]
+fn tests_crate_keeps_its_released_items_and_gains_none() {
+    let folder = release();
+    let listing = folder.path().join("released/tests.txt");
+    fs::write(&listing, "pub fn tests::old()\n").unwrap();
+    document_file(folder.path(), "tests.rs", "pub fn old() {} pub fn new() {}");
+    assert_eq!(run(folder.path(), "check"), None);
+    assert_eq!(run(folder.path(), "release"), None);
+    assert!(fs::read_to_string(&listing).unwrap().ends_with(".\npub fn tests::old()\n"));
+
+    document_file(folder.path(), "tests.rs", "pub fn new() {}");
+    assert!(run(folder.path(), "check").unwrap().contains("- pub fn tests::old()"));
 }
