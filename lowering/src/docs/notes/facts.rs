@@ -6,8 +6,8 @@ use super::scope::{Note, Scope};
 use super::tables::{Row, SharedList, TABLES, Tables, Updates, Writes};
 
 const HOLDS_DATA: &str = "**This resource holds data**, which is lost when it is deleted or replaced. The resource \
-    option `protect` and the provider setting `protectData` prevent both once they are deployed, and \
-    `retainOnDelete` keeps the old resource.";
+    option `protect` and the provider setting `protectData` prevent both, and `retainOnDelete` keeps the old resource. \
+    Deploy them with `pulumi up` before the change that deletes or replaces it.";
 
 /// The input of `delete-only` that the provider implements itself in the built-in package.
 const EMPTY_ON_DELETE: (&str, &str) = ("AWS::ECR::Repository", "emptyOnDelete");

@@ -3,11 +3,14 @@
 use crate::model::existence;
 
 /// The cost of replacing a resource of this type, if it holds data.
+///
+/// The engine reads both options from the old resource's state, so adding one together with the change keeps nothing.
 pub(crate) fn cost(cfn_type: &str) -> Option<String> {
     existence::is_stateful(cfn_type).then(|| {
         format!(
-            "a replacement deletes the existing {cfn_type} with its data, which the new one does not get; the resource \
-             option `protect` prevents that, and `retainOnDelete` keeps the old resource"
+            "a replacement deletes the existing {cfn_type} with its data, which the new one does not get; to keep it, \
+             undo the change and deploy the resource option `protect` or `retainOnDelete` on its own: neither stops \
+             the delete in the run that adds it"
         )
     })
 }

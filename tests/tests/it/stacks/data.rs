@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use super::{Stack, TABLE, assert_contains, resource, table};
+use super::{Stack, TABLE, assert_contains, resource, table, with_options};
 
 const OPTIONS: [&str; 3] = ["with its data", "`protect`", "`retainOnDelete`"];
 
@@ -19,6 +19,21 @@ fn planned_and_advised_replacements_name_the_data() {
     rekeyed["properties"]["keySchema"][0]["attributeName"] = json!("key");
     let output = stack.run(&json!({"orders": rekeyed}), &["preview"], true);
     assert_contains(&output, &[&OPTIONS[..], &["`replaceOnChanges`"]].concat());
+}
+
+#[test]
+fn dl01_options_keep_the_data_when_deployed_as_the_warning_says() {
+    let program = |name: &str, option: &str| json!({"orders": with_options(table(name), json!({option: true}))});
+    let stack = Stack::deployed(&json!({"orders": table("orders")}));
+    // Added with the change, even `protect` lets the plan through.
+    let warning = stack.run(&program("orders-v2", "protect"), &["preview"], true);
+    assert_contains(&warning, &["undo the change and deploy", "on its own: neither stops the delete"]);
+
+    stack.up(&program("orders", "protect"), &[]);
+    assert_contains(&stack.fail(&program("orders-v2", "protect"), &[]), &["marked for protection"]);
+    stack.up(&program("orders", "retainOnDelete"), &[]);
+    stack.up(&program("orders-v2", "retainOnDelete"), &[]);
+    assert_eq!(stack.ids(TABLE), ["orders", "orders-v2"]);
 }
 
 #[test]
