@@ -3,42 +3,29 @@
 //! An entry that is also a resource is declared as that resource, which keeps rules and policies out of cycles. The parent
 //! lists the rest, except what a service fills in or another owner manages. The provider leaves those entries alone.
 
+#[path = "../../../lowering/src/docs/notes/shared_list.rs"]
+mod format;
+
 use std::sync::LazyLock;
 
 use serde_json::Value as Json;
 
 use super::found::{scalar, service, values_at};
-use crate::document::{self, Node};
+use format::SharedList;
 
 const TABLE: &str = include_str!("../../../cf-schemas/semantics/shared-lists.yaml");
 /// The keys of an entry that have another name in the separate resource.
 const RENAMED: [(&str, &str); 2] = [("Sid", "StatementId"), ("DeviceName", "Device")];
 
-struct List {
-    parent: String,
-    path: String,
-    /// Empty for a list of strings.
-    key: Vec<String>,
-    filled_by: Vec<String>,
-}
-
-static LISTS: LazyLock<Vec<List>> = LazyLock::new(|| {
-    let table = document::read("shared-lists.yaml", TABLE.as_bytes(), &mut Default::default());
-    let rows = table.as_ref().ok().and_then(|table| table.items().ok()).unwrap_or_default();
-    let strings = |row: &Node, name: &str| -> Vec<String> {
-        let nodes = row.get(name).map(|node| node.items().unwrap_or(std::slice::from_ref(node))).unwrap_or_default();
-        nodes.iter().filter_map(|node| node.text().ok()).map(str::to_owned).collect()
-    };
-    let list = |row| List {
-        parent: strings(row, "type").concat(),
-        path: strings(row, "path").concat(),
-        key: [strings(row, "key"), strings(row, "filled-in")].concat(),
-        filled_by: strings(row, "filled-by"),
-    };
-    rows.iter().map(list).collect()
+/// The rows, with `filled-in` as a part of `key`.
+#[allow(clippy::expect_used, reason = "the provider's build script parses the same file into the same type")]
+static LISTS: LazyLock<Vec<SharedList>> = LazyLock::new(|| {
+    let mut lists: Vec<SharedList> = serde_saphyr::from_str(TABLE).expect("invalid shared-lists.yaml");
+    lists.iter_mut().for_each(|list| list.key.extend(list.filled_in.take()));
+    lists
 });
 
-impl List {
+impl SharedList {
     /// Whether each resource of a type is one entry.
     fn has_entries_of(&self, type_name: &str) -> bool {
         let properties = generated::resource_by_cfn(type_name).map(|it| it.properties());
@@ -46,7 +33,7 @@ impl List {
             let name = path.split('/').next().unwrap_or(path);
             properties.is_some_and(|it| [name, renamed(name)].iter().any(|name| it.get_cfn(name).is_some()))
         };
-        let is_filler = self.filled_by.iter().any(|it| it == type_name) && service(type_name) == service(&self.parent);
+        let is_filler = self.filled_by.iter().any(|it| it == type_name) && service(type_name) == service(&self.r#type);
         is_filler && !self.key.is_empty() && self.key.iter().all(has_key)
     }
 
@@ -68,23 +55,23 @@ fn renamed(name: &str) -> &str {
 
 /// Returns the types that show the same entries as a type: a parent's separate entries, or the parent of those.
 pub(super) fn partners(type_name: &str) -> Vec<&'static str> {
-    let children = LISTS.iter().filter(|list| list.parent == type_name);
+    let children = LISTS.iter().filter(|list| list.r#type == type_name);
     let children = children.flat_map(|list| list.filled_by.iter().filter(|it| list.has_entries_of(it)));
     let parents = LISTS.iter().filter(|list| list.filled_by.iter().any(|it| it == type_name));
-    let parents = parents.filter(|list| list.has_entries_of(type_name)).map(|list| &list.parent);
+    let parents = parents.filter(|list| list.has_entries_of(type_name)).map(|list| &list.r#type);
     children.chain(parents).map(String::as_str).collect()
 }
 
 /// Whether a resource is an entry in the resource of type `parent` that its property refers to.
 pub(super) fn is_entry(type_name: &str, property: &str, parent: &str) -> bool {
-    let mut lists = LISTS.iter().filter(|list| list.parent == parent && list.has_entries_of(type_name));
+    let mut lists = LISTS.iter().filter(|list| list.r#type == parent && list.has_entries_of(type_name));
     // A rule belongs to its `GroupId`, not to its `SourceSecurityGroupId` or `SourceSecurityGroupName`.
     lists.any(|list| !list.key.iter().any(|key| super::found::stem(key).0 == super::found::stem(property).0))
 }
 
 /// Whether resources of a type add entries to those of type `parent` that they refer to.
 pub(super) fn fills(type_name: &str, parent: &str) -> bool {
-    LISTS.iter().any(|list| list.parent == parent && list.filled_by.iter().any(|it| it == type_name))
+    LISTS.iter().any(|list| list.r#type == parent && list.filled_by.iter().any(|it| it == type_name))
 }
 
 /// A resource that refers to the parent, and is declared or has another owner.
@@ -103,7 +90,7 @@ pub(super) fn remove_entries(
     fillers: &[Filler],
     is_declared: &dyn Fn(&str) -> bool,
 ) {
-    for list in LISTS.iter().filter(|list| list.parent == type_name) {
+    for list in LISTS.iter().filter(|list| list.r#type == type_name) {
         let Some(Json::Array(entries)) = model.pointer_mut(&format!("/{}", list.path)) else { continue };
         let (mut taken, mut is_filled_by_a_service) = (std::collections::HashSet::new(), false);
         for filler in fillers.iter().filter(|filler| list.filled_by.iter().any(|it| it == filler.type_name)) {

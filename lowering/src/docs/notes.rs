@@ -7,6 +7,7 @@ mod facts;
 mod features;
 mod nested;
 mod scope;
+mod shared_list;
 mod tables;
 
 use std::collections::BTreeMap;

@@ -7,6 +7,7 @@ use std::sync::LazyLock;
 
 use serde::Deserialize;
 
+pub(super) use super::shared_list::SharedList;
 use crate::source::yaml::{self, YamlError};
 
 pub(super) static TABLES: LazyLock<Result<Tables, YamlError>> = LazyLock::new(|| {
@@ -40,16 +41,6 @@ pub(super) struct Existence {
 #[derive(Deserialize)]
 pub(super) struct NameRule {
     pub nested: Option<String>,
-}
-
-#[derive(Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub(super) struct SharedList {
-    pub r#type: String,
-    pub path: String,
-    pub filled_by: Vec<String>,
-    #[serde(default)]
-    pub default: BTreeMap<String, String>,
 }
 
 #[derive(Deserialize)]
