@@ -38,6 +38,14 @@ fn state_of_release_10d351b3_has_its_stacks_exports_and_multipart_upload() {
 }
 
 #[test]
+fn state_of_release_d4a23656_has_the_tags_of_its_object() {
+    const FOLDER: &str = "../../../../tests/states/release-d4a23656/emulator";
+    let folder = extract(&format!("{FOLDER}/state.zip"));
+    let client = start(Some(folder.path()));
+    replay(client.emulator.port(), &format!("{FOLDER}/responses.jsonl"));
+}
+
+#[test]
 fn snapshot_format_1_imports_completely() {
     let client = start(None);
     let (admin, snapshot) = (client.emulator.admin(), read_json("snapshot-1.json"));

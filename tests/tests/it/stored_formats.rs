@@ -1,8 +1,11 @@
-//! Opens files that releases wrote: 1.85.0 here, 10d351b3 in its module and 45cd0f6 in the others.
+//! Opens files that releases wrote: 1.85.0 here, 10d351b3 and d4a23656 in their modules, and 45cd0f6 in the others.
 //! The fixtures must never be regenerated.
 
+mod bucket;
+mod function;
 mod journal;
 mod release_10d351b3;
+mod release_d4a23656;
 mod stack;
 mod tools;
 

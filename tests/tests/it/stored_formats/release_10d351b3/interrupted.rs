@@ -8,7 +8,7 @@ use tests::harness::cloud::Cloud;
 use tests::harness::sandbox::Sandbox;
 
 use super::super::journal::{identifiers, restore};
-use super::{Bucket, complete_requests, fixture, serve_function};
+use super::{Bucket, complete_requests, fixture, fixture_json, serve_function};
 
 /// The endpoint during the recording, which is part of the names of the upload records.
 const RECORDED_ENDPOINT: &str = "http://127.0.0.1:40171";
@@ -52,7 +52,7 @@ fn changed_program_removes_what_the_killed_run_wrote() {
 
 fn load() -> (Cloud, Sandbox) {
     let (cloud, sandbox) = restore(&fixture("interrupted"));
-    Bucket(&cloud).restore("interrupted/objects.json");
+    Bucket(&cloud).restore(&fixture_json("interrupted/objects.json"));
     complete_requests(&cloud);
     serve_function(&cloud);
     fs::write(sandbox.program().join("large.bin"), "small").unwrap();

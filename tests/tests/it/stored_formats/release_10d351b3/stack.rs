@@ -128,7 +128,7 @@ impl Stack {
         let age = age(times.max().unwrap());
         shift_times(&mut snapshot, age);
         cloud.restore(&snapshot).unwrap();
-        Bucket(&cloud).restore("stack/objects.json");
+        Bucket(&cloud).restore(&fixture_json("stack/objects.json"));
         let sandbox = Sandbox::of_folder(&fixture("stack"), cloud.url()).unwrap();
         sandbox.succeed(&["stack", "import", "--file", "state.json"]).unwrap();
         Self { events: serve_function(&cloud), open_requests: complete_requests(&cloud), cloud, sandbox }

@@ -1,0 +1,81 @@
+//! Finds each resource in the region that the release recorded for it or for its provider.
+
+use serde_json::json;
+use tests::harness::cloud::Cloud;
+use tests::harness::sandbox::Sandbox;
+
+use super::run::Run;
+use super::state::State;
+use super::{assert_contains, fixture, model, restore_cloud};
+use crate::support::{assert_destroys, assert_error, load_recorded_stack};
+
+#[tokio::test]
+async fn provider_in_another_region_moves_resources_and_deletes_them_where_they_are() {
+    let cloud = restore_cloud("stack");
+    let state = State::load("stack/state.json");
+    let run = Run::start_with(&cloud, &state.entry("default"), &json!({"region": "eu-west-2"})).await;
+    for name in ["network", "secret-network", "extension", "custom"] {
+        let entry = state.entry(name);
+        assert_eq!(run.diff(&entry, &entry.program()).await.unwrap().replaces, ["region"], "{name}");
+    }
+    for entry in ["network", "secret-network", "extension"].map(|name| state.entry(name)) {
+        assert!(model(&cloud, &entry.id).is_some());
+        run.delete(&entry).await.unwrap();
+        assert_eq!(model(&cloud, &entry.id), None);
+    }
+}
+
+#[test]
+fn up_finishes_half_a_move() {
+    let (cloud, sandbox) = load_half_a_move();
+    sandbox.up().unwrap();
+    let mut requests =
+        Vec::from_iter(cloud.mutations().unwrap().into_iter().map(|it| it.operation + " " + &it.type_name));
+    requests.sort();
+    let expected = [
+        "CreateResource AWS::S3::Bucket",
+        "CreateResource AWS::SQS::Queue",
+        "DeleteResource AWS::EC2::VPC",
+        "DeleteResource AWS::S3::Bucket",
+        "DeleteResource AWS::SNS::Topic",
+        "DeleteResource AWS::SQS::Queue",
+    ];
+    assert_eq!(requests, expected);
+    // The managed policy is global.
+    assert_eq!(regions(&cloud), ["", "eu-west-2", "eu-west-2", "eu-west-2", "eu-west-2"]);
+}
+
+#[test]
+fn destroy_after_half_a_move_empties_both_regions() {
+    let (cloud, sandbox) = load_half_a_move();
+    assert_eq!(regions(&cloud), ["", "eu-west-1", "eu-west-1", "eu-west-1", "eu-west-1", "eu-west-2", "eu-west-2"]);
+    assert_destroys(&sandbox, &cloud);
+}
+
+#[tokio::test]
+async fn former_region_from_the_environment_is_not_acted_on() {
+    let cloud = restore_cloud("guessed-region");
+    let state = State::load("guessed-region/state.json");
+    let run = Run::start(&cloud, &state.entry("default")).await;
+    let network = state.entry("network");
+    let status = assert_error(run.diff(&network, &network.program()).await, "does not show in which region");
+    assert_contains(status.message(), &network.id);
+    assert_error(run.delete(&network).await, "does not show in which region");
+    assert_eq!(cloud.mutations().unwrap().len(), 0);
+}
+
+fn load_half_a_move() -> (Cloud, Sandbox) {
+    let cloud = Cloud::start().unwrap();
+    let sandbox = Sandbox::of_folder(&fixture("moving"), cloud.url()).unwrap();
+    load_recorded_stack("release-d4a23656/moving", &cloud, &sandbox);
+    (cloud, sandbox)
+}
+
+/// The region of each resource, sorted.
+fn regions(cloud: &Cloud) -> Vec<String> {
+    let snapshot = cloud.snapshot().unwrap();
+    let resources = snapshot["resources"].as_array().unwrap().iter();
+    let mut regions = Vec::from_iter(resources.map(|it| it["place"]["region"].as_str().unwrap().to_owned()));
+    regions.sort();
+    regions
+}
