@@ -2,12 +2,13 @@
 //! client to read.
 
 use crate::support;
+use crate::support::http::Message;
 use crate::support::sigv4;
 
 use emulator::{Auth, Clock, Credential, Credentials, Options, Switches};
 use serde_json::{Value, json};
 use sigv4::Signer;
-use std::io::{Read, Write};
+use std::io::{BufReader, Read, Write};
 use std::net::{TcpListener, TcpStream};
 use std::time::{Duration, SystemTime};
 use support::Client;
@@ -104,7 +105,7 @@ fn custom_resource_responds_through_a_local_program() {
     let program = listener.local_addr().unwrap();
     let handler = std::thread::spawn(move || {
         let (mut stream, _) = listener.accept().unwrap();
-        let event: Value = serde_json::from_str(&read_body(&mut stream)).unwrap();
+        let event: Value = serde_json::from_slice(&Message::read(&mut BufReader::new(&stream)).unwrap().body).unwrap();
         let url = event["ResponseURL"].as_str().unwrap();
         let (host, path) =
             url.strip_prefix("http://").unwrap().split_at(url.find("/answers").unwrap() - "http://".len());
@@ -141,22 +142,4 @@ fn unsigned_response_upload_is_rejected() {
     assert!(rejected.text.contains("the emulator calls only loopback addresses"), "{}", rejected.text);
     let none = signed(&client, "POST", path, "lambda", "", "{}");
     assert!(none.text.contains("no ResponseURL"), "{}", none.text);
-}
-
-fn read_body(stream: &mut TcpStream) -> String {
-    let mut request = Vec::new();
-    let mut buffer = [0; 4096];
-    loop {
-        let text = String::from_utf8_lossy(&request).into_owned();
-        if let Some((head, body)) = text.split_once("\r\n\r\n") {
-            let length = head
-                .lines()
-                .find_map(|line| line.to_ascii_lowercase().strip_prefix("content-length: ").map(str::to_owned));
-            if body.len() >= length.unwrap().parse::<usize>().unwrap() {
-                return body.to_owned();
-            }
-        }
-        let length = stream.read(&mut buffer).unwrap();
-        request.extend_from_slice(&buffer[..length]);
-    }
 }

@@ -1,11 +1,12 @@
 //! A stub HTTP server.
 
-use std::io::{BufRead as _, BufReader, Read as _, Write as _};
-use std::net::{TcpListener, TcpStream};
+use std::io::{self, BufReader, Write as _};
 use std::sync::atomic::{AtomicUsize, Ordering};
-use std::sync::{Arc, OnceLock};
+use std::sync::{Arc, Mutex, OnceLock};
 
 use anyhow::{Context, Result};
+
+use crate::harness::http::{Message, listen};
 
 /// The stub's response to a request.
 #[derive(Debug, Clone)]
@@ -28,30 +29,23 @@ impl Endpoint {
         Self::scripted(move |_, _| reply.clone())
     }
 
-    /// Listens on a free port and calls `respond` with the head and the body of each request.
-    pub fn scripted(mut respond: impl FnMut(&str, &str) -> Reply + Send + 'static) -> Result<Self> {
-        let listener = TcpListener::bind("127.0.0.1:0").context("listening")?;
-        let url = format!("http://{}", listener.local_addr()?);
+    /// Listens on a free port and calls `respond` with the head and the body of each request, one at a time.
+    pub fn scripted(respond: impl FnMut(&str, &str) -> Reply + Send + 'static) -> Result<Self> {
+        let respond = Mutex::new(respond);
         let requests = Arc::new(AtomicUsize::new(0));
         let counter = Arc::clone(&requests);
-        std::thread::spawn(move || {
-            let mut silent = Vec::new();
-            for mut stream in listener.incoming().filter_map(Result::ok) {
-                // Ignore requests with an incomplete head, a read error or invalid UTF-8.
-                let Ok((head, body)) = read_request(&stream) else { continue };
-                counter.fetch_add(1, Ordering::SeqCst);
-                match respond(&head, &body) {
-                    Reply::Silent => silent.push(stream),
-                    Reply::Says(status, kind, body) => {
-                        let head = format!(
-                            "HTTP/1.1 {status} Answer\r\ncontent-type: {kind}\r\ncontent-length: {}\r\nconnection: close\r\n\r\n",
-                            body.len()
-                        );
-                        let _ = stream.write_all(head.as_bytes()).and_then(|()| stream.write_all(body.as_bytes()));
-                    }
-                }
-            }
-        });
+        let url = listen(move |mut client| {
+            let request = Message::read(&mut BufReader::new(client))?;
+            let body = str::from_utf8(&request.body)?;
+            counter.fetch_add(1, Ordering::SeqCst);
+            let reply = respond.lock().ok().context("the script has panicked")?(&request.head, body);
+            let Reply::Says(status, kind, body) = reply else {
+                // The connection stays open until the client closes it.
+                return Ok(io::copy(&mut client, &mut io::sink()).map(drop)?);
+            };
+            let headers = format!("content-type: {kind}\r\ncontent-length: {}\r\nconnection: close", body.len());
+            anyhow::Ok(client.write_all(format!("HTTP/1.1 {status} Answer\r\n{headers}\r\n\r\n{body}").as_bytes())?)
+        })?;
         Ok(Self { url, requests })
     }
 
@@ -74,24 +68,4 @@ pub fn closed_url() -> Result<String> {
     socket.bind(([127, 0, 0, 1], 0).into())?;
     static RESERVED: OnceLock<tokio::net::TcpSocket> = OnceLock::new();
     Ok(format!("http://{}", RESERVED.get_or_init(|| socket).local_addr()?))
-}
-
-fn read_request(stream: &TcpStream) -> std::io::Result<(String, String)> {
-    let mut reader = BufReader::new(stream);
-    let (mut head, mut length) = (String::new(), 0);
-    loop {
-        let mut line = String::new();
-        if reader.read_line(&mut line)? == 0 {
-            return Err(std::io::ErrorKind::UnexpectedEof.into());
-        }
-        head.push_str(&line);
-        let line = line.trim().to_ascii_lowercase();
-        if line.is_empty() {
-            break;
-        }
-        if let Some(value) = line.strip_prefix("content-length:") {
-            length = value.trim().parse().unwrap_or(0);
-        }
-    }
-    Ok((head, std::io::read_to_string(reader.take(length))?))
 }

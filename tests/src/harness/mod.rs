@@ -4,6 +4,7 @@ pub mod binaries;
 pub mod cloud;
 pub mod endpoint;
 pub mod engine;
+pub mod http;
 pub(crate) mod inline;
 pub mod lumi;
 pub mod ministack;

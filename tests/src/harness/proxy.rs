@@ -1,13 +1,14 @@
-//! An HTTP proxy that lets a test observe or drop each Cloud Control call at three phases, and a server whose
-//! responses a callback supplies.
+//! An HTTP proxy that lets a test observe or drop each Cloud Control call at three phases.
 
-use std::io::{BufRead as _, BufReader, Read as _, Write as _};
-use std::net::{SocketAddr, TcpListener, TcpStream};
+use std::io::{BufReader, Write as _};
+use std::net::{SocketAddr, TcpStream};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result};
 use serde_json::Value as Json;
+
+use crate::harness::http::{Message, listen};
 
 /// A proxied call.
 #[derive(Debug, Clone)]
@@ -55,17 +56,8 @@ impl Proxy {
     pub fn start(cloud: &str, listener: Listener) -> Result<Self> {
         let upstream: SocketAddr =
             cloud.strip_prefix("http://").context("the cloud's address is not an http URL")?.parse()?;
-        let socket = TcpListener::bind("127.0.0.1:0").context("listening")?;
-        let url = format!("http://{}", socket.local_addr()?);
-        let count = Arc::new(AtomicUsize::new(0));
-        std::thread::spawn(move || {
-            for client in socket.incoming().filter_map(Result::ok) {
-                let (listener, count) = (Arc::clone(&listener), Arc::clone(&count));
-                // An error only ends this connection.
-                std::thread::spawn(move || serve(&client, upstream, &listener, &count).ok());
-            }
-        });
-        Ok(Self { url })
+        let count = AtomicUsize::new(0);
+        Ok(Self { url: listen(move |client| serve(client, upstream, &listener, &count))? })
     }
 
     /// `http://127.0.0.1:PORT`.
@@ -76,13 +68,12 @@ impl Proxy {
 }
 
 fn serve(client: &TcpStream, upstream: SocketAddr, listener: &Listener, count: &AtomicUsize) -> Result<()> {
-    client.set_nodelay(true)?;
     let peer = client.peer_addr()?;
-    let mut requests = BufReader::new(client.try_clone()?);
+    let mut requests = BufReader::new(client);
     let cloud = TcpStream::connect(upstream)?;
     cloud.set_nodelay(true)?;
-    let mut responses = BufReader::new(cloud.try_clone()?);
-    while let Some(request) = Message::read(&mut requests)? {
+    let mut responses = BufReader::new(&cloud);
+    while let Ok(request) = Message::read(&mut requests) {
         let operation = request.header("x-amz-target").and_then(|target| target.rsplit('.').next()).unwrap_or_default();
         let body: Json = serde_json::from_slice(&request.body).unwrap_or_default();
         let call = Call {
@@ -95,7 +86,7 @@ fn serve(client: &TcpStream, upstream: SocketAddr, listener: &Listener, count: &
             return Ok(());
         }
         (&cloud).write_all(&request.bytes())?;
-        let Some(response) = Message::read(&mut responses)? else { bail!("the upstream closed the connection") };
+        let response = Message::read(&mut responses)?;
         if listener(&call, Phase::Answered) == Verdict::Drop {
             return Ok(());
         }
@@ -106,84 +97,6 @@ fn serve(client: &TcpStream, upstream: SocketAddr, listener: &Listener, count: &
         sent?;
     }
     Ok(())
-}
-
-/// Listens on a free port and lets `answer` decide the status and body of each response, or close the connection.
-/// Returns the URL. Its threads live until the process exits.
-pub(crate) fn intercept(answer: impl Fn(&Message) -> Option<(u16, String)> + Send + Sync + 'static) -> Result<String> {
-    let socket = TcpListener::bind("127.0.0.1:0").context("listening")?;
-    let url = format!("http://{}", socket.local_addr()?);
-    let answer = Arc::new(answer);
-    std::thread::spawn(move || {
-        for client in socket.incoming().filter_map(Result::ok) {
-            let answer = Arc::clone(&answer);
-            std::thread::spawn(move || respond(&client, &*answer).ok());
-        }
-    });
-    Ok(url)
-}
-
-fn respond(mut client: &TcpStream, answer: &dyn Fn(&Message) -> Option<(u16, String)>) -> Result<()> {
-    client.set_nodelay(true)?;
-    let mut requests = BufReader::new(client.try_clone()?);
-    while let Some(request) = Message::read(&mut requests)?
-        && let Some((status, body)) = answer(&request)
-    {
-        let head = format!("HTTP/1.1 {status} Answer\r\ncontent-length: {}\r\n\r\n", body.len());
-        let body = if request.head.starts_with(b"HEAD ") { "" } else { &body };
-        client.write_all((head + body).as_bytes())?;
-    }
-    Ok(())
-}
-
-/// An HTTP/1.1 request or response.
-pub(crate) struct Message {
-    head: Vec<u8>,
-    headers: Vec<(String, String)>,
-    pub(crate) body: Vec<u8>,
-}
-
-impl Message {
-    /// Reads a message, or returns `None` at a clean end of stream.
-    fn read(from: &mut BufReader<TcpStream>) -> Result<Option<Self>> {
-        let (mut head, mut headers) = (Vec::new(), Vec::new());
-        loop {
-            let mut line = Vec::new();
-            if from.read_until(b'\n', &mut line)? == 0 {
-                return if head.is_empty() { Ok(None) } else { bail!("truncated message") };
-            }
-            head.extend_from_slice(&line);
-            let line = String::from_utf8_lossy(&line);
-            match line.trim().split_once(':') {
-                _ if line.trim().is_empty() => break,
-                Some((name, value)) => headers.push((name.to_ascii_lowercase(), value.trim().to_owned())),
-                None => {}
-            }
-        }
-        let mut message = Self { head, headers, body: Vec::new() };
-        if message.header("transfer-encoding").is_some() {
-            bail!("Transfer-Encoding is not supported");
-        }
-        let length: usize = message.header("content-length").map_or(Ok(0), str::parse)?;
-        message.body.resize(length, 0);
-        from.read_exact(&mut message.body)?;
-        Ok(Some(message))
-    }
-
-    /// The method of a request, and its path without the query.
-    pub(crate) fn method_and_path(&self) -> (String, String) {
-        let head = String::from_utf8_lossy(&self.head);
-        let mut words = head.split([' ', '?']).map(str::to_owned);
-        (words.next().unwrap_or_default(), words.next().unwrap_or_default())
-    }
-
-    pub(crate) fn header(&self, name: &str) -> Option<&str> {
-        self.headers.iter().find(|(known, _)| known == name).map(|(_, value)| value.as_str())
-    }
-
-    fn bytes(&self) -> Vec<u8> {
-        [self.head.as_slice(), &self.body].concat()
-    }
 }
 
 #[cfg(test)]

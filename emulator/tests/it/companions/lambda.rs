@@ -2,9 +2,10 @@
 
 use super::support::{Client, Response};
 use super::{start, start_in};
+use crate::support::http::Message;
 use emulator::{FunctionAction, FunctionRule, Options, Switches};
 use serde_json::{Value, json};
-use std::io::{Read, Write};
+use std::io::{BufReader, Write};
 
 const PATH: &str = "/2015-03-31/functions";
 
@@ -104,14 +105,10 @@ fn invocations_are_forwarded_to_local_programs() {
     let port = listener.local_addr().unwrap().port();
     let program = std::thread::spawn(move || {
         let (mut stream, _) = listener.accept().unwrap();
-        let mut request = Vec::new();
-        let mut buffer = [0; 1024];
-        while !request.ends_with(b"{\"ask\":1}") {
-            let length = stream.read(&mut buffer).unwrap();
-            request.extend_from_slice(&buffer[..length]);
-        }
+        let request = Message::read(&mut BufReader::new(&stream)).unwrap();
+        assert_eq!(request.body, b"{\"ask\":1}");
         stream.write_all(b"HTTP/1.1 200 OK\r\ncontent-length: 8\r\n\r\n{\"ok\":2}").unwrap();
-        String::from_utf8(request).unwrap()
+        request.head
     });
     let client = start(Options::default());
     set(&client, &json!([{"name": "f", "then": {"forward": format!("http://127.0.0.1:{port}/invoke?x=1")}}]));

@@ -2,6 +2,8 @@
 
 #![allow(dead_code, clippy::unwrap_used, reason = "tests may panic")]
 
+#[path = "../../../../tests/src/harness/http.rs"]
+pub mod http;
 pub mod sigv4;
 pub mod stale;
 

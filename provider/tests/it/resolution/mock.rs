@@ -12,6 +12,7 @@ use tokio::net::{TcpListener, TcpStream};
 use tokio_rustls::TlsAcceptor;
 
 use super::FIXTURES;
+use crate::support::server::read_request;
 
 const EXPIRY: &str = "2099-01-01T00:00:00Z";
 const TLS_HANDSHAKE: u8 = 22;
@@ -62,13 +63,7 @@ impl Mock {
     }
 
     async fn exchange(&self, stream: &mut (impl AsyncRead + AsyncWrite + Unpin)) -> io::Result<()> {
-        let mut request = String::new();
-        while !request.ends_with("\r\n\r\n") {
-            request.push(stream.read_u8().await?.into());
-        }
-        let mut body = vec![0; between(&request.to_lowercase(), "content-length: ", '\r').parse().unwrap_or(0)];
-        stream.read_exact(&mut body).await?;
-        request.push_str(&String::from_utf8_lossy(&body));
+        let request = read_request(stream).await.map(|request| request.head + &request.body)?;
         let response = if request.starts_with("CONNECT ") {
             "HTTP/1.1 200 OK\r\n\r\n".to_owned()
         } else {

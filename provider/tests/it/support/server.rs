@@ -1,8 +1,9 @@
 //! A stub HTTP server that records its requests.
 
+use std::io;
 use std::sync::{Arc, Mutex};
 
-use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
+use tokio::io::{AsyncRead, AsyncReadExt as _, AsyncWriteExt as _, BufReader};
 use tokio::net::{TcpListener, TcpStream};
 
 #[derive(Debug, Clone, Default)]
@@ -71,8 +72,10 @@ impl Server {
     }
 }
 
-async fn serve(mut stream: TcpStream, rule: Rule, log: Arc<Mutex<Vec<ReceivedRequest>>>) {
-    while let Some(seen) = read(&mut stream).await {
+async fn serve(stream: TcpStream, rule: Rule, log: Arc<Mutex<Vec<ReceivedRequest>>>) {
+    let mut stream = BufReader::new(stream);
+    while let Ok(mut seen) = read_request(&mut stream).await {
+        seen.head = seen.head.trim_end().to_lowercase();
         let response = {
             let mut log = log.lock().unwrap();
             let before = log.iter().filter(|other| other.target == seen.target).count();
@@ -99,28 +102,18 @@ async fn serve(mut stream: TcpStream, rule: Rule, log: Arc<Mutex<Vec<ReceivedReq
     }
 }
 
-async fn read(stream: &mut TcpStream) -> Option<ReceivedRequest> {
-    let mut bytes = Vec::new();
-    let mut chunk = [0; 4096];
-    loop {
-        if let Some(end) = bytes.windows(4).position(|window| window == b"\r\n\r\n") {
-            let head = String::from_utf8_lossy(&bytes[..end]).to_lowercase();
-            let header = |name: &str| {
-                head.lines()
-                    .find_map(|line| line.strip_prefix(name)?.strip_prefix(':').map(|value| value.trim().to_owned()))
-            };
-            let length: usize = header("content-length").and_then(|length| length.parse().ok()).unwrap_or(0);
-            while bytes.len() < end + 4 + length {
-                let count = stream.read(&mut chunk).await.ok().filter(|count| *count > 0)?;
-                bytes.extend_from_slice(&chunk[..count]);
-            }
-            let body = String::from_utf8_lossy(&bytes[end + 4..]).into_owned();
-            let action = body.split('&').find_map(|pair| pair.strip_prefix("Action="));
-            let target = header("x-amz-target").and_then(|target| target.rsplit('.').next().map(str::to_owned));
-            let target = target.or_else(|| action.map(str::to_lowercase)).unwrap_or_default();
-            return Some(ReceivedRequest { target, head, body });
-        }
-        let count = stream.read(&mut chunk).await.ok().filter(|count| *count > 0)?;
-        bytes.extend_from_slice(&chunk[..count]);
+/// Reads one request and nothing after it. The head is as received, with the empty line.
+pub async fn read_request(stream: &mut (impl AsyncRead + Unpin)) -> io::Result<ReceivedRequest> {
+    let mut head = String::new();
+    while !head.ends_with("\r\n\r\n") {
+        head.push(stream.read_u8().await?.into());
     }
+    let lowercase = head.to_lowercase();
+    let header = |name| lowercase.lines().find_map(|line| line.strip_prefix(name)).map(str::trim);
+    let mut body = vec![0; header("content-length:").and_then(|length| length.parse().ok()).unwrap_or(0)];
+    stream.read_exact(&mut body).await?;
+    let body = String::from_utf8_lossy(&body).into_owned();
+    let action = body.split('&').find_map(|pair| pair.strip_prefix("Action="));
+    let target = header("x-amz-target:").and_then(|target| target.rsplit('.').next()).or(action);
+    Ok(ReceivedRequest { target: target.unwrap_or_default().to_lowercase(), head, body })
 }

@@ -1,8 +1,9 @@
 //! An HTTP relay that lets a test rewrite, answer or lose S3 requests.
 
-use std::io::{self, BufRead as _, BufReader, Read as _, Write as _};
-use std::net::{TcpListener, TcpStream};
-use std::sync::Arc;
+use std::io::{self, BufReader, Read as _, Write as _};
+use std::net::TcpStream;
+
+use tests::harness::http::{Message, listen};
 
 use super::Bucket;
 
@@ -18,28 +19,13 @@ pub enum Action {
 
 /// Starts a relay to `bucket`. `decide` gets the request line and the header lines, and may change them or block.
 pub fn start(bucket: &Bucket, decide: impl Fn(&mut Vec<String>) -> Action + Send + Sync + 'static) -> Bucket {
-    let socket = TcpListener::bind("127.0.0.1:0").unwrap();
-    let endpoint = format!("http://{}", socket.local_addr().unwrap());
-    let (upstream, decide) = (bucket.endpoint.replace("http://", ""), Arc::new(decide));
-    std::thread::spawn(move || {
-        for client in socket.incoming().flatten() {
-            let (upstream, decide) = (upstream.clone(), decide.clone());
-            std::thread::spawn(move || serve(&client, &upstream, &*decide));
-        }
-    });
-    Bucket { endpoint }
+    let upstream = bucket.endpoint.replace("http://", "");
+    Bucket { endpoint: listen(move |client| serve(client, &upstream, &decide)).unwrap() }
 }
 
 fn serve(mut client: &TcpStream, upstream: &str, decide: &dyn Fn(&mut Vec<String>) -> Action) -> io::Result<()> {
-    let mut reader = BufReader::new(client);
-    let mut head: Vec<String> =
-        (&mut reader).lines().map_while(Result::ok).take_while(|line| !line.is_empty()).collect();
-    if head.is_empty() {
-        return Ok(());
-    }
-    let length = head.iter().find_map(|line| line.strip_prefix("content-length: ")?.parse().ok());
-    let mut body = vec![0; length.unwrap_or(0)];
-    reader.read_exact(&mut body)?;
+    let request = Message::read(&mut BufReader::new(client))?;
+    let mut head = request.head.lines().take_while(|line| !line.is_empty()).map(str::to_owned).collect();
     let action = decide(&mut head);
     let reply = match action {
         Action::Respond(status, headers, code) => Some((status, headers, code, "no")),
@@ -57,7 +43,7 @@ fn serve(mut client: &TcpStream, upstream: &str, decide: &dyn Fn(&mut Vec<String
     }
     let mut server = TcpStream::connect(upstream)?;
     server.write_all(format!("{}\r\nconnection: close\r\n\r\n", head.join("\r\n")).as_bytes())?;
-    server.write_all(&body)?;
+    server.write_all(&request.body)?;
     let mut response = Vec::new();
     server.read_to_end(&mut response)?;
     if matches!(action, Action::Forward) { client.write_all(&response) } else { Ok(()) }

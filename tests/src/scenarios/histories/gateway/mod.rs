@@ -5,14 +5,16 @@ mod function;
 mod request;
 
 use std::collections::BTreeMap;
-use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
+use std::io::{self, BufReader, Write as _};
+use std::net::TcpStream;
+use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError, Weak};
 
 use anyhow::Result;
 use serde_json::json;
 
 use super::ledger::Ledger;
 use crate::harness::cloud::Cloud;
-use crate::harness::proxy::{self, Message};
+use crate::harness::http::{Message, listen};
 use request::Request;
 
 /// The outcome of a call.
@@ -52,7 +54,7 @@ impl Gateway {
         let gateway = Arc::new(Self { world: Mutex::new(world), released: Condvar::new() });
         // The server outlives the stack, and must not keep its emulator running.
         let weak = Arc::downgrade(&gateway);
-        let url = proxy::intercept(move |call| weak.upgrade()?.answer(call))?;
+        let url = listen(move |client| serve(client, &weak))?;
         Ok((gateway, url))
     }
 
@@ -91,12 +93,24 @@ impl World {
             return self.invoke(&serde_json::from_slice(&call.body)?);
         }
         if path.starts_with("/responses") {
-            return Ok(self.storage(&method, &path));
+            return Ok(self.storage(method, path));
         }
         let headers = ["authorization", "content-type"].map(|name| (name, call.header(name).unwrap_or_default()));
         let (status, body) = self.cloud.post(&headers, &call.body)?;
         Ok(Answer::Now(status, body))
     }
+}
+
+fn serve(mut client: &TcpStream, gateway: &Weak<Gateway>) -> io::Result<()> {
+    let mut requests = BufReader::new(client);
+    while let Ok(call) = Message::read(&mut requests)
+        && let Some((status, body)) = gateway.upgrade().and_then(|gateway| gateway.answer(&call))
+    {
+        let head = format!("HTTP/1.1 {status} Answer\r\ncontent-length: {}\r\n\r\n", body.len());
+        let body = if call.head.starts_with("HEAD ") { "" } else { &body };
+        client.write_all((head + body).as_bytes())?;
+    }
+    Ok(())
 }
 
 fn error(code: &str, message: &str) -> (u16, String) {
