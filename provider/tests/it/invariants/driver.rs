@@ -7,19 +7,21 @@ use provider::lifecycle::{CheckRequest, CreateRequest, DiffRequest, DiffResult, 
 use serde_json::Value as Json;
 use value::{Map, Urn, Value};
 
-use crate::invariants::faithful_cloud::{FaithfulCloud, without};
+use crate::support::fake_cloud::{FakeCloud, Script};
+use crate::support::handler::without;
 use crate::support::lifecycle::{check, create, diff, read, update};
 use crate::support::rng::Random;
 
 /// A resource type and the cloud that holds its one resource.
 pub struct Driver {
     pub resource: Resource,
-    pub cloud: FaithfulCloud,
+    pub cloud: FakeCloud,
 }
 
 impl Driver {
     pub fn of(resource: Resource) -> Self {
-        Self { resource, cloud: FaithfulCloud::of(resource) }
+        let script = Script { resource: Some(resource), identifier: Some("n"), ..Script::default() };
+        Self { resource, cloud: script.into() }
     }
 
     fn urn(&self) -> Urn {
@@ -122,7 +124,8 @@ impl Driver {
     /// Normalizes a model for comparison: drops read-only, write-only, default and empty values, and sorts unordered
     /// lists.
     pub fn normalized(&self, model: &Json) -> Json {
-        let mut model = without(&self.cloud.visible(model), self.resource, self.resource.read_only());
+        let visible = without(model, self.resource, self.resource.write_only());
+        let mut model = without(&visible, self.resource, self.resource.read_only());
         let unordered: BTreeSet<String> = self.resource.unordered().iter().map(str::to_owned).collect();
         normalize_object(&mut model, self.resource.properties(), "", &unordered);
         model

@@ -1,6 +1,5 @@
 //! Property tests over random resource types and over every real type.
 
-use crate::support::faithful_cloud;
 use crate::support::models;
 use crate::support::random;
 #[cfg(feature = "embedded")]

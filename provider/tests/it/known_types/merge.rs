@@ -54,7 +54,7 @@ impl Deployment {
     }
 
     fn model(&self) -> Json {
-        self.cloud.with(|script| script.model.clone().unwrap())
+        self.cloud.model()
     }
 
     /// Sets a value outside Pulumi.

@@ -1,11 +1,6 @@
 //! One resource, driven as the engine drives it, against a cloud that returns the models that a test dictates.
 
-use std::sync::{Arc, Mutex};
-
 use metadata::view::Resource;
-use provider::aws::cloud_control::{
-    CloudControl, CloudError, CloudErrorKind, CreateFailure, Created, Model, Operation, UpdateFailure,
-};
 use provider::lifecycle::{
     CheckRequest, CheckResult, CreateRequest, DiffRequest, DiffResult, Failure, ReadRequest, Settings, UpdateRequest,
 };
@@ -14,53 +9,12 @@ use value::Map;
 
 use crate::known_types::resource;
 use crate::known_types::values::{props, urn};
+use crate::support::fake_cloud::{FakeCloud, Outcome, Script};
 use crate::support::lifecycle::{self};
 
 /// Has enough parts for every type.
 const ID: &str = "a|b|c";
 pub const NOTHING: [&str; 0] = [];
-
-struct StubCloud {
-    before: Json,
-    after: Json,
-    fails: bool,
-    patch: Mutex<Json>,
-    warnings: Arc<Mutex<Vec<String>>>,
-}
-
-fn failure() -> CloudError {
-    CloudError::new(CloudErrorKind::Service { code: "NotStabilized".to_owned() }, "did not stabilize")
-}
-
-impl CloudControl for StubCloud {
-    async fn create(&self, _: &Operation<'_>, _: &Json) -> Result<Created, CreateFailure> {
-        let (identifier, model) = (ID.to_owned(), self.after.clone());
-        match self.fails {
-            true => Err(CreateFailure::Partial { identifier, model: Some(model), error: failure() }),
-            false => Ok(Created { identifier, model }),
-        }
-    }
-
-    async fn read(&self, _: &Operation<'_>, _: &str) -> Result<Option<Model>, CloudError> {
-        Ok(Some(self.before.clone()))
-    }
-
-    async fn update(&self, _: &Operation<'_>, _: &str, patch: &Json) -> Result<Model, UpdateFailure> {
-        *self.patch.lock().unwrap() = patch.clone();
-        match self.fails {
-            true => Err(UpdateFailure { model: Some(self.after.clone()), unsettled: false, error: failure() }),
-            false => Ok(self.after.clone()),
-        }
-    }
-
-    async fn delete(&self, _: &Operation<'_>, _: &str) -> Result<(), CloudError> {
-        panic!("no test deletes")
-    }
-
-    async fn warn(&self, _: &str, message: &str) {
-        self.warnings.lock().unwrap().push(message.to_owned());
-    }
-}
 
 pub struct Stack {
     resource: Resource,
@@ -69,12 +23,13 @@ pub struct Stack {
     pub live: Json,
     /// Whether the next write fails after it has taken effect.
     pub fails: bool,
-    warnings: Arc<Mutex<Vec<String>>>,
+    /// The cloud of the latest command.
+    cloud: FakeCloud,
 }
 
 impl Stack {
     pub fn new(token: &str, state: Map) -> Self {
-        Self { resource: resource(token), state, live: json!({}), fails: false, warnings: Arc::default() }
+        Self { resource: resource(token), state, live: json!({}), fails: false, cloud: FakeCloud::default() }
     }
 
     pub async fn created(token: &str, program: &Json, live: &Json) -> Self {
@@ -95,7 +50,7 @@ impl Stack {
 
     /// The warnings of the latest command.
     pub fn warnings(&self) -> String {
-        self.warnings.lock().unwrap().join("\n")
+        self.cloud.with(|script| script.warnings.join("\n"))
     }
 
     pub fn check(&self, program: &Json) -> CheckResult {
@@ -107,7 +62,7 @@ impl Stack {
     pub async fn create(&mut self, program: &Json, after: &Json) {
         let properties = props(program.clone());
         let request = CreateRequest { urn: urn("thing"), properties, timeout: None, reads_first: true, preview: false };
-        let result = lifecycle::create(self.resource, request, &self.cloud(after)).await;
+        let result = lifecycle::create(self.resource, request, self.cloud(after)).await;
         self.record(result.map(|created| created.properties));
     }
 
@@ -115,7 +70,7 @@ impl Stack {
         self.live = live.clone();
         let (properties, inputs) = (Some(self.state.clone()), Some(self.inputs()));
         let request = ReadRequest { id: ID.to_owned(), urn: urn("thing"), properties, inputs, timeout: None };
-        self.state = match lifecycle::read(self.resource, request, &self.cloud(live)).await {
+        self.state = match lifecycle::read(self.resource, request, self.cloud(live)).await {
             Err(Failure::InitFailed { properties, .. }) => properties,
             found => found.unwrap().unwrap().properties,
         };
@@ -152,25 +107,24 @@ impl Stack {
             reads_first: true,
             preview: false,
         };
-        let cloud = self.cloud(after);
-        let result = lifecycle::update(self.resource, request, &cloud).await;
+        let result = lifecycle::update(self.resource, request, self.cloud(after)).await;
         self.record(result);
-        cloud.patch.into_inner().unwrap()
+        self.cloud.patches().pop().unwrap_or(json!([]))
     }
 
-    fn cloud(&mut self, after: &Json) -> StubCloud {
-        let before = std::mem::replace(&mut self.live, after.clone());
-        self.warnings = Arc::default();
-        StubCloud {
-            warnings: self.warnings.clone(),
-            before,
-            after: after.clone(),
-            fails: self.fails,
-            patch: Mutex::new(json!([])),
-        }
+    fn cloud(&mut self, after: &Json) -> &FakeCloud {
+        self.cloud = FakeCloud::from(Script {
+            model: Some(std::mem::replace(&mut self.live, after.clone())),
+            dictated: Some(after.clone()),
+            identifier: Some(ID),
+            outcome: if self.fails { Outcome::FailsAfterEffect } else { Outcome::Succeeds },
+            ..Script::default()
+        });
+        &self.cloud
     }
 
     fn record(&mut self, result: Result<Map, Failure>) {
+        assert!(self.cloud.with(|script| script.model.is_some()), "no test deletes");
         self.state = match (result, std::mem::take(&mut self.fails)) {
             (Ok(properties), false) | (Err(Failure::InitFailed { properties, .. }), true) => properties,
             (other, _) => panic!("{other:?}"),

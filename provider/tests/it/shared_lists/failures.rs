@@ -2,8 +2,9 @@
 
 use serde_json::json;
 
-use super::stack::{NOTHING, Outcome, Stack};
+use super::stack::{NOTHING, Stack};
 use super::{ROLE, live_policy, live_role, policies, role, shared_role, with};
+use crate::support::fake_cloud::Outcome;
 use crate::support::values::val;
 
 #[tokio::test]
@@ -63,7 +64,7 @@ async fn foreign_entries_outside_the_go_providers_inputs_stay() {
     assert_eq!(stack.refresh().await.plan(&role("logs")), NOTHING);
     // The Go provider's failed create leaves no record, so this update compares every input with AWS.
     stack.update(&role("logs"), false).await.unwrap();
-    assert_eq!(stack.aws.patches.len(), 0);
+    assert_eq!(stack.aws.patches().len(), 0);
     stack.up(&role("logs audit")).await;
     assert_eq!((policies(&stack).as_str(), &stack.aws.warnings), ("audit data logs", &Vec::new()));
     stack.up(&role("logs")).await;

@@ -125,7 +125,7 @@ async fn secret_entries_are_matched_and_never_shown() {
         shown.extend(stack.aws.warnings.iter().chain(&stack.aws.information).cloned());
 
         stack.list(INGRESS)[0]["ToPort"] = json!(22);
-        let mut stack = Stack::from_go(GROUP, &ingress(list), stack.aws.model);
+        let mut stack = Stack::from_go(GROUP, &ingress(list), stack.model().clone());
         stack.up(&ingress(json!([]))).await;
         stack.assert_warning(&["[secret]"]);
         shown.extend(stack.aws.warnings.clone());

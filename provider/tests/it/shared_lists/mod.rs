@@ -51,7 +51,7 @@ async fn shared_role(policies: &str) -> Stack {
 
 /// The sorted names of the role's policies in AWS.
 fn policies(stack: &Stack) -> String {
-    let list = stack.aws.model["Policies"].as_array().into_iter().flatten();
+    let list = stack.model()["Policies"].as_array().into_iter().flatten();
     let mut names: Vec<_> = list.map(|policy| policy["PolicyName"].as_str().unwrap()).collect();
     names.sort_unstable();
     names.join(" ")

@@ -18,7 +18,7 @@ async fn editing_an_inline_policy_keeps_a_separate_one() {
     stack.up(&role("logs=logs:PutLogEvents")).await;
     let logs = json!({ "PolicyName": "logs", "PolicyDocument": document("logs:PutLogEvents") });
     assert_eq!(
-        stack.aws.patches,
+        stack.aws.patches(),
         [json!([{ "op": "replace", "path": "/Policies", "value": [logs, live_policy("data")] }])]
     );
     assert_eq!((stack.aws.reads, &stack.aws.warnings), (1, &Vec::new()));
@@ -32,7 +32,7 @@ async fn refresh_shows_a_foreign_entry_in_the_outputs_only() {
     assert_eq!(stack.refresh().await.inputs(), props(role("logs")));
     assert_eq!(stack.state["policies"].as_array().unwrap().len(), 2);
     stack.up(&role("logs")).await;
-    assert_eq!((stack.aws.patches.len(), policies(&stack).as_str()), (0, "data logs"));
+    assert_eq!((stack.aws.patches().len(), policies(&stack).as_str()), (0, "data logs"));
 }
 
 #[tokio::test]
@@ -41,7 +41,7 @@ async fn editing_an_imported_list_keeps_a_separate_entry() {
         let mut stack = Stack::imported(ROLE, live_role("data logs")).await;
         assert_eq!(stack.plan(&role("logs")), NOTHING);
         stack.up(&role("logs")).await;
-        assert_eq!(stack.aws.patches.len(), 0);
+        assert_eq!(stack.aws.patches().len(), 0);
         if refreshes {
             assert_eq!(stack.refresh().await.plan(&role("logs")), NOTHING);
         }
@@ -108,7 +108,7 @@ async fn only_the_entries_that_the_program_dropped_go() {
 async fn an_unrelated_update_does_not_touch_the_list() {
     let mut stack = shared_role("logs").await;
     stack.up(&with(role("logs"), "description", json!("d"))).await;
-    assert_eq!(stack.aws.patches, [json!([{ "op": "add", "path": "/Description", "value": "d" }])]);
+    assert_eq!(stack.aws.patches(), [json!([{ "op": "add", "path": "/Description", "value": "d" }])]);
 }
 
 #[tokio::test]
@@ -143,7 +143,7 @@ async fn a_nested_list_survives_the_removal_of_its_object() {
     stack.list("/NotificationConfiguration/LambdaConfigurations").push(function.clone());
     stack.up(&json!({ "bucketName": "b" })).await;
     let expected = json!({ "QueueConfigurations": [queue], "LambdaConfigurations": [function] });
-    assert_eq!((&stack.aws.model["NotificationConfiguration"], &stack.aws.warnings), (&expected, &Vec::new()));
+    assert_eq!((&stack.model()["NotificationConfiguration"], &stack.aws.warnings), (&expected, &Vec::new()));
 }
 
 #[tokio::test]

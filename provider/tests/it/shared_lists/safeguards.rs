@@ -4,9 +4,10 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value as Json, json};
 
-use super::stack::{NOTHING, Outcome, Stack};
+use super::stack::{NOTHING, Stack};
 use super::{EGRESS, GROUP, INGRESS, ROLE, default_rule, group, live_group_rule, live_policy, live_role, live_rule};
 use super::{policies, role, rule, shared_role, with};
+use crate::support::fake_cloud::Outcome;
 use crate::support::values::{props, val};
 
 fn egress(ports: &[u16]) -> Json {

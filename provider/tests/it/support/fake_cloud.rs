@@ -2,21 +2,45 @@
 
 use std::sync::Mutex;
 
+use metadata::view::Resource;
 use provider::aws::cloud_control::error::CloudErrorKind;
 use provider::aws::cloud_control::{CloudControl, CloudError, CreateFailure, Created, Model, Operation, UpdateFailure};
 use serde_json::{Value as Json, json};
+
+use super::handler::{complete_object, without};
+
+/// How the next write ends.
+#[derive(Clone, Copy, Default, PartialEq)]
+pub enum Outcome {
+    #[default]
+    Succeeds,
+    /// An update reports success and has no effect.
+    IsIgnored,
+    FailsAfterEffect,
+    /// It is interrupted, and takes effect after the last read of the run.
+    LandsLate,
+}
 
 /// The fake's state, scripted failures and call log.
 #[derive(Default)]
 pub struct Script {
     /// The stored model, or `None` if the resource does not exist.
     pub model: Option<Json>,
+    /// The identifier that a create returns instead of `id-1`.
+    pub identifier: Option<&'static str>,
+    /// The type whose read-only values writes fill in, and whose write-only values reads omit.
+    pub resource: Option<Resource>,
     /// JSON pointers that reads omit.
     pub hidden: Vec<&'static str>,
     /// Properties that the service adds on create.
     pub made: Option<Json>,
     /// Properties that the service sets with the next update.
     pub made_by_update: Option<Json>,
+    /// The model after each write, whatever was sent.
+    pub dictated: Option<Json>,
+    /// Rewrites the model after each write.
+    pub respell: Option<fn(&mut Json)>,
+    pub outcome: Outcome,
     pub create_failure: Option<CreateFailure>,
     /// The next update's error, and whether the update is applied anyway.
     pub update_error: Option<(CloudError, bool)>,
@@ -30,15 +54,22 @@ pub struct Script {
     /// The deadlines of the calls in order, in seconds.
     pub deadlines: Vec<u64>,
     pub warnings: Vec<String>,
+    pub information: Vec<String>,
 }
 
 #[derive(Default)]
 pub struct FakeCloud(pub Mutex<Script>);
 
+impl From<Script> for FakeCloud {
+    fn from(script: Script) -> Self {
+        Self(Mutex::new(script))
+    }
+}
+
 impl FakeCloud {
     /// A cloud that holds this model.
     pub fn holding(model: Json) -> Self {
-        Self(Mutex::new(Script { model: Some(model), ..Script::default() }))
+        Script { model: Some(model), ..Script::default() }.into()
     }
 
     /// Gives access to the script.
@@ -50,15 +81,47 @@ impl FakeCloud {
     pub fn requests(&self) -> Vec<(&'static str, Json)> {
         self.with(|script| script.requests.clone())
     }
+
+    pub fn patches(&self) -> Vec<Json> {
+        self.with(|script| script.patches())
+    }
+
+    /// The full model, including write-only values.
+    pub fn model(&self) -> Json {
+        self.with(|script| script.model.clone().unwrap())
+    }
+
+    /// Replaces the model, as a write would.
+    pub fn set(&self, model: Json) {
+        self.with(|script| script.write(model));
+    }
 }
 
 pub fn service_error(code: &str, message: &str) -> CloudError {
     CloudError::new(CloudErrorKind::Service { code: code.to_owned() }, message)
 }
 
+fn not_stabilized() -> CloudError {
+    service_error("NotStabilized", "did not stabilize")
+}
+
 impl Script {
+    /// The patches so far.
+    pub fn patches(&self) -> Vec<Json> {
+        self.requests.iter().filter(|(name, _)| *name == "update").map(|(_, patch)| patch.clone()).collect()
+    }
+
+    fn write(&mut self, model: Json) {
+        let model = self.model.insert(self.dictated.clone().unwrap_or(model));
+        self.resource.inspect(|resource| complete_object(model, resource.properties()));
+        self.respell.inspect(|respell| respell(model));
+    }
+
     fn visible(&self) -> Option<Json> {
         let mut model = self.model.clone()?;
+        if let Some(resource) = self.resource {
+            model = without(&model, resource, resource.write_only());
+        }
         for pointer in &self.hidden {
             let (parent, name) = pointer.rsplit_once('/').unwrap();
             if let Some(Json::Object(props)) = model.pointer_mut(parent) {
@@ -90,8 +153,12 @@ impl CloudControl for FakeCloud {
             if let (Some(Json::Object(made)), Json::Object(props)) = (&script.made, &mut model) {
                 props.extend(made.clone());
             }
-            script.model = Some(model);
-            Ok(Created { identifier: "id-1".to_owned(), model: script.visible().unwrap() })
+            script.write(model);
+            let identifier = script.identifier.unwrap_or("id-1").to_owned();
+            match std::mem::take(&mut script.outcome) {
+                Outcome::Succeeds => Ok(Created { identifier, model: script.visible().unwrap() }),
+                _ => Err(CreateFailure::Partial { identifier, model: script.visible(), error: not_stabilized() }),
+            }
         })
     }
 
@@ -111,26 +178,26 @@ impl CloudControl for FakeCloud {
             script.requests.push(("update", patch.clone()));
             script.deadlines.push(operation.deadline.as_secs());
             let failure = script.update_error.take();
-            if failure.as_ref().is_none_or(|(_, applied)| *applied) {
-                // Patches apply to the readable model, so write-only values are lost unless resent.
-                let mut model = script.visible().unwrap_or(json!({}));
-                let operations: json_patch::Patch = serde_json::from_value(patch.clone()).unwrap();
-                if let Err(error) = json_patch::patch(&mut model, &operations) {
-                    let error = service_error("ValidationException", &format!("invalid patch: {error}"));
-                    return Err(UpdateFailure { model: script.visible(), unsettled: false, error });
-                }
+            let outcome = std::mem::take(&mut script.outcome);
+            let before = script.visible();
+            // Patches apply to the readable model, so write-only values are lost unless resent.
+            let mut model = before.clone().unwrap_or(json!({}));
+            let operations: json_patch::Patch = serde_json::from_value(patch.clone()).unwrap();
+            json_patch::patch(&mut model, &operations).expect("the patch is valid on the live model");
+            if outcome != Outcome::IsIgnored && failure.as_ref().is_none_or(|(_, applied)| *applied) {
                 if let Some(made) = script.made_by_update.take() {
                     json_patch::merge(&mut model, &made);
                 }
-                script.model = Some(model);
+                script.write(model);
             }
-            match failure {
-                Some((error, _)) => {
-                    let model = script.visible().filter(|_| !script.unsettled);
-                    Err(UpdateFailure { model, unsettled: script.unsettled, error })
-                }
-                None => Ok(script.visible().unwrap()),
-            }
+            let model = script.visible();
+            let unsettled = script.unsettled;
+            Err(match (failure, outcome) {
+                (Some((error, _)), _) => UpdateFailure { model: model.filter(|_| !unsettled), unsettled, error },
+                (_, Outcome::FailsAfterEffect) => UpdateFailure { model, unsettled: false, error: not_stabilized() },
+                (_, Outcome::LandsLate) => UpdateFailure { model: before, unsettled: true, error: not_stabilized() },
+                (_, Outcome::Succeeds | Outcome::IsIgnored) => return Ok(model.unwrap()),
+            })
         })
     }
 
@@ -150,5 +217,9 @@ impl CloudControl for FakeCloud {
 
     async fn warn(&self, _urn: &str, message: &str) {
         self.with(|script| script.warnings.push(message.to_owned()));
+    }
+
+    async fn inform(&self, _urn: &str, message: &str) {
+        self.with(|script| script.information.push(message.to_owned()));
     }
 }

@@ -1,7 +1,7 @@
 //! Test doubles and sample data that the tests share.
 
-pub mod faithful_cloud;
 pub mod fake_cloud;
+pub mod handler;
 pub mod lifecycle;
 pub mod models;
 pub mod random;
