@@ -31,16 +31,13 @@ provider/compat/live-models.tsv lists those for each recording. Any other path f
 The last line is the score: the recordings that pass every check. Exit status 0 only if it reaches --at-least (default 100).
 """
 
-import argparse, collections, contextlib, copy, gzip, http.client, json, random, re, subprocess, sys, tempfile, threading
+import argparse, collections, contextlib, copy, gzip, http.client, json, random, re, subprocess, sys
 from collections.abc import Callable, Iterator
-from concurrent.futures import ThreadPoolExecutor
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from typing import Any, NamedTuple
 
-import grpc
-from google.protobuf import empty_pb2, json_format
-from pulumi.runtime.proto import engine_pb2_grpc, provider_pb2 as pb, provider_pb2_grpc
+import wire
+from wire import P, plain
 
 Steps = tuple[str | int, ...]
 Verdicts = dict[str, str]  # check -> "" when it passes, else "kind: detail"
@@ -49,7 +46,6 @@ FACTS: dict = {}  # filled by load_facts
 TOKENS: dict[str, str] = {}
 REMOVALS = Path(__file__).resolve().parents[2] / "provider/compat/live-models.tsv"
 ACCOUNT, REGION = "111111111111", "us-east-1"
-SECRET = "4dabf18193072939515e22adb298388d"
 ORDERED = {
     "CacheBehaviors",
     "Columns",
@@ -186,26 +182,6 @@ def another(value: Any) -> Any:
     return not value if isinstance(value, bool) else value + 1
 
 
-def apply_patch(document: dict, patch: list[dict]) -> dict:
-    """RFC 6902 add, remove and replace. Raises LookupError, TypeError or ValueError where an operation does not fit."""
-    document = copy.deepcopy(document)
-    for op in copy.deepcopy(patch):
-        *parents, key = [s.replace("~1", "/").replace("~0", "~") for s in op["path"].split("/")[1:]]
-        at = document
-        for step in parents:
-            at = at[int(step) if isinstance(at, list) else step]
-        if isinstance(at, list) and (key := len(at) if key == "-" else int(key)) > len(at):
-            raise IndexError(key)
-        if op["op"] in ("remove", "replace"):
-            del at[key]
-        if op["op"] in ("add", "replace"):
-            if isinstance(at, list):
-                at.insert(key, op["value"])
-            else:
-                at[key] = op["value"]
-    return document
-
-
 def without_stack_tags(value: Any) -> Any:
     """CloudFormation made the recorded resources. One that the provider makes does not have its tags; an imported one may."""
     mark = "aws:cloudformation:"
@@ -218,111 +194,6 @@ def without_stack_tags(value: Any) -> Any:
             if not (isinstance(v, dict) and str(v.get("Key", v.get("TagKey"))).startswith(mark))
         ]
     return value
-
-
-def plain(value: Any) -> Any:
-    if isinstance(value, dict):
-        return plain(value["value"]) if SECRET in value else {k: plain(v) for k, v in value.items()}
-    return [plain(v) for v in value] if isinstance(value, list) else value
-
-
-# ---- the provider and what surrounds it
-
-
-class Aws(BaseHTTPRequestHandler):
-    """Cloud Control with one resource, and the caller's identity."""
-
-    protocol_version, disable_nagle_algorithm = "HTTP/1.1", True
-    identifier = ""
-    live: dict = {}
-    requests: dict[str, dict] = {}
-
-    def do_POST(self) -> None:
-        request = self.rfile.read(int(self.headers["Content-Length"]))
-        operation = self.headers.get("X-Amz-Target", "").rpartition(".")[2]
-        if operation == "GetResource":
-            body = json.dumps(
-                {"ResourceDescription": {"Identifier": Aws.identifier, "Properties": json.dumps(Aws.live)}}
-            )
-        elif operation:
-            Aws.requests[operation] = json.loads(request)
-            body = json.dumps(
-                {"ProgressEvent": {"OperationStatus": "SUCCESS", "RequestToken": "t", "Identifier": Aws.identifier}}
-            )
-        else:
-            body = (
-                f"<GetCallerIdentityResponse><GetCallerIdentityResult><Arn>arn:aws:iam::{ACCOUNT}:user/u</Arn>"
-                f"<Account>{ACCOUNT}</Account></GetCallerIdentityResult></GetCallerIdentityResponse>"
-            )
-        self.wfile.write(f"HTTP/1.1 200 OK\r\nContent-Length: {len(body)}\r\n\r\n{body}".encode())
-
-
-class Engine(engine_pb2_grpc.EngineServicer):
-    warnings: list[str] = []
-
-    def Log(self, request: Any, context: Any) -> empty_pb2.Empty:
-        if request.severity >= 2:
-            self.warnings.append(request.message)
-        return empty_pb2.Empty()
-
-
-@contextlib.contextmanager
-def process(command: list[str], **env: str) -> Iterator[str]:
-    """Run a server without the caller's environment; gives the first line that it prints."""
-    with tempfile.TemporaryDirectory() as home:
-        env |= {
-            "HOME": home,
-            "AWS_EC2_METADATA_DISABLED": "true",
-            "AWS_ACCESS_KEY_ID": "test",
-            "AWS_SECRET_ACCESS_KEY": "test",
-        }
-        with subprocess.Popen(command, env=env, text=True, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL) as child:
-            try:
-                yield child.stdout.readline().strip() or sys.exit(f"{command[0]} did not start")
-            finally:
-                child.kill()
-
-
-class Provider(contextlib.ExitStack):
-    def __init__(self, binary: str) -> None:
-        super().__init__()
-        aws = ThreadingHTTPServer(("127.0.0.1", 0), Aws)
-        threading.Thread(target=aws.serve_forever, daemon=True).start()
-        self.url, self.engine = f"http://127.0.0.1:{aws.server_port}", grpc.server(ThreadPoolExecutor(2))
-        engine_pb2_grpc.add_EngineServicer_to_server(Engine(), self.engine)
-        health = {"Check": grpc.unary_unary_rpc_method_handler(lambda *_: b"\x08\x01")}  # SERVING
-        self.engine.add_generic_rpc_handlers([grpc.method_handlers_generic_handler("grpc.health.v1.Health", health)])
-        self.command, self.stub = [binary, f"127.0.0.1:{self.engine.add_insecure_port('127.0.0.1:0')}"], None
-        self.engine.start()
-
-    def start(self) -> None:
-        self.close()
-        port = self.enter_context(process(self.command, AWS_ENDPOINT_URL=self.url))
-        channel = self.enter_context(grpc.insecure_channel(f"127.0.0.1:{port}", [("grpc.enable_http_proxy", 0)]))
-        self.stub = provider_pb2_grpc.ResourceProviderStub(channel)
-        config = {
-            "region": REGION,
-            "skipCredentialsValidation": "true",
-            "endpoints": json.dumps({"cloudcontrol": self.url, "sts": self.url}),
-        }
-        self.call(
-            "Configure",
-            args=config,
-            variables={f"aws-native:config:{k}": v for k, v in config.items()},
-            acceptSecrets=True,
-            sends_old_inputs=True,
-        )
-
-    def call(self, method: str, **fields: Any) -> dict:
-        if not self.stub:
-            self.start()
-        request = json_format.ParseDict(fields, getattr(pb, f"{method}Request")())
-        try:
-            return json_format.MessageToDict(getattr(self.stub, method)(request, timeout=60))
-        except grpc.RpcError as error:
-            if error.code() == grpc.StatusCode.UNAVAILABLE:  # it crashed: the next call starts another
-                self.stub = None
-            raise
 
 
 # ---- the checks
@@ -384,51 +255,48 @@ class Recording:
 class Trial:
     """One recording against a provider, with the calls that the engine would make."""
 
-    def __init__(self, provider: Provider, recording: Recording) -> None:
-        self.provider, self.r, self.autonames = provider, recording, {}
+    def __init__(self, session: wire.Session, recording: Recording) -> None:
+        self.session, self.r, self.autonames = session, recording, {}
         self.created: State | None = None
         self.verdicts: Verdicts = {}
 
-    def call(self, method: str, **fields: Any) -> dict:
-        return self.provider.call(
-            method, urn=f"urn:pulumi:dev::live::{self.r.token}::res", type=self.r.token, name="res", **fields
-        )
+    def serve(self, live: dict) -> wire.Cloud:
+        """Every read returns `live`, and every write succeeds without changing it."""
+        cloud = self.session.cloud.reset()
+        cloud.live["*"] = live
+        for operation in ("CreateResource", "UpdateResource"):
+            cloud.script[operation] = lambda _: wire.event("SUCCESS", Identifier=self.r.identifier)
+        return cloud
 
     def program(self, declared: dict | None = None) -> dict:
         return convert(self.r.facts, declared or self.r.declared, True) | self.autonames
 
     def check(self, news: dict, olds: dict) -> tuple[dict, list[dict]]:
         """Refused inputs go on as they are, so that one fault does not fail every check."""
-        answer = self.call("Check", news=news, olds=olds, randomSeed="A" * 44)
-        return (news, answer["failures"]) if "failures" in answer else (answer.get("inputs", {}), [])
-
-    def change(self, method: str, state: State, program: dict) -> tuple[dict, dict]:
-        news = self.check(program, state.inputs)[0]
-        return news, self.call(method, id=self.r.identifier, olds=state.outputs, old_inputs=state.inputs, news=news)
+        inputs, failures = self.session.check(self.r.token, news, olds, seed=bytes(33))
+        return news if failures else inputs, [{"property": name, "reason": reason} for name, reason in failures]
 
     def plan(self, state: State, program: dict) -> dict[str, str]:
-        news, answer = self.change("Diff", state, program)
-        if (
-            "changes" not in answer
-        ):  # DIFF_UNKNOWN: the engine compares inputs, and SDKs ask to replace on create-only paths
+        news = self.check(program, state.inputs)[0]
+        answer = self.session.diff(self.r.token, self.r.identifier, state.outputs, state.inputs, news)
+        # The engine then compares inputs, and SDKs ask to replace on create-only paths.
+        if answer.changes == P.DiffResponse.DIFF_UNKNOWN:
             found = differences(plain(state.inputs), plain(news))
             return {p: kind + "_REPLACE" * below(steps(p), self.r.create_only) for p, kind in found.items()}
-        if answer["changes"] == "DIFF_NONE":
+        if wire.nothing(answer):
             return {}
-        detailed = {p: d.get("kind", "ADD") for p, d in sorted(answer.get("detailedDiff", {}).items())}
-        return detailed or dict.fromkeys(answer.get("diffs", ["?"]), "UPDATE") | dict.fromkeys(
-            answer.get("replaces", []), "UPDATE_REPLACE"
-        )
+        detailed = {p: P.PropertyDiff.Kind.Name(d.kind) for p, d in sorted(answer.detailedDiff.items())}
+        return detailed or dict.fromkeys(answer.diffs or ["?"], "UPDATE") | dict.fromkeys(answer.replaces, "UPDATE_REPLACE")
 
     def read(self, live: dict, old: State = State({}, {})) -> State:
-        Aws.live = live
-        answer = self.call("Read", id=self.r.identifier, properties=old.outputs, inputs=old.inputs)
-        return State(answer.get("inputs", old.inputs), answer.get("properties", {}))
+        self.serve(live)
+        _, outputs, inputs = self.session.read(self.r.token, self.r.identifier, old.outputs, old.inputs)
+        return State(inputs, outputs)
 
     def accepted(self) -> str:
         """Where the provider makes up a name, the program gets the recorded one; if there is none, the resource gets the new one."""
         program = self.program()
-        Engine.warnings.clear()
+        self.session.engine.logs.clear()
         inputs, failures = self.check(program, {})
         self.autonames = {
             k: self.r.live.get(cfn_name(k, self.r.facts), v)
@@ -441,10 +309,10 @@ class Trial:
         return fault("refused", failures)
 
     def create(self) -> str:
-        Aws.identifier, Aws.live, Aws.requests = self.r.identifier, self.r.live | self.r.before_drift, {}
+        cloud = self.serve(self.r.live | self.r.before_drift)
         inputs = self.check(self.program(), {})[0]
-        self.created = State(inputs, self.call("Create", properties=inputs).get("properties", {}))
-        sent = json.loads(Aws.requests.get("CreateResource", {}).get("DesiredState", "{}"))
+        self.created = State(inputs, self.session.create(self.r.token, inputs)[1])
+        sent = cloud.desired()
         wanted = self.r.declared | {cfn_name(k, self.r.facts): v for k, v in self.autonames.items()}
         other = set(leaves(sent)) - set(leaves(wanted))
         if other and contents(sent) == contents(wanted) and other <= set(leaves(self.r.live)):
@@ -456,12 +324,13 @@ class Trial:
 
     def patch(self, here: Steps, there: Steps, value: Any) -> str:
         declared, live = replaced(self.r.declared, here, value), replaced(self.r.live, there, value)
-        Aws.live, Aws.requests = self.r.live, {}
-        self.change("Update", self.created, self.program(declared))
-        patch = json.loads(Aws.requests.get("UpdateResource", {}).get("PatchDocument", "[]")) or []
+        cloud = self.serve(self.r.live)
+        news = self.check(self.program(declared), self.created.inputs)[0]
+        self.session.update(self.r.token, self.r.identifier, self.created.outputs, self.created.inputs, news)
+        patch = cloud.patch()
         try:
-            got = contents(apply_patch(self.r.live, patch))
-        except (LookupError, TypeError, ValueError):
+            got = contents(wire.apply_patch(self.r.live, patch))
+        except wire.PatchError:
             return fault("does not apply", patch)
         if not patch or (names(here), value) not in got:
             return fault("edit lost", [here, patch])
@@ -502,13 +371,13 @@ class Trial:
     def judge(self, name: str, check: Callable[[], str], after_create: bool = True) -> None:
         try:
             self.verdicts[name] = "not reached: Create failed" if after_create and not self.created else check()
-        except grpc.RpcError as error:
-            self.verdicts[name] = f"error: {error.code().name} {error.details()}"
+        except wire.Failure as error:
+            self.verdicts[name] = f"error: {error}"
 
     def run(self) -> Verdicts:
         r = self.r
         self.judge("check", self.accepted, after_create=False)
-        self.judge("quiet", lambda: fault("warning", Engine.warnings), after_create=False)
+        self.judge("quiet", lambda: fault("warning", self.session.engine.warnings()), after_create=False)
         self.judge("create", self.create, after_create=False)
         self.judge("settled", lambda: unwanted(self.plan(self.created, self.program())))
         self.judge(
@@ -541,6 +410,22 @@ class Trial:
         self.judge("import", self.imported, after_create=False)
         self.judge("adopt", self.adopted, after_create=False)
         return self.verdicts
+
+
+def run_trials(binary: str, recordings: list[Recording]) -> dict[str, Verdicts]:
+    cloud = wire.Cloud()
+    cloud.account = ACCOUNT
+    session = wire.Session(binary, cloud, wire.Engine())
+    results = {}
+    try:
+        for r in recordings:
+            if not session.alive():
+                session.close()
+                session = wire.Session(binary, cloud, session.engine)
+            results[r.name] = Trial(session, r).run()
+    finally:
+        session.close()
+    return results
 
 
 def emulate(url: str, r: Recording, keys: collections.Counter) -> Verdicts:
@@ -620,12 +505,16 @@ def main() -> int:
             except Inexpressible as reason:
                 skipped[row["id"]] = str(reason)
     if args.emulator is None:
-        with Provider(args.binary) as provider:
-            results = {r.name: Trial(provider, r).run() for r in recordings}
+        results = run_trials(args.binary, recordings)
         unused = [record for record in accept_removals(results) if record in results or not args.only]
     else:
-        with process([args.binary, "--json", *args.emulator.split()]) as ready:
-            results = {r.name: emulate(json.loads(ready)["url"], r, keys) for r in recordings}
+        command = [args.binary, "--json", *args.emulator.split()]
+        with subprocess.Popen(command, env={}, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL) as child:
+            try:
+                url = json.loads(child.stdout.readline() or sys.exit(f"{args.binary} did not start"))["url"]
+                results = {r.name: emulate(url, r, keys) for r in recordings}
+            finally:
+                child.kill()
     if args.json:
         args.json.write_text(json.dumps({"results": results, "skipped": skipped}, indent=1))
     if args.v:

@@ -23,25 +23,21 @@ The first line of a corpus is a header with the provider configurations by name.
   log     messages sent to the engine: [severity, text] (absent = none)
 """
 
-import argparse, base64, collections, gzip, http.server, json, os, re, shutil, subprocess, tempfile, threading, time
-import urllib.parse
-from concurrent import futures
+import argparse, base64, collections, gzip, json, os, re, shutil, subprocess, tempfile, time
 import grpc
 from google.protobuf import empty_pb2
 from pulumi.runtime.proto import (
     engine_pb2 as E,
-    engine_pb2_grpc as EG,
     errors_pb2 as ERR,
     provider_pb2 as P,
     provider_pb2_grpc as G,
     status_pb2 as STATUS,
 )
+import wire
+from wire import OPTS, SIG, UNKNOWN, secret
 
-SIG = "4dabf18193072939515e22adb298388d"
-UNKNOWN = "04da6b54-80e4-46f7-96ec-b56ff0331ba9"
 SEED = "5e" * 32
 NAME = "conf"
-OPTS = [("grpc.max_receive_message_length", 400 << 20), ("grpc.max_send_message_length", 400 << 20)]
 TAGS = {"cost-center": "42", "env": "dev"}
 CONFIGS = {  # values as the engine passes them: strings, compound ones as JSON; {endpoint} is the stub's address
     "plain": {},
@@ -63,49 +59,11 @@ BASE = {
 }
 
 
-def secret(v):
-    return {SIG: "1b47061264138c4ac30d75fd1eb44270", "value": v}
-
-
 def urn(token, name=NAME):
     return f"urn:pulumi:dev::corpus::{token}::{name}"
 
 
 # ---- protobuf <-> JSON ------------------------------------------------------------------------------------------------
-
-
-def to_value(v, out):
-    if v is None:
-        out.null_value = 0
-    elif v is True or v is False:
-        out.bool_value = v
-    elif isinstance(v, (int, float)):
-        out.number_value = v
-    elif isinstance(v, str):
-        out.string_value = v
-    elif isinstance(v, list):
-        out.list_value.SetInParent()
-        for x in v:
-            to_value(x, out.list_value.values.add())
-    else:
-        out.struct_value.SetInParent()
-        for k, x in v.items():
-            to_value(x, out.struct_value.fields[k])
-
-
-def from_value(v):
-    kind = v.WhichOneof("kind")
-    if kind == "struct_value":
-        return from_struct(v.struct_value)
-    if kind == "list_value":
-        return [from_value(x) for x in v.list_value.values]
-    if kind == "number_value":
-        return int(v.number_value) if v.number_value.is_integer() else v.number_value
-    return None if kind == "null_value" else getattr(v, kind)
-
-
-def from_struct(s):
-    return {k: from_value(s.fields[k]) for k in sorted(s.fields)}
 
 
 def build(msg, d):
@@ -116,7 +74,7 @@ def build(msg, d):
             s = getattr(msg, k)
             s.SetInParent()
             for n, x in v.items():
-                to_value(x, s.fields[n])
+                wire.put(s.fields[n], x)
         elif isinstance(v, dict) and f.message_type.GetOptions().map_entry:
             getattr(msg, k).update(v)
         elif isinstance(v, dict):
@@ -134,7 +92,7 @@ def plain(msg):
     out = {}
     for f, v in msg.ListFields():
         if f.message_type and f.message_type.full_name == "google.protobuf.Struct":
-            out[f.name] = from_struct(v)
+            out[f.name] = wire.unstruct(v)
         elif f.message_type and f.message_type.GetOptions().map_entry:
             out[f.name] = {k: plain(v[k]) for k in sorted(v)}
         elif f.enum_type:
@@ -150,11 +108,11 @@ def plain(msg):
     return {"changes": "DIFF_UNKNOWN", **out} if isinstance(msg, P.DiffResponse) else out
 
 
-# ---- AWS stub and engine log ------------------------------------------------------------------------------------------
+# ---- AWS stub ---------------------------------------------------------------------------------------------------------
 
 
-class Stub:
-    """Scripted AWS endpoints. One request is in flight at a time; `begin` sets its script, `end` returns the calls seen.
+class Stub(wire.Cloud):
+    """Scripted AWS endpoints. One request is in flight at a time; `begin` sets its script, `seen` has the calls since.
 
     Script members, all optional:
       id          identifier of a created resource (default "id-1")
@@ -167,52 +125,14 @@ class Stub:
       get         answers of successive GetResource calls: "ok" or [http status, code, message]; the last one repeats
       fail        [http status, code, message] for every other Cloud Control call
       pages       ListResources pages (lists of identifiers)
-      account, zones, parameters {name: [type, value]}, exports [pages of [name, value]]
+      zones, parameters {name: [type, value]}, exports [pages of [name, value]]
     """
 
-    def __init__(self):
-        stub = self
-
-        class Handler(http.server.BaseHTTPRequestHandler):
-            wbufsize = -1
-
-            def do_POST(self):
-                body = self.rfile.read(int(self.headers.get("Content-Length", 0))).decode()
-                with stub.lock:
-                    status, kind, text, extra = stub.answer(self.headers, body)
-                data = text.encode()
-                # The Go client drops a connection on which the answer overtakes the end of its own write; the request is
-                # then sent again. One packet is safe, a longer answer waits for the write.
-                if len(data) > 2000:
-                    time.sleep(0.001)
-                self.send_response(status)
-                for k, v in {
-                    "Content-Type": kind,
-                    "Content-Length": str(len(data)),
-                    "x-amzn-RequestId": "req-1",
-                    **extra,
-                }.items():
-                    self.send_header(k, v)
-                self.end_headers()
-                self.wfile.write(data)
-
-            def log_message(self, *a):
-                pass
-
-        self.lock = threading.Lock()
-        self.begin({})
-        self.server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Handler)
-        self.server.daemon_threads = True
-        self.url = f"http://127.0.0.1:{self.server.server_port}"
-        threading.Thread(target=self.server.serve_forever, daemon=True).start()
+    account = "123456789012"
 
     def begin(self, script):
-        with self.lock:
-            self.script, self.calls, self.desired, self.event, self.n = script, [], {}, {}, collections.Counter()
-
-    def end(self):
-        with self.lock:
-            return self.calls
+        self.reset()
+        self.script, self.seen, self.created, self.event, self.n = script, [], {}, {}, collections.Counter()
 
     def next(self, kind, default):
         """The next entry of a scripted list; the last one repeats."""
@@ -220,15 +140,12 @@ class Stub:
         self.n[kind] += 1
         return seq[min(self.n[kind], len(seq)) - 1]
 
-    def answer(self, headers, body):
-        target = headers.get("X-Amz-Target")
-        self.n["request"] += 1
-        if self.script.get("free") and self.n["request"] == 1 and (target or "").endswith(".GetResource"):
-            return 400, "application/x-amz-json-1.0", json.dumps({"__type": "ResourceNotFoundException"}), {}
-        if not target:
-            return self.query(headers, dict(urllib.parse.parse_qsl(body)))
-        op, args = target.split(".")[-1], json.loads(body or "{}")
-        call = {"op": op, **args}
+    def run(self, op, request):
+        if self.script.get("free") and len(self.calls) == 1 and op == "GetResource":
+            raise wire.Err("ResourceNotFoundException")
+        if request.service == "query":
+            return self.query(op, request)
+        call = {"op": op, **request.body}
         for k in ("DesiredState", "PatchDocument", "ResourceModel"):
             if isinstance(call.get(k), str):
                 try:
@@ -237,17 +154,11 @@ class Stub:
                     pass
         if "ClientToken" in call:
             call["ClientToken"] = "{uuid}" if re.fullmatch(r"[0-9a-f-]{36}", call["ClientToken"]) else "{odd}"
-        self.calls.append(call)
-        kind = "application/x-amz-json-1.0" if "CloudApi" in target else "application/x-amz-json-1.1"
+        self.seen.append(call)
         fail = self.next("get", "ok") if op == "GetResource" else self.script.get("fail")
         if fail and fail != "ok":
-            return (
-                fail[0],
-                kind,
-                json.dumps({"__type": fail[1], "message": fail[2], "Message": fail[2]}),
-                {"x-amzn-ErrorType": fail[1]},
-            )
-        return 200, kind, json.dumps(self.json_answer(op, call)), {}
+            raise wire.Err(fail[1], fail[2], fail[0])
+        return self.json_answer(op, call)
 
     def json_answer(self, op, call):
         s = self.script
@@ -255,8 +166,8 @@ class Stub:
             kind, value = s.get("parameters", {}).get(call["Name"], ["String", "value"])
             return {"Parameter": {"Name": call["Name"], "Type": kind, "Value": value}}
         if op == "GetResource":
-            model = s.get("model", {**self.desired, **s.get("merge", {})})
-            if len(self.calls) == 1:
+            model = s.get("model", {**self.created, **s.get("merge", {})})
+            if len(self.seen) == 1:
                 model = s.get("before", model)
             return {
                 "TypeName": call["TypeName"],
@@ -270,7 +181,7 @@ class Stub:
             }
             return {**out, **({"NextToken": f"n{i + 1}"} if i + 1 < len(pages) else {})}
         if op == "CreateResource":
-            self.desired = call["DesiredState"]
+            self.created = call["DesiredState"]
         if op != "GetResourceRequestStatus":
             self.event = {
                 "Operation": op.replace("Resource", "").upper(),
@@ -283,74 +194,31 @@ class Stub:
         out = {"ProgressEvent": {k: v for k, v in event.items() if v is not None}}
         return {**out, "HooksProgressEvent": s["hooks"]} if "hooks" in s and op == "GetResourceRequestStatus" else out
 
-    def query(self, headers, form):
-        op = form.pop("Action", "?")
-        form.pop("Version", None)
-        scope = re.search(r"Credential=[^/]+/\d+/([^,]+)", headers.get("Authorization", ""))
-        self.calls.append({"op": op, **form, "agent": headers.get("User-Agent"), "scope": scope and scope.group(1)})
+    def query(self, op, request):
+        form = {k: v for k, v in request.body.items() if k not in ("Action", "Version")}
+        scope = re.search(r"Credential=[^/]+/\d+/([^,]+)", request.headers.get("authorization", ""))
+        self.seen.append({"op": op, **form, "agent": request.headers.get("user-agent"), "scope": scope and scope.group(1)})
         s = self.script
         if op in s.get("refuse", ()):
-            error = "<Error><Code>AccessDenied</Code><Message>no</Message></Error>"
-            body = (
-                f"<Response><Errors>{error}</Errors></Response>"
-                if op.startswith("Describe")
-                else f"<ErrorResponse>{error}</ErrorResponse>"
+            raise wire.Err("AccessDenied", "no", 403)
+        if op == "GetCallerIdentity":
+            return self.on_GetCallerIdentity(request)
+        if op == "AssumeRole":
+            return (
+                "<Credentials><AccessKeyId>AKIA</AccessKeyId><SecretAccessKey>s</SecretAccessKey><SessionToken>t"
+                "</SessionToken><Expiration>2099-01-01T00:00:00Z</Expiration></Credentials>"
             )
-            return 403, "text/xml", body, {}
-        if op in ("GetCallerIdentity", "AssumeRole"):
-            body = {
-                "GetCallerIdentity": f"<Account>{s.get('account', '123456789012')}</Account><Arn>arn:aws:iam::1:user/u</Arn><UserId>U</UserId>",
-                "AssumeRole": "<Credentials><AccessKeyId>AKIA</AccessKeyId><SecretAccessKey>s</SecretAccessKey><SessionToken>t"
-                "</SessionToken><Expiration>2099-01-01T00:00:00Z</Expiration></Credentials>",
-            }[op]
-            return 200, "text/xml", f"<{op}Response><{op}Result>{body}</{op}Result></{op}Response>", {}
         if op == "DescribeAvailabilityZones":
             items = "".join(
                 f"<item><zoneName>{z}</zoneName></item>" for z in s.get("zones", ["us-east-1b", "us-east-1a"])
             )
-            return (
-                200,
-                "text/xml",
-                f"<{op}Response><availabilityZoneInfo>{items}</availabilityZoneInfo></{op}Response>",
-                {},
-            )
+            return f"<availabilityZoneInfo>{items}</availabilityZoneInfo>"
         if op == "ListExports":
             pages, i = s.get("exports", [[]]), int(form.get("NextToken", "n0")[1:])
             items = "".join(f"<member><Name>{n}</Name><Value>{v}</Value></member>" for n, v in pages[i])
             more = f"<NextToken>n{i + 1}</NextToken>" if i + 1 < len(pages) else ""
-            return (
-                200,
-                "text/xml",
-                f"<{op}Response><{op}Result><Exports>{items}</Exports>{more}</{op}Result></{op}Response>",
-                {},
-            )
-        return (
-            400,
-            "text/xml",
-            "<ErrorResponse><Error><Code>InvalidAction</Code><Message>no script</Message></Error></ErrorResponse>",
-            {},
-        )
-
-
-class Engine(EG.EngineServicer):
-    """The engine as far as a provider needs it: collects log messages and reports itself healthy."""
-
-    def __init__(self):
-        self.messages = []
-        self.server = grpc.server(futures.ThreadPoolExecutor(4))
-        EG.add_EngineServicer_to_server(self, self.server)
-        serving = grpc.unary_unary_rpc_method_handler(lambda req, ctx: b"\x08\x01")
-        self.server.add_generic_rpc_handlers(
-            [grpc.method_handlers_generic_handler("grpc.health.v1.Health", {"Check": serving})]
-        )
-        self.address = f"127.0.0.1:{self.server.add_insecure_port('127.0.0.1:0')}"
-        self.server.start()
-
-    def Log(self, req, ctx):
-        self.messages.append(
-            [E.LogSeverity.Name(req.severity).lower() + (" status" if req.ephemeral else ""), req.message]
-        )
-        return empty_pb2.Empty()
+            return f"<Exports>{items}</Exports>{more}"
+        raise wire.Err("InvalidAction", "no script")
 
 
 # ---- provider processes -----------------------------------------------------------------------------------------------
@@ -359,9 +227,10 @@ class Engine(EG.EngineServicer):
 class Provider:
     def __init__(self, binary, engine, home):
         env = {"PATH": "/usr/bin:/bin", "HOME": home, "AWS_EC2_METADATA_DISABLED": "true"}
+        address = f"127.0.0.1:{engine.port}"
         self.err = tempfile.TemporaryFile()
         self.proc = subprocess.Popen(
-            [binary, engine.address], stdout=subprocess.PIPE, stderr=self.err, env=env, cwd=home
+            [binary, address], stdout=subprocess.PIPE, stderr=self.err, env=env, cwd=home
         )
         line = self.proc.stdout.readline().strip()
         if not line.isdigit():
@@ -370,7 +239,7 @@ class Provider:
         self.channel = grpc.insecure_channel(f"127.0.0.1:{self.port}", options=OPTS)
         self.stub = G.ResourceProviderStub(self.channel)
         try:
-            self.stub.Handshake(P.ProviderHandshakeRequest(engine_address=engine.address), wait_for_ready=True)
+            self.stub.Handshake(P.ProviderHandshakeRequest(engine_address=address), wait_for_ready=True)
         except grpc.RpcError as e:
             if e.code() != grpc.StatusCode.UNIMPLEMENTED:
                 raise
@@ -401,7 +270,8 @@ class Runner:
     def __init__(self, binary, configs):
         self.binary, self.configs = os.path.abspath(binary), configs
         self.home = tempfile.mkdtemp()
-        self.stub, self.engine, self.live, self.token, self.last_words = Stub(), Engine(), {}, "none", ""
+        self.stub, self.engine, self.live, self.token, self.last_words = Stub(), wire.Engine(), {}, "none", ""
+        self.stub.begin({})
 
     def provider(self, conf):
         if conf not in self.live:
@@ -442,7 +312,7 @@ class Runner:
             self.drop(None)
         p = self.provider(conf)
         self.stub.begin(rec.get("stub", {}))
-        self.engine.messages.clear()
+        self.engine.logs.clear()
         req = json.loads(json.dumps(rec["req"]).replace("{token}", self.token).replace("{endpoint}", self.stub.url))
         msg = build(
             empty_pb2.Empty()
@@ -459,10 +329,12 @@ class Runner:
                 self.last_words = p.last_words()
                 self.drop(conf)
         out = {"res": res}
-        if calls := self.stub.end():
-            out["aws"] = calls
-        if self.engine.messages:
-            out["log"] = [[s, self.clean(t)] for s, t in self.engine.messages]
+        if self.stub.seen:
+            out["aws"] = self.stub.seen
+        if self.engine.logs:
+            out["log"] = [
+                [E.LogSeverity.Name(s).lower() + " status" * is_status, self.clean(t)] for s, t, is_status in self.engine.logs
+            ]
         return out
 
     def events(self, stream):
@@ -1843,6 +1715,8 @@ def main():
     a = ap.parse_args()
     configs = {k: {**BASE, **v} for k, v in CONFIGS.items()}
     facts, runner, count, crashes = Facts(a.facts), Runner(a.binary, configs), collections.Counter(), []
+    # The Go client drops a connection on which the answer overtakes the end of its own write; the request is then sent again.
+    runner.stub.delay = 0.001
     with open(a.out, "wb") as file, gzip.GzipFile("", "wb", 9, file, mtime=0) as out:
 
         def line(d):

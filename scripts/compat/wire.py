@@ -3,7 +3,7 @@
 Independent of the project: it speaks the published gRPC contract with the stubs of the `pulumi` Python package.
 """
 
-import base64, copy, json, os, re, signal, socket, subprocess, tempfile, threading, time, urllib.parse, uuid
+import copy, json, os, re, socket, subprocess, tempfile, threading, time, urllib.parse, uuid
 from concurrent import futures
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 import grpc
@@ -83,7 +83,7 @@ def get(pb):
 
 
 def unstruct(s):
-    return {k: get(v) for k, v in s.fields.items()}
+    return {k: get(s.fields[k]) for k in sorted(s.fields)}
 
 
 def state(outputs, inputs):
@@ -165,13 +165,6 @@ class Err(Exception):
         self.code, self.message, self.http, self.headers = code, message, http, headers or {}
 
 
-class Raw(Exception):
-    """A raw HTTP answer."""
-
-    def __init__(self, status, body=b"", headers=None):
-        self.status, self.body, self.headers = status, body, headers or {}
-
-
 class Call:
     def __init__(self, service, op, body, headers, path):
         self.service, self.op, self.body, self.headers, self.path, self.t = (
@@ -205,12 +198,11 @@ def event(status, **kw):
     }
 
 
-def soon(s=0.2):
-    return time.time() + s
-
-
 class Cloud:
-    """Cloud Control, STS, SSM, EC2, S3, Lambda, CloudFormation, far enough for the reports. Thread-safe enough for tests."""
+    """Cloud Control and the caller's identity. An entry of `script` or an `on_` method answers the operation that it names."""
+
+    account = "111122223333"
+    delay = 0  # seconds before an answer that is longer than one packet
 
     def __init__(self):
         self.reset()
@@ -230,27 +222,12 @@ class Cloud:
 
             def go(self):
                 try:
-                    n = self.headers.get("Content-Length")
-                    if n is not None:
-                        raw = self.rfile.read(int(n))
-                    elif "chunked" in (self.headers.get("Transfer-Encoding") or ""):
-                        raw = b""
-                        while True:
-                            size = int(self.rfile.readline().split(b";")[0], 16)
-                            raw += self.rfile.read(size)
-                            self.rfile.readline()
-                            if not size:
-                                break
-                    else:
-                        raw = b""
-                    try:
-                        status, body, headers = cloud.answer(
-                            self.command, self.path, {k.lower(): v for k, v in self.headers.items()}, raw
-                        )
-                    except Raw as r:
-                        status, body, headers = r.status, r.body, r.headers
+                    raw = self.rfile.read(int(self.headers.get("Content-Length", 0)))
+                    status, body, headers = cloud.answer(self.path, {k.lower(): v for k, v in self.headers.items()}, raw)
+                    if cloud.delay and len(body) > 2000:
+                        time.sleep(cloud.delay)
                     self.send_response(status)
-                    headers = {"Content-Length": str(len(body)), "x-amzn-RequestId": str(uuid.uuid4()), **headers}
+                    headers = {"Content-Length": str(len(body)), "x-amzn-RequestId": "req-1", **headers}
                     for k, v in headers.items():
                         self.send_header(k, v)
                     self.end_headers()
@@ -274,17 +251,13 @@ class Cloud:
         threading.Thread(target=self.server.serve_forever, daemon=True).start()
 
     def reset(self):
-        self.calls, self.script, self.live, self.tokens, self.objects = [], {}, {}, {}, {}
+        self.calls, self.script, self.live = [], {}, {}
         self.ident, self.extra, self.hide, self.patch_error = "id-1", {}, [], None
-        self.n = 0
         return self
 
     # what the tests ask
     def of(self, op):
         return [c for c in self.calls if c.op == op]
-
-    def count(self, op):
-        return len(self.of(op))
 
     def patch(self):
         """Operations of the one UpdateResource since reset; [] when none was sent."""
@@ -300,7 +273,7 @@ class Cloud:
         return json.loads(c[-1].body["DesiredState"])
 
     # plumbing
-    def answer(self, method, path, headers, raw):
+    def answer(self, path, headers, raw):
         target = headers.get("x-amz-target", "")
         if target:
             service, op = target.split(".")[0].split("_")[0], target.split(".")[-1]
@@ -309,33 +282,17 @@ class Cloud:
             except ValueError:
                 body = {"raw": raw}
             return self.json_call(service, op, body, headers, path)
-        if headers.get("content-type", "").startswith("application/x-www-form-urlencoded") or b"Action=" in raw[:2000]:
-            body = dict(urllib.parse.parse_qsl(raw.decode("utf8", "replace"), keep_blank_values=True))
-            return self.query_call(body.get("Action"), body, headers, path)
-        if "/functions/" in path:
-            return self.lambda_call(method, path, headers, raw)
-        return self.s3_call(method, path, headers, raw)
+        body = dict(urllib.parse.parse_qsl(raw.decode("utf8", "replace")))
+        return self.query_call(body.get("Action", "?"), body, headers, path)
 
     def run(self, op, call):
-        s = self.script.get(op)
-        if s is None:
-            return None
-        if isinstance(s, list):
-            if not s:
-                return None
-            s = s.pop(0)
-        r = s(call) if callable(s) else s
-        if isinstance(r, Exception):
-            raise r
-        return r
+        return self.script.get(op, getattr(self, "on_" + op, self.unknown))(call)
 
     def json_call(self, service, op, body, headers, path):
         call = Call(service, op, body, headers, path)
         self.calls.append(call)
         try:
             r = self.run(op, call)
-            if r is None:
-                r = getattr(self, "on_" + op, self.unknown)(call)
             if isinstance(r, dict) and "ProgressEvent" in r:
                 r["ProgressEvent"].setdefault("TypeName", body.get("TypeName", ""))
                 r["ProgressEvent"].setdefault(
@@ -343,12 +300,6 @@ class Cloud:
                 )
                 if not r["ProgressEvent"]["Operation"]:
                     del r["ProgressEvent"]["Operation"]
-            if (
-                isinstance(r, dict)
-                and op in ("CreateResource", "UpdateResource", "DeleteResource")
-                and "ProgressEvent" in r
-            ):
-                self.tokens.setdefault(r["ProgressEvent"].get("RequestToken"), [r])
         except (KeyError, TypeError, ValueError, AttributeError) as e:
             b = json.dumps(
                 {
@@ -410,105 +361,21 @@ class Cloud:
             "ResourceDescription": {"Identifier": i, "Properties": json.dumps(m)},
         }
 
-    def on_GetResourceRequestStatus(self, call):
-        q = self.tokens.get(call.body["RequestToken"])
-        if not q:
-            raise Err("RequestTokenNotFoundException", call.body["RequestToken"])
-        r = q.pop(0) if len(q) > 1 else q[0]
-        r = r(call) if callable(r) else r
-        if isinstance(r, Exception):
-            raise r
-        return r
-
-    def on_CancelResourceRequest(self, call):
-        return event("CANCEL_IN_PROGRESS", token=call.body["RequestToken"])
-
-    def on_ListResources(self, call):
-        return {"TypeName": call.body["TypeName"], "ResourceDescriptions": []}
-
-    def on_GetParameter(self, call):
-        raise Err("ParameterNotFound", "not there")
+    def on_GetCallerIdentity(self, call):
+        return f"<Account>{self.account}</Account><Arn>arn:aws:iam::{self.account}:user/u</Arn><UserId>U</UserId>"
 
     def query_call(self, action, body, headers, path):
         call = Call("query", action, body, headers, path)
         self.calls.append(call)
+        is_ec2 = action.startswith("Describe")
         try:
             r = self.run(action, call)
         except Err as e:
-            x = f"<ErrorResponse><Error><Type>Sender</Type><Code>{e.code}</Code><Message>{e.message}</Message></Error><RequestId>r</RequestId></ErrorResponse>"
+            x = f"<Error><Code>{e.code}</Code><Message>{e.message}</Message></Error>"
+            x = f"<Response><Errors>{x}</Errors></Response>" if is_ec2 else f"<ErrorResponse>{x}</ErrorResponse>"
             return e.http, x.encode(), {"Content-Type": "text/xml"}
-        if r is None and action == "GetCallerIdentity":
-            r = (
-                '<GetCallerIdentityResponse xmlns="https://sts.amazonaws.com/doc/2011-06-15/"><GetCallerIdentityResult><Arn>arn:aws:iam::111122223333:user/u</Arn>'
-                "<UserId>U</UserId><Account>111122223333</Account></GetCallerIdentityResult><ResponseMetadata><RequestId>r</RequestId></ResponseMetadata></GetCallerIdentityResponse>"
-            )
-        if r is None and action == "DescribeAvailabilityZones":
-            region = next(
-                (v for k, v in body.items() if re.match(r"Filter\.\d+\.Value\.1", k) and "-" in v and "zone" not in v),
-                "us-east-1",
-            )
-            item = "".join(
-                f"<item><zoneName>{region}{c}</zoneName><zoneState>available</zoneState><regionName>{region}</regionName><zoneType>availability-zone</zoneType>"
-                f"<optInStatus>opt-in-not-required</optInStatus></item>"
-                for c in "ab"
-            )
-            r = f'<DescribeAvailabilityZonesResponse xmlns="http://ec2.amazonaws.com/doc/2016-11-15/"><requestId>r</requestId><availabilityZoneInfo>{item}</availabilityZoneInfo></DescribeAvailabilityZonesResponse>'
-        if r is None and action == "ListExports":
-            r = '<ListExportsResponse xmlns="http://cloudformation.amazonaws.com/doc/2010-05-15/"><ListExportsResult><Exports/></ListExportsResult></ListExportsResponse>'
-        if r is None:
-            return (
-                400,
-                b"<ErrorResponse><Error><Code>InvalidAction</Code><Message>no such action</Message></Error></ErrorResponse>",
-                {"Content-Type": "text/xml"},
-            )
-        return 200, r.encode(), {"Content-Type": "text/xml"}
-
-    def lambda_call(self, method, path, headers, raw):
-        op = "Invoke" if path.split("?")[0].endswith("/invocations") else "GetFunction"
-        body = json.loads(raw) if raw else {}
-        call = Call("lambda", op, body, headers, path)
-        self.calls.append(call)
-        if op == "GetFunction":
-            cfg = {"State": "Active", "LastUpdateStatus": "Successful", "FunctionName": "f"}
-            return (
-                200,
-                json.dumps(cfg if "configuration" in path else {"Configuration": cfg}).encode(),
-                {"Content-Type": "application/json"},
-            )
-        r = self.run("Invoke", call)
-        if r is None:
-            r = {"Status": "SUCCESS", "PhysicalResourceId": "phys-1", "Data": {"Out": "1"}}
-        key = urllib.parse.unquote(urllib.parse.urlparse(body["ResponseURL"]).path).rsplit("/", 1)[-1]
-        self.objects[key] = (
-            r
-            if isinstance(r, bytes)
-            else json.dumps(
-                {
-                    "RequestId": body.get("RequestId"),
-                    "LogicalResourceId": body.get("LogicalResourceId"),
-                    "StackId": body.get("StackId"),
-                    **r,
-                }
-            ).encode()
-        )
-        return 202, b"", {}
-
-    def s3_call(self, method, path, headers, raw):
-        key = urllib.parse.unquote(path.split("?")[0]).rsplit("/", 1)[-1]
-        self.calls.append(Call("s3", method, {"key": key}, headers, path))
-        if method == "PUT":
-            self.objects[key] = raw
-            return 200, b"", {}
-        if method == "DELETE":
-            self.objects.pop(key, None)
-            return 204, b"", {}
-        if key in self.objects:
-            return (
-                200,
-                self.objects[key],
-                {"Content-Type": "application/json", "ETag": '"e"', "Last-Modified": "Wed, 21 Oct 2025 07:28:00 GMT"},
-            )
-        return 404, b"<Error><Code>NoSuchKey</Code><Message>none</Message></Error>", {"Content-Type": "application/xml"}
+        r = r if is_ec2 else f"<{action}Result>{r}</{action}Result>"
+        return 200, f"<{action}Response>{r}</{action}Response>".encode(), {"Content-Type": "text/xml"}
 
 
 def drop(model, path):
@@ -557,9 +424,6 @@ class Engine(EG.EngineServicer):
     def warnings(self):
         """Messages of level warning or above, status lines excluded."""
         return [m for s, m, e in self.logs if s >= 2]
-
-    def text(self):
-        return "\n".join(m for _, m, _ in self.logs)
 
 
 # ---------------------------------------------------------------- provider process
@@ -765,46 +629,6 @@ class Session:
             P.DeleteRequest(**self.head(tok, name), id=id, properties=struct(olds), old_inputs=struct(old_inputs)),
             40,
         )
-
-    def invoke(self, tok, args):
-        r = self.rpc("Invoke", P.InvokeRequest(tok=tok, args=struct(args)))
-        if r.failures:
-            raise AssertionError(f"invoke failures: {[(f.property, f.reason) for f in r.failures]}")
-        return unstruct(getattr(r, "return"))
-
-    def list(self, tok, query=None, limit=0, page_size=0, rounds=20):
-        """All ids, following continuations; True when `computed` came."""
-        ids, token, computed = [], "", False
-        for _ in range(rounds):
-            nxt = ""
-            try:
-                for m in self.stub.List(
-                    P.ListRequest(
-                        token=tok,
-                        query=struct(query) if query is not None else None,
-                        limit=limit,
-                        page_size=page_size,
-                        continuation_token=token,
-                    ),
-                    timeout=25,
-                ):
-                    k = (
-                        m.WhichOneof("response")
-                        if "response" in P.ListResponse.DESCRIPTOR.oneofs_by_name
-                        else m.WhichOneof(list(P.ListResponse.DESCRIPTOR.oneofs_by_name)[0])
-                    )
-                    if k == "result":
-                        ids.append(m.result.id)
-                    elif k == "continuation":
-                        nxt = m.continuation.continuation_token
-                    elif k == "computed":
-                        computed = True
-            except grpc.RpcError as e:
-                raise Failure(e) from None
-            if not nxt:
-                break
-            token = nxt
-        return ids, computed
 
 
 REPLACE_KINDS = (P.PropertyDiff.ADD_REPLACE, P.PropertyDiff.DELETE_REPLACE, P.PropertyDiff.UPDATE_REPLACE)
