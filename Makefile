@@ -10,12 +10,20 @@ QUIET := $(shell test -t 2 || echo --quiet)
 BUILD = $(CARGO) build $(QUIET) --workspace
 # The test of the typed modules. A separate step keeps these features out of the crates that depend on `generated`.
 TYPED := --workspace --test types $(addprefix --features generated/,dynamodb iam logs s3 sqs)
-# Compiles test executables without optimization, and lets the short runs of the Pulumi CLI collect less garbage.
-TEST = GOGC=400 OUTER_RUSTC_WRAPPER="$(RUSTC_WRAPPER)" RUSTC_WRAPPER="$(CURDIR)/scripts/test-rustc.sh" $(CARGO) test
+# Many tests mostly wait, so more run at once than there are cores.
+RUST_TEST_THREADS ?= $(shell expr `getconf _NPROCESSORS_ONLN` + 2)
+# Compiles test executables without optimization, lets the short runs of the Pulumi CLI collect less garbage, and lets
+# Python keep its bytecode.
+TEST = RUST_TEST_THREADS=$(RUST_TEST_THREADS) GOGC=400 PYTHONDONTWRITEBYTECODE= \
+	OUTER_RUSTC_WRAPPER="$(RUSTC_WRAPPER)" RUSTC_WRAPPER="$(CURDIR)/scripts/test-rustc.sh" $(CARGO) test
+# For programs that run only briefly, so that optimizing them takes longer than it saves.
+UNOPTIMIZED := $(foreach crate,emulator provider,--config profile.dev.package.$(crate).opt-level=0)
 # A Python environment with Pulumi's gRPC stubs, for the tools that drive the provider from outside.
 GRPC_PYTHON := $(TARGET)/replay/installed.txt
 # A Python environment with AWS's SAM translator, which the converter's tests run.
 SAM_PYTHON := $(TARGET)/sam/installed.txt
+# A Python environment with the published SDK, as the Python example requires it.
+SDK_PYTHON := $(TARGET)/published-sdk/installed.txt
 # The service models of botocore.
 BOTOCORE := $(TARGET)/service-names/installed.txt
 API_TOOL := --locked --manifest-path tools/public-api/Cargo.toml --target-dir $(TARGET)/public-api
@@ -23,10 +31,11 @@ PLUGIN := pulumi-resource-aws-native
 TOOLS := cloudcontrol-emulator pulumi-converter-cloudformation pulumi-gen-aws-native ubx-pulumi
 BINARIES := $(PLUGIN) pulumi-language-yaml $(TOOLS)
 STATIC_BUILD = $(CARGO) --config scripts/static.toml build --workspace
+SHIPPED_BUILD = $(STATIC_BUILD) --profile dist
 STATIC_TARGET = $(TARGET)/$(shell rustc --print host-tuple)
 GENERATE_FLAGS = $(if $(SCHEMAS),--schemas "$(SCHEMAS)") $(if $(SOURCE),--source "$(SOURCE)") $(if $(ADD),--add "$(ADD)") $(if $(REGIONS),--region "$(REGIONS)") $(if $(STRICT),--strict)
 # The targets that `make help` lists.
-EVERYDAY := help help-all demo build install sdk reference live test lint generate accept
+EVERYDAY := help help-all demo build install sdk reference live check test lint generate accept
 
 ##@ Users
 
@@ -44,7 +53,7 @@ demo: ## Deploy, update and destroy a stack on the emulator [PROFILE=realistic|c
 	@echo "[2/4] Building the generator and generating the package"
 	@$(MAKE) generate
 	@echo "[3/4] Building the provider, the YAML host and the emulator"
-	@$(BUILD) $(addprefix --bin ,demo pulumi-resource-aws-native pulumi-language-yaml cloudcontrol-emulator)
+	@$(BUILD) $(UNOPTIMIZED) $(addprefix --bin ,demo pulumi-resource-aws-native pulumi-language-yaml cloudcontrol-emulator)
 	@echo "[4/4] Running the demo"
 	@$(TARGET)/debug/demo $(if $(PROFILE),--profile "$(PROFILE)") --seed $(or $(SEED),4)
 
@@ -115,8 +124,13 @@ tools: ## Do the same for the CLI and the reference YAML host
 
 ##@ Contributors
 
+.PHONY: check
+check: generate ## Run the tests that need only Cargo [ONLY=NAME]
+	@$(BUILD) --example tiny_plugin
+	$(TEST) $(QUIET) --workspace --no-fail-fast --lib --bin pulumi-gen-aws-native --bin cloudcontrol-emulator --test it --test depth $(ONLY)
+
 .PHONY: test
-test: pulumi generate $(GRPC_PYTHON) $(SAM_PYTHON) ## Run the test suite [FACTS=DIR adds the tests of recordings]
+test: pulumi generate $(GRPC_PYTHON) $(SAM_PYTHON) $(SDK_PYTHON) ## Run all tests, also those with the Pulumi engine [FACTS=DIR adds the tests of recordings]
 	@scripts/tools.sh gen-sdk pulumi-session
 	$(if $(FACTS),FACTS="$(abspath $(FACTS))" )$(TEST) --workspace --no-fail-fast$(if $(FACTS), -- --include-ignored)
 	$(TEST) $(TYPED)
@@ -163,9 +177,9 @@ accept-api: generate ## Add new public Rust items to the listing in api/ [RELEAS
 
 .PHONY: dist
 dist: generate ## Build release archives with static binaries into dist/ [PLUGIN_DOWNLOAD_URL=URL]
-	$(STATIC_BUILD) --release $(addprefix --bin ,$(BINARIES))
+	$(SHIPPED_BUILD) $(addprefix --bin ,$(BINARIES))
 	@rm -rf dist
-	@python3 scripts/dist.py $(STATIC_TARGET)/release dist
+	@python3 scripts/dist.py $(STATIC_TARGET)/dist dist
 
 ##@ Compatibility checks
 
@@ -185,9 +199,9 @@ check-published: pulumi generate ## Compare inputs and imported code with the pu
 	@scripts/check-published.sh
 
 .PHONY: check-sdk
-check-sdk: generate ## Generate, compile and use all SDKs and their examples [WHOLE_JAVA=1]
+check-sdk: generate ## Generate, compile and use the SDKs and their examples [SDK=python,nodejs,go,dotnet,java,generator] [WHOLE_JAVA=1]
 	@$(BUILD) --bins
-	@WHOLE_JAVA="$(WHOLE_JAVA)" scripts/check-sdk.sh
+	@WHOLE_JAVA="$(WHOLE_JAVA)" scripts/check-sdk.sh "$(or $(SDK),all)"
 
 .PHONY: check-examples
 check-examples: generate ## Type-check the examples in the package schema
@@ -209,10 +223,10 @@ check-git-install: pulumi ## Deploy a program after `cargo install --git`
 .PHONY: check-static
 check-static: pulumi generate ## Deploy a program with a static development build, in a root without shared libraries
 	@$(BUILD) $(addprefix --bin ,$(TOOLS))
-	@CARGO_PROFILE_DEV_OPT_LEVEL=0 CARGO_INCREMENTAL=0 $(STATIC_BUILD) $(QUIET) --bin $(PLUGIN) --bin pulumi-language-yaml
+	@CARGO_INCREMENTAL=0 $(STATIC_BUILD) $(QUIET) $(UNOPTIMIZED) --bin $(PLUGIN) --bin pulumi-language-yaml
 	@ln -f $(addprefix $(TARGET)/debug/,$(TOOLS)) $(STATIC_TARGET)/debug/
-	@python3 scripts/dist.py --level=0 --allow-dynamic $(STATIC_TARGET)/debug $(STATIC_TARGET)/dist >/dev/null
-	@scripts/check-install.sh static $(STATIC_TARGET)/dist
+	@python3 scripts/dist.py --level=0 --allow-dynamic $(STATIC_TARGET)/debug $(STATIC_TARGET)/archives >/dev/null
+	@scripts/check-install.sh static $(STATIC_TARGET)/archives
 
 .PHONY: parity
 parity: ## Compare the schema with the Go provider's: FACTS=DIR [SNAPSHOT=DIR]
@@ -231,7 +245,7 @@ replay: generate $(GRPC_PYTHON) ## Replay RPCs recorded from the Go provider: FA
 live-models: generate $(GRPC_PYTHON) ## Check the provider against models recorded from AWS: FACTS=DIR
 	@test -n "$(FACTS)" || { echo "live-models: set FACTS=DIR, see docs/dev/testing.md" >&2; exit 1; }
 	@$(BUILD) --bin pulumi-resource-aws-native
-	@$(TARGET)/replay/bin/python -B scripts/compat/live_models.py $(TARGET)/debug/pulumi-resource-aws-native "$(FACTS)" --at-least 99.5 -v
+	@$(TARGET)/replay/bin/python -B scripts/compat/live_models.py $(TARGET)/debug/pulumi-resource-aws-native "$(FACTS)" -v
 
 .PHONY: updated-models
 updated-models: generate $(GRPC_PYTHON) ## Judge the models that edits of recorded resources produce: FACTS=DIR [ONLY=REGEX] [PEER=DIR] [VERBOSE=1]
@@ -296,7 +310,7 @@ conformance: generate $(GRPC_PYTHON) ## Run Pulumi's language conformance suite 
 .PHONY: ministack
 ministack: pulumi generate ## Deploy a stack to ministack, an independent AWS emulator
 	@$(BUILD) --bins
-	@MINISTACK=required $(CARGO) test $(QUIET) --workspace --test it ministack
+	@MINISTACK=required $(CARGO) test $(QUIET) --workspace --test e2e ministack
 
 ##@ Stress tests
 
@@ -312,11 +326,11 @@ chaos: pulumi generate ## Deploy stacks of COUNT types under fault injection [CO
 
 .PHONY: fuzz
 fuzz: ## Fuzz the provider [SECONDS=120] [SEED=N] [KEEP=1 saves new inputs]
-	@FUZZ_SECONDS=$(or $(SECONDS),120) FUZZ_SEED=$(or $(SEED),1) $(if $(KEEP),FUZZ_KEEP=1) $(CARGO) test $(QUIET) -p tests --test fuzz -- --nocapture
+	@FUZZ_SECONDS=$(or $(SECONDS),120) FUZZ_SEED=$(or $(SEED),1) $(if $(KEEP),FUZZ_KEEP=1) $(CARGO) test $(QUIET) --workspace --test fuzz -- --nocapture corpora_replay fuzzing_finds_no_crash
 
 .PHONY: fuzz-yaml
 fuzz-yaml: ## Fuzz the YAML reader, the expression parser, the operators and the PCL reader [SECONDS=120] [SEED=N]
-	@FUZZ_SECONDS=$(or $(SECONDS),120) FUZZ_SEED=$(or $(SEED),1) $(CARGO) test $(QUIET) -p yaml --lib fuzz:: -- --nocapture
+	@FUZZ_SECONDS=$(or $(SECONDS),120) FUZZ_SEED=$(or $(SEED),1) $(CARGO) test $(QUIET) --workspace --lib fuzz:: -- --nocapture
 
 .PHONY: kill
 kill: pulumi generate ## Kill the provider and the engine during operations [COUNT=210] [SEED=N]
@@ -340,13 +354,13 @@ stack-histories: pulumi generate ## Check random histories of whole stacks [COUN
 .PHONY: kill-ubx
 kill-ubx: pulumi generate $(GRPC_PYTHON) ## Kill a UbxPlugin client, then a server, during Apply [COUNT=20] [SEED=N]
 	@$(BUILD) --bins
-	@UBX_KILLS=$(or $(COUNT),20) UBX_KILLS_SEED=$(or $(SEED),1) $(CARGO) test $(QUIET) --workspace --test it -- after_a_killed_client killed_server --nocapture
+	@UBX_KILLS=$(or $(COUNT),20) UBX_KILLS_SEED=$(or $(SEED),1) $(CARGO) test $(QUIET) --workspace --test e2e -- after_a_killed_client killed_server --nocapture
 
 .PHONY: race-ubx
 race-ubx: pulumi generate $(GRPC_PYTHON) ## Race two UbxPlugin servers for a stack, with kills [COUNT=100] [SEED=N] [ONLY=file|s3|postgres]
 	@$(BUILD) --bins
 	@MINISTACK=required POSTGRES=required UBX_RACES=$(or $(COUNT),100) UBX_RACES_SEED=$(or $(SEED),1) \
-		$(TEST) $(QUIET) --workspace --test it -- servers_race_on_$(ONLY) --nocapture
+		$(TEST) $(QUIET) --workspace --test e2e -- servers_race_on_$(ONLY) --nocapture
 
 ##@ Emulator checks
 
@@ -357,19 +371,19 @@ check-clients: generate ## Test the emulator with the AWS SDK for Go
 
 .PHONY: emulator-types
 emulator-types: generate ## Run the lifecycle of every type and print statistics
-	@EMULATOR_FIGURES=1 $(CARGO) test $(QUIET) -p emulator --test it -- every_type:: maximal:: --nocapture
-	@EMULATOR_FIGURES=1 $(CARGO) test $(QUIET) -p emulator --lib benchmark -- --nocapture
+	@EMULATOR_FIGURES=1 $(CARGO) test $(QUIET) --workspace --test it -- every_type:: maximal:: --nocapture
+	@EMULATOR_FIGURES=1 $(CARGO) test $(QUIET) --workspace --lib validate::benchmark -- --nocapture
 
 .PHONY: emulator-differential
 emulator-differential: generate ## Compare validation results with an independent validator
-	@EMULATOR_CORPUS="$(abspath $(TARGET))/models.jsonl" $(CARGO) test $(QUIET) -p emulator --lib differential_corpus
+	@EMULATOR_CORPUS="$(abspath $(TARGET))/models.jsonl" $(CARGO) test $(QUIET) --workspace --lib differential_corpus
 	@test -x $(TARGET)/differential/bin/python || { python3 -m venv $(TARGET)/differential && \
 		$(TARGET)/differential/bin/pip install --quiet --require-hashes --only-binary=:all: -r scripts/emulator-differential.txt; }
 	@$(TARGET)/differential/bin/python -W ignore scripts/emulator-differential.py $(TARGET)/models.jsonl
 
 .PHONY: emulator-kill
 emulator-kill: generate ## Kill the emulator under load [COUNT=500] [SEED=N]
-	@EMULATOR_KILLS=$(or $(COUNT),500) EMULATOR_KILLS_SEED=$(or $(SEED),1) $(CARGO) test $(QUIET) -p emulator --test kills -- --nocapture
+	@EMULATOR_KILLS=$(or $(COUNT),500) EMULATOR_KILLS_SEED=$(or $(SEED),1) $(CARGO) test $(QUIET) --workspace --test kills -- --nocapture acknowledged_writes_survive_kills
 
 .PHONY: emulator-soak
 emulator-soak: generate ## Run eight clients under fault injection [SECONDS=600] [SEED=N]
@@ -378,14 +392,14 @@ emulator-soak: generate ## Run eight clients under fault injection [SECONDS=600]
 
 .PHONY: emulator-fuzz
 emulator-fuzz: generate ## Fuzz every kind of input [SECONDS=120]
-	@EMULATOR_FUZZ_SECONDS=$(or $(SECONDS),120) $(CARGO) test $(QUIET) -p emulator --test fuzz
+	@EMULATOR_FUZZ_SECONDS=$(or $(SECONDS),120) $(CARGO) test $(QUIET) --workspace --test fuzz never_panic
 
 ##@ Benchmarks; PEER is a directory with the Go provider's binaries
 
 .PHONY: bench
-bench: build pulumi ## Measure the provider, the generator and Pulumi commands [PEER=DIR] [ONLY=PARTS] [CHART=FILE]
-	@$(BUILD) --release --bin bench --bin null-provider
-	@$(TARGET)/release/bench $(if $(PEER),--peer "$(abspath $(PEER))") $(if $(ONLY),--only "$(ONLY)") $(if $(CHART),--chart "$(CHART)")
+bench: generate pulumi ## Measure the shipped provider, the generator and Pulumi commands [PEER=DIR] [ONLY=PARTS] [CHART=FILE]
+	@$(SHIPPED_BUILD) $(QUIET) $(addprefix --bin ,bench null-provider $(PLUGIN) pulumi-language-yaml cloudcontrol-emulator pulumi-gen-aws-native)
+	@$(STATIC_TARGET)/dist/bench $(if $(PEER),--peer "$(abspath $(PEER))") $(if $(ONLY),--only "$(ONLY)") $(if $(CHART),--chart "$(CHART)")
 
 .PHONY: scale
 scale: build pulumi ## Measure many concurrent resources [COUNT=1000] [PEER=DIR] [PROFILE=realistic|FILE]
@@ -412,12 +426,18 @@ bench-discover: build ## Measure a discovery of 1,000 and 10,000 resources, and 
 
 .PHONY: bench-emulator
 bench-emulator: generate ## Measure the emulator's throughput, latency and memory
-	@$(CARGO) build $(QUIET) --release -p emulator
-	@$(CARGO) run $(QUIET) -p tests --bin load -- --emulator $(TARGET)/release/cloudcontrol-emulator $(LOAD)
+	@$(BUILD) --release --bin cloudcontrol-emulator
+	@$(BUILD) --bin load
+	@$(TARGET)/debug/load --emulator $(TARGET)/release/cloudcontrol-emulator $(LOAD)
 
 $(GRPC_PYTHON) $(SAM_PYTHON): $(TARGET)/%/installed.txt: scripts/%.txt
 	@python3 -m venv $(@D)
 	@$(@D)/bin/pip install --quiet --disable-pip-version-check --require-hashes --only-binary=:all: -r $<
+	@cp $< $@
+
+$(SDK_PYTHON): examples/python/requirements.txt
+	@python3 -m venv $(@D)
+	@$(@D)/bin/pip install --quiet --disable-pip-version-check --no-compile -r $<
 	@cp $< $@
 
 $(BOTOCORE): scripts/service-names.txt

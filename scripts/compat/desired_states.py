@@ -254,8 +254,11 @@ def main() -> int:
     )
     if passed < args.at_least:
         print(f"expected at least {args.at_least} cases to hold")
+    unknown = [] if args.only else sorted({row[0] for row in expected} - results.keys())
+    for case_id in unknown:
+        print(f"{EXPECTED.name}: the data does not have {case_id}")
     print(f"{passed} of {len(cases)} cases hold")
-    return passed != len(cases) or passed < args.at_least
+    return bool(unknown) or passed != len(cases) or passed < args.at_least
 
 
 if __name__ == "__main__":

@@ -22,16 +22,17 @@ The program is `declared` in SDK names and types. A stub on the loopback interfa
   edit       one scalar is changed in the program: Diff shows it
   patch      the patch of that edit applies to `live` and changes nothing else, write-only values aside
   import     Read without state gives inputs that keep the declared values, pass Check and give an empty Diff
-  adopt      Diff of the imported state against the program removes and replaces nothing (counted, but not in the score)
+  adopt      Diff of the imported state against the program removes and replaces nothing
 An emulator gets two checks: `accepts` (it creates `declared`) and `keys` (it returns every top-level key of `live`).
 
 A patch also removes defaults beside the edit and values that AWS rejects, and a foreign entry of a shared list is not drift, so
-provider/compat/live-models.tsv lists those for each recording. Any other path fails, and an entry that does not match fails the run.
+provider/compat/live-models.tsv lists those, and the adoptions that replace, for each recording. Any other path fails, and an entry that does not match fails the run.
 
-The last line is the score: the recordings that pass every check. Exit status 0 only if it reaches --at-least (default 100).
+The last line is the score: the recordings that pass every check. Exit status 0 only if it reaches --at-least (default 100),
+and the SDK can express every recording.
 """
 
-import argparse, collections, contextlib, copy, gzip, http.client, json, random, re, subprocess, sys
+import argparse, collections, contextlib, copy, functools, gzip, http.client, json, random, re, subprocess, sys
 from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -120,6 +121,7 @@ def leaves(value: Any, path: Steps = ()) -> Iterator[tuple[Steps, Any]]:
         yield path, value
 
 
+@functools.cache
 def names(path: Steps) -> Steps:
     """A path without indexes and case, so that SDK paths and CloudFormation paths compare."""
     return tuple(step.lower() for step in path if isinstance(step, str) and step != "*" and not step.isdigit())
@@ -470,7 +472,8 @@ def accept_removals(results: dict[str, Verdicts]) -> list[str]:
     for record, check, paths, _reason in listed:
         kind, _, detail = results.get(record, {}).get(check, "").partition(": ")
         is_removal = kind == "touches more" and json.loads(detail)["paths"] == paths.split()
-        if is_removal or (kind == "missed" and json.loads(detail) == [paths.split("/")]):
+        is_replacement = kind == "REPLACE" and list(json.loads(detail)) == paths.split()
+        if is_removal or is_replacement or (kind == "missed" and json.loads(detail) == [paths.split("/")]):
             results[record][check] = ""
         else:
             unused.append(record)
@@ -521,6 +524,8 @@ def main() -> int:
         print(
             *(f"{name} {check} {why[:600]}" for name, v in results.items() for check, why in v.items() if why), sep="\n"
         )
+    for record, reason in skipped.items():
+        print(f"{record} is not in the SDK: {reason}")
     for record in unused:
         print(f"{REMOVALS.name}: the entry for {record} does not match")
     print(summary("in the SDK", [""] * len(results) + list(skipped.values())))
@@ -529,10 +534,10 @@ def main() -> int:
             print(summary(check, verdicts))
     for group in sorted({group for group, _ in keys}):
         print(f"keys returned, {group}: {keys[group, True]} of {keys[group, True] + keys[group, False]}")
-    passed = sum(not any(why for check, why in v.items() if check != "adopt") for v in results.values())
+    passed = sum(not any(v.values()) for v in results.values())
     score = 100 * passed / max(len(results), 1)
     print(f"{passed} of {len(results)} recordings pass every check ({score:.1f}%)")
-    return 0 if results and score >= args.at_least and not unused else 1
+    return 0 if results and score >= args.at_least and not unused and not skipped else 1
 
 
 if __name__ == "__main__":
