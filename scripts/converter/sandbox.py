@@ -1,5 +1,6 @@
 """An emulator and a Pulumi file backend for one converted project."""
 
+import base64
 import json
 import os
 import re
@@ -19,9 +20,8 @@ from secret_server import SecretServer, secret_server
 import yaml
 
 TIMEOUT_SECONDS = 600
-PASSPHRASE = "test passphrase"
-SALT = "v1:sulEK++FseE=:v1:vhVSqDK0E5uGAzYn:IPQ4vk+QkMka2n3d6zYVD4WcnIBEsA=="
-"""From `pulumi stack init` with `PASSPHRASE`."""
+# Pulumi and Vault each encode the data key once.
+DATA_KEY = base64.b64encode(base64.b64encode(bytes(32))).decode()
 CONFIG_BLOCK = re.compile(r'^config "?([\w-]+)"? (.*?) ?\{(\}|.*?^\})', re.DOTALL | re.MULTILINE)
 # Proxy variables in the environment must not divert calls to the emulator.
 _OPENER = urllib.request.build_opener(urllib.request.ProxyHandler({}))
@@ -88,9 +88,11 @@ class Sandbox:
             "HOME": str(work),
             "USER": "test",
             # The CLI's runs are short, so garbage collection only costs time.
-            "GOGC": "400",
+            "GOGC": "off",
+            "GOMEMLIMIT": "512MiB",
             "PULUMI_BACKEND_URL": work.as_uri(),
-            "PULUMI_CONFIG_PASSPHRASE": PASSPHRASE,
+            "VAULT_SERVER_URL": aws.secrets.url,
+            "VAULT_SERVER_TOKEN": "test",
             "PULUMI_STACK": "dev",
             "PULUMI_SKIP_UPDATE_CHECK": "true",
             "PULUMI_DISABLE_AUTOMATIC_PLUGIN_ACQUISITION": "true",
@@ -117,7 +119,8 @@ class Sandbox:
         stacks.mkdir(parents=True)
         (self.work / ".pulumi/meta.yaml").write_text("version: 1\n")
         (stacks / "dev.json").write_text(json.dumps({"version": 3, "checkpoint": {"stack": f"organization/{project}/dev"}}))
-        settings = {"encryptionsalt": SALT, "config": {f"{project}:{key}": value for key, value in config.items()}}
+        values = {f"{project}:{key}": value for key, value in config.items()}
+        settings = {"secretsprovider": "hashivault://tests", "encryptedkey": DATA_KEY, "config": values}
         (self.project / "Pulumi.dev.yaml").write_text(yaml.safe_dump(settings))
 
     def resources(self) -> list[dict[str, Any]]:

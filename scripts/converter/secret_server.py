@@ -1,4 +1,8 @@
-"""Stands in for Secrets Manager: every secret exists and has the same value, which the evaluator knows."""
+"""Stands in for Secrets Manager: every secret exists and has the same value, which the evaluator knows.
+
+It is also the secrets provider of the stacks, as Vault's transit engine, and returns their data key as it is. With a
+passphrase, every Pulumi command would first derive a key.
+"""
 
 import json
 import threading
@@ -20,7 +24,14 @@ class _Handler(BaseHTTPRequestHandler):
     def do_POST(self) -> None:
         request = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
         value = cast(SecretServer, self.server).value
-        body = json.dumps({"ARN": request["SecretId"], "VersionId": "1", "SecretString": value}).encode()
+        self._respond({"ARN": request["SecretId"], "VersionId": "1", "SecretString": value})
+
+    def do_PUT(self) -> None:
+        request = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
+        self._respond({"data": {"plaintext": request["ciphertext"]}})
+
+    def _respond(self, response: object) -> None:
+        body = json.dumps(response).encode()
         self.send_response(200)
         self.send_header("Content-Length", str(len(body)))
         self.end_headers()

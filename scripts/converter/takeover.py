@@ -60,6 +60,7 @@ def _configure(sandbox: Sandbox, warnings: str, known: Mapping[str, str]) -> dic
     """Follows each warning that asks for config, and returns the secrets."""
     secrets: dict[str, str] = {}
     inputs: dict[str, Any] = {}
+    settings = []
     for warning in re.split(r"(?i)\bwarning: ", " ".join(warnings.split())):
         hint, place = CONFIG_HINT.search(warning), PLACE.search(warning)
         if not hint:
@@ -72,8 +73,10 @@ def _configure(sandbox: Sandbox, warnings: str, known: Mapping[str, str]) -> dic
             value = for_secret(secret[1] or "")
         if value is None:
             raise Violation("asks for config that the user cannot know", warning)
-        sandbox.pulumi("config", "set", "--secret" if hint[1] else "--plaintext", hint[2], "--", value)
+        settings += ["--secret" if hint[1] else "--plaintext", f"{hint[2]}={value}"]
         secrets |= {hint[2]: value} if hint[1] else {}
+    if settings:
+        sandbox.pulumi("config", "set-all", *settings)
     return secrets
 
 
