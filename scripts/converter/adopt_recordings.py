@@ -55,7 +55,7 @@ def main() -> int:
             print(f"  {name.split()[0]}: {' '.join(line.split(': ')[0] for line in lines)}")
     print(f"Shown as updated: {dict(sum((adoption.updates for adoption in adoptions), Counter[str]()))}")
     imported = sum(len(adoption.imported) for adoption in adoptions)
-    return int(not corpus.meets_floor("Adopted without a write", imported, len(recordings), 100))
+    return int(not corpus.all_pass("Adopted without a write", imported, len(recordings)))
 
 
 def load(facts: Path, aws: Emulator) -> list[Recording]:

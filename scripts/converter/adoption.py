@@ -1,13 +1,14 @@
 """Places templates of the corpus on the emulator as running stacks, changes some values there, and adopts each stack.
 
-A stack passes if every resource is imported, no run writes, and the second preview is empty. Templates are taken in seeded
-order until COUNT are placed. Whether one can be placed is decided before adoption is tried.
+A stack passes if every resource is imported, no run writes, and the second preview is empty. The seed only selects the
+templates: the changed values depend on a template's path.
 """
 
 import argparse
 import json
 import re
 import sys
+import zlib
 from collections import Counter
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -15,8 +16,9 @@ from pathlib import Path
 import corpus
 from compare import Facts
 from corpus import Case, Failure, cause_of
-from deploy import first_error, has_custom_resources
-from placement import has_tags, is_nested, place
+from deploy import first_error
+from expected_failures import ExpectedFailures
+from placement import has_tags, is_nested, place, sample
 from sandbox import CommandFailed, Sandbox, emulator
 from takeover import Adoption, Violation, adopt
 
@@ -24,12 +26,14 @@ from takeover import Adoption, Violation, adopt
 EMULATOR_FLAGS = ("--profile", "realistic", "--time-scale", "0", "--throttle", "off", "--system-tags", "on")
 # The most values that are changed in one stack.
 DRIFT = 8
+# See `corpus.in_sample_order`.
+POOL = 556
 
 
 @dataclass
 class Result:
     case: Case
-    skipped: Failure | None = None
+    not_placed: Failure | None = None
     failure: Failure | None = None
     resources: int = 0
     indirect: int = 0
@@ -43,33 +47,27 @@ def main() -> int:
     parser.add_argument("facts", type=Path)
     parser.add_argument("--count", type=int, default=50)
     parser.add_argument("--seed", type=int, default=1)
-    parser.add_argument("--only", default="", help="a regular expression for template paths; COUNT is then only a limit")
+    parser.add_argument("--only", default="", help="a regular expression for template paths")
     arguments = parser.parse_args()
     facts, binaries = Facts(arguments.facts), arguments.binaries.resolve()
     work = binaries.parent / "check-adoption"
     work.mkdir(exist_ok=True)
     cases = corpus.load(arguments.facts, work)
-    remaining = [case for case in cases if re.search(arguments.only, case.name) and not has_custom_resources(case)]
-    results: list[Result] = []
-    missing = arguments.count
-    while remaining and missing > 0:
-        batch = corpus.sample(remaining, missing, arguments.seed)
-        remaining = [case for case in remaining if case not in batch]
-        results += corpus.in_parallel("adopting", lambda case: check(case, binaries, facts, arguments.seed), batch)
-        missing = arguments.count - sum(not result.skipped for result in results)
-    has_passed = report(results)
-    if missing > 0 and not arguments.only:
-        print(f"FAILED: expected {arguments.count} stacks, but too few templates could be placed")
-        return 1
-    return int(not has_passed)
+    expected = ExpectedFailures(cases)
+    ordered = corpus.in_sample_order([case for case in cases if re.search(arguments.only, case.name)], arguments.seed, POOL)
+    selected = sample(ordered, arguments.count, expected)
+    if not selected:
+        parser.error("no template is selected")
+    results = corpus.in_parallel("adopting", lambda case: check(case, binaries, facts), selected)
+    return int(not report(results, expected))
 
 
-def check(case: Case, binaries: Path, facts: Facts, seed: int) -> Result:
+def check(case: Case, binaries: Path, facts: Facts) -> Result:
     with emulator(binaries, *EMULATOR_FLAGS) as aws:
         placed = place(case, binaries, aws, facts)
         if isinstance(placed, Failure):
-            return Result(case, skipped=placed)
-        changes = aws.admin("POST", "drift/random", {"count": DRIFT, "seed": seed})
+            return Result(case, not_placed=placed)
+        changes = aws.admin("POST", "drift/random", {"count": DRIFT, "seed": zlib.crc32(case.name.encode())})
         # Removing an entry from a shared list deletes its separate resource.
         existing = {stored["identifier"] for stored in aws.admin("GET", "resources")}
         expected = {resource for resource in placed.resources if resource[1] in existing}
@@ -91,12 +89,12 @@ def check(case: Case, binaries: Path, facts: Facts, seed: int) -> Result:
         return result
 
 
-def report(results: list[Result]) -> bool:
-    """Prints the results, and returns whether every placed stack was adopted."""
-    placed = [result for result in results if not result.skipped]
-    nested, tagged = sum(is_nested(result.case) for result in placed), sum(has_tags(result.case) for result in placed)
-    print(f"Not placed: {len(results) - len(placed)} templates")
-    corpus.print_by_cause(result.skipped for result in results if result.skipped)
+def report(results: list[Result], expected: ExpectedFailures) -> bool:
+    """Prints the results, and returns whether they are the expected ones."""
+    is_placed = expected.check("place", [it.case for it in results], [it.not_placed for it in results if it.not_placed])
+    placed = [result for result in results if not result.not_placed]
+    nested = sum(is_nested(result.case) for result in placed)
+    tagged = sum(has_tags(result.case) for result in placed)
     print(f"Placed: {len(placed)} stacks ({nested} nested, {tagged} tagged)")
     resources, indirect = sum(result.resources for result in placed), sum(result.indirect for result in placed)
     print(f"Resources: {resources}, of which {indirect} have a physical ID that is not their identifier")
@@ -105,9 +103,7 @@ def report(results: list[Result]) -> bool:
     print(f"Omitted: {[name for result in placed for name in result.adoption.sections.get('Omitted', {})]}")
     print(f"Shown as updated: {dict(sum((result.adoption.updates for result in placed), Counter[str]()))}")
     failures = [result.failure for result in placed if result.failure]
-    has_passed = corpus.meets_floor("Adopted", len(placed) - len(failures), len(placed), 100)
-    corpus.print_by_cause(failures)
-    return has_passed
+    return expected.check("adopt", [result.case for result in placed], failures) and is_placed
 
 
 if __name__ == "__main__":

@@ -17,20 +17,18 @@ import deploy
 import free_form
 import go_programs
 import languages
-from corpus import ROOT, Case, Failure, in_parallel, meets_floor, print_by_cause
+from corpus import ROOT, Case, Failure, all_pass, in_parallel, print_by_cause
 from evaluator import Template
+from expected_failures import ExpectedFailures
 
 STEPS = ("bind", "deploy", "compare", "types", "strings", "names", "inputs", "go")
 STRINGS = "converter/tests/strings.yaml"
 NAMES = "converter/tests/names.yaml"
-KNOWN_DIFFERENCES = Path(__file__).with_name("differences.tsv")
 TYPE_CHECKED_TEMPLATES = 50
 GO_TEMPLATES = 50
-# In percent.
-BIND_FLOOR = 97
-DEPLOY_FLOOR = 85
-COMPILE_FLOOR = 100
-RUN_FLOOR = 100
+# The pools of the samples; see `corpus.in_sample_order`.
+DEPLOY_POOL = 556
+TYPES_POOL = 556
 
 
 class Check:
@@ -39,38 +37,33 @@ class Check:
         self.binaries: Path = arguments.binaries.resolve()
         self.work: Path = self.binaries.parent / "check-converter"
         self.work.mkdir(exist_ok=True)
-        cases = [case for case in corpus.load(arguments.facts, self.work) if self._is_selected(case)]
-        self.cases = corpus.sample(cases, self._share(len(cases)), arguments.seed)
-        # Every step needs the PCL, so `bind` only reports.
-        self.strings_case = corpus.case(STRINGS, ROOT / STRINGS, self.work)
-        self.unbound = bind.check(self.cases, self.binaries, self._export("schema"))
-        failed = {failure.case for failure in self.unbound}
-        self.bound = [case for case in self.cases if case not in failed]
+        cases = corpus.load(arguments.facts, self.work)
+        self.expected = ExpectedFailures(cases)
+        self.cases = [case for case in cases if self._is_selected(case)]
+        self.sample = corpus.in_sample_order(self.cases, arguments.seed, DEPLOY_POOL)[: self._share(len(self.cases))]
+        self._bind_results: dict[Case, Failure | None] = {}
 
     def bind(self) -> bool:
-        print_by_cause(self.unbound)
-        return meets_floor("convert and bind with no placeholder", len(self.bound), len(self.cases), BIND_FLOOR)
+        return self.expected.check("bind", self.sample, self._bind(self.sample))
 
     def deploy(self) -> bool:
-        eligible = [case for case in self.cases if not deploy.has_custom_resources(case)]
-        failures = [Failure(case, "does not convert and bind") for case in eligible if case not in self.bound]
-        pending = [case for case in eligible if case in self.bound]
-        failures += self._deploy([case for case in pending if not (self.arguments.resume and deploy.has_passed(case))])
-        print_by_cause(failures)
-        passed = len(eligible) - len(failures)
-        return meets_floor("deploy and then preview no change", passed, len(eligible), DEPLOY_FLOOR)
+        cases = self._deployable()
+        failures = self._bind(cases)
+        pending = [case for case in self._bound(cases) if not (self.arguments.resume and deploy.has_passed(case))]
+        return self.expected.check("deploy", cases, failures + self._deploy(pending))
 
     def compare(self) -> bool:
-        return self._compare([case for case in self.bound if deploy.record_path(case).exists()])
+        cases = [case for case in self._deployable() if not self.expected.has("deploy", case)]
+        return self._compare(cases)
 
     def types(self) -> bool:
-        cases = corpus.sample(self.bound, self._share(TYPE_CHECKED_TEMPLATES), self.arguments.seed)
-        return self._check_languages(cases)
+        ordered = corpus.in_sample_order(self._convertible(self.cases), self.arguments.seed, TYPES_POOL)
+        return self._check_languages(ordered[: self._share(TYPE_CHECKED_TEMPLATES)])
 
     def strings(self) -> bool:
         """Checks that YAML, Python and TypeScript send exactly the strings of the repository's own template."""
-        case = self.strings_case
-        failures = bind.check([case], self.binaries, self._export("schema")) or self._deploy([case])
+        case = corpus.case(STRINGS, ROOT / STRINGS, self.work)
+        failures = self._bind([case]) or self._deploy([case])
         print_by_cause(failures)
         if failures or not all([self._compare([case]), self._check_languages([case])]):
             return False
@@ -85,14 +78,11 @@ class Check:
         for path, description in comparison.differences:
             print(f"  {path}: {description}")
         equal = comparison.counts["equal"]
-        return meets_floor("exact strings in Python and TypeScript", equal, 2 * len(expected), 100)
+        return all_pass("exact strings in Python and TypeScript", equal, 2 * len(expected))
 
     def names(self) -> bool:
         """Checks that Python and TypeScript agree on a template whose names mean something else in PCL or in a language."""
-        case = corpus.case(NAMES, ROOT / NAMES, self.work)
-        failures = bind.check([case], self.binaries, self._export("schema"))
-        print_by_cause(failures)
-        return not failures and self._check_languages([case])
+        return self._check_languages([corpus.case(NAMES, ROOT / NAMES, self.work)])
 
     def inputs(self) -> bool:
         cases, types = free_form.cases(self.work)
@@ -103,14 +93,32 @@ class Check:
             failures += found
         print_by_cause(failures)
         label = f"services whose {types} types with free-form inputs generate Python and TypeScript"
-        return meets_floor(label, len(set(cases) - {failure.case for failure in failures}), len(cases), 100)
+        return all_pass(label, len(set(cases) - {failure.case for failure in failures}), len(cases))
 
     def go(self) -> bool:
-        cases, count = corpus.shuffled(self.bound, self.arguments.seed), self._share(GO_TEMPLATES)
-        compiled, failures = go_programs.check(cases, count, self.binaries, self.work)
+        cases = corpus.in_sample_order(self._bound(self.sample), self.arguments.seed)
+        count = self._share(GO_TEMPLATES)
+        compiled, failures = go_programs.check(cases, count, self._export("schema"), self.work)
         print_by_cause(failures)
         print(f"Go compiles for {compiled} of the first {compiled + len(failures)} templates")
-        return meets_floor("compiled Go programs", compiled, count, 100)
+        return all_pass("compiled Go programs", compiled, count)
+
+    def _convertible(self, cases: Sequence[Case]) -> list[Case]:
+        return [case for case in cases if not self.expected.has("bind", case)]
+
+    def _deployable(self) -> list[Case]:
+        return [case for case in self._convertible(self.sample) if not deploy.has_custom_resources(case)]
+
+    def _bind(self, cases: Sequence[Case]) -> list[Failure]:
+        """Converts and binds the templates that no earlier step has, and returns the failures among all of `cases`."""
+        new = [case for case in cases if case not in self._bind_results]
+        self._bind_results |= dict.fromkeys(new)
+        self._bind_results |= {it.case: it for it in bind.check(new, self.binaries, self._export("schema"))}
+        return [failure for case in cases if (failure := self._bind_results[case])]
+
+    def _bound(self, cases: Sequence[Case]) -> list[Case]:
+        failed = {failure.case for failure in self._bind(cases)}
+        return [case for case in cases if case not in failed]
 
     def _deploy(self, cases: Sequence[Case]) -> list[Failure]:
         metadata = json.loads(self._export("metadata").read_text())
@@ -120,35 +128,24 @@ class Check:
 
     def _compare(self, cases: Sequence[Case]) -> bool:
         facts = compare.Facts(self.arguments.facts)
-        rows = [line.split("\t") for line in KNOWN_DIFFERENCES.read_text().splitlines() if not line.startswith("#")]
-        names = {case.name for case in cases}
-        known = {(name, path): kind for name, path, kind in rows if name in names}
         counts: Counter[str] = Counter()
-        unexplained = []
+        failures = []
         for case in cases:
+            if not deploy.record_path(case).exists():
+                failures.append(Failure(case, "has not been deployed"))
+                continue
             comparison = compare.check(case, facts)
             counts += comparison.counts
-            for path, description in comparison.differences:
-                if kind := known.pop((case.name, path), None):
-                    counts[f"known difference: {kind}"] += 1
-                else:
-                    unexplained.append(f"{case.name} [{case.directory.name}] {path}: {description}")
-        unexplained += [f"{name} {path}: no longer differs; remove it from {KNOWN_DIFFERENCES.name}" for name, path in known]
-        for line in [*unexplained, *(f"{count} {kind}" for kind, count in counts.most_common())]:
-            print(f"  {line}")
-        print(f"desired states of {len(cases)} templates: {len(unexplained)} unexplained differences", flush=True)
-        return counts["equal"] > 0 and not unexplained
+            failures += [Failure(case, "differs", description, path) for path, description in comparison.differences]
+        is_expected = self.expected.check("compare", cases, failures)
+        for kind, count in counts.most_common():
+            print(f"  {count} {kind}")
+        return is_expected and (counts["equal"] > 0 or not cases)
 
     def _check_languages(self, cases: Sequence[Case]) -> bool:
-        not_compiled, not_run = languages.check(cases, self.binaries, self.work)
-        print_by_cause(not_compiled)
-        passed = len(set(cases) - {failure.case for failure in not_compiled})
-        compiles = meets_floor("TypeScript type-checks and Python compiles", passed, len(cases), COMPILE_FLOOR)
-        print_by_cause(not_run)
-        runnable = set(filter(languages.is_runnable, cases))
-        passed = len(runnable - {failure.case for failure in not_run})
-        label = "of those that import no export, both run under mocks and send the same inputs"
-        return meets_floor(label, passed, len(runnable), RUN_FLOOR) and compiles
+        bound = self._bound(cases)
+        failures = languages.check(bound, self._export("schema"), self.work) if bound else []
+        return self.expected.check("types", cases, self._bind(cases) + failures)
 
     def _export(self, document: str) -> Path:
         """Returns the file with the package's schema or metadata."""
@@ -181,7 +178,7 @@ def main() -> int:
     if not (arguments.facts / "reference/templates.tar.gz").is_file():
         parser.error(f"{arguments.facts} has no reference/templates.tar.gz; see docs/dev/testing.md")
     check = Check(arguments)
-    if not check.cases:
+    if not check.sample:
         parser.error("no template is selected")
     failed = [step for step in STEPS if step in steps and not getattr(check, step)()]
     if failed:

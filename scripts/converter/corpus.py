@@ -8,7 +8,7 @@ import tarfile
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Sequence
 from concurrent.futures import ThreadPoolExecutor
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import TypeVar
 
@@ -27,6 +27,8 @@ class Case:
     template: Path
     directory: Path
     """Holds everything that the checks generate from the template."""
+    rank: int = 0
+    """The template's position in a fixed shuffle of the corpus."""
 
     @property
     def pcl(self) -> Path:
@@ -48,7 +50,9 @@ def load(facts: Path, work: Path) -> list[Case]:
         partial.rename(unpacked)
     paths = sorted(path for path in unpacked.rglob("*") if path.suffix in SUFFIXES and path.is_file())
     top = Path(os.path.commonpath(paths))
-    return [case(str(path.relative_to(top)), path, work) for path in paths]
+    cases = [case(str(path.relative_to(top)), path, work) for path in paths]
+    ranks = {it: rank for rank, it in enumerate(_shuffled(cases, 0))}
+    return [replace(it, rank=ranks[it]) for it in cases]
 
 
 def case(name: str, template: Path, work: Path) -> Case:
@@ -56,12 +60,16 @@ def case(name: str, template: Path, work: Path) -> Case:
     return Case(name, template, work / "cases" / f"{stem}-{hashlib.sha256(name.encode()).hexdigest()[:4]}")
 
 
-def sample(cases: Iterable[Case], count: int, seed: int) -> list[Case]:
-    """Returns a seeded sample, in order. Adding or removing a template changes at most one member."""
-    return sorted(shuffled(cases, seed)[:count], key=lambda case: case.name)
+def in_sample_order(cases: Sequence[Case], seed: int, pool: int = sys.maxsize) -> list[Case]:
+    """A sample is a prefix of the result: the templates with a rank below `pool` in seeded order, then the others by rank.
+
+    A step's pool has the templates for which expected-failures.tsv is known to be complete.
+    """
+    others = sorted((case for case in cases if case.rank >= pool), key=lambda case: case.rank)
+    return _shuffled((case for case in cases if case.rank < pool), seed) + others
 
 
-def shuffled(cases: Iterable[Case], seed: int) -> list[Case]:
+def _shuffled(cases: Iterable[Case], seed: int) -> list[Case]:
     return sorted(cases, key=lambda case: hashlib.sha256(f"{seed} {case.name}".encode()).digest())
 
 
@@ -86,6 +94,12 @@ class Failure:
     case: Case
     cause: str
     detail: str = ""
+    part: str = ""
+    """The value or reference that fails, unless the whole template does."""
+
+    @property
+    def record(self) -> str:
+        return f"{self.case.name}#{self.part}" if self.part else self.case.name
 
 
 def print_by_cause(failures: Iterable[Failure]) -> None:
@@ -95,7 +109,7 @@ def print_by_cause(failures: Iterable[Failure]) -> None:
     for cause, members in sorted(groups.items(), key=lambda group: (-len(group[1]), group[0])):
         print(f"  {len(members)} {cause}")
         for failure in members:
-            print(f"      {failure.case.name} [{failure.case.directory.name}]")
+            print(f"      {failure.record} [{failure.case.directory.name}]")
             if failure.detail:
                 print(f"          {' '.join(failure.detail.split())[:300]}")
 
@@ -106,9 +120,8 @@ def cause_of(message: str) -> str:
     return re.sub(r"`[^`]*`|\"[^\"]*\"|'[^']*'|\b\d+\b", "_", message.removeprefix("error: "))[:90]
 
 
-def meets_floor(label: str, passed: int, total: int, floor: float) -> bool:
-    """Prints a score, and returns whether it is at least `floor` percent."""
-    percent = 100 * passed / total if total else 0
-    verdict = "" if percent >= floor else f"; FAILED: expected at least {floor:g}%"
-    print(f"{label}: {passed} of {total} ({percent:.1f}%){verdict}", flush=True)
-    return not verdict
+def all_pass(label: str, passed: int, total: int) -> bool:
+    """Prints the score of a check without exceptions, and returns whether it is complete."""
+    is_complete = 0 < total == passed
+    print(f"{label}: {passed} of {total}{'' if is_complete else '; FAILED'}", flush=True)
+    return is_complete

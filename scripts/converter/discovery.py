@@ -1,6 +1,6 @@
 """Deploys templates of the corpus on the emulator, forgets their state, and discovers and imports what they created.
 
-Templates are taken in seeded order until COUNT are deployed. The recordings of AWS are then imported in the same way.
+The recordings of AWS are then imported in the same way.
 """
 
 import argparse
@@ -16,28 +16,30 @@ import corpus
 from adoption import EMULATOR_FLAGS
 from compare import Facts
 from corpus import Case, Failure, cause_of
-from deploy import first_error, has_custom_resources
-from placement import place
+from deploy import first_error
+from expected_failures import ExpectedFailures
+from placement import Placed, place, sample
 from recovery import Key, discover, recover
 from sandbox import CommandFailed, Emulator, Sandbox, emulator
 from takeover import Violation
 
-MIN_RECOVERED_PERCENT = 90
+# See `corpus.in_sample_order`.
+POOL = 556
 INCLUDE = "--include=cloudformation"
 
 
 @dataclass
 class Result:
     case: Case
-    skipped: Failure | None = None
+    not_placed: Failure | None = None
     failure: Failure | None = None
     resources: int = 0
     expected: int = 0
     """The number of references in the template."""
     named: list[Key] = field(default_factory=list)
     """The CloudFormation type and identifier of the resources that no search can find."""
-    missed: list[tuple[Key, Key]] = field(default_factory=list)
-    added: list[tuple[Key, Key]] = field(default_factory=list)
+    missed: list[Failure] = field(default_factory=list)
+    invented: list[Failure] = field(default_factory=list)
 
 
 def main() -> int:
@@ -52,25 +54,23 @@ def main() -> int:
     work = binaries.parent / "check-discovery"
     work.mkdir(exist_ok=True)
     cases = corpus.load(arguments.facts, work)
-    remaining = [case for case in cases if re.search(arguments.only, case.name) and not has_custom_resources(case)]
-    results: list[Result] = []
-    missing = arguments.count
-    while remaining and missing > 0:
-        batch = corpus.sample(remaining, missing, arguments.seed)
-        remaining = [case for case in remaining if case not in batch]
-        results += corpus.in_parallel("discovering", lambda case: check(case, binaries, facts), batch)
-        missing = arguments.count - sum(not result.skipped for result in results)
-    has_passed = not results or report(results)
+    expected = ExpectedFailures(cases)
+    ordered = corpus.in_sample_order([case for case in cases if re.search(arguments.only, case.name)], arguments.seed, POOL)
+    selected = sample(ordered, arguments.count, expected)
+    if arguments.only and not selected:
+        parser.error("no template is selected")
+    results = corpus.in_parallel("discovering", lambda case: check(case, binaries, facts), selected)
+    has_passed = report(results, expected)
     if arguments.only:
         return int(not has_passed)
-    return int(not (check_recordings(binaries, arguments.facts) and has_passed and missing <= 0))
+    return int(not (check_recordings(binaries, arguments.facts) and has_passed))
 
 
 def check(case: Case, binaries: Path, facts: Facts) -> Result:
     with emulator(binaries, *EMULATOR_FLAGS) as aws:
         placed = place(case, binaries, aws, facts)
         if isinstance(placed, Failure):
-            return Result(case, skipped=placed)
+            return Result(case, not_placed=placed)
         aws.admin("PUT", "stacks", {})
         models = {(stored["type"], stored["identifier"]): stored["model"] for stored in aws.admin("GET", "resources")}
         result = Result(case, resources=len(placed.resources), expected=len(placed.references))
@@ -80,8 +80,10 @@ def check(case: Case, binaries: Path, facts: Facts) -> Result:
             identifiers = {identifier for _, identifier in placed.resources}
             result.named, filters = _search(sandbox, aws, models, {key for key in models if key[1] in identifiers})
             recovered = recover(sandbox, aws, models, *filters)
-            result.missed = sorted(placed.references - recovered.references)
-            result.added = sorted(recovered.references - _with_indirect(placed.references))
+            missed = placed.references - recovered.references
+            invented = recovered.references - _with_indirect(placed.references)
+            result.missed = [_describe(case, placed, "missed", pair) for pair in sorted(missed)]
+            result.invented = [_describe(case, placed, "invented", pair) for pair in sorted(invented)]
             if lost := sorted(placed.resources - set(recovered.inputs)):
                 raise Violation(f"not imported: {lost[0][0]}", str(lost))
         except CommandFailed as failure:
@@ -116,26 +118,27 @@ def _with_indirect(references: set[tuple[Key, Key]]) -> set[tuple[Key, Key]]:
     return references | {(source, end) for source, middle in references for start, end in references if start == middle}
 
 
-def report(results: list[Result]) -> bool:
-    deployed = [result for result in results if not result.skipped]
-    print(f"Deployed: {len(deployed)} of {len(results)} templates, {sum(it.resources for it in deployed)} resources")
-    failures = [result.failure for result in deployed if result.failure]
-    has_passed = corpus.meets_floor("Imported whole", len(deployed) - len(failures), len(deployed), 100)
-    corpus.print_by_cause(failures)
-    print(f"Found whole by the search alone: {sum(not it.named and not it.failure for it in deployed)}; named by id:")
-    corpus.print_by_cause(Failure(it.case, type_name) for it in deployed for type_name, _ in it.named)
-    expected, missed = sum(it.expected for it in deployed), sum(len(it.missed) for it in deployed)
-    has_passed &= not expected or corpus.meets_floor("References", expected - missed, expected, MIN_RECOVERED_PERCENT)
-    corpus.print_by_cause(_describe(it.case, pair) for it in deployed for pair in it.missed)
-    invented = [_describe(it.case, pair) for it in deployed for pair in it.added]
-    print(f"Invented references: {len(invented)}")
-    corpus.print_by_cause(invented)
-    return has_passed and not invented
+def report(results: list[Result], expected: ExpectedFailures) -> bool:
+    """Prints the results, and returns whether they are the expected ones."""
+    has_passed = expected.check("place", [it.case for it in results], [it.not_placed for it in results if it.not_placed])
+    placed = [result for result in results if not result.not_placed]
+    has_passed &= expected.check("discover", [it.case for it in placed], [it.failure for it in placed if it.failure])
+    imported = [result for result in placed if not result.failure]
+    print(f"Imported: {sum(it.resources for it in imported)} resources")
+    print(f"Found whole by the search alone: {sum(not it.named for it in imported)}; named by id:")
+    corpus.print_by_cause(Failure(it.case, type_name) for it in imported for type_name, _ in it.named)
+    missed = [failure for it in imported for failure in it.missed]
+    invented = [failure for it in imported for failure in it.invented]
+    total = sum(it.expected for it in imported)
+    print(f"Recovered: {total - len(missed)} of {total} references; invented: {len(invented)}")
+    return expected.check("references", [it.case for it in imported], missed + invented) and has_passed
 
 
-def _describe(case: Case, pair: tuple[Key, Key]) -> Failure:
-    (source, source_id), (target, target_id) = pair
-    return Failure(case, f"{source} -> {target}".replace("aws-native:", ""), f"{source_id} -> {target_id}")
+def _describe(case: Case, placed: Placed, kind: str, pair: tuple[Key, Key]) -> Failure:
+    types = " -> ".join(token.removeprefix("aws-native:") for token, _ in pair)
+    identifiers = " -> ".join(identifier for _, identifier in pair)
+    names = " -> ".join(placed.names.get(key, key[1]) for key in pair)
+    return Failure(case, f"{kind}: {types}", identifiers, names)
 
 
 def check_recordings(binaries: Path, facts: Path) -> bool:
@@ -145,7 +148,7 @@ def check_recordings(binaries: Path, facts: Path) -> bool:
     counts = corpus.in_parallel("discovering", lambda account: check_account(*account, binaries), accounts)
     imported, named = (sum(column) for column in zip(*counts, strict=True))
     print(f"Named with --resource, because their parent was not recorded or they cannot be listed: {named}")
-    return corpus.meets_floor("Recordings imported without a write", imported, len(recordings), 100)
+    return corpus.all_pass("Recordings imported without a write", imported, len(recordings))
 
 
 def check_account(number: int, recordings: list[adopt_recordings.Recording], binaries: Path) -> tuple[int, int]:

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import bind
 from corpus import ROOT, TOOLS, Case, Failure, cause_of
-from languages import VERSION, export_schema
+from languages import VERSION, slim_schema
 
 MODULE = ROOT / "tools/check-sdk/go"
 CALL_WITHOUT_INPUTS = "(ctx, map[string]interface{}{}, nil)"
@@ -18,9 +18,9 @@ CALL_WITHOUT_INPUTS = "(ctx, map[string]interface{}{}, nil)"
 BUILD = ("go", "build", "-trimpath", "-gcflags=github.com/pulumi/pulumi-aws-native/...=-N -l")
 
 
-def check(cases: Sequence[Case], count: int, binaries: Path, work: Path) -> tuple[int, list[Failure]]:
+def check(cases: Sequence[Case], count: int, package_schema: Path, work: Path) -> tuple[int, list[Failure]]:
     """Tries `cases` in order until `count` programs compile. Returns their number, and the failures before that."""
-    directory, schema = work / "go", export_schema(cases, binaries, work)
+    directory, schema = work / "go", slim_schema(cases, package_schema, work)
     shutil.rmtree(directory / "programs", ignore_errors=True)
     (directory / "programs").mkdir(parents=True)
     (directory / "programs/go.mod").write_text((MODULE / "go.mod").read_text().replace("../../../sdk", "../sdk"))

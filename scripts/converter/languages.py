@@ -36,9 +36,9 @@ FUNCTIONS = {
 }
 
 
-def check(cases: Sequence[Case], binaries: Path, work: Path) -> tuple[list[Failure], list[Failure]]:
+def check(cases: Sequence[Case], package_schema: Path, work: Path) -> list[Failure]:
     """Returns the programs that do not compile, then those that do not run under mocks or differ between languages."""
-    schema = _prepare(cases, binaries, work)
+    schema = _prepare(cases, package_schema, work)
     not_compiled = [failure for language in LANGUAGES for failure in bind.generate(cases, schema, language)]
     not_generated = {failure.case for failure in not_compiled}
     generated = [case for case in cases if case not in not_generated]
@@ -46,7 +46,7 @@ def check(cases: Sequence[Case], binaries: Path, work: Path) -> tuple[list[Failu
     not_compiled += [failure for case in generated if (failure := _compile_python(case))]
     package = json.loads(schema.read_text())
     results = in_parallel("running", lambda case: _run_both(case, package, work), list(filter(is_runnable, generated)))
-    return not_compiled, [failure for failure in results if failure]
+    return not_compiled + [failure for failure in results if failure]
 
 
 def is_runnable(case: Case) -> bool:
@@ -60,18 +60,22 @@ def registered(case: Case, language: str) -> dict[str, Any]:
     return dict(json.loads(path.read_text())) if path.exists() else {}
 
 
-def export_schema(cases: Sequence[Case], binaries: Path, work: Path) -> Path:
-    """Returns the file with the package schema of the services that `cases` use."""
-    services = {service for case in cases for service in re.findall(r'"aws-native:(\w+):\w+"', case.sources())}
+def slim_schema(cases: Sequence[Case], package: Path, work: Path) -> Path:
+    """Returns a file with the part of the package schema that `cases` use. Exporting it would run the whole generator."""
+    modules = {service for case in cases for service in re.findall(r'"aws-native:(\w+):\w+"', case.sources())}
+    modules |= {"index", "config", "cloudcontrol"}
+    document = json.loads(package.read_bytes())
+    for section in ("resources", "functions", "types"):
+        document[section] = {token: it for token, it in document[section].items() if token.split(":")[1] in modules}
     schema = work / "sdk-schema.json"
-    export = [str(binaries / "pulumi-gen-aws-native"), "export", "schema", "--without-docs", "-o", str(schema)]
-    subprocess.run([*export, "--services", ",".join(sorted(services - {"index"}))], cwd=ROOT, check=True)
+    schema.write_text(json.dumps(document))
     return schema
 
 
-def _prepare(cases: Sequence[Case], binaries: Path, work: Path) -> Path:
+def _prepare(cases: Sequence[Case], package: Path, work: Path) -> Path:
     """Generates the SDKs of the services that `cases` use, and installs the compiler. Returns the SDKs' schema."""
-    schema, sdk = export_schema(cases, binaries, work), work / "sdk"
+    schema = slim_schema(cases, package, work)
+    sdk = work / "sdk"
     for language in LANGUAGES:
         command = [str(TOOLS / "gen-sdk"), language, "--schema", str(schema), "--out", str(sdk), "--version", VERSION]
         subprocess.run(command, env=os.environ | {"GOGC": "400"}, stdout=subprocess.DEVNULL, check=True)

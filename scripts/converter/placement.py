@@ -2,7 +2,8 @@
 
 import hashlib
 import json
-from collections.abc import Iterable
+from collections import defaultdict
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -10,11 +11,13 @@ from typing import Any
 import bind
 from compare import Facts
 from corpus import Case, Failure, cause_of
-from deploy import first_error
+from deploy import first_error, has_custom_resources
 from evaluator import STACK_NAME, UNKNOWN, Template
+from expected_failures import ExpectedFailures
 from physical_ids import opaque_id, physical_id
 from sample_values import text
 from sandbox import CommandFailed, Emulator, Sandbox, configuration
+from yaml_nodes import compose, field, mappings, node
 
 import yaml
 
@@ -34,6 +37,18 @@ class Placed:
     """The number of resources whose identifier is not a physical ID of the stack."""
     references: set[tuple[tuple[str, str], tuple[str, str]]]
     """Each resource with each one that its properties refer to."""
+    names: dict[tuple[str, str], str]
+    """The logical name of each resource."""
+
+
+def sample(cases: Sequence[Case], count: int, expected: ExpectedFailures) -> list[Case]:
+    """Takes templates in order until `count` can be placed. Those among them that are listed as unplaceable are tried too."""
+    selected: list[Case] = []
+    for case in cases:
+        if count > 0 and not expected.has("bind", case) and not has_custom_resources(case):
+            selected.append(case)
+            count -= not expected.has("place", case)
+    return selected
 
 
 def is_nested(case: Case) -> bool:
@@ -78,10 +93,10 @@ def place(case: Case, binaries: Path, aws: Emulator, facts: Facts) -> Placed | F
     aws.admin("PUT", "stacks", stacks)
     (case.directory / "stacks.json").write_text(json.dumps(stacks, indent=1))
     own = [resource for resource in created.values() if not _is_wrapper(resource)]
-    resources = {(resource["type"], resource["id"]) for resource in own}
+    names = {(resource["type"], resource["id"]): resource["urn"].split("::", 3)[3] for resource in own}
     listed = {resource["physicalId"] for resource in stack["resources"].values()}
-    indirect = sum(identifier not in listed for _, identifier in resources)
-    return Placed(PARENT_NAME if is_nested(case) else STACK_NAME, secrets, resources, indirect, references(own))
+    indirect = sum(identifier not in listed for _, identifier in names)
+    return Placed(PARENT_NAME if is_nested(case) else STACK_NAME, secrets, set(names), indirect, references(own), names)
 
 
 def cloud_resources(sandbox: Sandbox) -> dict[str, dict[str, Any]]:
@@ -110,6 +125,7 @@ def _deploy(case: Case, binaries: Path, aws: Emulator, template: Template, tags:
     """Creates the resources from a throwaway Pulumi stack, and returns them by URN."""
     sandbox = Sandbox(case.directory / "placement", binaries, aws)
     sandbox.generate(case.pcl)
+    _order_twins(sandbox.project / "Main.yaml")
     path = sandbox.project / "Pulumi.yaml"
     project = yaml.safe_load(path.read_text())
     config = project["config"] = project.get("config") or {}
@@ -125,6 +141,28 @@ def _deploy(case: Case, binaries: Path, aws: Emulator, template: Template, tags:
     sandbox.init(values)
     sandbox.pulumi("up", "--yes", "--skip-preview", "--suppress-progress")
     return cloud_resources(sandbox)
+
+
+def _order_twins(program: Path) -> None:
+    """Makes resources with equal properties wait for each other, because the emulator assigns their ids in order of arrival."""
+    root = compose(program.read_text())
+    resources = field(root, "resources")
+    twins: dict[str, list[str]] = defaultdict(list)
+    for name, declaration in resources.value if resources else []:
+        resource = next(it for it in mappings(declaration) if field(it, "type"))
+        earlier = twins["".join(yaml.serialize(value) for key, value in resource.value if key.value in ("type", "properties"))]
+        if earlier:
+            dependencies = _ensure_field(_ensure_field(resource, "options", {}), "dependsOn", [])
+            dependencies.value += [node(f"${{{twin}}}") for twin in earlier]
+        earlier.append(name.value)
+    program.write_text(yaml.serialize(root))
+
+
+def _ensure_field(mapping: yaml.Node, name: str, default: object) -> yaml.Node:
+    if (value := field(mapping, name)) is None:
+        value = node(default)
+        mapping.value.append((node(name), value))
+    return value
 
 
 def _parameter(template: Template, name: str) -> dict[str, Any]:

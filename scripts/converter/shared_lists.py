@@ -21,13 +21,16 @@ from adoption import EMULATOR_FLAGS
 from corpus import Case, Failure, cause_of
 from deploy import first_error
 from evaluator import Template, load
+from expected_failures import ExpectedFailures
 from sandbox import CommandFailed, Emulator, Sandbox, configuration, emulator
 from takeover import Violation
+from yaml_nodes import compose, field, mappings, node
 
 import yaml
 
 MARKER = "added-by-the-edit"
-DEPLOY_FLOOR = 85
+# See `corpus.in_sample_order`.
+POOL = 556
 UP = ("up", "--yes", "--skip-preview", "--suppress-progress")
 # For the responses of custom resources.
 FLAGS = (*EMULATOR_FLAGS, "--s3-auto-bucket", "on")
@@ -70,7 +73,6 @@ SHARED_LISTS = [
 
 @dataclass
 class Result:
-    not_deployed: Failure | None = None
     failure: Failure | None = None
     children: int = 0
     """The separate resources whose parent's list was edited."""
@@ -87,21 +89,18 @@ def main() -> int:
     binaries = arguments.binaries.resolve()
     work = binaries.parent / "check-shared-lists"
     work.mkdir(exist_ok=True)
-    cases = [case for case in corpus.load(arguments.facts, work) if re.search(arguments.only, case.name)]
+    cases = corpus.load(arguments.facts, work)
+    expected = ExpectedFailures(cases)
+    cases = [case for case in cases if re.search(arguments.only, case.name) and not expected.has("bind", case)]
     # Parsing dominates the selection, so a sample stops early.
-    shuffled = corpus.shuffled(cases, arguments.seed)
-    selected = list(itertools.islice(filter(has_shared_list, shuffled), arguments.count))
+    ordered = corpus.in_sample_order(cases, arguments.seed, POOL)
+    selected = list(itertools.islice(filter(has_shared_list, ordered), arguments.count))
+    if not selected:
+        parser.error("no template is selected")
     results = corpus.in_parallel("editing", lambda case: check(case, binaries), selected)
-
-    deployed = [result for result in results if not result.not_deployed]
-    corpus.print_by_cause(result.not_deployed for result in results if result.not_deployed)
-    has_deployed = corpus.meets_floor("Templates with a shared list that deploy", len(deployed), len(results), DEPLOY_FLOOR)
-    children = [result.children for result in deployed if result.children]
+    children = [result.children for result in results if result.children]
     print(f"Separate resources in edited lists: {sum(children)}, in {len(children)} templates")
-    failures = [result.failure for result in deployed if result.failure]
-    corpus.print_by_cause(failures)
-    has_kept = corpus.meets_floor("Keep every separate resource", len(deployed) - len(failures), len(deployed), 100)
-    return int(not (has_deployed and has_kept and children))
+    return int(not expected.check("shared-lists", selected, [result.failure for result in results if result.failure]))
 
 
 def has_shared_list(case: Case) -> bool:
@@ -120,30 +119,28 @@ def has_shared_list(case: Case) -> bool:
 
 def check(case: Case, binaries: Path) -> Result:
     if rejection := bind.convert(case, binaries):
-        return Result(not_deployed=rejection)
-    if 'notImplemented("' in case.sources():
-        return Result(not_deployed=Failure(case, "placeholder", case.sources().split('notImplemented("')[1].split('")')[0]))
+        return Result(rejection)
     with emulator(binaries, *FLAGS) as aws:
         sandbox = Sandbox(case.directory / "deploy", binaries, aws)
-        result, is_deployed = Result(), False
+        result = Result()
         try:
             template = aws.prepare(case.template)
             answer_custom_resources(aws, template)
             sandbox.generate(case.pcl)
             sandbox.init(configuration(case.pcl, template))
             sandbox.pulumi(*UP)
-            is_deployed = True
             before = models(aws)
             result.children = sum(1 for _ in families(before))
             edit_program(sandbox.project)
             for step, command in [("the edit", UP), ("the refresh", (*UP, "--refresh"))]:
                 sandbox.pulumi(*command)
                 verify(before, models(aws), step)
+            if not result.children:
+                raise Violation("no separate resource adds to a list")
         except CommandFailed as error:
             (sandbox.work / "output.log").write_text(str(error))
             message = first_error(str(error))
-            failure = Failure(case, cause_of(message), message)
-            result.failure, result.not_deployed = (failure, None) if is_deployed else (None, failure)
+            result.failure = Failure(case, cause_of(message), message)
         except Violation as violation:
             result.failure = Failure(case, *violation.args)
         return result
@@ -179,7 +176,7 @@ def verify(before: Models, after: Models, step: str) -> None:
 
 
 def edit_program(project: Path) -> None:
-    """Adds an entry to every shared list. It edits YAML nodes, because PyYAML reads some scalars unlike the host."""
+    """Adds an entry to every shared list."""
     for path in project.rglob("*.yaml"):
         root = compose(path.read_text())
         for resource in list(mappings(root)):
@@ -201,30 +198,6 @@ def with_entry(old: yaml.Node | None, entry: Mapping[str, Any]) -> yaml.Node:
     elif (conditional := field(old, "fn::pulumi:if")) is not None:
         conditional.value[1:] = [with_entry(branch, entry) for branch in conditional.value[1:]]
     return old
-
-
-def mappings(root: yaml.Node) -> Iterator[yaml.Node]:
-    if isinstance(root, yaml.MappingNode):
-        yield root
-        yield from (found for _, value in root.value for found in mappings(value))
-    elif isinstance(root, yaml.SequenceNode):
-        yield from (found for item in root.value for found in mappings(item))
-
-
-def field(mapping: yaml.Node, name: str) -> yaml.Node | None:
-    pairs = mapping.value if isinstance(mapping, yaml.MappingNode) else []
-    return next((value for key, value in pairs if key.value == name), None)
-
-
-def node(value: object) -> yaml.Node:
-    return compose(json.dumps(value))
-
-
-def compose(text: str) -> yaml.Node:
-    composed: yaml.Node | None = yaml.compose(text)
-    if composed is None:
-        raise ValueError("the YAML document is empty")
-    return composed
 
 
 if __name__ == "__main__":
