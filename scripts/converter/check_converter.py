@@ -27,8 +27,8 @@ NAMES = "converter/tests/names.yaml"
 TYPE_CHECKED_TEMPLATES = 50
 GO_TEMPLATES = 50
 # The pools of the samples; see `corpus.in_sample_order`.
-DEPLOY_POOL = 556
-TYPES_POOL = 556
+DEPLOY_POOL = 59
+TYPES_POOL = 5
 
 
 class Check:

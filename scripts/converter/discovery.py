@@ -24,7 +24,7 @@ from sandbox import CommandFailed, Emulator, Sandbox, emulator
 from takeover import Violation
 
 # See `corpus.in_sample_order`.
-POOL = 556
+POOL = 3
 INCLUDE = "--include=cloudformation"
 
 

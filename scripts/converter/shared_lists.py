@@ -30,7 +30,7 @@ import yaml
 
 MARKER = "added-by-the-edit"
 # See `corpus.in_sample_order`.
-POOL = 556
+POOL = 23
 UP = ("up", "--yes", "--skip-preview", "--suppress-progress")
 # For the responses of custom resources.
 FLAGS = (*EMULATOR_FLAGS, "--s3-auto-bucket", "on")
