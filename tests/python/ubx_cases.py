@@ -153,11 +153,13 @@ def command(*arguments: str, **environment: str) -> str:
 
 def probe(address: str, user: str, path: str) -> None:
     token = sys.stdin.read()
-    # The user changes after the imports, because it may be unable to read the interpreter's files.
+    # The other user may be unable to read Python's files, and grpc imports modules when it creates a channel.
+    # The channel connects only at the call.
+    call = connect(address).unary_unary(path)
     if int(user) >= 0:
         os.setuid(int(user))
     try:
-        connect(address).unary_unary(path)(b"", metadata=[("authorization", f"Bearer {token}")] if token else [])
+        call(b"", metadata=[("authorization", f"Bearer {token}")] if token else [])
         print("OK")
     except grpc.RpcError as error:
         print(error.code().name)
