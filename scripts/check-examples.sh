@@ -7,11 +7,11 @@ command -v go >/dev/null || { echo "check-examples: no go found; install Go 1.26
 mkdir -p bin/tools
 tool=$PWD/bin/tools/check-examples
 [ -x "$tool" ] || echo "check-examples: building it from tools/check-examples (a few minutes, once)"
-(cd tools/check-examples && CGO_ENABLED=0 go build -trimpath -ldflags "-s -w" -o "$tool" .)
+scripts/go.sh -C tools/check-examples build -ldflags "-s -w" -o "$tool" .
 generator=${CARGO_TARGET_DIR:-target}/debug/pulumi-gen-aws-native
 [ -x "$generator" ] || { echo "check-examples: $generator is missing; run make generate" >&2; exit 1; }
 schema=$(mktemp)
 trap 'rm -f "$schema"' EXIT
 "$generator" export schema -o "$schema"
 "$tool" --schema "$schema"
-(cd tools/check-examples && CGO_ENABLED=0 go test -trimpath -count=1 .)
+scripts/go.sh -C tools/check-examples test -count=1 .

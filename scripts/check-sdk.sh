@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Makes all SDKs and shows that they work: within budget, every Python file compiles and a program runs against the engine's
+# usage: check-sdk.sh [all | python,nodejs,go,dotnet,java,generator]
+# Makes the SDKs and shows that they work: within budget, every Python file compiles and a program runs against the engine's
 # library, the whole Node SDK and a program type-check, the Go SDK declares nothing twice and a program builds. The tests
 # of gen-sdk then show that each of these checks fails on an SDK that is broken. Downloads stay in target/check-sdk.
 # The examples type-check, the .NET SDK parses, and a slim Java SDK (all of it with WHOLE_JAVA=1) compiles and deploys.
@@ -59,7 +60,6 @@ prepare_nodejs() {
 
 prepare_java() {
   local pom=tools/check-sdk/java/pom.xml
-  scripts/tools.sh pulumi pulumi-language-java || return
   [ "$(cat "$work/jars/.stamp" 2>/dev/null)" = "$(stamp "$pom")" ] && return
   rm -rf "$work/jars"
   mvn --quiet --batch-mode --file "$pom" org.apache.maven.plugins:maven-dependency-plugin:2.8:copy-dependencies \
@@ -68,8 +68,8 @@ prepare_java() {
 }
 
 generate() {
-  rm -rf "$examples" "$work/nodejs/examples"
-  scripts/sdk.sh all --check-budget --examples "$examples" && cp -R "$examples/nodejs" "$work/nodejs/examples"
+  rm -rf "${examples:?}/$1"
+  scripts/sdk.sh "$1" --check-budget --examples "$examples"
 }
 
 compile_java() {
@@ -93,7 +93,7 @@ python_examples() {
 }
 
 deploy_java() { PATH=$(dirname "$work")/debug:$root/bin/tools:$PATH tools/check-sdk/java/deploy.sh "$work/classes" "$work/jars"; }
-go_examples() { CGO_ENABLED=0 go -C tools/check-sdk/go run -trimpath ./typecheck "$root/sdk" "$examples"/go/*/main.go; }
+go_examples() { scripts/go.sh -C tools/check-sdk/go run ./typecheck "$root/sdk" "$examples"/go/*/main.go; }
 
 # The SDK is installed as people install it, since it reads its version from the installed package.
 run_python() {
@@ -109,31 +109,67 @@ construct_examples() {
     "$work/python/bin/python" -B tools/check-sdk/python/examples.py "$work/schema.json"
 }
 
-type_check() { (cd "$work/nodejs" && node_modules/.bin/tsc --project .); }
-build_go() { (cd "$root/tools/check-sdk/go" && CGO_ENABLED=0 go build -trimpath -o /dev/null .); }
-prove() {
-  (cd "$root/tools/gen-sdk" && CHECK_PYTHON=$work/python/bin/python CHECK_TSC=$work/nodejs/node_modules/.bin/tsc \
-    GEN_JAVA=$root/bin/tools/gen-java CHECK_NODE_MODULES=$work/nodejs/node_modules CGO_ENABLED=0 go test -trimpath -count=1 -skip "${skipped_tests:-}" ./...)
+type_check() {
+  rm -rf "$work/nodejs/examples"
+  cp -R "$examples/nodejs" "$work/nodejs/examples" && (cd "$work/nodejs" && node_modules/.bin/tsc --project .)
 }
 
-step "Python's packages" prepare_python
-step "Node's packages" prepare_nodejs
-step "all SDKs made, no finding, within budget" generate
-step "every Python file compiles" "$work/python/bin/python" tools/check-sdk/python/check.py sdk/python
-step "a Python program runs" run_python
-step "Python constructs every resource" construct_examples
-step "the Python examples type-check" python_examples
-step "the Node SDK, its examples and a TypeScript program type-check" type_check
-step "a Go program builds" build_go
-step "the Go examples type-check" go_examples
-step "the .NET SDK and its examples parse" "$work/python/bin/python" tools/check-sdk/dotnet/parse_csharp.py sdk/dotnet "$examples/dotnet"
-if [ -n "$java" ]; then
+build_go() { scripts/go.sh -C tools/check-sdk/go build -o /dev/null .; }
+prove() {
+  CHECK_PYTHON=$work/python/bin/python CHECK_TSC=$work/nodejs/node_modules/.bin/tsc GEN_JAVA=$root/bin/tools/gen-java \
+    CHECK_NODE_MODULES=$work/nodejs/node_modules scripts/go.sh -C tools/gen-sdk test -count=1 -skip "${skipped_tests:-}" ./...
+}
+
+check_python() {
+  step "Python's packages" prepare_python
+  step "Node's packages" prepare_nodejs
+  step "the Python SDK is made, within budget" generate python
+  step "every Python file compiles" "$work/python/bin/python" tools/check-sdk/python/check.py sdk/python
+  step "a Python program runs" run_python
+  step "Python constructs every resource" construct_examples
+  step "the Python examples type-check" python_examples
+}
+
+check_nodejs() {
+  step "Node's packages" prepare_nodejs
+  step "the Node SDK is made, within budget" generate nodejs
+  step "the Node SDK, its examples and a TypeScript program type-check" type_check
+}
+
+check_go() {
+  step "the Go SDK is made, within budget" generate go
+  step "a Go program builds" build_go
+  step "the Go examples type-check" go_examples
+}
+
+check_dotnet() {
+  step "Python's packages" prepare_python
+  step "the .NET SDK is made, within budget" generate dotnet
+  step "the .NET SDK and its examples parse" "$work/python/bin/python" tools/check-sdk/dotnet/parse_csharp.py sdk/dotnet "$examples/dotnet"
+}
+
+check_java() {
+  step "the Java SDK is made, within budget" generate java
+  [ -n "$java" ] || { echo "check-sdk: skipped: compiling and running Java needs a JDK and Maven"; return; }
   step "Java's packages" prepare_java
+  step "Java's language host" scripts/tools.sh pulumi pulumi-language-java
   step "the Java examples compile" tools/check-sdk/java/examples.sh sdk/java "$examples/java"
   step "a Java SDK compiles" compile_java
   step "a Java program deploys" deploy_java
-else
-  echo "check-sdk: skipped: compiling and running Java needs a JDK and Maven"
-  skipped_tests=Text/java
-fi
-step "the checks fail on broken SDKs" prove
+}
+
+check_generator() {
+  step "Python's packages" prepare_python
+  step "Node's packages" prepare_nodejs
+  step "the Java generator" scripts/tools.sh gen-java
+  if [ -n "$java" ]; then step "Java's packages" prepare_java; else skipped_tests=Text/java; fi
+  step "the checks fail on broken SDKs" prove
+}
+
+IFS=, read -r -a parts <<<"${1:-all}"
+[ "${parts[*]}" != all ] || parts=(python nodejs go dotnet java generator)
+for part in "${parts[@]}"; do
+  declare -F "check_$part" >/dev/null ||
+    { echo "check-sdk: unknown SDK '$part'; expected all, or some of python, nodejs, go, dotnet, java and generator" >&2; exit 2; }
+done
+for part in "${parts[@]}"; do "check_$part"; done

@@ -15,7 +15,5 @@ files '*.c' | xargs cc -fsyntax-only -Wall -Wextra -Werror
 files '*.py' | xargs "$venv/bin/ruff" check --no-cache
 files '*.py' ':!tests/' | xargs "$venv/bin/mypy" --strict --config-file scripts/mypy.ini --cache-dir "$venv/cache"
 
-# The flags of the tools' own builds, so that both share compiled packages.
-export CGO_ENABLED=0
-go run -trimpath github.com/rhysd/actionlint/cmd/actionlint@v1.7.12 .github/workflows/*.yml
-for tool in check-clients check-examples gen-java gen-sdk pulumi-cli; do go -C "tools/$tool" vet -trimpath ./...; done
+scripts/go.sh run github.com/rhysd/actionlint/cmd/actionlint@v1.7.12 .github/workflows/*.yml
+for tool in check-clients check-examples gen-java gen-sdk pulumi-cli; do scripts/go.sh -C "tools/$tool" vet ./...; done

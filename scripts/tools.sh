@@ -7,6 +7,13 @@ cd "$(dirname "$0")/.."
 out=$PWD/bin/tools
 mkdir -p "$out"
 
+MIN_PULUMI=v3.172.0
+is_supported_cli() {
+  local version
+  version=$(PULUMI_SKIP_UPDATE_CHECK=true "$1" version 2>/dev/null) &&
+    printf '%s\n' "$MIN_PULUMI" "v${version#v}" | sort -V -C
+}
+
 # provide NAME MODULE_DIR PACKAGE PINNED_MODULE VERSION_VARIABLE
 provide() {
   local name=$1 dir=$2 package=$3 module=$4 variable=$5 version found
@@ -16,7 +23,12 @@ provide() {
   if [ "$name" = pulumi-language-yaml ] && [ -n "$found" ] && "$found" --version >/dev/null 2>&1; then
     found=
   fi
+  if [ "$name" = pulumi ] && [ -n "$found" ] && ! is_supported_cli "$found"; then
+    [ -f "$out/.$name.version" ] || echo "tools: $found is older than $MIN_PULUMI or does not start, so it is not used" >&2
+    found=
+  fi
   if [ -n "$found" ]; then
+    rm -f "$out/.$name.version"
     ln -sf "$found" "$out/$name"
     return
   fi
@@ -25,8 +37,8 @@ provide() {
   fi
   command -v go >/dev/null || { echo "tools: neither $name nor Go found; install one of them" >&2; exit 1; }
   rm -f "$out/$name"
-  echo "tools: building $name $version from its Go module (a few minutes, once)"
-  (cd "tools/$dir" && CGO_ENABLED=0 go build -trimpath -ldflags "-s -w -X $variable=$version" -o "$out/$name" "$package") 2>&1 |
+  echo "tools: $name is not on PATH; building $version from its Go module (several minutes, once)"
+  scripts/go.sh -C "tools/$dir" build -ldflags "-s -w -X $variable=$version" -o "$out/$name" "$package" 2>&1 |
     sed '/^go: downloading /d' >&2
   echo "$version" >"$out/.$name.version"
 }
@@ -45,22 +57,22 @@ for tool; do
         github.com/pulumi/pulumi/sdk/v3/go/common/version.Version ;;
     pulumi-session)
       command -v go >/dev/null || { echo "tools: no Go found; install Go 1.26" >&2; exit 1; }
-      (cd tools/pulumi-cli && CGO_ENABLED=0 go build -trimpath -ldflags "-s -w" -o "$out/pulumi-session" ./session) ;;
+      scripts/go.sh -C tools/pulumi-cli build -ldflags "-s -w" -o "$out/pulumi-session" ./session ;;
     gen-sdk)
       command -v go >/dev/null || { echo "tools: no Go found; install Go 1.26, or use \`pulumi package gen-sdk\` (docs/user/sdks.md)" >&2; exit 1; }
       # Go builds nothing when nothing has changed; only the first build deserves a word.
       [ -x "$out/gen-sdk" ] || echo "tools: building gen-sdk from tools/gen-sdk (a few minutes, once)"
-      (cd tools/gen-sdk && CGO_ENABLED=0 go build -trimpath -ldflags "-s -w" -o "$out/gen-sdk" .) ;;
+      scripts/go.sh -C tools/gen-sdk build -ldflags "-s -w" -o "$out/gen-sdk" . ;;
     gen-java)
       command -v go >/dev/null || { echo "tools: no Go found; install Go 1.26" >&2; exit 1; }
       [ -x "$out/gen-java" ] || echo "tools: building gen-java from tools/gen-java (a few minutes, once)"
-      (cd tools/gen-java && CGO_ENABLED=0 go build -trimpath -ldflags "-s -w" -o "$out/gen-java" .) ;;
+      scripts/go.sh -C tools/gen-java build -ldflags "-s -w" -o "$out/gen-java" . ;;
     pulumi-language-java)
       provide pulumi-language-java gen-java github.com/pulumi/pulumi-java/pkg/cmd/pulumi-language-java github.com/pulumi/pulumi-java \
         github.com/pulumi/pulumi-java/pkg/version.Version ;;
     bind-pcl)
       command -v go >/dev/null || { echo "tools: no Go found; install Go 1.26" >&2; exit 1; }
-      (cd tools/gen-sdk && CGO_ENABLED=0 go build -trimpath -ldflags "-s -w" -o "$out/bind-pcl" ./bind-pcl) ;;
+      scripts/go.sh -C tools/gen-sdk build -ldflags "-s -w" -o "$out/bind-pcl" ./bind-pcl ;;
     *) echo "tools: unknown tool $tool" >&2; exit 2 ;;
   esac
 done
