@@ -16,6 +16,9 @@ RUST_TEST_THREADS ?= $(shell expr `getconf _NPROCESSORS_ONLN` + 2)
 # Python keep its bytecode.
 TEST = RUST_TEST_THREADS=$(RUST_TEST_THREADS) GOGC=400 PYTHONDONTWRITEBYTECODE= \
 	OUTER_RUSTC_WRAPPER="$(RUSTC_WRAPPER)" RUSTC_WRAPPER="$(CURDIR)/scripts/test-rustc.sh" $(CARGO) test
+# The slowest tests that need only Cargo. They go through every type, and `make check` leaves them to `make test`.
+SWEEPS := every_type::every_type_completes forms::normalized_models_survive forms::realistic::filled_in_models maximal::maximal_states \
+	references::generated_ids list_inputs::lists_report refreshes::report_names explain::explains_every
 # For programs that run only briefly, so that optimizing them takes longer than it saves.
 UNOPTIMIZED := $(foreach crate,emulator provider,--config profile.dev.package.$(crate).opt-level=0)
 # A Python environment with Pulumi's gRPC stubs, for the tools that drive the provider from outside.
@@ -127,7 +130,8 @@ tools: ## Do the same for the CLI and the reference YAML host
 .PHONY: check
 check: generate ## Run the tests that need only Cargo [ONLY=NAME]
 	@$(BUILD) --example tiny_plugin
-	$(TEST) $(QUIET) --workspace --no-fail-fast --lib --bin pulumi-gen-aws-native --bin cloudcontrol-emulator --test it --test depth $(ONLY)
+	$(TEST) $(QUIET) --workspace --no-fail-fast --lib --bin pulumi-gen-aws-native --bin cloudcontrol-emulator --test it --test depth \
+		-- $(or $(ONLY),$(addprefix --skip ,$(SWEEPS)))
 
 .PHONY: test
 test: pulumi generate $(GRPC_PYTHON) $(SAM_PYTHON) $(SDK_PYTHON) ## Run all tests, also those with the Pulumi engine [FACTS=DIR adds the tests of recordings]

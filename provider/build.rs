@@ -37,6 +37,11 @@ enum Evidence {
 fn main() {
     record_commit();
     linker::configure();
+    // In place of `debug_assertions`, which the development profile turns off.
+    println!("cargo::rustc-check-cfg=cfg(development)");
+    if !is_release() {
+        println!("cargo::rustc-cfg=development");
+    }
     let results = [
         compile("equivalents", build::equivalents::emit),
         compile("existence", build::existence::emit),
@@ -56,12 +61,17 @@ fn main() {
 /// alone does not recompile the crate.
 fn record_commit() {
     println!("cargo::rerun-if-changed=src");
-    if std::env::var("PROFILE").is_ok_and(|profile| profile == "release")
+    if is_release()
         && let Some(reflog) = rev_parse(&["--git-path", "logs/HEAD"])
     {
         println!("cargo::rerun-if-changed={reflog}");
     }
     println!("cargo::rustc-env=GIT_COMMIT={}", rev_parse(&["--short", "HEAD"]).as_deref().unwrap_or("unknown"));
+}
+
+/// Whether the profile is `release` or inherits from it.
+fn is_release() -> bool {
+    std::env::var("PROFILE").is_ok_and(|profile| profile == "release")
 }
 
 fn rev_parse(arguments: &[&str]) -> Option<String> {

@@ -3,6 +3,7 @@
 # Installs the provider and the emulator outside the checkout, as a user would, and deploys examples/python on the
 # published SDK with an empty Pulumi home. `git` installs the last commit, not the working tree. `static` runs the
 # provider in a root directory without shared libraries, which needs root or unprivileged user namespaces.
+# SDK_PYTHON may name an interpreter that already has the example's requirements.
 set -euo pipefail
 repository=$(cd "$(dirname "$0")/.." && pwd)
 work=$(mktemp -d)
@@ -93,19 +94,21 @@ move_plugin_to_empty_root() {
 }
 
 deploy_with_published_sdk() (
-  local version
+  local version python=${SDK_PYTHON:-venv/bin/python}
   export PULUMI_DISABLE_AUTOMATIC_PLUGIN_ACQUISITION=true
   cd "$work/program"
   cp "$repository"/examples/python/{Pulumi.yaml,main.py,requirements.txt} .
-  python3 -m venv venv
-  venv/bin/pip install --quiet --disable-pip-version-check --no-compile --requirement requirements.txt
+  if [ -z "${SDK_PYTHON:-}" ]; then
+    python3 -m venv venv
+    venv/bin/pip install --quiet --disable-pip-version-check --no-compile --requirement requirements.txt
+  fi
   version=$(sed -n 's/^pulumi[-_]aws[-_]native==//p' requirements.txt)
   "$provider" install --as "$version"
   if [ -d "$work/root" ]; then move_plugin_to_empty_root "$version"; fi
-  venv/bin/python main.py up
+  "$python" main.py up
   pulumi stack output queueUrl --stack dev | grep /orders-
   [ -d "$work/root" ] || "$provider" doctor --stack dev
-  venv/bin/python main.py destroy
+  "$python" main.py destroy
   [ -d "$work/root" ] || "$provider" uninstall
 )
 

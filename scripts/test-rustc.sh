@@ -3,7 +3,7 @@
 # optimizing them takes far longer than it saves. Cargo's profiles cannot tell a package's tests from its library.
 for argument; do
   if [[ $argument == --test || $argument == */examples/*.rs ]]; then
-    set -- "$@" -C opt-level=0
+    set -- "$@" -C opt-level=0 -C debug-assertions=off
     break
   fi
 done

@@ -6,10 +6,12 @@
 //! | module | purpose |
 //! |---|---|
 //! | `error`, `suggest` | errors and "did you mean" |
+//! | `compact` | a smaller copy of a schema that is being received |
 //! | `types`, `definitions` | property types; resources, functions and named types |
 //! | `section` | the index of one schema section, and token resolution |
 //! | `package` | the entry point |
 
+mod compact;
 mod definitions;
 mod error;
 mod package;
@@ -17,6 +19,7 @@ mod section;
 mod suggest;
 mod types;
 
+pub use compact::Compactor;
 pub use definitions::{Function, NamedType, Object, Property, Resource, Returns};
 pub use error::Error;
 pub use package::{BaseProvider, Header, Package, Parameterization};

@@ -13,8 +13,8 @@ const OPTIONS: [&str; 2] = [
 
 /// Passes each supported option to the linker. A cross build gets none, because it cannot run a test program.
 pub fn configure() {
-    let is = |name, expected: &str| var(name).is_ok_and(|value| value == expected);
-    if is("PROFILE", "release") && is("CARGO_CFG_TARGET_OS", "linux") && var("HOST") == var("TARGET") {
+    let is_linux = var("CARGO_CFG_TARGET_OS").is_ok_and(|system| system == "linux");
+    if crate::is_release() && is_linux && var("HOST") == var("TARGET") {
         for option in OPTIONS.into_iter().filter(|option| is_supported(option).unwrap_or(false)) {
             println!("cargo::rustc-link-arg-bins={option}");
         }

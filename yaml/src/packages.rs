@@ -1,6 +1,5 @@
 //! Resolves tokens to schema definitions, loading each package once per run.
 
-pub(crate) mod compact;
 pub(crate) mod descriptor;
 pub(crate) mod methods;
 mod replace_on_changes;

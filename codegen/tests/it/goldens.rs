@@ -1,6 +1,6 @@
 //! Golden tests: `golden/NAME/schema.json` holds one or more schemas, and `expected.txt` their output.
 //!
-//! `ACCEPT_GOLDENS=1 cargo test -p codegen --test it goldens` rewrites the expected files.
+//! `ACCEPT_GOLDENS=1 cargo test --workspace --test it goldens` rewrites the expected files.
 #![allow(clippy::disallowed_methods, reason = "the switch that rewrites goldens is read from the environment")]
 
 use crate::common;
@@ -54,7 +54,7 @@ fn output_matches_goldens() {
     }
     assert!(
         differing.is_empty(),
-        "{} goldens differ:{}\nIf that is right, run `ACCEPT_GOLDENS=1 cargo test -p codegen --test it goldens` and read the diff.",
+        "{} goldens differ:{}\nIf that is right, run `ACCEPT_GOLDENS=1 cargo test --workspace --test it goldens` and read the diff.",
         differing.len(),
         differing.concat()
     );

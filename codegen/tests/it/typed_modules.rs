@@ -1,6 +1,6 @@
 //! Golden test of the typed modules.
 //!
-//! `ACCEPT=1 cargo test -p codegen --test it typed_modules` rewrites `typed_modules/zoo.rs`.
+//! `ACCEPT=1 cargo test --workspace --test it typed_modules` rewrites `typed_modules/zoo.rs`.
 #![allow(clippy::disallowed_methods, reason = "a golden is rewritten by an explicit switch")]
 
 use crate::common;

@@ -68,7 +68,8 @@ const ROLE_PROPERTIES: &[&str] = &[
 ];
 
 /// Whether the tables above list `key` under `parent` (empty at the top level), or have no table for `parent`. Every
-/// lookup by key asserts this in a debug build, and a test compares the tables with the package schema.
+/// lookup by key asserts this in a development build, and a test compares the tables with the package schema.
+#[cfg(development)]
 pub(super) fn is_declared(parent: &str, key: &str) -> bool {
     match PROPERTIES.iter().find(|(name, _)| *name == parent) {
         Some((_, properties)) => properties.contains(&key),

@@ -30,7 +30,8 @@ impl<'a> Reader<'a> {
 
     /// Nested keys are case-insensitive, as in the Go provider's JSON decoder. An exact match takes precedence.
     pub(super) fn get(&self, key: &str) -> Option<&'a Value> {
-        debug_assert!(super::keys::is_declared(self.prefix, key), "undeclared setting {}", self.path(key));
+        #[cfg(development)]
+        assert!(super::keys::is_declared(self.prefix, key), "undeclared setting {}", self.path(key));
         let matches = |name: &str| !self.prefix.is_empty() && name.eq_ignore_ascii_case(key);
         self.values.get(key).or_else(|| self.values.iter().find_map(|(name, value)| matches(name).then_some(value)))
     }

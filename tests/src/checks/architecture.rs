@@ -1,10 +1,11 @@
-//! The dependency rules of ARCHITECTURE.md, which `tests/it/architecture.rs` enforces.
+//! The dependency rules of ARCHITECTURE.md, which `tests/architecture.rs` enforces.
 
 /// Each crate and the workspace crates that it may depend on, apart from dev- and build-dependencies.
 pub const ALLOWED: &[(&str, &[&str])] = &[
     ("cfn", &[]),
     ("codegen", &["cfn", "lowering", "metadata"]),
     ("converter", &["cfn", "generated", "metadata", "protocol", "provider", "value"]),
+    ("demo", &[]),
     ("emulator", &["cfn", "generated"]),
     ("generated", &["metadata"]),
     ("lowering", &["cfn", "metadata"]),

@@ -195,8 +195,24 @@ impl Sandbox {
 
     /// The state as `pulumi stack export` writes it: secrets encrypted.
     pub fn export(&self) -> Result<Json> {
+        if let Some(export) = self.export_from_checkpoint() {
+            return Ok(export);
+        }
         let output = self.succeed(&["stack", "export"])?;
         serde_json::from_str(&output.out).context("reading the exported state")
+    }
+
+    /// Saves a start of the CLI in the usual case: the backend has one stack, and that has been deployed.
+    fn export_from_checkpoint(&self) -> Option<Json> {
+        let entries = |folder: PathBuf| std::fs::read_dir(folder).into_iter().flatten().flatten().map(|it| it.path());
+        let files = entries(self.backend().join("stacks")).flat_map(entries);
+        let [file] = &Vec::from_iter(files.filter(|file| file.extension() == Some("json".as_ref())))[..] else {
+            return None;
+        };
+        let mut export: Json = serde_json::from_slice(&std::fs::read(file).ok()?).ok()?;
+        let deployment = export.as_object_mut()?.remove("checkpoint")?.as_object_mut()?.remove("latest")?;
+        export["deployment"] = deployment;
+        Some(export)
     }
 
     /// The custom resources in the state, excluding providers.

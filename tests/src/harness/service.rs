@@ -43,5 +43,14 @@ pub fn stdout_of(command: &mut Command) -> Result<String> {
 
 /// The interpreter with `pulumi` and `grpcio` that `make test` installs.
 pub fn grpc_python() -> PathBuf {
-    repository().join(option_env!("CARGO_TARGET_DIR").unwrap_or("target")).join("replay/bin/python")
+    python_of("replay")
+}
+
+/// The interpreter with the requirements of `examples/python`, the published SDK among them, that `make test` installs.
+pub fn published_sdk_python() -> PathBuf {
+    python_of("published-sdk")
+}
+
+fn python_of(environment: &str) -> PathBuf {
+    repository().join(option_env!("CARGO_TARGET_DIR").unwrap_or("target")).join(environment).join("bin/python")
 }

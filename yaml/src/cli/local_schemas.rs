@@ -6,11 +6,10 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use bytes::Bytes;
-use package_schema::Package;
+use package_schema::{Compactor, Package};
 
 use crate::diagnostic::{Result, error};
 use crate::packages::SchemaSource;
-use crate::packages::compact::Compactor;
 use crate::packages::descriptor::Descriptor;
 use crate::project::plugins;
 use crate::rpc::schemas;

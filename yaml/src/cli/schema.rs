@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use annotate_snippets::Renderer;
+use package_schema::Compactor;
 use serde_json::Value as Json;
 
 use super::check::read_manifest;
@@ -13,7 +14,6 @@ use super::local_schemas::LocalSchemas;
 use crate::ast::Pin;
 use crate::diagnostic::{Diagnostics, Result, error};
 use crate::editor_schema::{Selection, program_schema};
-use crate::packages::compact::Compactor;
 use crate::packages::descriptor::Descriptor;
 use crate::project::Project;
 

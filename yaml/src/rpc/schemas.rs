@@ -5,6 +5,7 @@ use std::process::Stdio;
 use std::time::Duration;
 
 use bytes::Bytes;
+use package_schema::Compactor;
 use protocol::loader;
 use protocol::pulumirpc::parameterize_request::{Parameters, ParametersValue};
 use protocol::pulumirpc::resource_provider_client::ResourceProviderClient;
@@ -17,7 +18,6 @@ use super::connection::channel;
 use super::schema_stream::get_schema;
 use super::worker;
 use crate::packages::SchemaSource;
-use crate::packages::compact::Compactor;
 use crate::packages::descriptor::{Descriptor, Parameter};
 use crate::project::plugins;
 

@@ -4,8 +4,9 @@ use std::path::Path;
 use std::process::Command;
 
 use serde_json::Value as Json;
-use tests::architecture::{ALLOWED, IMPURE_DEPENDENCIES, PURE, WIRE_FOLDERS};
-use tests::binaries::repository;
+
+use crate::checks::architecture::{ALLOWED, IMPURE_DEPENDENCIES, PURE, WIRE_FOLDERS};
+use crate::harness::binaries::repository;
 
 fn packages() -> Vec<(String, Vec<(String, bool)>)> {
     let output = Command::new(env!("CARGO"))
@@ -166,13 +167,13 @@ fn collect(folder: &Path, sources: &mut Vec<std::path::PathBuf>) {
 #[test]
 fn binaries_of_make_targets_exist() {
     let makefile = std::fs::read_to_string(repository().join("Makefile")).unwrap();
-    let names: Vec<&str> = ["-p tests --bin ", "@$(TARGET)/debug/", "@$(TARGET)/release/"]
+    let names: Vec<&str> = ["@$(TARGET)/debug/", "@$(TARGET)/release/", "@$(STATIC_TARGET)/dist/"]
         .into_iter()
         .flat_map(|prefix| makefile.split(prefix).skip(1))
         .map(|rest| rest.split_whitespace().next().unwrap_or_default())
-        .filter(|name| *name != "pulumi-gen-aws-native")
+        .filter(|name| !["pulumi-gen-aws-native", "demo"].contains(name))
         .collect();
-    assert!(names.contains(&"demo"), "{names:?}");
+    assert!(names.contains(&"matrix") && names.contains(&"bench"), "{names:?}");
     for name in names {
         let path = repository().join("tests/src/bin").join(name);
         assert!(path.with_extension("rs").is_file() || path.join("main.rs").is_file(), "{name} has no source");

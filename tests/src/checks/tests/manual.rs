@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::PathBuf;
 
-use tests::harness::binaries::repository;
+use crate::harness::binaries::repository;
 
 fn pages() -> Vec<(PathBuf, String)> {
     let folders = ["", "docs", "docs/decisions", "docs/dev", "docs/emulator", "docs/user", "examples"];

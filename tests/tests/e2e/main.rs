@@ -1,7 +1,6 @@
 //! End-to-end tests with real processes: the provider, the emulator and the Pulumi engine.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, reason = "a test stops at its first failure")]
 
-mod architecture;
 mod assets;
 mod attached;
 mod bad_input;
@@ -15,21 +14,18 @@ mod default_tags;
 mod demo;
 mod documented;
 mod emptying;
-mod errors;
 mod examples;
 mod extension_resource;
 mod functions;
 mod generated_model;
 mod hand_written_in_engine;
 mod interop;
-mod layers;
 mod list;
 mod live;
 mod load;
 mod lookups;
 mod lumi;
 mod lumi_engine;
-mod manual;
 mod matrix;
 mod ministack;
 mod options;

@@ -238,5 +238,7 @@ fn release_archives_deploy_the_published_sdk_and_serve_a_download_url() {
         assert_eq!(fs::read_dir(&dist).unwrap().count(), 0);
     }
     output(pack.arg("--allow-dynamic"), 0);
-    assert_contains(&output(script("check-install.sh").arg("archive").arg(dist.path()), 0), &["check-install: passed"]);
+    let mut check = script("check-install.sh");
+    check.arg("archive").arg(dist.path()).env("SDK_PYTHON", tests::harness::service::published_sdk_python());
+    assert_contains(&output(&mut check, 0), &["check-install: passed"]);
 }

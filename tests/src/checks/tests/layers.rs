@@ -5,7 +5,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use proc_macro2::{Delimiter, TokenStream, TokenTree};
-use tests::harness::binaries::repository;
+
+use crate::harness::binaries::repository;
 
 const LAYERED_CRATES: [&str; 7] = ["codegen", "converter", "emulator", "lowering", "provider", "ubx", "yaml"];
 

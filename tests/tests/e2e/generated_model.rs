@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 use std::path::PathBuf;
+use std::sync::LazyLock;
 
 use codegen::compat::baseline::Baseline;
 use codegen::compat::inventory::Inventory;
@@ -58,9 +59,12 @@ fn accepted_inventory() -> Inventory {
         .unwrap()
 }
 
+/// The tests share this run.
+static STRAIGHT: LazyLock<Output> = LazyLock::new(|| output(|_| {}));
+
 #[test]
 fn every_record_matches_the_generator_model() {
-    let output = output(|_| {});
+    let output = &*STRAIGHT;
     assert_eq!(output.resources.len(), generated::resources().count());
     for model in &output.resources {
         let record = generated::resource(&model.token).unwrap();
@@ -70,8 +74,9 @@ fn every_record_matches_the_generator_model() {
 
 #[test]
 fn the_order_of_files_does_not_matter() {
-    let (straight, reversed) = (output(|_| {}), output(|sources| sources.reverse()));
+    let reversed = output(|sources| sources.reverse());
+    let straight = &*STRAIGHT;
     assert_eq!(straight.resources, reversed.resources);
     let text = |output: &Output| serde_json::to_string(&output.package).unwrap();
-    assert!(text(&straight) == text(&reversed), "the package schema depends on the order of the files");
+    assert!(text(straight) == text(&reversed), "the package schema depends on the order of the files");
 }

@@ -1,7 +1,8 @@
 //! Removes descriptions and whitespace from a schema while it is received. They are most of its size.
 
+/// Compacts a JSON document that arrives in chunks. The default also empties its descriptions.
 #[derive(Default)]
-pub(crate) struct Compactor {
+pub struct Compactor {
     json: Vec<u8>,
     state: State,
     /// The current string is a description, which becomes empty.
@@ -18,10 +19,12 @@ enum State {
 }
 
 impl Compactor {
+    /// Creates a compactor that removes whitespace, and descriptions unless `keeps_descriptions` is set.
     pub fn new(keeps_descriptions: bool) -> Self {
         Self { keeps_descriptions, ..Self::default() }
     }
 
+    /// Appends the next chunk, which may end anywhere.
     pub fn push(&mut self, mut chunk: &[u8]) {
         while let Some(&byte) = chunk.first() {
             let mut length = 1;
@@ -46,6 +49,7 @@ impl Compactor {
         }
     }
 
+    /// Returns the compact document.
     pub fn finish(self) -> Vec<u8> {
         self.json
     }

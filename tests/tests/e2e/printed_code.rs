@@ -7,6 +7,7 @@ use serde_json::{Value as Json, json};
 use tests::harness::binaries::{built, repository, tools};
 use tests::harness::cloud::Cloud;
 use tests::harness::sandbox::Sandbox;
+use tests::harness::service::published_sdk_python;
 
 const REGION: &str = "eu-west-1";
 
@@ -52,10 +53,7 @@ fn printed_python_runs_on_the_published_sdk() {
     assert!(printed.contains("instance_tenancy=\""), "{printed}");
     assert!(!printed.contains("recursive_logging") && output.contains("1.84.0 lacks: recursiveLogging"), "{output}");
 
-    let requirements = repository().join("examples/python/requirements.txt");
-    let python = sandbox.program().join("venv/bin/python");
-    execute(&sandbox, Path::new("python3"), &["-m", "venv", "venv"]);
-    execute(&sandbox, &python, &["-m", "pip", "install", "--no-compile", "-r", requirements.to_str().unwrap()]);
+    let python = published_sdk_python();
     let run = |runner: &str, file: &str| -> Json {
         let runner = repository().join("tests/programs/python").join(runner);
         serde_json::from_str(&execute(&sandbox, &python, &[runner.to_str().unwrap(), file])).unwrap()

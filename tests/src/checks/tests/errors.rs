@@ -1,7 +1,7 @@
 //! Checks that the messages which docs/user/errors.md quotes are in the provider's source.
 
-use tests::checks::literals;
-use tests::harness::binaries::repository;
+use crate::checks::literals;
+use crate::harness::binaries::repository;
 
 const PAGE: &str = "docs/user/errors.md";
 

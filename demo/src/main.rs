@@ -1,8 +1,28 @@
 //! `make demo`: takes a stack from `pulumi up` to `pulumi destroy` on the emulator.
+//!
+//! The scenario and its harness belong to the `tests` crate. Only their files are compiled here, so that a first run
+//! does not wait for the rest of that crate and its dependencies.
 #![allow(clippy::print_stdout, clippy::print_stderr, reason = "printing progress is what this program is for")]
 
 use std::process::ExitCode;
 use std::time::Instant;
+
+#[path = "../../tests/src/harness"]
+#[allow(dead_code, reason = "the tests use the rest")]
+mod harness {
+    pub mod binaries;
+    pub mod cloud;
+    pub mod endpoint;
+    pub mod http;
+    pub mod plan;
+    pub mod sandbox;
+}
+
+#[path = "../../tests/src/scenarios"]
+#[allow(dead_code, reason = "the tests use the rest")]
+mod scenarios {
+    pub mod demo;
+}
 
 /// Deploys, updates and destroys an example stack on the Cloud Control emulator.
 #[derive(clap::Parser)]
@@ -22,7 +42,7 @@ fn main() -> ExitCode {
     if profile != "test" {
         println!("Emulator profile: {profile}, seed {seed}.");
     }
-    match tests::scenarios::demo::run_with_profile(&profile, seed, &mut |line| println!("{line}")) {
+    match scenarios::demo::run_with_profile(&profile, seed, &mut |line| println!("{line}")) {
         Ok(_) => {
             println!(
                 "\nDemo passed in {} s. To deploy to an AWS account, see examples/README.md.",

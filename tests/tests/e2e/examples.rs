@@ -7,6 +7,7 @@ use serde_json::{Value as Json, json};
 use tests::harness::binaries::{built, repository};
 use tests::harness::cloud::Cloud;
 use tests::harness::sandbox::Sandbox;
+use tests::harness::service::published_sdk_python;
 
 use crate::support::{assert_destroys, assert_settled, stack_outputs};
 
@@ -39,6 +40,7 @@ fn run_inline(example: &str, files: &[&str], install: &str, start: &str) -> Json
             .env_remove("AWS_PROFILE")
             .envs(sandbox.command(&[]).unwrap().get_envs().filter_map(|(name, value)| Some((name, value?))))
             .env("PLUGIN_FOLDER", built("pulumi-resource-aws-native").unwrap().parent().unwrap())
+            .env("PYTHON", published_sdk_python())
             .output()
             .unwrap();
         let printed = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
@@ -98,6 +100,16 @@ fn instance_example_deploys_updates_and_destroys() {
     assert_destroys(&sandbox, &cloud);
 }
 
+/// Other tests read the checkpoint, which is faster.
+#[test]
+fn harness_exports_what_the_cli_does() {
+    let cloud = Cloud::start().unwrap();
+    let sandbox = sandbox("network", &cloud);
+    sandbox.up().unwrap();
+    let exported: Json = serde_json::from_str(&sandbox.succeed(&["stack", "export"]).unwrap().out).unwrap();
+    assert_eq!(sandbox.export().unwrap(), exported);
+}
+
 #[test]
 fn serverless_api_example_builds_its_url() {
     assert!(run_yaml("serverless-api")["url"].as_str().unwrap().ends_with(".execute-api.eu-west-1.amazonaws.com"));
@@ -105,8 +117,7 @@ fn serverless_api_example_builds_its_url() {
 
 #[test]
 fn python_example_runs_on_the_published_sdk() {
-    let install = "python3 -m venv venv; venv/bin/pip install --quiet --no-compile -r requirements.txt";
-    let outputs = run_inline("python", &["main.py", "requirements.txt"], install, "venv/bin/python main.py");
+    let outputs = run_inline("python", &["main.py"], "", r#""$PYTHON" main.py"#);
     assert_eq!((&outputs["location"], &outputs["visibilityTimeout"]), (&json!("123456789012/eu-west-1"), &json!(60)));
     assert!(outputs["queueUrl"].as_str().unwrap().contains("/orders-"));
 }

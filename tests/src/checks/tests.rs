@@ -1,0 +1,6 @@
+//! Applies the static checks to the repository. They are unit tests so that `make check` runs them.
+
+mod architecture;
+mod errors;
+mod layers;
+mod manual;
