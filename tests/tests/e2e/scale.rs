@@ -1,10 +1,15 @@
 //! Small runs of `make scale` and `make bench`.
 
+use std::time::{Duration, Instant};
+
+use serde_json::json;
 use tests::harness::binaries::built;
 use tests::scenarios::bench::commands::Scenario;
 use tests::scenarios::bench::provider::Provider;
 use tests::scenarios::bench::{report, throughput};
 use tests::scenarios::scale::{Side, measure, table};
+
+use crate::support;
 
 #[test]
 fn a_hundred_resources_at_once_are_created_changed_and_destroyed() {
@@ -16,15 +21,31 @@ fn a_hundred_resources_at_once_are_created_changed_and_destroyed() {
 }
 
 #[test]
-fn rate_limited_refresh_reads_each_resource_once_and_is_rarely_throttled() {
+fn rate_limited_refresh_reads_each_resource_once() {
     let providers = [built("pulumi-resource-aws-native").unwrap()];
     let rows = Scenario::RateLimit(200).compare(&built("null-provider").unwrap(), &providers).unwrap();
     let (run, table) = (&rows[0].providers[0], report::table(&rows));
     assert_eq!(run.requests - run.throttled, 200, "{table}");
-    // At most the requests in flight when the burst runs out.
-    assert!(run.throttled <= 64, "{table}");
     let chart = report::chart(&rows);
     assert!(chart.contains(">refresh, 200 under a rate limit<") && !chart.contains("Go provider"), "{chart}");
+}
+
+/// The share of throttled requests depends on the machine, so the provider's unit tests check it on a virtual clock.
+/// This shows that the limiter sees AWS's responses and delays reads, by a bound that a slow machine cannot break.
+#[tokio::test]
+async fn throttled_read_slows_the_next_ones() {
+    let (cloud, provider) = support::Provider::on_emulator(json!({})).await;
+    let group = provider.resource("logs:LogGroup");
+    let created = group.create(&json!({"logGroupName": "app"})).await.unwrap();
+    cloud.rule(&json!({"when": {"operation": "read", "times": 1}, "then": {"throttle": {}}})).unwrap();
+    group.refresh(&created).await.unwrap();
+
+    let started = Instant::now();
+    for _ in 0..30 {
+        group.refresh(&created).await.unwrap();
+    }
+    // The rate has fallen from 200 to less than 30 requests per second, with a burst of a tenth of a second.
+    assert!(started.elapsed() > Duration::from_millis(800), "{:?}", started.elapsed());
 }
 
 #[tokio::test]
