@@ -51,7 +51,7 @@ jobs:
         id: test
         if: steps.refresh.outputs.changed
         continue-on-error: true
-        run: .ci/run
+        run: FULL=1 .ci/run
       - name: Open a pull request, as a draft if tests failed
         if: steps.refresh.outputs.changed
         env:

@@ -39,7 +39,7 @@ jobs:
           token: ${{ secrets.FACTS_TOKEN }}
       - name: Allow the user namespace of `make check-static`
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
-      - run: .ci/run
+      - run: FULL=1 .ci/run
       - run: make check-git-install
 
   build:
@@ -59,8 +59,8 @@ jobs:
       - name: Run the steps of `make dist`, as Windows has no make
         run: |
           cargo run --locked --package codegen -- generate --strict
-          cargo --config scripts/static.toml build --locked --release --workspace --exclude tests --bins
-          python scripts/dist.py "target/$(rustc --print host-tuple)/release" dist
+          cargo --config scripts/static.toml build --locked --profile dist --workspace --exclude tests --exclude demo --bins
+          python scripts/dist.py "target/$(rustc --print host-tuple)/dist" dist
       - uses: actions/upload-artifact@v4
         with:
           name: ${{ matrix.runner }}

@@ -1,0 +1,39 @@
+name: Weekly
+
+on:
+  schedule:
+    - cron: "43 3 * * 0"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  all:
+    if: vars.FACTS_REPOSITORY || !github.event.repository.fork
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          # The compatibility checks compare with released commits.
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: actions/setup-go@v6
+        with:
+          go-version-file: tools/pulumi-cli/go.mod
+          cache-dependency-path: tools/*/go.sum
+      - uses: actions/setup-python@v6
+        with:
+          python-version: "3.11"
+      - uses: ./.github/actions/facts
+        with:
+          repository: ${{ vars.FACTS_REPOSITORY }}
+          token: ${{ secrets.FACTS_TOKEN }}
+      - name: Allow the user namespace of `make check-static`
+        run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
+      - run: FULL=1 .ci/run
+      # A new seed can find an old fault, so other runs keep theirs: a change must fail only for its own faults.
+      - name: Search random histories with the run's ID as the seed
+        if: ${{ !cancelled() }}
+        run: make histories SEED="$GITHUB_RUN_ID"
