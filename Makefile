@@ -16,9 +16,11 @@ RUST_TEST_THREADS ?= $(shell expr `getconf _NPROCESSORS_ONLN` + 2)
 # Python keep its bytecode.
 TEST = RUST_TEST_THREADS=$(RUST_TEST_THREADS) GOGC=400 PYTHONDONTWRITEBYTECODE= \
 	OUTER_RUSTC_WRAPPER="$(RUSTC_WRAPPER)" RUSTC_WRAPPER="$(CURDIR)/scripts/test-rustc.sh" $(CARGO) test
-# The slowest tests that need only Cargo. They go through every type, and `make check` leaves them to `make test`.
-SWEEPS := every_type::every_type_completes forms::normalized_models_survive forms::realistic::filled_in_models maximal::maximal_states \
-	references::generated_ids list_inputs::lists_report refreshes::report_names explain::explains_every
+# The slowest tests that need only Cargo, which `make check` leaves to `make test`: sweeps, and inputs at the size limits.
+SLOW_TESTS := every_type::every_type_completes forms::normalized_models_survive forms::realistic::filled_in_models \
+	maximal::maximal_states references::generated_ids list_inputs::lists_report refreshes::report_names explain::explains_every \
+	http_responses::operation_survives_one_malformed interruption::killed_run breaking_gate::damaged_baseline \
+	limits::work_and_memory bad_schemas::oversized bad_input::large_schema
 # For programs that run only briefly, so that optimizing them takes longer than it saves.
 UNOPTIMIZED := $(foreach crate,emulator provider,--config profile.dev.package.$(crate).opt-level=0)
 # A Python environment with Pulumi's gRPC stubs, for the tools that drive the provider from outside.
@@ -131,7 +133,7 @@ tools: ## Do the same for the CLI and the reference YAML host
 check: generate ## Run the tests that need only Cargo [ONLY=NAME]
 	@$(BUILD) --example tiny_plugin
 	$(TEST) $(QUIET) --workspace --no-fail-fast --lib --bin pulumi-gen-aws-native --bin cloudcontrol-emulator --test it --test depth \
-		-- $(or $(ONLY),$(addprefix --skip ,$(SWEEPS)))
+		-- $(or $(ONLY),$(addprefix --skip ,$(SLOW_TESTS)))
 
 .PHONY: test
 test: pulumi generate $(GRPC_PYTHON) $(SAM_PYTHON) $(SDK_PYTHON) ## Run all tests, also those with the Pulumi engine [FACTS=DIR adds the tests of recordings]
