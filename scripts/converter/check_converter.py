@@ -26,8 +26,7 @@ STRINGS = "converter/tests/strings.yaml"
 NAMES = "converter/tests/names.yaml"
 TYPE_CHECKED_TEMPLATES = 50
 GO_TEMPLATES = 50
-# The pools of the samples; see `corpus.in_sample_order`.
-DEPLOY_POOL = 59
+# See `corpus.in_sample_order`.
 TYPES_POOL = 5
 
 
@@ -40,7 +39,7 @@ class Check:
         cases = corpus.load(arguments.facts, self.work)
         self.expected = ExpectedFailures(cases)
         self.cases = [case for case in cases if self._is_selected(case)]
-        self.sample = corpus.in_sample_order(self.cases, arguments.seed, DEPLOY_POOL)[: self._share(len(self.cases))]
+        self.sample = corpus.in_sample_order(self.cases, arguments.seed)[: self._share(len(self.cases))]
         self._bind_results: dict[Case, Failure | None] = {}
 
     def bind(self) -> bool:

@@ -29,8 +29,6 @@ from yaml_nodes import compose, field, mappings, node
 import yaml
 
 MARKER = "added-by-the-edit"
-# See `corpus.in_sample_order`.
-POOL = 23
 UP = ("up", "--yes", "--skip-preview", "--suppress-progress")
 # For the responses of custom resources.
 FLAGS = (*EMULATOR_FLAGS, "--s3-auto-bucket", "on")
@@ -93,7 +91,7 @@ def main() -> int:
     expected = ExpectedFailures(cases)
     cases = [case for case in cases if re.search(arguments.only, case.name) and not expected.has("bind", case)]
     # Parsing dominates the selection, so a sample stops early.
-    ordered = corpus.in_sample_order(cases, arguments.seed, POOL)
+    ordered = corpus.in_sample_order(cases, arguments.seed)
     selected = list(itertools.islice(filter(has_shared_list, ordered), arguments.count))
     if not selected:
         parser.error("no template is selected")
