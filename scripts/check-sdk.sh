@@ -170,6 +170,6 @@ IFS=, read -r -a parts <<<"${1:-all}"
 [ "${parts[*]}" != all ] || parts=(python nodejs go dotnet java generator)
 for part in "${parts[@]}"; do
   declare -F "check_$part" >/dev/null ||
-    { echo "check-sdk: unknown SDK '$part'; expected all, or some of python, nodejs, go, dotnet, java and generator" >&2; exit 2; }
+    { echo "check-sdk: unknown SDK '$part'; expected 'all' alone, or some of python, nodejs, go, dotnet, java and generator" >&2; exit 2; }
 done
 for part in "${parts[@]}"; do "check_$part"; done

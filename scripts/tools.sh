@@ -14,17 +14,28 @@ is_supported_cli() {
     printf '%s\n' "$MIN_PULUMI" "v${version#v}" | sort -V -C
 }
 
+# Prints the absolute path of the first such program on PATH that is not the one in bin/tools, under any spelling.
+find_elsewhere() {
+  local path
+  while IFS= read -r path; do
+    if ! [ "${path%/*}" -ef "$out" ] && { [ -L "$out/$1" ] || ! [ "$path" -ef "$out/$1" ]; }; then
+      (cd "${path%/*}" && echo "$PWD/$1")
+      return
+    fi
+  done < <(type -aP "$1" || true)
+}
+
 # provide NAME MODULE_DIR PACKAGE PINNED_MODULE VERSION_VARIABLE
 provide() {
   local name=$1 dir=$2 package=$3 module=$4 variable=$5 version found
   version=$(awk -v m="$module" '$1 == m {print $2} $2 == m {print $3}' "tools/$dir/go.mod" | head -n 1)
-  found=$(PATH=$(printf %s "$PATH" | tr ':' '\n' | grep -vxF "$out" | paste -sd: -) command -v "$name" || true)
+  found=$(find_elsewhere "$name")
   # Our own YAML host has the same name as the reference host, but only ours accepts --version.
   if [ "$name" = pulumi-language-yaml ] && [ -n "$found" ] && "$found" --version >/dev/null 2>&1; then
     found=
   fi
   if [ "$name" = pulumi ] && [ -n "$found" ] && ! is_supported_cli "$found"; then
-    [ -f "$out/.$name.version" ] || echo "tools: $found is older than $MIN_PULUMI or does not start, so it is not used" >&2
+    [ -f "$out/.$name.version" ] || echo "tools: $found is not used, because \`pulumi version\` does not print $MIN_PULUMI or later" >&2
     found=
   fi
   if [ -n "$found" ]; then
@@ -35,9 +46,9 @@ provide() {
   if [ -x "$out/$name" ] && [ "$(cat "$out/.$name.version" 2>/dev/null)" = "$version" ]; then
     return
   fi
-  command -v go >/dev/null || { echo "tools: neither $name nor Go found; install one of them" >&2; exit 1; }
+  command -v go >/dev/null || { echo "tools: found neither a usable $name nor Go; install one of them" >&2; exit 1; }
   rm -f "$out/$name"
-  echo "tools: $name is not on PATH; building $version from its Go module (several minutes, once)"
+  echo "tools: building $name $version from its Go module (several minutes, once)"
   scripts/go.sh -C "tools/$dir" build -ldflags "-s -w -X $variable=$version" -o "$out/$name" "$package" 2>&1 |
     sed '/^go: downloading /d' >&2
   echo "$version" >"$out/.$name.version"

@@ -15,8 +15,8 @@ class ExpectedFailures:
         """Exits if a row is malformed, or names a template that is not in `corpus`."""
         names = {case.name for case in corpus}
         self._records: dict[str, set[str]] = {step: set() for step in STEPS}
-        for number, line in enumerate(table.read_text().splitlines(), 1):
-            if line.startswith("#"):
+        for number, line in enumerate(table.read_text(encoding="utf-8-sig", errors="replace").splitlines(), 1):
+            if line.startswith("#") or not line.strip():
                 continue
             where = f"{table.name}:{number}"
             columns = line.split("\t")
