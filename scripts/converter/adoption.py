@@ -27,7 +27,7 @@ EMULATOR_FLAGS = ("--profile", "realistic", "--time-scale", "0", "--throttle", "
 # The most values that are changed in one stack.
 DRIFT = 8
 # See `corpus.in_sample_order`.
-POOL = 29
+POOL = 44
 
 
 @dataclass

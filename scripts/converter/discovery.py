@@ -24,7 +24,7 @@ from sandbox import CommandFailed, Emulator, Sandbox, emulator
 from takeover import Violation
 
 # See `corpus.in_sample_order`.
-POOL = 20
+POOL = 38
 INCLUDE = "--include=cloudformation"
 
 
