@@ -35,7 +35,8 @@ API_TOOL := --locked --manifest-path tools/public-api/Cargo.toml --target-dir $(
 PLUGIN := pulumi-resource-aws-native
 TOOLS := cloudcontrol-emulator pulumi-converter-cloudformation pulumi-gen-aws-native ubx-pulumi
 BINARIES := $(PLUGIN) pulumi-language-yaml $(TOOLS)
-STATIC_BUILD = $(CARGO) --config scripts/static.toml build --workspace
+# Cargo ignores a `--config` before the subcommand if another follows it.
+STATIC_BUILD = $(CARGO) build --config scripts/static.toml --workspace
 SHIPPED_BUILD = $(STATIC_BUILD) --profile dist
 STATIC_TARGET = $(TARGET)/$(shell rustc --print host-tuple)
 GENERATE_FLAGS = $(if $(SCHEMAS),--schemas "$(SCHEMAS)") $(if $(SOURCE),--source "$(SOURCE)") $(if $(ADD),--add "$(ADD)") $(if $(REGIONS),--region "$(REGIONS)") $(if $(STRICT),--strict)
