@@ -25,6 +25,7 @@ use super::notices::{NoticeKind, Notices, Once};
 use super::outcome::{Finished, read_interrupted};
 use super::ownership::{Claim, Origin, ReportedResource, claim};
 use super::read_back::{ReadBackError, malformed};
+use super::siblings::Siblings;
 use super::tracking::{Receipt, RecordedCreate};
 use super::{CloudControl, Created, Model, Operation};
 use crate::aws::journal::Journal;
@@ -57,6 +58,7 @@ pub struct Client<A> {
     once: Arc<Once>,
     pub(super) new_roles: NewRoles,
     pub(super) neighbors: Neighbors,
+    pub(super) siblings: Siblings,
     pub(super) names: Names,
     pub(super) types: TypeIndex,
 }
@@ -86,6 +88,7 @@ impl<A: Api> Client<A> {
             once: Arc::default(),
             new_roles: NewRoles::default(),
             neighbors: Neighbors::default(),
+            siblings: Siblings::default(),
             names: Names::default(),
             types: Box::new(|_| None),
         }

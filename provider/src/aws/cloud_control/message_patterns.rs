@@ -100,28 +100,8 @@ pub(super) const POLICY_NOT_PROPAGATED: &[&str] = &[
     "given cloudwatch logs permission to execute your function",
 ];
 
-/// A role is unauthorized, missing or invalid, which may be temporary for a new role.
-pub(super) const ROLE_UNUSABLE: &[&str] = &[
-    "is not authorized to perform",
-    "is not authorized to call",
-    "not have permission",
-    "not have the permission",
-    "not have required permission",
-    "not have the required permission",
-    "not have sufficient permission",
-    "not have adequate permission",
-    "n't have permission",
-    "access denied",
-    "not configured properly",
-    "is not valid",
-    "is invalid",
-    "cannot be found",
-    "could not be found",
-    "was not found",
-    "does not exist",
-    "trust relationship",
-    "trust policy",
-];
+/// The subjects of a rejection that a recent write to IAM can explain.
+pub(super) const IAM_SUBJECTS: &[&str] = &["role", "principal", "permission", "instance profile", "instanceprofile"];
 
 /// IAM actions that the caller needs, as opposed to the role.
 pub(super) const CALLER_IAM_ACTIONS: &[&str] =
@@ -154,7 +134,6 @@ pub(super) const NOT_SEEN_YET: &[&str] = &[
     "available state",
     "does not have an associated",
     "missing a source resource",
-    "concurrent modification",
 ];
 
 /// Another resource depends on the one to delete.

@@ -50,6 +50,7 @@ pub mod retry;
 mod run;
 mod salvage;
 pub mod sdk;
+mod siblings;
 pub mod status;
 pub mod tap;
 pub(crate) mod tracking;

@@ -64,19 +64,8 @@ impl Neighbors {
 
     /// Returns the policy for a failure that a recent change may explain.
     pub(super) fn verdict(&self, failed: FailedRequest<'_>) -> Retry {
-        let FailedRequest { mutation, code, message, .. } = failed;
-        let class = if code.is_empty() { ErrorClass::GeneralService } else { ErrorClass::of(code) };
-        let may_be_stale = matches!(
-            class,
-            ErrorClass::AlreadyExists
-                | ErrorClass::GeneralService
-                | ErrorClass::InvalidRequest
-                | ErrorClass::NotFound
-                | ErrorClass::ResourceConflict
-        );
-        if !may_be_stale || contains_any(message, DENIALS) || contains_any(message, INVALID_MODEL) {
-            return Retry::No;
-        }
+        let FailedRequest { mutation, message, .. } = failed;
+        let Some(class) = failed.stale_class() else { return Retry::No };
         let changes = self.changes();
         let window = match mutation {
             Mutation::Delete { .. } => changes.delete_window(failed, class),
@@ -89,6 +78,12 @@ impl Neighbors {
                 .or_else(|| changes.conflict_window(failed, class, request)),
         };
         window.map_or(Retry::No, Retry::Within)
+    }
+
+    /// Whether a rejection names a resource that this process just created, and is not a collision.
+    pub(super) fn blames_a_new_resource(&self, failed: FailedRequest<'_>) -> bool {
+        failed.stale_class().is_some_and(|class| class != ErrorClass::AlreadyExists)
+            && failed.mentions(&self.changes().created, failed.message)
     }
 
     fn changes(&self) -> MutexGuard<'_, Changes> {
@@ -139,6 +134,21 @@ impl Changes {
 }
 
 impl FailedRequest<'_> {
+    /// The class of the error, if the state of another resource can cause it.
+    fn stale_class(self) -> Option<ErrorClass> {
+        let class = if self.code.is_empty() { ErrorClass::GeneralService } else { ErrorClass::of(self.code) };
+        let may_be_stale = matches!(
+            class,
+            ErrorClass::AlreadyExists
+                | ErrorClass::GeneralService
+                | ErrorClass::InvalidRequest
+                | ErrorClass::NotFound
+                | ErrorClass::ResourceConflict
+        );
+        (may_be_stale && !contains_any(self.message, DENIALS) && !contains_any(self.message, INVALID_MODEL))
+            .then_some(class)
+    }
+
     fn is_recent(self, change: Option<&Instant>) -> bool {
         change.is_some_and(|time| *time + MAX_AGE > self.started)
     }

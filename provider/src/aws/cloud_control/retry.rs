@@ -6,9 +6,9 @@ use super::api::Mutation;
 use super::classify::ErrorClass;
 use super::codes::{Conflict, handler_code};
 use super::message_patterns::{
-    ASSUME_ROLE_DENIED, CALLER_IAM_ACTIONS, CONNECTION_FAILED, DENIALS, INVALID_MODEL, POLICY_NOT_PROPAGATED,
-    RECENTLY_DELETED, ROLE_NOT_PROPAGATED, ROLE_UNUSABLE, TEMPORARY, THROTTLED, UNAVAILABLE, UNKNOWN_PRINCIPALS,
-    contains_any,
+    ASSUME_ROLE_DENIED, CALLER_IAM_ACTIONS, CONNECTION_FAILED, DENIALS, IAM_SUBJECTS, INVALID_MODEL,
+    POLICY_NOT_PROPAGATED, RECENTLY_DELETED, ROLE_NOT_PROPAGATED, TEMPORARY, THROTTLED, UNAVAILABLE,
+    UNKNOWN_PRINCIPALS, contains_any,
 };
 use crate::aws::identity::retry::MAX_HANDLER_CRASHES;
 
@@ -54,10 +54,7 @@ pub(super) enum RoleMention {
 
 /// Returns the policy for a failure that mentions a new role.
 pub(super) fn involves_new_role(mutation: Mutation<'_>, code: &str, message: &str, mention: RoleMention) -> Retry {
-    if !may_reject_a_role(mutation, code)
-        || contains_any(message, CALLER_IAM_ACTIONS)
-        || contains_any(message, INVALID_MODEL)
-    {
+    if !may_reject_a_role(mutation, code, message) {
         return Retry::No;
     }
     match mention {
@@ -72,28 +69,27 @@ pub(super) fn is_handler_crash(code: &str) -> bool {
     matches!(handler_code(code), "InternalFailure" | "HandlerInternalFailure")
 }
 
-fn may_reject_a_role(mutation: Mutation<'_>, code: &str) -> bool {
-    match handler_code(code) {
+fn may_reject_a_role(mutation: Mutation<'_>, code: &str, message: &str) -> bool {
+    let has_role_code = match handler_code(code) {
         "AccessDenied" => !is_delete(mutation),
         // In an update, the updated resource itself is missing.
         "NotFound" => is_create(mutation),
         code => !is_delete(mutation) && is_role_error_code(code),
-    }
+    };
+    // Creating or passing a role needs the caller's permissions, not the new role's.
+    has_role_code && !contains_any(message, CALLER_IAM_ACTIONS) && !contains_any(message, INVALID_MODEL)
 }
 
-/// Returns the policy for a failure shortly after a role was created, when a denied, missing or invalid role may only
-/// be a propagation delay.
+/// Returns the policy for a failure shortly after a write to IAM, when any rejection that mentions a role, a principal or
+/// permissions may only be a propagation delay.
 pub fn blames_a_new_role(mutation: Mutation<'_>, code: &str, message: &str) -> Retry {
-    let may_be_role_error = may_reject_a_role(mutation, code);
-    // Ignore the caller's own assumed role.
-    let message = message.to_lowercase();
-    let message =
-        message.split_whitespace().filter(|word| !word.contains("assumed-role")).collect::<Vec<_>>().join(" ");
-    let concerns_role = contains_any(&message, &["role", "instance profile", "instanceprofile"])
-        && contains_any(&message, ROLE_UNUSABLE);
-    // Creating or passing a role needs the caller's permissions, not the new role's.
-    let concerns_caller = contains_any(&message, CALLER_IAM_ACTIONS);
-    match may_be_role_error && !concerns_caller && (concerns_role || contains_any(&message, UNKNOWN_PRINCIPALS)) {
+    // Ignore the caller's own assumed role, and the names of types such as AWS::Lambda::Permission.
+    let words = message.split_whitespace().filter(|word| !contains_any(word, &["assumed-role", "aws::"]));
+    let rest = words.collect::<Vec<_>>().join(" ");
+    let concerns_iam = contains_any(&rest, IAM_SUBJECTS) || contains_any(message, UNKNOWN_PRINCIPALS);
+    // A crash may have had effects, and its stack trace can mention anything.
+    let is_rejection = !is_handler_crash(code) || contains_any(message, DENIALS);
+    match concerns_iam && is_rejection && may_reject_a_role(mutation, code, message) {
         true => Retry::Within(PROPAGATION_WINDOW),
         false => Retry::No,
     }

@@ -17,8 +17,17 @@ use super::neighbors::FailedRequest;
 use super::notices::NoticeKind;
 use super::outcome::{Finished, OperationFailure, join_identifiers};
 use super::ownership::{Claim, ReportedResource, is_explicit};
-use super::retry::{self, History, Retry, RoleMention};
+use super::retry::{self, History, PROPAGATION_WINDOW, Retry, RoleMention};
+use super::siblings::Sibling;
 use super::{CloudControl as _, Operation, backoff, model};
+
+/// The facts of one call that decide about its retries.
+struct Retries<'a> {
+    started: Instant,
+    history: History,
+    /// `None` unless the call is a create.
+    sibling: Option<Sibling<'a>>,
+}
 
 impl<A: Api> Client<A> {
     /// Runs a mutation, adopting conflicting requests and retrying as [`Self::may_retry`] allows.
@@ -36,12 +45,19 @@ impl<A: Api> Client<A> {
         let mut accepted = false;
         let journaled_token = submission.resumed.as_ref().and_then(|entry| entry.request_token.clone());
         let mut waited_for: Option<String> = None;
-        let mut history = History::default();
+        let sibling = matches!(mutation, Mutation::Create { .. }).then(|| self.siblings.join());
+        let mut retries = Retries { started, history: History::default(), sibling };
         loop {
+            if let Some(sibling) = &mut retries.sibling {
+                sibling.start_attempt();
+            }
             let request_deadline = self.request_deadline(operation, mutation.handler(), deadline);
             let request = self.attempt(operation, mutation, &submission, started, request_deadline, &mut earlier);
             let mut failure = match request.await {
                 Ok(event) => {
+                    if let Some(sibling) = retries.sibling.take() {
+                        sibling.succeed();
+                    }
                     self.warn_about_orphans(operation, &event, &earlier).await;
                     return Ok(Finished { event, resumed: submission.resumed.is_some() });
                 }
@@ -94,7 +110,7 @@ impl<A: Api> Client<A> {
             }
             let is_retried = !is_interrupted
                 && attempt < self.max_attempts
-                && self.may_retry(operation, mutation, &submission, started, &failure, &mut history).await;
+                && self.may_retry(operation, mutation, &submission, &failure, &mut retries).await;
             if !is_retried {
                 let random_name = self.journal.names.random(operation.urn);
                 return Err(failure
@@ -178,9 +194,8 @@ impl<A: Api> Client<A> {
         operation: &Operation<'_>,
         mutation: Mutation<'_>,
         submission: &Submission,
-        started: Instant,
         failure: &OperationFailure,
-        history: &mut History,
+        retries: &mut Retries<'_>,
     ) -> bool {
         let code = match (failure.code.as_deref(), failure.ending) {
             (code, Ending::Failed(_)) => handler_code(code.unwrap_or_default()),
@@ -188,14 +203,22 @@ impl<A: Api> Client<A> {
             (None, _) => return false,
         };
         let message = &failure.message;
-        let by_role = self.role_verdict(mutation, code, message);
-        let by_neighbor = self.neighbors.verdict(FailedRequest { operation, mutation, code, message, started });
-        let retry = match retry::verdict(mutation, code, message, false) {
-            Retry::No => by_role.or_longer(by_neighbor),
-            retry => retry.or_longer(by_neighbor),
-        };
+        let failed = FailedRequest { operation, mutation, code, message, started: retries.started };
+        let (by_role, mention) = self.role_verdict(mutation, code, message);
+        let by_neighbor = self.neighbors.verdict(failed);
         let by_message = retry::passing_condition(code, message);
-        if !history.allows(retry.or_longer(by_message), code, started.elapsed()) {
+        let mut retry = match retry::verdict(mutation, code, message, false) {
+            Retry::No => by_role,
+            retry => retry,
+        };
+        retry = retry.or_longer(by_neighbor).or_longer(by_message);
+        if retry == Retry::No
+            && self.neighbors.blames_a_new_resource(failed)
+            && retries.sibling.as_mut().is_some_and(Sibling::wait_for_others)
+        {
+            retry = Retry::Within(PROPAGATION_WINDOW);
+        }
+        if !retries.history.allows(retry, code, retries.started.elapsed()) {
             return false;
         }
         // A collision has created nothing, and a read may still find the resource that this run deleted.
@@ -214,30 +237,32 @@ impl<A: Api> Client<A> {
                 || !matches!(self.read_once(operation, &reported.identifier).await, Ok(Some(_)));
         }
         // An unusable role or a busy parent fails before anything is created, and an explicit name cannot be duplicated.
-        // In other cases a resource that a read does not find may only be not visible yet.
-        let is_safe = by_role != Retry::No
+        // In other cases, including a mere mention of permissions, a resource that a read does not find may only be not
+        // visible yet.
+        let is_safe = (by_role != Retry::No && mention.is_some())
             || by_message != Retry::No
             || contains_any(message, ROLE_NOT_PROPAGATED)
             || is_explicit(&reported.identifier, &desired);
         is_safe && self.read_once(operation, &reported.identifier).await == Ok(None)
     }
 
-    /// Decides whether a role that this process just created or changed can explain the failure.
-    fn role_verdict(&self, mutation: Mutation<'_>, code: &str, message: &str) -> Retry {
+    /// Decides whether a recent write of this process to IAM can explain the failure, and finds where its role is named.
+    fn role_verdict(&self, mutation: Mutation<'_>, code: &str, message: &str) -> (Retry, Option<RoleMention>) {
         let document = match mutation {
             Mutation::Create { desired: document } | Mutation::Update { patch: document, .. }
                 if self.new_roles.any() =>
             {
                 document
             }
-            _ => return Retry::No,
+            _ => return (Retry::No, None),
         };
         let mention = [(message, RoleMention::Error), (document, RoleMention::Request)]
             .into_iter()
-            .find(|(text, _)| self.new_roles.named_in(text));
-        match (retry::blames_a_new_role(mutation, code, message), mention) {
-            (Retry::No, Some((_, mention))) => retry::involves_new_role(mutation, code, message, mention),
+            .find_map(|(text, mention)| self.new_roles.named_in(text).then_some(mention));
+        let retry = match (retry::blames_a_new_role(mutation, code, message), mention) {
+            (Retry::No, Some(mention)) => retry::involves_new_role(mutation, code, message, mention),
             (retry, _) => retry,
-        }
+        };
+        (retry, mention)
     }
 }

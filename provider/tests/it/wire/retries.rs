@@ -1,5 +1,6 @@
 //! Resubmission of failed operations and its limits, on a virtual clock.
 
+mod own_changes;
 mod passing_conditions;
 
 use std::time::Duration;

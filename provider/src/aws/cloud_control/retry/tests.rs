@@ -70,7 +70,11 @@ fn permissions_of_a_new_role_may_not_be_known_yet() {
         // The role being updated does not exist.
         (UPDATE, "NotFound", "The role with name r cannot be found.", Retry::No),
         (create, "NotFound", "Queue q was not found.", Retry::No),
-        (create, "InvalidRequest", "Invalid role description", Retry::No),
+        (create, "InvalidRequest", "Invalid role description", Retry::Within(PROPAGATION_WINDOW)),
+        (create, "InvalidRequest", "Model validation failed (#/Role: failed validation constraint)", Retry::No),
+        (create, "InvalidRequest", "Invalid name for 'AWS::Lambda::Permission'", Retry::No),
+        (create, "InternalFailure", "Cannot invoke getRoleArn() because the model is null", Retry::No),
+        (create, "InternalFailure", denied, Retry::Within(PROPAGATION_WINDOW)),
         (
             create,
             "AccessDenied",
