@@ -61,11 +61,18 @@
   reason: An event pattern is a JSON document, which the service may reformat.
   link: https://docs.aws.amazon.com/eventbridge/latest/userguide/eb-event-patterns.html
 - hint: trailing-dot
-  names: [DomainName, HostedZoneName]
+  # Not names that are passed on as they are written, such as the host of a redirect or the subject of a private certificate.
+  names: [DomainName, DomainNames, HostedZoneName, DNSName, FullyQualifiedDomainName, CNAMEs, CertificateAlternativeNames, CertificateDomainName, CustomDomainName, DomainFqdn, PrimaryDomainName, PrivateDnsName, ServerHostname, ServiceDnsName, StagingDistributionDnsNames, SubjectAlternativeNames, TargetDomainName, VPCEndpointDNSName]
   paths:
+    - { type: 'AWS::CloudFront::Distribution', path: DistributionConfig/Aliases/* }
+    - { type: 'AWS::CloudFront::DistributionTenant', path: Domains/* }
     - { type: 'AWS::Route53::HostedZone', path: Name }
     - { type: 'AWS::Route53::RecordSet', path: Name }
-  reason: A name is taken as fully qualified whether it ends in a dot or not; the service returns it with or without.
+    - { type: 'AWS::Route53GlobalResolver::FirewallDomainList', path: Domains/* }
+    - { type: 'AWS::Route53Resolver::FirewallDomainList', path: Domains/* }
+    - { type: 'AWS::ServiceDiscovery::PrivateDnsNamespace', path: Name }
+    - { type: 'AWS::ServiceDiscovery::PublicDnsNamespace', path: Name }
+  reason: A DNS name is the same in any case and with or without a final dot; the service may return it in lower case, with or without the dot.
   link: https://docs.aws.amazon.com/Route53/latest/DeveloperGuide/DomainNameFormat.html
 - hint: version-prefix
   names: [EngineVersion]

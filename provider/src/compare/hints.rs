@@ -19,7 +19,7 @@ pub fn same(hint: EqualityHint, one: &Value, other: &Value, against: Against) ->
     match hint {
         EqualityHint::ArnOrId => against.is_live() && compare_strings(arn::same_resource),
         EqualityHint::CaseInsensitive => compare_strings(|one, other| one.to_lowercase() == other.to_lowercase()),
-        EqualityHint::TrailingDot => compare_strings(|one, other| undotted(one) == undotted(other)),
+        EqualityHint::TrailingDot => compare_strings(same_dns_name),
         EqualityHint::NumberAsText => number(one).is_some_and(|one| number(other) == Some(one)),
         EqualityHint::VersionPrefix => against.is_live() && compare_strings(completes),
         EqualityHint::JsonDocument => document::equivalent(one, other, against),
@@ -80,6 +80,13 @@ pub fn as_text(value: &Value) -> Option<Cow<'_, str>> {
 
 fn is_exact(number: f64) -> bool {
     number.fract() == 0.0 && number.abs() <= MAX_EXACT_INTEGER
+}
+
+/// Case counts in a single label, because some services call a case-sensitive name of their own `DomainName`.
+fn same_dns_name(one: &str, other: &str) -> bool {
+    let has_dot = one.contains('.') || other.contains('.');
+    let (one, other) = (undotted(one), undotted(other));
+    if has_dot { one.eq_ignore_ascii_case(&other) } else { one == other }
 }
 
 /// Normalizes a domain name. Route 53 returns a wildcard as its octal escape.
