@@ -47,6 +47,7 @@ AWS::SNS::Topic: { pattern: '^[\w-]+(\.fifo)?$', evidence: inferred, source: 'bo
 AWS::SQS::Queue: { pattern: '^[\w-]+(\.fifo)?$', evidence: inferred, source: 'boto/botocore botocore/data/sqs, CreateQueue' }
 AWS::SSM::Document: { pattern: '(?i)^(?!aws|amazon|amzn)', evidence: inferred, source: 'boto/botocore botocore/data/ssm, CreateDocument' }
 AWS::SSM::Parameter: { pattern: '(?i)^(?!/?(aws|ssm))([\w.-]+|(/[\w.-]+)+)$', evidence: inferred, source: 'boto/botocore botocore/data/ssm, PutParameter' }
+AWS::SageMaker::ModelPackage: { excluded-by: [modelPackageGroupName], evidence: inferred, source: 'boto/botocore botocore/data/sagemaker, CreateModelPackage' }
 AWS::SecretsManager::Secret: { pattern: '^[\w/+=.@!-]+$', evidence: inferred, source: 'boto/botocore botocore/data/secretsmanager, CreateSecret' }
 AWS::StepFunctions::StateMachine: { pattern: '^[^\s<>{}\[\]?*"#%\\^|~`$\&,;:/]+$', evidence: inferred, source: 'boto/botocore botocore/data/stepfunctions, CreateStateMachine' }
 AWS::VerifiedPermissions::Policy: { pattern: '^name/', evidence: inferred, source: 'boto/botocore botocore/data/verifiedpermissions, CreatePolicy' }

@@ -58,9 +58,11 @@ pub(super) fn check_inputs(
     former::preserve(resource_type, &urn, &olds, &mut news);
     nested::copy_name(resource_type.resource, &olds, &mut news);
     let (mut generated, mut missing_name) = (None, None);
+    let is_required = |property| schema.is_none_or(|schema| schema.requires(resource_type.resource, property));
     // Do not name an existing unnamed resource, because that would rename or replace it.
     if let Some(spec) = resource_type.auto_name().filter(|spec| olds.is_empty() || olds.contains_key(spec.property))
         && !news.contains_key(spec.property)
+        && (!olds.is_empty() || !nested::has_name(resource_type.resource, &news) || is_required(spec.property))
     {
         generated = Some(spec.property);
         let seed = if random_seed.is_empty() { system_seed() } else { random_seed };
@@ -77,7 +79,7 @@ pub(super) fn check_inputs(
         missing_name = naming
             .apply_with(NameRule::of(resource_type.resource), &olds, &mut news)
             .map_err(|error| Failure::invalid_argument(format!("failed to apply auto-naming: {error}")))?
-            .filter(|_| schema.is_none_or(|schema| schema.requires(resource_type.resource, spec.property)));
+            .filter(|_| is_required(spec.property));
     }
     // Check the program's tags before the defaults are merged in.
     let mut warnings = tags::ignored::warnings(*resource_type, resource_type.tags, &news);

@@ -1,13 +1,26 @@
-//! Copies a nested name, such as `databaseInput.name`, to the top-level name property.
-//!
-//! The Go provider generates a name for inputs that have none at the top level, and then replaces the resource. With the
-//! copy in the state, a stack can switch back to it.
+//! Names that the program gives in a nested property, such as `databaseInput.name`.
 
-use metadata::view::Resource;
+use metadata::view::{Resource, Type};
 use value::Map;
 
 use crate::model::names::{NameRule, value_at};
 
+/// Whether an object that describes the resource itself, such as the `samplingRule` of a `SamplingRule`, repeats its
+/// name property. Other objects name other things: `command.name` of a Glue job is the kind of its command.
+pub(crate) fn has_name(resource: Resource, news: &Map) -> bool {
+    let Some(spec) = resource.auto_name() else { return false };
+    let noun = resource.cfn_type().rsplit("::").next().unwrap_or_default();
+    resource.properties().iter().any(|outer| {
+        outer.cfn_name().starts_with(noun)
+            && matches!(outer.ty(), Type::Object(object) if object.properties().get(spec.property).is_some())
+            && value_at(news, &format!("{}/{}", outer.name(), spec.property)).is_some()
+    })
+}
+
+/// Copies the nested name that `names.yaml` lists to the top-level name property.
+///
+/// The Go provider generates a name for inputs that have none at the top level, and then replaces the resource. With the
+/// copy in the state, a stack can switch back to it.
 pub(crate) fn copy_name(resource: Resource, olds: &Map, news: &mut Map) {
     let (Some(spec), Some(path)) = (resource.auto_name(), NameRule::of(resource).and_then(|rule| rule.nested)) else {
         return;

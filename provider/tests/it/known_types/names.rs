@@ -7,6 +7,7 @@ use serde_json::{Value as Json, json};
 use value::Value;
 
 use crate::known_types::resource;
+use crate::known_types::stack::{NOTHING, Stack};
 use crate::known_types::values::{props, urn, val};
 use crate::support::lifecycle::check;
 
@@ -77,6 +78,47 @@ fn t5_a_name_in_another_input_is_not_contradicted() {
     assert_eq!(name("glue:Database", "db", json!({}), json!({ "databaseInput": {} })), Some("db-dd5306f".into()));
     let source = "aws.partner/example.com/1";
     assert_eq!(name("events:EventBus", "bus", json!({}), json!({ "eventSourceName": source })), Some(source.into()));
+}
+
+/// RA06.
+#[tokio::test]
+async fn name_that_is_excluded_or_given_in_a_nested_property_is_not_generated() {
+    for (token, program, live) in [
+        (
+            "sagemaker:ModelPackage",
+            json!({ "modelPackageGroupName": "models" }),
+            json!({ "ModelPackageGroupName": "models", "ModelPackageName": "web-dd5306f" }),
+        ),
+        (
+            "xray:SamplingRule",
+            json!({ "samplingRule": { "ruleName": "errors" } }),
+            json!({ "SamplingRule": { "RuleName": "errors" }, "RuleName": "web-dd5306f" }),
+        ),
+    ] {
+        assert_eq!(name(token, "web", json!({}), program.clone()), None, "{token}");
+        assert_eq!(name(token, "web", json!({}), json!({})), Some("web-dd5306f".into()), "{token}");
+        // An earlier release or the Go provider has generated a name.
+        let mut named = program.clone();
+        named[resource(token).auto_name().unwrap().property] = "web-dd5306f".into();
+        for inputs in [&named, &program] {
+            let mut stack = Stack::created(token, inputs, &live).await;
+            assert_eq!(stack.check(&program).inputs, props(inputs.clone()), "{token}");
+            assert_eq!(stack.refresh(&live).await.plan(&program), NOTHING, "{token}");
+        }
+    }
+    assert_eq!(name("xray:SamplingRule", "web", json!({}), json!({ "samplingRule": "$unknown" })), None);
+}
+
+/// RA06.
+#[test]
+fn nested_name_of_something_else_does_not_prevent_a_name() {
+    for (token, program) in [
+        ("glue:Job", json!({ "command": { "name": "glueetl" } })),
+        ("auditmanager:Assessment", json!({ "awsAccount": { "name": "audit" } })),
+        ("xray:SamplingRule", json!({ "samplingRule": { "priority": 1 } })),
+    ] {
+        assert_eq!(name(token, "web", json!({}), program), Some("web-dd5306f".into()), "{token}");
+    }
 }
 
 #[test]
