@@ -6,6 +6,7 @@ mod inventory;
 pub mod journal;
 pub(crate) mod partition;
 pub(crate) mod rate_limit;
+mod service_table;
 pub(crate) mod services;
 
 pub use inventory::{DefaultNetwork, Inventory};

@@ -22,6 +22,7 @@ impl StampCall {
         STAMP_CALLS.into_iter().find(|call| call.cfn_type == cfn_type)
     }
 
+    #[cfg(test)]
     pub(crate) fn services() -> impl Iterator<Item = &'static str> {
         STAMP_CALLS.into_iter().map(|call| call.service)
     }

@@ -148,7 +148,7 @@ impl Provider {
         if configuration.guard.is_active() || !configuration.skip_credentials_validation {
             let account = tokio::select! {
                 () = run.operations.cancelled() => return Err(Status::cancelled("Configure was canceled")),
-                account = session.account() => account.map_err(|error| status::identity(&error))?,
+                account = session.validate_account() => account.map_err(|error| status::identity(&error))?,
             };
             configuration.guard.admit(account).map_err(|error| status::configuration(&error))?;
         }

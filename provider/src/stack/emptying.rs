@@ -29,7 +29,7 @@ const DEFAULT_TIMEOUT: Duration = Duration::from_hours(1);
 const MAX_EMPTYINGS: usize = 3;
 /// The number of passes over a bucket that may start with the same entry.
 const MAX_REPEATS: u32 = 5;
-/// S3 can reject single keys with `SlowDown`. The wait doubles with each repeat.
+/// A listing can still show an upload that was just aborted. The wait doubles with each repeat.
 const FIRST_BACKOFF: Duration = Duration::from_millis(100);
 const MAX_CONCURRENT_ABORTS: usize = 8;
 
@@ -134,7 +134,9 @@ impl Emptying<'_> {
                 format!("Cloud Control has a custom endpoint but {service} has none; add it to `aws-native:endpoints`");
             return Err(refused(Code::FailedPrecondition, reason));
         }
-        let owner = self.session.account().await.map_err(|error| refused(Code::Unauthenticated, error.to_string()))?;
+        let owner = self.session.account().await.map_err(|error| {
+            refused(Code::Unauthenticated, format!("each request must name the owner's account: {error}"))
+        })?;
         if self.container == Container::Repository {
             return services.force_delete_repository(owner, name).await.map_err(|error| error.into_failure(&context));
         }
@@ -146,9 +148,7 @@ impl Emptying<'_> {
                 Ok(Some(Item { key, .. })) => {
                     return Err(refused(
                         Code::Aborted,
-                        format!(
-                            "{key:?} keeps coming back, or S3 is too busy to delete it; stop any writer, then retry"
-                        ),
+                        format!("{key:?} keeps coming back; stop any writer, then retry"),
                     ));
                 }
                 Err(error) if error.is_not_found() || (listing == Listing::Uploads && error.is_access_denied()) => {}
@@ -179,7 +179,7 @@ impl Emptying<'_> {
                         format!("emptying: aborted {removed} uploads")
                     }
                     Listing::Versions => {
-                        bucket.delete(&items).await?;
+                        bucket.delete(items).await?;
                         format!("emptying: deleted {removed} object versions")
                     }
                 };

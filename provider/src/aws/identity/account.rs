@@ -40,6 +40,13 @@ pub(super) struct Caller {
     arn: Option<String>,
 }
 
+/// The reason for a lookup. No setting can skip one whose result an operation needs.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Purpose {
+    Validation,
+    Operation,
+}
+
 impl Session {
     /// Returns the account ID, fetching it once. Concurrent callers share the request.
     ///
@@ -47,7 +54,16 @@ impl Session {
     ///
     /// [`IdentityError::Account`], which is not cached.
     pub async fn account(&self) -> Result<&str, IdentityError> {
-        self.caller.get_or_try_init(|| self.fetch_caller()).await.map(|caller| caller.account.as_str())
+        self.account_for(Purpose::Operation).await
+    }
+
+    /// [`Self::account`] for the check in Configure, which settings can turn off.
+    pub(crate) async fn validate_account(&self) -> Result<&str, IdentityError> {
+        self.account_for(Purpose::Validation).await
+    }
+
+    async fn account_for(&self, purpose: Purpose) -> Result<&str, IdentityError> {
+        self.caller.get_or_try_init(|| self.fetch_caller(purpose)).await.map(|caller| caller.account.as_str())
     }
 
     /// Returns the account ID, if already fetched.
@@ -60,7 +76,7 @@ impl Session {
         self.caller.get().and_then(|caller| caller.arn.as_deref())
     }
 
-    async fn fetch_caller(&self) -> Result<Caller, IdentityError> {
+    async fn fetch_caller(&self, purpose: Purpose) -> Result<Caller, IdentityError> {
         let timeouts = self.sts.config().timeout_config().map(TimeoutConfig::to_builder).unwrap_or_default();
         let config = aws_sdk_sts::Config::builder().timeout_config(timeouts.read_timeout(RESPONSE_TIMEOUT).build());
         match self.sts.get_caller_identity().customize().config_override(config).send().await {
@@ -69,18 +85,19 @@ impl Session {
                 .filter(|account| !account.is_empty())
                 .map(|account| Caller { account, arn: identity.arn.filter(|arn| !arn.is_empty()) })
                 .ok_or(IdentityError::Account { message: "nil account".to_owned(), credentials: false }),
-            Err(error) => Err(explain(&error)),
+            Err(error) => Err(explain(&error, purpose)),
         }
     }
 }
 
 /// Returns the next step for an STS error, and whether the credentials are its cause.
-fn next_step(code: &str, is_server_error: bool) -> (&'static str, bool) {
+fn next_step(code: &str, is_server_error: bool, purpose: Purpose) -> (&'static str, bool) {
     match Kind::of(code) {
         Kind::Throttled => (TRY_AGAIN, false),
         _ if is_server_error => (TRY_AGAIN, false),
         Kind::Credentials => (RENEW_CREDENTIALS, true),
         Kind::Signature => (CHECK_SIGNATURE, true),
+        Kind::Denied if purpose == Purpose::Operation => ("a policy denies sts:GetCallerIdentity; allow it", true),
         Kind::Denied => (
             "a policy denies sts:GetCallerIdentity; allow it, or set skipCredentialsValidation and remove the \
              account lists",
@@ -95,7 +112,10 @@ pub(super) const TRY_AGAIN: &str = "retry later";
 pub(super) const USE_ANOTHER_REGION: &str =
     "activate STS for this region in the account's settings, or use another region";
 
-fn explain<E>(error: &aws_sdk_sts::error::SdkError<E, aws_sdk_sts::config::http::HttpResponse>) -> IdentityError
+fn explain<E>(
+    error: &aws_sdk_sts::error::SdkError<E, aws_sdk_sts::config::http::HttpResponse>,
+    purpose: Purpose,
+) -> IdentityError
 where
     E: ProvideErrorMetadata + std::error::Error + Send + Sync + 'static,
 {
@@ -103,14 +123,15 @@ where
         let code = service.code().unwrap_or("Unknown");
         let message = service.message().unwrap_or("no reason given");
         let is_server_error = error.raw_response().is_some_and(|response| response.status().is_server_error());
-        let (next, credentials) = next_step(code, is_server_error);
+        let (next, credentials) = next_step(code, is_server_error, purpose);
         return IdentityError::Account { message: format!("STS returned {code}: {message}; {next}"), credentials };
     }
     if let Some(diagnosis) = super::credentials::explain(error) {
         return IdentityError::Account { message: diagnosis.to_string(), credentials: true };
     }
     // If the endpoint is unreachable, skipping validation would only move the failure to every resource.
-    let alternative = if never_connected(error) { "" } else { ", or set skipCredentialsValidation" };
+    let may_skip = purpose == Purpose::Validation && !never_connected(error);
+    let alternative = if may_skip { ", or set skipCredentialsValidation" } else { "" };
     IdentityError::Account {
         message: format!(
             "no usable response from STS: {}; {CHECK_NETWORK}{alternative}",
@@ -135,8 +156,8 @@ mod tests {
             ("RegionDisabledException", false, USE_ANOTHER_REGION, false),
             ("Unknown", false, "check the credentials and the STS endpoint", true),
         ] {
-            assert_eq!(next_step(code, is_server_error), (next, credentials), "{code}");
+            assert_eq!(next_step(code, is_server_error, Purpose::Validation), (next, credentials), "{code}");
         }
-        assert!(next_step("AccessDenied", false).0.contains("sts:GetCallerIdentity"));
+        assert!(next_step("AccessDenied", false, Purpose::Validation).0.contains("sts:GetCallerIdentity"));
     }
 }

@@ -24,11 +24,12 @@ use bytes::Bytes;
 use serde::de::DeserializeOwned;
 
 use super::clock::AwsClock;
-use super::endpoint::{Service, Variant, query_string};
+use super::endpoint::query_string;
 use super::error::{self, S3Failures, ServiceError};
 use super::objects::RANGE_BYTES;
 use crate::aws::identity::retry::RetryPolicy;
 use crate::aws::identity::{self, ServiceUrls, Session};
+use crate::aws::service_table::{Service, Variant};
 use crate::config::Configuration;
 
 /// The slowest transfer, in bytes per second, that does not time out.

@@ -5,9 +5,9 @@ use std::collections::HashSet;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 
-use super::endpoint::Service;
 use super::{ServiceError, Services};
 use crate::aws::identity::Session;
+use crate::aws::service_table::Service;
 use crate::config::Configuration;
 use crate::model::requests::Failure;
 

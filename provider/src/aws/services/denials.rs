@@ -1,7 +1,7 @@
 //! The next step for a denied call, from the cause that the service's message names.
 
-use super::endpoint::Service;
 use crate::aws::cloud_control::message_patterns::{EXPLICIT_DENIALS, contains_any};
+use crate::aws::service_table::Service;
 
 /// The wording of S3 and of MinIO.
 const OBJECT_LOCK: &[&str] = &["protected by object lock", "worm protected"];

@@ -5,8 +5,8 @@ use std::collections::HashSet;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 
-use super::endpoint::Service;
 use super::{ServiceError, Services};
+use crate::aws::service_table::Service;
 
 const VERSION: (&str, &str) = ("Version", "2016-11-15");
 /// A page can be empty, and the public images of a region fill several hundred.
@@ -112,7 +112,7 @@ impl Services {
     ) -> Result<(), ServiceError> {
         let mut parameters = filter_parameters(&query.filters);
         parameters.extend(numbered("Owner", &query.owners).chain(numbered("ExecutableBy", &query.executable_users)));
-        parameters.extend(query.includes_deprecated.then(|| ("IncludeDeprecated".to_owned(), "true")));
+        parameters.push(("IncludeDeprecated".to_owned(), if query.includes_deprecated { "true" } else { "false" }));
         self.describe("DescribeImages", &parameters, visit).await
     }
 

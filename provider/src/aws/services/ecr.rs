@@ -8,8 +8,8 @@ use serde::Deserialize;
 use serde::de::IgnoredAny;
 use serde_json::json;
 
-use super::endpoint::Service;
 use super::{ServiceError, Services};
+use crate::aws::service_table::Service;
 
 const ECR: (Service, &str) = (Service::Ecr, "AmazonEC2ContainerRegistry_V20150921");
 /// The start of the year 10000, which RFC 3339 cannot express.

@@ -4,12 +4,13 @@ use aws_smithy_runtime_api::client::interceptors::context::InterceptorContext;
 use aws_smithy_runtime_api::client::orchestrator::HttpResponse;
 use aws_smithy_runtime_api::client::retries::classifiers::{ClassifyRetry, RetryAction};
 use aws_smithy_types::error::ErrorMetadata;
+use quick_xml::events::Event;
 use serde::Deserialize;
 
 use super::denials;
-use super::endpoint::Service;
 use crate::aws::cloud_control::api::RequestError;
 use crate::aws::cloud_control::{CloudError, CloudErrorKind, status};
+use crate::aws::service_table::Service;
 use crate::diagnostics::hints::CHECK_NETWORK;
 use crate::model::requests::{Code, Failure};
 
@@ -121,14 +122,24 @@ impl ClassifyRetry for S3Failures {
     }
 }
 
-/// Whether a response with status 200 is an error. These actions send their status before they start to work.
+/// Whether a response with status 200 is an error. S3 can send the status before it starts to work, and then report
+/// an error in the body or break off.
 pub(super) fn failed_late(action: &str, response: &HttpResponse) -> bool {
-    #[derive(Deserialize)]
-    enum Root {
-        Error {},
+    if !matches!(action, "CompleteMultipartUpload" | "DeleteObjects" | "ListMultipartUploads" | "ListObjectVersions") {
+        return false;
     }
-    matches!(action, "CompleteMultipartUpload" | "DeleteObjects")
-        && quick_xml::de::from_reader::<_, Root>(response.body().bytes().unwrap_or_default().trim_ascii()).is_ok()
+    let body = response.body().bytes().unwrap_or_default().trim_ascii();
+    let mut reader = quick_xml::Reader::from_reader(body);
+    loop {
+        match reader.read_event() {
+            Ok(Event::Start(root) | Event::Empty(root)) if root.name().0 == "Error" => return true,
+            Ok(Event::Start(root)) if reader.read_to_end(root.name()).is_ok() => return false,
+            Ok(Event::Empty(_)) => return false,
+            // Anything else, such as a web page, comes from a wrong endpoint, which a retry does not fix.
+            Ok(Event::Start(_) | Event::Eof) | Err(_) => return body.is_empty() || body.starts_with(b"<?xml"),
+            Ok(_) => {}
+        }
+    }
 }
 
 impl std::fmt::Display for ServiceError {
@@ -164,6 +175,8 @@ pub(super) fn parse(response: &HttpResponse) -> ErrorMetadata {
     let mut metadata = ErrorMetadata::builder();
     if let Some(code) = header.or(top.code).or(query.code).or(ec2.code) {
         metadata = metadata.code(crate::aws::cloud_control::sdk::code_name(&code));
+    } else if response.status().is_success() {
+        metadata = metadata.code("InternalError").message("the response ended before its result");
     }
     if let Some(message) = top.message.or(query.message).or(ec2.message) {
         metadata = metadata.message(message);
@@ -209,5 +222,28 @@ mod tests {
         }
         let deep = HttpResponse::new(400.try_into().unwrap(), "<Error>".repeat(50_000).into());
         assert_eq!(parse(&deep).code(), None);
+    }
+
+    /// CT07.
+    #[test]
+    fn success_that_breaks_off_is_a_late_failure() {
+        const DECLARATION: &str = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n";
+        for (body, is_failure) in [
+            (String::new(), true),
+            (format!("{DECLARATION}  "), true),
+            (format!("{DECLARATION}<Result><Deleted><Key>k</Ke"), true),
+            (format!("{DECLARATION}<Result><Deleted/>"), true),
+            ("<Error><Code>SlowDown</Code></Error>".to_owned(), true),
+            (format!("{DECLARATION}<Result xmlns=\"urn:x\"/>"), false),
+            (format!("{DECLARATION} <Result><Error><Code>AccessDenied</Code></Error></Result>"), false),
+            ("<html><br>Sign in".to_owned(), false),
+        ] {
+            let response = HttpResponse::new(200.try_into().unwrap(), body.as_str().into());
+            for action in ["DeleteObjects", "ListObjectVersions", "CompleteMultipartUpload"] {
+                assert_eq!(failed_late(action, &response), is_failure, "{action} {body}");
+            }
+            assert!(!failed_late("GetObject", &response));
+            assert!(!is_failure || parse(&response).code().is_some(), "{body}");
+        }
     }
 }

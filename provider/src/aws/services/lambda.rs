@@ -1,8 +1,9 @@
 //! Invokes Lambda functions.
 
 use super::client::Request;
-use super::endpoint::{Service, escape};
+use super::endpoint::escape;
 use super::{ServiceError, Services};
+use crate::aws::service_table::Service;
 
 impl Services {
     /// Queues an event for a function and returns without waiting for it to run.

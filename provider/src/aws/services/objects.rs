@@ -9,8 +9,9 @@ use serde::Deserialize;
 use sha2::{Digest as _, Sha256};
 
 use super::client::{Request, Response};
-use super::endpoint::{Service, escape};
+use super::endpoint::escape;
 use super::{ObjectLocation, ServiceError, Services};
+use crate::aws::service_table::Service;
 
 /// The maximum number of bytes that one range request downloads.
 pub(super) const RANGE_BYTES: u64 = 8 << 20;

@@ -14,9 +14,10 @@ use aws_smithy_runtime_api::box_error::BoxError;
 use serde::{Deserialize, Serialize};
 
 use super::client::Request;
-use super::endpoint::{Service, bucket_url, escape, query_string};
+use super::endpoint::{bucket_url, escape, query_string};
 use super::{ServiceError, Services};
 use crate::aws::cloud_control::CloudErrorKind;
+use crate::aws::service_table::Service;
 use crate::diagnostics::hints::RENEW_CREDENTIALS;
 
 /// The longest validity that S3 accepts for a presigned URL.

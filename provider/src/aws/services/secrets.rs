@@ -3,8 +3,8 @@
 use serde::Deserialize;
 use serde_json::{Map as JsonMap, Value as Json};
 
-use super::endpoint::Service;
 use super::{ServiceError, Services};
+use crate::aws::service_table::Service;
 
 /// One version of a secret. It has no `Debug`, because of the value.
 #[derive(Deserialize)]

@@ -3,8 +3,8 @@
 use serde::Deserialize;
 use serde_json::json;
 
-use super::endpoint::Service;
 use super::{ServiceError, Services};
+use crate::aws::service_table::Service;
 
 /// A parameter with its decrypted value.
 #[derive(Deserialize)]

@@ -6,7 +6,7 @@ use serde_json::{Map as JsonMap, Value as Json};
 
 use super::Services;
 use super::client::Request;
-use super::endpoint::Service;
+use crate::aws::service_table::Service;
 use crate::model::existence::StampCall;
 
 const TIMEOUT: Duration = Duration::from_secs(5);
@@ -23,7 +23,7 @@ impl Services {
         fields.insert(call.identifier.to_owned(), identifier.into());
         let request = Request {
             body: Json::Object(fields).to_string().into(),
-            ..self.request(Service::Other(call.service), call.target.rsplit('.').next()?, &self.region)
+            ..self.request(Service::named(call.service)?, call.target.rsplit('.').next()?, &self.region)
         }
         .with_header("content-type", format!("application/x-amz-json-{}", call.version))
         .with_header("x-amz-target", call.target);

@@ -5,11 +5,8 @@ use std::collections::BTreeMap;
 use aws_types::service_config::{LoadServiceConfig, ServiceConfigKey};
 
 use super::Resolver;
+use crate::aws::service_table::Service;
 use crate::config::{Endpoints, SERVICES};
-use crate::model::existence::StampCall;
-
-/// The services that [`SERVICES`], whose length is released, lacks.
-const LOOKUP_SERVICES: [&str; 2] = ["ecr", "secretsmanager"];
 
 /// The custom URL of each service that has one.
 #[derive(Debug, Clone)]
@@ -23,19 +20,21 @@ impl Resolver<'_> {
 
     /// The custom URLs of all services; `configured` takes precedence.
     pub(crate) fn service_urls(&self, configured: &Endpoints) -> ServiceUrls {
-        let url = |service| configured.get(service).map(str::to_owned).or_else(|| self.service_url(service));
-        let services = SERVICES.into_iter().chain(LOOKUP_SERVICES).chain(StampCall::services());
-        ServiceUrls(services.filter_map(|service| Some((service, url(service)?))).collect())
+        let url = |name: &'static str| {
+            // The services with an SDK client are named by their SDK IDs.
+            let sdk_ids = Service::named(name).map_or(std::slice::from_ref(&name), |service| service.sdk_ids());
+            Some((name, configured.get(name).map(str::to_owned).or_else(|| self.service_url(sdk_ids))?))
+        };
+        ServiceUrls(SERVICES.into_iter().chain(Service::ALL.map(Service::name)).filter_map(url).collect())
     }
 
-    fn service_url(&self, service: &str) -> Option<String> {
-        // Variables and profiles use the service's SDK ID, such as `Secrets Manager`.
-        let service =
-            if service == "secretsmanager" { "secrets_manager".to_owned() } else { service.replace(' ', "_") };
+    fn service_url(&self, sdk_ids: &[&str]) -> Option<String> {
+        let keys = || sdk_ids.iter().map(|id| id.replace(' ', "_"));
         let services = self.profile().and_then(|profile| self.profiles.section("services", profile.get("services")?));
-        self.variable(&format!("AWS_ENDPOINT_URL_{}", service.to_uppercase()))
+        keys()
+            .find_map(|key| self.variable(&format!("AWS_ENDPOINT_URL_{}", key.to_uppercase())))
             .or_else(|| self.variable("AWS_ENDPOINT_URL"))
-            .or_else(|| services?.owned(&format!("{service}.endpoint_url")))
+            .or_else(|| keys().find_map(|key| services?.owned(&format!("{key}.endpoint_url"))))
             .or_else(|| self.base_url())
             .filter(|_| !self.ignores_endpoints())
     }
@@ -63,9 +62,7 @@ mod tests {
 
     #[test]
     fn endpoint_variables_can_be_ignored() {
-        for (ignore, count) in
-            [("false", SERVICES.len() + LOOKUP_SERVICES.len() + StampCall::services().count()), ("TRUE", 0)]
-        {
+        for (ignore, count) in [("false", 14), ("TRUE", 0)] {
             let environment = |name: &str| match name {
                 "AWS_ENDPOINT_URL" | "AWS_ENDPOINT_URL_STS" => Some("http://localhost".to_owned()),
                 "AWS_IGNORE_CONFIGURED_ENDPOINT_URLS" => Some(ignore.to_owned()),
@@ -74,6 +71,26 @@ mod tests {
             let resolver = Resolver { environment: &environment, profiles: Default::default(), selection: None };
             assert_eq!(resolver.service_urls(&Endpoints::default()).0.len(), count);
             assert_eq!(resolver.base_url().is_some(), count > 0);
+        }
+    }
+
+    /// CT08.
+    #[test]
+    fn variables_are_named_after_the_sdk_id() {
+        for (service, variables, expected) in [
+            ("logs", ["", "_LOGS", "_CLOUDWATCH_LOGS"].as_slice(), "_CLOUDWATCH_LOGS"),
+            ("logs", &["", "_LOGS"], "_LOGS"),
+            ("secretsmanager", &["", "_SECRETSMANAGER", "_SECRETS_MANAGER"], "_SECRETS_MANAGER"),
+            ("sso oidc", &["", "_SSO", "_SSO_OIDC"], "_SSO_OIDC"),
+            ("sqs", &["", "_LOGS"], ""),
+        ] {
+            let environment = |name: &str| {
+                let suffix = name.strip_prefix("AWS_ENDPOINT_URL").filter(|suffix| variables.contains(suffix))?;
+                Some(format!("http://localhost/{suffix}"))
+            };
+            let resolver = Resolver { environment: &environment, profiles: Default::default(), selection: None };
+            let url = resolver.service_urls(&Endpoints::default()).get(service);
+            assert_eq!(url, Some(format!("http://localhost/{expected}")), "{service}");
         }
     }
 }

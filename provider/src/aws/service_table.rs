@@ -1,0 +1,145 @@
+//! The services that the provider calls without an SDK client, and the names and hosts that the AWS SDKs use for them.
+
+use super::partition::Partition;
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Service {
+    CloudFormation,
+    DynamoDb,
+    Ec2,
+    Ecr,
+    Lambda,
+    Logs,
+    S3,
+    SecretsManager,
+    Sqs,
+    Ssm,
+}
+
+/// The endpoint variant that the environment or the profile selects.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Variant {
+    pub fips: bool,
+    pub dual_stack: bool,
+}
+
+/// The way in which a service's hosts depart from `NAME[-fips].REGION.DOMAIN`.
+#[derive(Clone, Copy)]
+enum Hosts {
+    Regular,
+    /// In GovCloud, the standard IPv4 host is the FIPS host.
+    FipsInGovCloud,
+    /// The IPv4 hosts start with `api.`.
+    ApiPrefix,
+    /// The dual-stack hosts have the label `dualstack` in the standard domain.
+    DualStackLabel,
+    /// In the public partitions, the standard hosts serve IPv6.
+    AlwaysDualStack,
+}
+
+impl Service {
+    pub(super) const ALL: [Self; 10] = [
+        Self::CloudFormation,
+        Self::DynamoDb,
+        Self::Ec2,
+        Self::Ecr,
+        Self::Lambda,
+        Self::Logs,
+        Self::S3,
+        Self::SecretsManager,
+        Self::Sqs,
+        Self::Ssm,
+    ];
+
+    /// The signing name, the SDK IDs and the hosts.
+    fn row(self) -> (&'static str, &'static [&'static str], Hosts) {
+        match self {
+            Self::CloudFormation => ("cloudformation", &["cloudformation"], Hosts::FipsInGovCloud),
+            Self::DynamoDb => ("dynamodb", &["dynamodb"], Hosts::FipsInGovCloud),
+            Self::Ec2 => ("ec2", &["ec2"], Hosts::FipsInGovCloud),
+            Self::Ecr => ("ecr", &["ecr"], Hosts::ApiPrefix),
+            Self::Lambda => ("lambda", &["lambda"], Hosts::Regular),
+            Self::Logs => ("logs", &["cloudwatch logs", "logs"], Hosts::FipsInGovCloud),
+            Self::S3 => ("s3", &["s3"], Hosts::DualStackLabel),
+            Self::SecretsManager => ("secretsmanager", &["secrets manager"], Hosts::AlwaysDualStack),
+            Self::Sqs => ("sqs", &["sqs"], Hosts::FipsInGovCloud),
+            Self::Ssm => ("ssm", &["ssm"], Hosts::FipsInGovCloud),
+        }
+    }
+
+    pub(super) fn named(name: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|service| service.name() == name)
+    }
+
+    /// Returns the signing name, which is also the IAM prefix, the key in `endpoints` and a part of the host name.
+    pub(super) fn name(self) -> &'static str {
+        self.row().0
+    }
+
+    /// Returns the SDK ID, which selects the service in variables and profiles, and then any that a release read instead.
+    pub(super) fn sdk_ids(self) -> &'static [&'static str] {
+        self.row().1
+    }
+
+    /// Returns the service's public URL in a region.
+    pub(super) fn default_url(self, region: &str, variant: Variant) -> String {
+        let (name, _, hosts) = self.row();
+        let partition = Partition::of(region);
+        let fips = if variant.fips { "-fips" } else { "" };
+        let standard = format!("{region}.{}", partition.dns_suffix);
+        let serves_ipv6 = matches!((partition.name, variant.fips), ("aws" | "aws-us-gov", _) | ("aws-cn", false));
+        match (hosts, variant.dual_stack) {
+            (Hosts::FipsInGovCloud, false) if partition == Partition::GOV_CLOUD => format!("https://{name}.{standard}"),
+            (Hosts::ApiPrefix, false) => format!("https://api.{name}{fips}.{standard}"),
+            (Hosts::DualStackLabel, true) => format!("https://{name}{fips}.dualstack.{standard}"),
+            (Hosts::AlwaysDualStack, true) if serves_ipv6 => format!("https://{name}{fips}.{standard}"),
+            (_, false) => format!("https://{name}{fips}.{standard}"),
+            (_, true) => format!("https://{name}{fips}.{region}.{}", partition.dual_stack_dns_suffix),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::model::existence::StampCall;
+
+    /// CT08. The hosts are those of botocore's endpoint rules.
+    #[test]
+    fn default_urls_follow_partition_and_variant() {
+        for (service, region, fips, dual_stack, host) in [
+            (Service::Ssm, "eu-west-1", false, false, "ssm.eu-west-1.amazonaws.com"),
+            (Service::Ec2, "cn-north-1", false, false, "ec2.cn-north-1.amazonaws.com.cn"),
+            (Service::Ec2, "us-east-1", true, true, "ec2-fips.us-east-1.api.aws"),
+            (Service::Ec2, "us-gov-west-1", true, false, "ec2.us-gov-west-1.amazonaws.com"),
+            (Service::Lambda, "us-gov-west-1", true, false, "lambda-fips.us-gov-west-1.amazonaws.com"),
+            (Service::Ecr, "eu-west-1", false, false, "api.ecr.eu-west-1.amazonaws.com"),
+            (Service::Ecr, "us-east-1", true, false, "api.ecr-fips.us-east-1.amazonaws.com"),
+            (Service::Ecr, "eu-west-1", false, true, "ecr.eu-west-1.api.aws"),
+            (Service::SecretsManager, "us-east-1", true, true, "secretsmanager-fips.us-east-1.amazonaws.com"),
+            (Service::S3, "us-east-2", true, true, "s3-fips.dualstack.us-east-2.amazonaws.com"),
+            (Service::Logs, "us-gov-west-1", true, false, "logs.us-gov-west-1.amazonaws.com"),
+            (Service::Logs, "us-gov-west-1", true, true, "logs-fips.us-gov-west-1.api.aws"),
+            (Service::Sqs, "us-gov-east-1", true, false, "sqs.us-gov-east-1.amazonaws.com"),
+            (Service::Sqs, "us-east-1", true, false, "sqs-fips.us-east-1.amazonaws.com"),
+            (Service::DynamoDb, "us-gov-west-1", true, false, "dynamodb.us-gov-west-1.amazonaws.com"),
+            (Service::SecretsManager, "cn-north-1", false, true, "secretsmanager.cn-north-1.amazonaws.com.cn"),
+            (
+                Service::SecretsManager,
+                "cn-north-1",
+                true,
+                true,
+                "secretsmanager-fips.cn-north-1.api.amazonwebservices.com.cn",
+            ),
+        ] {
+            assert_eq!(service.default_url(region, Variant { fips, dual_stack }), format!("https://{host}"));
+        }
+    }
+
+    #[test]
+    fn every_service_of_a_creation_stamp_has_a_row() {
+        for name in StampCall::services() {
+            assert!(Service::named(name).is_some(), "{name}");
+        }
+    }
+}
