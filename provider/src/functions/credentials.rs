@@ -14,7 +14,9 @@ pub(super) async fn secret_version(arguments: Arguments<'_>, context: &Context<'
     let id = arguments.required_string("secretId")?;
     let optional = |name| arguments.string(name).map(|value| value.filter(|value| !value.is_empty()));
     let (version, stage, key) = (optional("versionId")?, optional("versionStage")?, optional("jsonKey")?);
-    let found = context.services.get_secret_value(id, version, stage).await.map_err(|error| {
+    // The service has the same default, but a policy's condition on the stage sees only one that the request names.
+    let requested_stage = stage.or(version.is_none().then_some("AWSCURRENT"));
+    let found = context.services.get_secret_value(id, version, requested_stage).await.map_err(|error| {
         if !error.is_not_found() {
             return error.into_failure(&format!("reading secret '{id}'"));
         }

@@ -50,7 +50,8 @@ pub(super) async fn find(arguments: Arguments<'_>, context: &Context<'_>) -> Res
     }
     let message = format!(
         "no image matches in {region}; check 'owners', and remove filters until one does; a `name` filter matches the \
-         whole name, so it usually ends in `*`, and a deprecated image needs 'includeDeprecated'"
+         whole name, so it usually ends in `*`, a deprecated image needs 'includeDeprecated', and one that is not \
+         available needs a `state` filter"
     );
     newest.into_iter().next().map(result).ok_or(Failure::Refused { code: Code::NotFound, message })
 }
@@ -68,6 +69,10 @@ fn query(arguments: Arguments<'_>) -> Result<ImageQuery<'_>, Failure> {
         let values =
             values.ok_or_else(|| Failure::invalid_argument("each of 'filters' needs at least one of 'values'"))?;
         filters.push((filter.required_string("name")?, values));
+    }
+    // EC2 also lists images that are still being built or have failed, and neither can be launched.
+    if !filters.iter().any(|(name, _)| *name == "state") {
+        filters.push(("state", vec!["available"]));
     }
     Ok(ImageQuery {
         owners,

@@ -6,6 +6,8 @@ use crate::support::random;
 mod adoption;
 mod configuration;
 mod deletion;
+#[cfg(feature = "embedded")]
+mod emptying;
 mod failures;
 mod http_responses;
 mod identifiers;
@@ -13,6 +15,7 @@ mod identity;
 mod interrupted_update;
 mod journal;
 mod killed;
+mod lookups;
 mod missing_types;
 mod outages;
 mod outcomes;
