@@ -101,11 +101,15 @@ fn agree(case: &Case, old: &Map, new: &Map) -> Result<usize, String> {
     if !response.replaces.is_empty() {
         return Ok(0);
     }
+    let before = driver.cloud.with(|script| script.model.clone()).unwrap();
     driver.updated(&state, new);
     let object = Object::of(case.resource);
     let planned: Vec<_> = response.detailed.keys().map(|path| steps(path, object, [new, old])).collect();
     let patches = driver.cloud.patches();
-    let sent = patches.iter().filter_map(Json::as_array).flatten().filter_map(|operation| operation["path"].as_str());
+    let operations: Vec<_> = patches.iter().filter_map(Json::as_array).flatten().collect();
+    // The removal of a write-only value alone is sent as one operation that changes nothing.
+    let is_restatement = matches!(operations[..], [only] if only["op"] == "replace" && before.pointer(only["path"].as_str().unwrap()) == Some(&only["value"]));
+    let sent = operations.iter().filter(|_| !is_restatement).filter_map(|operation| operation["path"].as_str());
     let sent: Vec<Vec<String>> = sent
         .map(|path| path.split('/').skip(1).map(|step| step.replace("~1", "/").replace("~0", "~")).collect())
         .collect();
