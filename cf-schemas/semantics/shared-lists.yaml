@@ -11,7 +11,8 @@
 #   filled-in:     a further part of the key, which AWS supplies if the program omits it.
 #   alias:         a path that the program may set instead of `filled-in`.
 #   ip-permission: protocol numbers equal their names, and only TCP, UDP and ICMP have ports.
-#   default:       an entry that AWS creates itself. It goes when the program first sets the list.
+#   default:       the entries that AWS creates itself. They go when the program first sets the list.
+#   secret:        the properties that are marked as secret in a foreign entry, because its own resource often has them so.
 #   filled-by:     the CloudFormation types that add entries, directly or through their service.
 #
 # `evidence` is `seen` if the source reports that a read returns foreign entries, and `inferred` otherwise. The rows are
@@ -28,6 +29,7 @@
 - type: AWS::AutoScaling::AutoScalingGroup
   path: LifecycleHookSpecificationList
   key: [LifecycleHookName]
+  secret: [NotificationMetadata]
   filled-by: [AWS::AutoScaling::LifecycleHook]
   source: classify.ts
   evidence: seen
@@ -53,6 +55,7 @@
 - type: AWS::EC2::Instance
   path: SsmAssociations
   key: [DocumentName]
+  secret: [AssociationParameters]
   filled-by: [AWS::SSM::Association]
   source: the update handler's permissions to list and delete associations
   evidence: inferred
@@ -61,7 +64,7 @@
   key: [IpProtocol, FromPort, ToPort, CidrIp, CidrIpv6, DestinationPrefixListId, DestinationSecurityGroupId]
   caseless: [IpProtocol]
   ip-permission: true
-  default: { IpProtocol: "-1", CidrIp: 0.0.0.0/0 }
+  default: [{ IpProtocol: "-1", CidrIp: 0.0.0.0/0 }, { IpProtocol: "-1", CidrIpv6: "::/0" }]
   filled-by: [AWS::EC2::SecurityGroupEgress]
   source: classify.ts, recording EC2.SecurityGroup.SgIngressRemoved
   evidence: seen
@@ -221,6 +224,7 @@
   path: Subscription
   key: [Protocol, Endpoint]
   caseless: [Protocol]
+  secret: [Endpoint]
   filled-by: [AWS::SNS::Subscription]
   source: recording SNS.Topic.Alerts91F83244, UpdateHandler.java of aws-cloudformation-resource-providers-sns
   evidence: seen

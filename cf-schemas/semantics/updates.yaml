@@ -167,10 +167,11 @@ not-resent:
     paths: [GenerateSecretString]
     source: https://github.com/aws-cloudformation/cloudformation-coverage-roadmap/issues/2210
     evidence: inferred
+  # A resent value undoes a rotation. Without it, the handler gets the two models of a template that sets no value, and
+  # UpdateSecret adds no version; go-to-k/cdkd#2476 relies on the latter.
   - type: AWS::SecretsManager::Secret
     paths: [SecretString]
-    if-ignored: true
-    source: Secrets Manager API reference, UpdateSecret
+    source: Secrets Manager API reference, UpdateSecret; the description in the resource schema
     evidence: inferred
   - type: AWS::StepFunctions::StateMachine
     paths: [Definition, DefinitionS3Location]
@@ -190,6 +191,30 @@ resent:
     paths: [Region]
     source: aws-cloudformation/aws-cloudformation-resource-providers-sns@73bd30ef aws-sns-subscription BaseHandlerStd.java
     evidence: handler
+
+# Readable inputs that start an action. Unlike other values that no read has confirmed, they are not sent again.
+actions:
+  - type: AWS::Connect::AgentStatus
+    paths: [ResetOrderNumber]
+    source: Amazon Connect API reference, UpdateAgentStatus
+    evidence: inferred
+  - type: AWS::Connect::TaskTemplate
+    paths: [ClientToken]
+    source: the descriptions in the resource schema
+    evidence: inferred
+  - type: AWS::Evidently::Experiment
+    paths: [RemoveSegment]
+    source: the descriptions in the resource schema
+    evidence: inferred
+  - type: AWS::Redshift::Cluster
+    paths: [DeferMaintenanceEndTime, DeferMaintenanceStartTime, ResourceAction, RevisionTarget, RotateEncryptionKey]
+    source: the descriptions in the resource schema
+    evidence: inferred
+
+# Words in the SDK names of values that protect a resource or its data, in any type. A second attempt keeps such a value,
+# with all that is below it, unless the update turns its feature off.
+protective:
+  [BlockPublic, ClusterVersion, Encrypt, EngineVersion, Kms, ObjectLock, Ownership, Protect, PublicAccess, PubliclyAccessible, Sse]
 
 # Write-only inputs whose removal needs more than the general warning. The handler cannot see a removal, because its
 # previous model is a read.
@@ -219,11 +244,6 @@ removed:
     paths: [BasicAuthConfig]
     advice: to turn off authentication, keep it with `enableBasicAuth` set to false
     source: aws-cloudformation/aws-cloudformation-resource-providers-amplify@db95308f aws-amplify-branch Translator.java
-    evidence: handler
-  - type: AWS::ApplicationInsights::Application
-    paths: [ComponentMonitoringSettings, CustomComponents, LogPatternSets]
-    reset: '[]'
-    source: aws-cloudformation/aws-cloudformation-resource-providers-applicationinsights@8dc45124 aws-applicationinsights-application HandlerHelper.java
     evidence: handler
   - type: AWS::CloudFormation::StackSet
     paths: [StackInstancesGroup]
@@ -438,10 +458,11 @@ accepted:
 
 # Values that AWS fills in and that the handler rejects beside another, or prefers to it. An update removes them unless
 # the program sets them. A read often returns a write-only input under another name, as `Code` for `CodeS3Location`.
-#   when:      the other value, or several, relative to the parent of the paths. Rows whose `when` the program sets apply
-#              first.
-#   is:        the row applies only if `when` is one of these.
-#   on-change: the row applies only to an update that changes `when`.
+#   when:       the other value, or several, relative to the parent of the paths. Rows whose `when` the program sets apply
+#               first.
+#   is:         the row applies only if `when` is one of these.
+#   on-change:  the row applies only to an update that changes `when`.
+#   if-changed: the row applies only to an update that changes one of these paths.
 excluded:
   - type: AWS::AppSync::ChannelNamespace
     paths: [CodeHandlers]
@@ -580,6 +601,21 @@ excluded:
     is: [DAEMON]
     source: go-to-k/cdk-real-drift@c00ed982 src/revert/plan.ts
     evidence: seen
+  # A release belongs to one Kubernetes version.
+  - type: AWS::EKS::Nodegroup
+    paths: [ReleaseVersion]
+    when: Version
+    on-change: true
+    source: https://github.com/crossplane-contrib/provider-aws/issues/1601
+    evidence: inferred
+  # Other updates keep these values, because the handler would take their removal for a request to replace the nodes.
+  - type: AWS::EKS::Nodegroup
+    paths: [ReleaseVersion, Version]
+    when: AmiType
+    is: [CUSTOM]
+    if-changed: [LaunchTemplate]
+    source: https://github.com/pulumi/pulumi-aws-native/issues/1747
+    evidence: inferred
   - type: AWS::ElasticLoadBalancingV2::Listener
     paths: [MutualAuthentication, SslPolicy]
     when: Protocol

@@ -20,7 +20,11 @@ pub fn emit(table: &Table) -> TokenStream {
         let key = if row.key.is_empty() { quote!(&["."]) } else { strings(&row.key) };
         let caseless = strings(&row.caseless);
         let [filled_in, alias] = [&row.filled_in, &row.alias].map(|field| option(field.as_ref()));
-        let default = row.default.iter().map(|(name, value)| quote!((#name, #value)));
+        let secret = strings(&row.secret);
+        let default = row.default.iter().map(|entry| {
+            let members = entry.iter().map(|(name, value)| quote!((#name, #value)));
+            quote!(&[#(#members),*])
+        });
         quote!(SharedList {
             cfn_type: #cfn_type,
             path: #path,
@@ -30,6 +34,7 @@ pub fn emit(table: &Table) -> TokenStream {
             alias: #alias,
             ip_permission: #ip_permission,
             default: &[#(#default),*],
+            secret: #secret,
         })
     });
     array("LISTS", &quote!(SharedList), rows)

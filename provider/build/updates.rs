@@ -12,6 +12,8 @@ use crate::Evidence;
 pub struct Table {
     not_resent: Vec<Row>,
     resent: Vec<Row>,
+    actions: Vec<Row>,
+    protective: Vec<String>,
     removed: Vec<Row>,
     request_options: Vec<String>,
     formats: Vec<Row>,
@@ -32,6 +34,8 @@ struct Row {
     is: Vec<String>,
     #[serde(default)]
     unless_changed: Vec<String>,
+    #[serde(default)]
+    if_changed: Vec<String>,
     #[serde(default)]
     if_ignored: bool,
     #[serde(default)]
@@ -71,6 +75,8 @@ pub fn emit(table: &Table) -> TokenStream {
     TokenStream::from_iter([
         rows("NOT_RESENT", &table.not_resent),
         rows("RESENT", &table.resent),
+        rows("ACTIONS", &table.actions),
+        list("PROTECTIVE", &table.protective),
         rows("REMOVED", &table.removed),
         list("REQUEST_OPTIONS", &table.request_options),
         rows("FORMATS", &table.formats),
@@ -95,7 +101,8 @@ fn rows(name: &str, rows: &[Row]) -> TokenStream {
 
 fn literal(row: &Row, when: Option<&String>) -> TokenStream {
     let Row { r#type: cfn_type, if_ignored, on_change, assumed, one_time, entries, .. } = row;
-    let [paths, is, unless_changed] = [&row.paths, &row.is, &row.unless_changed].map(|field| strings(field));
+    let [paths, is, unless_changed, if_changed] =
+        [&row.paths, &row.is, &row.unless_changed, &row.if_changed].map(|field| strings(field));
     let [when, reset, advice, of] = [when, row.reset.as_ref(), row.advice.as_ref(), row.of.as_ref()].map(option);
     let only = row.only.iter().map(|only| match only {
         Only::First => quote!(Only::First),
@@ -107,6 +114,7 @@ fn literal(row: &Row, when: Option<&String>) -> TokenStream {
         when: #when,
         is: #is,
         unless_changed: #unless_changed,
+        if_changed: #if_changed,
         if_ignored: #if_ignored,
         on_change: #on_change,
         assumed: #assumed,

@@ -21,6 +21,12 @@ pub(crate) const LAST_WRITE: &str = "__lastWrite";
 /// The key of the values that a read should return although the outputs lack them.
 pub(crate) const EXPECTED: &str = "__expected";
 
+/// The key of the paths whose values AWS ignored in one of our writes.
+pub(crate) const IGNORED: &str = "__ignored";
+
+/// Marks a checkpoint whose immutable values a program wrote. A refresh by an earlier provider overwrote them.
+pub(crate) const WRITTEN: &str = "__written";
+
 /// The key of the record of [`crate::state::origins`].
 pub(crate) const FOREIGN: &str = "__foreign";
 

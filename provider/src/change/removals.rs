@@ -7,7 +7,7 @@ use metadata::view::{Property, Resource};
 use value::{Map, PropertyPath, Value};
 
 use crate::compare::input_context::InputPath;
-use crate::compare::is_default;
+use crate::compare::{Comparison, Secrecy, is_default};
 use crate::model::convert;
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, present};
@@ -61,6 +61,9 @@ impl Search<'_> {
                 continue;
             }
             let new = news.and_then(|news| present(news.get(name)));
+            if new.is_some_and(|new| Comparison::desired(Secrecy::Ignored).matches(old, new, place)) {
+                continue;
+            }
             let (path, pattern) = (path.join(name.as_str()), format!("{prefix}{}", property.cfn_name()));
             let row = updates::rows(&REMOVED, self.resource).find(|row| row.paths.contains(&pattern.as_str()));
             let warning = |is_partial| Remedy::Warn { advice: row.and_then(|row| row.advice), is_partial };

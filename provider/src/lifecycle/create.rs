@@ -48,9 +48,12 @@ impl Lifecycle<'_> {
                 Ok(live) => {
                     let transition = if receipt.resumed { StoredState::resumed } else { StoredState::created };
                     let state = transition(resource_type, &inputs, live).with_creation_time(receipt.created_at);
-                    for warning in advice::unapplied::warnings(&Unapplied::of_create(&state, resource_type)) {
+                    let unapplied = Unapplied::of_create(&state, resource_type);
+                    for warning in advice::unapplied::warnings(&unapplied) {
                         cloud.warn(urn.as_str(), &warning).await;
                     }
+                    // The late read of a resumed create may show drift.
+                    let state = if receipt.resumed { state } else { state.with_ignored(&unapplied.ignored) };
                     return Ok(CreateResult { id: identifier, properties: state.serialize() });
                 }
                 // The resource exists and must be recorded even if its model is invalid.

@@ -60,6 +60,7 @@ impl Lifecycle<'_> {
         let mut warnings = warnings(resource, &plan, news);
         warnings.extend(plan.rules_ended.then(|| report::ended(resource)));
         warnings.extend(unowned_values(&sides, &plan));
+        warnings.extend(advice::hidden::earlier_refresh(resource, &sides, &plan).filter(|_| !is_probe));
         if plan.replaces.is_empty() && !sides.withheld_nulls.is_empty() {
             warnings.push(format!(
             "the resource was created without the nulls in {}, which cannot be updated; remove them from the program, \

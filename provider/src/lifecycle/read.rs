@@ -114,14 +114,18 @@ async fn refresh(
             }
         }
     };
-    let (state, refreshed) = state.refreshed(live);
+    let earlier = state.shared_outputs();
+    let (state, refreshed, kept) = state.refreshed(live);
     for warning in report::unreadable(resource, refreshed.unreadable) {
         cloud.warn_once(call.urn, &warning).await;
     }
-    for message in advice::shared_lists::foreign(&state) {
+    for message in advice::shared_lists::foreign(&state, &earlier) {
         cloud.inform(call.urn, &message).await;
     }
-    for warning in advice::shared_lists::suspects(&state) {
+    let mut warnings = advice::shared_lists::suspects(&state);
+    warnings.extend(advice::shared_lists::new_entries(&state, &earlier));
+    warnings.extend(advice::hidden::immutable_drift(resource, &kept));
+    for warning in warnings {
         cloud.warn(call.urn, &warning).await;
     }
     if refreshed.rules_ended {

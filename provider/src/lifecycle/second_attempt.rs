@@ -1,7 +1,9 @@
-//! Repeats a refused update once, without the unwritten values that AWS's message names.
+//! Repeats a refused update once, without the unwritten values that AWS's message points to.
 //!
 //! The state of an import or of the Go provider does not show which values AWS filled in, so the first patch keeps them all.
 //! For example, it turns a table's recovery off and leaves `RecoveryPeriodInDays`. DynamoDB refuses that by name.
+
+use metadata::view::Resource;
 
 use super::advice::refusal;
 use super::converge::{Calls, UpdateOutcome, converge};
@@ -11,7 +13,7 @@ use crate::change::patch::document::Patch;
 /// [`converge`] with a second attempt. `patch` also gets AWS's message from the first one.
 pub(super) async fn converge_or_omit<E>(
     cloud: &impl CloudControl,
-    calls: &Calls<'_>,
+    (resource, calls): (Resource, &Calls<'_>),
     model: Model,
     patch: impl Fn(&Model, Option<&str>) -> Result<Patch, E>,
 ) -> Result<UpdateOutcome, E> {
@@ -21,16 +23,20 @@ pub(super) async fn converge_or_omit<E>(
     // The handler may have applied a part of the first attempt.
     let current = refused.model.as_ref().unwrap_or(before);
     // An error from here on must not displace the first attempt's failure, which may come with partial state.
-    let omitted = patch(current, Some(message)).map(|patch| patch.refused).unwrap_or_default();
-    if omitted.is_empty() {
+    let (omitted, spared) =
+        patch(current, Some(message)).map(|patch| (patch.refused, patch.spared)).unwrap_or_default();
+    if omitted.is_empty() && spared.is_empty() {
         return Ok(first);
     }
-    cloud.warn(calls.update.urn, &refusal::retry_warning(&omitted)).await;
+    for warning in refusal::retry_warnings(resource, &omitted, &spared) {
+        cloud.warn(calls.update.urn, &warning).await;
+    }
     let second =
         converge(cloud, calls, current.clone(), |model| patch(model, Some(message)).map(Patch::into_operations));
     let Ok(second) = second.await else { return Ok(first) };
     Ok(match second {
         updated @ UpdateOutcome::Updated(_) => updated,
+        nothing @ UpdateOutcome::Nothing(_) if !spared.is_empty() => nothing,
         // The state must account for the effects of both attempts.
         UpdateOutcome::Failed { mut failure, open_request, .. } => {
             failure.error.accepted |= refused.error.accepted;

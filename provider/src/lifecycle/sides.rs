@@ -7,8 +7,6 @@ use value::{Map, Urn};
 
 use crate::change::plan::{Plan, Recorded, ignore, withheld};
 use crate::inputs::autoname::origin::NameOrigin;
-use crate::model::marks::Mark;
-use crate::model::place::Object;
 use crate::model::resource_type::ResourceType;
 use crate::model::tags::immutable::{self, Withheld};
 use crate::state::adoption::{Adoption, Gap};
@@ -51,17 +49,7 @@ impl<'a> Sides<'a> {
         let (state, assumed) = StoredState::parse(resource_type, olds, old_inputs).assuming(news);
         let is_edit = old_inputs != Some(news);
         let outputs = state.outputs();
-        let applied = state.inputs().filter(|_| state.is_unsettled()).map(|inputs| {
-            let mut applied = state.applied(outputs);
-            // Only a refresh may turn AWS's spelling of a create-only value into a replacement.
-            for (name, input) in inputs {
-                let place = Object::of(resource_type).member(name).1;
-                if place.is_immutable() || place.touches(input, Mark::CreateOnly) {
-                    applied.insert(name.clone(), input.clone());
-                }
-            }
-            applied
-        });
+        let applied = state.inputs().filter(|_| state.is_unsettled()).map(|_| state.applied(outputs));
         let reset = ignore::reset(ignore_changes, applied.as_ref().or(state.inputs()).unwrap_or(outputs), news);
         let mut news = reset.map_or(Cow::Borrowed(news), Cow::Owned);
         // Check cannot distinguish a new resource from an existing one without any inputs, and names both.

@@ -6,6 +6,7 @@
 //! the read shows to be applied. For example, if a create failed before it applied `kmsKeyId`, the patch adds the key
 //! although the program did not change.
 
+use std::borrow::Cow;
 use std::collections::BTreeSet;
 use std::sync::{Mutex, PoisonError};
 
@@ -19,23 +20,23 @@ use super::sides::Sides;
 use super::unreadable::ReadFallback;
 use super::{Code, Failure, Lifecycle, UpdateRequest, UpdateResult, operation, unconvertible};
 use crate::aws::cloud_control::ending::Ending;
-use crate::aws::cloud_control::{CloudControl, CloudError, Model, UpdateFailure};
+use crate::aws::cloud_control::{self, CloudControl, CloudError, Model, UpdateFailure};
 use crate::change::patch::carried::Carried;
 use crate::change::patch::document::Patch;
 use crate::change::patch::verify::PatchError;
-use crate::change::patch::{self, Options, Resend, Update};
+use crate::change::patch::{self, Options, Refusal, Resend, Update};
 use crate::change::plan::{Plan, ignore};
 use crate::change::predict;
 use crate::compare::transforms::report;
 use crate::diagnostics::redact::Secrets;
 use crate::inputs::validate::Schema;
 use crate::lifecycle::advice;
-use crate::model::convert;
 use crate::model::place::Object;
 use crate::model::resource_type::ResourceType;
+use crate::model::{convert, shared_lists};
 use crate::state::stored::{Creation, StoredState, Write};
 use crate::state::unapplied::Unapplied;
-use crate::state::{self, checkpoint};
+use crate::state::{self, checkpoint, unlisted};
 use crate::state_keys;
 
 impl Lifecycle<'_> {
@@ -61,14 +62,16 @@ impl Lifecycle<'_> {
             name,
             &request.ignore_changes,
         );
+        let plan = sides.plan();
         let mut warnings = advice::unseen_inputs::of_update(resource, &sides, &request.ignore_changes);
+        warnings.extend(advice::hidden::of_update(resource_type, &sides, &plan));
         warnings.extend(advice::shared_lists::omitted(&sides.omitted));
         warnings.extend(advice::shared_lists::removed(resource_type, &sides.state, &sides.news));
         for warning in warnings {
             cloud.warn(request.urn.as_str(), &warning).await;
         }
         if request.preview {
-            return Ok(preview(resource_type, &sides));
+            return Ok(preview(resource_type, &sides, &plan));
         }
         advice::check_recorded_id(resource, &request.id)?;
         let secrets = Secrets::of([&*sides.news, &request.olds].into_iter().chain(&request.old_inputs));
@@ -77,7 +80,8 @@ impl Lifecycle<'_> {
             resource_type,
             request: &request,
             schema: schema.as_deref(),
-            plan: sides.plan(),
+            plan,
+            planned: sides.recorded().inputs,
             calls: Calls {
                 read: operation(resource, Operation::Read, &request.urn, request.timeout, None),
                 update: operation(resource, Operation::Update, &request.urn, request.timeout, Some(&secrets)),
@@ -105,6 +109,8 @@ struct Updater<'a, T> {
     request: &'a UpdateRequest,
     schema: Option<&'a Schema>,
     plan: Plan,
+    /// The old inputs of the plan.
+    planned: Option<&'a Map>,
     calls: Calls<'a>,
     cloud: T,
 }
@@ -119,29 +125,39 @@ impl<T: CloudControl> Updater<'_, T> {
         }
         let model = self.read().await?;
         let before = self.live(&model)?;
-        let stored = state.inputs().cloned().unwrap_or_default();
+        let none = Map::new();
         let applied = match state.is_unsettled() {
             true => {
-                let applied = state.applied(&before);
+                let mut applied = state.applied(&before);
+                // An entry that has appeared since the plan may be anyone's.
+                let unlisted = state.unlisted(self.planned.unwrap_or(&none), news, &before);
+                unlisted::remove(&unlisted, &before, &mut applied, Object::of(self.resource_type));
                 // The ignored paths take their values from `news`, so that drift there does not enter the patch.
-                ignore::reset(&self.request.ignore_changes, news, &applied).unwrap_or(applied)
+                Cow::Owned(ignore::reset(&self.request.ignore_changes, news, &applied).unwrap_or(applied))
             }
-            false => stored,
+            false => Cow::Borrowed(state.inputs().unwrap_or(&none)),
         };
         let write = Write { applied: &applied, news, before: &before };
         for warning in advice::shared_lists::unidentified(self.resource_type, &state, write) {
             self.cloud.warn(self.calls.update.urn, &warning).await;
         }
-        match self.send(&state, write, model).await? {
-            UpdateOutcome::Nothing(model) => Ok(state.updated(write, self.live(&model)?).serialize()),
-            UpdateOutcome::Updated(model) => Ok(self.verify(&state, write, self.live(&model)?).await.serialize()),
-            UpdateOutcome::Gone => Err(not_found(resource, id)),
-            UpdateOutcome::ReadFailed(error) => Err(read_failure(resource, id, &error)),
-            UpdateOutcome::PatchError(patch_error) => Err(patch_failure(resource, &patch_error)),
+        let (updated, failure) = match self.send(&state, write, model).await? {
+            UpdateOutcome::Nothing(model) => (state.updated(write, self.live(&model)?), None),
+            UpdateOutcome::Updated(model) => (self.verify(&state, write, self.live(&model)?).await, None),
+            UpdateOutcome::Gone => return Err(not_found(resource, id)),
+            UpdateOutcome::ReadFailed(error) => return Err(read_failure(resource, id, &error)),
+            UpdateOutcome::PatchError(patch_error) => return Err(patch_failure(resource, &patch_error)),
             UpdateOutcome::Failed { before, failure, open_request } => {
-                Err(self.failed(&state, write, &before, failure, open_request))
+                let (partial, message) = self.failed(&state, write, &before, failure, open_request)?;
+                (partial, Some(message))
             }
+        };
+        if let Some(warning) = advice::shared_lists::new_entries(&updated, state.outputs()) {
+            self.cloud.warn(self.calls.update.urn, &warning).await;
         }
+        let Some(message) = failure else { return Ok(updated.serialize()) };
+        let inputs = updated.inputs().cloned().unwrap_or_default();
+        Err(Failure::InitFailed { id: self.request.id.clone(), properties: updated.serialize(), inputs, message })
     }
 
     async fn await_open_request(&self, state: StoredState) -> Result<StoredState, Failure> {
@@ -174,22 +190,37 @@ impl<T: CloudControl> Updater<'_, T> {
     async fn send(&self, state: &StoredState, write: Write<'_>, model: Model) -> Result<UpdateOutcome, Failure> {
         let (resource_type, resource) = (self.resource_type, self.resource_type.resource);
         let Write { applied, news, before } = write;
-        let with_tags = state.last_write(before).with_unowned_tags(resource_type, applied, news, before);
+        // The patch may carry the secret of another resource, which only this read has.
+        let has_secrets = shared_lists::of(resource.cfn_type()).any(|list| !list.secret.is_empty());
+        let secrets = has_secrets.then(|| {
+            let known = [news, &self.request.olds].into_iter().chain(&self.request.old_inputs);
+            Secrets::of(known.chain([&state.marked(before.clone())]))
+        });
+        let update = cloud_control::Operation {
+            secrets: secrets.as_ref().or(self.calls.update.secrets),
+            ..self.calls.update.clone()
+        };
+        let calls = Calls { read: self.calls.read.clone(), update, ..self.calls };
         let resend = if state.has_unsent_values() { Resend::Always } else { Resend::WithChanges };
         let ignore_changes = &self.request.ignore_changes;
-        // The property transforms that failed to parse. Only this task uses the set, but a `RefCell` would keep the
-        // future from being `Send`.
-        let unreadable = Mutex::new(BTreeSet::new());
-        let patch = |model: &Model, refusal: Option<&str>| {
-            let is_refused =
-                |name: &str| refusal.is_some_and(|message| advice::refusal::names(message, resource, name));
-            let options =
-                Options { resend, schema: self.schema, ignore_changes, state: Some(state), is_refused: &is_refused };
+        // The property transforms that failed to parse, and the carried entries. Only this task uses the sets, but a
+        // `RefCell` would keep the future from being `Send`.
+        let findings = Mutex::new((BTreeSet::new(), BTreeSet::new()));
+        let patch = |model: &Model, message: Option<&str>| {
+            let names = |name: &str| message.is_some_and(|message| advice::refusal::names(message, resource, name));
+            let refusal = message.map(|message| Refusal { message, names: &names });
+            let options = Options { resend, schema: self.schema, ignore_changes, state: Some(state), refusal };
             let carried = Carried::of(resource_type, state.ownership(), applied, news, model);
-            let update = Update { old: Some(applied), new: with_tags.as_ref().unwrap_or(news), model: &carried.model };
+            let update = Update { old: Some(applied), new: news, model: &carried.model };
             let patch =
                 patch::build(resource_type, update, options).map_err(|error| unconvertible(resource, &error))?;
-            unreadable.lock().unwrap_or_else(PoisonError::into_inner).extend(patch.unreadable().iter().copied());
+            if !patch.blocking.is_empty() {
+                let message = advice::hidden::blocking(&patch.blocking);
+                return Err(Failure::Refused { code: Code::FailedPrecondition, message });
+            }
+            let mut findings = findings.lock().unwrap_or_else(PoisonError::into_inner);
+            findings.0.extend(patch.unreadable().iter().copied());
+            findings.1.extend(patch.carried.iter().cloned());
             if !patch.is_empty() && resource.handler(Operation::Update).is_none() {
                 // Without a planned change, values are only recorded, such as write-only ones after an import.
                 return match self.plan.detailed.is_empty() {
@@ -199,8 +230,11 @@ impl<T: CloudControl> Updater<'_, T> {
             }
             carried.restore(patch, self.schema).map_err(|error| patch_failure(resource, &error))
         };
-        let outcome = converge_or_omit(&self.cloud, &self.calls, model, patch).await?;
-        let unreadable = unreadable.into_inner().unwrap_or_else(PoisonError::into_inner);
+        let outcome = converge_or_omit(&self.cloud, (resource, &calls), model, patch).await?;
+        let (unreadable, carried) = findings.into_inner().unwrap_or_else(PoisonError::into_inner);
+        for entries in carried {
+            self.cloud.warn(self.calls.update.urn, &advice::hidden::carried(&entries)).await;
+        }
         for warning in report::unreadable(resource, unreadable) {
             self.cloud.warn_once(self.calls.update.urn, &warning).await;
         }
@@ -227,11 +261,11 @@ impl<T: CloudControl> Updater<'_, T> {
             for warning in warnings.into_iter().chain(advice::unapplied::own_form(&normalized)) {
                 self.cloud.warn(self.calls.update.urn, &warning).await;
             }
-            return updated;
+            return updated.with_ignored(&unapplied.ignored);
         }
     }
 
-    /// The error of a failed update, with partial state if the resource may have changed.
+    /// The partial state and the message of a failed update that may have changed the resource. Otherwise its error.
     fn failed(
         &self,
         state: &StoredState,
@@ -239,7 +273,7 @@ impl<T: CloudControl> Updater<'_, T> {
         before: &Model,
         failure: UpdateFailure,
         open_request: Option<String>,
-    ) -> Failure {
+    ) -> Result<(StoredState, String), Failure> {
         let UpdateFailure { model, unsettled, error } = failure;
         let advise = if unsettled { advice::unsettled_update } else { advice::update };
         let text = advise(self.resource_type.resource, &self.plan, &self.request.urn, &error);
@@ -247,18 +281,15 @@ impl<T: CloudControl> Updater<'_, T> {
         let changed = model.filter(|after| after != before);
         // A read that shows no change may be stale, and it never shows write-only values.
         if changed.is_none() && !unsettled && !(error.accepted && state.must_remember(write)) {
-            return advice::to_failure(&error, message);
+            return Err(advice::to_failure(&error, message));
         }
         let after = self.live(changed.as_ref().unwrap_or(before)).unwrap_or_else(|_| write.before.clone());
-        let state = state.update_failed(write, after, open_request);
-        let inputs = state.inputs().cloned().unwrap_or_default();
-        Failure::InitFailed { id: self.request.id.clone(), properties: state.serialize(), inputs, message }
+        Ok((state.update_failed(write, after, open_request), message))
     }
 }
 
-fn preview(resource_type: ResourceType, sides: &Sides<'_>) -> Map {
+fn preview(resource_type: ResourceType, sides: &Sides<'_>, plan: &Plan) -> Map {
     let mut outputs = sides.state.outputs().clone();
-    let plan = sides.plan();
     // An update that only corrects the state changes nothing in AWS, so its dependents must not see unknown outputs.
     if plan.detailed.is_empty() && (plan.record_only || sides.adoption.is_some()) && !sides.state.is_unsettled() {
         outputs = state::outputs_of(resource_type, outputs, Map::clone(&sides.news));

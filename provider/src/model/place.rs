@@ -149,6 +149,11 @@ impl Place {
         matches!(self.ty, Type::Map(entry) if matches!(entry.get(), Type::Object(_)))
     }
 
+    /// Whether this is the resource's tags property, or a nested one that is named like it.
+    pub(crate) fn holds_tags(self) -> bool {
+        self.tags.is_some() || self.name.is_some_and(|name| name == "tags" || name.ends_with("Tags"))
+    }
+
     /// Whether an array here is unordered.
     pub fn is_set(self) -> bool {
         self.tags.is_some() || self.marks.unordered()
@@ -287,6 +292,14 @@ pub(super) fn is_policy_name(name: &str) -> bool {
 /// The value, unless it is absent or null.
 pub fn present(value: Option<&Value>) -> Option<&Value> {
     value.filter(|value| !value.is_null())
+}
+
+/// The value under any number of secret marks.
+pub(crate) fn unsecret_mut(mut value: &mut Value) -> &mut Value {
+    while let Value::Secret(inner) = value {
+        value = inner;
+    }
+    value
 }
 
 /// Returns the non-null value at a `/`-separated path, unwrapping its parents' secrets but not its own.

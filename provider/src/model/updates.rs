@@ -13,6 +13,7 @@ pub(crate) struct Row {
     pub when: Option<&'static str>,
     pub is: &'static [&'static str],
     pub unless_changed: &'static [&'static str],
+    pub if_changed: &'static [&'static str],
     pub if_ignored: bool,
     pub on_change: bool,
     pub assumed: bool,
@@ -65,6 +66,12 @@ pub(crate) fn is_request_option(cfn_name: &str) -> bool {
     REQUEST_OPTIONS.iter().any(|pattern| matches_name(pattern, cfn_name))
 }
 
+/// Whether a value with this SDK name protects the resource or its data.
+pub(crate) fn protects(name: &str) -> bool {
+    let starts = |word: &str| name.get(..word.len()).is_some_and(|start| start.eq_ignore_ascii_case(word));
+    PROTECTIVE.iter().any(|word| name.contains(word) || starts(word))
+}
+
 fn matches_name(pattern: &str, name: &str) -> bool {
     pattern.split_once('*').map_or(pattern == name, |(start, end)| name.starts_with(start) && name.ends_with(end))
 }
@@ -109,7 +116,7 @@ mod tests {
 
     #[test]
     fn every_row_names_an_existing_type_and_path_on_which_it_has_an_effect() {
-        let plain = [&NOT_RESENT[..], &RESENT, &REMOVED, &FORMATS, &UNCHANGEABLE, &CONDITIONAL, &ACCEPTED];
+        let plain = [&NOT_RESENT[..], &RESENT, &REMOVED, &FORMATS, &UNCHANGEABLE, &CONDITIONAL, &ACCEPTED, &ACTIONS];
         for row in plain.into_iter().flatten() {
             for path in row.paths.iter().chain(row.unless_changed).chain(&row.when).chain(&row.of) {
                 assert!(!target(row, path).path.contains('*'), "{} {path}", row.cfn_type);
@@ -141,6 +148,7 @@ mod tests {
             assert!(row.paths.iter().chain(&row.of).all(|path| !path.contains('/')), "{} is nested", row.cfn_type);
         }
         for row in &EXCLUDED {
+            row.if_changed.iter().for_each(|path| _ = target(row, path));
             for path in row.paths {
                 let parent = path.rfind('/').map_or("", |end| &path[..=end]);
                 target(row, &format!("{parent}{}", row.when.unwrap_or_default()));

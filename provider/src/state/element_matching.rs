@@ -163,6 +163,13 @@ fn pair_rest(
     }
 }
 
+/// The value that tells an element from the others, if it has one. A `type` may only be a setting.
+pub(super) fn identifier_of(item: &Value, element: Place) -> Option<&Value> {
+    let keys = KEYS.into_iter().filter(|key| *key != "type");
+    let mut names = keys.chain(identifier_properties(std::slice::from_ref(item), element));
+    names.find_map(|name| item.unsecret().get(name).filter(|key| key.unsecret().as_str().is_some()))
+}
+
 /// Returns the required string properties that are named like identifiers.
 fn identifier_properties(inputs: &[Value], element: Place) -> Vec<&'static str> {
     let declared = inputs.iter().find_map(|item| match element.shape(item.unsecret()) {

@@ -4,9 +4,11 @@ pub(crate) mod adoption;
 pub mod element_matching;
 mod expected;
 mod formats;
+pub(crate) mod immutable;
 pub mod import;
 pub mod interrupted_update;
 pub(crate) mod last_write;
+pub(crate) mod masks;
 pub(crate) mod origins;
 pub(crate) mod outline;
 pub mod refresh;
@@ -14,6 +16,7 @@ pub mod secrets;
 pub(crate) mod shared_lists;
 pub(crate) mod stored;
 pub(crate) mod unapplied;
+pub(crate) mod unlisted;
 pub mod write_only;
 
 use serde_json::Value as Json;
@@ -43,9 +46,10 @@ pub fn outputs_of(resource_type: impl Into<ResourceType>, mut live: Map, mut inp
     live
 }
 
-/// Adds to a read what only the inputs know: write-only values and secret marks.
+/// Adds to a read what only the inputs know: masked and write-only values, and secret marks.
 fn complete_read(inputs: &mut Map, live: &mut Map, object: Object) {
     checkpoint::collapse_secrets_in(inputs);
+    masks::fill(inputs, live, object);
     write_only::carry(inputs, live, object);
     secrets::mark(inputs, live, object);
 }

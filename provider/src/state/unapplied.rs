@@ -3,13 +3,17 @@
 //! Handlers report SUCCESS for requests that they ignore in part. Adding `objectLockEnabled` to a bucket changes nothing,
 //! and removing `maxSessionDuration` from a role keeps its value. Only the read after the write shows that.
 
+use std::collections::HashSet;
+
 use metadata::view::Property;
 use value::equality::equal_ignoring_secrets;
 use value::{Map, PropertyPath, Value};
 
+use super::element_matching::{Guess, partners};
 use super::last_write::is_another_value;
 use super::stored::StoredState;
 use super::{expected, is_empty};
+use crate::compare::input_context::InputPath;
 use crate::compare::{Comparison, Hidden, hints, is_default};
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, present};
@@ -96,6 +100,11 @@ impl Unapplied {
             let maps = [old, new, applied, live].map(|value| value.and_then(|value| value.unsecret().as_object()));
             return self.members(maps.map(|members| members.unwrap_or(&none)), shape, path);
         }
+        if let Some((new, applied)) = new.zip(applied)
+            && is_sent_part_applied((old, new), applied, place)
+        {
+            return;
+        }
         match (old, new, live) {
             (_, Some(new), _) if applied.is_none_or(|applied| !equal_ignoring_secrets(applied, new)) => {
                 self.ignored.push(path.to_string());
@@ -109,6 +118,43 @@ impl Unapplied {
             }
             _ => {}
         }
+    }
+}
+
+/// Whether a map or list differs from the program's only in entries that the write did not change.
+fn is_sent_part_applied((old, new): (Option<&Value>, &Value), applied: &Value, place: Place) -> bool {
+    let (old, new, applied) = (old.map(Value::unsecret), new.unsecret(), applied.unsecret());
+    match (new, applied, place.shape(new)) {
+        _ if equal_ignoring_secrets(new, applied) || place.may_hold_policy() => false,
+        (Value::Object(news), Value::Object(actual), shape) => {
+            let olds = old.and_then(Value::as_object);
+            news.keys().chain(olds.into_iter().flat_map(Map::keys)).all(|key| {
+                let [old, new, actual] = [olds, Some(news), Some(actual)].map(|side| present(side?.get(key)));
+                let is_equal = |other: Option<&Value>| match new.zip(other) {
+                    Some((new, other)) => equal_ignoring_secrets(new, other),
+                    None => new.or(other).is_none(),
+                };
+                let parts = new.zip(actual).zip(shape.part(key));
+                is_equal(old)
+                    || is_equal(actual)
+                    || parts.is_some_and(|((new, actual), place)| is_sent_part_applied((old, new), actual, place))
+            })
+        }
+        (Value::Array(news), Value::Array(actual), Shape::Items(element)) => {
+            let olds = old.and_then(Value::as_array).unwrap_or_default();
+            let pair = |side| partners(side, actual, element, Guess::ByName, InputPath::NOWHERE);
+            let (of_new, of_old) = (pair(news), pair(olds));
+            let is_applied = |(new, at): (&Value, &Option<usize>)| {
+                at.is_some_and(|at| {
+                    equal_ignoring_secrets(new, &actual[at]) || is_sent_part_applied((None, new), &actual[at], element)
+                })
+            };
+            let stays: HashSet<_> = of_new.iter().flatten().collect();
+            news.iter().zip(&of_new).all(is_applied)
+                && of_old.iter().flatten().all(|at| stays.contains(at))
+                && (place.is_set() || of_new.is_sorted())
+        }
+        _ => false,
     }
 }
 

@@ -133,7 +133,7 @@ impl Facts {
 }
 
 fn shared_list(list: &SharedList) -> Note {
-    let default = if list.default.is_empty() { "" } else { " First setting the list removes AWS's default entry." };
+    let default = if list.default.is_empty() { "" } else { " First setting the list removes AWS's default entries." };
     Note::Other(format!(
         "Shared list: the program owns only the entries that it lists. Others, such as those from `{}`, stay unless \
          the provider setting `exclusiveLists` has this type.{default}",

@@ -21,7 +21,9 @@ pub(crate) struct SharedList<Evidence = String> {
     #[serde(default)]
     pub ip_permission: bool,
     #[serde(default)]
-    pub default: BTreeMap<String, String>,
+    pub default: Vec<BTreeMap<String, String>>,
+    #[serde(default)]
+    pub secret: Vec<String>,
     pub filled_by: Vec<String>,
     source: String,
     evidence: Evidence,

@@ -6,6 +6,7 @@ use std::fmt;
 use json_patch::jsonptr::Token;
 use serde_json::{Value as Json, json};
 
+use super::unlisted::Entries;
 use crate::model::marks::Rule;
 
 /// A JSON patch under construction. `Debug` omits the values, which may be plaintext secrets.
@@ -20,6 +21,14 @@ pub struct Patch {
     pub(super) unreadable: Vec<Rule>,
     /// The property paths that the patch removes only because AWS has refused their values.
     pub(crate) refused: Vec<String>,
+    /// Whether AWS has refused the removal of an object with a read-only value.
+    pub(super) spares_read_only: bool,
+    /// The pointers of the objects that stay for that reason.
+    pub(crate) spared: Vec<String>,
+    /// The unlisted entries that the patch carries along, except tags.
+    pub(crate) carried: Vec<Entries>,
+    /// Those that it would remove. Such a patch must not be sent.
+    pub(crate) blocking: Vec<Entries>,
 }
 
 impl Patch {
@@ -92,6 +101,40 @@ impl Patch {
         let prefix = format!("{pointer}/");
         self.operations.retain(|operation| !operation["path"].as_str().is_some_and(|path| path.starts_with(&prefix)));
         self.operations.push(json!({ "op": "remove", "path": pointer }));
+    }
+
+    /// Sets a path whose parent the patched model has. If no operation sets an ancestor, `model` must have the path.
+    pub(super) fn put(&mut self, pointer: &str, new: Json, model: &Json) {
+        for operation in self.operations.iter_mut().rev() {
+            let below = operation["path"].as_str().and_then(|path| pointer.strip_prefix(path));
+            if let Some(below) = below.filter(|below| below.starts_with('/'))
+                && let Some(value) = operation.get_mut("value")
+                && let Ok(changed) =
+                    super::verify::applied(value, &[json!({ "op": "add", "path": below, "value": new })])
+            {
+                *value = changed;
+                return;
+            }
+        }
+        let is_inside =
+            |path: &str| path.strip_prefix(pointer).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'));
+        self.operations.retain(|operation| !operation["path"].as_str().is_some_and(is_inside));
+        self.set.retain(|path| !is_inside(path));
+        self.removed.retain(|path| !is_inside(path));
+        if model.pointer(pointer) != Some(&new) {
+            self.operations.push(json!({ "op": "replace", "path": pointer, "value": new }));
+            self.set.insert(pointer.to_owned());
+        }
+    }
+
+    /// The operations, with `replace` for each `add` of a path that `model` has.
+    pub(super) fn replacing(mut self, model: &Json) -> Vec<Json> {
+        for operation in self.operations.iter_mut().filter(|operation| operation["op"] == "add") {
+            if operation["path"].as_str().is_some_and(|path| model.pointer(path).is_some()) {
+                operation["op"] = "replace".into();
+            }
+        }
+        self.operations
     }
 
     pub(super) fn pointer(&self) -> &str {

@@ -9,6 +9,9 @@
 //! | AWS filled it in | removed if a property beside it in a nested object changes | `siblings` |
 //! | someone else set it, or unknown | kept, unless the program's inputs exclude it or it is empty and invalid | `derived`, `repair` |
 //!
+//! `unconfirmed` adds the program's values that the model lacks or masks, `unlisted` keeps the entries that others have
+//! added to a list, and `refused` makes the patch of a second attempt.
+//!
 //! Create-only values are never changed. Read-only values are changed only if the program sets them, because schemas mark
 //! some writable properties read-only. Write-only values are resent with every change, unless that does harm.
 //!
@@ -21,10 +24,13 @@ pub(crate) mod carried;
 mod derived;
 pub mod document;
 mod omit;
+mod refused;
 mod released;
 mod repair;
 mod resend;
 mod siblings;
+mod unconfirmed;
+mod unlisted;
 pub mod verify;
 mod visible;
 mod walk;
@@ -33,17 +39,21 @@ mod whole;
 use std::fmt;
 
 use serde_json::Value as Json;
-use value::Map;
+use value::{Map, PropertyPath};
 
 use crate::compare::input_context::{At, InputPath};
 use crate::compare::transforms::{Constants, Transforms};
 use crate::inputs::validate::Schema;
 use crate::model::convert::{self, ConvertError};
+use crate::model::marks::{Cursor, Mark};
 use crate::model::place::Object;
 use crate::model::resource_type::ResourceType;
+use crate::state::origins::Origins;
 use crate::state::stored::StoredState;
 
 pub(crate) use omit::is_ignored;
+pub(crate) use refused::Refusal;
+pub(crate) use unlisted::Entries;
 
 #[doc(hidden)]
 pub use released::patch;
@@ -81,8 +91,14 @@ pub(crate) struct Options<'a> {
     pub ignore_changes: &'a [String],
     /// The state that knows the origins of the live values. Without it, all are unknown.
     pub state: Option<&'a StoredState>,
-    /// Whether AWS has refused an earlier attempt with a message that names the property.
-    pub is_refused: &'a dyn Fn(&str) -> bool,
+    /// Set for a second attempt.
+    pub refusal: Option<Refusal<'a>>,
+}
+
+impl Options<'_> {
+    fn ignored_paths(self) -> Vec<PropertyPath> {
+        self.ignore_changes.iter().filter_map(|path| PropertyPath::parse(path).ok()).collect()
+    }
 }
 
 /// Builds the patch, which is empty if nothing changes. It fails if the model or an input cannot be converted.
@@ -91,6 +107,7 @@ pub(crate) fn build(
     update: Update<'_>,
     options: Options<'_>,
 ) -> Result<document::Patch, ConvertError> {
+    let program = update;
     let visible = visible::Inputs::of(resource_type.resource, update, options.ignore_changes);
     let update = visible.update(update);
     let object = Object::of(resource_type);
@@ -101,17 +118,45 @@ pub(crate) fn build(
     let new_transforms = Transforms::of(resource_type, update.new, Constants::Refused).sharing(&old_transforms);
     let at = At { first: InputPath::root(&old_transforms), second: InputPath::root(&new_transforms) };
     let actual = walk::LiveObject { model: update.model, live: &live };
+    let stored = program.old.unwrap_or(&none);
+    let unlisted = options.state.map(|state| state.unlisted(stored, update.new, &live)).unwrap_or_default();
     let mut patch = document::Patch::default();
+    patch.spares_read_only = options.refusal.is_some_and(Refusal::is_about_read_only);
     walk::members(&mut patch, object, old, update.new, actual, at)?;
-    if !patch.is_empty() || options.resend == Resend::Always {
-        let verdicts = omit::Verdicts::of(resource_type.resource, update, options);
+    unlisted::carry(&mut patch, &unlisted, object, (update.model, &live))?;
+    if !patch.is_empty() || options.resend == Resend::Always || visible.has_removal {
+        let (verdicts, count) = (omit::Verdicts::of(resource_type.resource, update, options), patch.operations().len());
         resend::members(&mut patch, &verdicts, object, update.new, actual, at.second)?;
+        let evidence = options.state.map(|state| state.evidence(&live));
+        let known = (&verdicts, evidence.as_ref());
+        unconfirmed::resend(&mut patch, (resource_type.resource, object), (update.new, actual), known, options)?;
+        if patch.operations().len() > count && patch.blocking.is_empty() {
+            unlisted::carry(&mut patch, &unlisted, object, (update.model, &live))?;
+        }
+    }
+    if patch.is_empty() && visible.has_removal {
+        restate_one(&mut patch, object, update);
     }
     if !patch.is_empty() {
         derived::remove_from_model(&mut patch, object, update.new, actual);
-        siblings::remove(&mut patch, object, (update, &live), options, at.second);
+        let origins = options.state.map_or(Origins::Foreign, |state| state.origins(&live, old));
+        let changed = siblings::remove(&mut patch, object, (update, &live, &origins), options, at.second);
         repair::remove_invalid_values(&mut patch, resource_type, update, options.schema)?;
+        refused::remove(&mut patch, object, (update, &live, &origins), options, &changed)?;
     }
     patch.unreadable = [old_transforms.unreadable(), new_transforms.unreadable()].concat();
     Ok(patch)
+}
+
+/// Sets one updatable value to what it is, preferably a scalar, because an empty patch would not be sent.
+fn restate_one(patch: &mut document::Patch, object: Object, update: Update<'_>) {
+    let is_free = |marks: Cursor| {
+        let restrictions = [Mark::CreateOnly, Mark::ReadOnly, Mark::Conditional, Mark::WriteOnly];
+        restrictions.into_iter().all(|mark| !marks.covered(mark) && !marks.below(mark))
+    };
+    let free = object.properties.iter().filter(|property| property.input() && is_free(object.place(*property).marks));
+    let present = free.filter_map(|property| Some((property.cfn_name(), update.model.get(property.cfn_name())?)));
+    if let Some((name, json)) = present.min_by_key(|(_, json)| json.is_null() || json.is_array() || json.is_object()) {
+        patch.at(name, |patch| patch.replace(json.clone()));
+    }
 }

@@ -10,6 +10,6 @@ pub fn patch(resource_type: impl Into<ResourceType>, update: Update<'_>) -> Resu
     super::build(
         resource_type.into(),
         update,
-        Options { resend: Resend::WithChanges, schema: None, ignore_changes: &[], state: None, is_refused: &|_| false },
+        Options { resend: Resend::WithChanges, schema: None, ignore_changes: &[], state: None, refusal: None },
     )
 }

@@ -15,7 +15,7 @@ use serde_json::{Map as JsonMap, Value as Json};
 use value::{Map, Value};
 
 use super::document::{Patch, child};
-use super::{Update, verify};
+use super::{Update, omit, verify};
 use crate::compare::input_context::InputPath;
 use crate::inputs::validate::Schema;
 use crate::inputs::validate::model::{Rules, Written, is_empty};
@@ -39,7 +39,11 @@ pub(super) fn remove_invalid_values(
     let rules = Rules::of(schema).expanded(&model);
     let site = Site { rules, before: Some(update.model), pointer: String::new(), pattern: String::new() };
     if let Json::Object(members) = &mut model {
-        Repair { patch, resource: resource_type.resource }.members(
+        let resource = resource_type.resource;
+        let is_changed = |path: &&str| updates::resolve(resource, path).is_some_and(|it| omit::changes(&it, update));
+        let rows = updates::rows(&EXCLUDED, resource);
+        let rows = rows.filter(|row| row.if_changed.is_empty() || row.if_changed.iter().any(is_changed)).collect();
+        Repair { patch, resource, excluded: rows }.members(
             Object::of(resource_type),
             &site,
             members,
@@ -62,6 +66,8 @@ struct Site<'a> {
 struct Repair<'a> {
     patch: &'a mut Patch,
     resource: Resource,
+    /// The `excluded` rows that this update can meet.
+    excluded: Vec<&'static Row>,
 }
 
 impl Repair<'_> {
@@ -138,7 +144,7 @@ impl Repair<'_> {
             self.remove_filled_in(object, site, members, (cfn_name, &written));
         }
         // If two properties exclude each other, the one that the program sets wins.
-        let mut rows: Vec<_> = updates::rows(&EXCLUDED, self.resource).collect();
+        let mut rows = self.excluded.clone();
         rows.sort_by_key(|row| !written.all.contains(source_of(row).0));
         for row in rows {
             if !applies(row, members, &written) {

@@ -72,7 +72,7 @@ fn value(
         return Ok(());
     };
     if place.is_write_only() {
-        // AWS returned the value, so it will not be lost.
+        // The read has a value, which `unconfirmed` compares with the program's.
         return Ok(());
     }
     let new = new.unsecret();

@@ -4,14 +4,10 @@
 //! gets `SecondsUntilAutoPause: 300`, which RDS rejects beside any other minimum. Without the value, the handler chooses
 //! again, as it does under CloudFormation.
 //!
-//! | the unwritten value is | in the first request | if AWS's refusal names it |
-//! |---|---|---|
-//! | filled in, beside a changed property of a nested object | removed | |
-//! | filled in, further from the change or at the top level | kept | removed |
-//! | foreign, beside a changed property of a nested object | kept | removed |
-//! | foreign, elsewhere | kept | kept |
-//!
-//! The last row protects settings such as a top-level `DeletionProtection`, which a refusal may well name.
+//! Only a filled-in value goes, and only beside a changed property of a nested object. Others may go in a
+//! [second attempt](super::refused).
+
+use std::collections::HashSet;
 
 use serde_json::{Map as JsonMap, Value as Json};
 use value::{Map, PropertyPath, Value};
@@ -41,36 +37,37 @@ struct Site<'a, T: ?Sized> {
 
 struct Merge<'a> {
     patch: &'a mut Patch,
-    options: Options<'a>,
     ignored: Vec<PropertyPath>,
+    changed: HashSet<String>,
 }
 
 /// Adds the removals to a patch that applies the program's changes. `live` is the model under SDK names.
+///
+/// Returns the pointers of the nested objects in which the program changes a property.
 pub(super) fn remove(
     patch: &mut Patch,
     object: Object,
-    (update, live): (Update<'_>, &Map),
+    (update, live, origins): (Update<'_>, &Map, &Origins),
     options: Options<'_>,
     at: InputPath<'_>,
-) {
+) -> HashSet<String> {
     // The caller reports a patch that does not apply.
-    let Ok(patched) = verify::applied(update.model, patch.operations()) else { return };
-    let origins =
-        options.state.map_or(Origins::Foreign, |state| state.origins(live, update.old.unwrap_or(&Map::new())));
-    let ignored = options.ignore_changes.iter().filter_map(|path| PropertyPath::parse(path).ok()).collect();
+    let Ok(patched) = verify::applied(update.model, patch.operations()) else { return HashSet::new() };
     let site = Site {
         old: update.old,
         new: update.new,
         live,
-        origins: &origins,
+        origins,
         rules: Rules::of(options.schema).expanded(&patched),
         pointer: String::new(),
         path: PropertyPath::new(),
         at,
     };
+    let mut merge = Merge { patch, ignored: options.ignored_paths(), changed: HashSet::new() };
     if let Json::Object(patched) = patched {
-        Merge { patch, options, ignored }.members(object, &site, patched);
+        merge.members(object, &site, patched);
     }
+    merge.changed
 }
 
 impl Merge<'_> {
@@ -90,21 +87,18 @@ impl Merge<'_> {
             has_direct_change |= !is_changed_inside(below.new, live);
             self.value(place, &below, json);
         }
-        let is_beside_change = has_direct_change && !site.pointer.is_empty();
+        if !has_direct_change || site.pointer.is_empty() {
+            return;
+        }
+        self.changed.insert(site.pointer.clone());
         for property in object.properties.iter().filter(|property| property.input() && !property.required()) {
             let (name, cfn_name, place) = (property.name(), property.cfn_name(), object.place(property));
             let (Some(live), Some(json)) = (present(site.live.get(name)), patched.get(cfn_name)) else { continue };
-            let is_filled = *site.origins.part(name) == Origins::Filled;
-            let is_stale = is_filled && is_beside_change;
-            // A list may hold other resources, such as the policies of a role.
-            let is_refused = (is_filled || is_beside_change)
-                && (self.options.is_refused)(name)
-                && !live.any(&|part| part.as_array().is_some_and(|items| !items.is_empty()));
             let path = site.path.join(name);
             let is_written = [site.old, Some(site.new)]
                 .into_iter()
                 .any(|side| side.is_some_and(|side| present(side.get(name)).is_some()));
-            if (is_stale || is_refused)
+            if *site.origins.part(name) == Origins::Filled
                 && !is_written
                 && is_removable(place, live, json)
                 && !self.ignored.iter().any(|ignored| ignored.contains(&path) || path.contains(ignored))
@@ -112,7 +106,6 @@ impl Merge<'_> {
             {
                 patched.remove(cfn_name);
                 self.patch.discard(&child(&site.pointer, cfn_name));
-                self.patch.refused.extend((!is_stale).then(|| path.to_string()));
             }
         }
     }
@@ -213,7 +206,7 @@ fn is_changed_inside(new: &Value, live: &Value) -> bool {
     }
 }
 
-fn is_removable(place: Place, live: &Value, json: &Json) -> bool {
+pub(super) fn is_removable(place: Place, live: &Value, json: &Json) -> bool {
     // An empty object may stand for write-only values, which its removal would reset.
     let hides_values =
         place.is_write_only() || (place.marks.below(Mark::WriteOnly) && json.is_object() && is_empty(json));

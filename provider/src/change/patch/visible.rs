@@ -8,15 +8,17 @@
 //! | of a value that reads in another format | the `content` of a YAML document | the format |
 //! | removal of a write-only value | `rotationPeriodInDays` | the value that resets it, if one is known |
 //! | removal of a part of one | `code.s3ObjectVersion` | the other parts |
+//! | any other such removal | a connection's `invocationHttpParameters` | unchanged values, so that the handler runs |
 
 use std::borrow::Cow;
 
 use metadata::view::Resource;
-use value::{Map, Segment, Value};
+use value::{Map, Segment};
 
 use super::Update;
 use super::omit::{changes, is_ignored};
 use crate::change::removals::{self, Remedy};
+use crate::model::place::unsecret_mut;
 use crate::model::substitutions;
 use crate::model::updates::{self, FORMATS};
 
@@ -24,12 +26,14 @@ use crate::model::updates::{self, FORMATS};
 pub(super) struct Inputs<'a> {
     old: Option<Cow<'a, Map>>,
     new: Cow<'a, Map>,
+    /// Whether the program removes a write-only value that had an effect.
+    pub(super) has_removal: bool,
 }
 
 impl<'a> Inputs<'a> {
     pub(super) fn of(resource: Resource, update: Update<'a>, ignore_changes: &[String]) -> Self {
         let mut new = Cow::Borrowed(update.new);
-        let Some(stored) = update.old else { return Self { old: None, new } };
+        let Some(stored) = update.old else { return Self { old: None, new, has_removal: false } };
         let is_sent = |name: &str| !is_ignored(name, ignore_changes);
         let mut old =
             substitutions::invalidated(resource, stored, update.new, is_sent).map_or(Cow::Borrowed(stored), Cow::Owned);
@@ -42,7 +46,9 @@ impl<'a> Inputs<'a> {
                 old.to_mut().retain(|name, _| *name != format.path && *name != content.path);
             }
         }
-        for removal in removals::find(resource, stored, update.new) {
+        let removals = removals::find(resource, stored, update.new);
+        let has_removal = !removals.is_empty();
+        for removal in removals {
             let Some((Segment::Key(name), parents)) = removal.path.segments().split_last() else { continue };
             if !removal.siblings.is_empty()
                 && let Some(parent) = object_at(old.to_mut(), parents)
@@ -55,7 +61,7 @@ impl<'a> Inputs<'a> {
                 parent.insert(name.clone(), reset);
             }
         }
-        Self { old: Some(old), new }
+        Self { old: Some(old), new, has_removal }
     }
 
     pub(super) fn update(&'a self, update: Update<'a>) -> Update<'a> {
@@ -66,10 +72,6 @@ impl<'a> Inputs<'a> {
 fn object_at<'m>(members: &'m mut Map, path: &[Segment]) -> Option<&'m mut Map> {
     path.iter().try_fold(members, |members, segment| {
         let Segment::Key(key) = segment else { return None };
-        let mut value = members.get_mut(key)?;
-        while let Value::Secret(inner) = value {
-            value = inner;
-        }
-        value.as_object_mut()
+        unsecret_mut(members.get_mut(key)?).as_object_mut()
     })
 }

@@ -6,7 +6,7 @@ use value::{Map, Value};
 
 use super::document::Patch;
 use super::whole;
-use crate::change::plan::evidence::goes_with_its_object;
+use crate::change::plan::evidence::{goes_with_its_object, removal_has_no_effect};
 use crate::compare::input_context::{At, InputPath};
 use crate::compare::{Comparison, Hidden, Secrecy, arn, is_redundant};
 use crate::model::convert::{ConvertError, Select, value_to_cfn};
@@ -57,7 +57,7 @@ pub(super) fn members(
 }
 
 /// A live value under CloudFormation and SDK names, if it exists.
-type Found<'a> = Option<(&'a Json, &'a Value)>;
+pub(super) type Found<'a> = Option<(&'a Json, &'a Value)>;
 
 fn value(
     patch: &mut Patch,
@@ -82,7 +82,7 @@ fn value(
 }
 
 /// Sets a value that is new or has changed, part by part where the live model has the object.
-fn set(
+pub(super) fn set(
     patch: &mut Patch,
     place: Place,
     old: Option<&Value>,
@@ -237,6 +237,17 @@ fn remove(
     }
     if let (Value::Object(own), Some(below)) = (old, LiveObject::object(actual)) {
         match place.shape(old) {
+            // Its read-only values alone would be an invalid object.
+            Shape::Declared(_)
+                if place.holds_fixed_value(live)
+                    && !place.touches(live, Mark::CreateOnly)
+                    && !removal_has_no_effect(old, live, place) =>
+            {
+                if patch.spares_read_only {
+                    patch.spared.push(patch.pointer().to_owned());
+                    return Ok(());
+                }
+            }
             Shape::Declared(object) if place.holds_fixed_value(live) => {
                 return members(patch, object, &removable_members(own, object, below), &Map::new(), below, at);
             }
@@ -260,7 +271,7 @@ fn remove(
     Ok(())
 }
 
-/// The properties to remove from an object that must stay for its create-only or read-only values: the program's, and
+/// The properties to remove from an object that must stay for its create-only values: the program's, and
 /// the optional ones that it did not write.
 fn removable_members(own: &Map, object: Object, actual: LiveObject<'_>) -> Map {
     let mut removable = actual.live.clone();
@@ -275,15 +286,17 @@ fn is_empty_list(json: &Json) -> bool {
 
 /// Compares JSON values, ignoring the order of an unordered list.
 fn same_json(desired: &Json, model: &Json, place: Place) -> bool {
+    match (desired, model) {
+        (Json::Array(desired), Json::Array(model)) if place.is_set() => same_set(desired, model),
+        (desired, model) => desired == model,
+    }
+}
+
+pub(super) fn same_set(one: &[Json], other: &[Json]) -> bool {
     let sorted = |items: &[Json]| {
         let mut serialized: Vec<String> = items.iter().map(Json::to_string).collect();
         serialized.sort_unstable();
         serialized
     };
-    match (desired, model) {
-        (Json::Array(desired), Json::Array(model)) if place.is_set() && desired.len() == model.len() => {
-            sorted(desired) == sorted(model)
-        }
-        (desired, model) => desired == model,
-    }
+    one.len() == other.len() && sorted(one) == sorted(other)
 }

@@ -66,9 +66,9 @@ pub(super) fn is_empty_list(value: &Value) -> bool {
     value.unsecret().as_array().is_some_and(<[_]>::is_empty)
 }
 
-/// Whether removing the input `old` would leave the live object unchanged. Only create-only and read-only values keep an
-/// object from going whole, and only tags are removed one by one.
-pub(super) fn removal_has_no_effect(old: &Value, live: &Value, place: Place) -> bool {
+/// Whether removing the input `old` would leave the live object unchanged. That is so for an object in which only
+/// create-only, read-only and default values are left, and for tags that are gone already.
+pub(crate) fn removal_has_no_effect(old: &Value, live: &Value, place: Place) -> bool {
     let old = old.unsecret();
     let (Value::Object(own), Value::Object(actual)) = (old, live.unsecret()) else { return false };
     match place.shape(old) {

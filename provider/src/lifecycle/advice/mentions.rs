@@ -84,7 +84,7 @@ fn is_pointer_char(character: char) -> bool {
 }
 
 /// Converts the declared part of a JSON pointer to a Pulumi path. Returns `None` if its first segment is undeclared.
-fn path(properties: Properties, pointer: &str) -> Option<String> {
+pub(super) fn path(properties: Properties, pointer: &str) -> Option<String> {
     let mut segments = pointer.split('/').filter(|segment| !segment.is_empty());
     let first = properties.get_cfn(segments.next()?)?;
     let mut path = first.name().to_owned();

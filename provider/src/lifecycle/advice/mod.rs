@@ -18,6 +18,7 @@ use crate::model::requests::{Code, Failure};
 mod access_denied;
 pub(super) mod beyond_update;
 pub(crate) mod data;
+pub(super) mod hidden;
 pub mod interrupted;
 mod mentions;
 pub(super) mod refusal;

@@ -22,10 +22,23 @@ pub(crate) fn names(message: &str, resource: Resource, property: &str) -> bool {
     !mentions::among(vec![property], message, resource.cfn_type()).is_empty()
 }
 
-pub(crate) fn retry_warning(paths: &[String]) -> String {
-    format!(
-        "AWS refused the update because of {}, which the program does not set, so it is sent again without that; to keep \
-         such a value, set it in the program",
-        paths.join(", ")
-    )
+/// The warnings before a second attempt, which lacks the `omitted` paths and keeps the objects at the `spared` pointers.
+pub(crate) fn retry_warnings(resource: Resource, omitted: &[String], spared: &[String]) -> Vec<String> {
+    let mut warnings = Vec::new();
+    if !omitted.is_empty() {
+        warnings.push(format!(
+            "AWS refused the update because of {}, which the program does not set, so it is sent again without that; \
+             to keep such a value, set it in the program",
+            omitted.join(", ")
+        ));
+    }
+    let spared: Vec<_> = spared.iter().filter_map(|pointer| mentions::path(resource.properties(), pointer)).collect();
+    if !spared.is_empty() {
+        warnings.push(format!(
+            "AWS refused the removal of {} because of the read-only values in it, so it stays in effect; to turn it \
+             off, set the values that you want explicitly",
+            spared.join(", ")
+        ));
+    }
+    warnings
 }

@@ -3,22 +3,35 @@
 use value::Map;
 
 use crate::model::resource_type::ResourceType;
-use crate::state::shared_lists::Finding;
+use crate::state::shared_lists::{Finding, Foreign};
 use crate::state::stored::{StoredState, Write};
 
 /// A service may register hundreds of targets.
 const MAX_ENTRIES: usize = 50;
 
-/// The information after a refresh.
-pub(in crate::lifecycle) fn foreign(state: &StoredState) -> Vec<String> {
-    messages(&state.foreign_entries(false), |list, entries| {
+/// The one warning after a refresh or an update about the entries that the read `earlier` lacked.
+pub(in crate::lifecycle) fn new_entries(state: &StoredState, earlier: &Map) -> Option<String> {
+    let lists =
+        messages(&state.foreign_entries(earlier, Foreign::New), |list, entries| format!("in {list}: {entries}"));
+    (!lists.is_empty()).then(|| {
+        format!(
+            "entries that the program does not list have appeared since the last read, {}; updates preserve them, so \
+             delete those that no other resource or service manages",
+            lists.join("; ")
+        )
+    })
+}
+
+/// The information after a refresh about the other foreign entries.
+pub(in crate::lifecycle) fn foreign(state: &StoredState, earlier: &Map) -> Vec<String> {
+    messages(&state.foreign_entries(earlier, Foreign::Known), |list, entries| {
         format!("{list} also has entries that the program does not list, and updates preserve them: {entries}")
     })
 }
 
 /// The warnings after a refresh.
 pub(in crate::lifecycle) fn suspects(state: &StoredState) -> Vec<String> {
-    messages(&state.foreign_entries(true), |list, entries| {
+    messages(&state.foreign_entries(state.outputs(), Foreign::Suspect), |list, entries| {
         format!(
             "{list} lost an entry of the program and gained others outside it: {entries}; an update restores the \
              program's entry but does not remove these, so delete them in AWS or add them to the program, unless \
@@ -55,7 +68,7 @@ pub(in crate::lifecycle) fn removed(resource_type: ResourceType, state: &StoredS
     });
     warnings.extend(messages(&ownership.replaced_defaults(resource_type, olds, news, live), |list, entries| {
         format!(
-            "setting {list} removes its default entry: {entries}; to keep it, list it too; if another resource manages \
+            "setting {list} removes its default entries: {entries}; to keep one, list it too; if another resource manages \
              such an entry, {remedy}"
         )
     }));

@@ -57,16 +57,17 @@ impl SharedList {
         entries.iter().map(|entry| self.key(entry)).collect()
     }
 
-    /// The key of the entry that AWS creates itself.
-    pub(crate) fn default_key(&self) -> Option<Key> {
-        let entry = Value::object(self.default.iter().map(|(name, value)| (*name, Value::from(*value))));
-        (!self.default.is_empty()).then(|| self.key(&entry))
+    /// The keys of the entries that AWS creates itself.
+    pub(crate) fn default_keys(&self) -> Vec<Key> {
+        let entry =
+            |members: &[(&str, &str)]| Value::object(members.iter().map(|(name, it)| (*name, Value::from(*it))));
+        self.default.iter().map(|members| self.key(&entry(members))).collect()
     }
 
     /// Whether AWS may have created the entry itself. Any other string, such as a description, shows that it has not.
     pub(crate) fn is_default(&self, entry: &Value) -> bool {
         let mut properties = entry.unsecret().as_object().into_iter().flatten();
-        self.default_key().is_some_and(|key| key == self.key(entry))
+        self.default_keys().contains(&self.key(entry))
             && properties.all(|(name, value)| {
                 self.key.iter().any(|path| path.eq_ignore_ascii_case(name)) || text(value).is_none()
             })

@@ -6,7 +6,7 @@ mod key;
 
 use value::{Map, Value};
 
-use crate::model::place::present;
+use crate::model::place::{present, unsecret_mut};
 
 pub(crate) use key::Key;
 
@@ -23,7 +23,8 @@ pub(crate) struct SharedList {
     filled_in: Option<&'static str>,
     alias: Option<&'static str>,
     ip_permission: bool,
-    default: &'static [(&'static str, &'static str)],
+    default: &'static [&'static [(&'static str, &'static str)]],
+    pub(crate) secret: &'static [&'static str],
 }
 
 /// Every shared list, sorted by type.
@@ -80,10 +81,7 @@ impl SharedList {
 fn put(properties: &mut Map, names: &Map, path: &str, entries: Value) {
     let (name, rest) = path.split_once('/').unwrap_or((path, ""));
     let Some((name, named)) = find(names, name) else { return };
-    let mut value = properties.entry(name.clone()).or_default();
-    while let Value::Secret(inner) = value {
-        value = inner;
-    }
+    let value = unsecret_mut(properties.entry(name.clone()).or_default());
     if rest.is_empty() {
         *value = entries;
         return;
@@ -141,7 +139,10 @@ mod tests {
                 let is_scalar = matches!(ty, Some(Type::String | Type::Integer | Type::Enum(_) | Type::Any));
                 assert!(is_scalar, "{list:?} {key} {ty:?}");
             }
-            let mut others = list.caseless.iter().chain(list.default.iter().map(|(name, _)| name));
+            for name in list.secret {
+                assert!(follow(place.ty, &format!("{rest}/*/{name}")).is_some(), "{list:?} {name}");
+            }
+            let mut others = list.caseless.iter().chain(list.default.iter().copied().flatten().map(|(name, _)| name));
             assert!(others.all(|path| keys.contains(path)), "{list:?}");
         }
     }

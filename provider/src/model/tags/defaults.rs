@@ -11,6 +11,7 @@ use value::{Map, Value};
 
 use super::DefaultTags;
 use super::names::{KEY, TAG_KEY};
+use crate::model::place::unsecret_mut;
 
 /// The program's tags have the wrong type. The messages match the Go provider's.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -153,16 +154,6 @@ fn key(tag: &Value, tag_format: TagFormat) -> Result<&Value, TagsError> {
     let members = tag.unsecret().as_object().ok_or_else(|| type_error("an array of objects"))?;
     let key = tag_format.keys.iter().find_map(|name| members.get(*name).filter(|key| !key.unsecret().is_null()));
     key.ok_or_else(|| type_error("an array of objects with 'key' and 'value' properties"))
-}
-
-fn unsecret_mut(value: &mut Value) -> &mut Value {
-    let mut value = value;
-    loop {
-        match value {
-            Value::Secret(inner) => value = inner,
-            other => return other,
-        }
-    }
 }
 
 /// Returns a warning if tags alone force a replacement. Removing a default tag can cause that if the state has no

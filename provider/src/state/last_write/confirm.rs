@@ -10,6 +10,7 @@
 use value::{Map, Value};
 
 use super::{FormTable, Forms, LastWrite, is_read_as, is_reordered, is_same};
+use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape};
 use crate::model::resource_type::ResourceType;
 use crate::state::element_matching::{align, inverse, unmatched};
@@ -88,10 +89,12 @@ impl LastWrite {
 /// The value that a read is expected to return for `now.input`.
 fn confirmed_value(now: Forms<'_>, before: Before<'_>, place: Place) -> Value {
     let same_input = before.input.is_some_and(|old| is_same(old, now.input, place));
-    if same_input && before.resent {
+    // A read at a write-only path may be any placeholder, so it cannot show that a write was ignored.
+    if (same_input && before.resent) || (!same_input && place.is_write_only()) {
         return now.output.clone();
     }
-    if same_input || before.live.is_some_and(|old| is_same(old, now.output, place)) {
+    let is_unchanged = || before.live.is_some_and(|old| is_same(old, now.output, place));
+    if same_input || (is_unchanged() && !changes_write_only(now, before, place)) {
         return predicted(now.input, before.recorded, place);
     }
     let input = now.input.unsecret();
@@ -105,6 +108,19 @@ fn confirmed_value(now: Forms<'_>, before: Before<'_>, place: Place) -> Value {
         _ => return now.output.clone(),
     };
     secret_if(now.output.is_secret(), confirmed)
+}
+
+/// Whether the update changed a write-only value at a path for which the read has a value.
+fn changes_write_only(now: Forms<'_>, before: Before<'_>, place: Place) -> bool {
+    let old = before.input.unwrap_or(&Value::Null);
+    place.touches(now.output, Mark::WriteOnly) && write_only_parts(now.input, place) != write_only_parts(old, place)
+}
+
+fn write_only_parts(value: &Value, place: Place) -> Vec<&Value> {
+    match place.is_write_only() {
+        true => vec![value.unsecret()],
+        false => place.parts(value).flat_map(|(part, place)| write_only_parts(part, place)).collect(),
+    }
 }
 
 fn confirmed_members(inputs: &Map, outputs: &Map, before: Before<'_>, shape: Shape) -> Map {

@@ -22,7 +22,6 @@ use super::shared_lists::Ownership;
 use crate::compare::{Comparison, Hidden, Secrecy};
 use crate::model::place::{Object, Place, Shape};
 use crate::model::resource_type::ResourceType;
-use crate::model::tags;
 
 pub(super) use respelling::is_another_value;
 
@@ -167,32 +166,9 @@ impl LastWrite {
         self.confirmed_forms(name).map_or(0, |forms| length(forms.output).saturating_sub(length(forms.input)))
     }
 
-    /// Returns `news` with the live tags that AWS's form adds, so that sending a changed tag list preserves them.
-    /// Returns `None` if the tags are unchanged, are not a list, or have no confirmed form.
-    pub(crate) fn with_unowned_tags(
-        &self,
-        resource_type: ResourceType,
-        olds: &Map,
-        news: &Map,
-        live: &Map,
-    ) -> Option<Map> {
-        let name = resource_type.tags()?.property;
-        let place = Object::of(resource_type).member(name).1;
-        let forms = self.confirmed_forms(name)?;
-        let none = Value::Array(Vec::new());
-        let new_tags = news.get(name).unwrap_or(&none);
-        if olds.get(name).is_some_and(|old| is_same(old, new_tags, place)) {
-            return None;
-        }
-        let has = |list: &Value, key| {
-            list.unsecret().as_array().is_some_and(|list| list.iter().any(|tag| tags::key(tag) == Some(key)))
-        };
-        let is_unowned = |key| has(forms.output, key) && !has(forms.input, key) && !has(new_tags, key);
-        let mut all = new_tags.unsecret().as_array()?.to_vec();
-        all.extend(live.get(name)?.as_array()?.iter().filter(|tag| tags::key(tag).is_some_and(is_unowned)).cloned());
-        let mut news = news.clone();
-        news.insert(name.to_owned(), all.into());
-        Some(news)
+    /// The confirmed and the tentative forms, by property.
+    pub(crate) fn into_forms(self) -> (Map, Map) {
+        (self.confirmed.outputs, self.tentative.outputs)
     }
 
     /// Forgets differences that `live` no longer shows. They came from a read that lagged behind the write, and a later

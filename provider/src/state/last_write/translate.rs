@@ -29,7 +29,8 @@ impl LastWrite {
 }
 
 fn value(forms: Forms<'_>, live: &Value, place: Place) -> Value {
-    if is_same(forms.output, live, place) {
+    // A write-only path that did not return the written value has placeholders, which may differ between reads.
+    if is_same(forms.output, live, place) || (place.is_write_only() && !satisfies(forms.input, forms.output, place)) {
         return forms.input.clone();
     }
     if satisfies(forms.input, live, place) {

@@ -13,12 +13,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use value::{Map, Value};
 
-use super::secrets::secret_if;
+use super::secrets::{secret_if, wrap};
+use crate::model::place::unsecret_mut;
 use crate::model::resource_type::ResourceType;
 use crate::model::shared_lists::{self, Key, SharedList};
 use pairing::{Digests, Pairing};
 
-pub(crate) use report::Finding;
+pub(crate) use report::{Finding, Foreign};
 
 /// The notes on each shared list of a resource, by path.
 #[derive(Clone, Default)]
@@ -104,6 +105,22 @@ impl Ownership {
         narrowed
     }
 
+    /// Marks the properties of foreign entries that their own resources may have as secrets.
+    pub(crate) fn mark_foreign(&self, resource_type: ResourceType, inputs: &Map, live: &mut Map) {
+        for list in shared_lists::of(resource_type.cfn_type()).filter(|list| !list.secret.is_empty()) {
+            let Some(compared) = self.compare(list, inputs, live).filter(|_| !list.is_secret(live)) else { continue };
+            let (foreign, mut entries) = (compared.pairing.foreign(), compared.live.to_vec());
+            for at in &foreign {
+                let members = unsecret_mut(&mut entries[*at]).as_object_mut().into_iter().flatten();
+                let secrets = members.filter(|(name, _)| list.secret.iter().any(|it| it.eq_ignore_ascii_case(name)));
+                secrets.for_each(|(_, member)| wrap(member));
+            }
+            if !foreign.is_empty() {
+                list.put(live, &live.clone(), entries.into());
+            }
+        }
+    }
+
     /// Adds the held entries that `live` has to refreshed inputs, so that a plan removes those that the program lacks.
     pub(crate) fn add_held(&self, resource_type: ResourceType, inputs: &mut Map, live: &Map) {
         for list in shared_lists::of(resource_type.cfn_type()) {
@@ -125,7 +142,7 @@ impl Ownership {
             return false;
         };
         let mut added: Vec<_> = pairing.foreign().into_iter().filter(|at| chooses(&pairing.live[*at])).collect();
-        // AWS's own entry stays while the program has none.
+        // AWS's own entries stay while the program has none.
         if listed.is_empty() && added.iter().all(|at| list.is_default(&entries[*at])) {
             added.clear();
         }

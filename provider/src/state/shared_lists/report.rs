@@ -26,21 +26,35 @@ impl Finding {
     }
 }
 
+/// A kind of foreign entry.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Foreign {
+    /// It appeared when a listed entry vanished.
+    Suspect,
+    /// The read before lacked it.
+    New,
+    Known,
+}
+
 impl Ownership {
-    /// The foreign entries of a read that are suspects, or those that are not.
+    /// The foreign entries of one kind in the read `live`, which follows the read `earlier`.
     pub(crate) fn foreign(
         &self,
         resource_type: ResourceType,
         inputs: &Map,
-        live: &Map,
-        suspects: bool,
+        (earlier, live): (&Map, &Map),
+        kind: Foreign,
     ) -> Vec<Finding> {
-        let find = |Compared { list, notes, listed, live: entries, pairing }| {
-            let is_reported = |at: &usize| match notes.suspects.contains(pairing.live[*at].id()) {
-                true => suspects,
-                false => !(suspects || (listed.is_empty() && list.is_default(&entries[*at]))),
+        let find = |Compared { list, notes, listed, live: entries, pairing }: Compared<'_>| {
+            let earlier = list.keys(list.entries(earlier).unwrap_or_default());
+            let known: BTreeSet<&str> = earlier.iter().map(Key::id).collect();
+            let kind_of = |at: usize| match pairing.live[at].id() {
+                id if notes.suspects.contains(id) => Some(Foreign::Suspect),
+                _ if listed.is_empty() && list.is_default(&entries[at]) => None,
+                id if known.contains(id) => Some(Foreign::Known),
+                _ => Some(Foreign::New),
             };
-            Finding::of(list, live, pairing.foreign().into_iter().filter(is_reported))
+            Finding::of(list, live, pairing.foreign().into_iter().filter(|at| kind_of(*at) == Some(kind)))
         };
         self.compare_all(resource_type, inputs, live).into_iter().filter_map(find).collect()
     }

@@ -16,13 +16,13 @@ impl Ownership {
         Self::default().updated(resource_type, Write { applied: &Map::new(), news: inputs, before: &Map::new() }, live)
     }
 
-    /// The record after a create that may not have removed AWS's own entry. If an earlier run sent other inputs, every
+    /// The record after a create that may not have removed AWS's own entries. If an earlier run sent other inputs, every
     /// entry of the lists that it set is the program's.
     pub(crate) fn create_failed(resource_type: ResourceType, inputs: &Map, live: &Map, had_other_inputs: bool) -> Self {
         let mut record = Self::created(resource_type, inputs, live);
         for list in shared_lists::of(resource_type.cfn_type()).filter(|list| list.is_set(inputs)) {
             let mut held = list.keys(list.entries(live).filter(|_| had_other_inputs).unwrap_or_default());
-            held.extend(list.default_key());
+            held.extend(list.default_keys());
             record.notes(list).held = Digests::of(held.iter().map(Key::id));
         }
         record
@@ -57,7 +57,7 @@ impl Ownership {
         let mut record = self.with_resolved(resource_type, write, after);
         for Compared { list, pairing, .. } in self.compare_all(resource_type, write.news, write.before) {
             // An entry that was there before stays foreign if the program is reverted.
-            let (before, default) = (pairing.live_ids(), list.default_key());
+            let (before, default) = (pairing.live_ids(), list.default_keys());
             let now = record.compare(list, write.news, after).map(|now| now.pairing);
             let loose = now.iter().flat_map(|now| now.loose.iter().map(|at| &now.live[*at]));
             let sent = pairing.listed.iter().chain(loose).map(Key::id).filter(|id| !before.contains(id));

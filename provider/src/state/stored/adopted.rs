@@ -29,7 +29,7 @@ impl StoredState {
         let mut state = Self::resumed(resource_type, declared, live.clone());
         state.last_write = Some(LastWrite::default());
         keep_optional(&mut state.expected, &state.outputs, Object::of(resource_type));
-        state.refreshed(live).0.inputs.unwrap_or_default()
+        state.drifted(&live)
     }
 }
 

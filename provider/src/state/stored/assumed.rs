@@ -1,11 +1,14 @@
 //! Inputs that an update records without sending them, because the resource has them already.
 
-use value::Map;
+use std::borrow::Cow;
+
+use value::{Map, Value};
 
 use super::{Origin, StoredState};
 use crate::model::place::present;
+use crate::model::tags;
 use crate::model::updates::{self, NOT_RESENT};
-use crate::state::formats;
+use crate::state::{formats, immutable, masks};
 
 /// The program's values that were added to the stored inputs.
 #[derive(Default)]
@@ -20,7 +23,10 @@ impl StoredState {
     /// values that must not be sent. For example, sending a database's password would undo its rotation.
     pub(crate) fn assuming(mut self, news: &Map) -> (Self, Assumed) {
         let resource = self.resource_type.resource;
+        let follows_aws = self.follow_aws(news);
         let Some(inputs) = &mut self.inputs else { return (self, Assumed::default()) };
+        // An earlier provider's refresh may have recorded one, whose removal would then be planned.
+        tags::service::remove_unless_set(resource, inputs, news);
         let mut values = formats::respelled(resource, news, inputs);
         let mut write_only = Vec::new();
         if self.origin == Origin::Import {
@@ -33,8 +39,30 @@ impl StoredState {
                 }
             }
         }
-        let has_any = !values.is_empty();
+        let has_any = follows_aws || !values.is_empty();
         inputs.extend(values);
         (self, Assumed { write_only, has_any })
+    }
+
+    /// Takes over the edits of immutable inputs to a value that AWS already has or, after an import, masks. Returns
+    /// whether there were any.
+    fn follow_aws(&mut self, news: &Map) -> bool {
+        let object = self.object();
+        let Some(inputs) = &self.inputs else { return false };
+        if self.origin == Origin::Import
+            && let Cow::Owned(outputs) = masks::filled_if_immutable(news, &self.outputs, object)
+        {
+            self.outputs = outputs;
+        }
+        let may_follow = |(name, input): (&String, &Value)| {
+            news.get(name) != Some(input)
+                && self.outputs.get(name) != Some(input)
+                && immutable::may_replace(object.member(name).1)
+        };
+        if !inputs.iter().any(may_follow) {
+            return false;
+        }
+        let drifted = self.drifted(&self.outputs);
+        self.inputs.as_mut().is_some_and(|inputs| !immutable::follow(news, inputs, &drifted, object).is_empty())
     }
 }

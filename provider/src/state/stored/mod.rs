@@ -8,6 +8,7 @@ mod adopted;
 pub(crate) mod annotations;
 mod assumed;
 pub mod checkpoint;
+mod evidence;
 pub(crate) mod first_program;
 pub(crate) mod logged;
 mod suppressed_edits;
@@ -22,15 +23,18 @@ use value::{Map, Value};
 use super::last_write::LastWrite;
 use super::origins::{Cause, Origins};
 use super::outline::Outline;
-use super::secrets;
-use super::shared_lists::{Finding, Ownership};
+use super::shared_lists::{Finding, Foreign, Ownership};
+use super::{immutable, secrets};
 use crate::model::place::Object;
 use crate::model::resource_type::ResourceType;
+use crate::model::shared_lists;
 use crate::state_keys::{
-    CREATED, DEFAULT_TAGS, EXPECTED, FOREIGN, IMPORTED, INPUTS, LAST_WRITE, PENDING, SHARED, UNCLAIMED, UNSENT,
+    CREATED, DEFAULT_TAGS, EXPECTED, FOREIGN, IGNORED, IMPORTED, INPUTS, LAST_WRITE, PENDING, SHARED, UNCLAIMED,
+    UNSENT, WRITTEN,
 };
 
 pub(crate) use assumed::Assumed;
+pub(crate) use evidence::Evidence;
 pub(crate) use transitions::Write;
 
 /// The fields of [`PENDING`].
@@ -53,6 +57,10 @@ pub(crate) struct StoredState {
     last_write: Option<LastWrite>,
     /// Values whose absence from a read is drift, although `outputs` lacks them too.
     expected: Map,
+    /// The paths of the inputs that AWS ignored in a write, until a read confirms them or a refresh reports them.
+    ignored: Vec<String>,
+    /// No refresh has changed an immutable value in `inputs`.
+    is_written: bool,
     /// The origins of the values in `outputs` that `inputs` lacks.
     unwritten: Origins,
     pending: Pending,
@@ -111,6 +119,8 @@ impl StoredState {
         let stored = checkpoint::canonical(stored, object);
         let mut outputs = suppressed_edits::adopt(stored, engine_inputs.as_deref(), resource_type).into_owned();
         let default_tags = outputs.remove(DEFAULT_TAGS).as_ref().and_then(strings);
+        let ignored = outputs.remove(IGNORED).as_ref().and_then(strings).into_iter().flatten().collect();
+        let is_written = is_set(outputs.remove(WRITTEN));
         let ownership = outputs.remove(SHARED).as_ref().map(Ownership::parse).unwrap_or_default();
         let unwritten = outputs.remove(FOREIGN).map_or(Origins::Foreign, |stored| Origins::parse(stored.unsecret()));
         let [checkpoint, imported, unclaimed, unsent, last_write, expected, pending, created] =
@@ -131,6 +141,8 @@ impl StoredState {
             origin,
             last_write: last_write.as_ref().map(LastWrite::parse),
             expected: into_map(expected).unwrap_or_default(),
+            ignored,
+            is_written,
             unwritten,
             pending: pending.as_ref().map(Pending::parse).unwrap_or_default(),
             unsent: is_set(unsent),
@@ -149,6 +161,8 @@ impl StoredState {
             origin,
             last_write,
             expected,
+            ignored,
+            is_written,
             unwritten,
             pending,
             unsent,
@@ -164,12 +178,16 @@ impl StoredState {
         let has_filled_value = unwritten.has_filled_value(Object::of(resource_type), &outputs, &inputs);
         // The paths can include the keys of a secret map.
         let is_secret = unwritten != Origins::Filled && outputs.values().any(Value::contains_secret);
+        let can_drift =
+            resource_type.properties().iter().any(|it| immutable::can_drift(resource_type.resource, it.name()));
         let reserved = [
             (IMPORTED, flag(is_imported && !resource_type.write_only().is_empty())),
             (UNCLAIMED, flag(origin == Origin::Import)),
             (UNSENT, flag(unsent)),
             (LAST_WRITE, last_write.map(|record| Value::secret(record.serialize()))),
             (EXPECTED, (!expected.is_empty()).then(|| Value::secret(Value::Object(expected)))),
+            (IGNORED, (!ignored.is_empty()).then(|| ignored.into_iter().map(Value::from).collect())),
+            (WRITTEN, flag(is_written && can_drift)),
             (FOREIGN, has_filled_value.then(|| secrets::secret_if(is_secret, unwritten.serialize()))),
             (PENDING, pending.serialize()),
             (CREATED, created_at.map(Value::Number)),
@@ -240,9 +258,25 @@ impl StoredState {
         &self.ownership
     }
 
-    /// The foreign entries of the shared lists: those that replaced a listed entry, or the others.
-    pub(crate) fn foreign_entries(&self, suspects: bool) -> Vec<Finding> {
-        self.ownership.foreign(self.resource_type, self.inputs.as_ref().unwrap_or(&Map::new()), &self.outputs, suspects)
+    /// The foreign entries of one kind in the shared lists. `earlier` is the read before the outputs.
+    pub(crate) fn foreign_entries(&self, earlier: &Map, kind: Foreign) -> Vec<Finding> {
+        let none = Map::new();
+        self.ownership.foreign(
+            self.resource_type,
+            self.inputs.as_ref().unwrap_or(&none),
+            (earlier, &self.outputs),
+            kind,
+        )
+    }
+
+    /// A copy of the outputs, if the type has a shared list.
+    pub(crate) fn shared_outputs(&self) -> Map {
+        shared_lists::of(self.resource_type.cfn_type()).next().map(|_| self.outputs.clone()).unwrap_or_default()
+    }
+
+    /// Whether a refresh by the Go provider or an earlier release may have changed an immutable input.
+    pub(crate) fn may_hold_immutable_drift(&self) -> bool {
+        !self.is_written && self.origin != Origin::Import
     }
 
     /// The entries of shared lists that an import recorded and that the first program omits.

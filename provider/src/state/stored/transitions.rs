@@ -6,14 +6,14 @@
 
 use std::borrow::Cow;
 
-use value::{Map, Value};
+use value::{Map, PropertyPath, Segment, Value};
 
 use super::{Creation, Origin, Pending, StoredState};
 use crate::inputs::validate::{Schema, exclusive};
 use crate::model::marks::Mark;
 use crate::model::place::Object;
 use crate::model::resource_type::ResourceType;
-use crate::model::tags::immutable;
+use crate::model::tags;
 use crate::model::{nulls, substitutions, writes};
 use crate::state::adoption::{Adoption, Gap};
 use crate::state::interrupted_update::{InterruptedUpdate, add_missing};
@@ -22,7 +22,7 @@ use crate::state::origins::{Cause, Origins};
 use crate::state::outline::Outline;
 use crate::state::refresh::{Refreshed, refresh};
 use crate::state::shared_lists::Ownership;
-use crate::state::{complete_read, expected, formats, import, secrets};
+use crate::state::{complete_read, expected, formats, immutable, import, masks, secrets, unlisted};
 
 /// An update from the inputs that were applied before it to the program's.
 #[derive(Clone, Copy)]
@@ -43,11 +43,13 @@ impl StoredState {
             origin: Origin::Program,
             last_write: Some(LastWrite::default()),
             expected: Map::new(),
+            ignored: Vec::new(),
+            is_written: true,
             unwritten: Origins::Foreign,
             pending: Pending::default(),
             unsent: false,
             created_at: None,
-            default_tags: immutable::default_keys(resource_type, &inputs),
+            default_tags: tags::immutable::default_keys(resource_type, &inputs),
             ownership: Ownership::created(resource_type, &inputs, &live),
         };
         empty.with_read(inputs, live)
@@ -121,10 +123,18 @@ impl StoredState {
         Self { created_at, ..self }
     }
 
+    /// Records the inputs that the read after a write shows to be ignored.
+    pub(crate) fn with_ignored(mut self, paths: &[String]) -> Self {
+        self.ignored.retain(|path| !paths.contains(path));
+        self.ignored.extend_from_slice(paths);
+        self
+    }
+
     /// The first read of a resource that has no inputs.
     pub(crate) fn imported(self, live: Map, schema: Option<&Schema>) -> Self {
         let live = self.marked(live);
-        let mut inputs = import::project(&live, self.object());
+        let mut inputs = import::project(&masks::resolved(&Map::new(), &live, self.object()), self.object());
+        tags::service::remove_unless_set(self.resource_type.resource, &mut inputs, &Map::new());
         nulls::remove_unset(self.resource_type.resource, &mut inputs);
         if let Some(schema) = schema {
             exclusive::keep_one(self.resource_type.resource, schema, &mut inputs);
@@ -192,11 +202,24 @@ impl StoredState {
     }
 
     /// A read replaces the outputs and corrects the inputs. An open or failed create and unsent values stay unsettled.
-    pub(crate) fn refreshed(self, live: Map) -> (Self, Refreshed) {
+    ///
+    /// Also returns the paths of the immutable inputs that AWS has changed. They keep the program's value.
+    pub(crate) fn refreshed(self, live: Map) -> (Self, Refreshed, Vec<String>) {
         let live = self.marked(live);
-        let listed = self.listed(self.inputs.as_ref().unwrap_or(&Map::new()), &live);
-        let last_write = self.last_write(&live).without_resolved(self.resource_type, &listed);
+        let none = Map::new();
+        let inputs = self.inputs.as_ref().unwrap_or(&none);
+        let last_write = self.last_write(&live).without_resolved(self.resource_type, &self.listed(inputs, &live));
         let mut refreshed = self.compare(&last_write, &live);
+        // A value that an earlier run's create has set is another program's, so it must cause a replacement.
+        let drifted = refreshed.inputs.clone();
+        let kept = match self.creation() != Creation::Complete && self.pending.sent.is_some() {
+            true => Vec::new(),
+            false => immutable::keep(inputs, &mut refreshed.inputs, self.object()),
+        };
+        // The absence of a kept value is drift in later refreshes too.
+        let mut expected = if kept.is_empty() { Map::new() } else { self.returned(&live) };
+        expected.extend(self.expected.clone());
+        expected.retain(|name, _| drifted.get(name) != refreshed.inputs.get(name));
         let ownership = self.observed(&live).refreshed(self.resource_type, &mut refreshed.inputs, &live);
         let creation = match self.pending.creation {
             Creation::Complete | Creation::Unread => Creation::Complete,
@@ -204,16 +227,19 @@ impl StoredState {
         };
         let origin = if self.origin == Origin::Engine { Origin::Program } else { self.origin };
         let pending = Pending { creation, ..Pending::default() };
-        let state = Self { origin, last_write: Some(last_write), expected: Map::new(), pending, ownership, ..self };
-        (state.with_read(std::mem::take(&mut refreshed.inputs), live), refreshed)
+        let ignored = Vec::new();
+        let state = Self { origin, last_write: Some(last_write), expected, ignored, pending, ownership, ..self };
+        (state.with_read(std::mem::take(&mut refreshed.inputs), live), refreshed, kept)
     }
 
     /// An update succeeded, or had nothing to send, and `after` was read afterward.
-    pub(crate) fn updated(&self, write: Write<'_>, after: Map) -> Self {
-        let Write { applied, news, before } = write;
+    pub(crate) fn updated(&self, write: Write<'_>, mut after: Map) -> Self {
+        let Write { applied, news, .. } = write;
+        let before = &*masks::filled(applied, write.before, self.object());
+        let write = Write { before, ..write };
+        masks::fill(news, &mut after, self.object());
         let mut state = Self::new(self.resource_type, news.clone(), after.clone());
         secrets::mark_former(applied, &self.outputs, news, &mut state.outputs);
-        let mut after = after;
         secrets::mark(&state.outputs, &mut after, self.object());
         // Changing a value that was removed in AWS adds it, so the read must return it.
         let (mut olds, returned) = (applied.clone(), self.returned(before));
@@ -221,10 +247,16 @@ impl StoredState {
             before.contains_key(name) || !returned.contains_key(name) || news.get(name) == Some(old)
         });
         let ownership = self.observed(before).updated(self.resource_type, write, &after);
-        let reads = (self.listed(applied, before), ownership.listed(self.resource_type, news, &after));
+        let mut reads = (self.listed(applied, before), ownership.listed(self.resource_type, news, &after));
+        // An entry that the patch carried along is no part of AWS's form, so the next refresh reports it.
+        let carried = self.unlisted(applied, news, before);
+        if !carried.is_empty() {
+            unlisted::remove(&carried, before, reads.0.to_mut(), self.object());
+            unlisted::remove(&carried, before, reads.1.to_mut(), self.object());
+        }
         let invalidated = substitutions::invalidated(self.resource_type.resource, applied, news, |_| true);
         let previous = invalidated.as_ref().unwrap_or(applied);
-        Self {
+        let mut state = Self {
             last_write: Some(self.last_write(before).updated(self.resource_type, previous, news, &reads.0, &reads.1)),
             ownership,
             expected: expected::after_write(&olds, news, &returned, &after, self.object()),
@@ -237,13 +269,24 @@ impl StoredState {
             created_at: self.created_at,
             default_tags: self.default_tags.clone(),
             ..state
+        };
+        if !self.ignored.is_empty() {
+            let confirmed = state.applied(&state.outputs);
+            let differs = |path: PropertyPath| !is_same_read(value_at(news, &path), value_at(&confirmed, &path));
+            state.ignored = self.ignored.clone();
+            state.ignored.retain(|path| PropertyPath::parse(path).is_ok_and(differs));
         }
+        state
     }
 
     /// An update failed or was interrupted, and any part of it may be applied. `request` is its token if it may still run.
     pub(crate) fn update_failed(&self, write: Write<'_>, mut after: Map, request: Option<String>) -> Self {
-        let Write { applied, news, before } = write;
+        let Write { applied, news, .. } = write;
         let object = self.object();
+        let unsent = self.unsent || self.changes_hidden_value(write);
+        let before = &*masks::filled(applied, write.before, object);
+        let write = Write { before, ..write };
+        masks::fill(applied, &mut after, object);
         let changed = write.changed();
         let mut touched = applied.clone();
         touched.retain(|name, _| !news.contains_key(name));
@@ -262,7 +305,7 @@ impl StoredState {
             last_write: Some(self.last_write(before).with_tentative(self.resource_type, &rewritten, &after)),
             expected: expected::after_write(applied, applied, &self.returned(before), &after, object),
             pending: Pending { creation, is_missing: false, request, sent: Some(sent) },
-            unsent: self.unsent || self.changes_write_only(write),
+            unsent,
             ownership: self.observed(before).update_failed(self.resource_type, write, &after),
             ..self.clone()
         };
@@ -271,7 +314,7 @@ impl StoredState {
 
     /// Whether a refresh could not find out by itself what a failed update has applied.
     pub(crate) fn must_remember(&self, write: Write<'_>) -> bool {
-        self.changes_write_only(write)
+        self.changes_hidden_value(write)
             || write.adds_shared_entries(self.resource_type)
             || Outline::of(&write.changed(), self.object()).exceeds(write.applied)
     }
@@ -279,8 +322,10 @@ impl StoredState {
     /// The inputs that `live` shows to be applied: what a refresh would store, but after a failed update only for the
     /// inputs that it sent. A difference in the others is drift, which takes a refresh to show.
     pub(crate) fn applied(&self, live: &Map) -> Map {
-        let live = self.marked(live.clone());
-        let mut applied = self.compare(&self.last_write(&live), &live).inputs;
+        let mut applied = self.drifted(live);
+        if let Some(inputs) = &self.inputs {
+            immutable::keep(inputs, &mut applied, self.object());
+        }
         let sent = self.pending.sent.as_ref().filter(|sent| **sent != Outline::default());
         if let (Some(sent), Some(inputs), Creation::Complete) = (sent, &self.inputs, self.creation()) {
             applied.retain(|name, _| sent.has(name));
@@ -288,6 +333,12 @@ impl StoredState {
                 .extend(inputs.iter().filter(|(name, _)| !sent.has(name)).map(|(name, it)| (name.clone(), it.clone())));
         }
         applied
+    }
+
+    /// The inputs with all the drift in `live`, also that of immutable values.
+    pub(super) fn drifted(&self, live: &Map) -> Map {
+        let live = self.marked(live.clone());
+        self.compare(&self.last_write(&live), &live).inputs
     }
 
     /// AWS's form of the inputs. `live` matters only while the create is not complete.
@@ -312,10 +363,12 @@ impl StoredState {
             let listed = self.listed(&inputs, live);
             sent.claim(&mut inputs, &listed, &self.outputs, self.resource_type);
         }
-        let live = &*formats::as_written(self.resource_type.resource, &inputs, live);
+        let live = masks::resolved(&inputs, live, self.object());
+        let live = &*formats::as_written(self.resource_type.resource, &inputs, &live);
         let (translated, returned) = (last_write.translate(self.resource_type, live), self.returned(live));
         let [now, earlier] = [&*translated, &returned].map(|read| self.listed(&inputs, read));
         let mut refreshed = refresh(self.resource_type, &inputs, &now, &earlier);
+        tags::service::remove_unless_set(self.resource_type.resource, &mut refreshed.inputs, &inputs);
         self.ownership.add_held(self.resource_type, &mut refreshed.inputs, live);
         refreshed
     }
@@ -335,7 +388,7 @@ impl StoredState {
 
     /// The values that AWS is known or expected to return. An input that is absent from `live` is drift only if it is
     /// among them, because AWS never returns some values that it has applied.
-    fn returned(&self, live: &Map) -> Map {
+    pub(super) fn returned(&self, live: &Map) -> Map {
         let none = Map::new();
         let inputs = self.inputs.as_ref().unwrap_or(&none);
         match self.creation() {
@@ -350,12 +403,19 @@ impl StoredState {
         }
     }
 
-    fn changes_write_only(&self, write: Write<'_>) -> bool {
-        write.changed().iter().any(|(name, value)| self.object().member(name).1.touches(value, Mark::WriteOnly))
+    /// Whether the update changes a write-only or masked value.
+    fn changes_hidden_value(&self, write: Write<'_>) -> bool {
+        let object = self.object();
+        write.changed().iter().any(|(name, value)| object.member(name).1.touches(value, Mark::WriteOnly))
+            || masks::filled(write.applied, write.before, object) != masks::filled(write.news, write.before, object)
     }
 
-    /// Gives a read the secret marks that the state knows.
-    fn marked(&self, mut live: Map) -> Map {
+    /// Gives a read the masked values and the secret marks that the state knows.
+    pub(crate) fn marked(&self, mut live: Map) -> Map {
+        if let Some(inputs) = &self.inputs {
+            masks::fill(inputs, &mut live, self.object());
+            self.ownership.mark_foreign(self.resource_type, inputs, &mut live);
+        }
         secrets::mark(&self.outputs, &mut live, self.object());
         if let Some(sent) = &self.pending.sent {
             sent.mark(&mut live);
@@ -365,6 +425,7 @@ impl StoredState {
 
     fn with_read(self, mut inputs: Map, mut live: Map) -> Self {
         complete_read(&mut inputs, &mut live, self.object());
+        self.ownership.mark_foreign(self.resource_type, &inputs, &mut live);
         Self { unwritten: self.origins(&live, &inputs), inputs: Some(inputs), outputs: live, ..self }
     }
 }
@@ -375,6 +436,13 @@ impl Write<'_> {
         let changed = self.news.iter().filter(|(name, value)| self.applied.get(*name) != Some(value));
         changed.map(|(name, value)| (name.clone(), value.clone())).collect()
     }
+}
+
+/// The value at a path of keys, also inside secrets.
+fn value_at<'m>(members: &'m Map, path: &PropertyPath) -> Option<&'m Value> {
+    let mut keys = path.segments().iter().map(|step| if let Segment::Key(key) = step { key.as_str() } else { "" });
+    let top = members.get(keys.next()?)?;
+    keys.try_fold(top, |value, key| value.unsecret().get(key))
 }
 
 fn is_same_read(one: Option<&Value>, other: Option<&Value>) -> bool {

@@ -137,8 +137,9 @@ async fn outputs_of_the_go_provider_are_trusted_only_for_create_only_properties(
     // After a failed create, not even for those.
     stack.fails = true;
     stack.create(&program, &json!({ "Type": "Hive", "ReleaseLabel": "7" })).await;
-    assert_eq!(stack.plan(&program), NOTHING, "no replacement without a refresh");
-    assert_eq!(stack.refresh(&stack.live.clone()).await.plan(&program), ["UpdateReplace type"]);
+    assert_eq!(stack.plan(&program), NOTHING);
+    assert_eq!(stack.refresh(&stack.live.clone()).await.plan(&program), NOTHING);
+    assert!(stack.warnings().starts_with("type changed in AWS"));
 }
 
 #[tokio::test]

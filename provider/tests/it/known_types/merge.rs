@@ -1,101 +1,11 @@
 //! The three-way merge of an update, on real types, for state with and without known origins.
 
-use provider::lifecycle::{CreateRequest, Failure, ReadRequest, UpdateRequest};
-use provider::state::checkpoint;
+use provider::lifecycle::Failure;
 use serde_json::{Value as Json, json};
 use value::{Map, Value};
 
-use crate::known_types::resource;
-use crate::support::fake_cloud::{FakeCloud, service_error};
-use crate::support::lifecycle::{create, read, update};
-use crate::support::values::{props, urn};
-
-/// How the resource came into the state.
-#[derive(Debug, Clone, Copy, PartialEq)]
-enum History {
-    Created,
-    /// The state has no reserved key but the checkpoint, like that of the Go provider and of earlier releases.
-    Switched,
-    /// Imported, and taken over by an update.
-    Imported,
-}
-
-struct Deployment {
-    token: &'static str,
-    cloud: FakeCloud,
-    state: Map,
-    ignore_changes: Vec<String>,
-}
-
-impl Deployment {
-    async fn new(history: History, token: &'static str, program: &Json, live: &Json) -> Self {
-        let cloud = FakeCloud::holding(live.clone());
-        let mut deployment = Self { token, cloud, state: Map::new(), ignore_changes: Vec::new() };
-        if history == History::Imported {
-            deployment.refresh().await;
-            deployment.update(program).await.unwrap();
-            deployment.cloud.with(|script| script.model = Some(live.clone()));
-        } else {
-            deployment.cloud.with(|script| script.made = Some(live.clone()));
-            let (urn, properties) = (urn("thing"), props(program.clone()));
-            let request = CreateRequest { urn, properties, timeout: None, reads_first: false, preview: false };
-            deployment.state = create(resource(token), request, &deployment.cloud).await.unwrap().properties;
-        }
-        if history == History::Switched {
-            deployment.state.retain(|key, _| key == "__inputs" || !key.starts_with("__"));
-        }
-        assert_eq!(deployment.model(), *live);
-        deployment.cloud.with(|script| (script.requests, script.warnings) = Default::default());
-        deployment
-    }
-
-    fn id(&self) -> String {
-        vec!["a"; resource(self.token).primary_identifier().len()].join("|")
-    }
-
-    fn model(&self) -> Json {
-        self.cloud.model()
-    }
-
-    /// Sets a value outside Pulumi.
-    fn set(&self, pointer: &str, value: Json) {
-        let (parent, name) = pointer.rsplit_once('/').unwrap();
-        self.cloud.with(|script| script.model.as_mut().unwrap().pointer_mut(parent).unwrap()[name] = value);
-    }
-
-    /// Makes AWS refuse the next update.
-    fn refuse(&self, code: &str, message: &str) {
-        let error = service_error(code, &format!("operation UPDATE failed with {code:?}: {message}"));
-        self.cloud.with(|script| script.update_error = Some((error, false)));
-    }
-
-    async fn refresh(&mut self) {
-        let properties = Some(self.state.clone()).filter(|state| !state.is_empty());
-        let request = ReadRequest { id: self.id(), urn: urn("thing"), properties, inputs: None, timeout: None };
-        self.state = read(resource(self.token), request, &self.cloud).await.unwrap().unwrap().properties;
-    }
-
-    /// Returns the model that the handler got.
-    async fn update(&mut self, program: &Json) -> Result<Json, Failure> {
-        let request = UpdateRequest {
-            id: self.id(),
-            urn: urn("thing"),
-            olds: self.state.clone(),
-            news: props(program.clone()),
-            old_inputs: checkpoint::inputs(&self.state).cloned(),
-            ignore_changes: self.ignore_changes.clone(),
-            timeout: None,
-            reads_first: false,
-            preview: false,
-        };
-        self.state = update(resource(self.token), request, &self.cloud).await?;
-        Ok(self.model())
-    }
-
-    fn warnings(&self) -> String {
-        self.cloud.with(|script| script.warnings.join("\n"))
-    }
-}
+use super::deployment::{Deployment, History};
+use crate::support::values::props;
 
 #[tokio::test]
 async fn edited_element_without_a_key_keeps_a_foreign_value() {

@@ -71,12 +71,6 @@ async fn removal_sends_the_value_that_resets_it() {
         ("lambda:Function", "snapStart", on, add("/SnapStart", off)),
         ("synthetics:Canary", "startCanaryAfterCreation", json!(true), add("/StartCanaryAfterCreation", json!(false))),
         (
-            "applicationinsights:Application",
-            "customComponents",
-            json!([{"componentName": "c"}]),
-            add("/CustomComponents", json!([])),
-        ),
-        (
             "acmpca:CertificateAuthority",
             "revocationConfiguration",
             json!({"ocspConfiguration": {"enabled": true}}),
@@ -84,7 +78,8 @@ async fn removal_sends_the_value_that_resets_it() {
         ),
     ] {
         let rest = if token == "kms:Key" { json!({"enableKeyRotation": true}) } else { json!({}) };
-        let found = edit(token, &with(&rest, json!({name: old})), json!({name: null}), &json!({})).await;
+        let live = if token == "kms:Key" { json!({"EnableKeyRotation": true}) } else { json!({}) };
+        let found = edit(token, &with(&rest, json!({name: old})), json!({name: null}), &live).await;
         assert_eq!(found, (json!([reset]), String::new()), "{token} {name}");
     }
 }

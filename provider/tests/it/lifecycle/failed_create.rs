@@ -43,6 +43,7 @@ async fn unapplied_inputs_of_failed_create_are_planned() {
     };
     let full = json!({
         "Name": "n", "Versioning": { "Status": "on", "Mfa": "off" }, "Labels": { "a": "1" }, "Rules": ["r"], "Password": "p",
+        "Logged": false,
     });
     // The live model, and the paths that remain to be applied.
     for (model, changes) in [

@@ -80,7 +80,7 @@ async fn removing_an_entry_that_an_earlier_refresh_may_have_recorded_warns_in_th
         stack.assert_warning(&["removes entries of policies", "data; if another resource", "pulumi up --refresh"]);
         stack.list("/Policies").push(live_policy("late"));
         stack.up(&role(own)).await;
-        stack.assert_warning(&["removes entries of policies"]);
+        stack.assert_warnings([&["removes entries of policies"], &[super::APPEARED, "late"]]);
         assert_eq!(policies(&stack), format!("late {own}").trim());
     }
 }

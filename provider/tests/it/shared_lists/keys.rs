@@ -136,12 +136,14 @@ async fn secret_entries_are_matched_and_never_shown() {
 
 #[tokio::test]
 async fn a_foreign_url_is_shown_without_its_token() {
+    let subscription = json!({ "Protocol": "https", "Endpoint": "https://u:canary@a.test/canary?canary" });
     let mut stack = Stack::created("sns:Topic", &json!({ "topicName": "t" })).await;
-    stack
-        .list("/Subscription")
-        .push(json!({ "Protocol": "https", "Endpoint": "https://u:canary@a.test/canary?canary" }));
-    let information = stack.refresh().await.aws.information.concat();
-    assert!(information.ends_with("{protocol: https, endpoint: https://a.test/…}"), "{information}");
+    stack.list("/Subscription").push(subscription.clone());
+    stack.refresh().await.assert_warning(&["{protocol: https, endpoint: [secret]}"]);
+    // An import cannot tell which entries are foreign.
+    let mut stack = Stack::imported("sns:Topic", json!({ "TopicName": "t", "Subscription": [subscription] })).await;
+    stack.up(&json!({ "topicName": "t" })).await;
+    assert!(stack.aws.warnings.concat().contains("{protocol: https, endpoint: https://a.test/…}"));
 }
 
 #[tokio::test]

@@ -143,7 +143,8 @@ async fn a_nested_list_survives_the_removal_of_its_object() {
     stack.list("/NotificationConfiguration/LambdaConfigurations").push(function.clone());
     stack.up(&json!({ "bucketName": "b" })).await;
     let expected = json!({ "QueueConfigurations": [queue], "LambdaConfigurations": [function] });
-    assert_eq!((&stack.model()["NotificationConfiguration"], &stack.aws.warnings), (&expected, &Vec::new()));
+    assert_eq!(stack.model()["NotificationConfiguration"], expected);
+    stack.assert_warning(&[super::APPEARED, "arn:other", "s3:ObjectRemoved"]);
 }
 
 #[tokio::test]

@@ -24,10 +24,10 @@ async fn setting_egress_rules_removes_only_the_default_one() {
         stack.list(EGRESS).push(live_rule(5432, "10.0.0.0/8"));
         stack.up(&with(first, "tags", json!([{ "key": "k", "value": "v" }]))).await;
         assert_eq!(stack.list(EGRESS).len(), 2);
-        assert_eq!(stack.aws.warnings, NOTHING);
+        stack.assert_warning(&[super::APPEARED, "5432"]);
         stack.up(&egress(&[443])).await;
         let warnings = stack.aws.warnings.concat();
-        assert!(warnings.starts_with("setting securityGroupEgress removes its default entry: {"), "{warnings}");
+        assert!(warnings.starts_with("setting securityGroupEgress removes its default entries: {"), "{warnings}");
         assert!(warnings.contains("0.0.0.0/0") && !warnings.contains("5432"), "{warnings}");
         assert_eq!(*stack.list(EGRESS), [443, 5432].map(|port| live_rule(port, "10.0.0.0/8")));
     }
@@ -38,7 +38,7 @@ async fn a_separate_rule_for_all_traffic_is_not_the_default_one() {
     let mut stack = Stack::created(GROUP, &egress(&[443])).await;
     stack.list(EGRESS).push(default_rule());
     assert_eq!(stack.refresh().await.plan(&egress(&[443])), NOTHING);
-    assert!(stack.aws.information.concat().contains("0.0.0.0/0"));
+    stack.assert_warning(&[super::APPEARED, "0.0.0.0/0"]);
     stack.up(&egress(&[80])).await;
     assert_eq!(*stack.list(EGRESS), [live_rule(80, "10.0.0.0/8"), default_rule()]);
 
@@ -151,7 +151,7 @@ async fn exclusive_lists_lose_only_the_entries_that_the_plan_showed() {
         assert_eq!(stack.refresh().await.plan(&role("logs=s3:*")), ["Delete policies[1]"]);
         stack.list("/Policies").push(live_policy("late"));
         stack.up(&role("logs=s3:*")).await;
-        stack.assert_warning(&["removes entries of policies", ": data;"]);
+        stack.assert_warnings([&["removes entries of policies", ": data;"], &[super::APPEARED, "late"]]);
         assert_eq!(policies(&stack), "late logs");
     }
     // The setting applies to neither another type nor a list that the program does not set.

@@ -133,8 +133,15 @@ impl Stack {
     /// Asserts that the latest command warned exactly once, with these parts.
     #[track_caller]
     pub fn assert_warning(&self, parts: &[&str]) {
-        let matches = |warning: &String| parts.iter().all(|part| warning.contains(part));
-        assert!(matches!(self.aws.warnings.as_slice(), [only] if matches(only)), "{:?}", self.aws.warnings);
+        self.assert_warnings([parts]);
+    }
+
+    /// The same for several warnings.
+    #[track_caller]
+    pub fn assert_warnings<const COUNT: usize>(&self, expected: [&[&str]; COUNT]) {
+        let warnings = &self.aws.warnings;
+        let matches = |(warning, parts): (&String, &[&str])| parts.iter().all(|part| warning.contains(part));
+        assert!(warnings.len() == COUNT && warnings.iter().zip(expected).all(matches), "{warnings:?}");
     }
 
     /// Runs a command with an empty log.

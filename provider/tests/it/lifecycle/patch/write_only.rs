@@ -45,13 +45,19 @@ fn write_only_values_are_resent() {
 }
 
 #[test]
-fn removed_write_only_values_need_no_operation() {
+fn removed_write_only_values_only_make_the_handler_run() {
     let resource = resource(|model| {
         let run = object(model, [prop("timeout", Integer), prop("env", map(Text))]);
         model.properties = vec![prop("pw", Text), prop("n", Integer), prop("run", run)];
         model.write_only = paths(&["pw", "run/env"]);
     });
-    check(resource, json!({ "pw": "s", "n": 1 }), json!({ "n": 1 }), json!({ "N": 1 }), json!([]));
+    check(
+        resource,
+        json!({ "pw": "s", "n": 1 }),
+        json!({ "n": 1 }),
+        json!({ "N": 1 }),
+        json!([{ "op": "replace", "path": "/N", "value": 1 }]),
+    );
     let run = |timeout: u32| json!({ "run": { "timeout": timeout, "env": { "A": "1" } } });
     check(resource, run(60), json!({ "run": { "timeout": 60 } }), json!({ "Run": { "Timeout": 60 } }), json!([]));
     check(

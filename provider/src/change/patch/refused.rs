@@ -1,0 +1,275 @@
+//! Removes the values that no program wrote and that AWS's refusal of the first attempt points to.
+//!
+//! Under Cloud Control an omission is a removal, so the rules are narrow:
+//!
+//! | the value | goes if |
+//! |---|---|
+//! | was filled in | the refusal names or quotes it, or it is named after a switch that the update turns off |
+//! | is directly beside a nested change | the refusal names it |
+//! | violates the schema | the refusal names it |
+//! | is an empty list or map | the refusal names an object around it |
+//! | has a key that the refusal calls extraneous | always |
+//!
+//! Only the last row applies to a value that protects, unless the update turns its feature off. For example, the refusal of
+//! a public ACL names the bucket's public access block, which stays.
+
+use std::collections::HashSet;
+
+use metadata::view::{Property, Type};
+use serde_json::Value as Json;
+use value::{Map, PropertyPath, Value};
+
+use super::document::{Patch, child};
+use super::siblings::is_removable;
+use super::{Options, Update, verify};
+use crate::inputs::validate::model::Rules;
+use crate::model::convert::{self, ConvertError};
+use crate::model::marks::Mark;
+use crate::model::place::{Object, Place, Shape, present};
+use crate::model::updates;
+use crate::state::element_matching::{across_edit, align, inverse};
+use crate::state::origins::Origins;
+
+/// AWS's message about the first attempt.
+#[derive(Clone, Copy)]
+pub(crate) struct Refusal<'a> {
+    pub(crate) message: &'a str,
+    /// Whether the message has the words of a property's name.
+    pub(crate) names: &'a dyn Fn(&str) -> bool,
+}
+
+impl Refusal<'_> {
+    /// Whether Cloud Control refused an operation for the read-only values below its path.
+    pub(super) fn is_about_read_only(self) -> bool {
+        self.message.contains("readOnlyProperties")
+    }
+
+    fn calls_extraneous(self, prefix: &str, key: &str) -> bool {
+        self.message.contains(&format!("{prefix}extraneous key [{key}]"))
+    }
+
+    /// Whether the message has the value in quotes, or as a word that no sentence would have.
+    fn quotes(self, json: &Json) -> bool {
+        let text = match json {
+            Json::String(text) if !text.is_empty() => text.clone(),
+            Json::Number(number) => number.to_string(),
+            _ => return false,
+        };
+        let is_distinctive = text.len() > 2
+            && text.contains(char::is_alphabetic)
+            && (text.contains(char::is_numeric) || !text.contains(char::is_lowercase));
+        let is_word = |character: Option<char>| character.is_some_and(|it| it.is_alphanumeric() || "_-".contains(it));
+        self.message.match_indices(&text).any(|(start, _)| {
+            let (before, after) =
+                (self.message[..start].chars().next_back(), self.message[start + text.len()..].chars().next());
+            matches!((before, after), (Some('\''), Some('\'')) | (Some('"'), Some('"')) | (Some('['), Some(']')))
+                || (is_distinctive && !is_word(before) && !is_word(after))
+        })
+    }
+}
+
+/// A value of the patched model.
+#[derive(Clone)]
+struct Site<'a> {
+    json: &'a Json,
+    /// The same under SDK names.
+    patched: &'a Value,
+    old: Option<&'a Value>,
+    new: Option<&'a Value>,
+    live: Option<&'a Value>,
+    origins: &'a Origins,
+    rules: Rules<'a>,
+    pointer: String,
+    path: PropertyPath,
+    /// The name of the innermost property around it.
+    name: &'a str,
+    is_in_named_object: bool,
+    protects: bool,
+}
+
+struct Search<'a> {
+    patch: &'a mut Patch,
+    refusal: Refusal<'a>,
+    ignored: Vec<PropertyPath>,
+    /// The pointers of the nested objects in which the program changes a property.
+    changed: &'a HashSet<String>,
+}
+
+/// Adds the removals to a patch that is otherwise complete. `live` is the model under SDK names.
+pub(super) fn remove(
+    patch: &mut Patch,
+    object: Object,
+    (update, live, origins): (Update<'_>, &Map, &Origins),
+    options: Options<'_>,
+    changed: &HashSet<String>,
+) -> Result<(), ConvertError> {
+    let Some(refusal) = options.refusal else { return Ok(()) };
+    // The caller reports a patch that does not apply.
+    let Ok(json) = verify::applied(update.model, patch.operations()) else { return Ok(()) };
+    let patched = convert::from_cfn(&json, object.properties)?.into();
+    let [old, new, live] = [update.old, Some(update.new), Some(live)].map(|side| side.cloned().map(Value::from));
+    let site = Site {
+        json: &json,
+        patched: &patched,
+        old: old.as_ref(),
+        new: new.as_ref(),
+        live: live.as_ref(),
+        origins,
+        rules: Rules::of(options.schema).expanded(&json),
+        pointer: String::new(),
+        path: PropertyPath::new(),
+        name: "",
+        is_in_named_object: false,
+        protects: false,
+    };
+    Search { patch, refusal, ignored: options.ignored_paths(), changed }.members(object, &site);
+    Ok(())
+}
+
+impl Search<'_> {
+    fn members(&mut self, object: Object, site: &Site<'_>) {
+        let Some(mut members) = site.json.as_object().cloned() else { return };
+        let switches = switches_turned_off(object, site);
+        for (cfn_name, json) in site.json.as_object().into_iter().flatten() {
+            let Some(property) = object.properties.get_cfn(cfn_name) else {
+                if self.refusal.calls_extraneous("", cfn_name) {
+                    self.discard(&child(&site.pointer, cfn_name), &site.path.join(cfn::naming::to_sdk(cfn_name)));
+                }
+                continue;
+            };
+            let (name, place) = (property.name(), object.place(property));
+            let Some(mut below) = site.member((name, cfn_name), json) else { continue };
+            if place.marks.covered(Mark::CreateOnly) || place.marks.covered(Mark::ReadOnly) {
+                continue;
+            }
+            let is_switched_off = switches.iter().any(|stem| !stem.is_empty() && starts_with(name, stem));
+            let is_feature_off =
+                is_switched_off || switches.iter().any(|stem| !site.name.is_empty() && starts_with(site.name, stem));
+            below.protects = !is_feature_off && (site.protects || updates::protects(name));
+            below.is_in_named_object =
+                site.is_in_named_object || (!site.name.is_empty() && (self.refusal.names)(site.name));
+            below.name = name;
+            let is_optional = below.old.or(below.new).is_none()
+                && !property.required()
+                && is_removable(place, below.patched, json)
+                && !self.ignored.iter().any(|ignored| ignored.contains(&below.path) || below.path.contains(ignored));
+            if is_optional
+                && self.is_pointed_to(property, site, &below, (is_switched_off, is_feature_off))
+                && !site.rules.needs(cfn_name, &members)
+            {
+                members.remove(cfn_name);
+                self.discard(&below.pointer, &below.path);
+            } else {
+                self.value(place, &below);
+            }
+        }
+    }
+
+    fn is_pointed_to(&self, property: Property, parent: &Site<'_>, site: &Site<'_>, feature: (bool, bool)) -> bool {
+        let (is_switched_off, is_feature_off) = feature;
+        if self.refusal.calls_extraneous(&format!("#{}: ", parent.pointer), property.cfn_name()) {
+            return true;
+        }
+        let has_protection =
+            |part: &Value| part.as_object().is_some_and(|it| it.keys().any(|name| updates::protects(name)));
+        // A list may hold other resources, such as the policies of a role.
+        let has_entries = |part: &Value| part.as_array().is_some_and(|items| !items.is_empty());
+        if site.protects || (!is_feature_off && site.patched.any(&has_protection)) || site.patched.any(&has_entries) {
+            return false;
+        }
+        // Messages have words such as "name" and "type" for any reason, so those need their object too.
+        let is_specific = site.name.contains(char::is_uppercase) || site.is_in_named_object || parent.old != parent.new;
+        let is_named = (is_specific || parent.pointer.is_empty()) && (self.refusal.names)(site.name);
+        let is_empty = site.json.as_array().is_some()
+            || (matches!(property.ty(), Type::Map(_)) && *site.patched == Map::new().into());
+        (*site.origins == Origins::Filled && (is_named || is_switched_off || self.refusal.quotes(site.json)))
+            || (is_named && self.changed.contains(&parent.pointer))
+            || (is_named && !site.json.is_object() && site.rules.rejects(site.json))
+            || (is_empty && site.is_in_named_object)
+    }
+
+    fn value(&mut self, place: Place, site: &Site<'_>) {
+        match (place.shape(site.patched), site.json) {
+            (Shape::Declared(object), _) => self.members(object, site),
+            (Shape::Entries(entries), Json::Object(members)) if place.is_map_of_objects() => {
+                for (key, json) in members {
+                    if let Some(below) = site.member((key, key), json) {
+                        self.value(entries.entry(key), &below);
+                    }
+                }
+            }
+            (Shape::Items(element), Json::Array(items)) => {
+                let [patched, old, new, live] = [Some(site.patched), site.old, site.new, site.live]
+                    .map(|list| list.and_then(|list| list.unsecret().as_array()).unwrap_or_default());
+                let owners = |side| inverse(&align(side, patched, element), patched.len());
+                let (of_old, of_new) = (owners(old), owners(new));
+                let of_live = across_edit(patched, live, (place, element));
+                for (index, (json, patched)) in items.iter().zip(patched).enumerate() {
+                    let is_owned = of_new[index].is_some() && place.tags.is_none();
+                    let origins = of_live[index].filter(|_| is_owned).map(|at| site.origins.part(&at.to_string()));
+                    let below = Site {
+                        json,
+                        patched,
+                        old: of_old[index].map(|at| &old[at]),
+                        // An element that was paired with none may still be the program's.
+                        new: of_new[index].map(|at| &new[at]).or_else(|| new.get(index)),
+                        live: of_live[index].map(|at| &live[at]),
+                        origins: origins.unwrap_or(&Origins::Foreign),
+                        rules: site.rules.element(index).expanded(json),
+                        pointer: child(&site.pointer, &index.to_string()),
+                        path: site.path.join(index),
+                        ..site.clone()
+                    };
+                    self.value(element, &below);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    fn discard(&mut self, pointer: &str, path: &PropertyPath) {
+        self.patch.discard(pointer);
+        self.patch.refused.push(path.to_string());
+    }
+}
+
+impl<'a> Site<'a> {
+    /// Descends to a property or map entry, given by its SDK and CloudFormation names.
+    fn member(&self, (name, cfn_name): (&str, &str), json: &'a Json) -> Option<Self> {
+        let [old, new, live] = [self.old, self.new, self.live].map(|side| present(side?.unsecret().get(name)));
+        Some(Self {
+            json,
+            patched: self.patched.get(name)?,
+            old,
+            new,
+            live,
+            origins: self.origins.part(name),
+            rules: self.rules.member(cfn_name).expanded(json),
+            pointer: child(&self.pointer, cfn_name),
+            path: self.path.join(name),
+            ..self.clone()
+        })
+    }
+}
+
+/// The features whose switch the program turns off or removes: `performanceInsights` for `performanceInsightsEnabled` or
+/// `enablePerformanceInsights`, and the empty name for `enabled`.
+fn switches_turned_off(object: Object, site: &Site<'_>) -> Vec<&'static str> {
+    let is_on = |side: Option<&Value>, name| side.and_then(|side| side.unsecret().get(name)?.unsecret().as_bool());
+    let turned_off = object.properties.iter().map(Property::name).filter(|name| {
+        let new = is_on(site.new, *name);
+        is_on(site.live, name) == Some(true) && new != Some(true) && new != is_on(site.old, name)
+    });
+    let stem = |name: &'static str| {
+        let stem = name
+            .strip_suffix("Enabled")
+            .or_else(|| name.strip_prefix("enabled"))
+            .or_else(|| name.strip_prefix("enable"));
+        stem.unwrap_or(name)
+    };
+    turned_off.map(stem).collect()
+}
+
+fn starts_with(name: &str, stem: &str) -> bool {
+    name.get(..stem.len()).is_some_and(|start| start.eq_ignore_ascii_case(stem))
+}

@@ -1,0 +1,210 @@
+//! Sends the program's unchanged values that the live model does not show, because the handler would write what it shows.
+//!
+//! | the read | example | sent |
+//! |---|---|---|
+//! | has a mask | a stack's `NoEcho` parameter | always, because the handler would store the mask |
+//! | has AWS's spelling of a secret | a digest | unless it is under `ignoreChanges` |
+//! | has another value at a write-only path | `HIDDEN_DUE_TO_SECURITY_REASONS` | the same |
+//! | has never had the value | `DestinationRegion`, which only the update handler applies | the same |
+//! | showed that our write was ignored | `State: ENABLED` of a workgroup that was created as disabled | the same |
+//!
+//! A value that a read confirmed and that has changed since is drift, and stays. A create-only value is never sent. One
+//! that is conditionally create-only, or that has a row against sending it, is sent only in place of a mask.
+
+use metadata::view::{Resource, Type};
+use serde_json::Value as Json;
+use value::equality::equal_ignoring_secrets;
+use value::{Map, PropertyPath, Value};
+
+use super::document::Patch;
+use super::omit::{Verdict, Verdicts};
+use super::walk::{self, Found, LiveObject};
+use super::{Options, verify};
+use crate::compare::input_context::At;
+use crate::compare::{Comparison, Hidden};
+use crate::model::convert::{ConvertError, Select, value_to_cfn};
+use crate::model::marks::Mark;
+use crate::model::place::{Object, Place, Shape, present};
+use crate::model::updates::{self, ACTIONS, CONDITIONAL, NOT_RESENT, UNCHANGEABLE};
+use crate::state::element_matching::align;
+use crate::state::masks;
+use crate::state::stored::Evidence;
+
+/// A value of the new program.
+#[derive(Clone)]
+struct Site<'a> {
+    new: &'a Value,
+    /// The value that a read has returned or should have returned.
+    returned: Option<&'a Value>,
+    /// AWS's form of it.
+    form: Option<&'a Value>,
+    path: PropertyPath,
+    is_secret: bool,
+    is_maskable: bool,
+}
+
+struct Sender<'a> {
+    verdicts: &'a Verdicts,
+    ignored_by_aws: &'a [String],
+    ignore_changes: Vec<PropertyPath>,
+    /// The pointers of the values that are not sent again, without the leading `/`.
+    exempt: Vec<&'static str>,
+}
+
+/// Adds the values to a patch that changes something else. Without `evidence`, only masks are found.
+pub(super) fn resend(
+    patch: &mut Patch,
+    resource: (Resource, Object),
+    (new, actual): (&Map, LiveObject<'_>),
+    (verdicts, evidence): (&Verdicts, Option<&Evidence<'_>>),
+    options: Options<'_>,
+) -> Result<(), ConvertError> {
+    let (resource, object) = resource;
+    let tables = [&ACTIONS[..], &CONDITIONAL, &NOT_RESENT, &UNCHANGEABLE];
+    let sender = Sender {
+        verdicts,
+        ignored_by_aws: evidence.map_or(&[], |evidence| evidence.ignored),
+        ignore_changes: options.ignored_paths(),
+        exempt: tables
+            .into_iter()
+            .flat_map(|table| updates::rows(table, resource))
+            .flat_map(|row| row.paths)
+            .copied()
+            .collect(),
+    };
+    for (name, new) in new {
+        let (Some(property), place) = object.member(name) else { continue };
+        let site = Site {
+            new,
+            returned: evidence.map_or(Some(new), |evidence| present(evidence.returned.get(name))),
+            form: evidence.and_then(|evidence| evidence.form.get(name)),
+            path: PropertyPath::new().join(name.as_str()),
+            is_secret: false,
+            is_maskable: true,
+        };
+        let found = actual.get(property.cfn_name(), name);
+        patch.at(property.cfn_name(), |patch| sender.value(patch, place, site, found))?;
+    }
+    Ok(())
+}
+
+impl Sender<'_> {
+    fn value(
+        &self,
+        patch: &mut Patch,
+        place: Place,
+        mut site: Site<'_>,
+        actual: Found<'_>,
+    ) -> Result<(), ConvertError> {
+        let new = site.new.unsecret();
+        let is_fixed = place.marks.covered(Mark::CreateOnly) || place.marks.covered(Mark::ReadOnly);
+        let is_confirmed = actual.is_some_and(|(_, live)| equal_ignoring_secrets(new, live));
+        if new.is_null() || is_fixed || is_confirmed || patch.is_set() || patch.is_removed() {
+            return Ok(());
+        }
+        site.is_secret |= site.new.is_secret();
+        site.is_maskable &= masks::is_maskable(place);
+        let pointer = patch.pointer().trim_start_matches('/');
+        let is_exempt = self.exempt.iter().any(|path| overlap(path, pointer));
+        let is_ignored = self.ignore_changes.iter().any(|path| path.contains(&site.path) || site.path.contains(path));
+        let may_send = !is_exempt && !is_ignored && !place.touches(new, Mark::Conditional);
+        let was_ignored = !self.ignored_by_aws.is_empty() && self.ignored_by_aws.contains(&site.path.to_string());
+        if may_send
+            && (was_ignored || (actual.is_none() && site.returned.is_none() && !place.touches(new, Mark::WriteOnly)))
+        {
+            return walk::set(patch, place, None, new, actual, At::NOWHERE);
+        }
+        let Some((model, live)) = actual else { return Ok(()) };
+        let is_masked = site.is_maskable && masks::hides(new, live);
+        let is_sent = match (place.shape(new), self.verdicts.at(patch.pointer())) {
+            (_, Some(Verdict::Omit)) => {
+                // The row says that the handler keeps a value that it does not get.
+                if is_masked {
+                    patch.remove();
+                }
+                false
+            }
+            _ if is_masked => true,
+            _ if place.is_write_only() && !is_ignored && !place.marks.covered(Mark::Conditional) => {
+                !Comparison::live(Hidden::Missing).matches(new, live, place)
+            }
+            (Shape::Leaf, _) => may_send && site.is_secret && site.form.is_some_and(|form| form.unsecret() == live),
+            (Shape::Items(element), _) => return self.items(patch, element, &site, (model, live)),
+            (shape, _) => return self.members(patch, (place, shape), &site, actual),
+        };
+        if is_sent && let Some(json) = value_to_cfn(new, place, Select::Updatable)? {
+            patch.add(json);
+        }
+        Ok(())
+    }
+
+    fn members(
+        &self,
+        patch: &mut Patch,
+        (place, shape): (Place, Shape),
+        site: &Site<'_>,
+        actual: Found<'_>,
+    ) -> Result<(), ConvertError> {
+        let (Some(members), Some(actual)) = (site.new.unsecret().as_object(), LiveObject::object(actual)) else {
+            return Ok(());
+        };
+        // AWS rewrites documents, so a missing key shows nothing.
+        let is_document = matches!(shape, Shape::Entries(_)) && !matches!(place.ty, Type::Map(_));
+        if super::whole::is_of_another_arm(place, &actual.live.clone().into(), site.new.unsecret()) {
+            return Ok(());
+        }
+        for (name, new) in members.iter().filter(|(name, _)| place.shows(name)) {
+            let (step, below) = match shape {
+                Shape::Declared(object) => match object.member(name) {
+                    (Some(property), below) => (property.cfn_name(), below),
+                    (None, _) => continue,
+                },
+                Shape::Entries(entries) => (name.as_str(), entries.entry(name)),
+                Shape::Items(_) | Shape::Leaf => continue,
+            };
+            let [returned, form] = [site.returned, site.form].map(|side| present(side?.unsecret().get(name)));
+            let returned = if is_document { Some(new) } else { returned };
+            let site = Site { new, returned, form, path: site.path.join(name.as_str()), ..*site };
+            patch.at(step, |patch| self.value(patch, below, site, actual.get(step, name)))?;
+        }
+        Ok(())
+    }
+
+    /// The list is sent whole, because Cloud Control applies the patch to its own read, which may have another order.
+    fn items(
+        &self,
+        patch: &mut Patch,
+        element: Place,
+        site: &Site<'_>,
+        (model, live): (&Json, &Value),
+    ) -> Result<(), ConvertError> {
+        let [new, live, returned, form] = [Some(site.new), Some(live), site.returned, site.form]
+            .map(|list| list.and_then(|list| list.unsecret().as_array()).unwrap_or_default());
+        let [of_live, of_returned, of_form] = [live, returned, form].map(|other| align(new, other, element));
+        let mut inner = Patch::default();
+        for (index, item) in new.iter().enumerate() {
+            let Some(at) = of_live[index] else { continue };
+            let returned = Some(of_returned[index].map_or(item, |at| &returned[at]));
+            let site = Site {
+                new: item,
+                returned,
+                form: of_form[index].map(|at| &form[at]),
+                path: site.path.join(index),
+                ..*site
+            };
+            inner.at(&at.to_string(), |inner| self.value(inner, element, site, model.get(at).zip(live.get(at))))?;
+        }
+        // An `add` at an index would insert an element.
+        if let Ok(list) = verify::applied(model, &inner.replacing(model))
+            && list != *model
+        {
+            patch.replace(list);
+        }
+        Ok(())
+    }
+}
+
+/// Whether one pointer is the other or lies below it.
+fn overlap(one: &str, other: &str) -> bool {
+    one.split('/').zip(other.split('/')).all(|(one, other)| one == other)
+}

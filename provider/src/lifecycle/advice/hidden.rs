@@ -1,0 +1,107 @@
+//! Messages about live values that the plan of an update does not show.
+
+use metadata::view::Resource;
+use value::Map;
+
+use super::data;
+use crate::change::patch::Entries;
+use crate::change::plan::Plan;
+use crate::lifecycle::sides::Sides;
+use crate::model::place::Object;
+use crate::model::resource_type::ResourceType;
+use crate::state::stored::StoredState;
+use crate::state::unlisted::Fate;
+use crate::state::{immutable, masks};
+
+const MAX_ENTRIES: usize = 20;
+
+/// The warnings for an update, and its preview, about masks that it sends and entries that it removes.
+pub(in crate::lifecycle) fn of_update(resource_type: ResourceType, sides: &Sides<'_>, plan: &Plan) -> Vec<String> {
+    let (state, news) = (&sides.state, &*sides.news);
+    let Some(olds) = sides.recorded().inputs.filter(|_| !plan.detailed.is_empty()) else { return Vec::new() };
+    let mut warnings = Vec::from_iter(masked(resource_type, state, olds, news));
+    for list in state.unlisted(olds, news, state.outputs()).iter().filter(|list| list.is_edited) {
+        if let Some(named) = Entries::of(list, list.entries.iter().filter(|entry| entry.fate == Fate::Named)) {
+            warnings.push(format!(
+                "this update removes entries that AWS has and the program does not list, {}; add those that must stay \
+                 to the program",
+                describe(&named)
+            ));
+        }
+    }
+    warnings
+}
+
+fn masked(resource_type: ResourceType, state: &StoredState, olds: &Map, news: &Map) -> Option<String> {
+    let object = Object::of(resource_type);
+    if !state.outputs().values().any(masks::may_have_any) {
+        return None;
+    }
+    let mut live = state.outputs().clone();
+    live.retain(|name, _| news.contains_key(name) || !olds.contains_key(name));
+    // An import by an earlier release printed its masks into the program.
+    let written =
+        if state.is_imported() { masks::resolved(&Map::new(), news, object).into_owned() } else { news.clone() };
+    let paths = masks::unknown(&written, &live, object);
+    (!paths.is_empty()).then(|| {
+        format!(
+            "AWS returns a placeholder for {}, and the program has no value there; this update sends the placeholder \
+             back, which can overwrite the value, so set the value in the program",
+            paths.join(", ")
+        )
+    })
+}
+
+/// The warning for entries that a patch carries along.
+pub(in crate::lifecycle) fn carried(entries: &Entries) -> String {
+    format!(
+        "the update keeps entries that were added outside the program, {}; the next refresh reports them as drift, so \
+         add those that must stay to the program",
+        describe(entries)
+    )
+}
+
+/// The error of an update that would remove entries which no plan has shown.
+pub(in crate::lifecycle) fn blocking(lists: &[Entries]) -> String {
+    format!(
+        "updating resource: nothing was changed, because the update would remove entries that were added outside the \
+         program and that the plan did not show, {}; run `pulumi up --refresh` to see their removal, and add those that \
+         must stay to the program",
+        lists.iter().map(describe).collect::<Vec<_>>().join(" and ")
+    )
+}
+
+/// The warning of a refresh that found another value in AWS for immutable inputs.
+pub(in crate::lifecycle) fn immutable_drift(resource: Resource, paths: &[String]) -> Option<String> {
+    (!paths.is_empty()).then(|| {
+        format!(
+            "{} changed in AWS, and no update can change that back; the resource stays as it is, and its outputs have \
+             the new value; to accept it, set it in the program, which replaces nothing; to restore the program's, run \
+             `pulumi up --replace`{}",
+            paths.join(", "),
+            data::cost_clause(resource.cfn_type())
+        )
+    })
+}
+
+/// The warning for a replacement whose cause may be a refresh by the Go provider or an earlier release.
+pub(in crate::lifecycle) fn earlier_refresh(resource: Resource, sides: &Sides<'_>, plan: &Plan) -> Option<String> {
+    let may_be_drift = |name: &&String| {
+        immutable::can_drift(resource, name) && sides.news.get(*name).is_none_or(|new| !new.contains_unknown())
+    };
+    let names: Vec<_> = plan.replaces.iter().filter(may_be_drift).map(String::as_str).collect();
+    (!names.is_empty() && sides.state.may_hold_immutable_drift()).then(|| {
+        format!(
+            "if you did not edit {}, a refresh by an earlier provider has recorded a change in AWS, and that causes \
+             this replacement; to keep the resource, set the value in the program as the plan shows it before the \
+             change, or list it in `ignoreChanges`",
+            names.join(", ")
+        )
+    })
+}
+
+fn describe(Entries { path, labels }: &Entries) -> String {
+    let (shown, rest) = labels.split_at(labels.len().min(MAX_ENTRIES));
+    let rest = if rest.is_empty() { String::new() } else { format!(" and {} more", rest.len()) };
+    format!("in {path}: {}{rest}", shown.join(", "))
+}

@@ -1,0 +1,114 @@
+//! Keeps drift out of the inputs that only a replacement can change, so that only an edit of the program replaces.
+//!
+//! For example, an instance lists one network interface, and another resource attaches a second. A refresh keeps the one in
+//! the inputs and has both in the outputs. If the program then lists both, the inputs follow without a replacement.
+
+use std::collections::BTreeSet;
+
+use metadata::view::Resource;
+use value::{Map, PropertyPath, Value};
+
+use super::element_matching::{Guess, partners};
+use crate::compare::input_context::InputPath;
+use crate::compare::{Comparison, Hidden, Secrecy};
+use crate::model::marks::Mark;
+use crate::model::place::{Object, Place, Shape, present};
+
+/// Whether a read of the same resource can show another value for an immutable part of this top-level input.
+pub(crate) fn can_drift(resource: Resource, name: &str) -> bool {
+    let (property, place) = Object::of(resource).member(name);
+    let is_name = resource.primary_identifier().iter().any(|path| path == name)
+        || resource.auto_name().is_some_and(|spec| spec.property == name);
+    may_replace(place) && !place.is_write_only() && !is_name && property.is_some_and(|property| property.input())
+}
+
+/// Restores the immutable parts of `inputs` in `refreshed`, and returns their paths.
+pub(super) fn keep(inputs: &Map, refreshed: &mut Map, object: Object) -> Vec<String> {
+    follow(inputs, refreshed, inputs, object)
+}
+
+/// Where `target` and `other` differ in an immutable part, and `other` satisfies the program, gives `target` the
+/// program's value. Returns those paths.
+pub(super) fn follow(program: &Map, target: &mut Map, other: &Map, object: Object) -> Vec<String> {
+    let mut paths = Vec::new();
+    members(target, [Some(other), Some(program)], Shape::Declared(object), &PropertyPath::new(), &mut paths);
+    paths
+}
+
+fn members(target: &mut Map, sides: [Option<&Map>; 2], shape: Shape, path: &PropertyPath, paths: &mut Vec<String>) {
+    let names: BTreeSet<String> = target.keys().chain(sides[0].into_iter().flat_map(Map::keys)).cloned().collect();
+    for name in names {
+        let Some(place) = shape.part(&name).filter(|place| may_replace(*place)) else { continue };
+        let mut member = target.remove(&name);
+        let sides = sides.map(|side| present(side?.get(&name)));
+        // The keys of a map may be secret.
+        let path = if matches!(shape, Shape::Declared(_)) { path.join(name.as_str()) } else { path.clone() };
+        value(&mut member, sides, place, &path, paths);
+        target.extend(member.map(|member| (name, member)));
+    }
+}
+
+pub(super) fn may_replace(place: Place) -> bool {
+    place.is_immutable() || place.marks.below(Mark::CreateOnly)
+}
+
+fn value(
+    target: &mut Option<Value>,
+    [other, program]: [Option<&Value>; 2],
+    place: Place,
+    path: &PropertyPath,
+    paths: &mut Vec<String>,
+) {
+    let own = present(target.as_ref());
+    let is_same = own
+        .zip(other)
+        .is_some_and(|(own, other)| own == other || Comparison::desired(Secrecy::Ignored).matches(own, other, place));
+    let replaces = |value: &Value| place.is_immutable() || place.touches(value, Mark::CreateOnly);
+    if is_same || !own.into_iter().chain(other).any(replaces) {
+        return;
+    }
+    if let (Some(own), Some(other), false) = (target.as_mut(), other, place.is_immutable())
+        && parts(own, [other.unsecret(), program.map_or(&Value::Null, Value::unsecret)], place, path, paths)
+    {
+        return;
+    }
+    let is_satisfied = program == other
+        || program.zip(other).is_some_and(|(one, other)| Comparison::live(Hidden::Missing).matches(one, other, place));
+    if is_satisfied {
+        *target = program.cloned();
+        let path = path.to_string();
+        if !paths.contains(&path) {
+            paths.push(path);
+        }
+    }
+}
+
+/// Visits the parts of a value that also has updatable ones. Returns false if its versions have no common structure.
+fn parts(
+    target: &mut Value,
+    [other, program]: [&Value; 2],
+    place: Place,
+    path: &PropertyPath,
+    paths: &mut Vec<String>,
+) -> bool {
+    match (target, other, place.shape(other)) {
+        (Value::Secret(inner), ..) => return parts(inner, [other, program], place, path, paths),
+        (Value::Object(own), Value::Object(other), shape) => {
+            members(own, [Some(other), program.as_object()], shape, path, paths);
+        }
+        (Value::Array(own), Value::Array(other), Shape::Items(element)) if own.len() == other.len() => {
+            let pairs = partners(own, other, element, Guess::ByIndex, InputPath::NOWHERE);
+            if pairs.into_iter().ne((0..own.len()).map(Some)) {
+                return false;
+            }
+            for (index, (own, other)) in own.iter_mut().zip(other).enumerate() {
+                let mut item = Some(std::mem::take(own));
+                let program = program.as_array().and_then(|items| items.get(index));
+                value(&mut item, [Some(other), program], element, &path.join(index), paths);
+                *own = item.unwrap_or_default();
+            }
+        }
+        _ => return false,
+    }
+    true
+}

@@ -1,0 +1,184 @@
+//! Finds the masks in a read: placeholders that a service returns instead of a value that it keeps secret.
+//!
+//! A mask counts as not returned, so the program's value stands in for it, as for a write-only one. For example, a stack
+//! with the parameter `Password: "hunter22"` reads as `Password: "****"`, and its outputs get `hunter22`. Tags and
+//! policies have no masks: AWS returns them as they are, and asterisks in a policy are wildcards.
+
+use std::borrow::Cow;
+
+use value::{Map, PropertyPath, Segment, Value};
+
+use super::element_matching::{align, inverse};
+use super::secrets::secret_if;
+use crate::model::marks::Mark;
+use crate::model::place::{Object, Place, Shape, present};
+
+const STARS: &str = "****";
+const REDACTED: &str = "REDACTED";
+
+/// Whether the whole value is a placeholder.
+pub(crate) fn is_mask(value: &Value) -> bool {
+    let is_stars = |text: &str| text.starts_with(STARS) && text.bytes().all(|byte| byte == b'*');
+    value.unsecret().as_str().is_some_and(|text| text == REDACTED || is_stars(text))
+}
+
+/// Whether `live` masks all of `input`, or a part as in `https://user:****@host`. No input that is a mask is masked.
+pub(crate) fn hides(input: &Value, live: &Value) -> bool {
+    let (input, live) = (input.unsecret(), live.unsecret());
+    let is_partly_hidden = || input.as_str().zip(live.as_str()).is_some_and(|(input, live)| fits(input, live));
+    input != live && !is_mask(input) && (is_mask(live) || is_partly_hidden())
+}
+
+/// Whether `input` has the parts of `live` that lie between its masks.
+fn fits(input: &str, live: &str) -> bool {
+    let Some((start, masked)) = live.split_once(STARS).filter(|_| !input.contains(STARS)) else { return false };
+    let mut parts: Vec<_> = masked.split(STARS).map(|part| part.trim_start_matches('*')).collect();
+    let rest = parts.pop().and_then(|end| input.strip_prefix(start)?.strip_suffix(end));
+    rest.and_then(|rest| parts.into_iter().try_fold(rest, |rest, part| Some(rest.split_once(part)?.1))).is_some()
+}
+
+/// Whether values at this place can be masked.
+pub(crate) fn is_maskable(place: Place) -> bool {
+    !place.holds_tags() && !place.may_hold_policy()
+}
+
+/// A quick test that spares most values the traversal.
+pub(crate) fn may_have_any(value: &Value) -> bool {
+    value.any(&|part| part.as_str().is_some_and(|text| text == REDACTED || text.contains(STARS)))
+}
+
+/// Replaces the masks in `live` with the values of `inputs`.
+pub(crate) fn fill(inputs: &Map, live: &mut Map, object: Object) {
+    Search::default().root(inputs, live, object);
+}
+
+/// [`fill`] for a borrowed read.
+pub(crate) fn filled<'m>(inputs: &Map, live: &'m Map, object: Object) -> Cow<'m, Map> {
+    Search::default().copy(inputs, live, object)
+}
+
+/// Like [`filled`], only for the values that no update can change.
+pub(super) fn filled_if_immutable<'m>(inputs: &Map, live: &'m Map, object: Object) -> Cow<'m, Map> {
+    Search { only_immutable: true, ..Search::default() }.copy(inputs, live, object)
+}
+
+/// Like [`filled`], and removes the masks for which `inputs` has no value, so that none can become an input.
+pub(crate) fn resolved<'m>(inputs: &Map, live: &'m Map, object: Object) -> Cow<'m, Map> {
+    Search { removes: true, ..Search::default() }.copy(inputs, live, object)
+}
+
+/// The paths of the updatable masks for which `inputs` has no value, as far as the paths are not secret.
+pub(crate) fn unknown(inputs: &Map, live: &Map, object: Object) -> Vec<String> {
+    let mut search = Search::default();
+    search.copy(inputs, live, object);
+    search.unknown.dedup();
+    search.unknown
+}
+
+#[derive(Default)]
+struct Search {
+    only_immutable: bool,
+    removes: bool,
+    unknown: Vec<String>,
+}
+
+/// A position in the read.
+#[derive(Clone, Default)]
+struct Site<'a> {
+    input: Option<&'a Value>,
+    path: PropertyPath,
+    is_input_secret: bool,
+    is_live_secret: bool,
+}
+
+impl Search {
+    fn copy<'m>(&mut self, inputs: &Map, live: &'m Map, object: Object) -> Cow<'m, Map> {
+        let mut live = Cow::Borrowed(live);
+        if live.values().any(may_have_any) {
+            self.root(inputs, live.to_mut(), object);
+        }
+        live
+    }
+
+    fn root(&mut self, inputs: &Map, live: &mut Map, object: Object) {
+        self.members(Some(inputs), live, Shape::Declared(object), &Site::default());
+    }
+
+    fn members(&mut self, inputs: Option<&Map>, live: &mut Map, shape: Shape, parent: &Site<'_>) {
+        live.retain(|name, member| {
+            let Some(place) = shape.part(name).filter(|_| may_have_any(member)) else { return true };
+            let site = parent.below(name.as_str(), inputs.and_then(|inputs| present(inputs.get(name))));
+            !(self.value(member, place, site) && self.removes)
+        });
+    }
+
+    /// Returns whether the value is a mask for which the inputs have none.
+    fn value(&mut self, live: &mut Value, place: Place, site: Site<'_>) -> bool {
+        if !is_maskable(place) || site.input.is_some_and(Value::is_unknown) {
+            return false;
+        }
+        let input = site.input.map(Value::unsecret);
+        match (place.shape(live), live) {
+            (_, Value::Secret(inner)) => return self.value(inner, place, Site { is_live_secret: true, ..site }),
+            (shape, Value::Object(members)) => self.members(input.and_then(Value::as_object), members, shape, &site),
+            (Shape::Items(element), Value::Array(items)) => {
+                let inputs = input.and_then(Value::as_array).unwrap_or_default();
+                let owners = inverse(&align(inputs, items, element), items.len());
+                for (index, (item, owner)) in items.iter_mut().zip(owners).enumerate() {
+                    self.value(item, element, site.below(index, owner.map(|owner| &inputs[owner])));
+                }
+            }
+            (_, live) => match input {
+                Some(input) if hides(input, live) && (place.is_immutable() || !self.only_immutable) => {
+                    *live = secret_if(site.is_input_secret && !site.is_live_secret, input.clone());
+                }
+                None if is_mask(live) => {
+                    let is_sent = !place.is_immutable() && !place.marks.covered(Mark::ReadOnly);
+                    self.unknown.extend(is_sent.then(|| site.path.to_string()));
+                    return true;
+                }
+                _ => {}
+            },
+        }
+        false
+    }
+}
+
+impl Site<'_> {
+    fn below<'a>(&self, segment: impl Into<Segment>, input: Option<&'a Value>) -> Site<'a> {
+        let is_secret = self.is_input_secret || self.is_live_secret;
+        Site {
+            input,
+            path: if is_secret { self.path.clone() } else { self.path.join(segment) },
+            is_input_secret: self.is_input_secret || input.is_some_and(Value::is_secret),
+            is_live_secret: self.is_live_secret,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_placeholders_hide_a_value() {
+        for (input, live, expected) in [
+            ("hunter22", "****", true),
+            ("hunter22", "********", true),
+            ("hunter22", "REDACTED", true),
+            ("hunter22", "*****22", true),
+            ("https://u:pw@host/a", "https://u:****@host/a", true),
+            ("a=1;b=2;c=3", "a=****;b=2;c=****", true),
+            ("https://u:pw@host/a", "https://u:****@other/a", false),
+            ("a=1;b=3;c=3", "a=****;b=2;c=****", false),
+            ("aba", "ab****ba", false),
+            ("hunter22", "*", false),
+            ("hunter22", "***", false),
+            ("hunter22", "redacted", false),
+            ("****", "REDACTED", false),
+            ("a **** b c", "a **** c", false),
+        ] {
+            assert_eq!(hides(&input.into(), &live.into()), expected, "{input} {live}");
+        }
+    }
+}

@@ -1,0 +1,61 @@
+//! Finds the live tags and list entries that neither the old nor the new program has.
+//!
+//! A patch sends a list whole, which would remove them without a line in the plan. For example, someone adds a replica to a
+//! global table, and the program changes its own. What becomes of such an entry depends on its list and its history:
+//!
+//! | the entry | [`Fate`] |
+//! |---|---|
+//! | is a tag | carried |
+//! | was filled in by AWS | removed, so that the handler chooses again |
+//! | is in the last read, and no refresh would have put it into the inputs | named in the preview, and removed |
+//! | is in an unordered list, and is no edited form of another | carried, with a warning |
+//! | otherwise | stops the update |
+//!
+//! Documents are replaced whole, and shared lists have [their own rules](super::shared_lists).
+
+mod locate;
+mod search;
+
+use value::{Map, Segment};
+
+pub(crate) use search::{Versions, find};
+
+use crate::model::place::Object;
+
+/// A live list, or a map of tags, with unlisted entries.
+pub(crate) struct Unlisted {
+    /// The position in the read.
+    steps: Vec<Segment>,
+    /// The same for messages, as far as it is not secret.
+    pub(crate) path: String,
+    pub(crate) are_tags: bool,
+    /// Whether the program's edit makes a patch send the list.
+    pub(crate) is_edited: bool,
+    pub(crate) entries: Vec<Entry>,
+}
+
+pub(crate) struct Entry {
+    /// Its index or key in the read.
+    pub(crate) at: Segment,
+    /// Its key, or its position if that is missing or secret.
+    pub(crate) label: String,
+    pub(crate) fate: Fate,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Fate {
+    /// A tag that is part of AWS's form of the inputs.
+    Kept,
+    /// It stays, and the next refresh reports it as drift.
+    Carried,
+    Named,
+    Blocks,
+}
+
+/// Removes the entries that an update must not remove from `other`, which is another version of `live`.
+pub(crate) fn remove(found: &[Unlisted], live: &Map, other: &mut Map, object: Object) {
+    // Inner lists come last. They go first, because a removal from an outer one shifts their positions.
+    for list in found.iter().rev() {
+        list.remove_from(live, other, object, |entry| matches!(entry.fate, Fate::Carried | Fate::Blocks));
+    }
+}

@@ -1,0 +1,57 @@
+//! The values in `cf-schemas/semantics/` against the resource schemas.
+
+use serde_json::{Value as Json, json};
+
+use super::stack::Stack;
+use super::{json_of, outputs};
+
+fn table(text: &str) -> Json {
+    serde_saphyr::from_str(text).unwrap()
+}
+
+fn items(list: &Json) -> &[Json] {
+    list.as_array().map_or(&[], Vec::as_slice)
+}
+
+/// What Check says about one value at a path of CloudFormation names.
+fn complaints(cfn_type: &Json, path: &str, value: Json) -> Vec<String> {
+    let resource = generated::resource_by_cfn(cfn_type.as_str().unwrap()).unwrap();
+    let model =
+        path.rsplit('/').fold(value, |value, name| if name == "*" { json!([value]) } else { json!({name: value}) });
+    let stack = Stack::new(resource.token().trim_start_matches("aws-native:"), value::Map::new());
+    let result = stack.check(&json_of(outputs(resource, &model)));
+    let failures = result.failures.iter().map(|failure| format!("{}: {}", failure.property, failure.reason));
+    // The other inputs of the resource are missing, so only a message that starts with the path counts.
+    let prefix = path.replace("/*", "[0]").replace('/', ".").to_lowercase();
+    let is_about_value = |text: &String| text.to_lowercase().starts_with(&prefix) && !text.contains(" requires ");
+    failures.chain(result.warnings.iter().cloned()).filter(is_about_value).collect()
+}
+
+/// CT06.
+#[test]
+fn every_value_passes_check() {
+    assert_eq!(complaints(&json!("AWS::ApplicationInsights::Application"), "LogPatternSets", json!([])).len(), 1);
+    let updates = table(include_str!("../../../../cf-schemas/semantics/updates.yaml"));
+    let mut values = Vec::new();
+    for row in updates.as_object().unwrap().values().flat_map(items) {
+        for path in items(&row["paths"]).iter().filter_map(Json::as_str) {
+            values.extend(
+                row["reset"]
+                    .as_str()
+                    .map(|reset| (&row["type"], path.to_owned(), serde_json::from_str(reset).unwrap())),
+            );
+            let parent = path.rfind('/').map_or("", |end| &path[..=end]);
+            for text in items(&row["is"]).iter().filter_map(Json::as_str) {
+                let value = serde_json::from_str(text).unwrap_or_else(|_| text.into());
+                values.push((&row["type"], format!("{parent}{}", row["when"].as_str().unwrap()), value));
+            }
+        }
+    }
+    let lists = table(include_str!("../../../../cf-schemas/semantics/shared-lists.yaml"));
+    for row in items(&lists).iter().filter(|row| row["default"].is_array()) {
+        values.push((&row["type"], row["path"].as_str().unwrap().to_owned(), row["default"].clone()));
+    }
+    assert!(values.len() > 40, "{}", values.len());
+    let all = values.into_iter().flat_map(|(cfn_type, path, value)| complaints(cfn_type, &path, value));
+    assert_eq!(all.collect::<Vec<_>>(), [""; 0]);
+}

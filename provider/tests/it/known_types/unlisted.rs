@@ -1,0 +1,300 @@
+//! Tags and list entries that neither the old nor the new program has.
+
+use provider::lifecycle::Failure;
+use provider::state::checkpoint;
+use serde_json::{Value as Json, json};
+use value::Value;
+
+use super::deployment::{Deployment, History, with};
+use super::stack::NOTHING;
+use crate::support::fake_cloud::Outcome;
+use crate::support::values::props;
+
+fn add(deployment: &Deployment, pointer: &str, entry: Json) {
+    deployment.cloud.with(|script| {
+        script.model.as_mut().unwrap().pointer_mut(pointer).unwrap().as_array_mut().unwrap().push(entry)
+    });
+}
+
+fn tags(pairs: &[(&str, &str)]) -> Json {
+    pairs.iter().map(|(key, value)| json!({"key": key, "value": value})).collect()
+}
+
+fn read_tags(pairs: &[(&str, &str)]) -> Json {
+    pairs.iter().map(|(key, value)| json!({"Key": key, "Value": value})).collect()
+}
+
+/// CT02.
+#[tokio::test]
+async fn a_tag_that_a_service_needs_is_never_removed() {
+    for (token, key) in [("autoscaling:AutoScalingGroup", "AmazonECSManaged"), ("wafv2:WebAcl", "FMManaged")] {
+        let program = |team| json!({"tags": tags(&[("team", team)])});
+        let live = json!({"Tags": read_tags(&[("team", "a")])});
+        let mut deployment = Deployment::new(History::Created, token, &program("a"), &live).await;
+        add(&deployment, "/Tags", json!({"Key": key, "Value": ""}));
+        assert_eq!(deployment.update(&program("b")).await.unwrap()["Tags"], read_tags(&[("team", "b"), (key, "")]));
+        deployment.refresh().await;
+        assert_eq!((deployment.plan(&program("b")), deployment.warnings()), (vec![], String::new()));
+        // The Go provider's refresh puts it into the inputs.
+        checkpoint::put(&mut deployment.state, props(json!({"tags": tags(&[("team", "b"), (key, "")])})));
+        assert_eq!(deployment.plan(&program("b")), NOTHING);
+        assert_eq!(deployment.update(&json!({})).await.unwrap()["Tags"], read_tags(&[(key, "")]));
+    }
+}
+
+#[tokio::test]
+async fn a_program_can_set_the_tag_of_a_service() {
+    let mut deployment =
+        Deployment::new(History::Created, "autoscaling:AutoScalingGroup", &json!({}), &json!({})).await;
+    let model = deployment.update(&json!({"tags": tags(&[("AmazonECSManaged", "1")])})).await.unwrap();
+    assert_eq!(model["Tags"], read_tags(&[("AmazonECSManaged", "1")]));
+}
+
+/// CT02 and DL12, for a list, a map, untyped tags and nested ones.
+#[tokio::test]
+async fn a_foreign_tag_survives_edits_until_a_plan_shows_it() {
+    type Shape = fn(&[(&str, &str)]) -> Json;
+    fn map(pairs: &[(&str, &str)]) -> Json {
+        pairs.iter().map(|(key, value)| ((*key).to_owned(), json!(value))).collect()
+    }
+    let shapes: [(&str, Shape, Shape); 4] = [
+        ("logs:LogGroup", |it| json!({"tags": tags(it)}), |it| json!({"Tags": read_tags(it)})),
+        ("apigatewayv2:Api", |it| json!({"tags": map(it)}), |it| json!({"Tags": map(it)})),
+        ("mwaa:Environment", |it| json!({"tags": map(it)}), |it| json!({"Tags": map(it)})),
+        (
+            "dynamodb:GlobalTable",
+            |it| json!({"replicas": [{"region": "r", "tags": tags(it)}]}),
+            |it| json!({"Replicas": [{"Region": "r", "Tags": read_tags(it)}]}),
+        ),
+    ];
+    for (token, program, live) in shapes {
+        let untagged = |shape: Shape| if token.starts_with("dynamodb") { shape(&[]) } else { json!({}) };
+        for is_first_tag in [false, true] {
+            let [old, read] =
+                [program, live].map(|shape| if is_first_tag { untagged(shape) } else { shape(&[("team", "a")]) });
+            let mut deployment = Deployment::new(History::Created, token, &old, &read).await;
+            deployment.cloud.set(live(&[("team", "a"), ("backup", "daily")][usize::from(is_first_tag)..]));
+            if is_first_tag && !token.starts_with("dynamodb") {
+                deployment.refresh().await;
+            }
+            for team in ["b", "c"] {
+                let model = deployment.update(&program(&[("team", team)])).await.unwrap();
+                assert_eq!(model, live(&[("team", team), ("backup", "daily")]), "{token} {is_first_tag}");
+                assert_eq!(deployment.warnings(), "", "{token}");
+            }
+            deployment.refresh().await;
+            let program = program(&[("team", "c")]);
+            assert!(deployment.plan(&program).concat().starts_with("Delete"), "{token} {is_first_tag}");
+            assert_eq!(deployment.update(&program).await.unwrap(), live(&[("team", "c")]), "{token}");
+        }
+    }
+}
+
+fn table(protects: bool) -> Json {
+    json!({"replicas": [{"region": "eu-west-1", "deletionProtectionEnabled": protects}]})
+}
+
+async fn deployed_table() -> Deployment {
+    let live = json!({"Replicas": [{"Region": "eu-west-1", "DeletionProtectionEnabled": false}]});
+    Deployment::new(History::Created, "dynamodb:GlobalTable", &table(false), &live).await
+}
+
+/// DL13.
+#[tokio::test]
+async fn a_new_entry_of_an_unordered_list_is_carried_until_a_plan_shows_it() {
+    let subnets = |id: &str| json!({"subnetIds": ["a", id]});
+    let group =
+        Deployment::new(History::Created, "rds:DbSubnetGroup", &subnets("b"), &json!({"SubnetIds": ["a", "b"]})).await;
+    for (mut deployment, pointer, entry, edits, named) in [
+        (
+            deployed_table().await,
+            "/Replicas",
+            json!({"Region": "us-east-1"}),
+            [table(true), table(false)],
+            "replicas: \"us-east-1\"",
+        ),
+        (group, "/SubnetIds", json!("x"), [subnets("c"), subnets("d")], "subnetIds: \"x\""),
+    ] {
+        add(&deployment, pointer, entry.clone());
+        let has_entry = |model: Json| model.pointer(pointer).unwrap().as_array().unwrap().contains(&entry);
+        for edit in &edits {
+            assert!(has_entry(deployment.update(edit).await.unwrap()), "{pointer}");
+            let warnings = deployment.warnings();
+            assert!(warnings.contains(&format!("in {named};")) && warnings.lines().count() == 1, "{warnings}");
+        }
+        deployment.refresh().await;
+        assert!(deployment.plan(&edits[1]).concat().starts_with("Delete"), "{pointer}");
+        assert!(!has_entry(deployment.update(&edits[1]).await.unwrap()), "{pointer}");
+    }
+}
+
+#[tokio::test]
+async fn an_entry_that_appears_after_a_failed_update_is_carried() {
+    let mut deployment = deployed_table().await;
+    deployment.cloud.with(|script| script.outcome = Outcome::FailsAfterEffect);
+    deployment.update(&table(true)).await.unwrap_err();
+    add(&deployment, "/Replicas", json!({"Region": "us-east-1"}));
+    assert_eq!(deployment.update(&table(false)).await.unwrap()["Replicas"][1]["Region"], "us-east-1");
+}
+
+#[tokio::test]
+async fn a_new_entry_of_an_ordered_list_stops_the_update() {
+    let program = |days: u32| json!({"lifecycleConfiguration": {"rules": [{"id": "own", "status": "Enabled", "expirationInDays": days}]}});
+    let live =
+        json!({"LifecycleConfiguration": {"Rules": [{"Id": "own", "Status": "Enabled", "ExpirationInDays": 1}]}});
+    for edit in [program(2), json!({})] {
+        let mut deployment = Deployment::new(History::Created, "s3:Bucket", &program(1), &live).await;
+        add(&deployment, "/LifecycleConfiguration/Rules", json!({"Id": "theirs", "Status": "Enabled"}));
+        // An update that leaves the list alone is not stopped, and does not make the entry removable.
+        let unrelated = json!({"tags": tags(&[("a", "b")])});
+        deployment.update(&with(&program(1), &unrelated)).await.unwrap();
+        let edit = with(&edit, &unrelated);
+        let Err(Failure::Refused { message, .. }) = deployment.update(&edit).await else { panic!("{edit}") };
+        assert!(message.contains("lifecycleConfiguration.rules: \"theirs\"; run `pulumi up --refresh`"), "{message}");
+        assert_eq!(deployment.cloud.requests().len(), 1);
+        deployment.refresh().await;
+        assert!(!deployment.update(&edit).await.unwrap().to_string().contains("theirs"));
+    }
+}
+
+#[tokio::test]
+async fn the_preview_names_the_entries_that_first_setting_a_list_removes() {
+    let program = json!({"replicaRegions": [{"region": "eu-west-1"}]});
+    let live = json!({"ReplicaRegions": [{"Region": "us-east-1"}]});
+    // AWS has filled in what a create returns.
+    for (history, is_named) in [(History::Switched, true), (History::Created, false)] {
+        let mut deployment = Deployment::new(history, "secretsmanager:Secret", &json!({}), &live).await;
+        assert_eq!(deployment.preview(&program).await.contains("in replicaRegions: \"us-east-1\""), is_named);
+        assert_eq!(deployment.update(&program).await.unwrap(), json!({"ReplicaRegions": [{"Region": "eu-west-1"}]}));
+    }
+}
+
+#[tokio::test]
+async fn an_edited_entry_and_a_policy_document_are_overwritten() {
+    let statement = |action: &str| json!({"Effect": "Allow", "Action": action});
+    let program = |action| json!({"assumeRolePolicyDocument": {"Statement": [statement(action)]}});
+    let live = json!({"AssumeRolePolicyDocument": {"Statement": [statement("a")]}});
+    let mut deployment = Deployment::new(History::Created, "iam:Role", &program("a"), &live).await;
+    add(&deployment, "/AssumeRolePolicyDocument/Statement", statement("*"));
+    assert_eq!(
+        deployment.update(&program("b")).await.unwrap()["AssumeRolePolicyDocument"]["Statement"],
+        json!([statement("b")])
+    );
+
+    let program = |command| json!({"imageConfig": {"command": [command]}});
+    let mut deployment = Deployment::new(
+        History::Created,
+        "lambda:Function",
+        &program("a"),
+        &json!({"ImageConfig": {"Command": ["a"]}}),
+    )
+    .await;
+    deployment.set("/ImageConfig/Command", json!(["theirs"]));
+    assert_eq!(deployment.update(&program("b")).await.unwrap()["ImageConfig"]["Command"], json!(["b"]));
+}
+
+#[tokio::test]
+async fn a_secret_list_is_reported_without_its_values() {
+    let program = |id: &str| json!({"subnetIds": {"$secret": [id]}});
+    let mut deployment =
+        Deployment::new(History::Created, "rds:DbSubnetGroup", &program("a"), &json!({"SubnetIds": ["a"]})).await;
+    add(&deployment, "/SubnetIds", json!("canary"));
+    deployment.update(&program("b")).await.unwrap();
+    assert!(deployment.warnings().contains("in subnetIds: entry 1;"));
+}
+
+/// DL14.
+#[tokio::test]
+async fn success_is_checked_against_what_was_sent() {
+    let variables = |value: &str| json!({"environment": {"variables": {"A": value, "B": "1"}}});
+    let labels = |value: &str| json!({"labels": {"A": value, "B": "1"}});
+    for (token, [old, new, ignored], live, pointer) in [
+        (
+            "lambda:Function",
+            ["1", "2", "3"].map(variables),
+            json!({"Environment": {"Variables": {"A": "1", "B": "1"}}}),
+            "/Environment/Variables",
+        ),
+        ("eks:Nodegroup", ["1", "2", "3"].map(labels), json!({"Labels": {"A": "1", "B": "1"}}), "/Labels"),
+    ] {
+        let mut deployment = Deployment::new(History::Created, token, &old, &live).await;
+        deployment.set(&format!("{pointer}/B"), "changed".into());
+        deployment.set(&format!("{pointer}/C"), "added".into());
+        deployment.update(&new).await.unwrap();
+        assert_eq!(deployment.warnings(), "", "{token}");
+        deployment.cloud.with(|script| script.outcome = Outcome::IsIgnored);
+        deployment.update(&ignored).await.unwrap();
+        assert!(deployment.warnings().contains("does not return the program's value"), "{token}");
+    }
+}
+
+/// CT03.
+#[tokio::test]
+async fn restricting_egress_removes_both_default_rules() {
+    let defaults = json!([{"IpProtocol": "-1", "CidrIp": "0.0.0.0/0"}, {"IpProtocol": "-1", "CidrIpv6": "::/0", "FromPort": -1, "ToPort": -1}]);
+    let rule = json!({"ipProtocol": "tcp", "fromPort": 443, "toPort": 443, "cidrIp": "10.0.0.0/8"});
+    for (rules, remaining) in [(json!([rule]), 1), (json!([]), 0)] {
+        let mut deployment = Deployment::new(
+            History::Created,
+            "ec2:SecurityGroup",
+            &json!({}),
+            &json!({"SecurityGroupEgress": defaults}),
+        )
+        .await;
+        deployment.refresh().await;
+        assert_eq!(deployment.warnings(), "");
+        let model = deployment.update(&json!({ "securityGroupEgress": rules })).await.unwrap();
+        assert_eq!(model["SecurityGroupEgress"].as_array().unwrap().len(), remaining);
+        let warnings = deployment.warnings();
+        assert!(warnings.contains("0.0.0.0/0") && warnings.contains("::/0"), "{warnings}");
+    }
+}
+
+/// DL11.
+#[tokio::test]
+async fn a_foreign_entry_of_a_shared_list_gets_one_warning() {
+    let ssh = json!({"IpProtocol": "tcp", "FromPort": 22, "ToPort": 22, "CidrIp": "0.0.0.0/0"});
+    let policies =
+        json!({"Policies": [{"PolicyName": "admin"}], "ManagedPolicyArns": ["arn:aws:iam::aws:policy/Billing"]});
+    for (token, foreign, named) in
+        [("ec2:SecurityGroup", json!({"SecurityGroupIngress": [ssh]}), "fromPort: 22"), ("iam:Role", policies, "admin")]
+    {
+        for is_seen_by_update in [false, true] {
+            let mut deployment = Deployment::new(History::Created, token, &json!({}), &json!({})).await;
+            deployment.cloud.set(foreign.clone());
+            match is_seen_by_update {
+                true => _ = deployment.update(&json!({"tags": tags(&[("a", "b")])})).await.unwrap(),
+                false => deployment.refresh().await,
+            }
+            let warnings = deployment.warnings();
+            assert!(warnings.contains(named) && warnings.lines().count() == 1, "{warnings}");
+            assert_eq!(deployment.cloud.with(|script| script.information.concat()), "");
+            deployment.refresh().await;
+            assert_eq!(deployment.warnings(), "");
+            assert!(deployment.cloud.with(|script| script.information.concat().contains(named)));
+        }
+    }
+}
+
+#[tokio::test]
+async fn the_secret_of_a_foreign_entry_is_marked() {
+    let hook = json!({"LifecycleHookName": "h", "NotificationMetadata": "canary"});
+    for (token, foreign) in [
+        ("sns:Topic", json!({"Subscription": [{"Protocol": "email", "Endpoint": "canary@example.com"}]})),
+        ("autoscaling:AutoScalingGroup", json!({"LifecycleHookSpecificationList": [hook]})),
+    ] {
+        for is_seen_by_update in [false, true] {
+            let mut deployment = Deployment::new(History::Created, token, &json!({}), &json!({})).await;
+            deployment.cloud.set(foreign.clone());
+            match is_seen_by_update {
+                true => _ = deployment.update(&json!({"tags": tags(&[("a", "b")])})).await.unwrap(),
+                false => deployment.refresh().await,
+            }
+            let has_canary =
+                |value: &Value| value.any(&|part| part.as_str().is_some_and(|text| text.contains("canary")));
+            assert!(deployment.state.values().any(has_canary), "{token}");
+            // `Debug` hides exactly the marked values.
+            assert!(!format!("{:?} {}", deployment.state, deployment.warnings()).contains("canary"), "{token}");
+        }
+    }
+}
