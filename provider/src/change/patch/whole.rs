@@ -1,6 +1,6 @@
 //! Builds values that a patch replaces as a whole, such as lists and values whose type changes.
 //!
-//! The replacement preserves the ignored tags of a list, live create-only values, and the properties that AWS added to
+//! The replacement preserves the ignored tags of a list, live create-only values, masks without an input, and the properties that AWS added to
 //! elements unless they are derived from another property.
 
 use metadata::view::Type;
@@ -15,6 +15,7 @@ use crate::model::marks::Mark;
 use crate::model::place::{Entries, Object, Place, Shape, present};
 use crate::model::union;
 use crate::state::element_matching::{Guess, across_edit, inverse, partners};
+use crate::state::masks;
 
 /// Merges the new value with the parts of `model` to preserve. Returns `None` if nothing can be sent.
 ///
@@ -33,7 +34,7 @@ pub(super) fn merged(
     if !same_arm(place, old, new) || is_of_another_arm(place, live, new) {
         return value_to_cfn(new, place, Select::Updatable);
     }
-    match (new, model, live, place.shape(new)) {
+    let mut merged = match (new, model, live, place.shape(new)) {
         (Value::Object(desired), Json::Object(model), Value::Object(live), Shape::Declared(object)) => {
             let none = Map::new();
             let old = old.and_then(Value::as_object).unwrap_or(&none);
@@ -51,6 +52,23 @@ pub(super) fn merged(
             list((place, element), (old, items), model, live, at).map(|items| Some(Json::Array(items)))
         }
         _ => value_to_cfn(new, place, Select::Updatable),
+    }?;
+    if let (Some(merged), Shape::Entries(_), true) = (&mut merged, place.shape(new), masks::is_maskable(place)) {
+        keep_masks(merged, old, live);
+    }
+    Ok(merged)
+}
+
+/// Restores the masked entries that no program has. An import omits them, so their absence is no removal.
+fn keep_masks(merged: &mut Json, old: Option<&Value>, live: &Value) {
+    let (Json::Object(merged), Value::Object(live)) = (merged, live) else { return };
+    for (key, live) in live {
+        let old = old.and_then(|old| present(old.unsecret().get(key)));
+        match (merged.get_mut(key), live.as_str()) {
+            (Some(member), _) => keep_masks(member, old, live),
+            (None, Some(mask)) if old.is_none() && masks::is_mask(live) => _ = merged.insert(key.clone(), mask.into()),
+            (None, _) => {}
+        }
     }
 }
 

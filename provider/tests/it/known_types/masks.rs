@@ -139,6 +139,11 @@ async fn an_import_records_no_mask_and_the_preview_asks_for_the_value() {
     for (case, path, edit) in [
         (stack(), "parameters.Password", json!({"parameters": {"Size": "2"}})),
         (pipeline(), "stages[0].actions[0].configuration.OAuthToken", json!({"roleArn": "2"})),
+        (
+            pipeline(),
+            "stages[0].actions[0].configuration.OAuthToken",
+            json!({"stages": [{"name": "source", "actions": [{"name": "get", "configuration": {"Repo": "s"}}]}]}),
+        ),
     ] {
         let mut deployment = Deployment::import(case.token, &case.live).await;
         let imported = super::json_of(checkpoint::inputs(&deployment.state).unwrap().clone());
