@@ -1,6 +1,7 @@
 """Compares JSON documents whose lists may be reordered and whose entries may have extra properties."""
 
 import copy
+import functools
 import json
 from collections.abc import Iterator
 from typing import Any, NamedTuple
@@ -18,6 +19,7 @@ class Difference(NamedTuple):
     written: Any  # The program's value at this path.
 
 
+@functools.cache
 def pointer(path: Steps) -> str:
     """The path as resource schemas write it, with `*` for a list index."""
     return "/" + "/".join("*" if isinstance(step, int) else step for step in path)
@@ -65,6 +67,8 @@ def is_empty(value: Any) -> bool:
 
 def pairs(left: list[Any], right: list[Any]) -> dict[int, int]:
     """Matches the entries that share the most scalars. An entry that shares none has no partner."""
+    if left == right:
+        return {index: index for index in range(len(left))}
 
     def scalars(entry: Any) -> set[tuple[str, str]]:
         found = {(pointer(path), str(part).lower()) for path, part in nodes(entry) if not isinstance(part, (dict, list))}

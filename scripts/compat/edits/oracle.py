@@ -221,10 +221,12 @@ class Update:
         """Lists around the edit whose order matters, and is neither the program's nor the live model's."""
         for length in range(1, len(self.edit.path) + 1):
             path = self.edit.path[:length]
-            written, found = get(self.new, path), locate(self.new, result, path)
+            if not isinstance(written := get(self.new, path), list):
+                continue
+            found = locate(self.new, result, path)
             entries = get(result, found)
             is_ordered = all(rule.get("insertionOrder", True) for rule in self.schema.at(path)) and not self.shared(path)
-            if is_ordered and len(found) == length and isinstance(written, list) and isinstance(entries, list):
+            if is_ordered and len(found) == length and isinstance(entries, list):
                 order = [index for _, index in sorted(pairs(written, entries).items())]
                 if order != sorted(order) and entries != get(self.reference, found):
                     yield Finding(False, "reorders", pointer(path), entries)

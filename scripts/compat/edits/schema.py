@@ -1,5 +1,6 @@
 """A CloudFormation resource schema. The validator is Python's jsonschema, which shares nothing with the provider."""
 
+import functools
 import json
 import re
 from collections.abc import Callable, Iterator
@@ -43,9 +44,23 @@ def without_java_patterns(keyword: str) -> Keyword:
     return check
 
 
+def reference_with_cache() -> Keyword:
+    """`$ref` for one schema. It validates a valid value only once, because an edit leaves most values as they are."""
+    valid: set[tuple[str, str]] = set()
+
+    def check(validator: Any, target: str, instance: Any, schema: Json) -> Iterator[Any]:
+        key = target, json.dumps(instance)
+        if key not in valid:
+            errors = list(jsonschema.Draft7Validator.VALIDATORS["$ref"](validator, target, instance, schema))
+            if not errors:
+                valid.add(key)
+            yield from errors
+
+    return check
+
+
 KEYWORDS: dict[str, Keyword] = {"dependentExcluded": dependent_excluded, "requiredXor": required_xor}
 KEYWORDS |= {name: without_java_patterns(name) for name in ("pattern", "patternProperties", "additionalProperties")}
-Validator = jsonschema.validators.extend(jsonschema.Draft7Validator, KEYWORDS)
 
 
 class Schema:
@@ -56,9 +71,13 @@ class Schema:
             self.pointers(f"{mark}Properties") for mark in ("createOnly", "readOnly", "writeOnly")
         )
         self.fixed = self.create_only + self.read_only + self.pointers("primaryIdentifier")
-        self.validator = Validator(self.document)
         self.root = self.document | {"properties": dict.fromkeys(document["properties"], True)}
         self.cache: dict[tuple[str, str], list[Any]] = {}
+        self.known_violations: dict[str, dict[Violation, Any]] = {}
+
+    @functools.cached_property
+    def validator(self) -> Any:
+        return jsonschema.validators.extend(jsonschema.Draft7Validator, KEYWORDS | {"$ref": reference_with_cache()})(self.document)
 
     def pointers(self, keyword: str) -> list[str]:
         return [path.removeprefix("/properties") for path in self.document.get(keyword, [])]
@@ -74,12 +93,15 @@ class Schema:
 
     def violations(self, model: Json) -> dict[Violation, Any]:
         """The violations, each with an offending value."""
-        return {
-            Violation(
-                error.validator, pointer(tuple(error.path)), error.message * (error.validator in ("required", "dependencies"))
-            ): error.instance
-            for error in self.errors(model)
-        }
+        key = json.dumps(model)
+        if key not in self.known_violations:
+            self.known_violations[key] = {
+                Violation(
+                    error.validator, pointer(tuple(error.path)), error.message * (error.validator in ("required", "dependencies"))
+                ): error.instance
+                for error in self.errors(model)
+            }
+        return self.known_violations[key]
 
     def at(self, path: Steps) -> list[Json]:
         """The subschemas that describe a path, with references and alternatives expanded."""
