@@ -1,6 +1,7 @@
 """Edits every recorded resource of an updatable type, and judges the model that the handler would get.
 
 The model must be valid, have the program's values, and lose only what the rules of an update allow; see edits/oracle.py.
+Further scenarios alter the reads, add tags and list entries in AWS, and change create-only values before a refresh.
 provider/compat/updated-models.tsv lists the exceptions. Any other fault fails the check, and so does an unused entry.
 """
 
@@ -20,12 +21,13 @@ from typing import TypeVar
 
 import live_models
 import wire
-from edits import peer
+from edits import create_only, peer
 from edits.documents import Json
 from edits.driver import CREATED, Resource
 from edits.programs import REMOVE_OBJECT
+from edits.results import RECORDED, Trial
 from edits.schema import Schema
-from edits.trials import Trial, costs, trials
+from edits.trials import costs, trials
 
 ROOT = Path(__file__).resolve().parents[2]
 EXCEPTIONS = ROOT / "provider/compat/updated-models.tsv"
@@ -44,7 +46,7 @@ def load(facts: Path, only: str) -> list[tuple[Json, Schema]]:
     types = {row["type"] for row in rows}
     documents = (json.loads(file.read_text()) for file in (ROOT / "cf-schemas/download/resources").glob("*.json"))
     schemas = {document["typeName"]: Schema(document) for document in documents if document["typeName"] in types}
-    return [(row, schemas[row["type"]]) for row in rows if "update" in schemas[row["type"]].document.get("handlers", {})]
+    return [(row, schemas[row["type"]]) for row in rows]
 
 
 def run(task: Callable[[Resource, Schema], Result], binary: Path, facts: Path, only: str) -> list[Result]:
@@ -64,15 +66,35 @@ def run_share(task: Callable[[Resource, Schema], Result], binary: Path, facts: P
     return results
 
 
+def all_trials(resource: Resource, schema: Schema) -> list[Trial]:
+    return [*trials(resource, schema), *create_only.trials(resource, schema)]
+
+
+def report_counts(results: list[Trial], verbose: bool) -> None:
+    groups: dict[tuple[str, str], list[Trial]] = defaultdict(list)
+    for trial in results:
+        groups[trial.scenario, trial.origin].append(trial)
+    for (scenario, origin), group in sorted(groups.items(), key=lambda item: (item[0][0] != RECORDED, item[0])):
+        if scenario == RECORDED:
+            report_remainders(group)
+        else:
+            faulty = sum(not all(finding.is_allowed for finding in trial.findings) for trial in group)
+            recordings = len({trial.record for trial in group})
+            print(
+                f"State {origin}, {scenario}: {len(group)} edits of {recordings} recordings, {faulty} with a fault or an exception"
+            )
+        kinds = Counter(kind for trial in group for kind in {finding.kind for finding in trial.findings})
+        for kind, count in sorted(kinds.items()) if verbose else []:
+            print(f"{count:6}  {kind}")
+
+
 def report_faults(results: list[Trial], only: str, verbose: bool) -> bool:
     """Returns whether the faults are exactly the listed ones."""
     faults: dict[tuple[str, str, str], str] = {}
-    counts: dict[str, Counter[str]] = defaultdict(Counter)
     for trial in results:
-        counts[trial.origin].update({finding.kind for finding in trial.findings})
         for finding in trial.findings:
             if not finding.is_allowed:
-                example = f"{trial.edit}, on state {trial.origin}: {json.dumps(finding.value)[:200]}"
+                example = f"{trial.edit}, on state {trial.origin}, {trial.scenario}: {json.dumps(finding.value)[:200]}"
                 faults.setdefault((trial.record, finding.kind, finding.path), example)
     lines = [line.split("\t") for line in EXCEPTIONS.read_text().splitlines() if not line.startswith("#")]
     listed = {(record, kind, path) for record, kind, path, _reason in lines if re.search(only, record)}
@@ -80,10 +102,7 @@ def report_faults(results: list[Trial], only: str, verbose: bool) -> bool:
         print("not listed", *fault, faults[fault], sep="\t")
     for fault in sorted(listed - faults.keys()):
         print("no longer found", *fault, sep="\t")
-    for origin, kinds in counts.items():
-        report_remainders([trial for trial in results if trial.origin == origin])
-        for kind, count in sorted(kinds.items()) if verbose else []:
-            print(f"{count:6}  {kind}")
+    report_counts(results, verbose)
     print(f"{len(faults.keys() & listed)} listed exceptions, {len(faults.keys() - listed)} other faults")
     return faults.keys() == listed
 
@@ -107,18 +126,18 @@ def main() -> int:
         "--verbose", action="store_true", help="count the allowed findings, and list every difference from the peer"
     )
     args = parser.parse_args()
-    recordings = run(trials, args.provider, args.facts, args.only)
-    results = list(chain.from_iterable(recordings))
-    kinds = Counter(trial.edit.kind for trial in results if trial.origin == CREATED)
-    print(
-        f"{sum(map(bool, recordings))} of {len(recordings)} recordings of updatable types have edits: {dict(sorted(kinds.items()))}"
-    )
+    results = list(chain.from_iterable(run(all_trials, args.provider, args.facts, args.only)))
+    edited = [trial for trial in results if (trial.scenario, trial.origin) == (RECORDED, CREATED)]
+    kinds = Counter(trial.edit.kind for trial in edited)
+    print(f"{len({trial.record for trial in edited})} recordings have edits: {dict(sorted(kinds.items()))}")
     passed = report_faults(results, args.only, args.verbose) and bool(results)
     if args.peer:
         binary = args.peer / "pulumi-resource-aws-native"
         only = f"^(?!{PEER_REJECTS}$).*(?:{args.only})"
-        theirs = run(functools.partial(trials, origins=[CREATED]), binary, args.facts, only)
-        peer.report_differences(results, list(chain.from_iterable(theirs)), args.verbose)
+        theirs = list(chain.from_iterable(run(functools.partial(trials, origins=[CREATED]), binary, args.facts, only)))
+        peer.report_differences(results, theirs, args.verbose)
+        schemas = {row["id"]: schema for row, schema in load(args.facts, only)}
+        passed &= peer.report_lacking_values(results, theirs, schemas, args.verbose)
         totals = [sum(run(costs, one, args.facts, only), Counter[str]()) for one in (args.provider, binary)]
         passed &= peer.report_costs(*totals)
     return int(not passed)

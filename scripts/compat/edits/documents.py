@@ -61,6 +61,14 @@ def put(document: Any, path: Steps, value: Any) -> Any:
     return result
 
 
+def substitute(document: Any, old: str, new: Any) -> Any:
+    """A copy in which every string that equals `old` is replaced."""
+    for path, value in nodes(document):
+        if value == old:
+            document = put(document, path, new)
+    return document
+
+
 def is_empty(value: Any) -> bool:
     return all(isinstance(part, (dict, list)) or part in (None, "") for _, part in nodes(value))
 

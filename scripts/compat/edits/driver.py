@@ -1,12 +1,16 @@
 """Takes a recorded resource through a provider's RPCs, as the engine would, against the scripted Cloud Control."""
 
+import copy
+import functools
 import json
+import re
+from collections.abc import Callable
 from typing import Any, NamedTuple
 
 import live_models
 import wire
 
-from .documents import Json
+from .documents import Json, substitute
 
 # The origins of the state that an edit starts from.
 ORIGINS = CREATED, CHANGED_OUTSIDE, GO_STATE, IMPORTED = "created", "changed outside", "of the Go provider", "imported"
@@ -17,12 +21,20 @@ class State(NamedTuple):
     outputs: Json
 
 
+class Plan(NamedTuple):
+    """The top-level properties that Diff reports, by CloudFormation name."""
+
+    changed: set[str]
+    replaced: set[str]
+
+
 class Outcome(NamedTuple):
     """The model that the handler gets, which is the live model if no patch is sent."""
 
     model: Json
     error: str = ""
-    is_warned: bool = False
+    warnings: tuple[str, ...] = ()
+    patch: list[Json] | None = None  # `None` if no update request is sent.
 
 
 class Resource:
@@ -31,6 +43,8 @@ class Resource:
         self.recording = recording = live_models.Recording(row)
         self.token, self.id = recording.token, recording.identifier
         self.checked: dict[str, Json] = {}
+        self.secrets: tuple[str, ...] = ()
+        self.read_back: Callable[[Json], Json] = lambda model: model
         # Where the provider generates a name, the program gets the recorded one, or else the resource gets the new one.
         inputs, _ = session.check(self.token, self.inputs(recording.declared))
         generated = {
@@ -40,10 +54,33 @@ class Resource:
         self.program: Json = recording.declared | names
         self.live: Json = recording.live | {k: v for k, v in names.items() if not live_models.below((k,), recording.write_only)}
         self.first_read: Json = self.live | recording.before_drift
+        # The state after the last successful update.
+        self.updated: State | None = None
+
+    def reading(self, read_back: Callable[[Json], Json], secrets: tuple[str, ...] = ()) -> "Resource":
+        """The same resource with a read handler that alters every model, and with some strings of the program marked as secret."""
+        other = copy.copy(self)
+        other.live, other.first_read, other.read_back = read_back(self.live), read_back(self.first_read), read_back
+        vars(other).pop("created", None)
+        if secrets:
+            other.secrets, other.checked = secrets, {}
+        return other
+
+    def changed_to(self, live: Json) -> "Resource":
+        """The same resource after a change in AWS."""
+        other = copy.copy(self)
+        other.live = live
+        return other
 
     def inputs(self, program: Json) -> Json:
         converted: Json = live_models.convert(self.recording.facts, program, True)
+        for secret in self.secrets:
+            converted = substitute(converted, secret, wire.secret(secret))
         return converted
+
+    def warnings(self) -> tuple[str, ...]:
+        """The warnings of the last create, refresh or update."""
+        return tuple(self.session.engine.warnings())
 
     def check(self, program: Json) -> Json:
         """Raises `Inexpressible` if the SDK or the provider rejects the program."""
@@ -55,9 +92,17 @@ class Resource:
             self.checked[key] = inputs
         return self.checked[key]
 
+    def accepts(self, program: Json) -> bool:
+        try:
+            self.check(program)
+        except live_models.Inexpressible:
+            return False
+        return True
+
     def serve(self, model: Json) -> None:
         self.cloud.reset()
         self.cloud.live[self.id] = model
+        self.session.engine.logs.clear()
 
     def create(self, first_read: Json) -> State:
         def handler(_call: Any) -> Any:
@@ -66,12 +111,28 @@ class Resource:
 
         inputs = self.check(self.program)
         self.cloud.reset().script["CreateResource"] = handler
+        self.session.engine.logs.clear()
         return State(inputs, self.session.create(self.token, inputs)[1])
+
+    @functools.cached_property
+    def created(self) -> State:
+        return self.create(self.first_read)
 
     def refresh(self, state: State) -> State:
         self.serve(self.live)
         _, outputs, inputs = self.session.read(self.token, self.id, state.outputs, state.inputs)
         return State(inputs, outputs)
+
+    def plan(self, state: State, program: Json) -> Plan:
+        inputs = self.check(program)
+        response = self.session.diff(self.token, self.id, state.outputs, state.inputs, inputs)
+        changed = {re.split(r"[.\[]", path)[0] for path in (*response.diffs, *response.detailedDiff)}
+        return Plan(
+            *(
+                {live_models.cfn_name(name, self.recording.facts) for name in names}
+                for names in (changed, wire.replaced(response))
+            )
+        )
 
     def delete(self, state: State) -> None:
         self.serve(self.live)
@@ -91,18 +152,28 @@ class Resource:
         return State(inputs, outputs)
 
     def update(self, state: State, program: Json) -> Outcome:
+        model, patch = self.live, None
+
+        def handler(call: Any) -> Any:
+            nonlocal model, patch
+            response = self.cloud.on_UpdateResource(call)
+            model, patch = self.cloud.live[self.id], json.loads(call.body["PatchDocument"])
+            self.cloud.live[self.id] = self.read_back(model)
+            return response
+
         inputs = self.check(program)
         self.serve(self.live)
-        self.session.engine.logs.clear()
+        self.cloud.script["UpdateResource"] = handler
+        self.updated = None
         try:
             plan = self.session.diff(self.token, self.id, state.outputs, state.inputs, inputs)
             if wire.replaced(plan):
                 return Outcome(self.live, "the plan is a replacement")
             if not wire.nothing(plan):
-                self.session.update(self.token, self.id, state.outputs, state.inputs, inputs)
+                self.updated = State(inputs, self.session.update(self.token, self.id, state.outputs, state.inputs, inputs))
         except wire.Failure as failure:
-            return Outcome(self.live, self.cloud.patch_error or str(failure))
-        return Outcome(self.cloud.live[self.id], is_warned=bool(self.session.engine.warnings()))
+            return Outcome(self.live, self.cloud.patch_error or failure.text, patch=patch)
+        return Outcome(model, warnings=self.warnings(), patch=patch)
 
 
 def as_go_state(state: State) -> State:

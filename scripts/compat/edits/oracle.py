@@ -1,16 +1,14 @@
 """Decides whether an update did what an edit asks for, by the rules of docs/decisions/0004 and without the provider's code.
 
 The reference is the live model with nothing but the edit applied. Every other difference needs a rule that allows it.
-The oracle reads the rows of cf-schemas/semantics/, because they state facts about AWS that no schema has.
 """
 
+import functools
 import json
 from collections.abc import Iterator
-from pathlib import Path
 from typing import Any, NamedTuple
 
-import yaml
-
+from . import semantics
 from .documents import (
     Difference,
     Json,
@@ -27,10 +25,16 @@ from .documents import (
 )
 from .programs import ADD_ENTRY, KEY_NAME, REMOVE_ENTRY, Edit
 from .schema import Schema, covers, touches
+from .unconfirmed import (
+    IGNORED,
+    MASKED,
+    OMITTED,
+    RESPELLED,
+    exemption,
+    is_mask,
+    lacking,
+)
 
-SEMANTICS = Path(__file__).resolve().parents[3] / "cf-schemas/semantics"
-UPDATES: dict[str, list[Json]] = yaml.safe_load((SEMANTICS / "updates.yaml").read_text())
-SHARED_LISTS: list[Json] = yaml.safe_load((SEMANTICS / "shared-lists.yaml").read_text())
 # The keywords by which one value rules out another.
 EXCLUDING = {"anyOf", "dependencies", "dependentExcluded", "maxProperties", "not", "oneOf", "requiredXor"}
 
@@ -45,10 +49,11 @@ class Finding(NamedTuple):
 
 
 class Update:
-    """An edit of `old`. `last_write` is the model that was read after the last write, if the state records one."""
+    """An edit of `old`. `last_read` is the model in the state, which may also record that it was read after a write."""
 
-    def __init__(self, schema: Schema, old: Json, edit: Edit, live: Json, last_write: Json | None) -> None:
-        self.schema, self.edit, self.live, self.last_write = schema, edit, live, last_write
+    def __init__(self, schema: Schema, old: Json, edit: Edit, live: Json, last_read: Json, records_write: bool = True) -> None:
+        self.schema, self.edit, self.live, self.last_read = schema, edit, live, last_read
+        self.last_write = last_read if records_write else None
         self.old, self.new = old, edit.applied(old)
         found = locate(old, live, edit.path)
         self.reference = self.with_edit(found)
@@ -70,6 +75,13 @@ class Update:
         added = None if len(found) + 1 == len(path) and self.edit.value is None else get(self.new, path[: len(found) + 1])
         return put(self.live, (*found, len(parent) if isinstance(step, int) else step), added)
 
+    @functools.cached_property
+    def unconfirmed(self) -> dict[Steps, str]:
+        """The unchanged values that neither the live model nor the last read confirms, by path in the program."""
+        found = {path: kind for path, kind in lacking(self.schema, self.new, self.reference) if kind != RESPELLED}
+        before = dict(lacking(self.schema, self.new, self.last_read)) if found else {}
+        return {path: kind for path, kind in found.items() if before.get(path) == kind}
+
     def findings(self, result: Json) -> Iterator[Finding]:
         for difference in differences(self.reference, result, self.new):
             is_allowed, kind = self.lost(difference, result) if difference.right is None else self.sent(difference)
@@ -79,6 +91,7 @@ class Update:
         if result != self.live:
             yield from self.violations(result)
             yield from self.unsent(result)
+            yield from self.still_unconfirmed(result)
             yield from self.stale_defaults(result)
             yield from self.reordered(result)
 
@@ -86,7 +99,8 @@ class Update:
         """The violations that the update adds, and those of the live model that are not about an input."""
         own, live = self.schema.violations(self.new), self.schema.violations(self.live)
         for violation, value in self.schema.violations(result).items():
-            if violation in own:
+            # `still_unconfirmed` reports masks.
+            if violation in own or is_mask(value):
                 continue
             written = [part for path, part in nodes(self.new) if pointer(path) == violation.path]
             # Reads omit required write-only values, and the program cannot be blamed for the rest of its own object.
@@ -119,19 +133,25 @@ class Update:
         for below, part in nodes(value, path):
             if isinstance(part, (dict, list)) and part:
                 continue
-            if covers(self.schema.fixed, below):
-                reasons.add("create-only or read-only")
+            if covers(self.schema.read_only, below):
+                reasons.add("read-only")
+            elif covers(self.schema.fixed, below):
+                reasons.add("create-only")
             elif any(self.shared(below[:length]) for length in range(len(path), len(below))):
                 reasons.add("entries of a shared list")
             elif self.last_write is not None and part != self.after_last_write(below):
                 reasons.add("changed since the last write")
             else:
                 return False, "remainder"
-        return True, "remainder: " + ", ".join(sorted(reasons))
+        # An object that has only read-only values left must go whole.
+        return reasons != {"read-only"}, "remainder: " + ", ".join(sorted(reasons))
 
     def lost(self, difference: Difference, result: Json) -> tuple[bool, str]:
         """Judges a value that the reference has and the result does not."""
         path, value, _, written = difference
+        if is_mask(value) and covers(self.schema.write_only, path):
+            # `unsent` decides whether the program's value had to take its place.
+            return True, "drops the mask of a write-only value"
         if written is not None:
             return (True, "omits an empty input") if is_empty(written) else (False, "lacks the program's value")
         if covers(self.schema.fixed, path):
@@ -149,7 +169,9 @@ class Update:
             return True, "drops a value that the handler rejects"
         if shared := self.shared(path[:-1]):
             # AWS's own entry goes when the program sets the list.
-            is_default = "default" in shared and shared["default"].items() <= value.items() and path[:-1] == self.site
+            is_default = path[:-1] == self.site and any(
+                entry.items() <= value.items() for entry in semantics.default_entries(shared)
+            )
             return (True, "drops the default entry") if is_default else (False, "loses an entry of a shared list")
         # The outermost list or map around the entry is owned whole.
         owned = next((path[:at] for at, step in enumerate(path) if isinstance(step, int)), path[:-1])
@@ -179,6 +201,8 @@ class Update:
         return "of an unchanged list entry" if is_in_entry else "above or below the change"
 
     def excludes(self, row: Json, siblings: Json, path: Steps) -> bool:
+        if not covers([f"/{changed}" for changed in row.get("if-changed", self.site[:1])], self.site):
+            return False
         for when in [row["when"]] if isinstance(row["when"], str) else row["when"]:
             source = tuple(when.split("/"))
             value = get(siblings, source)
@@ -212,10 +236,17 @@ class Update:
         for path, value in nodes(self.new):
             is_lost = pointer(path) in self.schema.write_only and len(locate(self.new, result, path)) < len(path)
             if is_lost and not touches(exempt, path, value):
-                is_listed = any(
-                    not row.get("if-ignored") for n in range(len(path)) for row in self.rows("not-resent", path[: n + 1])
-                )
+                is_listed = any(not row.get("if-ignored") for row in semantics.enclosing_rows(self.schema, "not-resent", path))
                 yield Finding(is_listed, "omits a write-only value", pointer(path), value)
+
+    def still_unconfirmed(self, result: Json) -> Iterator[Finding]:
+        """Unconfirmed values that the handler does not get. Without a record of the last write, another value may be drift."""
+        due = (MASKED, OMITTED) if self.last_write is None else (MASKED, OMITTED, IGNORED)
+        for path, kind in lacking(self.schema, self.new, result) if self.unconfirmed else ():
+            if self.unconfirmed.get(path) in due and (kind == MASKED or not covers(self.schema.write_only, path)):
+                rule = exemption(self.schema, path, kind)
+                fault = "sends a mask" if kind == MASKED else f"does not resend a value that the read {kind}"
+                yield Finding(bool(rule), f"{fault}: {rule}" if rule else fault, pointer(path), get(self.new, path))
 
     def reordered(self, result: Json) -> Iterator[Finding]:
         """Lists around the edit whose order matters, and is neither the program's nor the live model's."""
@@ -232,7 +263,7 @@ class Update:
                     yield Finding(False, "reorders", pointer(path), entries)
 
     def rows(self, section: str, path: Steps) -> list[Json]:
-        return [row for row in UPDATES[section] if row["type"] == self.schema.name and pointer(path)[1:] in row["paths"]]
+        return semantics.rows(self.schema, section, path)
 
     def shared(self, path: Steps) -> Json | None:
-        return next((row for row in SHARED_LISTS if (row["type"], row["path"]) == (self.schema.name, pointer(path)[1:])), None)
+        return semantics.shared_list(self.schema, path)

@@ -2,9 +2,14 @@
 
 import json
 from collections import Counter, defaultdict
+from collections.abc import Iterator
 
-from .documents import differences
-from .trials import Trial
+from .documents import Steps, differences, pointer
+from .driver import GO_STATE, IMPORTED
+from .oracle import Update
+from .results import RECORDED, Trial
+from .schema import Schema
+from .unconfirmed import IGNORED, RESPELLED, exemption, lacking
 
 MAX_STATE_RATIO = 1.15
 
@@ -25,13 +30,15 @@ def kinds(ours: Trial, theirs: Trial) -> dict[str, str]:
     return found or {"the order of a list" if is_reordered else "unclassified": ""}
 
 
-def report_differences(ours: list[Trial], theirs: list[Trial], verbose: bool) -> None:
+def paired(ours: list[Trial], theirs: list[Trial]) -> list[tuple[Trial, Trial]]:
     """The peer starts from its own create, whatever the origin of our state."""
-    peers = {(trial.record, str(trial.edit)): trial for trial in theirs}
+    peers = {(trial.record, trial.scenario, str(trial.edit)): trial for trial in theirs}
+    return [(trial, peers[key]) for trial in ours if (key := (trial.record, trial.scenario, str(trial.edit))) in peers]
+
+
+def report_differences(ours: list[Trial], theirs: list[Trial], verbose: bool) -> None:
     for origin in sorted({trial.origin for trial in ours}):
-        compared = [
-            (trial, peers[key]) for trial in ours if trial.origin == origin and (key := (trial.record, str(trial.edit))) in peers
-        ]
+        compared = paired([trial for trial in ours if (trial.scenario, trial.origin) == (RECORDED, origin)], theirs)
         examples = defaultdict(list)
         for trial, peer in compared:
             for kind, example in kinds(trial, peer).items():
@@ -41,6 +48,51 @@ def report_differences(ours: list[Trial], theirs: list[Trial], verbose: bool) ->
         )
         for kind, found in sorted(examples.items()):
             print(f"{len(found):6}  {kind}", *(found if verbose else []), sep="\n          ")
+
+
+def lacking_values(schema: Schema, ours: Trial, theirs: Trial) -> Iterator[tuple[Steps, str | None]]:
+    """The values of the program that only the peer's model has, each with the rule that explains it."""
+    if theirs.outcome.error or ours.outcome.model == theirs.outcome.model:
+        return
+    update = Update(schema, ours.program, ours.edit, ours.live, ours.first_read)
+    in_ours, in_theirs, in_read = (
+        dict(lacking(schema, update.new, model)) for model in (ours.outcome.model, theirs.outcome.model, update.reference)
+    )
+    for path in in_ours.keys() - in_theirs.keys():
+        if ours.outcome.patch is None and "--refresh" in ours.outcome.error:
+            yield path, "the update stops at an entry that it would remove unseen"
+        elif path not in in_read:
+            yield path, None
+        elif in_read[path] == RESPELLED:
+            yield path, "AWS's spelling of an unchanged value stays"
+        elif rule := exemption(schema, path, in_ours[path]):
+            yield path, f"an unchanged value is not resent: {rule}"
+        elif path not in update.unconfirmed:
+            yield path, "drift stays until a refresh"
+        elif in_read[path] == IGNORED and ours.origin in (GO_STATE, IMPORTED):
+            yield path, "without a record of the last write, another value counts as drift"
+        else:
+            yield path, None
+
+
+def report_lacking_values(ours: list[Trial], theirs: list[Trial], schemas: dict[str, Schema], verbose: bool) -> bool:
+    """Returns whether a rule explains every value of the program that the peer's model has and ours lacks."""
+    compared = paired(ours, theirs)
+    examples: dict[str | None, list[str]] = defaultdict(list)
+    for trial, peer in compared:
+        paths = defaultdict(set)
+        for path, rule in lacking_values(schemas[trial.record], trial, peer):
+            paths[rule].add(pointer(path))
+        for rule, found in paths.items():
+            examples[rule].append(
+                f"{trial.record}: {trial.edit}, on state {trial.origin}, {trial.scenario}: {' '.join(sorted(found))}"
+            )
+    unexplained = examples.pop(None, [])
+    print(f"\nOf {len(compared)} edits, those in which only the peer's model has a value of the program:")
+    for rule, found_by_rule in sorted(examples.items()):
+        print(f"{len(found_by_rule):6}  {rule}", *(found_by_rule if verbose else []), sep="\n          ")
+    print(f"{len(unexplained):6}  without a rule", *unexplained, sep="\n          ")
+    return not unexplained
 
 
 def report_costs(ours: Counter[str], theirs: Counter[str]) -> bool:

@@ -1,5 +1,6 @@
 """Derives edited programs from a recorded one. Each edit is as valid under the schema as the recorded program."""
 
+import functools
 import re
 from collections.abc import Iterator
 from typing import Any, NamedTuple
@@ -27,22 +28,22 @@ class Edit(NamedTuple):
 
 def edits(schema: Schema, program: Json, live: Json) -> Iterator[Edit]:
     """For each object one removal and one change, for each list one more entry and one less, and one new input."""
-    known = schema.violations(program).keys()
-
-    def is_valid(edit: Edit) -> bool:
-        values = (get(program, edit.path), edit.value)
-        # A list entry may come and go with its create-only properties.
-        is_fixed = covers(schema.fixed, edit.path) or (
-            isinstance(edit.path[-1], str) and any(touches(schema.fixed, edit.path, value) for value in values)
-        )
-        return not is_fixed and schema.violations(edit.applied(program)).keys() <= known
-
+    is_allowed = functools.partial(is_valid, schema, program)
     for path, value in nodes(program):
         for candidates in alternatives(schema, path, value):
-            if edit := next(filter(is_valid, candidates), None):
+            if edit := next(filter(is_allowed, candidates), None):
                 yield edit
-    if edit := next(filter(is_valid, new_inputs(schema, program, live)), None):
+    if edit := next(filter(is_allowed, new_inputs(schema, program, live)), None):
         yield edit
+
+
+def is_valid(schema: Schema, program: Json, edit: Edit) -> bool:
+    values = (get(program, edit.path), edit.value)
+    # A list entry may come and go with its create-only properties.
+    is_fixed = covers(schema.fixed, edit.path) or (
+        isinstance(edit.path[-1], str) and any(touches(schema.fixed, edit.path, value) for value in values)
+    )
+    return not is_fixed and schema.violations(edit.applied(program)).keys() <= schema.violations(program).keys()
 
 
 def new_inputs(schema: Schema, program: Json, live: Json) -> Iterator[Edit]:

@@ -71,13 +71,18 @@ class Schema:
             self.pointers(f"{mark}Properties") for mark in ("createOnly", "readOnly", "writeOnly")
         )
         self.fixed = self.create_only + self.read_only + self.pointers("primaryIdentifier")
+        self.is_updatable = "update" in document.get("handlers", {})
+        self.tags: Steps = tuple(document.get("tagging", {}).get("tagProperty", "/properties/Tags").split("/")[2:])
         self.root = self.document | {"properties": dict.fromkeys(document["properties"], True)}
         self.cache: dict[tuple[str, str], list[Any]] = {}
+        self.known_subschemas: dict[Steps, list[Json]] = {}
         self.known_violations: dict[str, dict[Violation, Any]] = {}
 
     @functools.cached_property
     def validator(self) -> Any:
-        return jsonschema.validators.extend(jsonschema.Draft7Validator, KEYWORDS | {"$ref": reference_with_cache()})(self.document)
+        return jsonschema.validators.extend(jsonschema.Draft7Validator, KEYWORDS | {"$ref": reference_with_cache()})(
+            self.document
+        )
 
     def pointers(self, keyword: str) -> list[str]:
         return [path.removeprefix("/properties") for path in self.document.get(keyword, [])]
@@ -105,11 +110,10 @@ class Schema:
 
     def at(self, path: Steps) -> list[Json]:
         """The subschemas that describe a path, with references and alternatives expanded."""
-        found = list(self.expand(self.document))
-        for step in path:
-            children = [child for rule in found for child in subschemas(rule, step)]
-            found = [rule for child in children if isinstance(child, dict) for rule in self.expand(child)]
-        return found
+        if path not in self.known_subschemas:
+            children = [child for rule in self.at(path[:-1]) for child in subschemas(rule, path[-1])] if path else [self.document]
+            self.known_subschemas[path] = [rule for child in children if isinstance(child, dict) for rule in self.expand(child)]
+        return self.known_subschemas[path]
 
     def expand(self, rule: Json) -> Iterator[Json]:
         yield rule

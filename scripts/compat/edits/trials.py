@@ -3,42 +3,24 @@
 import json
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from typing import Any, NamedTuple
+from typing import Any
 
-import live_models
-
-from .documents import Json, differences, get, pointer, put
+from . import added_entries, altered_reads
+from .documents import Json, differences, get, put
 from .driver import (
     CHANGED_OUTSIDE,
     CREATED,
     GO_STATE,
     IMPORTED,
     ORIGINS,
-    Outcome,
     Resource,
+    State,
     as_go_state,
 )
-from .oracle import Finding, Update
+from .oracle import Update
 from .programs import SET, Edit, edits
+from .results import Trial, judge
 from .schema import Schema, touches
-
-
-class Trial(NamedTuple):
-    record: str
-    origin: str
-    edit: Edit
-    outcome: Outcome
-    findings: list[Finding]
-    is_extended: bool  # AWS added properties to the edited value.
-
-
-def judge(record: str, origin: str, update: Update, outcome: Outcome) -> Trial:
-    failure = Finding(False, "fails", pointer(update.edit.path), outcome.error)
-    findings = [failure] if outcome.error else list(update.findings(outcome.model))
-    if origin == IMPORTED and update.edit.value is None and outcome.model == update.live and outcome.is_warned:
-        findings = [Finding(True, "remainder: the first removal after an import only warns", pointer(update.site))]
-    added = differences(get(update.old, update.edit.path), get(update.live, update.site), None)
-    return Trial(record, origin, update.edit, outcome, findings, any(found.left is None for found in added))
 
 
 def trials(resource: Resource, schema: Schema, origins: Sequence[str] = ORIGINS) -> list[Trial]:
@@ -46,14 +28,24 @@ def trials(resource: Resource, schema: Schema, origins: Sequence[str] = ORIGINS)
     for origin in origins:
         first_read = without_defaults(resource, schema) if origin == CHANGED_OUTSIDE else resource.first_read
         relevant = [edit for edit in programs if is_relevant(resource, origin, first_read, edit)]
-        state = (resource.adopt() if origin == IMPORTED else resource.create(first_read)) if relevant else None
+        state = initial_state(resource, origin, first_read) if relevant else None
         if state is None:
             continue
         for edit in relevant:
-            update = Update(schema, resource.program, edit, resource.live, None if origin in (GO_STATE, IMPORTED) else first_read)
+            update = Update(schema, resource.program, edit, resource.live, first_read, origin not in (GO_STATE, IMPORTED))
             outcome = resource.update(as_go_state(state) if origin == GO_STATE else state, update.new)
-            results.append(judge(resource.recording.name, origin, update, outcome))
-    return results
+            results.append(judge(resource, update, outcome, origin))
+    return [
+        *results,
+        *added_entries.trials(resource, schema, programs),
+        *altered_reads.trials(resource, schema, programs, origins),
+    ]
+
+
+def initial_state(resource: Resource, origin: str, first_read: Json) -> State | None:
+    if origin == IMPORTED:
+        return resource.adopt()
+    return resource.create(first_read) if origin == CHANGED_OUTSIDE else resource.created
 
 
 def is_relevant(resource: Resource, origin: str, first_read: Json, edit: Edit) -> bool:
@@ -67,12 +59,8 @@ def is_relevant(resource: Resource, origin: str, first_read: Json, edit: Edit) -
 
 
 def expressible_edits(resource: Resource, schema: Schema) -> Iterator[Edit]:
-    for edit in edits(schema, resource.program, resource.live):
-        try:
-            resource.check(edit.applied(resource.program))
-        except live_models.Inexpressible:
-            continue
-        yield edit
+    candidates = edits(schema, resource.program, resource.live) if schema.is_updatable else ()
+    return (edit for edit in candidates if resource.accepts(edit.applied(resource.program)))
 
 
 def without_defaults(resource: Resource, schema: Schema) -> Json:
@@ -87,6 +75,8 @@ def without_defaults(resource: Resource, schema: Schema) -> Json:
 def costs(resource: Resource, schema: Schema) -> Counter[str]:
     """The bytes of state and the requests of a healthy lifecycle."""
     counts: Counter[str] = Counter()
+    if not schema.is_updatable:
+        return counts
 
     def count(step: str, stored: Any = None) -> None:
         counts[f"calls of {step}"] += 1
