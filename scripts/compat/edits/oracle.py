@@ -126,7 +126,18 @@ class Update:
             return False, "not the program's value"
         if touches(self.schema.write_only, path, value):
             return True, "resends a write-only value"
+        if kind := self.resent(path):
+            return True, f"resends a value that the read {kind}"
+        if difference.left is None and is_empty(value):
+            return True, "resends an empty input that the read omitted"
         return (True, "sends the program's spelling") if path[0] == self.site[0] else (False, "writes another property")
+
+    def resent(self, path: Steps) -> str | None:
+        """How the read differs at a path of the model, if the program's value there is unconfirmed and may be sent again."""
+        for below, kind in self.unconfirmed.items():
+            if pointer(below[: len(path)]) == pointer(path) and not exemption(self.schema, below, kind):
+                return kind
+        return None
 
     def remainder(self, path: Steps, value: Any) -> tuple[bool, str]:
         reasons = set()
