@@ -19,6 +19,7 @@ The program is `declared` in SDK names and types. A stub on the loopback interfa
   live-edit  one declared scalar is changed in AWS: Diff after Read shows it
   live-add   an element is added in AWS to a declared list that AWS had not extended: Diff after Read shows it
   live-order a list whose order matters is reversed in AWS: Diff after Read shows it
+             In these four, a create-only value must instead get a warning and no diff, and no plan may replace.
   edit       one scalar is changed in the program: Diff shows it
   patch      the patch of that edit applies to `live` and changes nothing else, write-only values aside
   import     Read without state gives inputs that keep the declared values, pass Check and give an empty Diff
@@ -37,7 +38,7 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any, NamedTuple
 
-import wire
+import resource_types, wire
 from wire import P, plain
 
 Steps = tuple[str | int, ...]
@@ -257,8 +258,8 @@ class Recording:
 class Trial:
     """One recording against a provider, with the calls that the engine would make."""
 
-    def __init__(self, session: wire.Session, recording: Recording) -> None:
-        self.session, self.r, self.autonames = session, recording, {}
+    def __init__(self, session: wire.Session, recording: Recording, kind: resource_types.ResourceType) -> None:
+        self.session, self.r, self.kind, self.autonames = session, recording, kind, {}
         self.created: State | None = None
         self.verdicts: Verdicts = {}
 
@@ -323,6 +324,22 @@ class Trial:
 
     def refreshed(self, live: dict) -> dict[str, str]:
         return self.plan(self.read(live, self.created), self.program())
+
+    def is_immutable(self, path: Steps) -> bool:
+        marked = self.kind.paths("createOnlyProperties") + self.kind.paths("primaryIdentifier")
+        return "update" not in self.kind.schema.get("handlers", {}) or below(path, marked)
+
+    def drifted(self, live: dict, paths: list[Steps]) -> str:
+        """The plan after a refresh shows each changed path, except that a create-only one gets a warning instead."""
+        self.session.engine.logs.clear()
+        plan = self.refreshed(live)
+        is_warned = any("changed in AWS" in warning for warning in self.session.engine.warnings())
+        immutable = [path for path in paths if self.is_immutable(path)]
+        return (
+            unwanted({p: k for p, k in plan.items() if "REPLACE" in k or any(overlap(steps(p), path) for path in immutable)})
+            or fault("no warning", not is_warned and immutable)
+            or missed(plan, [path for path in paths if path not in immutable])
+        )
 
     def patch(self, here: Steps, there: Steps, value: Any) -> str:
         declared, live = replaced(self.r.declared, here, value), replaced(self.r.live, there, value)
@@ -389,20 +406,20 @@ class Trial:
             ),
         )
         if r.drift:
-            self.judge("drift", lambda: missed(self.refreshed(r.live), r.drift))
+            self.judge("drift", lambda: self.drifted(r.live, r.drift))
         if scalar := r.scalar(r.write_only + [steps(p) for p in r.facts["primaryIdentifier"]]):
             here, there, value = scalar
-            self.judge("live-edit", lambda: missed(self.refreshed(replaced(r.live, there, value)), [here]))
+            self.judge("live-edit", lambda: self.drifted(replaced(r.live, there, value), [here]))
         if longer := [
             (p, [*v, another(v[0])])
             for p, v in r.lists().items()
             if not isinstance(v[0], list) and another(v[0]) not in v
         ]:
             there, value = random.Random(r.name).choice(longer)
-            self.judge("live-add", lambda: missed(self.refreshed(replaced(r.live, there, value)), [there]))
+            self.judge("live-add", lambda: self.drifted(replaced(r.live, there, value), [there]))
         if turned := [(p, v[::-1]) for p, v in r.lists().items() if p[-1] in ORDERED and v != v[::-1]]:
             there, value = turned[0]
-            self.judge("live-order", lambda: missed(self.refreshed(replaced(r.live, there, value)), [there]))
+            self.judge("live-order", lambda: self.drifted(replaced(r.live, there, value), [there]))
         if scalar := r.scalar(r.write_only + r.create_only):
             here, there, value = scalar
             self.judge(
@@ -414,7 +431,7 @@ class Trial:
         return self.verdicts
 
 
-def run_trials(binary: str, recordings: list[Recording]) -> dict[str, Verdicts]:
+def run_trials(binary: str, recordings: list[Recording], kinds: dict[str, resource_types.ResourceType]) -> dict[str, Verdicts]:
     cloud = wire.Cloud()
     cloud.account = ACCOUNT
     session = wire.Session(binary, cloud, wire.Engine())
@@ -424,7 +441,7 @@ def run_trials(binary: str, recordings: list[Recording]) -> dict[str, Verdicts]:
             if not session.alive():
                 session.close()
                 session = wire.Session(binary, cloud, session.engine)
-            results[r.name] = Trial(session, r).run()
+            results[r.name] = Trial(session, r, kinds[r.token]).run()
     finally:
         session.close()
     return results
@@ -508,7 +525,7 @@ def main() -> int:
             except Inexpressible as reason:
                 skipped[row["id"]] = str(reason)
     if args.emulator is None:
-        results = run_trials(args.binary, recordings)
+        results = run_trials(args.binary, recordings, resource_types.load(args.facts))
         unused = [record for record in accept_removals(results) if record in results or not args.only]
     else:
         command = [args.binary, "--json", *args.emulator.split()]
