@@ -12,7 +12,9 @@ use super::element_matching::{Guess, partners};
 use crate::compare::input_context::InputPath;
 use crate::compare::{Comparison, Hidden, Secrecy};
 use crate::model::marks::Mark;
-use crate::model::place::{Object, Place, Shape, present};
+use crate::model::names::NameRule;
+use crate::model::place::{Object, Place, Shape, lookup, present, unsecret_mut};
+use crate::model::resource_type::ResourceType;
 
 /// Whether a read of the same resource can show another value for an immutable part of this top-level input.
 pub(crate) fn can_drift(resource: Resource, name: &str) -> bool {
@@ -23,8 +25,17 @@ pub(crate) fn can_drift(resource: Resource, name: &str) -> bool {
 }
 
 /// Restores the immutable parts of `inputs` in `refreshed`, and returns their paths.
-pub(super) fn keep(inputs: &Map, refreshed: &mut Map, object: Object) -> Vec<String> {
-    follow(inputs, refreshed, inputs, object)
+pub(super) fn keep(inputs: &Map, refreshed: &mut Map, resource_type: ResourceType) -> Vec<String> {
+    let mut paths = follow(inputs, refreshed, inputs, Object::of(resource_type));
+    // The change of a nested name replaces too, although no schema says so.
+    if let Some(path) = NameRule::of(resource_type.resource).and_then(|rule| rule.nested)
+        && let Some(((parent, name), input)) = path.split_once('/').zip(lookup(inputs, path))
+        && let Some(members) = refreshed.get_mut(parent).and_then(|parent| unsecret_mut(parent).as_object_mut())
+        && members.insert(name.to_owned(), input.clone()).as_ref() != Some(input)
+    {
+        paths.push(format!("{parent}.{name}"));
+    }
+    paths
 }
 
 /// Where `target` and `other` differ in an immutable part, and `other` satisfies the program, gives `target` the

@@ -14,6 +14,7 @@ use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, present};
 
 const STARS: &str = "****";
+const STATEMENT: &str = "Statement";
 const REDACTED: &str = "REDACTED";
 
 /// Whether the whole value is a placeholder.
@@ -37,9 +38,11 @@ fn fits(input: &str, live: &str) -> bool {
     rest.and_then(|rest| parts.into_iter().try_fold(rest, |rest, part| Some(rest.split_once(part)?.1))).is_some()
 }
 
-/// Whether values at this place can be masked.
-pub(crate) fn is_maskable(place: Place) -> bool {
-    !place.holds_tags() && !place.may_hold_policy()
+/// Whether a live value can have masks. Many settings are named like a policy, so only statements make it one.
+pub(crate) fn is_maskable(place: Place, live: &Value) -> bool {
+    let live = live.unsecret();
+    let has_statements = || live.get(STATEMENT).is_some() || live.as_str().is_some_and(|text| text.contains(STATEMENT));
+    !place.holds_tags() && !(place.may_hold_policy() && has_statements())
 }
 
 /// A quick test that spares most values the traversal.
@@ -55,6 +58,11 @@ pub(crate) fn fill(inputs: &Map, live: &mut Map, object: Object) {
 /// [`fill`] for a borrowed read.
 pub(crate) fn filled<'m>(inputs: &Map, live: &'m Map, object: Object) -> Cow<'m, Map> {
     Search::default().copy(inputs, live, object)
+}
+
+/// Like [`filled`], without secret marks.
+pub(crate) fn filled_plain<'m>(inputs: &Map, live: &'m Map, object: Object) -> Cow<'m, Map> {
+    Search { is_plain: true, ..Search::default() }.copy(inputs, live, object)
 }
 
 /// Like [`filled`], only for the values that no update can change.
@@ -78,6 +86,7 @@ pub(crate) fn unknown(inputs: &Map, live: &Map, object: Object) -> Vec<String> {
 #[derive(Default)]
 struct Search {
     only_immutable: bool,
+    is_plain: bool,
     removes: bool,
     unknown: Vec<String>,
 }
@@ -114,7 +123,7 @@ impl Search {
 
     /// Returns whether the value is a mask for which the inputs have none.
     fn value(&mut self, live: &mut Value, place: Place, site: Site<'_>) -> bool {
-        if !is_maskable(place) || site.input.is_some_and(Value::is_unknown) {
+        if !is_maskable(place, live) || site.input.is_some_and(Value::is_unknown) {
             return false;
         }
         let input = site.input.map(Value::unsecret);
@@ -130,7 +139,7 @@ impl Search {
             }
             (_, live) => match input {
                 Some(input) if hides(input, live) && (place.is_immutable() || !self.only_immutable) => {
-                    *live = secret_if(site.is_input_secret && !site.is_live_secret, input.clone());
+                    *live = secret_if(site.is_input_secret && !site.is_live_secret && !self.is_plain, input.clone());
                 }
                 None if is_mask(live) => {
                     let is_sent = !place.is_immutable() && !place.marks.covered(Mark::ReadOnly);

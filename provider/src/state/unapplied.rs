@@ -9,7 +9,7 @@ use metadata::view::Property;
 use value::equality::equal_ignoring_secrets;
 use value::{Map, PropertyPath, Value};
 
-use super::element_matching::{Guess, partners};
+use super::element_matching::{Guess, align, partners};
 use super::last_write::is_another_value;
 use super::stored::StoredState;
 use super::{expected, is_empty};
@@ -142,8 +142,8 @@ fn is_sent_part_applied((old, new): (Option<&Value>, &Value), applied: &Value, p
         }
         (Value::Array(news), Value::Array(actual), Shape::Items(element)) => {
             let olds = old.and_then(Value::as_array).unwrap_or_default();
-            let pair = |side| partners(side, actual, element, Guess::ByName, InputPath::NOWHERE);
-            let (of_new, of_old) = (pair(news), pair(olds));
+            let of_new = align(news, actual, element);
+            let of_old = partners(olds, actual, element, Guess::Never, InputPath::NOWHERE);
             let is_applied = |(new, at): (&Value, &Option<usize>)| {
                 at.is_some_and(|at| {
                     equal_ignoring_secrets(new, &actual[at]) || is_sent_part_applied((None, new), &actual[at], element)

@@ -154,10 +154,20 @@ impl Patch {
         self.set.contains(pointer) || pointer.match_indices('/').any(|(end, _)| self.set.contains(&pointer[..end]))
     }
 
+    /// Whether an operation is at `pointer`, above it or below it.
+    pub(super) fn overlaps(&self, pointer: &str) -> bool {
+        self.operations.iter().filter_map(|operation| operation["path"].as_str()).any(|path| overlap(path, pointer))
+    }
+
     /// Whether an operation sets exactly the current path.
     pub(super) fn is_set(&self) -> bool {
         self.set.contains(&self.pointer)
     }
+}
+
+/// Whether one pointer is the other or lies below it.
+pub(super) fn overlap(one: &str, other: &str) -> bool {
+    one.split('/').zip(other.split('/')).all(|(one, other)| one == other)
 }
 
 /// Appends a step to a pointer.

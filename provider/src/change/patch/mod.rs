@@ -36,6 +36,8 @@ mod visible;
 mod walk;
 mod whole;
 
+use std::borrow::Cow;
+use std::collections::HashSet;
 use std::fmt;
 
 use serde_json::Value as Json;
@@ -48,6 +50,7 @@ use crate::model::convert::{self, ConvertError};
 use crate::model::marks::{Cursor, Mark};
 use crate::model::place::Object;
 use crate::model::resource_type::ResourceType;
+use crate::state::masks;
 use crate::state::origins::Origins;
 use crate::state::stored::StoredState;
 
@@ -96,6 +99,10 @@ pub(crate) struct Options<'a> {
 }
 
 impl Options<'_> {
+    fn origins(self, update: Update<'_>, live: &Map) -> Origins {
+        self.state.map_or(Origins::Foreign, |state| state.origins(live, update.old.unwrap_or(&Map::new())))
+    }
+
     fn ignored_paths(self) -> Vec<PropertyPath> {
         self.ignore_changes.iter().filter_map(|path| PropertyPath::parse(path).ok()).collect()
     }
@@ -107,45 +114,64 @@ pub(crate) fn build(
     update: Update<'_>,
     options: Options<'_>,
 ) -> Result<document::Patch, ConvertError> {
-    let program = update;
+    let (object, none) = (Object::of(resource_type), Map::new());
+    let stored = update.old.unwrap_or(&none);
     let visible = visible::Inputs::of(resource_type.resource, update, options.ignore_changes);
     let update = visible.update(update);
-    let object = Object::of(resource_type);
     let live = convert::from_cfn(update.model, resource_type.properties())?;
-    let none = Map::new();
+    let unlisted = options.state.map(|state| state.unlisted(stored, update.new, &live)).unwrap_or_default();
+    let model = unlisted::set_aside(&unlisted, update.model);
+    let read = match &model {
+        Cow::Borrowed(_) => Cow::Borrowed(&live),
+        Cow::Owned(model) => Cow::Owned(convert::from_cfn(model, resource_type.properties())?),
+    };
+    let base = masks::filled_plain(stored, &read, object);
+    let base = walk::LiveObject { model: &model, live: &base };
+    let (mut patch, changed) =
+        merge(resource_type, (Update { model: &model, ..update }, visible.has_removal), (base, &read), options)?;
+    if !patch.is_empty() && !unlisted.is_empty() {
+        unlisted::restore(&mut patch, &unlisted, object, (base, update.model), update.new)?;
+    }
+    if !patch.is_empty() {
+        repair::remove_invalid_values(&mut patch, resource_type, update, options.schema)?;
+        refused::remove(&mut patch, object, (update, &live), options, &changed)?;
+    }
+    Ok(patch)
+}
+
+/// Applies the program to a model without unlisted entries. `read` is that model with its masks, under SDK names.
+///
+/// Also returns the pointers of the nested objects in which it changes a property.
+fn merge(
+    resource_type: ResourceType,
+    (update, has_removal): (Update<'_>, bool),
+    (actual, read): (walk::LiveObject<'_>, &Map),
+    options: Options<'_>,
+) -> Result<(document::Patch, HashSet<String>), ConvertError> {
+    let (resource, object, none) = (resource_type.resource, Object::of(resource_type), Map::new());
     let old = update.old.unwrap_or(&none);
     let old_transforms = Transforms::of(resource_type, old, Constants::Refused);
     let new_transforms = Transforms::of(resource_type, update.new, Constants::Refused).sharing(&old_transforms);
     let at = At { first: InputPath::root(&old_transforms), second: InputPath::root(&new_transforms) };
-    let actual = walk::LiveObject { model: update.model, live: &live };
-    let stored = program.old.unwrap_or(&none);
-    let unlisted = options.state.map(|state| state.unlisted(stored, update.new, &live)).unwrap_or_default();
     let mut patch = document::Patch::default();
     patch.spares_read_only = options.refusal.is_some_and(Refusal::is_about_read_only);
     walk::members(&mut patch, object, old, update.new, actual, at)?;
-    unlisted::carry(&mut patch, &unlisted, object, (update.model, &live))?;
-    if !patch.is_empty() || options.resend == Resend::Always || visible.has_removal {
-        let (verdicts, count) = (omit::Verdicts::of(resource_type.resource, update, options), patch.operations().len());
+    if !patch.is_empty() || options.resend == Resend::Always || has_removal {
+        let verdicts = omit::Verdicts::of(resource, update, options);
         resend::members(&mut patch, &verdicts, object, update.new, actual, at.second)?;
-        let evidence = options.state.map(|state| state.evidence(&live));
-        let known = (&verdicts, evidence.as_ref());
-        unconfirmed::resend(&mut patch, (resource_type.resource, object), (update.new, actual), known, options)?;
-        if patch.operations().len() > count && patch.blocking.is_empty() {
-            unlisted::carry(&mut patch, &unlisted, object, (update.model, &live))?;
-        }
+        let read = walk::LiveObject { live: read, ..actual };
+        unconfirmed::resend(&mut patch, resource_type, (update.new, read), &verdicts, options)?;
     }
-    if patch.is_empty() && visible.has_removal {
+    if patch.is_empty() && has_removal {
         restate_one(&mut patch, object, update);
     }
+    let mut changed = HashSet::new();
     if !patch.is_empty() {
         derived::remove_from_model(&mut patch, object, update.new, actual);
-        let origins = options.state.map_or(Origins::Foreign, |state| state.origins(&live, old));
-        let changed = siblings::remove(&mut patch, object, (update, &live, &origins), options, at.second);
-        repair::remove_invalid_values(&mut patch, resource_type, update, options.schema)?;
-        refused::remove(&mut patch, object, (update, &live, &origins), options, &changed)?;
+        changed = siblings::remove(&mut patch, object, (update, actual.live), options, at.second);
     }
     patch.unreadable = [old_transforms.unreadable(), new_transforms.unreadable()].concat();
-    Ok(patch)
+    Ok((patch, changed))
 }
 
 /// Sets one updatable value to what it is, preferably a scalar, because an empty patch would not be sent.

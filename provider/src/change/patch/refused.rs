@@ -99,11 +99,12 @@ struct Search<'a> {
 pub(super) fn remove(
     patch: &mut Patch,
     object: Object,
-    (update, live, origins): (Update<'_>, &Map, &Origins),
+    (update, live): (Update<'_>, &Map),
     options: Options<'_>,
     changed: &HashSet<String>,
 ) -> Result<(), ConvertError> {
     let Some(refusal) = options.refusal else { return Ok(()) };
+    let origins = &options.origins(update, live);
     // The caller reports a patch that does not apply.
     let Ok(json) = verify::applied(update.model, patch.operations()) else { return Ok(()) };
     let patched = convert::from_cfn(&json, object.properties)?.into();

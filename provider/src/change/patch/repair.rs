@@ -25,6 +25,7 @@ use crate::model::place::{Object, Place, Shape, present};
 use crate::model::resource_type::ResourceType;
 use crate::model::updates::{self, EXCLUDED, REJECTED_EMPTY, Row};
 use crate::state::element_matching::{Guess, inverse, partners};
+use crate::state::masks;
 
 /// Adds the removals to a patch that is otherwise complete.
 pub(super) fn remove_invalid_values(
@@ -237,9 +238,10 @@ fn written(object: Object, site: &Site<'_>, members: &JsonMap<String, Json>, giv
         let cfn_name = property.cfn_name();
         let Some(json) = members.get(cfn_name) else { continue };
         written.all.insert(cfn_name);
-        // A write-only value always differs from the live model.
-        if !object.place(property).is_write_only() && site.before.and_then(|before| before.get(cfn_name)) != Some(json)
-        {
+        // A write-only or masked value always differs from the live model.
+        let before = site.before.and_then(|before| before.get(cfn_name));
+        let is_masked = before.and_then(Json::as_str).is_some_and(|text| masks::is_mask(&text.into()));
+        if !object.place(property).is_write_only() && !is_masked && before != Some(json) {
             written.changed.insert(cfn_name);
         }
     }

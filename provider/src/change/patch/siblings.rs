@@ -47,10 +47,11 @@ struct Merge<'a> {
 pub(super) fn remove(
     patch: &mut Patch,
     object: Object,
-    (update, live, origins): (Update<'_>, &Map, &Origins),
+    (update, live): (Update<'_>, &Map),
     options: Options<'_>,
     at: InputPath<'_>,
 ) -> HashSet<String> {
+    let origins = &options.origins(update, live);
     // The caller reports a patch that does not apply.
     let Ok(patched) = verify::applied(update.model, patch.operations()) else { return HashSet::new() };
     let site = Site {

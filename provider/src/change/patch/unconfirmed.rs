@@ -11,24 +11,24 @@
 //! A value that a read confirmed and that has changed since is drift, and stays. A create-only value is never sent. One
 //! that is conditionally create-only, or that has a row against sending it, is sent only in place of a mask.
 
-use metadata::view::{Resource, Type};
+use metadata::view::Type;
 use serde_json::Value as Json;
 use value::equality::equal_ignoring_secrets;
 use value::{Map, PropertyPath, Value};
 
-use super::document::Patch;
+use super::document::{Patch, overlap};
 use super::omit::{Verdict, Verdicts};
 use super::walk::{self, Found, LiveObject};
-use super::{Options, verify};
+use super::{Options, verify, whole};
 use crate::compare::input_context::At;
 use crate::compare::{Comparison, Hidden};
 use crate::model::convert::{ConvertError, Select, value_to_cfn};
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, present};
+use crate::model::resource_type::ResourceType;
 use crate::model::updates::{self, ACTIONS, CONDITIONAL, NOT_RESENT, UNCHANGEABLE};
 use crate::state::element_matching::align;
 use crate::state::masks;
-use crate::state::stored::Evidence;
 
 /// A value of the new program.
 #[derive(Clone)]
@@ -41,6 +41,10 @@ struct Site<'a> {
     path: PropertyPath,
     is_secret: bool,
     is_maskable: bool,
+    /// AWS ignored this value, or one around it, in one of our writes.
+    was_ignored: bool,
+    /// A row says that the handler keeps this value, or one around it, if it does not get it.
+    is_omitted: bool,
 }
 
 struct Sender<'a> {
@@ -51,15 +55,17 @@ struct Sender<'a> {
     exempt: Vec<&'static str>,
 }
 
-/// Adds the values to a patch that changes something else. Without `evidence`, only masks are found.
+/// Adds the values to a patch that changes something else. Without a state, only masks are found.
 pub(super) fn resend(
     patch: &mut Patch,
-    resource: (Resource, Object),
+    resource_type: ResourceType,
     (new, actual): (&Map, LiveObject<'_>),
-    (verdicts, evidence): (&Verdicts, Option<&Evidence<'_>>),
+    verdicts: &Verdicts,
     options: Options<'_>,
 ) -> Result<(), ConvertError> {
-    let (resource, object) = resource;
+    let (resource, object) = (resource_type.resource, Object::of(resource_type));
+    let evidence = options.state.map(|state| state.evidence(actual.live));
+    let evidence = evidence.as_ref();
     let tables = [&ACTIONS[..], &CONDITIONAL, &NOT_RESENT, &UNCHANGEABLE];
     let sender = Sender {
         verdicts,
@@ -81,6 +87,8 @@ pub(super) fn resend(
             path: PropertyPath::new().join(name.as_str()),
             is_secret: false,
             is_maskable: true,
+            was_ignored: false,
+            is_omitted: false,
         };
         let found = actual.get(property.cfn_name(), name);
         patch.at(property.cfn_name(), |patch| sender.value(patch, place, site, found))?;
@@ -103,34 +111,40 @@ impl Sender<'_> {
             return Ok(());
         }
         site.is_secret |= site.new.is_secret();
-        site.is_maskable &= masks::is_maskable(place);
+        site.is_maskable &= masks::is_maskable(place, actual.map_or(new, |(_, live)| live));
+        site.was_ignored |= !self.ignored_by_aws.is_empty() && self.ignored_by_aws.contains(&site.path.to_string());
+        site.is_omitted |= self.verdicts.at(patch.pointer()) == Some(Verdict::Omit);
         let pointer = patch.pointer().trim_start_matches('/');
-        let is_exempt = self.exempt.iter().any(|path| overlap(path, pointer));
+        let is_exempt = site.is_omitted || self.exempt.iter().any(|path| overlap(path, pointer));
         let is_ignored = self.ignore_changes.iter().any(|path| path.contains(&site.path) || site.path.contains(path));
         let may_send = !is_exempt && !is_ignored && !place.touches(new, Mark::Conditional);
-        let was_ignored = !self.ignored_by_aws.is_empty() && self.ignored_by_aws.contains(&site.path.to_string());
-        if may_send
-            && (was_ignored || (actual.is_none() && site.returned.is_none() && !place.touches(new, Mark::WriteOnly)))
-        {
+        let is_unconfirmed = match actual {
+            None => (site.was_ignored || site.returned.is_none()) && !place.touches(new, Mark::WriteOnly),
+            Some(_) => site.was_ignored && (place.is_document() || matches!(place.shape(new), Shape::Leaf)),
+        };
+        if may_send && is_unconfirmed {
             return walk::set(patch, place, None, new, actual, At::NOWHERE);
         }
         let Some((model, live)) = actual else { return Ok(()) };
         let is_masked = site.is_maskable && masks::hides(new, live);
-        let is_sent = match (place.shape(new), self.verdicts.at(patch.pointer())) {
-            (_, Some(Verdict::Omit)) => {
-                // The row says that the handler keeps a value that it does not get.
-                if is_masked {
-                    patch.remove();
-                }
+        let is_sent = match place.shape(new) {
+            _ if is_masked && site.is_omitted => {
+                patch.remove();
                 false
             }
             _ if is_masked => true,
-            _ if place.is_write_only() && !is_ignored && !place.marks.covered(Mark::Conditional) => {
+            _ if place.is_write_only()
+                && !site.is_omitted
+                && !is_ignored
+                && !place.marks.covered(Mark::Conditional) =>
+            {
                 !Comparison::live(Hidden::Missing).matches(new, live, place)
             }
-            (Shape::Leaf, _) => may_send && site.is_secret && site.form.is_some_and(|form| form.unsecret() == live),
-            (Shape::Items(element), _) => return self.items(patch, element, &site, (model, live)),
-            (shape, _) => return self.members(patch, (place, shape), &site, actual),
+            Shape::Leaf => may_send && site.is_secret && site.form.is_some_and(|form| form.unsecret() == live),
+            Shape::Items(element) => return self.items(patch, (place, element), (&site, may_send), (model, live)),
+            // Values of one union arm must not be added to another.
+            _ if whole::is_of_another_arm(place, live, new) => false,
+            shape => return self.members(patch, (place, shape), &site, actual),
         };
         if is_sent && let Some(json) = value_to_cfn(new, place, Select::Updatable)? {
             patch.add(json);
@@ -150,9 +164,6 @@ impl Sender<'_> {
         };
         // AWS rewrites documents, so a missing key shows nothing.
         let is_document = matches!(shape, Shape::Entries(_)) && !matches!(place.ty, Type::Map(_));
-        if super::whole::is_of_another_arm(place, &actual.live.clone().into(), site.new.unsecret()) {
-            return Ok(());
-        }
         for (name, new) in members.iter().filter(|(name, _)| place.shows(name)) {
             let (step, below) = match shape {
                 Shape::Declared(object) => match object.member(name) {
@@ -174,16 +185,21 @@ impl Sender<'_> {
     fn items(
         &self,
         patch: &mut Patch,
-        element: Place,
-        site: &Site<'_>,
+        (place, element): (Place, Place),
+        (site, may_send): (&Site<'_>, bool),
         (model, live): (&Json, &Value),
     ) -> Result<(), ConvertError> {
         let [new, live, returned, form] = [Some(site.new), Some(live), site.returned, site.form]
             .map(|list| list.and_then(|list| list.unsecret().as_array()).unwrap_or_default());
         let [of_live, of_returned, of_form] = [live, returned, form].map(|other| align(new, other, element));
-        let mut inner = Patch::default();
+        let (mut inner, mut missing) = (Patch::default(), Vec::new());
         for (index, item) in new.iter().enumerate() {
-            let Some(at) = of_live[index] else { continue };
+            let Some(at) = of_live[index] else {
+                if site.was_ignored && may_send && place.shows_item(item) {
+                    missing.extend(value_to_cfn(item, element, Select::Updatable)?.map(|json| (index, json)));
+                }
+                continue;
+            };
             let returned = Some(of_returned[index].map_or(item, |at| &returned[at]));
             let site = Site {
                 new: item,
@@ -195,16 +211,13 @@ impl Sender<'_> {
             inner.at(&at.to_string(), |inner| self.value(inner, element, site, model.get(at).zip(live.get(at))))?;
         }
         // An `add` at an index would insert an element.
-        if let Ok(list) = verify::applied(model, &inner.replacing(model))
-            && list != *model
-        {
-            patch.replace(list);
+        let Ok(Json::Array(mut list)) = verify::applied(model, &inner.replacing(model)) else { return Ok(()) };
+        for (index, json) in missing {
+            list.insert(index.min(list.len()), json);
+        }
+        if model.as_array() != Some(&list) {
+            patch.replace(list.into());
         }
         Ok(())
     }
-}
-
-/// Whether one pointer is the other or lies below it.
-fn overlap(one: &str, other: &str) -> bool {
-    one.split('/').zip(other.split('/')).all(|(one, other)| one == other)
 }

@@ -53,7 +53,7 @@ pub(super) fn merged(
         }
         _ => value_to_cfn(new, place, Select::Updatable),
     }?;
-    if let (Some(merged), Shape::Entries(_), true) = (&mut merged, place.shape(new), masks::is_maskable(place)) {
+    if let (Some(merged), Shape::Entries(_), true) = (&mut merged, place.shape(new), masks::is_maskable(place, live)) {
         keep_masks(merged, old, live);
     }
     Ok(merged)

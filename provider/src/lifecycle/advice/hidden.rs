@@ -37,7 +37,7 @@ fn masked(resource_type: ResourceType, state: &StoredState, olds: &Map, news: &M
     if !state.outputs().values().any(masks::may_have_any) {
         return None;
     }
-    let mut live = state.outputs().clone();
+    let mut live = masks::filled(olds, state.outputs(), object).into_owned();
     live.retain(|name, _| news.contains_key(name) || !olds.contains_key(name));
     // An import by an earlier release printed its masks into the program.
     let written =

@@ -34,7 +34,6 @@ use crate::state_keys::{
 };
 
 pub(crate) use assumed::Assumed;
-pub(crate) use evidence::Evidence;
 pub(crate) use transitions::Write;
 
 /// The fields of [`PENDING`].

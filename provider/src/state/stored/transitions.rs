@@ -214,7 +214,7 @@ impl StoredState {
         let drifted = refreshed.inputs.clone();
         let kept = match self.creation() != Creation::Complete && self.pending.sent.is_some() {
             true => Vec::new(),
-            false => immutable::keep(inputs, &mut refreshed.inputs, self.object()),
+            false => immutable::keep(inputs, &mut refreshed.inputs, self.resource_type),
         };
         // The absence of a kept value is drift in later refreshes too.
         let mut expected = if kept.is_empty() { Map::new() } else { self.returned(&live) };
@@ -324,7 +324,7 @@ impl StoredState {
     pub(crate) fn applied(&self, live: &Map) -> Map {
         let mut applied = self.drifted(live);
         if let Some(inputs) = &self.inputs {
-            immutable::keep(inputs, &mut applied, self.object());
+            immutable::keep(inputs, &mut applied, self.resource_type);
         }
         let sent = self.pending.sent.as_ref().filter(|sent| **sent != Outline::default());
         if let (Some(sent), Some(inputs), Creation::Complete) = (sent, &self.inputs, self.creation()) {

@@ -24,14 +24,26 @@ use crate::model::place::Object;
 
 /// A live list, or a map of tags, with unlisted entries.
 pub(crate) struct Unlisted {
-    /// The position in the read.
+    /// The position in the read, under SDK and CloudFormation names.
     steps: Vec<Segment>,
-    /// The same for messages, as far as it is not secret.
+    pub(crate) cfn_steps: Vec<String>,
+    /// The position once the entries that stay are set aside.
+    base_steps: Vec<Segment>,
+    /// The position for messages, as far as it is not secret.
     pub(crate) path: String,
     pub(crate) are_tags: bool,
-    /// Whether the program's edit makes a patch send the list.
+    /// Whether the program changes the list itself.
+    pub(crate) is_changed: bool,
+    /// Whether it changes the list or one around it, which a patch then sends.
     pub(crate) is_edited: bool,
     pub(crate) entries: Vec<Entry>,
+}
+
+impl Unlisted {
+    /// The entries that an update must not remove.
+    pub(crate) fn staying(&self) -> impl Iterator<Item = &Entry> {
+        self.entries.iter().filter(|entry| entry.fate != Fate::Named)
+    }
 }
 
 pub(crate) struct Entry {
@@ -52,10 +64,10 @@ pub(crate) enum Fate {
     Blocks,
 }
 
-/// Removes the entries that an update must not remove from `other`, which is another version of `live`.
+/// Removes the entries that the next refresh must report from `other`, which is another version of `live`.
 pub(crate) fn remove(found: &[Unlisted], live: &Map, other: &mut Map, object: Object) {
     // Inner lists come last. They go first, because a removal from an outer one shifts their positions.
     for list in found.iter().rev() {
-        list.remove_from(live, other, object, |entry| matches!(entry.fate, Fate::Carried | Fate::Blocks));
+        list.remove_from(live, other, object);
     }
 }

@@ -1,10 +1,13 @@
 //! The traversal that finds unlisted entries and decides their fate.
 
+use std::collections::BTreeSet;
+
 use metadata::model::EqualityHint;
 use metadata::view::Type;
 use value::equality::equal_ignoring_secrets;
 use value::{Map, PropertyPath, Segment, Value};
 
+use super::locate::cfn_step;
 use super::{Entry, Fate, Unlisted};
 use crate::compare::input_context::InputPath;
 use crate::compare::{Comparison, Secrecy, hints};
@@ -33,6 +36,8 @@ pub(crate) struct Versions<'a, T> {
 struct Site<'a> {
     versions: Versions<'a, Value>,
     steps: Vec<Segment>,
+    cfn_steps: Vec<String>,
+    base_steps: Vec<Segment>,
     path: PropertyPath,
     is_secret: bool,
     /// `None` outside lists.
@@ -47,11 +52,17 @@ pub(crate) fn find(resource_type: ResourceType, versions: Versions<'_, Map>, liv
     let shared = shared_lists::of(resource_type.cfn_type()).map(shared_lists::SharedList::name).collect();
     let mut search = Search { shared, found: Vec::new() };
     for (name, live) in live {
-        let (Some(_), place) = object.member(name) else { continue };
+        let (Some(property), place) = object.member(name) else { continue };
         let versions = versions.map(versions.origins.part(name), |members| present(members.get(name)));
+        // Most values are scalars, or read as they were written.
+        if hints::as_text(live).is_some() || [versions.old, versions.new].contains(&Some(live)) {
+            continue;
+        }
         let site = Site {
             versions,
             steps: vec![name.as_str().into()],
+            cfn_steps: vec![property.cfn_name().to_owned()],
+            base_steps: vec![name.as_str().into()],
             path: PropertyPath::new().join(name.as_str()),
             is_secret: false,
             is_edited: None,
@@ -106,7 +117,11 @@ impl Search {
                     let Some(place) = shape.part(name) else { continue };
                     let origins = site.versions.origins.part(name);
                     let versions = site.versions.map(origins, |value| present(value.unsecret().get(name)));
-                    self.value(place, member, site.below(name.as_str().into(), versions));
+                    self.value(
+                        place,
+                        member,
+                        site.below(shape, [name.as_str().into(), name.as_str().into()], versions),
+                    );
                 }
             }
             (Value::Array(items), Shape::Items(element))
@@ -128,7 +143,7 @@ impl Search {
             let fate = if form.contains(key) || filled.contains(key) { Fate::Kept } else { Fate::Carried };
             Entry { at, label: String::new(), fate }
         });
-        self.push(&site, true, entries.collect());
+        self.push(&site, (true, true), entries.collect());
     }
 
     fn list(&mut self, (place, element): (Place, Place), live: &[Value], mut site: Site<'_>) {
@@ -172,17 +187,20 @@ impl Search {
             let text = hints::as_text(key).filter(|_| !is_secret && !key.is_secret());
             text.map_or_else(|| format!("entry {at}"), |text| format!("{text:?}"))
         };
-        let entries =
-            unlisted.iter().filter_map(|at| Some(Entry { at: (*at).into(), label: label(*at), fate: fate(*at)? }));
-        self.push(&site, false, entries.collect());
+        let entry = |at: &usize| Some(Entry { at: (*at).into(), label: label(*at), fate: fate(*at)? });
+        let entries: Vec<_> = unlisted.iter().filter_map(entry).collect();
+        let staying: BTreeSet<_> = entries.iter().filter(|it| it.fate != Fate::Named).map(|it| it.at.clone()).collect();
+        self.push(&site, (false, !is_same), entries);
 
         if live.iter().all(|item| hints::as_text(item.unsecret()).is_some()) {
             return;
         }
-        // An element that the program removes goes with all that it holds.
+        let (positions, base): (Vec<_>, Vec<_>) =
+            live.iter().cloned().enumerate().filter(|(at, _)| !staying.contains(&Segment::Index(*at))).unzip();
         let [of_old, of_new, of_known, of_form, of_tentative] =
-            [old, new, known, form, tentative].map(|side| inverse(&align(side, live, element), live.len()));
-        for (at, item) in live.iter().enumerate().filter(|(at, _)| of_new[*at].is_some()) {
+            [old, new, known, form, tentative].map(|side| inverse(&align(side, &base, element), base.len()));
+        // An element that the program removes goes with all that it holds.
+        for (at, item) in base.iter().enumerate().filter(|(at, _)| of_new[*at].is_some()) {
             let versions = Versions {
                 old: of_old[at].map(|at| &old[at]),
                 new: of_new[at].map(|at| &new[at]),
@@ -191,15 +209,18 @@ impl Search {
                 tentative: of_tentative[at].map(|at| &tentative[at]),
                 origins: of_known[at].map_or(&Origins::Foreign, |at| origins.part(&at.to_string())),
             };
-            self.value(element, item, site.below(at.into(), versions));
+            self.value(element, item, site.below(Shape::Items(element), [positions[at].into(), at.into()], versions));
         }
     }
 
-    fn push(&mut self, site: &Site<'_>, are_tags: bool, entries: Vec<Entry>) {
+    fn push(&mut self, site: &Site<'_>, (are_tags, is_changed): (bool, bool), entries: Vec<Entry>) {
         if !entries.is_empty() {
             let is_edited = site.is_edited == Some(true);
             self.found.push(Unlisted {
                 steps: site.steps.clone(),
+                cfn_steps: site.cfn_steps.clone(),
+                base_steps: site.base_steps.clone(),
+                is_changed,
                 path: site.path.to_string(),
                 are_tags,
                 is_edited,
@@ -210,11 +231,13 @@ impl Search {
 }
 
 impl Site<'_> {
-    fn below<'a>(&self, step: Segment, versions: Versions<'a, Value>) -> Site<'a> {
+    fn below<'a>(&self, shape: Shape, [step, base_step]: [Segment; 2], versions: Versions<'a, Value>) -> Site<'a> {
         let Self { is_secret, is_edited, is_extended, .. } = *self;
         let path = if is_secret { self.path.clone() } else { self.path.join(step.clone()) };
+        let cfn_steps = self.cfn_steps.iter().cloned().chain([cfn_step(shape, &step)]).collect();
         let steps = self.steps.iter().cloned().chain([step]).collect();
-        Site { versions, steps, path, is_secret, is_edited, is_extended }
+        let base_steps = self.base_steps.iter().cloned().chain([base_step]).collect();
+        Site { versions, steps, cfn_steps, base_steps, path, is_secret, is_edited, is_extended }
     }
 }
 

@@ -66,6 +66,17 @@ fn connection() -> Masked {
     }
 }
 
+/// An object that is named like a policy and is none.
+fn queue() -> Masked {
+    Masked {
+        token: "sqs:Queue",
+        program: |target, key| json!({"kmsMasterKeyId": key, "redrivePolicy": {"deadLetterTargetArn": target}}),
+        live: json!({"KmsMasterKeyId": "1", "RedrivePolicy": {"deadLetterTargetArn": "****"}}),
+        pointer: "/RedrivePolicy/deadLetterTargetArn",
+        mask: |model| model["RedrivePolicy"]["deadLetterTargetArn"] = "****".into(),
+    }
+}
+
 fn secret(text: &str) -> Json {
     json!({ "$secret": text })
 }
@@ -81,7 +92,7 @@ impl Masked {
 /// RA01.
 #[tokio::test]
 async fn an_unrelated_update_sends_the_programs_value() {
-    for case in [stack(), pipeline(), provider(), connection()] {
+    for case in [stack(), pipeline(), provider(), connection(), queue()] {
         for history in [History::Created, History::Switched] {
             let mut deployment = case.deploy(history).await;
             for unrelated in ["2", "3"] {
@@ -112,7 +123,7 @@ async fn a_mask_that_was_recorded_as_a_spelling_is_not_sent() {
 /// RA02.
 #[tokio::test]
 async fn a_rotated_secret_causes_no_warning_and_no_drift() {
-    for case in [stack(), pipeline(), provider(), connection()] {
+    for case in [stack(), pipeline(), provider(), connection(), queue()] {
         let mut deployment = case.deploy(History::Created).await;
         let program = (case.program)(secret("two"), "1");
         assert_eq!(deployment.update(&program).await.unwrap().pointer(case.pointer).unwrap(), "two");
