@@ -74,6 +74,11 @@ impl<'a> Sides<'a> {
         Self { resource_type, state, applied, news, adoption, omitted, assumed, withheld_nulls, withheld_tags, is_edit }
     }
 
+    /// Prepares the state for an update, which consults it many times.
+    pub(super) fn for_update(self) -> Self {
+        Self { state: self.state.with_last_write(), ..self }
+    }
+
     pub(super) fn recorded(&self) -> Recorded<'_> {
         Recorded {
             inputs: self.applied.as_ref().or(self.state.inputs()),

@@ -61,7 +61,8 @@ impl Lifecycle<'_> {
             &request.news,
             name,
             &request.ignore_changes,
-        );
+        )
+        .for_update();
         let plan = sides.plan();
         let mut warnings = advice::unseen_inputs::of_update(resource, &sides, &request.ignore_changes);
         warnings.extend(advice::hidden::of_update(resource_type, &sides, &plan));
@@ -90,7 +91,7 @@ impl Lifecycle<'_> {
             },
             cloud: ReadFallback::new(cloud, resource_type, sides.state.inputs()),
         };
-        updater.run(sides.state.clone(), &sides.news).await
+        updater.run(&sides.state, &sides.news).await
     }
 
     /// Whether the state is settled with these inputs. [`Self::update`] would take that as a write to finish.
@@ -116,12 +117,12 @@ struct Updater<'a, T> {
 }
 
 impl<T: CloudControl> Updater<'_, T> {
-    async fn run(&self, state: StoredState, news: &Map) -> Result<UpdateResult, Failure> {
+    async fn run(&self, state: &StoredState, news: &Map) -> Result<UpdateResult, Failure> {
         let (resource, id) = (self.resource_type.resource, self.calls.identifier);
         let mut state = self.await_open_request(state).await?;
         // An empty plan finishes a failed write that the state does not record, such as the Go provider's.
         if self.plan.is_empty() {
-            state = state.with_unknown_failure();
+            state = Cow::Owned(state.into_owned().with_unknown_failure());
         }
         let model = self.read().await?;
         let before = self.live(&model)?;
@@ -160,8 +161,8 @@ impl<T: CloudControl> Updater<'_, T> {
         Err(Failure::InitFailed { id: self.request.id.clone(), properties: updated.serialize(), inputs, message })
     }
 
-    async fn await_open_request(&self, state: StoredState) -> Result<StoredState, Failure> {
-        let Some(token) = state.open_request() else { return Ok(state) };
+    async fn await_open_request<'s>(&self, state: &'s StoredState) -> Result<Cow<'s, StoredState>, Failure> {
+        let Some(token) = state.open_request() else { return Ok(Cow::Borrowed(state)) };
         let handler = if state.creation() == Creation::Open { Operation::Create } else { Operation::Update };
         match self.cloud.request_status(&self.calls.update, token, Some(handler)).await {
             ending if handler == Operation::Create && ending.disowns(state.is_identifier_chosen()) => {
@@ -169,7 +170,7 @@ impl<T: CloudControl> Updater<'_, T> {
                 let message = format!("updating resource: {reason}; run `pulumi refresh`");
                 Err(Failure::Refused { code: Code::AlreadyExists, message })
             }
-            ending => Ok(state.request_ended(ending == Ending::Succeeded)),
+            ending => Ok(Cow::Owned(state.clone().request_ended(ending == Ending::Succeeded))),
         }
     }
 

@@ -51,6 +51,15 @@ pub(super) fn remove(
     options: Options<'_>,
     at: InputPath<'_>,
 ) -> HashSet<String> {
+    // Most updates change only top-level scalars and tags, beside which nothing goes.
+    let is_nested_change = |(name, new): (&String, &Value)| {
+        matches!(new.unsecret(), Value::Array(_) | Value::Object(_))
+            && object.member(name).1.tags.is_none()
+            && update.old.and_then(|old| old.get(name)) != Some(new)
+    };
+    if !update.new.iter().any(is_nested_change) {
+        return HashSet::new();
+    }
     let origins = &options.origins(update, live);
     // The caller reports a patch that does not apply.
     let Ok(patched) = verify::applied(update.model, patch.operations()) else { return HashSet::new() };

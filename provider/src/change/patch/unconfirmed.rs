@@ -16,7 +16,7 @@ use serde_json::Value as Json;
 use value::equality::equal_ignoring_secrets;
 use value::{Map, PropertyPath, Value};
 
-use super::document::{Patch, overlap};
+use super::document::{Patch, child, overlap};
 use super::omit::{Verdict, Verdicts};
 use super::walk::{self, Found, LiveObject};
 use super::{Options, verify, whole};
@@ -64,6 +64,14 @@ pub(super) fn resend(
     options: Options<'_>,
 ) -> Result<(), ConvertError> {
     let (resource, object) = (resource_type.resource, Object::of(resource_type));
+    let is_open = |(name, new): &(&String, &Value)| {
+        let is_sent = object.member(name).0.is_some_and(|property| patch.sets(&child("", property.cfn_name())));
+        !is_sent && !actual.live.get(*name).is_some_and(|live| equal_ignoring_secrets(new, live))
+    };
+    let open: Vec<_> = new.iter().filter(is_open).collect();
+    if open.is_empty() {
+        return Ok(());
+    }
     let evidence = options.state.map(|state| state.evidence(actual.live));
     let evidence = evidence.as_ref();
     let tables = [&ACTIONS[..], &CONDITIONAL, &NOT_RESENT, &UNCHANGEABLE];
@@ -78,7 +86,7 @@ pub(super) fn resend(
             .copied()
             .collect(),
     };
-    for (name, new) in new {
+    for (name, new) in open {
         let (Some(property), place) = object.member(name) else { continue };
         let site = Site {
             new,

@@ -36,13 +36,13 @@ pub fn applied(model: &Json, patch: &[Json]) -> Result<Json, PatchError> {
     Ok(document)
 }
 
-/// Discards the library's error messages, which may quote values.
+/// Discards the library's error messages, which may quote values. A failure needs no rollback, because the document is a copy.
 fn apply(document: &mut Json, operation: &Json) -> Result<(), &'static str> {
     let operation = PatchOperation::deserialize(operation).map_err(|_| "malformed operation")?;
     if !matches!(operation, PatchOperation::Add(_) | PatchOperation::Replace(_) | PatchOperation::Remove(_)) {
         return Err("unsupported operation");
     }
-    json_patch::patch(document, &[operation]).map_err(|_| "invalid path")
+    json_patch::patch_unsafe(document, &[operation]).map_err(|_| "invalid path")
 }
 
 #[cfg(test)]

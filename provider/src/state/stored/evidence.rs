@@ -23,6 +23,9 @@ impl StoredState {
 
     /// The entries of `live` that an update from `olds` to `news` has in neither.
     pub(crate) fn unlisted(&self, olds: &Map, news: &Map, live: &Map) -> Vec<Unlisted> {
+        if !live.iter().any(|(name, live)| unlisted::may_have_any([olds.get(name), news.get(name)], live)) {
+            return Vec::new();
+        }
         let (form, tentative) = self.last_write(live).into_forms();
         let versions = Versions {
             old: Some(olds),

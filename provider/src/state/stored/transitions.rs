@@ -195,6 +195,14 @@ impl StoredState {
         self
     }
 
+    /// Derives a missing record of AWS's form once, instead of at each use.
+    pub(crate) fn with_last_write(mut self) -> Self {
+        if self.last_write.is_none() && self.creation() == Creation::Complete {
+            self.last_write = Some(self.last_write(&self.outputs));
+        }
+        self
+    }
+
     /// Notes that every entry of a shared list in the inputs is the program's.
     pub(crate) fn with_verified_entries(mut self) -> Self {
         self.ownership.verify_all(self.resource_type);

@@ -18,7 +18,7 @@ mod search;
 
 use value::{Map, Segment};
 
-pub(crate) use search::{Versions, find};
+pub(crate) use search::{Versions, find, may_have_any};
 
 use crate::model::place::Object;
 

@@ -46,6 +46,13 @@ struct Site<'a> {
     is_extended: bool,
 }
 
+/// A quick test of a live value against the old and the new input. Most are scalars, or read as they were written.
+pub(crate) fn may_have_any(inputs: [Option<&Value>; 2], live: &Value) -> bool {
+    matches!(live.unsecret(), Value::Array(_) | Value::Object(_))
+        && inputs != [None, None]
+        && !inputs.contains(&Some(live))
+}
+
 /// Returns the lists of `live` that have unlisted entries, outer ones first.
 pub(crate) fn find(resource_type: ResourceType, versions: Versions<'_, Map>, live: &Map) -> Vec<Unlisted> {
     let object = Object::of(resource_type);
@@ -54,8 +61,7 @@ pub(crate) fn find(resource_type: ResourceType, versions: Versions<'_, Map>, liv
     for (name, live) in live {
         let (Some(property), place) = object.member(name) else { continue };
         let versions = versions.map(versions.origins.part(name), |members| present(members.get(name)));
-        // Most values are scalars, or read as they were written.
-        if hints::as_text(live).is_some() || [versions.old, versions.new].contains(&Some(live)) {
+        if !may_have_any([versions.old, versions.new], live) {
             continue;
         }
         let site = Site {
