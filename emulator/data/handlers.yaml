@@ -37,6 +37,13 @@ AWS::Bedrock::Guardrail:
     source: go-to-k/cdk-real-drift, test corpus
     evidence: seen
 
+AWS::CloudFormation::Stack:
+  # The handler passes the parameters of its model to UpdateStack as literals, so an update stores a mask that it keeps.
+  - paths: [/TemplateBody]
+    then: stack-template
+    source: aws-cloudformation/aws-cloudformation-resource-providers-cloudformation, stack/Translator.java
+    evidence: inferred
+
 AWS::CloudFormation::StackSet:
   - paths: [/StackInstancesGroup]
     then: keep

@@ -42,6 +42,7 @@ images:
   - /aws/service/canonical/ubuntu/server/*/stable/current/arm64/hvm/*/ami-id
   - /aws/service/debian/release/*/latest/*
 # Paths under which `recommended` is a JSON document with an AMI ID, and `recommended/image_id` is that ID.
+# Those of EKS also have `recommended/release_version`.
 recommended:
   - /aws/service/ecs/optimized-ami/amazon-linux-2
   - /aws/service/ecs/optimized-ami/amazon-linux-2/arm64

@@ -5,7 +5,7 @@ use serde_json::Value;
 use crate::api::handler_error::HandlerErrorCode;
 use crate::config::service_data::handler_rules::{Action, HandlerRule, Write};
 use crate::model::defaults::holds;
-use crate::model::read;
+use crate::model::{read, stack_template};
 use crate::schema::patterns::Patterns;
 use crate::schema::{InstancePath, ResourceType};
 
@@ -27,6 +27,11 @@ impl HandlerRules<'_> {
                 Action::EchoJson(pointer) if applies(rule, stored) => {
                     let Some(document) = stored.pointer(pointer) else { continue };
                     rule.paths.iter().for_each(|path| echo(path, &document.to_string().into(), None, &mut visible));
+                }
+                Action::StackTemplate if applies(rule, stored) => {
+                    for template in rule.paths.iter().filter_map(|path| path.get(stored)) {
+                        stack_template::apply(template, &mut visible);
+                    }
                 }
                 Action::Contents { .. } => rule.paths.iter().for_each(|path| path.remove(&mut visible)),
                 _ => {}

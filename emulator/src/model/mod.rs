@@ -13,5 +13,6 @@ pub(crate) mod read;
 pub(crate) mod realistic;
 pub(crate) mod reorder;
 pub(crate) mod shared_lists;
+pub(crate) mod stack_template;
 pub(crate) mod synthesize;
 pub(crate) mod tags;

@@ -48,19 +48,16 @@ impl Process {
     /// Like [`Self::start`], for long runs: a provider exits after five minutes if its engine is unreachable, so this
     /// serves one that implements no method.
     pub(crate) async fn start_with_stub_engine(binary: &Path, environment: &[(&str, &str)]) -> Result<Self> {
-        Self::start_command(isolated(binary, &[], environment)).await
-    }
-
-    /// Like [`Self::start_with_stub_engine`], with the environment of `command`, which may have real credentials.
-    pub(crate) async fn start_command(command: Command) -> Result<Self> {
         let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await?;
         let engine = listener.local_addr()?.to_string();
         let service = tower::service_fn(|_| async { Ok(tonic::Status::unimplemented("stub engine").into_http()) });
         tokio::spawn(protocol::plugin::serve(listener, service, tokio_util::sync::CancellationToken::new()));
-        Self::spawn(command, &engine).await
+        Self::spawn(isolated(binary, &[], environment), &engine).await
     }
 
-    async fn spawn(mut command: Command, engine: &str) -> Result<Self> {
+    /// Starts a provider for the engine at an address, with the environment of `command`, which may have real
+    /// credentials.
+    pub(crate) async fn spawn(mut command: Command, engine: &str) -> Result<Self> {
         let log = tempfile::tempfile().context("creating the log file")?;
         let mut child = command
             .arg(engine)

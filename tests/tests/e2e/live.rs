@@ -1,5 +1,7 @@
 //! `make live` on the emulator. Every run has an explicit endpoint, fake credentials and no instance metadata.
 
+mod features;
+
 use std::os::unix::process::CommandExt as _;
 use std::process::{Child, Command, Stdio};
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -119,7 +121,7 @@ fn whole_run_passes_and_leaves_only_foreign_resources() {
     assert_eq!(cloud.all_resources().unwrap(), foreign);
     assert!(out.contains("\"iam:CreateRole\"") && out.contains("34 of 34 resources passed"), "{out}");
     // The emulator neither substitutes nor overwrites.
-    assert!(out.contains("Features: 9 of 10 passed") && report.contains("without its substitutions"), "{report}");
+    assert!(out.contains("Features: 15 of 16 passed") && report.contains("without its substitutions"), "{report}");
     assert!(report.contains("overwriting, AWS::CloudWatch::Alarm: a second create"), "{report}");
     // Guards against steps that stop applying.
     assert!(report.matches(" n/a ").count() <= 10, "{report}");
@@ -214,7 +216,7 @@ fn failed_feature_fails_the_run_and_leaves_nothing() {
     let deny = json!({"when": {"operation": "update", "type": "AWS::DynamoDB::Table"}, "then": {"error": {"code": "AccessDeniedException"}}});
     cloud.rule(&deny).unwrap();
     let Output { ok, report, .. } = Live::of_types(cloud.url(), "features", no_rows()).wait();
-    assert!(!ok && report.contains("- FAILED: a table") && report.contains("Features: 8 of 10 passed"), "{report}");
+    assert!(!ok && report.contains("- FAILED: a table") && report.contains("Features: 14 of 16 passed"), "{report}");
     assert_eq!(cloud.all_resources().unwrap(), foreign);
 }
 
@@ -271,12 +273,21 @@ fn wrong_account_and_bad_arguments_are_rejected_before_any_cloud_control_call() 
 fn policy_needs_no_credentials_and_fits_managed_policies() {
     let cloud = Cloud::start().unwrap();
     let environment = [("AWS_ENDPOINT_URL", cloud.url()), ("AWS_EC2_METADATA_DISABLED", "true")];
-    let output = Command::new(built("live").unwrap()).env_clear().envs(environment).arg("--policy").output().unwrap();
-    assert!(output.status.success(), "{output:?}");
-    let mut actions = Vec::new();
-    for document in String::from_utf8(output.stdout).unwrap().lines() {
-        assert!(document.len() <= 6144);
-        actions.extend(document.parse::<Json>().unwrap()["Statement"][0]["Action"].as_array().unwrap().clone());
+    let policy = |arguments: &[&str]| {
+        let mut command = Command::new(built("live").unwrap());
+        let output = command.env_clear().envs(environment).arg("--policy").args(arguments).output().unwrap();
+        assert!(output.status.success(), "{output:?}");
+        let mut actions = Vec::new();
+        for document in String::from_utf8(output.stdout).unwrap().lines() {
+            assert!(document.len() <= 6144);
+            actions.extend(document.parse::<Json>().unwrap()["Statement"][0]["Action"].as_array().unwrap().clone());
+        }
+        actions
+    };
+    let actions = policy(&[]);
+    let paid = policy(&["--paid"]);
+    for action in ["eks:CreateCluster", "eks:UpdateNodegroupVersion", "ec2:ReleaseAddress", "ec2:TerminateInstances"] {
+        assert!(paid.contains(&action.into()) && !actions.contains(&action.into()), "{action}");
     }
     for action in [
         "cloudformation:CreateResource",
@@ -285,6 +296,10 @@ fn policy_needs_no_credentials_and_fits_managed_policies() {
         "wafv2:GetIPSet",
         "ec2:DescribeInternetGateways",
         "s3:PutObject",
+        "athena:UpdateWorkGroup",
+        "autoscaling:CreateOrUpdateTags",
+        "cloudformation:UpdateStack",
+        "ec2:AssociateVpcCidrBlock",
     ] {
         assert!(actions.contains(&action.into()), "{action}");
     }

@@ -42,6 +42,8 @@ pub(crate) enum Action {
     Echo { value: Value, beside: Option<String> },
     /// Reads return the write-only document at this pointer, serialized, in place of a missing property.
     EchoJson(String),
+    /// The property is a CloudFormation template. Reads mask its `NoEcho` parameters and return its outputs.
+    StackTemplate,
     /// A write fails if the handler's model has the property. `on` restricts this to creates or to updates.
     Reject { on: Option<Write>, code: Option<HandlerErrorCode>, message: Option<String> },
     /// An update without the property, or with an empty object in its place, preserves the stored value.

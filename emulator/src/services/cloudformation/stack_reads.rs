@@ -2,6 +2,7 @@
 
 use super::{MAX_PAGE_SIZE, last_listed, next_token};
 use crate::api::scope::Scope;
+use crate::model::stack_template::MASK;
 use crate::services::error::ServiceError;
 use crate::services::stacks::{Stack, Stacks};
 use crate::services::{ServiceCall, stacks};
@@ -10,8 +11,6 @@ use crate::wire::xml::element;
 /// Stacks have no history, but the API requires timestamps.
 const TIMESTAMP: &str = "2020-01-01T00:00:00.000Z";
 const DEFAULT_STATUS: &str = "CREATE_COMPLETE";
-/// What CloudFormation returns for a `NoEcho` parameter.
-const MASK: &str = "****";
 
 pub(super) fn describe_stacks(call: &ServiceCall<'_>) -> Result<String, ServiceError> {
     let (scope, all) = (&call.request.caller.scope, load(call));

@@ -13,6 +13,9 @@ use crate::entropy::Entropy;
 /// The path that has one parameter per region.
 const REGIONS: &str = "/aws/service/global-infrastructure/regions";
 
+/// The path that has one folder per Kubernetes version.
+const EKS_IMAGES: &str = "/aws/service/eks/optimized-ami/";
+
 #[derive(Debug, Default, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct File {
@@ -47,6 +50,10 @@ pub(super) fn value(regions: &Regions, scope: &Scope, seed: u64, name: &str) -> 
             Some(json!({"image_id": image(&format!("{name}/image_id"))}).to_string())
         }
         "image_id" if is_recommended(folder.strip_suffix("/recommended")?) => Some(image(name)),
+        "release_version" if is_recommended(folder.strip_suffix("/recommended")?) => {
+            let (version, _) = folder.strip_prefix(EKS_IMAGES)?.split_once('/')?;
+            Some(format!("{version}.0-20251208"))
+        }
         _ => None,
     }
 }
@@ -83,6 +90,7 @@ mod tests {
         let eks = "/aws/service/eks/optimized-ami/1.31/amazon-linux-2023/x86_64/standard/recommended";
         let id = of(&format!("{eks}/image_id")).unwrap_or_default();
         assert_eq!(of(eks), Some(format!("{{\"image_id\":\"{id}\"}}")), "both name the same image");
+        assert_eq!(of(&format!("{eks}/release_version")).as_deref(), Some("1.31.0-20251208"));
         assert_eq!(of("/aws/service/global-infrastructure/regions/eu-west-2").as_deref(), Some("eu-west-2"));
         for name in ["", "/", "/aws/service/none", "/aws/service/global-infrastructure/regions/moon-1", "x/image_id"] {
             assert_eq!(of(name), None, "{name}");

@@ -100,6 +100,26 @@ fn code_reads_as_empty_and_is_deployed_only_if_sent() {
 }
 
 #[test]
+fn a_no_echo_parameter_reads_as_a_mask_that_an_update_stores() {
+    let client = realistic();
+    let template = json!({
+        "Parameters": {"Password": {"Type": "String", "NoEcho": true}, "Size": {"Type": "String"}},
+        "Outputs": {"Received": {"Value": {"Ref": "Password"}}, "Unknown": {"Value": {"Fn::GetAtt": "A.B"}}},
+    });
+    let outputs = |value: &str| json!([{"OutputKey": "Received", "OutputValue": value}]);
+    for (name, body) in [("object", template.clone()), ("string", template.to_string().into())] {
+        let properties = json!({"StackName": name, "TemplateBody": body, "Parameters": {"Password": "p", "Size": "1"}});
+        let stack = Subject::new(&client, "AWS::CloudFormation::Stack", properties);
+        assert_eq!(stack.read()["Parameters"], json!({"Password": "****", "Size": "1"}));
+        assert_eq!(stack.read()["Outputs"], outputs("p"));
+        assert_eq!(stack.update(json!({"/Parameters/Size": "2"})), "SUCCESS");
+        assert_eq!(stack.read()["Outputs"], outputs("****"));
+        assert_eq!(stack.update(json!({"/Parameters/Password": "q"})), "SUCCESS");
+        assert_eq!(stack.read()["Outputs"], outputs("q"));
+    }
+}
+
+#[test]
 fn an_empty_description_fails_validation() {
     let client = realistic();
     let acl = Subject::new(&client, "AWS::WAFv2::WebACL", json!({}));

@@ -17,8 +17,8 @@ use crate::scenarios::matrix::lookups;
 
 const FIRST_POLL: Duration = Duration::from_millis(100);
 const MAX_POLL_INTERVAL: Duration = Duration::from_secs(5);
-/// About a quarter of an hour.
-const MAX_POLLS: u32 = 180;
+/// About half an hour, which is enough to delete an EKS cluster.
+const MAX_POLLS: u32 = 360;
 
 /// The codes with which AWS rejects the content of a request. Any other failure proves nothing about that content.
 const REJECTIONS: [&str; 5] = ["AlreadyExists", "GeneralService", "InvalidRequest", "NotUpdatable", "Validation"];

@@ -20,6 +20,8 @@ struct Entry {
     case: String,
     resource: Resource,
     desired: Model,
+    /// The strings that identify the resource as this run's, each with its top-level property.
+    markers: Vec<(String, String)>,
     /// Unknown while the create is in progress, and possibly after it failed.
     id: Option<String>,
     stage: Stage,
@@ -48,9 +50,23 @@ impl Ledger {
 
     /// Records a create that is about to be sent, and returns its index.
     pub fn begin(&self, case: &str, resource: Resource, desired: Model) -> Result<usize> {
-        ensure!(!markers(resource, &desired, &self.prefix).is_empty(), "the model lacks the run's prefix");
         let mut entries = self.entries();
-        entries.push(Entry { case: case.to_owned(), resource, desired, id: None, stage: Stage::Created, error: None });
+        let mut markers = find_markers(resource, &desired, |string| string.contains(&self.prefix));
+        if markers.is_empty() {
+            // A type without a name or tags, such as a VPC's IPv6 range, is ours if its parent is.
+            let is_ours = |id: &str| entries.iter().any(|entry| entry.is(entry.resource.cfn_type(), id));
+            markers = find_markers(resource, &desired, is_ours);
+        }
+        ensure!(!markers.is_empty(), "the model has neither the run's prefix nor the ID of one of its resources");
+        entries.push(Entry {
+            case: case.to_owned(),
+            resource,
+            desired,
+            markers,
+            id: None,
+            stage: Stage::Created,
+            error: None,
+        });
         Ok(entries.len() - 1)
     }
 
@@ -111,7 +127,7 @@ impl Ledger {
     /// Describes each resource that may still exist and how to delete it, in the order of deletion.
     pub fn leftovers(&self, region: &str) -> Vec<String> {
         let mut leftovers = Vec::new();
-        for (_, Entry { resource, desired, id, error, .. }) in self.remaining() {
+        for (_, Entry { resource, markers, id, error, .. }) in self.remaining() {
             let (type_name, cause) = (resource.cfn_type(), error.as_deref().unwrap_or("the run was stopped"));
             let scope = format!("--region {region} --type-name {type_name}");
             leftovers.push(match id {
@@ -120,7 +136,6 @@ impl Ledger {
                      Run: aws cloudcontrol delete-resource {scope} --identifier '{id}'"
                 ),
                 None => {
-                    let markers = markers(resource, &desired, &self.prefix);
                     let markers: Vec<_> = markers.iter().map(|(name, value)| format!("{value} in {name}")).collect();
                     format!(
                         "{type_name} with {} may have been created ({cause}). \
@@ -148,9 +163,8 @@ impl Ledger {
     }
 
     /// Looks for the resource of a create that returned no identifier.
-    fn search(&self, aws: &Aws, Entry { resource, desired, .. }: &Entry) -> Result<Option<String>> {
+    fn search(&self, aws: &Aws, Entry { resource, desired, markers, .. }: &Entry) -> Result<Option<String>> {
         aws.await_creates(*resource)?;
-        let markers = markers(*resource, desired, &self.prefix);
         let is_chosen = resource.primary_identifier().iter().all(|part| !resource.read_only().contains(part));
         for id in aws.siblings(*resource, desired)? {
             // A name, ARN or URL of ours has the prefix. Only an ID such as vpc-0123 needs a read to be ruled out.
@@ -159,7 +173,7 @@ impl Ledger {
             if may_be_ours
                 && !is_known
                 && let Some(model) = aws.get(*resource, &id)?
-                && markers.iter().all(|(name, value)| strings(&model[*name]).contains(value))
+                && markers.iter().all(|(name, value)| strings(&model[name]).contains(&value.as_str()))
             {
                 return Ok(Some(id));
             }
@@ -183,14 +197,14 @@ impl Entry {
     }
 }
 
-/// The strings that identify a model as this run's, by top-level property: its name, or else all that have the prefix.
-fn markers<'a>(resource: Resource, desired: &'a Model, prefix: &str) -> Vec<(&'a str, &'a str)> {
+/// The strings of a model that satisfy `is_ours`, by top-level property. If it has a name, only that counts.
+fn find_markers(resource: Resource, desired: &Model, is_ours: impl Fn(&str) -> bool) -> Vec<(String, String)> {
     let name = resource.auto_name().and_then(|spec| resource.properties().get(spec.property));
     let name = name.map(|property| property.cfn_name()).filter(|name| desired.contains_key(*name));
     let mut markers = Vec::new();
     for (property, value) in desired.iter().filter(|(property, _)| name.is_none_or(|name| name == *property)) {
-        let marked = strings(value).into_iter().filter(|string| string.contains(prefix));
-        markers.extend(marked.map(|string| (property.as_str(), string)));
+        let marked = strings(value).into_iter().filter(|string| is_ours(string));
+        markers.extend(marked.map(|string| (property.clone(), string.to_owned())));
     }
     markers
 }
@@ -221,5 +235,18 @@ mod tests {
         ] {
             assert_eq!(ledger.begin("queue", queue, model.as_object().unwrap().clone()).is_ok(), is_allowed, "{model}");
         }
+    }
+
+    #[test]
+    fn model_without_a_name_is_created_only_in_a_parent_of_the_run() {
+        let ledger = Ledger::new("live1".into());
+        let begin = |type_name: &str, model: Json| {
+            ledger.begin("case", generated::resource_by_cfn(type_name).unwrap(), model.as_object().unwrap().clone())
+        };
+        let vpc = begin("AWS::EC2::VPC", json!({"Tags": [{"Key": "Name", "Value": "live1"}]})).unwrap();
+        ledger.identify(vpc, "vpc-1");
+        assert!(begin("AWS::EC2::VPCCidrBlock", json!({"VpcId": "vpc-2"})).is_err());
+        assert!(begin("AWS::EC2::VPCCidrBlock", json!({"VpcId": "vpc-1"})).is_ok());
+        assert!(ledger.leftovers("eu-west-1")[0].contains("with vpc-1 in VpcId may have been created"));
     }
 }

@@ -15,6 +15,7 @@ mod rows;
 mod runner;
 mod signals;
 mod subject;
+mod warnings;
 
 use std::hash::{BuildHasher as _, RandomState};
 use std::io::{Write as _, stderr, stdout};
@@ -35,13 +36,14 @@ use ledger::Ledger;
 use redact::Redactor;
 use report::Report;
 use runner::Runner;
+use warnings::Warnings;
 
 const ENDPOINT_VARIABLES: [&str; 2] = ["AWS_ENDPOINT_URL", "AWS_ENDPOINT_URL_CLOUDCONTROL"];
 /// Variables whose values must not appear in the report.
 const PRIVATE_VARIABLES: [&str; 5] =
     ["AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY", "AWS_SESSION_TOKEN", "AWS_PROFILE", "HOME"];
 
-/// Tests the provider in an AWS account, with resources that cost nothing while idle. See docs/user/live.md.
+/// Tests the provider in an AWS account, by default with resources that cost nothing while idle. See docs/user/live.md.
 #[derive(clap::Parser)]
 #[command(name = "live")]
 pub struct Arguments {
@@ -57,6 +59,9 @@ pub struct Arguments {
     /// Comma-separated prefixes of CloudFormation type names, whose parents run too, or `features`.
     #[arg(long, default_value = "")]
     types: String,
+    /// Also run the checks that cost money: an EC2 instance and an EKS cluster.
+    #[arg(long)]
+    paid: bool,
     /// The file for the redacted report.
     #[arg(long, default_value = "live-report.md")]
     report: PathBuf,
@@ -89,7 +94,8 @@ pub fn run(arguments: &Arguments) -> Result<()> {
     let provider = built("pulumi-resource-aws-native")?;
     let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(1).enable_all().build()?;
     let has_features = arguments.types.split(',').any(|word| matches!(word.trim(), "" | features::SELECTOR));
-    let policy = policy::documents(&runtime, &provider, &groups, has_features)?.join("\n");
+    let features = features::select(has_features, arguments.paid);
+    let policy = policy::documents(&runtime, &provider, &groups, &features)?.join("\n");
     let (Some(account), Some(region), false) = (&arguments.account, &arguments.region, arguments.policy) else {
         return Ok(writeln!(stdout(), "{policy}")?);
     };
@@ -105,7 +111,8 @@ pub fn run(arguments: &Arguments) -> Result<()> {
     );
     let unwritable = || format!("cannot write the report to {}; set REPORT=FILE", arguments.report.display());
     let mut file = std::fs::File::create(&arguments.report).with_context(unwritable)?;
-    let provider = start_provider(&aws, &provider, account)?;
+    let warnings = Warnings::default();
+    let provider = start_provider(&aws, &provider, account, &warnings)?;
     let prefix = format!("live{:08x}", random() >> 32);
     writeln!(stdout(), "This run needs these IAM policies:\n{policy}")?;
     writeln!(stdout(), "Its resources in {region} have the prefix {prefix} in their name, their parent's or a tag.")?;
@@ -117,7 +124,8 @@ pub fn run(arguments: &Arguments) -> Result<()> {
         ledger: Ledger::new(prefix),
         progress: ProgressBar::new(groups.iter().flatten().count() as u64).with_style(style),
         groups,
-        has_features,
+        features,
+        warnings,
         rows,
         stop: CancellationToken::new(),
         results: Default::default(),
@@ -127,13 +135,14 @@ pub fn run(arguments: &Arguments) -> Result<()> {
 }
 
 /// Starts the provider under test, with the caller's environment.
-fn start_provider(aws: &Aws, binary: &Path, account: &str) -> Result<Process> {
+fn start_provider(aws: &Aws, binary: &Path, account: &str, warnings: &Warnings) -> Result<Process> {
     let mut command = Command::new(binary);
     command.env("PULUMI_AWS_NATIVE_JOURNAL", "off").stdin(Stdio::null());
     // Ctrl-C signals the terminal's whole process group, and the provider must live to finish its creates.
     #[cfg(unix)]
     std::os::unix::process::CommandExt::process_group(&mut command, 0);
-    let mut provider = aws.runtime.block_on(Process::start_command(command))?;
+    let engine = aws.runtime.block_on(warnings.serve())?;
+    let mut provider = aws.runtime.block_on(Process::spawn(command, &engine))?;
     let settings = json!({"region": aws.session.region, "allowedAccountIds": [account]});
     aws.runtime.block_on(provider.configure(&settings)).context("configuring the provider")?;
     Ok(provider)

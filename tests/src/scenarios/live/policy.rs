@@ -8,6 +8,7 @@ use tokio::runtime::Runtime;
 use value::{Map, Value};
 
 use super::cases::Case;
+use super::features::Suite;
 use crate::harness::endpoint::closed_url;
 use crate::harness::provider::Process;
 use crate::scenarios::matrix::engine::Engine;
@@ -19,12 +20,17 @@ const MAX_POLICY_LENGTH: usize = 6144;
 const UNLISTED_ACTIONS: [&str; 2] = ["ec2:DescribeInternetGateways", "ecr:PutImage"];
 
 /// Returns the policy documents. A provider without access to AWS derives the actions from the handlers' permissions.
-pub fn documents(runtime: &Runtime, provider: &Path, groups: &[Vec<Case>], has_features: bool) -> Result<Vec<String>> {
+pub(super) fn documents(
+    runtime: &Runtime,
+    provider: &Path,
+    groups: &[Vec<Case>],
+    features: &[&Suite],
+) -> Result<Vec<String>> {
     let environment = [("AWS_ENDPOINT_URL", &*closed_url()?), ("PULUMI_AWS_NATIVE_JOURNAL", "off")];
     let mut provider = runtime.block_on(Process::start_with_stub_engine(provider, &environment))?;
     runtime.block_on(provider.configure(&json!({"skipCredentialsValidation": true})))?;
     let types = groups.iter().flatten().map(|case| case.type_name.as_str());
-    let types = types.chain(super::features::NEEDS.into_iter().filter(|_| has_features)).map(Value::from).collect();
+    let types = types.chain(features.iter().flat_map(|suite| suite.needs).copied()).map(Value::from).collect();
     let engine = Engine { runtime, client: &provider.client, urn: String::new() };
     let result = engine.invoke("aws-native:cloudcontrol:getPermissions", &Map::from_iter([("types".into(), types)]))?;
     let actions = result.get("actions").and_then(Value::as_array).context("getPermissions returned no actions")?;

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::fmt;
 
 use super::cases::Case;
+use super::features::Finding;
 use super::probes::Verdict;
 use super::redact::Redactor;
 use super::rows::Row;
@@ -17,8 +18,8 @@ pub struct Results {
     pub skipped: BTreeMap<String, String>,
     /// By the index of the row.
     pub verdicts: BTreeMap<usize, Verdict>,
-    /// The claim of each feature check, with the reason if it was not tested or failed.
-    pub features: Vec<(&'static str, Result<Option<String>, String>)>,
+    /// The claim of each feature check, with its finding or its error.
+    pub features: Vec<(&'static str, Result<Finding, String>)>,
     pub panicked: bool,
 }
 
@@ -46,7 +47,11 @@ impl Report<'_> {
             self.cases.iter().filter(is_passed).count(),
             self.cases.len(),
             self.rows.len() - confirmed - contradicted,
-            self.results.features.iter().filter(|(_, outcome)| *outcome == Ok(None)).count(),
+            self.results
+                .features
+                .iter()
+                .filter(|(_, outcome)| matches!(outcome, Ok(Finding::Passed | Finding::Observed(_))))
+                .count(),
             self.results.features.len(),
             self.leftovers.len()
         )
@@ -128,9 +133,10 @@ impl fmt::Display for Report<'_> {
         writeln!(f, "{}", self.summary())?;
         write_list(f, "Leftovers", self.leftovers.iter().map(|leftover| self.message(leftover)))?;
         self.write_steps(f)?;
-        let describe = |(claim, outcome): &(&str, Result<Option<String>, String>)| match outcome {
-            Ok(None) => format!("ok: {claim}"),
-            Ok(Some(obstacle)) => format!("not tested: {claim}: {}", self.message(obstacle)),
+        let describe = |(claim, outcome): &(&str, Result<Finding, String>)| match outcome {
+            Ok(Finding::Passed) => format!("ok: {claim}"),
+            Ok(Finding::Observed(behavior)) => format!("ok: {claim}: {}", self.message(behavior)),
+            Ok(Finding::Untested(obstacle)) => format!("not tested: {claim}: {}", self.message(obstacle)),
             Err(error) => format!("FAILED: {claim}: {}", self.message(error)),
         };
         write_list(f, "Features", self.results.features.iter().map(describe))?;

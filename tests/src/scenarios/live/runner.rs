@@ -9,12 +9,13 @@ use value::Map;
 
 use super::aws::Aws;
 use super::cases::{Case, Variables};
-use super::features;
+use super::features::{Stack, Suite};
 use super::ledger::Ledger;
 use super::probes;
 use super::report::Results;
 use super::rows::Row;
 use super::subject::Subject;
+use super::warnings::Warnings;
 use crate::harness::provider::Client;
 use crate::scenarios::matrix::engine::State;
 use crate::scenarios::matrix::lifecycle::Lifecycle;
@@ -28,7 +29,8 @@ pub struct Runner {
     pub client: Client,
     pub ledger: Ledger,
     pub groups: Vec<Vec<Case>>,
-    pub has_features: bool,
+    pub features: Vec<&'static Suite>,
+    pub warnings: Warnings,
     pub rows: Vec<Row>,
     /// After this, no step starts. Requests in progress finish, so that every create reports its identifier.
     pub stop: CancellationToken,
@@ -46,8 +48,8 @@ impl Runner {
         ]);
         std::thread::scope(|scope| {
             let workers = self.groups.iter().map(|group| scope.spawn(|| self.run_cases(group, variables.clone())));
-            let features = self.has_features.then(|| scope.spawn(|| self.check_features()));
-            for worker in workers.chain(features).collect::<Vec<_>>() {
+            let features = scope.spawn(|| self.check_features());
+            for worker in workers.chain([features]).collect::<Vec<_>>() {
                 let panicked = worker.join().is_err();
                 self.results().panicked |= panicked;
             }
@@ -59,9 +61,11 @@ impl Runner {
         self.results.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
+    /// Runs one check at a time, so that together they need room for only one VPC.
     fn check_features(&self) {
-        for (name, claim, check) in features::CHECKS.into_iter().take_while(|_| !self.stop.is_cancelled()) {
-            let outcome = check(&features::Stack { runner: self, name }).map_err(|error| format!("{error:#}"));
+        let checks = self.features.iter().flat_map(|suite| suite.checks);
+        for &(name, claim, check) in checks.take_while(|_| !self.stop.is_cancelled()) {
+            let outcome = check(&Stack { runner: self, name }).map_err(|error| format!("{error:#}"));
             if !self.stop.is_cancelled() {
                 self.results().features.push((claim, outcome));
             }
