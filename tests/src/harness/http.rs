@@ -31,18 +31,24 @@ pub struct Message {
 impl Message {
     /// Reads the next message. The end of the stream is an error.
     pub fn read(from: &mut impl BufRead) -> io::Result<Self> {
-        let mut message = Self::default();
-        while !message.head.ends_with("\r\n\r\n") {
-            if from.read_line(&mut message.head)? == 0 {
-                return Err(io::ErrorKind::UnexpectedEof.into());
-            }
-        }
+        let mut message = Self::read_head(from)?;
         if message.header("transfer-encoding").is_some() {
             return Err(io::Error::other("Transfer-Encoding is not supported"));
         }
         let length = message.header("content-length").map_or(Ok(0), str::parse).map_err(io::Error::other)?;
         message.body.resize(length, 0);
         from.read_exact(&mut message.body)?;
+        Ok(message)
+    }
+
+    /// Reads a message without its body. The response to a HEAD request has none, whatever its `Content-Length`.
+    pub(crate) fn read_head(from: &mut impl BufRead) -> io::Result<Self> {
+        let mut message = Self::default();
+        while !message.head.ends_with("\r\n\r\n") {
+            if from.read_line(&mut message.head)? == 0 {
+                return Err(io::ErrorKind::UnexpectedEof.into());
+            }
+        }
         Ok(message)
     }
 

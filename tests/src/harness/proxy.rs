@@ -86,7 +86,10 @@ fn serve(client: &TcpStream, upstream: SocketAddr, listener: &Listener, count: &
             return Ok(());
         }
         (&cloud).write_all(&request.bytes())?;
-        let response = Message::read(&mut responses)?;
+        let response = match request.method_and_path() {
+            ("HEAD", _) => Message::read_head(&mut responses)?,
+            _ => Message::read(&mut responses)?,
+        };
         if listener(&call, Phase::Answered) == Verdict::Drop {
             return Ok(());
         }

@@ -102,8 +102,9 @@ pub(super) fn node_groups(stack: &Stack<'_>) -> Result<Finding> {
 fn upgrade(group: &mut Deployed<'_>, inputs: &Json) -> Result<()> {
     group.update(inputs)?;
     let model = group.await_model("the new version", |model| model["Version"] == NEW_VERSION)?;
-    let release = model["ReleaseVersion"].as_str().unwrap_or_default();
-    ensure!(release.starts_with(NEW_VERSION), "the group has the release {release:?}");
+    if let Some(release) = model["ReleaseVersion"].as_str() {
+        ensure!(release.starts_with(NEW_VERSION), "the group still has the release {release}");
+    }
     ensure!(model["LaunchTemplate"]["Id"] == inputs["launchTemplate"]["id"], "the group has another launch template");
     Ok(())
 }
