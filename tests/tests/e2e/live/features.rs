@@ -18,13 +18,17 @@ const SECURITY_GROUP: &str = "AWS::EC2::SecurityGroup";
 fn run(
     cloud: &Arc<Cloud>,
     flags: &[&str],
-    change: impl Fn(&str, &Json) -> Vec<(String, Json)> + Send + Sync + 'static,
+    change: impl Fn(&Cloud, &str, &Json) -> Vec<(String, Json)> + Send + Sync + 'static,
 ) -> Output {
-    let admin = Arc::clone(cloud);
+    // The proxy outlives the test, and must not keep the emulator running.
+    let admin = Arc::downgrade(cloud);
     let listener = move |call: &Call, phase| {
-        if call.operation == "GetResource" && phase == Phase::Arrived {
+        if call.operation == "GetResource"
+            && phase == Phase::Arrived
+            && let Some(admin) = admin.upgrade()
+        {
             for (id, model) in admin.resources(&call.type_name).unwrap() {
-                for (path, value) in change(&call.type_name, &model) {
+                for (path, value) in change(&admin, &call.type_name, &model) {
                     admin.drift(&call.type_name, &id, &json!([{"op": "add", "path": path, "value": value}])).unwrap();
                 }
             }
@@ -84,9 +88,7 @@ fn all_checks_pass_with_the_values_that_aws_adds() {
         let reject = json!({"reject-readback": {"path": format!("/properties/{path}")}});
         cloud.rule(&json!({"when": {"type": NODE_GROUP, "identifier": identifier}, "then": reject})).unwrap();
     }
-    let admin = Arc::clone(&cloud);
-    let Output { ok, err, report, .. } =
-        run(&cloud, &["--paid"], move |type_name, model| filled_in(&admin, type_name, model));
+    let Output { ok, err, report, .. } = run(&cloud, &["--paid"], filled_in);
     assert!(ok && report.contains("Features: 17 of 18 passed"), "{err}{report}");
     assert_line(&report, "- ok: a tag edit", "Cloud Control rejects the tags as a read returns them");
     assert_line(&report, "- ok: an egress rule", "AWS added both");
@@ -99,7 +101,7 @@ fn checks_fail_if_an_update_loses_or_keeps_a_value() {
     let (cloud, foreign) = shared_account();
     let cloud = Arc::new(cloud);
     let damaged = Mutex::new(BTreeSet::new());
-    let Output { ok, report, .. } = run(&cloud, &[], move |type_name, model| {
+    let Output { ok, report, .. } = run(&cloud, &[], move |_, type_name, model| {
         let has_tag = |value: &str| entries(&model["Tags"]).iter().any(|tag| tag["Value"] == value);
         let (path, value) = match type_name {
             SECRET if model["Description"] == "second" => ("/SecretString", json!("another")),
@@ -122,7 +124,7 @@ fn checks_fail_if_an_update_loses_or_keeps_a_value() {
     assert!(!ok && report.contains("Features: 9 of 16 passed"), "{report}");
     for (claim, error) in [
         ("a secret keeps", "an update without SecretString changed the value"),
-        ("an unrelated edit", "neither the rotated value nor the program's"),
+        ("an unrelated edit", "the edit replaced the rotated value"),
         ("a stack's masked", "a tag edit overwrote the parameter"),
         ("a tag edit", "the edit removed AmazonECSManaged"),
         ("an egress rule", "still allows all traffic to ::/0"),

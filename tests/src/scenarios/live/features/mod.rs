@@ -75,7 +75,7 @@ static FREE: Suite = Suite {
         ("recovery", "a table's recovery settings can be removed", services::recovery),
         ("machine", "a changed substitution reaches the state machine", services::substitution),
         ("omitted", "a secret keeps its value if an update omits it", secrets::omitted_value),
-        ("rotated", "an unrelated edit does not silently undo a secret's rotation", secrets::rotated_value),
+        ("rotated", "an unrelated edit keeps a secret's rotated value", secrets::rotated_value),
         ("masked", "a stack's masked parameter survives an edit and can be changed", secrets::masked_parameter),
         ("group", "a tag edit keeps the tag that ECS adds to an Auto Scaling group", updates::group_tags),
         ("egress", "an egress rule replaces both default rules of a dual-stack group", updates::dual_stack_egress),

@@ -26,15 +26,10 @@ pub(super) fn rotated_value(stack: &Stack<'_>) -> Result<Finding> {
     secret.patch(&json!([{"op": "add", "path": "/SecretString", "value": ROTATED}]))?;
     ensure!(secret.eventually(|| Ok(current_value(stack, &secret)? == ROTATED))?, "the rotation had no effect");
 
-    let warnings = secret.update(&secret_inputs(stack, "second"))?;
+    secret.update(&secret_inputs(stack, "second"))?;
     secret.await_model("the new description", |model| model["Description"] == "second")?;
-    let value = current_value(stack, &secret)?;
-    if value == ROTATED {
-        return Ok(Finding::Observed("the rotated value stayed".into()));
-    }
-    ensure!(value == ORIGINAL, "the secret has neither the rotated value nor the program's");
-    ensure!(mentions(&warnings, "secretString"), "the edit restored the program's value without a warning");
-    Ok(Finding::Observed("the edit restored the program's value, with a warning".into()))
+    ensure!(current_value(stack, &secret)? == ROTATED, "the edit replaced the rotated value");
+    Ok(Finding::Passed)
 }
 
 pub(super) fn masked_parameter(stack: &Stack<'_>) -> Result<Finding> {
