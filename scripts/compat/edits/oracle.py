@@ -214,11 +214,14 @@ class Update:
     def excludes(self, row: Json, siblings: Json, path: Steps) -> bool:
         if not covers([f"/{changed}" for changed in row.get("if-changed", self.site[:1])], self.site):
             return False
+        # The handler sees a resent value as a change, unless it was only masked.
+        changes = [self.site, *(resent for resent, kind in self.unconfirmed.items() if kind != MASKED)]
         for when in [row["when"]] if isinstance(row["when"], str) else row["when"]:
             source = tuple(when.split("/"))
             value = get(siblings, source)
             is_listed = "is" not in row or str(value).lower() in [listed.lower() for listed in row["is"]]
-            if value is not None and is_listed and (not row.get("on-change") or starts_with(self.site, (*path[:-1], source[0]))):
+            is_changed = any(starts_with(changed, (*path[:-1], source[0])) for changed in changes)
+            if value is not None and is_listed and (not row.get("on-change") or is_changed):
                 return True
         return False
 
