@@ -37,7 +37,7 @@ def paired(ours: list[Trial], theirs: list[Trial]) -> list[tuple[Trial, Trial]]:
 
 
 def report_differences(ours: list[Trial], theirs: list[Trial], verbose: bool) -> None:
-    for origin in sorted({trial.origin for trial in ours}):
+    for origin in sorted({trial.origin for trial in ours if trial.scenario == RECORDED}):
         compared = paired([trial for trial in ours if (trial.scenario, trial.origin) == (RECORDED, origin)], theirs)
         examples = defaultdict(list)
         for trial, peer in compared:
