@@ -5,7 +5,7 @@
 
 use std::collections::BTreeSet;
 
-use metadata::view::Resource;
+use metadata::view::{Resource, Type};
 use value::{Map, PropertyPath, Value};
 
 use super::element_matching::{Guess, partners};
@@ -75,7 +75,11 @@ fn value(
         .zip(other)
         .is_some_and(|(own, other)| own == other || Comparison::desired(Secrecy::Ignored).matches(own, other, place));
     let replaces = |value: &Value| place.is_immutable() || place.touches(value, Mark::CreateOnly);
-    if is_same || !own.into_iter().chain(other).any(replaces) {
+    // Only damaged state has a container in place of a string, and a refresh must repair it.
+    let is_container = |value: &Value| matches!(value.unsecret(), Value::Array(_) | Value::Object(_));
+    let is_damaged = matches!(place.ty, Type::String)
+        && own.zip(other).is_some_and(|(own, other)| is_container(own) != is_container(other));
+    if is_same || is_damaged || !own.into_iter().chain(other).any(replaces) {
         return;
     }
     if let (Some(own), Some(other), false) = (target.as_mut(), other, place.is_immutable())

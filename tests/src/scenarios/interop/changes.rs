@@ -16,12 +16,7 @@ pub(super) const CHANGES: [(&str, &str, &str, &[&str]); 21] = [
     ("description: first\n      managed", "description: second\n      managed", "AWS::IAM::Role", &["/Description"]),
     ("STAGE: first", "STAGE: second", "AWS::Lambda::Function", &["/Environment/Variables/STAGE"]),
     ("{ \"owner/name\": web }", "{ \"owner/name\": shop }", "AWS::SSM::Parameter", &["/Tags/owner~1name"]),
-    (
-        "{ description: first, secret",
-        "{ description: second, secret",
-        "AWS::SecretsManager::Secret",
-        &["/Description", "/SecretString"],
-    ),
+    ("{ description: first, secret", "{ description: second, secret", "AWS::SecretsManager::Secret", &["/Description"]),
     ("description: first\n      keyP", "description: second\n      keyP", "AWS::KMS::Key", &["/Description"]),
     ("value: interop }]", "value: renamed }]", "AWS::EC2::VPC", &["/Tags"]),
     ("description: tls", "description: https", "AWS::EC2::SecurityGroup", &["/SecurityGroupIngress"]),
