@@ -251,6 +251,21 @@ def lists_edits(it: Difference, _: ResourceType) -> bool:
 
 
 @condition
+def lists_replacing_edits(it: Difference, _: ResourceType) -> bool:
+    """The response plans a replacement, and the request edits each input that the message lists."""
+    listed = re.match(r"if you did not edit (.+?)(?: and \d+ more)?, a refresh", it.ours)
+    is_replacement = bool(it.got["res"]["ok"].get("replaces"))
+    return bool(is_replacement and listed and all(is_edited(it, path) for path in listed[1].split(", ")))
+
+
+@condition
+def lists_unconfirmed(it: Difference, _: ResourceType) -> bool:
+    """Each listed path is an input for which the Go provider's outputs have another value, or none."""
+    outputs = revealed(it.record["res"]["ok"]["properties"])
+    return all(value_at(outputs["__inputs"], path) not in (ABSENT, value_at(outputs, path)) for path in it.ours)
+
+
+@condition
 def describes_input(it: Difference, _: ResourceType) -> bool:
     """The message starts with the path of an input, and any value or size that it quotes is that input's."""
     path, _colon, text = it.ours.partition(": ")
