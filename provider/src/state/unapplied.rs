@@ -14,7 +14,7 @@ use super::last_write::is_another_value;
 use super::stored::StoredState;
 use super::{expected, is_empty};
 use crate::compare::input_context::InputPath;
-use crate::compare::{Comparison, Hidden, hints, is_default};
+use crate::compare::{Comparison, Hidden, hints, is_default, matching};
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, present};
 use crate::model::resource_type::ResourceType;
@@ -143,7 +143,9 @@ fn is_sent_part_applied((old, new): (Option<&Value>, &Value), applied: &Value, p
         (Value::Array(news), Value::Array(actual), Shape::Items(element)) => {
             let olds = old.and_then(Value::as_array).unwrap_or_default();
             let of_new = align(news, actual, element);
-            let of_old = partners(olds, actual, element, Guess::Never, InputPath::NOWHERE);
+            let kept: HashSet<_> = news.iter().map(matching::hash).collect();
+            let dropped: Vec<_> = olds.iter().filter(|old| !kept.contains(&matching::hash(old))).cloned().collect();
+            let of_old = partners(&dropped, actual, element, Guess::Never, InputPath::NOWHERE);
             let is_applied = |(new, at): (&Value, &Option<usize>)| {
                 at.is_some_and(|at| {
                     equal_ignoring_secrets(new, &actual[at]) || is_sent_part_applied((None, new), &actual[at], element)
