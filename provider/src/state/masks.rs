@@ -42,7 +42,7 @@ fn fits(input: &str, live: &str) -> bool {
 pub(crate) fn is_maskable(place: Place, live: &Value) -> bool {
     let live = live.unsecret();
     let has_statements = || live.get(STATEMENT).is_some() || live.as_str().is_some_and(|text| text.contains(STATEMENT));
-    !place.holds_tags() && !(place.may_hold_policy() && has_statements())
+    !(place.holds_tags() || (place.may_hold_policy() && has_statements()))
 }
 
 /// A quick test that spares most values the traversal.

@@ -16,7 +16,7 @@ use super::{fixture_text, load};
 const SECRET: &str = "AWS::SecretsManager::Secret";
 
 /// The resources that the next `pulumi up` changes: name, operation and patched paths. All others stay as they are.
-const CHANGES: [(&str, &str, &[&str]); 19] = [
+const CHANGES: [(&str, &str, &[&str]); 18] = [
     ("custom-replaced", "update", &[]),
     ("custom-unconfirmed", "replace", &[]),
     ("extension-imported", "update", &["/SecretString"]),
@@ -27,10 +27,10 @@ const CHANGES: [(&str, &str, &[&str]); 19] = [
     ("imported-tags-update-failed", "update", &["/SecretString"]),
     ("imported-update-failed", "update", &["/SecretString"]),
     ("imported-write-only", "update", &["/SecretString"]),
-    ("other-name", "replace", &[]),
     ("rewritten-update-failed", "update", &[]),
     ("unsent", "update", &["/SecretString"]),
-    ("unsent-other-name", "replace", &[]),
+    // AWS has another create-only name, which replaces nothing.
+    ("unsent-other-name", "update", &["/SecretString"]),
     ("unsent-refreshed", "update", &["/SecretString"]),
     ("unsent-unread", "update", &["/SecretString"]),
     ("unsent-update-failed", "update", &["/SecretString"]),
