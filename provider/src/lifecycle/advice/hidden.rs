@@ -3,7 +3,6 @@
 use metadata::view::Resource;
 use value::Map;
 
-use super::data;
 use crate::change::patch::Entries;
 use crate::change::plan::Plan;
 use crate::lifecycle::sides::Sides;
@@ -72,14 +71,13 @@ pub(in crate::lifecycle) fn blocking(lists: &[Entries]) -> String {
 }
 
 /// The warning of a refresh that found another value in AWS for immutable inputs.
-pub(in crate::lifecycle) fn immutable_drift(resource: Resource, paths: &[String]) -> Option<String> {
+pub(in crate::lifecycle) fn immutable_drift(paths: &[String]) -> Option<String> {
+    // A preview stores no refresh, and without one the advised edit would plan a replacement.
     (!paths.is_empty()).then(|| {
         format!(
-            "{} changed in AWS, and no update can change that back; the resource stays as it is, and its outputs have \
-             the new value; to accept it, set it in the program, which replaces nothing; to restore the program's, run \
-             `pulumi up --replace`{}",
-            paths.join(", "),
-            data::cost_clause(resource.cfn_type())
+            "{} changed in AWS, and only a replacement could change that back, so the resource stays as it is; to \
+             accept the new value, which is in the outputs, set it in the program and deploy with `pulumi up --refresh`",
+            paths.join(", ")
         )
     })
 }

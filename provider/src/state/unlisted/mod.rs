@@ -8,7 +8,7 @@
 //! | is a tag | carried |
 //! | was filled in by AWS | removed, so that the handler chooses again |
 //! | is in the last read, and no refresh would have put it into the inputs | named in the preview, and removed |
-//! | is in an unordered list, and is no edited form of another | carried, with a warning |
+//! | is in an unordered list that the program still sets, and is no edited form of another | carried, with a warning |
 //! | otherwise | stops the update |
 //!
 //! Documents are replaced whole, and shared lists have [their own rules](super::shared_lists).

@@ -1,6 +1,6 @@
 //! The traversal that finds unlisted entries and decides their fate.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
 use metadata::model::EqualityHint;
 use metadata::view::Type;
@@ -154,7 +154,7 @@ impl Search {
 
     fn list(&mut self, (place, element): (Place, Place), live: &[Value], mut site: Site<'_>) {
         let Versions { old, new, known, form, tentative, origins } = site.versions;
-        let is_first_set = old.is_none();
+        let (is_first_set, is_removed) = (old.is_none(), new.is_none());
         let is_same =
             old.zip(new).is_some_and(|(old, new)| Comparison::desired(Secrecy::Ignored).matches(old, new, place));
         site.is_edited.get_or_insert(!is_same);
@@ -175,7 +175,7 @@ impl Search {
             |at: usize| is_first_set || of_tentative[at].is_some() || element.touches(&live[at], Mark::CreateOnly);
         let fate = |at: usize| {
             let is_scalar = hints::as_text(live[at].unsecret()).is_some();
-            let has_identity = identifier_of(&live[at], element).is_some() || (is_scalar && place.is_set());
+            let has_identity = identifier_of(&live[at], element).is_some() || is_scalar;
             let was_filled = site.is_extended || (is_first_set && *origins == Origins::Filled);
             match of_known[at] {
                 _ if of_form[at].is_some() => None,
@@ -184,25 +184,30 @@ impl Search {
                 // Someone has edited an entry, which the program overwrites.
                 None if !has_identity && appeared <= vanished => None,
                 None if !has_identity && vanished > 0 => Some(Fate::Blocks),
-                _ if place.is_set() => Some(Fate::Carried),
+                // No refresh would report an entry of a list that the program no longer sets.
+                _ if place.is_set() && !is_removed => Some(Fate::Carried),
                 _ => Some(Fate::Blocks),
             }
         };
         let label = |at: usize| {
             let key = identifier_of(&live[at], element).unwrap_or(&live[at]);
             let text = hints::as_text(key).filter(|_| !is_secret && !key.is_secret());
-            text.map_or_else(|| format!("entry {at}"), |text| format!("{text:?}"))
+            text.map_or_else(|| format!("AWS's entry {at}"), |text| format!("{text:?}"))
         };
         let entry = |at: &usize| Some(Entry { at: (*at).into(), label: label(*at), fate: fate(*at)? });
         let entries: Vec<_> = unlisted.iter().filter_map(entry).collect();
-        let staying: BTreeSet<_> = entries.iter().filter(|it| it.fate != Fate::Named).map(|it| it.at.clone()).collect();
+        let fates: BTreeMap<_, _> = entries.iter().map(|entry| (entry.at.clone(), entry.fate)).collect();
         self.push(&site, (false, !is_same), entries);
 
         if live.iter().all(|item| hints::as_text(item.unsecret()).is_some()) {
             return;
         }
-        let (positions, base): (Vec<_>, Vec<_>) =
-            live.iter().cloned().enumerate().filter(|(at, _)| !staying.contains(&Segment::Index(*at))).unzip();
+        // The program's elements, with their positions in the read and once the entries that stay are set aside.
+        let fate_of = |at: &usize| fates.get(&Segment::Index(*at)).copied();
+        let remaining = (0..live.len()).filter(|at| fate_of(at).is_none_or(|fate| fate == Fate::Named));
+        let positions: Vec<_> =
+            remaining.zip(0..).filter(|(at, _)| fate_of(at).is_none()).map(<[usize; 2]>::from).collect();
+        let base: Vec<_> = positions.iter().map(|[at, _]| live[*at].clone()).collect();
         let [of_old, of_new, of_known, of_form, of_tentative] =
             [old, new, known, form, tentative].map(|side| inverse(&align(side, &base, element), base.len()));
         // An element that the program removes goes with all that it holds.
@@ -215,7 +220,7 @@ impl Search {
                 tentative: of_tentative[at].map(|at| &tentative[at]),
                 origins: of_known[at].map_or(&Origins::Foreign, |at| origins.part(&at.to_string())),
             };
-            self.value(element, item, site.below(Shape::Items(element), [positions[at].into(), at.into()], versions));
+            self.value(element, item, site.below(Shape::Items(element), positions[at].map(Segment::Index), versions));
         }
     }
 

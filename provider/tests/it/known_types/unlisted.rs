@@ -170,7 +170,7 @@ async fn the_preview_names_the_entries_that_first_setting_a_list_removes() {
 }
 
 #[tokio::test]
-async fn an_edited_entry_and_a_policy_document_are_overwritten() {
+async fn a_policy_document_is_overwritten() {
     let statement = |action: &str| json!({"Effect": "Allow", "Action": action});
     let program = |action| json!({"assumeRolePolicyDocument": {"Statement": [statement(action)]}});
     let live = json!({"AssumeRolePolicyDocument": {"Statement": [statement("a")]}});
@@ -180,17 +180,44 @@ async fn an_edited_entry_and_a_policy_document_are_overwritten() {
         deployment.update(&program("b")).await.unwrap()["AssumeRolePolicyDocument"]["Statement"],
         json!([statement("b")])
     );
+}
 
-    let program = |command| json!({"imageConfig": {"command": [command]}});
-    let mut deployment = Deployment::new(
-        History::Created,
-        "lambda:Function",
-        &program("a"),
-        &json!({"ImageConfig": {"Command": ["a"]}}),
-    )
-    .await;
-    deployment.set("/ImageConfig/Command", json!(["theirs"]));
-    assert_eq!(deployment.update(&program("b")).await.unwrap()["ImageConfig"]["Command"], json!(["b"]));
+#[tokio::test]
+async fn an_entry_that_no_later_refresh_would_show_stops_the_update() {
+    for (token, [old, new], live, pointer, now) in [
+        // An entry of an ordered list is swapped.
+        (
+            "lambda:Function",
+            [json!({"layers": ["a", "b"]}), json!({"layers": ["c", "b"]})],
+            json!({"Layers": ["a", "b"]}),
+            "/Layers",
+            json!(["a", "x"]),
+        ),
+        // The program stops setting an unordered list.
+        (
+            "rds:DbSubnetGroup",
+            [json!({"subnetIds": ["a"]}), json!({})],
+            json!({"SubnetIds": ["a"]}),
+            "/SubnetIds",
+            json!(["a", "x"]),
+        ),
+    ] {
+        let mut deployment = Deployment::new(History::Created, token, &old, &live).await;
+        deployment.set(pointer, now);
+        let Err(Failure::Refused { message, .. }) = deployment.update(&new).await else { panic!("{token}") };
+        assert!(message.contains(": \"x\"; run `pulumi up --refresh`"), "{message}");
+        deployment.refresh().await;
+        assert!(!deployment.update(&new).await.unwrap().to_string().contains("\"x\""), "{token}");
+    }
+}
+
+#[tokio::test]
+async fn the_lists_inside_a_removed_entry_are_not_named() {
+    let program = json!({"corsConfiguration": {"corsRules": [{"id": "own", "allowedMethods": ["GET"]}]}});
+    let live = json!({"CorsConfiguration": {"CorsRules": [{"Id": "theirs", "AllowedMethods": ["PUT"]}]}});
+    let deployment = Deployment::new(History::Switched, "s3:Bucket", &json!({}), &live).await;
+    let warnings = deployment.preview(&program).await;
+    assert!(warnings.contains("\"theirs\"") && warnings.lines().count() == 1, "{warnings}");
 }
 
 #[tokio::test]
@@ -200,7 +227,7 @@ async fn a_secret_list_is_reported_without_its_values() {
         Deployment::new(History::Created, "rds:DbSubnetGroup", &program("a"), &json!({"SubnetIds": ["a"]})).await;
     add(&deployment, "/SubnetIds", json!("canary"));
     deployment.update(&program("b")).await.unwrap();
-    assert!(deployment.warnings().contains("in subnetIds: entry 1;"));
+    assert!(deployment.warnings().contains("in subnetIds: AWS's entry 1;"));
 }
 
 /// DL14.
