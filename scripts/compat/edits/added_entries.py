@@ -75,7 +75,7 @@ def entries(resource: Resource, schema: Schema, edit: Edit) -> Iterator[Addition
         known = [*live, *get(old, path), *(get(new, path) or [])]
         for entry in foreign_entries(schema, path, live):
             if not any(is_part(other, entry) for other in known) and fits(resource, schema, edit, (*found, len(live)), entry):
-                yield Addition(path, (*found, len(live)), entry, *expectation(schema, path, live))
+                yield Addition(path, (*found, len(live)), entry, *expectation(schema, path, live, get(new, path) is None))
                 break
 
 
@@ -105,11 +105,14 @@ def fits(resource: Resource, schema: Schema, edit: Edit, path: Steps, entry: Any
     )
 
 
-def expectation(schema: Schema, path: Steps, live: list[Any]) -> tuple[str, tuple[str, ...], bool]:
+def expectation(schema: Schema, path: Steps, live: list[Any], is_removed: bool) -> tuple[str, tuple[str, ...], bool]:
     if semantics.shared_list(schema, path):
         return "an entry of a shared list", (CARRIED, WARNED), False
     if not any("items" in rule for rule in schema.at(path)):
         return "an entry in free-form JSON", (DROPPED,), False
+    # No refresh could show a carried entry of a list that the program no longer sets.
+    if is_removed:
+        return "an entry of a removed list", (STOPPED,), True
     if semantics.is_unordered(schema, path, live):
         return "an entry of an unordered list", (WARNED,), True
     return "an entry of an ordered list", (STOPPED,), True
