@@ -1,10 +1,18 @@
-//! What the state knows about the program's values, as a patch needs it.
+//! Interprets a read by what the state knows: which inputs it shows to be applied, and what is AWS's or someone else's.
+
+use std::borrow::Cow;
 
 use value::Map;
 
-use super::StoredState;
-use crate::state::masks;
+use super::{Creation, Origin, StoredState};
+use crate::model::tags;
+use crate::state::interrupted_update::{InterruptedUpdate, add_missing};
+use crate::state::last_write::LastWrite;
+use crate::state::outline::Outline;
+use crate::state::refresh::{Refreshed, refresh};
+use crate::state::shared_lists::Ownership;
 use crate::state::unlisted::{self, Unlisted, Versions};
+use crate::state::{expected, formats, immutable, masks, secrets};
 
 /// The reads so far, with respect to the stored inputs.
 pub(crate) struct Evidence<'a> {
@@ -36,5 +44,102 @@ impl StoredState {
             origins: &self.unwritten,
         };
         unlisted::find(self.resource_type, versions, &masks::filled(olds, live, self.object()))
+    }
+
+    /// The inputs that `live` shows to be applied: what a refresh would store, but after a failed update only for the
+    /// inputs that it sent. A difference in the others is drift, which takes a refresh to show.
+    pub(crate) fn applied(&self, live: &Map) -> Map {
+        let mut applied = self.drifted(live);
+        if let Some(inputs) = &self.inputs {
+            immutable::keep(inputs, &mut applied, self.resource_type);
+        }
+        let sent = self.pending.sent.as_ref().filter(|sent| **sent != Outline::default());
+        if let (Some(sent), Some(inputs), Creation::Complete) = (sent, &self.inputs, self.creation()) {
+            applied.retain(|name, _| sent.has(name));
+            applied
+                .extend(inputs.iter().filter(|(name, _)| !sent.has(name)).map(|(name, it)| (name.clone(), it.clone())));
+        }
+        applied
+    }
+
+    /// The inputs with all the drift in `live`, also that of immutable values.
+    pub(super) fn drifted(&self, live: &Map) -> Map {
+        let live = self.marked(live.clone());
+        self.compare(&self.last_write(&live), &live).inputs
+    }
+
+    /// AWS's form of the inputs. `live` matters only while the create is not complete.
+    pub(crate) fn last_write(&self, live: &Map) -> LastWrite {
+        let Some(inputs) = &self.inputs else { return LastWrite::default() };
+        let recorded = self.last_write.clone();
+        if self.creation() == Creation::Complete {
+            let implied = || LastWrite::implied(self.resource_type, inputs, &self.outputs);
+            return recorded.or_else(|| (self.origin != Origin::Engine).then(implied)).unwrap_or_default();
+        }
+        let mut live = live.clone();
+        secrets::mark(inputs, &mut live, self.object());
+        match self.creation() {
+            Creation::Unread => LastWrite::implied(self.resource_type, inputs, &live),
+            _ => recorded.unwrap_or_default().with_tentative(self.resource_type, inputs, &live),
+        }
+    }
+
+    pub(super) fn compare(&self, last_write: &LastWrite, live: &Map) -> Refreshed {
+        let mut inputs = self.inputs.clone().unwrap_or_default();
+        if let Some(sent) = &self.pending.sent {
+            let listed = self.listed(&inputs, live);
+            sent.claim(&mut inputs, &listed, &self.outputs, self.resource_type);
+        }
+        let live = masks::resolved(&inputs, live, self.object());
+        let live = &*formats::as_written(self.resource_type.resource, &inputs, &live);
+        let (translated, returned) = (last_write.translate(self.resource_type, live), self.returned(live));
+        let [now, earlier] = [&*translated, &returned].map(|read| self.listed(&inputs, read));
+        let mut refreshed = refresh(self.resource_type, &inputs, &now, &earlier);
+        tags::service::remove_unless_set(self.resource_type.resource, &mut refreshed.inputs, &inputs);
+        self.ownership.add_held(self.resource_type, &mut refreshed.inputs, live);
+        refreshed
+    }
+
+    /// Returns a read without the entries of shared lists that `inputs` lacks.
+    pub(crate) fn listed<'m>(&self, inputs: &Map, read: &'m Map) -> Cow<'m, Map> {
+        self.ownership.listed(self.resource_type, inputs, read)
+    }
+
+    /// The ownership of shared lists after a new read. After a failed write, a missing entry may be that write's effect.
+    pub(super) fn observed(&self, live: &Map) -> Ownership {
+        match self.inputs.as_ref().filter(|_| !self.is_unsettled()) {
+            Some(inputs) => self.ownership.observed(self.resource_type, inputs, &self.outputs, live),
+            None => self.ownership.clone(),
+        }
+    }
+
+    /// The values that AWS is known or expected to return. An input that is absent from `live` is drift only if it is
+    /// among them, because AWS never returns some values that it has applied.
+    pub(super) fn returned(&self, live: &Map) -> Map {
+        let none = Map::new();
+        let inputs = self.inputs.as_ref().unwrap_or(&none);
+        match self.creation() {
+            Creation::Complete => {
+                let mut returned = self.expected.clone();
+                add_missing(self.outputs.clone(), &mut returned);
+                returned
+            }
+            _ if !self.object().marks().updatable() => none,
+            Creation::Unread => expected::after_create(inputs, live, self.object()),
+            Creation::Open | Creation::Failed => InterruptedUpdate::of(&none, inputs, self.object()).sent,
+        }
+    }
+
+    /// Gives a read the masked values and the secret marks that the state knows.
+    pub(crate) fn marked(&self, mut live: Map) -> Map {
+        if let Some(inputs) = &self.inputs {
+            masks::fill(inputs, &mut live, self.object());
+            self.ownership.mark_foreign(self.resource_type, inputs, &mut live);
+        }
+        secrets::mark(&self.outputs, &mut live, self.object());
+        if let Some(sent) = &self.pending.sent {
+            sent.mark(&mut live);
+        }
+        live
     }
 }

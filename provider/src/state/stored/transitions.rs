@@ -4,8 +4,6 @@
 //! is interrupted, they lack the key and `sent` names it. If a later read has the key, it joins the inputs, so
 //! reverting the program removes it. If not, the program's value is still a difference.
 
-use std::borrow::Cow;
-
 use value::{Map, PropertyPath, Segment, Value};
 
 use super::{Creation, Origin, Pending, StoredState};
@@ -16,13 +14,12 @@ use crate::model::resource_type::ResourceType;
 use crate::model::tags;
 use crate::model::{nulls, substitutions, writes};
 use crate::state::adoption::{Adoption, Gap};
-use crate::state::interrupted_update::{InterruptedUpdate, add_missing};
 use crate::state::last_write::LastWrite;
 use crate::state::origins::{Cause, Origins};
 use crate::state::outline::Outline;
 use crate::state::refresh::{Refreshed, refresh};
 use crate::state::shared_lists::Ownership;
-use crate::state::{complete_read, expected, formats, immutable, import, masks, secrets, unlisted};
+use crate::state::{complete_read, expected, immutable, import, masks, secrets, unlisted};
 
 /// An update from the inputs that were applied before it to the program's.
 #[derive(Clone, Copy)]
@@ -327,108 +324,11 @@ impl StoredState {
             || Outline::of(&write.changed(), self.object()).exceeds(write.applied)
     }
 
-    /// The inputs that `live` shows to be applied: what a refresh would store, but after a failed update only for the
-    /// inputs that it sent. A difference in the others is drift, which takes a refresh to show.
-    pub(crate) fn applied(&self, live: &Map) -> Map {
-        let mut applied = self.drifted(live);
-        if let Some(inputs) = &self.inputs {
-            immutable::keep(inputs, &mut applied, self.resource_type);
-        }
-        let sent = self.pending.sent.as_ref().filter(|sent| **sent != Outline::default());
-        if let (Some(sent), Some(inputs), Creation::Complete) = (sent, &self.inputs, self.creation()) {
-            applied.retain(|name, _| sent.has(name));
-            applied
-                .extend(inputs.iter().filter(|(name, _)| !sent.has(name)).map(|(name, it)| (name.clone(), it.clone())));
-        }
-        applied
-    }
-
-    /// The inputs with all the drift in `live`, also that of immutable values.
-    pub(super) fn drifted(&self, live: &Map) -> Map {
-        let live = self.marked(live.clone());
-        self.compare(&self.last_write(&live), &live).inputs
-    }
-
-    /// AWS's form of the inputs. `live` matters only while the create is not complete.
-    pub(crate) fn last_write(&self, live: &Map) -> LastWrite {
-        let Some(inputs) = &self.inputs else { return LastWrite::default() };
-        let recorded = self.last_write.clone();
-        if self.creation() == Creation::Complete {
-            let implied = || LastWrite::implied(self.resource_type, inputs, &self.outputs);
-            return recorded.or_else(|| (self.origin != Origin::Engine).then(implied)).unwrap_or_default();
-        }
-        let mut live = live.clone();
-        secrets::mark(inputs, &mut live, self.object());
-        match self.creation() {
-            Creation::Unread => LastWrite::implied(self.resource_type, inputs, &live),
-            _ => recorded.unwrap_or_default().with_tentative(self.resource_type, inputs, &live),
-        }
-    }
-
-    fn compare(&self, last_write: &LastWrite, live: &Map) -> Refreshed {
-        let mut inputs = self.inputs.clone().unwrap_or_default();
-        if let Some(sent) = &self.pending.sent {
-            let listed = self.listed(&inputs, live);
-            sent.claim(&mut inputs, &listed, &self.outputs, self.resource_type);
-        }
-        let live = masks::resolved(&inputs, live, self.object());
-        let live = &*formats::as_written(self.resource_type.resource, &inputs, &live);
-        let (translated, returned) = (last_write.translate(self.resource_type, live), self.returned(live));
-        let [now, earlier] = [&*translated, &returned].map(|read| self.listed(&inputs, read));
-        let mut refreshed = refresh(self.resource_type, &inputs, &now, &earlier);
-        tags::service::remove_unless_set(self.resource_type.resource, &mut refreshed.inputs, &inputs);
-        self.ownership.add_held(self.resource_type, &mut refreshed.inputs, live);
-        refreshed
-    }
-
-    /// Returns a read without the entries of shared lists that `inputs` lacks.
-    pub(crate) fn listed<'m>(&self, inputs: &Map, read: &'m Map) -> Cow<'m, Map> {
-        self.ownership.listed(self.resource_type, inputs, read)
-    }
-
-    /// The ownership of shared lists after a new read. After a failed write, a missing entry may be that write's effect.
-    fn observed(&self, live: &Map) -> Ownership {
-        match self.inputs.as_ref().filter(|_| !self.is_unsettled()) {
-            Some(inputs) => self.ownership.observed(self.resource_type, inputs, &self.outputs, live),
-            None => self.ownership.clone(),
-        }
-    }
-
-    /// The values that AWS is known or expected to return. An input that is absent from `live` is drift only if it is
-    /// among them, because AWS never returns some values that it has applied.
-    pub(super) fn returned(&self, live: &Map) -> Map {
-        let none = Map::new();
-        let inputs = self.inputs.as_ref().unwrap_or(&none);
-        match self.creation() {
-            Creation::Complete => {
-                let mut returned = self.expected.clone();
-                add_missing(self.outputs.clone(), &mut returned);
-                returned
-            }
-            _ if !self.object().marks().updatable() => none,
-            Creation::Unread => expected::after_create(inputs, live, self.object()),
-            Creation::Open | Creation::Failed => InterruptedUpdate::of(&none, inputs, self.object()).sent,
-        }
-    }
-
     /// Whether the update changes a write-only or masked value.
     fn changes_hidden_value(&self, write: Write<'_>) -> bool {
         let object = self.object();
         write.changed().iter().any(|(name, value)| object.member(name).1.touches(value, Mark::WriteOnly))
             || masks::filled(write.applied, write.before, object) != masks::filled(write.news, write.before, object)
-    }
-
-    /// Gives a read the masked values and the secret marks that the state knows.
-    pub(crate) fn marked(&self, mut live: Map) -> Map {
-        if let Some(inputs) = &self.inputs {
-            masks::fill(inputs, &mut live, self.object());
-            self.ownership.mark_foreign(self.resource_type, inputs, &mut live);
-        }
-        secrets::mark(&self.outputs, &mut live, self.object());
-        if let Some(sent) = &self.pending.sent {
-            sent.mark(&mut live);
-        }
-        live
     }
 
     fn with_read(self, mut inputs: Map, mut live: Map) -> Self {
