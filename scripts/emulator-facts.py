@@ -25,6 +25,8 @@ HEADER = """\
 REGION = r"\b[a-z]{2}-(?:north|south|east|west|central)+-\d"
 PLACEHOLDERS = {
     r"[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}": "{uuid}",
+    # Resources that name no VPC share the default one.
+    r"(?<=^vpc-)[0-9a-f]{17}$": "{shared:hex:17}",
     r"(?<=-)[0-9a-f]{17}\b": "{hex:17}",
     r"\b\d{12}\b": "{account}",
     REGION: "{region}",

@@ -27,6 +27,10 @@ keys:
   AWS::OpenSearchServerless::Collection: [Name]
   AWS::ServiceDiscovery::PrivateDnsNamespace: [Name, Vpc]
 
+# These keys hold in every profile, and the others only with model facts.
+always:
+  - AWS::EC2::SecurityGroup # InvalidGroup.Duplicate in the EC2 API reference
+
 # The name is only a label, names a series of revisions, or has a parent that is not a top-level property.
 duplicates-allowed:
   - AWS::AmazonMQ::Configuration

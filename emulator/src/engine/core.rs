@@ -199,11 +199,12 @@ impl Core {
         }
     }
 
-    /// Builds the stored record of a model. With model facts, its unique key becomes the last additional identifier.
+    /// Builds the stored record of a model. If its unique key holds in this profile, that becomes the last additional identifier.
     pub(crate) fn record(&self, resource: &ResourceType, model: &Value) -> Result<NewResource, String> {
         let mut record = index_keys::from_model(resource, model)?;
-        if self.options.profile.model_facts.is_some()
-            && let Some(key) = self.service_data.unique_keys.digest(resource, model)
+        let unique_keys = &self.service_data.unique_keys;
+        if (self.options.profile.model_facts.is_some() || unique_keys.holds_always(&resource.name))
+            && let Some(key) = unique_keys.digest(resource, model)
         {
             record.additional = record.additional.iter().copied().chain([Some(key)]).collect();
         }

@@ -85,6 +85,8 @@ fn global_types_have_no_region_and_some_names_are_unique_everywhere() {
         client = at(client, scope);
         assert_eq!(client.create("AWS::S3::Bucket", &json!({"Name": "b"}))["ErrorCode"], "AlreadyExists", "{scope:?}");
         assert_eq!(listed(&client, "AWS::S3::Bucket"), 0);
+        let read = client.rejected("GetResource", &json!({"TypeName": "AWS::S3::Bucket", "Identifier": "b"}));
+        assert!(read.starts_with("ResourceNotFoundException"), "{scope:?}: {read}");
     }
 }
 

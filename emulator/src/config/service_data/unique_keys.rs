@@ -17,10 +17,16 @@ const SCOPE_SUFFIXES: [&str; 9] = ["Id", "Identifier", "Arn", "ARN", "Name", "Ty
 pub(crate) struct UniqueKeys {
     /// By type: the unique property, then the properties within which it is unique.
     keys: BTreeMap<String, Vec<String>>,
+    always: BTreeSet<String>,
     duplicates_allowed: BTreeSet<String>,
 }
 
 impl UniqueKeys {
+    /// Whether the key of a type also holds in a profile without model facts.
+    pub(crate) fn holds_always(&self, type_name: &str) -> bool {
+        self.always.contains(type_name)
+    }
+
     /// The unique property of a type, then the properties within which it is unique; empty if there is none.
     pub(crate) fn properties<'a>(&'a self, resource: &'a ResourceType) -> Vec<&'a str> {
         match self.keys.get(&resource.name) {

@@ -1,6 +1,6 @@
 //! Rejects a create or update whose unique key (see `data/unique.yaml`) belongs to another resource.
 //!
-//! Records have a unique key only if the profile has model facts.
+//! Records have a unique key only if the profile has model facts, or if that file lists the type under `always`.
 
 use crate::engine::store::{NewResource, TableKey, Txn};
 

@@ -133,6 +133,22 @@ fn names_are_unique_beside_generated_identifiers() {
 }
 
 #[test]
+fn security_group_names_are_unique_within_a_vpc_in_every_profile() {
+    let in_default_vpc = json!({"GroupName": "web", "GroupDescription": "d"});
+    let in_other_vpc = json!({"GroupName": "web", "GroupDescription": "d", "VpcId": "vpc-1"});
+    for client in [start(&[]), realistic()] {
+        for group in [&in_default_vpc, &in_other_vpc] {
+            let (id, _) = created(&client, GROUP, group);
+            assert_eq!(set(&client, GROUP, &id, "/Tags", json!([]))["OperationStatus"], "SUCCESS");
+            assert_eq!(client.create(GROUP, group)["ErrorCode"], "AlreadyExists", "{group}");
+            client.delete(GROUP, &id);
+            created(&client, GROUP, group);
+        }
+        created(&Client { region: "eu-west-2", ..client }, GROUP, &in_default_vpc);
+    }
+}
+
+#[test]
 fn ranges_addresses_and_route_keys_are_exclusive() {
     let range = |range: &str| json!({"CidrBlock": range});
     check_exclusive(
@@ -158,13 +174,14 @@ fn ranges_addresses_and_route_keys_are_exclusive() {
 #[test]
 fn snapshots_with_duplicate_names_import_and_stay_updatable() {
     let (lenient, client) = (start(&[]), realistic());
-    let group = json!({"GroupName": "web", "GroupDescription": "d", "VpcId": "vpc-1"});
-    let ids = [(); 2].map(|()| created(&lenient, GROUP, &group).0);
+    let type_name = "AWS::EC2::Subnet";
+    let subnet = json!({"CidrBlock": "10.0.1.0/24", "VpcId": "vpc-1"});
+    let ids = [(); 2].map(|()| created(&lenient, type_name, &subnet).0);
     client.emulator.admin().import(&lenient.emulator.admin().export(None), None).unwrap();
     for id in ids {
-        assert_eq!(set(&client, GROUP, &id, "/Tags", json!([]))["OperationStatus"], "SUCCESS");
+        assert_eq!(set(&client, type_name, &id, "/Tags", json!([]))["OperationStatus"], "SUCCESS");
     }
-    assert_eq!(client.create(GROUP, &group)["ErrorCode"], "AlreadyExists");
+    assert_eq!(client.create(type_name, &subnet)["ErrorCode"], "AlreadyExists");
 }
 
 #[test]
