@@ -172,6 +172,12 @@ stateful:
   - AWS::WorkSpaces::Workspace
   - AWS::WorkspacesInstances::Volume
 
+# A resource of a stateful type holds no data of its own if it has this property: its cluster has the storage.
+stateless-with:
+  AWS::DocDB::DBInstance: DBClusterIdentifier
+  AWS::Neptune::DBInstance: DBClusterIdentifier
+  AWS::RDS::DBInstance: DBClusterIdentifier
+
 # Identifiers that AWS derives from a name, so that they can be read before a create. In braces are a property, with
 # its default after `=`, or one of `account`, `region`, `partition` and `domain`.
 derived-identifiers:

@@ -13,6 +13,7 @@ use super::tokens::{array, list};
 pub struct Table {
     global: Vec<String>,
     stateful: Vec<String>,
+    stateless_with: BTreeMap<String, String>,
     derived_identifiers: BTreeMap<String, String>,
     creation_stamps: Vec<StampCall>,
 }
@@ -31,6 +32,7 @@ struct StampCall {
 
 pub fn emit(table: &Table) -> TokenStream {
     let identifiers = table.derived_identifiers.iter().map(|(cfn_type, format)| quote!((#cfn_type, #format)));
+    let members = table.stateless_with.iter().map(|(cfn_type, property)| quote!((#cfn_type, #property)));
     let calls = table.creation_stamps.iter().map(|call| {
         let StampCall { r#type: cfn_type, service, target, version, identifier, fields, result } = call;
         quote!(StampCall {
@@ -41,6 +43,7 @@ pub fn emit(table: &Table) -> TokenStream {
     TokenStream::from_iter([
         list("GLOBAL", &table.global),
         list("STATEFUL", &table.stateful),
+        array("STATELESS_WITH", &quote!((&str, &str)), members),
         array("DERIVED_IDENTIFIERS", &quote!((&str, &str)), identifiers),
         array("STAMP_CALLS", &quote!(StampCall), calls),
     ])

@@ -13,8 +13,8 @@ use crate::model::place::{Object, Place};
 use crate::process::clock;
 use crate::resources::custom;
 use crate::state::stored::StoredState;
-use crate::state::stored::annotations::{self, Annotations};
-use crate::state::stored::first_program::Blanks;
+use crate::state::stored::annotations::{self, Annotations, Takeover};
+use crate::state::stored::first_program::AssumedPaths;
 
 /// What the engine stores for an adopted resource.
 pub struct Adopted {
@@ -42,25 +42,25 @@ impl Adopted {
         for (name, value) in &mut inputs {
             forget_unverifiable(value, Object::of(resource).member(name).1);
         }
-        let blanks = Blanks::take(&mut inputs);
+        let assumed = AssumedPaths::take(&mut inputs);
         let mut outputs = StoredState::adopted(resource.into(), inputs.clone(), live).serialize();
         annotations::mark_claimed_at(&mut outputs, clock::now());
         let region = Some(region).filter(|_| !existence::is_global(resource.cfn_type()));
-        Self::new(inputs, outputs, blanks, region)
+        Self::new(inputs, outputs, assumed, region)
     }
 
     /// The state of a custom resource whose function has responded with `physical_id` and `data`. Returns `None` if no
     /// event could be sent with these inputs.
     pub fn custom_resource(mut inputs: Map, physical_id: &str, data: Value, region: &str) -> Option<Self> {
-        let blanks = Blanks::take(&mut inputs);
+        let assumed = AssumedPaths::take(&mut inputs);
         let outputs = custom::adopted(&inputs, physical_id, data)?;
-        Some(Self::new(inputs, outputs, blanks, Some(region)))
+        Some(Self::new(inputs, outputs, assumed, Some(region)))
     }
 
-    fn new(mut inputs: Map, mut outputs: Map, blanks: Blanks, region: Option<&str>) -> Self {
+    fn new(mut inputs: Map, mut outputs: Map, assumed: AssumedPaths, region: Option<&str>) -> Self {
         annotations::mark_import_inputs(&mut inputs);
         let region = region.map(str::to_owned);
-        Annotations { region, is_new_import: true, blanks: Some(blanks), ..Annotations::default() }
+        Annotations { region, takeover: Some(Takeover::Converted(assumed)), ..Annotations::default() }
             .put(&mut outputs, false);
         Self { inputs, outputs }
     }

@@ -11,10 +11,11 @@
 //! | `inputs`, `config` | autonaming and validation of resource inputs; provider configuration |
 //! | `state` | inputs and outputs to store after a write, refresh or import |
 //! | `change` | diffs, JSON patches and previewed outputs |
+//! | `step` | what one call of the engine passes to a later one |
 //! | `aws` | credentials, service clients and the create journal |
 //! | `lifecycle` | Check, Diff, Create, Read, Update, Delete and List over plain values |
 //! | `resources`, `functions` | the hand-written resources; Invoke |
-//! | `stack` | rules across the resources, providers and runs of a stack: regions, reverts, claims, data and emptying |
+//! | `stack` | rules across the resources, providers and runs of a stack: regions, accounts, reverts, deletion and emptying |
 //! | `adopted` | the state of a resource that the converter takes over from a CloudFormation stack or a discovery |
 //! | `packages` | packages that Parameterize builds from a user's schemas |
 //! | `published_sdk` | the schema and the imported inputs for programs on a published SDK |
@@ -46,6 +47,7 @@ pub mod rpc;
 mod stack;
 pub mod state;
 pub mod state_keys;
+mod step;
 
 #[doc(hidden)]
 pub use released::*;

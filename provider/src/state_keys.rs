@@ -45,6 +45,9 @@ pub(crate) const SHARED: &str = "__shared";
 /// The region in which a regional resource exists.
 pub(crate) const REGION: &str = "__region";
 
+/// The account whose credentials manage the resource.
+pub(crate) const ACCOUNT: &str = "__account";
+
 /// The states that this one replaced, while a revert may need them.
 pub(crate) const PREVIOUS: &str = "__previous";
 

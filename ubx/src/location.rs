@@ -73,14 +73,13 @@ impl fmt::Display for Location {
     }
 }
 
-/// Returns the name of a provider's tag. It depends on the configured region, because two providers of one name are in
-/// the state while a change of that region replaces the resources.
+/// Returns the name of a provider's tag. It depends on the configured region, which an IR may change.
 pub(crate) fn tag(provider: &str, settings: &Settings) -> String {
     format!("{TAG_PREFIX}{:.16}", digest([provider, &configured_region(settings).unwrap_or_default()]))
 }
 
-/// Whether the change of settings may replace every resource, which the old provider then deletes.
-pub(crate) fn may_replace(old: &Settings, new: &Settings) -> bool {
+/// Whether both settings name a region, and these differ.
+pub(crate) fn changes_region(old: &Settings, new: &Settings) -> bool {
     matches!((configured_region(old), configured_region(new)), (Some(old), Some(new)) if old != new)
 }
 

@@ -20,7 +20,7 @@ pub use diff::{ConfigDiff, diff};
 pub use endpoints::{Endpoints, SERVICES, shown_url};
 pub use error::{ConfigError, REGION_DESCRIPTION};
 pub use secret::{NOT_SENDABLE, Secret, sendable};
-pub(crate) use stack::StackSettings;
+pub(crate) use stack::{FORMER_REGION, FormerRegions, StackSettings};
 pub use warnings::warnings;
 
 mod account_guard;
@@ -35,7 +35,6 @@ mod endpoints;
 mod error;
 mod exclusive_lists;
 mod formats;
-pub(crate) mod former_region;
 pub(crate) mod inherit;
 pub mod keys;
 mod parse;

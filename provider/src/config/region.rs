@@ -34,6 +34,21 @@ pub(crate) fn fallback_warning(inputs: &Map, fallback: Fallback<'_>) -> Option<S
     typo_warning(inputs, &origin, &name)
 }
 
+/// A warning if the region changes although no `region` was edited: it was added or removed, or a profile has it.
+pub(crate) fn change_warning(olds: &Map, news: &Map, fallback: Fallback<'_>) -> Option<String> {
+    let in_effect = |inputs| configured(inputs).ok()?.or_else(|| Some(fallback(inputs)?.1));
+    let old = in_effect(olds)?;
+    let new = in_effect(news)?;
+    let is_edit = [olds, news].into_iter().all(|inputs| matches!(configured(inputs), Ok(Some(_))));
+    (!is_edit && !is_same(&old, &new)).then(|| {
+        format!(
+            "in this environment, the provider's region changes from {} to {}; no existing resource moves",
+            Reader::new(olds).shown("region", &old),
+            Reader::new(news).shown("region", &new)
+        )
+    })
+}
+
 /// Whether two strings name the same region.
 pub(crate) fn is_same(one: &str, other: &str) -> bool {
     one.trim().eq_ignore_ascii_case(other.trim())

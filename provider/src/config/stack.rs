@@ -1,39 +1,134 @@
-//! The settings that decide whether a resource may move or lose its data.
+//! The settings that decide where a resource is looked for, and whether it may lose its data.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::{Mutex, PoisonError};
 
-use value::{Map, Urn};
+use value::{Map, Urn, Value};
 
-use super::former_region::FormerRegion;
-use super::{ConfigError, parse, region};
+use super::{ConfigError, inherit, parse, region};
+use crate::diagnostics::hints::shell_quote;
+
+/// The region that a provider had before a move by release 1.85.1001. A final `?` marks a guess.
+pub(crate) const FORMER_REGION: &str = "__formerRegion";
 
 /// They are apart from [`super::Configuration`], which is released and cannot gain a field.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub(crate) struct StackSettings {
-    /// Whether the provider's inputs have a region. One from the environment moves nothing.
-    pub(crate) has_region: bool,
     pub(crate) is_region_secret: bool,
-    pub(crate) former_region: Option<FormerRegion>,
     protects_data: bool,
     allowed_losses: Vec<String>,
+    /// The length of `allowDataLoss` in the stack's config, or `None` if the program sets the protection.
+    configured_losses: Option<usize>,
 }
 
 impl StackSettings {
-    /// Reads the arguments of Configure; see [`super::read`].
-    pub(crate) fn read(args: &Map, variables: &BTreeMap<String, String>) -> Result<Self, ConfigError> {
+    /// Reads the arguments of Configure; see [`super::read`]. `stack_json` is [`inherit::VARIABLE`].
+    ///
+    /// The stack's config is newer than the inputs of a default provider, which a destroy takes from the state.
+    pub(crate) fn read(
+        args: &Map,
+        variables: &BTreeMap<String, String>,
+        urn: Option<&Urn>,
+        stack_json: &str,
+    ) -> Result<Self, ConfigError> {
         let values = parse::merge(args, variables);
-        let reader = parse::Reader::new(&values);
+        let config: BTreeMap<String, String> = serde_json::from_str(stack_json).unwrap_or_default();
+        let (own_flag, own_losses) = protection(&values)?;
+        let (flag, losses) = protection(&config.into_iter().map(|(key, text)| (key, Value::from(text))).collect())?;
+        let is_default = urn.and_then(inherit::default_provider_package) == Some("aws-native");
+        let is_in_code = !is_default && own_flag.is_some();
+        let is_superseded = is_default && (flag.is_some() || !losses.is_empty());
+        let own_losses = own_losses.into_iter().filter(|_| !is_superseded);
         Ok(Self {
-            has_region: region::configured(&values)?.is_some(),
-            is_region_secret: reader.is_secret("region"),
-            former_region: FormerRegion::stored(&values),
-            protects_data: reader.boolean("protectData")?.unwrap_or(false),
-            allowed_losses: reader.strings("allowDataLoss")?.unwrap_or_default(),
+            is_region_secret: parse::Reader::new(&values).is_secret("region"),
+            protects_data: flag.filter(|_| !is_in_code).or(own_flag).unwrap_or(false),
+            configured_losses: (!is_in_code).then_some(losses.len()),
+            allowed_losses: own_losses.chain(losses.into_iter().filter(|_| !is_in_code)).collect(),
         })
     }
 
     /// Whether `protectData` applies to this resource.
     pub(crate) fn protects_data_of(&self, urn: &Urn) -> bool {
         self.protects_data && !self.allowed_losses.iter().any(|name| name == urn.name() || name == urn.as_str())
+    }
+
+    /// The step that exempts this resource. Other resources may have its logical name.
+    pub(crate) fn allowance(&self, urn: &Urn) -> String {
+        let urn = shell_quote(urn.as_str());
+        match self.configured_losses {
+            Some(index) => format!("run `pulumi config set --path 'aws-native:allowDataLoss[{index}]' {urn}`"),
+            None => format!(
+                "add {urn} to `allowDataLoss` of its provider in the program, which `pulumi destroy` reads only with \
+                 `--run-program`"
+            ),
+        }
+    }
+}
+
+fn protection(values: &Map) -> Result<(Option<bool>, Vec<String>), ConfigError> {
+    let reader = parse::Reader::new(values);
+    Ok((reader.boolean("protectData")?, reader.strings("allowDataLoss")?.unwrap_or_default()))
+}
+
+/// A region in which a resource may exist whose state shows none.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct FormerRegion {
+    pub(crate) name: String,
+    /// Whether this provider's own inputs record it. Otherwise a resource there counts only with a generated id.
+    pub(crate) is_trusted: bool,
+}
+
+/// The former regions that DiffConfig and Configure have shown in one run.
+#[derive(Default)]
+pub(crate) struct FormerRegions(Mutex<BTreeSet<FormerRegion>>);
+
+impl FormerRegions {
+    /// Adds the regions in a provider's inputs: its own ones, or the old side of a DiffConfig.
+    pub(crate) fn add(&self, inputs: &Map, are_own: bool) {
+        let stored = inputs.get(FORMER_REGION).and_then(|region| region.unsecret().as_str());
+        let stored = stored.map(|text| (text.trim_end_matches('?').to_owned(), are_own && !text.ends_with('?')));
+        let configured = region::configured(inputs).ok().flatten().filter(|_| !are_own).map(|name| (name, false));
+        let regions = stored.into_iter().chain(configured).map(|(name, is_trusted)| FormerRegion { name, is_trusted });
+        self.0.lock().unwrap_or_else(PoisonError::into_inner).extend(regions);
+    }
+
+    pub(crate) fn other_than(&self, current: &str) -> Vec<FormerRegion> {
+        let regions = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        regions.iter().filter(|former| !region::is_same(&former.name, current)).cloned().collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn config_covers_every_provider_and_lifts_no_protection_in_code() {
+        let protects = json!({"protectData": "true"});
+        let allows = json!({"protectData": "true", "allowDataLoss": r#"["orders"]"#});
+        let lifts = json!({"protectData": "false"});
+        for (provider, own, config, expected) in [
+            ("east", &json!({}), &protects, true),
+            ("east", &json!({}), &allows, false),
+            ("east", &json!({"allowDataLoss": ["other"]}), &protects, true),
+            ("east", &json!({"allowDataLoss": ["orders"]}), &protects, false),
+            ("east", &protects, &allows, true),
+            ("east", &protects, &lifts, true),
+            ("east", &lifts, &protects, false),
+            ("default", &json!({}), &protects, true),
+            ("default", &protects, &json!({}), true),
+            ("default_1_84_0", &protects, &allows, false),
+            ("default", &allows, &protects, true),
+            ("default", &protects, &lifts, false),
+        ] {
+            let urn = |token, name| Urn::new("dev", "test", None, token, name).unwrap();
+            let args = value::json::from_json(own).as_object().cloned().unwrap();
+            let provider_urn = urn("pulumi:providers:aws-native", provider);
+            let settings = StackSettings::read(&args, &BTreeMap::new(), Some(&provider_urn), &config.to_string());
+            let is_protected = settings.unwrap().protects_data_of(&urn("aws-native:dynamodb:Table", "orders"));
+            assert_eq!(is_protected, expected, "{provider} {own} {config}");
+        }
     }
 }

@@ -39,7 +39,7 @@ impl Lifecycle<'_> {
             tracker.end(&checked.inputs);
         }
         if let Some(journal) = self.journal {
-            journal.steps.checked(urn.as_str(), &checked.inputs);
+            journal.steps.with(urn.as_str(), |step| step.checked(&checked.inputs));
         }
         Ok(checked)
     }

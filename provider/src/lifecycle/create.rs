@@ -35,7 +35,11 @@ impl Lifecycle<'_> {
         for warning in advice::unseen_inputs::warnings(resource, None, &inputs) {
             cloud.warn(urn.as_str(), &warning).await;
         }
+        let namesake = || self.journal?.steps.namesake(resource, &inputs);
         if preview {
+            if let Some(warning) = namesake().and_then(|holder| advice::collision::warning(resource, &urn, &holder)) {
+                cloud.warn(urn.as_str(), &warning).await;
+            }
             return Ok(CreateResult { id: String::new(), properties: predict::create(resource_type, &inputs) });
         }
         let desired = convert::to_cfn(&inputs, object).map_err(|error| unconvertible(resource, &error))?;
@@ -61,6 +65,7 @@ impl Lifecycle<'_> {
             },
             Err(CreateFailure::Nothing(error)) => {
                 let text = self.collision_with_missing(&urn, &error);
+                let text = text.or_else(|| advice::collision::error(resource, &urn, &namesake()?, &error));
                 let text = text.unwrap_or_else(|| advice::create(resource, &urn, &inputs, &error));
                 return Err(advice::to_failure(&error, format!("creating resource: {text}")));
             }

@@ -14,6 +14,7 @@ use crate::compare::transforms::report;
 use crate::inputs::autoname::origin::NameOrigin;
 use crate::lifecycle::advice;
 use crate::state::stored::StoredState;
+use crate::step::{DiffKind, Step};
 
 impl Lifecycle<'_> {
     /// Compares new inputs with the checkpoint, or else with the engine's old inputs, or else with the outputs that the
@@ -37,7 +38,8 @@ impl Lifecycle<'_> {
         );
         let (olds, news, recorded) = (sides.state.outputs(), &*sides.news, sides.recorded());
         let mut plan = sides.plan();
-        let is_probe = self.journal.is_some_and(|journal| journal.steps.is_probe(request.urn.as_str(), &request.news));
+        let classify = |step: &mut Step| step.classify(&request.news);
+        let is_probe = self.journal.is_some_and(|it| it.steps.with(request.urn.as_str(), classify) == DiffKind::Probe);
         if is_probe {
             plan.limit_to_probe(resource_type, news);
         }
@@ -57,31 +59,10 @@ impl Lifecycle<'_> {
             true => Vec::new(),
             false => Stable::of(resource, recorded.inputs, news).names(olds, before, news).map(str::to_owned).collect(),
         };
-        let mut warnings = warnings(resource, &plan, news);
+        let mut warnings = alternatives_to_update(resource, &sides, &plan);
         warnings.extend(plan.rules_ended.then(|| report::ended(resource)));
         warnings.extend(unowned_values(&sides, &plan));
         warnings.extend(advice::hidden::earlier_refresh(resource, &sides, &plan).filter(|_| !is_probe));
-        if plan.replaces.is_empty() && !sides.withheld_nulls.is_empty() {
-            warnings.push(format!(
-            "the resource was created without the nulls in {}, which cannot be updated; remove them from the program, \
-             or apply them with `pulumi up --replace`",
-            sides.withheld_nulls.join(", ")
-        ));
-        }
-        if plan.replaces.is_empty() && !sides.withheld_tags.is_empty() {
-            warnings.push(format!(
-            "the resource keeps its tags, which differ from defaultTags in {}: {} accepts tags only at creation; to \
-             apply them, replace it with `pulumi up --replace`",
-            sides.withheld_tags.iter().map(String::as_str).collect::<Vec<_>>().join(", "),
-            resource.cfn_type()
-        ));
-        }
-        // Each of these may have advised a replacement, whose cost is named once.
-        if let Some(warning) =
-            warnings.iter_mut().rfind(|warning| warning.contains("replace")).filter(|_| plan.replaces.is_empty())
-        {
-            warning.push_str(&advice::data::cost_clause(resource.cfn_type()));
-        }
         // The dependent's own Diff follows, with values that it can judge.
         if is_probe && plan.replaces.is_empty() {
             warnings.clear();
@@ -125,35 +106,56 @@ fn unowned_values(sides: &Sides<'_>, plan: &Plan) -> Vec<String> {
     warnings
 }
 
-fn warnings(resource: Resource, plan: &Plan, news: &Map) -> Vec<String> {
+/// Warnings about what an update may not apply. The last one that advises a replacement names its cost.
+fn alternatives_to_update(resource: Resource, sides: &Sides<'_>, plan: &Plan) -> Vec<String> {
+    let cfn_type = resource.cfn_type();
     let mut warnings = Vec::new();
-    if plan.replaces.is_empty() && !plan.conditional.is_empty() {
-        let paths = plan.conditional.iter().map(String::as_str).collect::<Vec<_>>().join(", ");
+    if let Some(tags) = plan.tags.as_ref().filter(|tags| !plan.replaces.contains(*tags))
+        && resource.tags().is_some_and(|tags| !tags.updatable)
+    {
         warnings.push(format!(
-            "AWS may reject the change of {paths}: {} can only sometimes update it in place; if so, the resource \
-             option `replaceOnChanges` helps",
-            resource.cfn_type()
+            "changing {tags} may fail: the schema of {cfn_type} does not allow tag updates; if it fails, replace the \
+             resource with `pulumi up --replace`"
         ));
     }
-    if plan.replaces.is_empty() && !plan.detailed.is_empty() {
-        let nested = obstacles::nested_unpatchable(resource, news);
+    if !plan.replaces.is_empty() {
+        return warnings;
+    }
+    if !plan.conditional.is_empty() {
+        let paths = plan.conditional.iter().map(String::as_str).collect::<Vec<_>>().join(", ");
+        warnings.push(format!(
+            "AWS may reject the change of {paths}: {cfn_type} can only sometimes update it in place; if so, the resource \
+             option `replaceOnChanges` helps"
+        ));
+    }
+    if !plan.detailed.is_empty() {
+        let nested = obstacles::nested_unpatchable(resource, &sides.news);
         let mut unpatchable: Vec<&str> = advice::unpatchable_properties(resource);
         unpatchable.extend(nested.iter().map(String::as_str));
         if !unpatchable.is_empty() {
             warnings.push(format!("this update may fail: {}", advice::cannot_be_patched(&unpatchable)));
         }
-        let unchangeable = obstacles::unchangeable(resource, plan);
-        if !unchangeable.is_empty() {
-            warnings.push(format!("this update may fail: {}", advice::beyond_update::cannot_be_changed(&unchangeable)));
-        }
     }
-    let has_immutable_tags = resource.tags().is_some_and(|tags| !tags.updatable);
-    if let Some(tags) = plan.tags.as_ref().filter(|tags| has_immutable_tags && !plan.replaces.contains(*tags)) {
+    if !sides.withheld_nulls.is_empty() {
         warnings.push(format!(
-            "changing {tags} may fail: the schema of {} does not allow tag updates; if it fails, replace the \
-             resource with `pulumi up --replace`",
-            resource.cfn_type()
+            "the resource was created without the nulls in {}, which cannot be updated; remove them from the program, \
+             or apply them with `pulumi up --replace`",
+            sides.withheld_nulls.join(", ")
         ));
+    }
+    if !sides.withheld_tags.is_empty() {
+        warnings.push(format!(
+            "the resource keeps its tags, which differ from defaultTags in {}: {cfn_type} accepts tags only at creation; to \
+             apply them, replace it with `pulumi up --replace`",
+            sides.withheld_tags.iter().map(String::as_str).collect::<Vec<_>>().join(", ")
+        ));
+    }
+    if let Some(warning) = warnings.last_mut() {
+        warning.push_str(&advice::data::cost_clause(cfn_type));
+    }
+    let unchangeable = if plan.detailed.is_empty() { Vec::new() } else { obstacles::unchangeable(resource, plan) };
+    if !unchangeable.is_empty() {
+        warnings.push(format!("this update may fail: {}", advice::beyond_update::cannot_be_changed(&unchangeable)));
     }
     warnings
 }

@@ -82,6 +82,6 @@ impl<'a> Lifecycle<'a> {
 
     /// The origin of the name in `inputs`, if this step's Check has found it.
     fn name_origin(self, urn: &Urn, inputs: &Map) -> Option<NameOrigin> {
-        self.journal?.names.origin(urn.as_str(), inputs)
+        self.journal?.steps.with(urn.as_str(), |step| step.name.as_ref()?.origin_in(inputs))
     }
 }

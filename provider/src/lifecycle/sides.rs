@@ -11,7 +11,7 @@ use crate::model::resource_type::ResourceType;
 use crate::model::tags::immutable::{self, Withheld};
 use crate::state::adoption::{Adoption, Gap};
 use crate::state::shared_lists::Finding;
-use crate::state::stored::{Assumed, StoredState};
+use crate::state::stored::{StoredState, TakenOver};
 
 pub(super) struct Sides<'a> {
     resource_type: ResourceType,
@@ -26,7 +26,7 @@ pub(super) struct Sides<'a> {
     /// The imported entries of shared lists that the program omits.
     pub(super) omitted: Vec<Finding>,
     /// The values that the state has taken over from the program, and that only an update can store.
-    pub(super) assumed: Assumed,
+    pub(super) assumed: TakenOver,
     /// The top-level properties in whose immutable values `news` omits the program's nulls.
     pub(super) withheld_nulls: Vec<String>,
     /// The keys of the default tags whose changes `news` omits, because the tags are immutable.

@@ -43,7 +43,6 @@ impl Provider {
         // The Delete of `lumirpc` carries no state, so there the input stays unknown.
         let force_destroy = (!self.is_lumi).then(|| ForceDestroy::take(kind, &mut check.news));
         ForceDestroy::take(kind, &mut check.olds);
-        run.memory.checked(&request.urn);
         let has_assets =
             check.news.values().any(|input| input.any(&|value| matches!(value, Value::Asset(_) | Value::Archive(_))));
         let failures = if has_assets && !matches!(kind, Kind::Object) {
@@ -54,6 +53,10 @@ impl Provider {
         let (configured, defaults) = (run.configured.get(), Settings::default());
         let configured = configured.as_deref();
         let settings = configured.map_or(&defaults, |configured| &configured.configuration.settings);
+        let clients = configured.map(|configured| move |region: &str| self.clients(configured, region));
+        let stack = configured.zip(clients.as_ref()).map(|(configured, clients)| configured.stack(&run, clients));
+        let failed = |failure| status::failure(failure, &None, &[&request.news, &request.olds]);
+        let replaced = stack.map(|stack| stack.check(&check)).transpose().map_err(failed)?.flatten();
         let checked = match kind {
             _ if !failures.is_empty() => Ok(CheckResult { inputs: check.news, failures, warnings: Vec::new() }),
             Kind::Standard(resource_type) => {
@@ -63,9 +66,10 @@ impl Provider {
                     region.zip(offered_in.as_deref()).map(|(region, offered_in)| Absence { region, offered_in });
                 self.warn(&request.urn, unsupported_types::warning(*resource_type).as_slice()).await;
                 let lifecycle = self.lifecycle(resource_type, configured);
-                let stack = configured.map(|configured| configured.stack(&run.memory));
-                if let Some(name) = stack.and_then(|stack| stack.former_name((*resource_type, lifecycle), &check)) {
-                    check.olds = name;
+                if let Some((stack, plan)) = stack.zip(replaced) {
+                    let checked = lifecycle.check(check.clone(), settings, absent).map_err(failed)?;
+                    let decision = Box::pin(stack.check_replacement(resource_type, &check.urn, plan, &checked));
+                    check.olds = self.cancelable(decision).await.map_err(failed)?.unwrap_or_default();
                 }
                 lifecycle.check(check, settings, absent)
             }
@@ -77,8 +81,7 @@ impl Provider {
             Kind::Custom => Ok(custom::check(check)),
             Kind::Object => Box::pin(self.cancelable(object::check(check))).await,
         };
-        let mut checked =
-            checked.map_err(|failure| status::failure(failure, &None, &[&request.news, &request.olds]))?;
+        let mut checked = checked.map_err(failed)?;
         force_destroy.into_iter().for_each(|force_destroy| force_destroy.check(kind, &mut checked));
         self.warn(&request.urn, &checked.warnings).await;
         let failures: Vec<_> = checked.failures.into_iter().map(check_failure).collect();

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use protocol::codec::{EncodeOptions, encode};
 use tonic::Status;
-use value::Map;
+use value::{Map, Urn};
 
 use super::configured::Configured;
 use super::run::Run;
@@ -12,7 +12,6 @@ use super::{Provider, decode, diff, pb, status};
 use crate::aws::identity::{self, IdentityError};
 use crate::aws::journal::claims::Caller;
 use crate::aws::journal::{self, Journal, Place};
-use crate::config::former_region::{self, FormerRegion};
 use crate::config::{self, ConfigError, Configuration, Connection, Credentials, StackSettings, redaction, region};
 use crate::diagnostics::redact::Secrets;
 use crate::lifecycle::CheckFailure;
@@ -28,7 +27,8 @@ impl Provider {
         // Return the raw inputs, not the parsed ones, to preserve settings that this version does not know.
         let mut inputs = inputs.unwrap_or_default();
         let olds = decode::field(&request.olds, decode::RECORDED, "malformed old inputs").unwrap_or_default();
-        if let Some(former) = former_region::remembered(&olds, &news, &|inputs| self.fallback_region(inputs)) {
+        if let Some(former) = olds.get(config::FORMER_REGION) {
+            let former = Map::from([(config::FORMER_REGION.to_owned(), former.clone())]);
             // Concatenated protobuf messages decode as their union.
             inputs = [inputs, encode(&former, EncodeOptions::KEEP)].concat().into();
         }
@@ -43,10 +43,9 @@ impl Provider {
             decode::NEW_CONFIGURATION,
             "diffConfig failed because of malformed resource inputs",
         )?;
-        let warning = former_region::change_warning(&olds, &news, &|inputs| self.fallback_region(inputs));
+        let warning = region::change_warning(&olds, &news, &|inputs| self.fallback_region(inputs));
         self.warn(&request.urn, warning.as_slice()).await;
-        let (run, former) = (self.run(), FormerRegion::of(&olds, &|inputs| self.fallback_region(inputs)));
-        run.memory.compared_providers(former, run.configured.get().is_some());
+        self.run().former_regions.add(&olds, false);
         Ok(diff::configuration(&config::diff(&olds, &news)))
     }
 
@@ -85,13 +84,21 @@ impl Provider {
         let configuration =
             config::read(args, &variables, &self.variables).map_err(|error| status::configuration(&error))?;
         let connection = Connection::read(args, &variables).map_err(|error| status::configuration(&error))?;
-        let stack_settings = StackSettings::read(args, &variables).map_err(|error| status::configuration(&error))?;
+        let urn = request.urn.as_deref().and_then(|urn| Urn::parse(urn).ok());
+        let stack_settings = StackSettings::read(
+            args,
+            &variables,
+            urn.as_ref(),
+            &(self.variables)(config::inherit::VARIABLE).unwrap_or_default(),
+        )
+        .map_err(|error| status::configuration(&error))?;
 
         // A new provider's ID is unknown in a preview. The empty ID matches no journal entry.
         let unknown = value::Unknown::String.sentinel();
         let provider_id =
             request.id.filter(|id| !id.is_empty()).map(|id| if id == unknown { String::new() } else { id });
         let run = self.run();
+        run.former_regions.add(args, true);
         let _configuring = run.configured.configuring.lock().await;
         match run.configured.get() {
             None => {
@@ -162,6 +169,7 @@ impl Provider {
             configuration,
             connection,
             stack_settings,
+            account: session.known_account().map(str::to_owned),
             session,
             home,
             other_regions: Default::default(),
@@ -195,12 +203,11 @@ impl Provider {
 
     fn caller(&self, Configured { configuration, session, .. }: &Configured) -> Caller {
         let Configuration { credentials, assume_roles, shared_credentials_file, .. } = configuration;
-        // `Debug` hides keys and tokens, so it tells only these sources apart.
-        let source = matches!(credentials, Credentials::Default | Credentials::Profile(_)).then(|| {
-            let environment = ["AWS_PROFILE", "AWS_ACCESS_KEY_ID", "AWS_ROLE_ARN"].map(self.variables);
-            format!("{:?}", (credentials, assume_roles, shared_credentials_file, environment))
-        });
-        Caller::new(&self.endpoint(configuration), session.known_account(), source.as_deref())
+        // `Debug` hides keys.
+        let key = if let Credentials::Static { access_key, .. } = credentials { access_key.expose() } else { "" };
+        let environment = ["AWS_PROFILE", "AWS_ACCESS_KEY_ID", "AWS_ROLE_ARN"].map(self.variables);
+        let source = format!("{:?}{key}", (credentials, assume_roles, shared_credentials_file, environment));
+        Caller::new(&self.endpoint(configuration), session.known_account(), &source)
     }
 }
 

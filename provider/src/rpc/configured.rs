@@ -3,19 +3,22 @@
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, PoisonError, RwLock};
 
+use super::run::Run;
 use crate::aws::Clients;
 use crate::aws::identity::Session;
 use crate::aws::journal::Journal;
 use crate::config::{Configuration, Connection, StackSettings};
 use crate::diagnostics::redact::Secrets;
 use crate::model::tags::TagRules;
-use crate::stack::{Memory, Stack};
+use crate::stack::{RegionalClients, Stack};
 
 /// A configured provider.
 pub(super) struct Configured {
     pub(super) configuration: Configuration,
     pub(super) connection: Connection,
     pub(super) stack_settings: StackSettings,
+    /// The account, unless Configure has skipped the lookup.
+    pub(super) account: Option<String>,
     /// The region, account and credentials.
     pub(super) session: Arc<Session>,
     /// The clients of the provider's region.
@@ -28,8 +31,16 @@ pub(super) struct Configured {
 }
 
 impl Configured {
-    pub(super) fn stack<'a>(&'a self, memory: &'a Memory) -> Stack<'a> {
-        Stack { settings: &self.stack_settings, region: &self.session.region, journal: &self.journal, memory }
+    pub(super) fn stack<'a>(&'a self, run: &'a Run, clients: RegionalClients<'a>) -> Stack<'a> {
+        Stack {
+            settings: &self.stack_settings,
+            region: &self.session.region,
+            account: self.account.as_deref(),
+            former_regions: &run.former_regions,
+            journal: &self.journal,
+            clients,
+            cancellation: &run.operations,
+        }
     }
 }
 

@@ -8,10 +8,7 @@ use super::configured::Configured;
 use super::run::Run;
 use super::{Field, Provider, decode, diff, pb, status};
 use crate::aws::Clients;
-use crate::lifecycle::{
-    CreateRequest, CreateResult, DeleteRequest, DiffRequest, Failure, ReadFound, ReadRequest, UpdateRequest,
-};
-use crate::model::resource_type::ResourceType;
+use crate::lifecycle::{CreateRequest, DeleteRequest, DiffRequest, Failure, ReadFound, ReadRequest, UpdateRequest};
 use crate::model::tags;
 use crate::resources::Kind;
 use crate::resources::custom::{self, CustomResource};
@@ -19,15 +16,15 @@ use crate::resources::object::{self, BucketObject};
 use crate::stack::{Emptying, ForceDestroy};
 use crate::state::checkpoint;
 use crate::state::stored::StoredState;
-use crate::state::stored::annotations::{self, Annotations, Predecessor};
+use crate::state::stored::annotations::{self, Annotations, Takeover};
 use crate::{published_sdk, stack};
 
 impl Provider {
     pub(super) async fn diff_resource(&self, request: pb::DiffRequest) -> Result<pb::DiffResponse, Status> {
         let urn = decode::urn(&request.urn)?;
         let kind = self.kind(urn.type_token(), "Resource")?;
-        let Sides { olds, old_inputs, news, annotations, force_destroy } =
-            Sides::read(kind, &request.olds, &request.old_inputs, &request.news)?;
+        let Decoded { olds, old_inputs, news, annotations, force_destroy } =
+            Decoded::read(kind, &request.olds, &request.old_inputs, &request.news)?;
         let run = self.run();
         let configured = run.configured.get();
         let journal = configured.as_ref().map(|configured| &*configured.journal);
@@ -47,9 +44,10 @@ impl Provider {
             {
                 result.warnings.extend(tags::defaults::replacement_warning(*resource, &result.replaces));
             }
-            let stack = configured.stack(&run.memory);
-            let entry = stack.entry(kind, &diff.urn, &diff.id, &diff.olds, annotations).map_err(failed)?;
-            stack.plan(entry, &diff, &mut result).map_err(failed)?;
+            let clients = |region: &str| self.clients(configured, region);
+            let stack = configured.stack(&run, &clients);
+            let entry = stack.entry(kind, &diff.urn, &diff.id, &diff.olds, annotations).await.map_err(failed)?;
+            stack.plan(entry, &diff, &mut result).await.map_err(failed)?;
         }
         result
             .warnings
@@ -80,10 +78,14 @@ impl Provider {
             clients: &configured.home,
             region: &configured.session.region,
         };
+        let clients = |region: &str| self.clients(&configured, region);
+        let stack = configured.stack(&run, &clients);
         let mut previous = Vec::new();
         let mut result = match kind {
             Kind::Standard(resource_type) => {
-                self.create_or_take_back(resource_type, create, target, &mut previous).await
+                stack
+                    .create(resource_type, self.lifecycle(resource_type, Some(&configured)), create, &mut previous)
+                    .await
             }
             Kind::Extension(extension) => {
                 Box::pin(extension.create(create, &configured.journal, &configured.home.cloud)).await
@@ -92,7 +94,7 @@ impl Provider {
             Kind::Object => Box::pin(target.bucket_object().create(create)).await,
         };
         if !request.preview {
-            configured.stack(&run.memory).created(kind, &urn, (previous, &force_destroy), &mut result);
+            stack.created(kind, &urn, previous, &force_destroy, &mut result);
         }
         let result =
             result.map_err(|failure| self.failed(failure, kind, &request.properties, &[&request.properties]))?;
@@ -101,37 +103,6 @@ impl Provider {
             properties: Some(encode(&result.properties, kind.encoding())),
             refresh_before_update: false,
         })
-    }
-
-    /// `previous` receives the states that the new one must keep for a revert.
-    async fn create_or_take_back(
-        &self,
-        resource_type: ResourceType,
-        create: CreateRequest,
-        Target { run, configured, clients, .. }: Target<'_>,
-        previous: &mut Vec<Predecessor>,
-    ) -> Result<CreateResult, Failure> {
-        let (stack, lifecycle) = (configured.stack(&run.memory), self.lifecycle(resource_type, Some(configured)));
-        if create.preview {
-            self.warn(create.urn.as_str(), stack.name_conflict(*resource_type, &create).as_slice()).await;
-            return lifecycle.create(create, &clients.cloud).await;
-        }
-        let mut replaced = stack.take_replaced(&create.urn);
-        if let Some(old) = &mut replaced.current {
-            let clients = self.clients(configured, &old.region);
-            let stamp = Box::pin(clients.services.creation_stamp(resource_type.cfn_type(), &old.id));
-            old.stamp = run.operations.run_until_cancelled(stamp).await.flatten();
-        }
-        let mut result =
-            match Box::pin(stack.take_back((resource_type, lifecycle), &create, &mut replaced, clients)).await {
-                Some(result) => result,
-                None => lifecycle.create(create.clone(), &clients.cloud).await,
-            };
-        if let Err(Failure::Refused { message, .. }) = &mut result {
-            stack.explain_collision(*resource_type, &create, message);
-        }
-        *previous = replaced.into_previous();
-        result
     }
 
     pub(super) async fn read_resource(&self, request: pb::ReadRequest) -> Result<pb::ReadResponse, Status> {
@@ -149,15 +120,17 @@ impl Provider {
         let created_at = read.properties.as_ref().and_then(StoredState::creation_time);
         let is_import = read.properties.as_ref().and_then(checkpoint::inputs).is_none()
             && read.inputs.as_ref().is_none_or(Map::is_empty);
-        let stack = configured.stack(&run.memory);
+        let clients = |region: &str| self.clients(&configured, region);
+        let stack = configured.stack(&run, &clients);
         // A `get` with arguments sends them as both, and names no stored resource either.
         let is_stored = read.properties != read.inputs;
         let force_destroy = read.inputs.as_mut().map(|inputs| ForceDestroy::take(kind, inputs));
-        let entry = read.properties.as_mut().filter(|outputs| is_stored && !outputs.is_empty()).map(|outputs| {
+        let mut entry = None;
+        if let Some(outputs) = read.properties.as_mut().filter(|outputs| is_stored && !outputs.is_empty()) {
             let annotations = stack::take_annotations(kind, outputs, read.inputs.as_mut());
-            stack.entry(kind, &urn, &request.id, outputs, annotations)
-        });
-        let entry = entry.transpose().map_err(failed)?;
+            let stored = stack.entry(kind, &urn, &request.id, outputs, annotations).await.map_err(failed)?;
+            stack.check_account(entry.insert(stored)).map_err(failed)?;
+        }
         let region = entry.as_ref().map_or(stack.region, stack::Entry::region);
         let clients = self.clients(&configured, region);
         let _entry = self.inflight.enter("Read", &request.urn);
@@ -215,15 +188,17 @@ impl Provider {
         let urn = decode::urn(&request.urn)?;
         let (run, configured) = (self.run(), self.configured()?);
         let kind = self.kind(urn.type_token(), "Resource")?;
-        let Sides { olds, old_inputs, news, annotations, force_destroy } =
-            Sides::read(kind, &request.olds, &request.old_inputs, &request.news)?;
+        let Decoded { olds, old_inputs, news, annotations, force_destroy } =
+            Decoded::read(kind, &request.olds, &request.old_inputs, &request.news)?;
         let failed = |failure| {
             self.failed(failure, kind, &request.old_inputs, &[&request.news, &request.old_inputs, &request.olds])
         };
         configured.journal.settle(&request.urn, &request.id);
-        let stack = configured.stack(&run.memory);
+        let clients = |region: &str| self.clients(&configured, region);
+        let stack = configured.stack(&run, &clients);
         let is_toggled = force_destroy.change(&annotations).is_some();
-        let entry = stack.entry(kind, &urn, &request.id, &olds, annotations).map_err(failed)?;
+        let entry = stack.entry(kind, &urn, &request.id, &olds, annotations).await.map_err(failed)?;
+        stack.check_account(&entry).map_err(failed)?;
         let update = UpdateRequest {
             id: request.id,
             urn,
@@ -238,10 +213,10 @@ impl Provider {
         let respond = |outputs: &Map| {
             Ok(pb::UpdateResponse { properties: Some(encode(outputs, kind.encoding())), refresh_before_update: false })
         };
-        if let (Kind::Standard(resource_type), true) = (kind, is_toggled)
+        if let (Kind::Standard(resource_type), true) = (kind, is_toggled || entry.has_new_region)
             && self.lifecycle(resource_type, Some(&configured)).has_nothing_to_apply(&update)
         {
-            return respond(&stack.toggled(entry, &force_destroy, update.olds));
+            return respond(&stack.annotated(entry, &force_destroy, update.olds));
         }
         let _entry = (!request.preview).then(|| self.inflight.enter("Update", &request.urn));
         let clients = self.clients(&configured, entry.region());
@@ -271,10 +246,11 @@ impl Provider {
             (_, state) => state?,
         };
         let inputs = || decode::field(&request.old_inputs, decode::RECORDED, "malformed recorded inputs");
-        let mut supplied = annotations::has_blanks(&state).then(inputs).and_then(Result::ok);
+        let mut supplied = annotations::has_assumed_paths(&state).then(inputs).and_then(Result::ok);
         let annotations = stack::take_annotations(kind, &mut state, supplied.as_mut());
-        let stack = configured.stack(&run.memory);
-        let entry = stack.entry(kind, &urn, &request.id, &state, annotations).map_err(failed)?;
+        let clients = |region: &str| self.clients(&configured, region);
+        let stack = configured.stack(&run, &clients);
+        let entry = stack.entry(kind, &urn, &request.id, &state, annotations).await.map_err(failed)?;
         if let Some(warning) = stack.spare(&entry, &state).map_err(failed)? {
             self.warn(&request.urn, &[warning]).await;
             configured.journal.settle(&request.urn, &request.id);
@@ -362,7 +338,7 @@ impl<'a> Target<'a> {
 }
 
 /// The decoded state and inputs of a Diff or Update.
-struct Sides {
+struct Decoded {
     olds: Map,
     /// The inputs that the engine recorded. They are essential only for a state without a checkpoint.
     old_inputs: Option<Map>,
@@ -371,7 +347,7 @@ struct Sides {
     force_destroy: ForceDestroy,
 }
 
-impl Sides {
+impl Decoded {
     fn read(kind: Kind, olds: &Field, old_inputs: &Field, news: &Field) -> Result<Self, Status> {
         const MALFORMED_STATE: &str = "diff failed because malformed resource inputs";
         let options = kind.input_decoding();
@@ -382,14 +358,14 @@ impl Sides {
         let force_destroy = ForceDestroy::take(kind, &mut news);
         let mut old_inputs = match checkpoint::inputs(&olds) {
             // The checkpoint already shows that nothing changed, so the engine's copy is not decoded.
-            Some(recorded) if *recorded == news && !annotations::has_blanks(&olds) => None,
+            Some(recorded) if *recorded == news && !annotations::has_assumed_paths(&olds) => None,
             Some(_) => decode::optional(old_inputs, options, MALFORMED_STATE).unwrap_or_default(),
             None => decode::optional(old_inputs, options, MALFORMED_STATE)?,
         };
         old_inputs.iter_mut().for_each(|inputs| drop(ForceDestroy::take(kind, inputs)));
         let annotations = stack::take_annotations(kind, &mut olds, old_inputs.as_mut());
-        if let Some(blanks) = &annotations.blanks {
-            blanks.fill(&mut olds, &news);
+        if let Some(Takeover::Converted(paths)) = &annotations.takeover {
+            paths.fill(&mut olds, &news);
         }
         Ok(Self { olds, old_inputs, news, annotations, force_destroy })
     }

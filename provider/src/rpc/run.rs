@@ -9,9 +9,9 @@ use tokio_util::sync::CancellationToken;
 
 use super::{Provider, configured};
 use crate::aws::cloud_control::notices::Once;
+use crate::config::FormerRegions;
 use crate::lifecycle::list::Sessions;
 use crate::packages::Packages;
-use crate::stack::Memory;
 
 /// Windows takes two seconds to reject a connection.
 const PROBE_TIMEOUT: Duration = Duration::from_secs(3);
@@ -23,7 +23,7 @@ pub(super) struct Run {
     pub(super) operations: CancellationToken,
     pub(super) configured: configured::Slot,
     pub(super) packages: Packages,
-    pub(super) memory: Memory,
+    pub(super) former_regions: FormerRegions,
     pub(super) once: Arc<Once>,
     pub(super) list_sessions: Sessions,
     /// Set by Attach: this process then stands for every plugin instance that the engine needs.

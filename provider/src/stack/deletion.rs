@@ -1,46 +1,40 @@
-//! Decides whether a resource may be deleted, and names the data that goes with it.
+//! Gathers the facts of the Delete table, and names the data that a replacement loses.
 
 use value::Map;
 
-use super::{Entry, Stack};
-use crate::aws::journal::claims::{Claim, Mark};
+use super::tables::{self, DeleteFacts, Deletion};
+use super::{Entry, Stack, refused};
+use crate::aws::journal::claims::{Claim, Instance};
 use crate::config::region::is_same;
-use crate::lifecycle::advice::data;
+use crate::lifecycle::advice::{collision, data};
 use crate::model::existence;
-use crate::model::requests::{Code, DiffRequest, DiffResult, Failure};
+use crate::model::requests::{DiffResult, Failure};
+use crate::resources::Kind;
+use crate::step::DiffKind;
 
-const DESTROY: &str = ", which `pulumi destroy` reads only with `--run-program`";
+impl Entry {
+    fn holds_data(&self, outputs: &Map) -> bool {
+        self.type_name.as_deref().is_some_and(|type_name| existence::holds_data(type_name, outputs))
+    }
+}
 
 impl Stack<'_> {
     /// Warns about a planned replacement that loses data. With `protectData` it fails if the engine would act on the plan.
     pub(super) fn name_lost_data(
         self,
         entry: &Entry,
-        request: &DiffRequest,
+        outputs: &Map,
+        kind: DiffKind,
         result: &mut DiffResult,
-        is_binding: bool,
     ) -> Result<(), Failure> {
-        if let Some(container) =
-            entry.container().filter(|_| !result.replaces.is_empty() && entry.is_to_be_emptied(&request.olds))
-        {
-            result.warnings.push(format!(
-                "{} will be emptied when it is deleted: its state has `{}`, which removes {}",
-                entry.id,
-                container.input(),
-                container.contents()
-            ));
-        }
-        let Some(cost) = entry.type_name.as_deref().filter(|_| !result.replaces.is_empty()).and_then(data::cost) else {
-            return Ok(());
-        };
-        if entry.is_missing(&request.olds) {
+        if result.replaces.is_empty() || !entry.holds_data(outputs) || entry.is_missing(outputs) {
             return Ok(());
         }
-        let revert = self.revert_note(entry, &request.news).unwrap_or_default();
-        if is_binding {
-            self.check_data(entry, &format!("a change of {} would replace", result.replaces.join(", ")), &revert)?;
+        if kind != DiffKind::Refresh && self.settings.protects_data_of(&entry.urn) {
+            return Err(self.protected(entry, &format!("a change of {} would replace", result.replaces.join(", "))));
         }
-        result.warnings.push(cost + &revert);
+        result.warnings.extend(entry.emptying_warning(outputs));
+        result.warnings.extend(entry.type_name.as_deref().and_then(data::cost));
         Ok(())
     }
 
@@ -49,68 +43,67 @@ impl Stack<'_> {
     ///
     /// # Errors
     ///
-    /// The resource is protected, its replacement has failed, or this run cannot know whether another entry has it.
+    /// The table refuses the deletion.
     pub(crate) fn spare(self, entry: &Entry, outputs: &Map) -> Result<Option<String>, Failure> {
-        let (urn, id, claims) = (entry.urn.as_str(), &entry.id, &self.journal.claims);
-        // A forced replacement compares no state, and `--continue-on-error` deletes the old entries after it has failed.
-        if claims.is_deployment() && self.memory.calls().unknown.contains(urn) {
-            return Err(Failure::Refused {
-                code: Code::FailedPrecondition,
-                message: format!(
-                    "{id} was not deleted: the replacement failed, and the current resource may have the same identifier; \
-                     run `pulumi up` without `--replace` to finish the clean-up"
-                ),
-            });
-        }
+        let Entry { urn, id, .. } = entry;
+        let is_here = is_same(&entry.region, self.region);
         // The client has its own message for a create that it has resumed.
-        let is_resumed = is_same(entry.region(), self.region) && self.journal.was_resumed(urn, id);
-        let identity = entry.identity(outputs);
-        let claim = match &identity {
-            Some((key, mark @ Mark::Time(_))) if !is_resumed => claims.outranking(key, mark),
+        let is_resumed = is_here && self.journal.was_resumed(urn.as_str(), id);
+        let claim = match &entry.identity(outputs) {
+            Some((key, time @ Instance::Time(_))) if !is_resumed => self.journal.claims.outranking(key, time),
             _ => None,
         };
-        let holder = match claim {
-            Some(Claim::Created) => "the resource that this run created",
-            Some(Claim::Current(_) | Claim::Listed(_)) => "its replacement in the state",
-            // With `--continue-on-error`, the engine deletes the original although it has skipped the dependents. A role
-            // would take its inline policies along, and the state would still list them.
-            None if identity.is_some_and(|(key, _)| self.memory.calls().half_replaced.contains(&key)) => {
-                return Err(Failure::Refused {
-                    code: Code::FailedPrecondition,
-                    message: format!(
-                        "{id} was not deleted: its replacement failed, so other resources may still use it; fix that \
-                         error and run `pulumi up` again"
-                    ),
-                });
-            }
-            None => return self.check_data(entry, "this run would delete", DESTROY).map(|()| None),
+        let (has_failed_unseen, plan) = self.step(urn, |step| (step.has_failed_unseen(), step.plan()));
+        let plan = plan.unwrap_or_default();
+        let facts = DeleteFacts {
+            is_in_other_account: entry.other_account.is_some(),
+            has_failed_unseen: has_failed_unseen && self.is_deployment(),
+            is_claimed: claim.is_some(),
+            is_half_replaced: self.journal.steps.is_half_replaced(urn, id),
+            holds_data: entry.holds_data(outputs),
+            is_wanted_again: is_here && plan.stays_despite.is_some(),
+            is_protected: self.settings.protects_data_of(urn),
         };
-        Ok(Some(format!("{id} was not deleted: {holder} has the same identifier")))
+        let kept = |reason: &str| format!("{id} was not deleted: {reason}");
+        let reason = match tables::deletion(facts) {
+            Deletion::Delete => return Ok(None),
+            Deletion::Spare if claim == Some(Claim::Created) => {
+                return Ok(Some(kept("the resource that this run created has the same identifier")));
+            }
+            Deletion::Spare => return Ok(Some(kept("its replacement in the state has the same identifier"))),
+            Deletion::OtherAccount => return self.check_account(entry).map(|()| None),
+            Deletion::Protected => return Err(self.protected(entry, "this run would delete")),
+            Deletion::FailedUnseen => kept(
+                "the replacement failed, and the current resource may have the same identifier; run `pulumi up` without \
+                 `--replace` to finish the clean-up",
+            ),
+            Deletion::HalfReplaced => kept(
+                "its replacement failed, so other resources may still use it; fix that error and run `pulumi up` again",
+            ),
+            Deletion::WantedAgain => {
+                let resource = if let Kind::Standard(it) = entry.kind { Some(it.resource) } else { None };
+                kept(&format!(
+                    "it has the data, and the program asks for it again; to keep it, {}; to give it up, deploy once with \
+                     the {} of its replacement",
+                    collision::import(resource, id, &plan.id),
+                    plan.stays_despite.unwrap_or_default()
+                ))
+            }
+        };
+        Err(refused(reason))
     }
 
-    /// Records a deletion.
     pub(crate) fn deleted(self, entry: &Entry) {
-        let (urn, mut calls) = (entry.urn.as_str(), self.memory.calls());
-        self.journal.claims.forget(urn, &entry.id);
-        calls.seen.insert(urn.to_owned());
-        if let Some(replaced) = calls.replaced.get_mut(urn) {
-            replaced.current.take_if(|current| current.id == entry.id);
-        }
+        self.journal.claims.forget(entry.urn.as_str(), &entry.id);
+        self.step(&entry.urn, |step| step.deleted(&entry.id));
     }
 
-    fn check_data(self, entry: &Entry, action: &str, advice: &str) -> Result<(), Failure> {
-        let type_name = entry.type_name.as_deref().filter(|type_name| existence::is_stateful(type_name));
-        match type_name.filter(|_| self.settings.protects_data_of(&entry.urn)) {
-            None => Ok(()),
-            Some(type_name) => Err(Failure::Refused {
-                code: Code::FailedPrecondition,
-                message: format!(
-                    "{action} {type_name} {} and lose its data, which `protectData` forbids; to allow it, add {:?} to the \
-                     provider's `allowDataLoss`{advice}",
-                    entry.id,
-                    entry.urn.name()
-                ),
-            }),
-        }
+    fn protected(self, entry: &Entry, action: &str) -> Failure {
+        refused(format!(
+            "{action} {} {} and lose its data, which `protectData` forbids; to allow it, {}",
+            entry.type_name.as_deref().unwrap_or_default(),
+            entry.id,
+            self.settings.allowance(&entry.urn)
+        ))
     }
 }

@@ -41,8 +41,19 @@ impl Entry {
         }
     }
 
+    /// The warning for a planned replacement.
+    pub(super) fn emptying_warning(&self, outputs: &Map) -> Option<String> {
+        let container = self.container().filter(|_| self.is_to_be_emptied(outputs))?;
+        Some(format!(
+            "{} will be emptied when it is deleted: its state has `{}`, which removes {}",
+            self.id,
+            container.input(),
+            container.contents()
+        ))
+    }
+
     /// Whether the state requests the emptying, and the resource's create is known to have succeeded.
-    pub(super) fn is_to_be_emptied(&self, outputs: &Map) -> bool {
+    fn is_to_be_emptied(&self, outputs: &Map) -> bool {
         let (Some(container), Kind::Standard(resource_type)) = (self.container(), self.kind) else { return false };
         let is_requested = match container {
             Container::Bucket => self.annotations.force_destroy.is_some(),

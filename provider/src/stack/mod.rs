@@ -2,34 +2,45 @@
 //!
 //! | module | rule |
 //! |---|---|
-//! | `regions` | a resource is managed in the region where it exists, and moves only when its provider's setting changes |
-//! | `reverts` | a create takes back the resource that a failed run has replaced |
-//! | `deletion` | a Delete spares what another entry has claimed, the original of a failed replacement, and what `protectData` protects |
+//! | `location` | a resource is managed in the region and the account where it exists |
+//! | `tables` | whether a Delete runs, and whether a Create takes a replaced resource back |
+//! | `deletion`; `reverts`, `original` | the facts and the effects of the first table; of the second |
 //! | `emptying`, `force_destroy` | a Delete empties a bucket or a repository if the state requests it |
-//! | `memory` | what one call of a run passes to a later one |
+//!
+//! `docs/dev/engine-steps.md` has the order of the engine's calls, on which they depend.
 
 mod deletion;
 mod emptying;
 mod force_destroy;
-mod memory;
-mod regions;
+mod location;
+mod original;
 mod reverts;
+mod tables;
 
+use std::sync::Arc;
+
+use tokio_util::sync::CancellationToken;
 use value::{Map, Urn};
 
+use crate::aws::Clients;
 use crate::aws::journal::Journal;
-use crate::aws::journal::claims::{Claim, Key, Mark};
-use crate::config::StackSettings;
-use crate::model::requests::{CreateResult, DiffRequest, DiffResult, Failure, ReadFound, ReadResult};
+use crate::aws::journal::claims::{Claim, Instance, Key};
+use crate::config::region::is_same;
+use crate::config::{FormerRegions, StackSettings};
+use crate::lifecycle::advice::data;
+use crate::model::requests::{
+    CheckRequest, Code, CreateResult, DiffRequest, DiffResult, Failure, ReadFound, ReadResult,
+};
 use crate::process::clock;
 use crate::resources::{Kind, custom, object};
 use crate::state::stored::StoredState;
-use crate::state::stored::annotations::{self, Annotations, Predecessor};
+use crate::state::stored::annotations::{self, Annotations, Predecessor, Takeover};
+use crate::step::{DiffKind, Planned, Step};
 
 pub(crate) use emptying::Emptying;
 pub(crate) use force_destroy::ForceDestroy;
-pub(crate) use memory::Memory;
-use regions::Location;
+
+pub(crate) type RegionalClients<'a> = &'a (dyn Fn(&str) -> Arc<Clients> + Sync);
 
 /// The stack as one configured provider sees it during a run.
 #[derive(Clone, Copy)]
@@ -37,8 +48,12 @@ pub(crate) struct Stack<'a> {
     pub(crate) settings: &'a StackSettings,
     /// The provider's region.
     pub(crate) region: &'a str,
+    /// The caller's account, if Configure has looked it up.
+    pub(crate) account: Option<&'a str>,
+    pub(crate) former_regions: &'a FormerRegions,
     pub(crate) journal: &'a Journal,
-    pub(crate) memory: &'a Memory,
+    pub(crate) clients: RegionalClients<'a>,
+    pub(crate) cancellation: &'a CancellationToken,
 }
 
 /// One entry of the stack's state, apart from the outputs that belong to its kind.
@@ -49,13 +64,17 @@ pub(crate) struct Entry {
     /// The Cloud Control type.
     type_name: Option<String>,
     annotations: Annotations,
-    location: Location,
+    /// The region whose clients manage the resource.
+    region: String,
+    /// Whether only a read in this call has shown the region.
+    pub(crate) has_new_region: bool,
+    /// The resource's account, if the caller's credentials do not reach it.
+    other_account: Option<String>,
 }
 
 impl Entry {
-    /// The region whose clients manage the resource.
     pub(crate) fn region(&self) -> &str {
-        &self.location.region
+        &self.region
     }
 
     /// Whether no read has ever found the resource.
@@ -64,12 +83,13 @@ impl Entry {
     }
 
     /// What the entry with these outputs claims.
-    fn identity(&self, outputs: &Map) -> Option<(Key, Mark)> {
+    fn identity(&self, outputs: &Map) -> Option<(Key, Instance)> {
         let Self { id, urn, .. } = self;
         Some(match self.kind {
-            Kind::Standard(_) | Kind::Extension(_) => {
-                (Key::new(self.type_name.as_ref()?, self.region(), id), Mark::Time(StoredState::creation_time(outputs)))
-            }
+            Kind::Standard(_) | Kind::Extension(_) => (
+                Key::new(self.type_name.as_ref()?, self.region(), id),
+                Instance::Time(StoredState::creation_time(outputs)),
+            ),
             // Unrelated custom resources often share a constant physical id.
             Kind::Custom => {
                 let (physical_id, mark) = custom::identity(id, outputs)?;
@@ -84,21 +104,25 @@ impl Entry {
 pub(crate) fn take_annotations(kind: Kind, outputs: &mut Map, inputs: Option<&mut Map>) -> Annotations {
     let mut taken = Annotations::take(outputs, clock::now());
     let Some(inputs) = inputs else { return taken };
-    if annotations::unmark_import_inputs(inputs) || !std::mem::take(&mut taken.is_new_import) {
+    if annotations::unmark_import_inputs(inputs) {
         return taken;
     }
     // A program has run since the import, and the engine has its inputs.
-    match (taken.blanks.take(), kind) {
-        (Some(blanks), _) => blanks.fill(outputs, inputs),
-        (None, Kind::Standard(resource_type)) => *outputs = annotations::claimed_import(resource_type, outputs),
-        (None, _) => {}
+    match (taken.takeover.take(), kind) {
+        (Some(Takeover::Converted(paths)), _) => paths.fill(outputs, inputs),
+        (Some(Takeover::Import), Kind::Standard(it)) => *outputs = annotations::claimed_import(it, outputs),
+        _ => {}
     }
     taken
 }
 
+fn refused(message: String) -> Failure {
+    Failure::Refused { code: Code::FailedPrecondition, message }
+}
+
 impl Stack<'_> {
-    /// Locates a stored resource. It fails if the resource may be in another region and nothing shows which.
-    pub(crate) fn entry(
+    /// Locates a stored resource.
+    pub(crate) async fn entry(
         self,
         kind: Kind,
         urn: &Urn,
@@ -106,48 +130,96 @@ impl Stack<'_> {
         outputs: &Map,
         annotations: Annotations,
     ) -> Result<Entry, Failure> {
-        let type_name = kind.type_name(outputs).map(str::to_owned);
-        let location = self.locate(type_name.as_deref(), urn, id, outputs, &annotations)?;
-        Ok(Entry { kind, urn: urn.clone(), id: id.to_owned(), type_name, annotations, location })
+        let mut entry = Entry { annotations, ..self.new_entry(kind, urn, id, outputs) };
+        self.locate(&mut entry, outputs).await?;
+        Ok(entry)
     }
 
-    /// The entry of a resource that is created or imported in the provider's region.
-    fn new_entry(self, kind: Kind, urn: &Urn, id: &str, outputs: &Map, annotations: Annotations) -> Entry {
-        let type_name = kind.type_name(outputs).map(str::to_owned);
-        let location = self.home(type_name.as_deref());
-        Entry { kind, urn: urn.clone(), id: id.to_owned(), type_name, annotations, location }
+    fn new_entry(self, kind: Kind, urn: &Urn, id: &str, outputs: &Map) -> Entry {
+        Entry {
+            kind,
+            urn: urn.clone(),
+            id: id.to_owned(),
+            type_name: kind.type_name(outputs).map(str::to_owned),
+            annotations: Annotations::default(),
+            region: self.region.to_owned(),
+            has_new_region: false,
+            other_account: None,
+        }
+    }
+
+    /// Records a Check. Returns the plan of a replacement that may take an original back.
+    pub(crate) fn check(self, request: &CheckRequest) -> Result<Option<Planned>, Failure> {
+        let plan = self.step(&request.urn, |step| {
+            step.checked(&request.news);
+            request.olds.is_empty().then(|| step.plan())?
+        });
+        match plan {
+            Some(Planned { refusal: Some(message), .. }) => Err(refused(message)),
+            plan => Ok(plan.filter(|plan| plan.may_revert && !plan.earlier.is_empty())),
+        }
     }
 
     /// Completes the result of a Diff, and notes what later calls of the run must know about the entry.
-    pub(crate) fn plan(self, entry: Entry, request: &DiffRequest, result: &mut DiffResult) -> Result<(), Failure> {
-        let (urn, claims) = (entry.urn.as_str(), &self.journal.claims);
-        // A refresh also compares entries that await their deletion, but calls no Check first.
-        let is_current = self.memory.compared(urn);
-        claims.compared(urn, &entry.id);
-        let identity = entry.identity(&request.olds);
-        match identity.clone() {
-            Some((key, mark @ Mark::Token(_))) if is_current => claims.add(key, Claim::Current(mark)),
-            Some((key, mark)) if is_current && claims.is_deployment() => claims.add(key, Claim::Current(mark)),
-            Some((key, Mark::Time(Some(time)))) => claims.add(key, Claim::Listed(time)),
-            _ => {}
+    pub(crate) async fn plan(
+        self,
+        mut entry: Entry,
+        request: &DiffRequest,
+        result: &mut DiffResult,
+    ) -> Result<(), Failure> {
+        let kind = self.step(&entry.urn, |step| step.diffed(&request.news));
+        let has_changes = |result: &DiffResult| !(result.detailed.is_empty() && result.replaces.is_empty());
+        if let Some((owner, caller)) = entry.other_account.as_ref().zip(self.account) {
+            result.warnings_once.push(format!(
+                "existing resources belong to account {owner}, although new ones are created in {caller}; check the credentials"
+            ));
+            return if has_changes(result) || result.record_only { self.check_account(&entry) } else { Ok(()) };
         }
+        self.claim(&entry, request, kind);
+        let mut plan = Planned {
+            id: entry.id.clone(),
+            earlier: std::mem::take(&mut entry.annotations.previous),
+            ignore_changes: request.ignore_changes.clone(),
+            ..Planned::default()
+        };
+        if let (Kind::Standard(resource_type), DiffKind::Program, false) = (entry.kind, kind, plan.earlier.is_empty()) {
+            self.cancelable(self.plan_unseen_revert(resource_type, &entry, request, &mut plan, result)).await?;
+        }
+        if self.is_elsewhere(&entry) && plan.take_back.is_none() && kind != DiffKind::Refresh {
+            let (warning, mut error) = self.region_messages(&entry);
+            error.extend(entry.type_name.as_deref().map(data::cost_clause));
+            if !result.replaces.is_empty() {
+                return Err(refused(error));
+            }
+            result.warnings_once.push(warning);
+            // The old provider's settings, which led to the region, leave the state with this run.
+            result.record_only |= entry.has_new_region;
+            plan.refusal = Some(error).filter(|_| kind == DiffKind::Program && has_changes(result));
+            plan.stays_despite = Some("region");
+        }
+        self.name_lost_data(&entry, &request.olds, kind, result)?;
+        if kind != DiffKind::Refresh && self.is_deployment() {
+            plan.may_replace = has_changes(result);
+            plan.may_revert = !result.replaces.is_empty();
+            let creates_first = plan.may_revert && !result.delete_before_replace;
+            self.remember(&entry, creates_first.then_some(&request.olds), plan);
+        }
+        Ok(())
+    }
+
+    fn claim(self, entry: &Entry, request: &DiffRequest, kind: DiffKind) {
+        let claims = &self.journal.claims;
+        claims.expect_create(entry.urn.as_str(), &entry.id);
+        let is_current = kind == DiffKind::Program;
+        _ = match entry.identity(&request.olds) {
+            Some((key, token @ Instance::Token(_))) if is_current => claims.add(key, Claim::Current(token)),
+            Some((key, time)) if is_current && self.is_deployment() => claims.add(key, Claim::Current(time)),
+            Some((key, Instance::Time(Some(time)))) => claims.add(key, Claim::Listed(time)),
+            _ => false,
+        };
         if let Kind::Object = entry.kind {
             object::vouch_for(&self.journal.uploads, &entry.urn, &entry.id, &request.olds, &request.news);
         }
-        if is_current {
-            self.plan_move(&entry, result);
-        }
-        let is_binding = is_current || request.news.values().any(|input| input.unsecret().is_unknown());
-        self.name_lost_data(&entry, request, result, is_binding)?;
-        if is_binding && claims.is_deployment() {
-            // `replaceOnChanges` can turn any change into a replacement.
-            let may_replace = !(result.detailed.is_empty() && result.replaces.is_empty());
-            if let Some((key, _)) = identity.filter(|_| may_replace && !self.journal.steps.replaces_missing(urn)) {
-                self.memory.calls().changed.insert(urn.to_owned(), key);
-            }
-            self.remember_replaced(entry, request, result, may_replace);
-        }
-        Ok(())
     }
 
     /// Annotates the result of a Create, and claims its identifier. `previous` are the resources that it replaces.
@@ -155,28 +227,21 @@ impl Stack<'_> {
         self,
         kind: Kind,
         urn: &Urn,
-        (previous, force_destroy): (Vec<Predecessor>, &ForceDestroy),
+        mut previous: Vec<Predecessor>,
+        force_destroy: &ForceDestroy,
         result: &mut Result<CreateResult, Failure>,
     ) {
         let has_failed = result.is_err();
-        let force_destroy = force_destroy.recorded().filter(|_| !has_failed);
         let (Ok(CreateResult { id, properties }) | Err(Failure::InitFailed { id, properties, .. })) = result else {
-            return self.memory.not_created(urn.as_str());
+            return self.step(urn, Step::not_created);
         };
-        let entry = self.new_entry(
-            kind,
-            urn,
-            id,
-            properties,
-            Annotations { previous, force_destroy, ..Annotations::default() },
-        );
-        match entry.identity(properties) {
-            Some((key, Mark::Time(_))) => {
-                self.memory.written(urn.as_str(), &key, has_failed);
-                self.journal.claims.created(urn.as_str(), id, key);
-            }
-            Some((key, mark)) => self.journal.claims.add(key, Claim::Current(mark)),
-            None => {}
+        let mut entry = self.new_entry(kind, urn, id, properties);
+        previous.retain(|old| old.id != *id || !(entry.is_global() || is_same(&old.region, self.region)));
+        entry.annotations.previous = previous;
+        entry.annotations.force_destroy = force_destroy.recorded().filter(|_| !has_failed);
+        self.record_location(&mut entry);
+        if let Some(key) = self.written(&entry, properties, has_failed) {
+            self.journal.claims.created(urn.as_str(), id, key);
         }
         self.annotate(entry, properties);
     }
@@ -196,53 +261,88 @@ impl Stack<'_> {
         };
         let has_failed = result.is_err();
         let (Ok(properties) | Err(Failure::InitFailed { properties, .. })) = result else { return };
-        match entry.identity(properties) {
-            Some((key, Mark::Time(_))) => self.memory.written(entry.urn.as_str(), &key, has_failed),
-            // The update of a custom resource can change its physical id.
-            Some((key, mark)) => self.journal.claims.add(key, Claim::Current(mark)),
-            None => {}
+        if !has_failed {
+            self.found(&mut entry, properties);
         }
-        (entry.annotations.is_new_import, entry.annotations.blanks) = (false, None);
+        self.written(&entry, properties, has_failed);
+        entry.annotations.takeover = None;
         self.annotate(entry, properties);
     }
 
-    /// Returns the outputs after an Update that changes only `forceDestroy`.
-    pub(crate) fn toggled(self, mut entry: Entry, force_destroy: &ForceDestroy, mut outputs: Map) -> Map {
+    /// Records a write, and returns the key of a Cloud Control resource. Any write can change the id of another kind.
+    fn written(self, entry: &Entry, outputs: &Map, has_failed: bool) -> Option<Key> {
+        let (key, instance) = entry.identity(outputs)?;
+        if let Instance::Token(_) = instance {
+            self.journal.claims.add(key, Claim::Current(instance));
+            return None;
+        }
+        self.journal.steps.written(&entry.urn, &entry.id, has_failed);
+        Some(key)
+    }
+
+    /// Returns the outputs after an Update that changes only annotations.
+    pub(crate) fn annotated(self, mut entry: Entry, force_destroy: &ForceDestroy, mut outputs: Map) -> Map {
         entry.annotations.force_destroy = force_destroy.recorded();
         self.annotate(entry, &mut outputs);
         outputs
     }
 
     /// Annotates the result of a Read. An import has no entry yet.
-    pub(crate) fn read(self, kind: Kind, urn: &Urn, entry: Option<Entry>, result: &mut Result<ReadResult, Failure>) {
+    pub(crate) fn read(
+        self,
+        kind: Kind,
+        urn: &Urn,
+        mut entry: Option<Entry>,
+        result: &mut Result<ReadResult, Failure>,
+    ) {
+        match (&*result, &mut entry) {
+            (Ok(Some(found)), Some(entry)) => self.found(entry, &found.properties),
+            // A replacement that never came to exist leaves the state, together with its record of what it replaced.
+            (Ok(None), Some(entry)) if self.is_deployment() && !entry.annotations.previous.is_empty() => {
+                let earlier = std::mem::take(&mut entry.annotations.previous);
+                self.remember(entry, None, Planned { earlier, may_revert: true, ..Planned::default() });
+            }
+            _ => {}
+        }
         let (Ok(Some(ReadFound { id, properties, inputs })) | Err(Failure::InitFailed { id, properties, inputs, .. })) =
             result
         else {
-            // A replacement that never came to exist leaves the state, together with its record of what it replaced.
-            if let (Ok(None), Some(entry), true) = (result, entry, self.journal.claims.is_deployment()) {
-                self.remember(entry, None, &[], None);
-            }
             return;
         };
         let entry = entry.unwrap_or_else(|| {
-            let is_deployment = self.journal.claims.is_deployment();
-            if is_deployment && kind.type_name(properties).is_some() {
+            let mut entry = self.new_entry(kind, urn, id, properties);
+            if self.is_deployment() && entry.type_name.is_some() {
                 annotations::mark_claimed_at(properties, clock::now());
+                entry.annotations.takeover = matches!(kind, Kind::Standard(_)).then_some(Takeover::Import);
             }
-            let is_new_import = is_deployment && matches!(kind, Kind::Standard(_));
-            self.new_entry(kind, urn, id, properties, Annotations { is_new_import, ..Annotations::default() })
+            self.record_location(&mut entry);
+            entry
         });
         if let Kind::Object = kind {
             object::vouch_for(&self.journal.uploads, urn, id, properties, inputs);
         }
-        if entry.annotations.is_new_import {
+        if entry.annotations.takeover.is_some() {
             annotations::mark_import_inputs(inputs);
         }
         self.annotate(entry, properties);
     }
 
     fn annotate(self, entry: Entry, outputs: &mut Map) {
-        let region = self.region_to_record(&entry);
-        Annotations { region, ..entry.annotations }.put(outputs, self.settings.is_region_secret);
+        entry.annotations.put(outputs, self.settings.is_region_secret);
+    }
+
+    fn step<T>(self, urn: &Urn, call: impl FnOnce(&mut Step) -> T) -> T {
+        self.journal.steps.with(urn.as_str(), call)
+    }
+
+    fn is_deployment(self) -> bool {
+        self.journal.claims.is_deployment()
+    }
+
+    /// Runs reads that a healthy run does not need. A canceled one must not count as a failed one.
+    async fn cancelable<T>(self, reads: impl Future<Output = T>) -> Result<T, Failure> {
+        let result = self.cancellation.run_until_cancelled(Box::pin(reads)).await;
+        let canceled = || Failure::Refused { code: Code::Canceled, message: "the call was canceled".to_owned() };
+        result.filter(|_| !self.cancellation.is_cancelled()).ok_or_else(canceled)
     }
 }

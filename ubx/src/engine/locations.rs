@@ -13,8 +13,8 @@ use crate::owner::Tags;
 use crate::stack::Stack;
 
 const RESTORE_ENVIRONMENT: &str = "set AWS_REGION, AWS_PROFILE or the credentials of the server back to that location";
-const RESTORE_SETTINGS: &str = "restore the provider's settings; to change the region, first apply with the old one \
-                                as `region`, then change that; to change the account, destroy the stack first";
+const RESTORE_SETTINGS: &str =
+    "restore the provider's settings; to change the region or the account, destroy the stack first";
 
 impl Engine<'_> {
     /// Rejects a run in another location. Returns the reason if a refresh is unsafe because the location is unknown.
@@ -57,10 +57,10 @@ impl Engine<'_> {
             let expected = known.clone().or(&expected);
             merge(&mut tags, tag, known.clone());
             // A provider of the IR that takes over the old one's name or resources must select the same location,
-            // unless its configured region differs, which may replace the resources instead.
+            // unless its configured region differs: the provider then leaves the resources in their recorded one.
             for (new, probe) in declared.iter().zip(declared_probes) {
                 let inherits = new.name == old.name || old.resource_names().any(|name| new.resources.contains(name));
-                if inherits && !location::may_replace(&old.settings, &new.settings) {
+                if inherits && !location::changes_region(&old.settings, &new.settings) {
                     expected.check(&probe.location, &new.name, "the IR", RESTORE_SETTINGS)?;
                     confirm(&recorded, probe, &new.name)?;
                     merge(&mut tags, location::tag(&new.name, &new.settings), known.clone());

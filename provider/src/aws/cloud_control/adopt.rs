@@ -22,14 +22,14 @@ use super::event::Event;
 
 /// The action to take on a conflicting request.
 #[derive(Debug, Clone, PartialEq)]
-pub(super) enum Adoption {
+pub(super) enum Resolution {
     /// Treat its result as this operation's result.
     Follow { request_token: String },
     /// Wait until it finishes, then retry.
     WaitFor { event: Box<Event> },
 }
 
-impl Adoption {
+impl Resolution {
     /// Whether this differs from the last action of its kind. A repeated conflict falls back to the retry rules.
     pub(super) fn is_new(&self, followed: Option<&str>, waited_for: Option<&str>) -> bool {
         match self {
@@ -82,9 +82,9 @@ impl Rejection<'_> {
 }
 
 /// Decides from the error alone. Returns `None` if the requests in progress must be listed.
-pub(super) fn by_rejection(rejection: &Rejection<'_>) -> Option<Adoption> {
+pub(super) fn by_rejection(rejection: &Rejection<'_>) -> Option<Resolution> {
     let token = rejection.conflicting_token().filter(|_| rejection.is_token_conflict())?;
-    Some(Adoption::Follow { request_token: token.to_owned() })
+    Some(Resolution::Follow { request_token: token.to_owned() })
 }
 
 /// Decides from the requests in progress.
@@ -92,8 +92,8 @@ pub(super) fn by_requests(
     rejection: &Rejection<'_>,
     rejected: &RejectedRequest<'_>,
     in_progress: &[Event],
-) -> Option<Adoption> {
-    let follow = |event: &Event| event.request_token.clone().map(|request_token| Adoption::Follow { request_token });
+) -> Option<Resolution> {
+    let follow = |event: &Event| event.request_token.clone().map(|request_token| Resolution::Follow { request_token });
     let of_type = || in_progress.iter().filter(|event| event.type_name.as_deref() == Some(rejected.type_name));
     let Some(identifier) = rejected.mutation.identifier() else {
         // A create has no identifier yet, so only the journaled request token can identify it.
@@ -109,7 +109,7 @@ pub(super) fn by_requests(
         Mutation::Delete { .. } if is_same_operation(&conflicting) => follow(conflicting),
         // An operation other than a delete cannot have caused the token conflict.
         Mutation::Delete { .. } if rejection.is_token_conflict() => None,
-        _ => conflicting.request_token.is_some().then(|| Adoption::WaitFor { event: Box::new(conflicting.clone()) }),
+        _ => conflicting.request_token.is_some().then(|| Resolution::WaitFor { event: Box::new(conflicting.clone()) }),
     }
 }
 
@@ -138,11 +138,11 @@ mod tests {
         text.split_whitespace().map(event).collect()
     }
 
-    fn describe(adoption: Option<Adoption>) -> String {
+    fn describe(adoption: Option<Resolution>) -> String {
         match adoption {
             None => "no".to_owned(),
-            Some(Adoption::Follow { request_token }) => format!("follow {request_token}"),
-            Some(Adoption::WaitFor { event }) => format!("wait for {}", event.request_token.unwrap_or_default()),
+            Some(Resolution::Follow { request_token }) => format!("follow {request_token}"),
+            Some(Resolution::WaitFor { event }) => format!("wait for {}", event.request_token.unwrap_or_default()),
         }
     }
 
@@ -165,8 +165,8 @@ mod tests {
 
     #[test]
     fn nothing_is_adopted_twice() {
-        let wait_for = |token: &str| Adoption::WaitFor { event: Box::new(Event::in_progress(token)) };
-        let follow = |token: &str| Adoption::Follow { request_token: token.to_owned() };
+        let wait_for = |token: &str| Resolution::WaitFor { event: Box::new(Event::in_progress(token)) };
+        let follow = |token: &str| Resolution::Follow { request_token: token.to_owned() };
         for (adoption, followed, waited_for, expected) in [
             (follow("r-1"), None, None, true),
             (follow("r-1"), Some("r-1"), None, false),

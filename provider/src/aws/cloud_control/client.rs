@@ -23,7 +23,7 @@ use super::neighbors::Neighbors;
 use super::new_roles::NewRoles;
 use super::notices::{NoticeKind, Notices, Once};
 use super::outcome::{Finished, read_interrupted};
-use super::ownership::{Claim, Origin, ReportedResource, claim};
+use super::ownership::{Origin, Provenance, ReportedResource, claim};
 use super::read_back::{ReadBackError, malformed};
 use super::siblings::Siblings;
 use super::tracking::{Receipt, RecordedCreate};
@@ -113,13 +113,15 @@ impl<A: Api> Client<A> {
         reported: &ReportedResource,
         desired: &Json,
         free_identifier: Option<&str>,
-    ) -> Claim {
-        let name = self.journal.names.random(operation.urn);
+    ) -> Provenance {
+        let name = self.journal.steps.with(operation.urn, |step| step.name.as_ref()?.random(operation.urn));
         let region = self.location.region.as_deref();
         let origin = Origin { desired, region, random_name: name.as_deref(), free_identifier };
         match claim(reported, origin) {
             // A rollback deletes without asking, so the proof must be in the identifier; NotStabilized is not enough.
-            Claim::Ours if self.names.rolls_back => claim(&ReportedResource::running(&reported.identifier), origin),
+            Provenance::Ours if self.names.rolls_back => {
+                claim(&ReportedResource::running(&reported.identifier), origin)
+            }
             claim => claim,
         }
     }

@@ -11,7 +11,7 @@ use super::ending::Ending;
 use super::error::{CloudErrorKind, CreateFailure};
 use super::name_check::NameCheck;
 use super::outcome::{Finished, OperationFailure};
-use super::ownership::{Claim, ReportedResource};
+use super::ownership::{Provenance, ReportedResource};
 use super::resume::EarlierCreate;
 use super::tracking::Receipt;
 use super::verdict::{Facts, Read, Resource, Verdict, verdict};
@@ -73,7 +73,7 @@ impl<'a, A: Api> Creator<'a, A> {
     async fn note_overwriting(&mut self, identifier: &str) {
         // A free name is no exception: the state may still list a resource that was deleted outside Pulumi.
         let claim = self.client.claim(self.operation, &ReportedResource::running(identifier), self.desired, None);
-        if self.receipt.resumed || claim != Claim::Ours {
+        if self.receipt.resumed || claim != Provenance::Ours {
             self.receipt.created_at = Some((clock::now().as_secs_f64() * 1000.0).round());
         }
         if self.was_taken(identifier) {
@@ -219,12 +219,12 @@ impl<'a, A: Api> Creator<'a, A> {
         let Some(reported) = reported else { return (None, None) };
         let claim = match self.client.claim(self.operation, reported, self.desired, self.name.free_identifier()) {
             // A handler without an existence check can fail to stabilize a foreign resource.
-            Claim::Ours if self.was_taken(&reported.identifier) => Claim::Unproven,
+            Provenance::Ours if self.was_taken(&reported.identifier) => Provenance::Unproven,
             claim => claim,
         };
         let found = match claim {
-            Claim::Foreign => Err(()),
-            Claim::Ours | Claim::Unproven => self.client.read_reported(self.operation, reported).await,
+            Provenance::Foreign => Err(()),
+            Provenance::Ours | Provenance::Unproven => self.client.read_reported(self.operation, reported).await,
         };
         let read = match &found {
             Ok(Some(_)) => Read::Found,

@@ -14,7 +14,7 @@ use tokio::time::{Instant, timeout};
 use super::api::Api;
 use super::client::{BEST_EFFORT_TIMEOUT, Client};
 use super::error::{CloudError, CloudErrorKind};
-use super::ownership::{Claim, ReportedResource};
+use super::ownership::{Provenance, ReportedResource};
 use super::{CloudControl as _, Operation};
 use crate::aws::identity::Session;
 use crate::aws::partition::Partition;
@@ -122,7 +122,7 @@ impl<A: Api> Client<A> {
         let resource =
             (self.types)(operation.type_name).filter(|resource| resource.handler(Handler::Read).is_some())?;
         let is_chosen = |identifier: &String| {
-            self.claim(operation, &ReportedResource::running(identifier), desired, None) != Claim::Ours
+            self.claim(operation, &ReportedResource::running(identifier), desired, None) != Provenance::Ours
         };
         if let Some(identifier) = explicit_identifier(resource, desired) {
             return Some(identifier).filter(is_chosen);

@@ -69,7 +69,7 @@ const ACCOUNT_DIGITS: usize = 12;
 
 /// The ownership of a reported resource.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Claim {
+pub(super) enum Provenance {
     Ours,
     Foreign,
     Unproven,
@@ -86,15 +86,17 @@ pub(super) fn is_same_resource(one: &str, other: &str) -> bool {
 }
 
 /// Applies the table in the module documentation.
-pub(super) fn claim(reported: &ReportedResource, origin: Origin<'_>) -> Claim {
+pub(super) fn claim(reported: &ReportedResource, origin: Origin<'_>) -> Provenance {
     match reported.code.as_deref() {
-        Some(code) if Conflict::of(code) == Some(Conflict::AlreadyExists) => Claim::Foreign,
-        Some(_) if message_reports_collision(reported) => Claim::Unproven,
-        Some(code) if handler_code(code) == "NotStabilized" => Claim::Ours,
-        _ if origin.free_identifier.is_some_and(|free| free.eq_ignore_ascii_case(&reported.identifier)) => Claim::Ours,
-        _ if origin.random_name.is_some_and(|name| reported.has_name(name)) => Claim::Ours,
-        _ if has_generated_part(&reported.identifier, origin) => Claim::Ours,
-        _ => Claim::Unproven,
+        Some(code) if Conflict::of(code) == Some(Conflict::AlreadyExists) => Provenance::Foreign,
+        Some(_) if message_reports_collision(reported) => Provenance::Unproven,
+        Some(code) if handler_code(code) == "NotStabilized" => Provenance::Ours,
+        _ if origin.free_identifier.is_some_and(|free| free.eq_ignore_ascii_case(&reported.identifier)) => {
+            Provenance::Ours
+        }
+        _ if origin.random_name.is_some_and(|name| reported.has_name(name)) => Provenance::Ours,
+        _ if has_generated_part(&reported.identifier, origin) => Provenance::Ours,
+        _ => Provenance::Unproven,
     }
 }
 
@@ -178,7 +180,7 @@ mod tests {
         }
     }
 
-    fn claim_of(identifier: &str, code: Option<&str>, message: &str, name: &str, generated: bool) -> Claim {
+    fn claim_of(identifier: &str, code: Option<&str>, message: &str, name: &str, generated: bool) -> Provenance {
         let reported = ReportedResource {
             identifier: identifier.to_owned(),
             code: code.map(str::to_owned),
@@ -192,26 +194,26 @@ mod tests {
     #[test]
     fn only_unpredictable_identifiers_prove_ownership() {
         for (identifier, name, generated, expected) in [
-            ("orders", "orders", false, Claim::Unproven),
-            ("ORDERS|7", "orders", false, Claim::Unproven),
-            ("arn:aws:sqs:eu-west-1:1:orders", "orders", false, Claim::Unproven),
-            ("https://sqs.eu-west-1.amazonaws.com/111122223333/orders", "orders", false, Claim::Unproven),
-            ("arn:aws:logs:eu-west-1:111122223333:log-group:orders2:*", "orders2", false, Claim::Unproven),
-            ("arn:aws:ssm:eu-west-1:111122223333:parameter/app/v2", "/app/v2", false, Claim::Unproven),
-            ("orders", "orders/", false, Claim::Unproven),
-            ("orders", "arn:aws:lambda:eu-west-1:111122223333:function:orders", false, Claim::Unproven),
-            ("111122223333|eu-west-1|orders|REGIONAL", "orders", false, Claim::Unproven),
+            ("orders", "orders", false, Provenance::Unproven),
+            ("ORDERS|7", "orders", false, Provenance::Unproven),
+            ("arn:aws:sqs:eu-west-1:1:orders", "orders", false, Provenance::Unproven),
+            ("https://sqs.eu-west-1.amazonaws.com/111122223333/orders", "orders", false, Provenance::Unproven),
+            ("arn:aws:logs:eu-west-1:111122223333:log-group:orders2:*", "orders2", false, Provenance::Unproven),
+            ("arn:aws:ssm:eu-west-1:111122223333:parameter/app/v2", "/app/v2", false, Provenance::Unproven),
+            ("orders", "orders/", false, Provenance::Unproven),
+            ("orders", "arn:aws:lambda:eu-west-1:111122223333:function:orders", false, Provenance::Unproven),
+            ("111122223333|eu-west-1|orders|REGIONAL", "orders", false, Provenance::Unproven),
             // One resource per account or region.
-            ("111122223333", "", false, Claim::Unproven),
-            ("arn:aws:securityhub:eu-west-1:111122223333:hub/default", "", false, Claim::Unproven),
-            ("vpc-0a1", "orders", false, Claim::Ours),
-            ("orders|i-1", "orders", false, Claim::Ours),
-            ("arn:aws:elasticloadbalancing:eu-west-1:1:targetgroup/orders/73e2d6", "orders", false, Claim::Ours),
-            ("orders-0a1b2c3", "orders-0a1b2c3", true, Claim::Ours),
+            ("111122223333", "", false, Provenance::Unproven),
+            ("arn:aws:securityhub:eu-west-1:111122223333:hub/default", "", false, Provenance::Unproven),
+            ("vpc-0a1", "orders", false, Provenance::Ours),
+            ("orders|i-1", "orders", false, Provenance::Ours),
+            ("arn:aws:elasticloadbalancing:eu-west-1:1:targetgroup/orders/73e2d6", "orders", false, Provenance::Ours),
+            ("orders-0a1b2c3", "orders-0a1b2c3", true, Provenance::Ours),
             // Copied from another stack into the program.
-            ("orders-0a1b2c3", "orders-0a1b2c3", false, Claim::Unproven),
+            ("orders-0a1b2c3", "orders-0a1b2c3", false, Provenance::Unproven),
             // A read before the create did not find it.
-            ("FREE", "free", false, Claim::Ours),
+            ("FREE", "free", false, Provenance::Ours),
         ] {
             for code in [None, Some("AccessDenied")] {
                 assert_eq!(claim_of(identifier, code, "", name, generated), expected, "{identifier} {code:?}");
@@ -222,14 +224,14 @@ mod tests {
     #[test]
     fn failure_codes_and_messages_come_before_the_identifier() {
         for (identifier, code, message, expected) in [
-            ("orders", "AlreadyExists", "", Claim::Foreign),
-            ("free", "AlreadyExists", "", Claim::Foreign),
-            ("free", "InvalidRequest", "free already exists", Claim::Unproven),
-            ("q-1", "AlreadyExistsException", "", Claim::Foreign),
-            ("q-1", "InvalidRequest", "Q-1 Already Exists", Claim::Unproven),
-            ("q-1", "ResourceConflict", "policy p already exists", Claim::Ours),
-            ("orders", "ResourceConflict", "policy p already exists", Claim::Unproven),
-            ("orders", "NotStabilized", "", Claim::Ours),
+            ("orders", "AlreadyExists", "", Provenance::Foreign),
+            ("free", "AlreadyExists", "", Provenance::Foreign),
+            ("free", "InvalidRequest", "free already exists", Provenance::Unproven),
+            ("q-1", "AlreadyExistsException", "", Provenance::Foreign),
+            ("q-1", "InvalidRequest", "Q-1 Already Exists", Provenance::Unproven),
+            ("q-1", "ResourceConflict", "policy p already exists", Provenance::Ours),
+            ("orders", "ResourceConflict", "policy p already exists", Provenance::Unproven),
+            ("orders", "NotStabilized", "", Provenance::Ours),
         ] {
             assert_eq!(claim_of(identifier, Some(code), message, "orders", false), expected, "{identifier} {code}");
         }

@@ -3,7 +3,7 @@
 use metadata::view::Operation as Handler;
 use tokio::time::{Instant, sleep};
 
-use super::adopt::{self, Adoption, RejectedRequest, Rejection};
+use super::adopt::{self, RejectedRequest, Rejection, Resolution};
 use super::api::{Api, Mutation};
 use super::attempt::Submission;
 use super::awaiter::Awaiter;
@@ -16,7 +16,7 @@ use super::message_patterns::{ROLE_NOT_PROPAGATED, contains_any};
 use super::neighbors::FailedRequest;
 use super::notices::NoticeKind;
 use super::outcome::{Finished, OperationFailure, join_identifiers};
-use super::ownership::{Claim, ReportedResource, is_explicit};
+use super::ownership::{Provenance, ReportedResource, is_explicit};
 use super::retry::{self, History, PROPAGATION_WINDOW, Retry, RoleMention};
 use super::siblings::Sibling;
 use super::{CloudControl as _, Operation, backoff, model};
@@ -76,13 +76,13 @@ impl<A: Api> Client<A> {
             let (followed, awaited) = (submission.adopted.as_deref(), waited_for.as_deref());
             let adoption = self.adoption(&rejected, &failure, deadline).await;
             match adoption.filter(|adoption| !is_interrupted && adoption.is_new(followed, awaited)) {
-                Some(Adoption::Follow { request_token }) => {
+                Some(Resolution::Follow { request_token }) => {
                     let text = format!("following a request already in progress (request token {request_token})");
                     self.show_status(operation, deadline, &text).await;
                     submission.adopted = Some(request_token);
                     continue;
                 }
-                Some(Adoption::WaitFor { event }) => {
+                Some(Resolution::WaitFor { event }) => {
                     waited_for.clone_from(&event.request_token);
                     let token = event.request_token.as_deref().unwrap_or_default();
                     let text = format!("waiting for another operation on the resource (request token {token})");
@@ -112,7 +112,8 @@ impl<A: Api> Client<A> {
                 && attempt < self.max_attempts
                 && self.may_retry(operation, mutation, &submission, &failure, &mut retries).await;
             if !is_retried {
-                let random_name = self.journal.names.random(operation.urn);
+                let random_name =
+                    self.journal.steps.with(operation.urn, |step| step.name.as_ref()?.random(operation.urn));
                 return Err(failure
                     .with_own_collision(&mut earlier, random_name.as_deref())
                     .with_earlier_attempts(earlier));
@@ -146,7 +147,7 @@ impl<A: Api> Client<A> {
         rejected: &RejectedRequest<'_>,
         failure: &OperationFailure,
         deadline: Instant,
-    ) -> Option<Adoption> {
+    ) -> Option<Resolution> {
         let rejection = Rejection {
             code: failure.code.as_deref().filter(|_| failure.ending == Ending::Rejected)?,
             message: &failure.message,
@@ -233,7 +234,7 @@ impl<A: Api> Client<A> {
         // The first verdict assumed that nothing was created. This one allows for a resource that may exist.
         if retry::verdict(mutation, code, message, true) != Retry::No {
             // A handler can be throttled after it has created the resource.
-            return self.claim(operation, &reported, &desired, free_identifier) != Claim::Ours
+            return self.claim(operation, &reported, &desired, free_identifier) != Provenance::Ours
                 || !matches!(self.read_once(operation, &reported.identifier).await, Ok(Some(_)));
         }
         // An unusable role or a busy parent fails before anything is created, and an explicit name cannot be duplicated.

@@ -9,7 +9,7 @@
 //! | anything else | open, or rejected and resumed | open | | by the resource |
 
 use super::ending::Ending;
-use super::ownership::Claim;
+use super::ownership::Provenance;
 use crate::aws::journal::Outcome;
 use crate::state::stored::Creation;
 
@@ -31,7 +31,7 @@ pub(super) struct Facts {
 /// The resource that a create named.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Resource {
-    pub(super) claim: Claim,
+    pub(super) claim: Provenance,
     pub(super) read: Read,
     /// The attempt that named it has failed.
     pub(super) has_failed: bool,
@@ -74,13 +74,13 @@ pub(super) fn verdict(facts: Facts) -> Verdict {
     let note = match facts.resource {
         None => Note::Unnamed,
         Some(Resource { claim, read, has_failed, is_reported }) => match (claim, read) {
-            (Claim::Foreign, _) => Note::Foreign,
+            (Provenance::Foreign, _) => Note::Foreign,
             (_, Read::Absent) if has_failed && !is_reported => Note::Nothing,
             // Handlers can report an identifier without creating it. NotFound is trusted after a definite failure.
             (_, Read::Absent) if has_failed => Note::NotCreated,
-            (Claim::Unproven, Read::Absent) if ending == Ending::Canceled => Note::NotCreated,
-            (Claim::Unproven, read) => Note::Unproven(read),
-            (Claim::Ours, _) => return record(facts),
+            (Provenance::Unproven, Read::Absent) if ending == Ending::Canceled => Note::NotCreated,
+            (Provenance::Unproven, read) => Note::Unproven(read),
+            (Provenance::Ours, _) => return record(facts),
         },
     };
     let journal = match ending {
@@ -138,7 +138,7 @@ mod tests {
     fn all_facts() -> Vec<Facts> {
         let flags = |count: u32| (0..1 << count).map(|bits: u32| [bits & 1 != 0, bits & 2 != 0, bits & 4 != 0]);
         let mut resources = vec![None];
-        for claim in [Claim::Ours, Claim::Foreign, Claim::Unproven] {
+        for claim in [Provenance::Ours, Provenance::Foreign, Provenance::Unproven] {
             for read in [Read::Found, Read::Absent, Read::Unavailable] {
                 let resource =
                     |[has_failed, is_reported, _]: [bool; 3]| Resource { claim, read, has_failed, is_reported };
@@ -165,7 +165,7 @@ mod tests {
     fn nothing_foreign_is_recorded_and_nothing_of_ours_is_dropped() {
         for facts in all_facts() {
             let is_recorded = matches!(verdict(facts), Verdict::Record { .. });
-            let is_ours = facts.resource.is_some_and(|resource| resource.claim == Claim::Ours);
+            let is_ours = facts.resource.is_some_and(|resource| resource.claim == Provenance::Ours);
             let is_absent = facts.resource.is_some_and(|resource| resource.has_failed && resource.read == Read::Absent);
             assert_eq!(is_recorded, is_ours && !is_absent, "{facts:?}");
         }

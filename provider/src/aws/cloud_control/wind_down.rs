@@ -17,7 +17,7 @@ use super::model;
 use super::name_check::NameCheck;
 use super::notices::NoticeKind;
 use super::outcome::Interrupt;
-use super::ownership::{Claim, ReportedResource};
+use super::ownership::{Provenance, ReportedResource};
 
 /// The timeout of the status line, the final poll and CancelResourceRequest after an interruption.
 const CANCEL_GRACE: Duration = Duration::from_millis(400);
@@ -80,7 +80,8 @@ impl<A: Api> Client<A> {
     fn is_unproven(&self, watch: &Watch<'_>, identifier: &str) -> bool {
         let Mutation::Create { desired } = watch.mutation else { return false };
         let reported = ReportedResource::running(identifier);
-        model::parse(desired).is_ok_and(|desired| self.claim(watch.operation, &reported, &desired, None) != Claim::Ours)
+        model::parse(desired)
+            .is_ok_and(|desired| self.claim(watch.operation, &reported, &desired, None) != Provenance::Ours)
     }
 
     /// Waits for `future` in spite of Cancel, but not past the deadline or a signal.

@@ -65,8 +65,8 @@ pub fn abandoned_warning(entry: &Entry) -> String {
 /// The warning about a resource that an earlier run created, when this run created its URN again and never referred to it.
 pub(super) fn unrecorded_warning(entry: &Entry) -> String {
     format!(
-        "an earlier run created {} as {} at {} ({}), and this run was asked to create it again; if the state \
-         does not list that resource, for example because it could not be saved, import it or delete it in AWS",
+        "an earlier run created {} as {} at {} ({}), and this run was asked to create it again; check whether \
+         `pulumi stack --show-ids` lists that resource, and import it if not",
         entry.urn,
         entry.identifier.as_deref().unwrap_or_default(),
         time(entry.began),

@@ -22,8 +22,9 @@ use std::path::PathBuf;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
-use crate::inputs::autoname::origin::{CheckedName, CheckedNames, NameOrigin};
+use crate::inputs::autoname::origin::{CheckedName, NameOrigin};
 use crate::process::clock::Clock;
+use crate::step::Steps;
 
 use cache::{Cache, Tracked, stack};
 use claims::Claims;
@@ -42,7 +43,6 @@ mod files;
 pub mod location;
 mod lock;
 pub mod names;
-mod steps;
 mod unconfirmed;
 pub(crate) mod uploads;
 
@@ -65,9 +65,8 @@ pub enum Outcome {
 pub struct Journal {
     /// `None` if the journal is disabled.
     cache: Option<Mutex<Cache>>,
-    /// The names that Check returned. They are also tracked when the journal is off.
-    pub(crate) names: CheckedNames,
-    pub(crate) steps: steps::Steps,
+    /// They are here because the released API passes only a journal from one operation to the next.
+    pub(crate) steps: Steps,
     pub(crate) uploads: Uploads,
     pub(crate) claims: Claims,
     clock: Clock,
@@ -78,8 +77,7 @@ impl Journal {
     pub fn off() -> Self {
         Self {
             cache: None,
-            names: CheckedNames::default(),
-            steps: steps::Steps::default(),
+            steps: Steps::default(),
             uploads: Uploads::default(),
             claims: Claims::default(),
             clock: crate::process::clock::now,
@@ -143,14 +141,15 @@ impl Journal {
     /// Records or clears the generated name of a resource.
     pub fn generated(&self, urn: &str, name: Option<(String, String)>) {
         let origin = NameOrigin::Generated;
-        self.names.record(urn, name.map(|(property, name)| CheckedName { property, name: name.into(), origin }));
+        let name = name.map(|(property, name)| CheckedName { property, name: name.into(), origin });
+        self.steps.with(urn, |step| step.name = name);
     }
 
     /// Persists `entry`, with its generated name, before the request is sent.
     pub fn begin(&self, mut entry: Entry) {
         let Some(mut cache) = self.cache() else { return };
         cache.answered.note_create(&entry.urn);
-        entry.name = self.names.generated(&entry.urn).or(entry.name);
+        entry.name = self.steps.with(&entry.urn, |step| step.name.as_ref()?.generated()).or(entry.name);
         entry.provider = cache.provider.clone().or(entry.provider);
         let line = self.line(&mut cache, entry.clone());
         let written = cache.write(&[line]);

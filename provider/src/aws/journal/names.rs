@@ -38,6 +38,7 @@ impl<'a> NameTracker<'a> {
     pub fn end(self, inputs: &Map) {
         let Self { journal, urn, property, origin } = self;
         let name = inputs.get(property).cloned();
-        journal.names.record(&urn, name.map(|name| CheckedName { property: property.to_owned(), name, origin }));
+        let name = name.map(|name| CheckedName { property: property.to_owned(), name, origin });
+        journal.steps.with(&urn, |step| step.name = name);
     }
 }

@@ -5,9 +5,6 @@
 //! step to one process, so Check passes its result to that step's Diff, Update or Create. The origin is not carried
 //! from one run to the next.
 
-use std::collections::HashMap;
-use std::sync::{Mutex, MutexGuard, PoisonError};
-
 use metadata::model::{NameForm, Separator};
 use metadata::view::AutoName;
 use value::{Map, Urn, Value};
@@ -31,49 +28,29 @@ impl NameOrigin {
     }
 }
 
-/// The result of the latest Check of each resource.
-#[derive(Debug, Default)]
-pub(crate) struct CheckedNames(Mutex<HashMap<String, CheckedName>>);
-
-#[derive(Debug)]
+/// The name that a Check returned.
+#[derive(Debug, Clone)]
 pub(crate) struct CheckedName {
     pub(crate) property: String,
     pub(crate) name: Value,
     pub(crate) origin: NameOrigin,
 }
 
-impl CheckedNames {
-    pub(crate) fn record(&self, urn: &str, checked: Option<CheckedName>) {
-        match checked {
-            Some(checked) => self.entries().insert(urn.to_owned(), checked),
-            None => self.entries().remove(urn),
-        };
+impl CheckedName {
+    /// The origin of the name in `inputs`, if it is this one.
+    pub(crate) fn origin_in(&self, inputs: &Map) -> Option<NameOrigin> {
+        (inputs.get(&self.property)?.unsecret() == self.name.unsecret()).then_some(self.origin)
     }
 
-    /// The origin of the name in `inputs`, if Check returned that name.
-    pub(crate) fn origin(&self, urn: &str, inputs: &Map) -> Option<NameOrigin> {
-        let entries = self.entries();
-        let checked = entries.get(urn)?;
-        (inputs.get(&checked.property)?.unsecret() == checked.name.unsecret()).then_some(checked.origin)
-    }
-
-    /// The property and the name that Check generated for a new resource.
-    pub(crate) fn generated(&self, urn: &str) -> Option<(String, String)> {
-        match self.entries().get(urn)? {
-            CheckedName { property, name: Value::String(name), origin: NameOrigin::Generated } => {
-                Some((property.clone(), name.clone()))
-            }
-            _ => None,
-        }
+    /// The property and the name, if Check generated it for a new resource.
+    pub(crate) fn generated(&self) -> Option<(String, String)> {
+        let name = self.name.as_str().filter(|_| self.origin == NameOrigin::Generated)?;
+        Some((self.property.clone(), name.to_owned()))
     }
 
     /// The generated name, if it has a recognizable random suffix. An engine's pattern may have no random part.
     pub(crate) fn random(&self, urn: &str) -> Option<String> {
-        self.generated(urn).map(|(_, name)| name).filter(|name| is_random(name, urn))
-    }
-
-    fn entries(&self) -> MutexGuard<'_, HashMap<String, CheckedName>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+        self.generated().map(|(_, name)| name).filter(|name| is_random(name, urn))
     }
 }
 
@@ -108,11 +85,10 @@ mod tests {
             ("orders-20240131", NameOrigin::Generated, false),
             ("orders-db", NameOrigin::Generated, false),
         ] {
-            let names = CheckedNames::default();
-            names.record(URN, Some(CheckedName { property: "name".to_owned(), name: name.into(), origin }));
-            assert_eq!(names.random(URN).is_some(), is_unique, "{name} {origin:?}");
-            assert_eq!(names.origin(URN, &Map::from([("name".to_owned(), name.into())])), Some(origin));
-            assert_eq!(names.origin(URN, &Map::from([("name".to_owned(), "other".into())])), None);
+            let checked = CheckedName { property: "name".to_owned(), name: name.into(), origin };
+            assert_eq!(checked.random(URN).is_some(), is_unique, "{name} {origin:?}");
+            assert_eq!(checked.origin_in(&Map::from([("name".to_owned(), name.into())])), Some(origin));
+            assert_eq!(checked.origin_in(&Map::from([("name".to_owned(), "other".into())])), None);
         }
     }
 }

@@ -17,6 +17,7 @@ use crate::model::requests::{Code, Failure};
 
 mod access_denied;
 pub(super) mod beyond_update;
+pub(crate) mod collision;
 pub(crate) mod data;
 pub(super) mod hidden;
 pub mod interrupted;
@@ -38,15 +39,6 @@ pub fn to_failure(error: &CloudError, message: String) -> Failure {
 
 fn with_next_step(error: &CloudError, next: &str) -> String {
     format!("{}{NEXT_STEP}{next}", error.message)
-}
-
-/// Replaces the next step in the error of a create that collided with an existing resource.
-pub(crate) fn refine_collision(message: &mut String, next: impl FnOnce() -> Option<String>) {
-    if let Some(at) = message.find(&format!("{NEXT_STEP}{ALIASES}"))
-        && let Some(next) = next()
-    {
-        message.replace_range(at + NEXT_STEP.len().., &next);
-    }
 }
 
 fn class(error: &CloudError) -> Option<ErrorClass> {
@@ -271,7 +263,7 @@ pub fn delete(resource: Resource, id: &str, error: &CloudError) -> String {
 }
 
 /// Returns the command that forces a replacement.
-fn replace(urn: &Urn) -> String {
+pub(crate) fn replace(urn: &Urn) -> String {
     format!("`pulumi up --replace {}`", shell_quote(urn.as_str()))
 }
 
@@ -299,7 +291,7 @@ pub fn id_format(resource: Resource) -> String {
 /// Cloud Control's other spelling of an ID, in YAML's quotes: `'{"FunctionName":"resize"}'`.
 ///
 /// The engine imports nothing if the option `import` repeats the ID that the state has, so such an import needs this one.
-pub(crate) fn json_identifier(resource: Resource, id: &str) -> Option<String> {
+fn json_identifier(resource: Resource, id: &str) -> Option<String> {
     let names = resource.primary_identifier();
     let part = |(name, part): (&str, &str)| Some((resource.properties().get(name)?.cfn_name().to_owned(), part.into()));
     let parts: serde_json::Map<_, _> =

@@ -9,7 +9,7 @@ use value::{Map, Value};
 use super::inputs::{changes, field, recorded};
 use crate::aws::cloud_control::AwsCloud;
 use crate::aws::journal::Journal;
-use crate::aws::journal::claims::Mark;
+use crate::aws::journal::claims::Instance;
 use crate::aws::services::Services;
 use crate::model::requests::{
     CheckRequest, CheckResult, Code, DiffRequest, DiffResult, Failure, ReadFound, ReadRequest, ReadResult,
@@ -69,13 +69,13 @@ pub(crate) fn adopted(inputs: &Map, physical_id: &str, data: Value) -> Option<Ma
 }
 
 /// The physical id of a stored resource, and the request that created it.
-pub(crate) fn identity(id: &str, outputs: &Map) -> Option<(String, Mark)> {
+pub(crate) fn identity(id: &str, outputs: &Map) -> Option<(String, Instance)> {
     let state = State::parse(id, outputs, None).ok()?;
     Some((state.physical_id().to_owned(), mark(&state)))
 }
 
-fn mark(state: &State) -> Mark {
-    Mark::Token(state.create_request().map(str::to_owned))
+fn mark(state: &State) -> Instance {
+    Instance::Token(state.create_request().map(str::to_owned))
 }
 
 /// Returns the state unchanged, because the protocol has no read event.

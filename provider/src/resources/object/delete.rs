@@ -6,7 +6,7 @@ use super::BucketObject;
 use super::call::{Call, failure};
 use super::state::{NULL_VERSION, Ownership, State, Write};
 use crate::aws::cloud_control::notices::NoticeKind;
-use crate::aws::journal::claims::{Key, Mark};
+use crate::aws::journal::claims::{Instance, Key};
 use crate::aws::services::{LiveObject, ObjectLocation, ServiceError};
 use crate::model::requests::{DeleteRequest, Failure};
 
@@ -25,7 +25,7 @@ impl Call<'_> {
         self.remove_leftovers().await;
         let mut live = services.head_object(object, None).await?;
         self.clients.uploads.forget(&record.current.voucher(&self.owner(object)));
-        let (key, mark) = (Key::new(super::TOKEN, "", &state.id()), Mark::Token(Some(record.instance.clone())));
+        let (key, mark) = (Key::new(super::TOKEN, "", &state.id()), Instance::Token(Some(record.instance.clone())));
         if live.as_ref().is_some_and(|live| record.ownership(live) != Ownership::Foreign)
             && self.clients.claims.outranking(&key, &mark).is_some()
         {

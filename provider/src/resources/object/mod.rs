@@ -15,7 +15,7 @@ use value::{Map, Unknown, Urn, Value};
 
 use super::inputs::{field, invalid, is_unknown};
 use crate::aws::cloud_control::AwsCloud;
-use crate::aws::journal::claims::{Claims, Mark};
+use crate::aws::journal::claims::{Claims, Instance};
 use crate::aws::journal::uploads::Uploads;
 use crate::aws::services::Services;
 use crate::model::requests::{CheckFailure, CheckRequest, CheckResult, DiffRequest, DiffResult, Failure};
@@ -97,8 +97,8 @@ pub(crate) fn diff(request: &DiffRequest) -> Result<DiffResult, Failure> {
 }
 
 /// Distinguishes a stored object from another resource at the same key.
-pub(crate) fn mark(id: &str, outputs: &Map) -> Option<Mark> {
-    Some(Mark::Token(Some(State::parse(id, outputs).ok()?.record.instance)))
+pub(crate) fn mark(id: &str, outputs: &Map) -> Option<Instance> {
+    Some(Instance::Token(Some(State::parse(id, outputs).ok()?.record.instance)))
 }
 
 /// Lets a later forced replacement overwrite the stored object, although a new name or provider has changed its owner mark.

@@ -5,10 +5,10 @@ use std::time::Duration;
 
 use value::{Map, Value};
 
-use super::first_program::Blanks;
+use super::first_program::AssumedPaths;
 use super::{StoredState, is_set};
 use crate::model::resource_type::ResourceType;
-use crate::state_keys::{ASSUMED, CREATED, FORCE_DESTROY, MARKED, PREVIOUS, REGION, UNCLAIMED, is_envelope};
+use crate::state_keys::{ACCOUNT, ASSUMED, CREATED, FORCE_DESTROY, MARKED, PREVIOUS, REGION, UNCLAIMED, is_envelope};
 
 /// How long a replaced state is kept. No call reports its deletion to the state that replaced it.
 const RETENTION: Duration = Duration::from_hours(30 * 24);
@@ -18,14 +18,21 @@ const MAX_PREVIOUS: usize = 3;
 #[derive(Clone, Default)]
 pub(crate) struct Annotations {
     pub(crate) region: Option<String>,
+    pub(crate) account: Option<String>,
     /// The latest first.
     pub(crate) previous: Vec<Predecessor>,
-    /// The resource is an import whose inputs no program has repeated.
-    pub(crate) is_new_import: bool,
-    /// Set if the converter supplied the state, and no program has completed it.
-    pub(crate) blanks: Option<Blanks>,
+    /// Set until a program has repeated the inputs.
+    pub(crate) takeover: Option<Takeover>,
     /// True, possibly as a secret.
     pub(crate) force_destroy: Option<Value>,
+}
+
+/// How an existing resource came into the stack.
+#[derive(Clone)]
+pub(crate) enum Takeover {
+    Import,
+    /// The converter supplied the state, without these paths.
+    Converted(AssumedPaths),
 }
 
 /// A resource that was replaced by creating first, and that exists until a run ends successfully.
@@ -47,11 +54,14 @@ impl Annotations {
         let previous = outputs.remove(PREVIOUS);
         let previous = previous.as_ref().and_then(|list| list.unsecret().as_array()).unwrap_or_default();
         let is_recent = |predecessor: &Predecessor| now.saturating_sub(predecessor.replaced_at) < RETENTION;
+        let mut text = |key| Some(outputs.remove(key)?.unsecret().as_str()?.to_owned());
+        let [region, account] = [REGION, ACCOUNT].map(&mut text);
+        let import = is_set(outputs.remove(MARKED)).then_some(Takeover::Import);
         Self {
-            region: outputs.remove(REGION).and_then(|region| Some(region.unsecret().as_str()?.to_owned())),
+            region,
+            account,
             previous: previous.iter().filter_map(Predecessor::parse).filter(is_recent).collect(),
-            is_new_import: is_set(outputs.remove(MARKED)),
-            blanks: outputs.remove(ASSUMED).as_ref().map(Blanks::parse),
+            takeover: outputs.remove(ASSUMED).map(|paths| Takeover::Converted(AssumedPaths::parse(&paths))).or(import),
             force_destroy: outputs.remove(FORCE_DESTROY).filter(|flag| flag.unsecret().as_bool() == Some(true)),
         }
     }
@@ -59,8 +69,11 @@ impl Annotations {
     pub(crate) fn put(self, outputs: &mut Map, is_region_secret: bool) {
         let hide = |value: Value| if is_region_secret { Value::secret(value) } else { value };
         outputs.extend(self.region.map(|region| (REGION.to_owned(), hide(region.into()))));
-        outputs.extend(self.is_new_import.then(|| (MARKED.to_owned(), true.into())));
-        outputs.extend(self.blanks.map(|blanks| (ASSUMED.to_owned(), blanks.serialize())));
+        outputs.extend(self.account.map(|account| (ACCOUNT.to_owned(), account.into())));
+        outputs.extend(self.takeover.is_some().then(|| (MARKED.to_owned(), true.into())));
+        if let Some(Takeover::Converted(paths)) = self.takeover {
+            outputs.insert(ASSUMED.to_owned(), paths.serialize());
+        }
         outputs.extend(self.force_destroy.map(|flag| (FORCE_DESTROY.to_owned(), flag)));
         if !self.previous.is_empty() {
             let previous = self.previous.into_iter().take(MAX_PREVIOUS).map(Predecessor::serialize);
@@ -97,7 +110,7 @@ impl Predecessor {
 }
 
 /// Whether the checkpoint in `outputs` is incomplete without the engine's inputs.
-pub(crate) fn has_blanks(outputs: &Map) -> bool {
+pub(crate) fn has_assumed_paths(outputs: &Map) -> bool {
     outputs.contains_key(ASSUMED)
 }
 

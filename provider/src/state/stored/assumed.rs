@@ -12,7 +12,7 @@ use crate::state::{formats, immutable, masks};
 
 /// The program's values that were added to the stored inputs.
 #[derive(Default)]
-pub(crate) struct Assumed {
+pub(crate) struct TakenOver {
     /// The names of those that no read can confirm.
     pub(crate) write_only: Vec<String>,
     pub(crate) has_any: bool,
@@ -21,10 +21,10 @@ pub(crate) struct Assumed {
 impl StoredState {
     /// Takes over the program's spelling of a document that was recorded as JSON and, after an import, the write-only
     /// values that must not be sent. For example, sending a database's password would undo its rotation.
-    pub(crate) fn assuming(mut self, news: &Map) -> (Self, Assumed) {
+    pub(crate) fn assuming(mut self, news: &Map) -> (Self, TakenOver) {
         let resource = self.resource_type.resource;
         let follows_aws = self.follow_aws(news);
-        let Some(inputs) = &mut self.inputs else { return (self, Assumed::default()) };
+        let Some(inputs) = &mut self.inputs else { return (self, TakenOver::default()) };
         // An earlier provider's refresh may have recorded one, whose removal would then be planned.
         tags::service::remove_unless_set(resource, inputs, news);
         let mut values = formats::respelled(resource, news, inputs);
@@ -41,7 +41,7 @@ impl StoredState {
         }
         let has_any = follows_aws || !values.is_empty();
         inputs.extend(values);
-        (self, Assumed { write_only, has_any })
+        (self, TakenOver { write_only, has_any })
     }
 
     /// Takes over the edits of immutable inputs to a value that AWS already has or, after an import, masks. Returns

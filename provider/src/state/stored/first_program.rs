@@ -12,14 +12,14 @@ use crate::state::secrets::secret_if;
 
 /// The paths of the inputs that the checkpoint lacks.
 #[derive(Clone, Default)]
-pub(crate) struct Blanks(Vec<PropertyPath>);
+pub(crate) struct AssumedPaths(Vec<PropertyPath>);
 
-impl Blanks {
+impl AssumedPaths {
     /// Removes the unknown values from `inputs`. A list with an unknown element goes whole, so that no index shifts.
     pub(crate) fn take(inputs: &mut Map) -> Self {
-        let mut blanks = Self::default();
-        blanks.take_members(inputs, &PropertyPath::new());
-        blanks
+        let mut assumed = Self::default();
+        assumed.take_members(inputs, &PropertyPath::new());
+        assumed
     }
 
     fn take_members(&mut self, members: &mut Map, path: &PropertyPath) {
@@ -124,7 +124,7 @@ mod tests {
         inputs.insert("users".to_owned(), vec![Value::object([("name", "a".into()), ("key", unknown())])].into());
         inputs.insert("keys".to_owned(), vec!["a".into(), unknown()].into());
         inputs.insert("absent".to_owned(), unknown());
-        let stored = Blanks::take(&mut inputs).serialize();
+        let stored = AssumedPaths::take(&mut inputs).serialize();
         assert_eq!(stored, value::json::from_json(&json!(["absent", "keys", "users[0].key"])));
 
         let mut program = map(&json!({"size": 2, "version": 1.1, "tag": "1.1", "json": r#"{"b": 2, "a": 1}"#}));
@@ -132,7 +132,7 @@ mod tests {
         program.insert("users".to_owned(), Value::secret(value::json::from_json(&json!([{"name": "b", "key": "k"}]))));
         let mut outputs = Map::new();
         checkpoint::put(&mut outputs, inputs);
-        Blanks::parse(&stored).fill(&mut outputs, &program);
+        AssumedPaths::parse(&stored).fill(&mut outputs, &program);
 
         let mut expected = map(&json!({"size": 1, "version": 1.1, "tag": "1.10", "json": r#"{"b": 2, "a": 1}"#}));
         let user = Value::object([("name", "a".into()), ("key", Value::secret("k"))]);

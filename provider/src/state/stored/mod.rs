@@ -33,7 +33,7 @@ use crate::state_keys::{
     UNSENT, WRITTEN,
 };
 
-pub(crate) use assumed::Assumed;
+pub(crate) use assumed::TakenOver;
 pub(crate) use transitions::Write;
 
 /// The fields of [`PENDING`].

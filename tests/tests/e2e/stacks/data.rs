@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use super::{Stack, TABLE, assert_contains, resource, table, with_options};
+use super::{DESTROY, Stack, TABLE, advised, assert_contains, log_group, resource, table, with_options};
 
 const OPTIONS: [&str; 3] = ["with its data", "`protect`", "`retainOnDelete`"];
 
@@ -46,11 +46,53 @@ fn protected_data_goes_only_where_it_is_allowed() {
     );
     // The topic holds no data.
     stack.up(&json!({"orders": table("orders")}), &[]);
-    assert_contains(&stack.run(&json!({}), &["destroy", "--yes", "--skip-preview"], false), &["add \"orders\" to"]);
+    assert_contains(&stack.run(&json!({}), &DESTROY, false), &["`protectData` forbids"]);
     assert_eq!(stack.ids(TABLE), ["orders"]);
     stack.sandbox.configure("aws-native:allowDataLoss", r#"["orders"]"#, false).unwrap();
-    stack.run(&json!({"orders": table("orders")}), &["destroy", "--yes", "--skip-preview", "--run-program"], true);
-    assert_eq!(stack.ids(TABLE), [""; 0]);
+    stack.assert_destroys();
+}
+
+#[test]
+fn dl10_advised_allowance_opens_only_that_resource() {
+    let program = |name: &str| {
+        let mut logs = log_group(name);
+        logs["name"] = json!("orders");
+        json!({"logs": logs, "orders": table("orders")})
+    };
+    let stack = Stack::deployed(&program("first"));
+    stack.sandbox.configure("aws-native:protectData", "true", false).unwrap();
+    stack.sandbox.succeed(&advised(&stack.fail(&program("second"), &[]), "config set")).unwrap();
+    stack.up(&program("second"), &[]);
+    let error = stack.fail(&json!({"logs": program("second")["logs"]}), &[]);
+    assert_eq!(stack.ids(TABLE), ["orders"]);
+    stack.sandbox.succeed(&advised(&error, "config set")).unwrap();
+    stack.assert_destroys();
+}
+
+#[test]
+fn config_protects_an_explicit_provider_in_a_plain_destroy_and_lifts_nothing_in_code() {
+    for (settings, advice) in [(json!({}), "pulumi config set"), (json!({"protectData": true}), "in the program")] {
+        let provider = json!({"type": "pulumi:providers:aws-native", "properties": settings});
+        let resources =
+            json!({"own": provider, "orders": with_options(table("orders"), json!({"provider": "${own}"}))});
+        let stack = Stack::deployed(&resources);
+        stack.sandbox.configure("aws-native:protectData", "true", false).unwrap();
+        assert_contains(&stack.run(&resources, &DESTROY, false), &["`protectData` forbids", advice]);
+        stack.sandbox.configure("aws-native:allowDataLoss", r#"["orders"]"#, false).unwrap();
+        stack.run(&resources, &DESTROY, settings == json!({}));
+    }
+}
+
+#[test]
+fn instance_of_an_aurora_cluster_holds_no_data() {
+    let instance = |name: &str| {
+        let properties = json!({"dbInstanceIdentifier": name, "dbClusterIdentifier": "orders", "engine": "aurora-postgresql", "dbInstanceClass": "db.t4g.medium"});
+        json!({"reader": resource("rds:DbInstance", properties)})
+    };
+    let stack = Stack::deployed(&instance("first"));
+    stack.sandbox.configure("aws-native:protectData", "true", false).unwrap();
+    assert!(!stack.up(&instance("second"), &[]).contains("with its data"));
+    stack.assert_destroys();
 }
 
 #[test]

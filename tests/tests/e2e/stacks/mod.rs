@@ -4,6 +4,7 @@ use serde_json::{Value as Json, json};
 use tests::harness::cloud::Cloud;
 use tests::harness::sandbox::Sandbox;
 
+mod accounts;
 mod claims;
 mod data;
 mod recovery;
@@ -11,6 +12,11 @@ mod regions;
 mod reverts;
 
 const UP: [&str; 3] = ["up", "--yes", "--skip-preview"];
+const REFRESH: [&str; 3] = ["refresh", "--yes", "--skip-preview"];
+const DESTROY: [&str; 3] = ["destroy", "--yes", "--skip-preview"];
+const BUCKET: &str = "AWS::S3::Bucket";
+const FUNCTION: &str = "AWS::Lambda::Function";
+const VPC: &str = "AWS::EC2::VPC";
 const TABLE: &str = "AWS::DynamoDB::Table";
 
 struct Stack {
@@ -72,6 +78,33 @@ impl Stack {
         self.cloud.accepted().unwrap().iter().filter(matches).count()
     }
 
+    /// Edits the entries of the state, whose secrets are in plain text meanwhile.
+    fn edit_state(&self, edit: impl FnOnce(&mut Vec<Json>)) {
+        let mut state: Json =
+            self.sandbox.succeed(&["stack", "export", "--show-secrets"]).unwrap().out.parse().unwrap();
+        edit(state["deployment"]["resources"].as_array_mut().unwrap());
+        std::fs::write(self.sandbox.program().join("state.json"), state.to_string()).unwrap();
+        self.sandbox.succeed(&["stack", "import", "--file", "state.json"]).unwrap();
+    }
+
+    /// Removes what the Go provider does not store.
+    fn forget_locations(&self) {
+        self.edit_state(|entries| {
+            let outputs = entries.iter_mut().filter_map(|entry| entry.get_mut("outputs")?.as_object_mut());
+            outputs.for_each(|outputs| outputs.retain(|key, _| key != "__region" && key != "__account"));
+        });
+    }
+
+    /// The `region` or `account` of each resource of a type, sorted.
+    fn places(&self, type_name: &str, part: &str) -> Vec<String> {
+        let snapshot = self.cloud.snapshot().unwrap();
+        let places = snapshot["resources"].as_array().unwrap().iter().map(|resource| &resource["place"]);
+        let places = places.filter(|place| place["type_name"] == type_name);
+        let mut places = Vec::from_iter(places.map(|place| place[part].as_str().unwrap().to_owned()));
+        places.sort();
+        places
+    }
+
     #[track_caller]
     fn assert_destroys(&self) {
         crate::support::assert_destroys(&self.sandbox, &self.cloud);
@@ -113,6 +146,25 @@ fn function(mut properties: Json) -> Json {
 fn role(mut properties: Json) -> Json {
     properties["assumeRolePolicyDocument"] = json!({"Version": "2012-10-17", "Statement": []});
     resource("iam:Role", properties)
+}
+
+/// A resource, and a function that uses its id.
+fn used(resource: Json) -> Json {
+    json!({"used": resource, "user": function(json!({"environment": {"variables": {"ID": "${used.id}"}}}))})
+}
+
+fn vpc() -> Json {
+    resource("ec2:Vpc", json!({"cidrBlock": "10.0.0.0/16"}))
+}
+
+/// The arguments of the command in a message that starts with `pulumi` and these words.
+#[track_caller]
+fn advised<'a>(output: &'a str, start: &str) -> Vec<&'a str> {
+    let command = output
+        .split('`')
+        .filter_map(|part| part.strip_prefix("pulumi "))
+        .find(|it| it.starts_with(start) && it.contains('\''));
+    command.expect(output).split(' ').map(|argument| argument.trim_matches('\'')).collect()
 }
 
 fn log_group(name: &str) -> Json {

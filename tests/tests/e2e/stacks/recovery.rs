@@ -7,7 +7,7 @@ use serde_json::json;
 use tests::harness::engine::{Engine, signal};
 use tests::harness::provider::structure;
 
-use super::{Stack, UP, assert_contains, function, log_group, program, resource, role, with_options};
+use super::{FUNCTION, Stack, UP, assert_contains, function, log_group, program, resource, role, with_options};
 use crate::support::{Provider, Recorded, assert_error};
 
 #[test]
@@ -64,7 +64,6 @@ fn omission_is_a_removal_once_a_program_has_repeated_the_import() {
 
 #[test]
 fn run_after_a_denied_update_keeps_a_manual_change() {
-    const FUNCTION: &str = "AWS::Lambda::Function";
     let original = json!({"worker": function(json!({"functionName": "worker", "memorySize": 256}))});
     let stack = Stack::deployed(&original);
     stack.deny("update", FUNCTION);

@@ -1,35 +1,36 @@
-//! A change of region moves regional resources, and only those.
+//! A change of region moves nothing.
 
 use serde_json::{Value as Json, json};
 
-use super::{Stack, assert_contains, log_group, resource, role, with_options};
+use super::{
+    BUCKET, FUNCTION, REFRESH, Stack, TABLE, VPC, advised, assert_contains, function, log_group, resource, role, table,
+    urn, vpc, with_options,
+};
 
 const LOGS: &str = "AWS::Logs::LogGroup";
+const STAYS: &str = "existing resources stay in eu-west-1";
 
 impl Stack {
     fn set_region(&self, region: &str) {
         self.sandbox.configure("aws-native:region", region, false).unwrap();
     }
 
-    /// Removes what the Go provider and earlier releases do not store.
-    fn forget_regions(&self) {
-        let mut state = self.sandbox.export().unwrap();
-        for resource in state["deployment"]["resources"].as_array_mut().unwrap() {
-            resource["outputs"].as_object_mut().map(|outputs| outputs.remove("__region"));
-        }
-        std::fs::write(self.sandbox.program().join("state.json"), state.to_string()).unwrap();
-        self.sandbox.succeed(&["stack", "import", "--file", "state.json"]).unwrap();
-    }
-
-    fn log_group_region(&self) -> String {
-        assert_eq!(self.ids(LOGS).len(), 1);
-        self.model(LOGS)["Arn"].as_str().unwrap().split(':').nth(3).unwrap().to_owned()
+    /// Moves `moved` to eu-west-2 in a run that fails before it deletes the original, and restores the region.
+    fn half_a_move(token: &str, moved: &Json) -> Self {
+        let stack = Self::deployed(&json!({"moved": moved}));
+        stack.set_region("eu-west-2");
+        stack.deny("create", LOGS);
+        let later = with_options(log_group("later"), json!({"dependsOn": ["${moved}"]}));
+        stack.fail(&json!({"moved": moved, "later": later}), &["--replace", &urn(token, "moved")]);
+        stack.set_region("eu-west-1");
+        stack
     }
 }
 
-/// The bucket has no region in its ARN.
+/// The bucket has no region in its ARN, and the VPC has no ARN.
 fn mixed() -> Json {
-    json!({"logs": log_group("app"), "files": resource("s3:Bucket", json!({})), "role": role(json!({"roleName": "app"}))})
+    let files = resource("s3:Bucket", json!({"bucketName": "files"}));
+    json!({"logs": log_group("app"), "files": files, "network": vpc(), "role": role(json!({"roleName": "app"}))})
 }
 
 #[test]
@@ -42,49 +43,121 @@ fn global_resource_is_not_replaced_by_a_provider_in_another_region() {
     assert_eq!(stack.cloud.mutations().unwrap().len(), 0);
 }
 
+/// The published SDKs copy `AWS_REGION` into the `region` of an explicit provider.
 #[test]
-fn move_survives_a_failed_run_with_and_without_recorded_regions() {
-    for is_recorded in [true, false] {
-        let stack = Stack::new();
-        stack.set_region("eu-west-1");
-        stack.up(&mixed(), &[]);
-        let bucket = stack.ids("AWS::S3::Bucket");
-        if !is_recorded {
-            stack.forget_regions();
-        }
-        stack.set_region("eu-west-2");
-        stack.deny("create", LOGS);
-        stack.deny("create", "AWS::S3::Bucket");
-        stack.fail(&mixed(), &[]);
-        stack.cloud.clear_rules().unwrap();
-        assert_contains(&stack.up(&mixed(), &["--refresh"]), &["move from eu-west-1 to eu-west-2"]);
-        assert_eq!((stack.log_group_region().as_str(), stack.requests("DELETE", "app")), ("eu-west-2", 1));
-        assert!(stack.ids("AWS::S3::Bucket").len() == 1 && stack.ids("AWS::S3::Bucket") != bucket);
-        stack.assert_destroys();
-    }
+fn dl02_another_region_of_an_explicit_provider_replaces_nothing() {
+    let program = |region: &str| {
+        let provider = json!({"type": "pulumi:providers:aws-native", "properties": {"region": region}});
+        json!({"tagged": provider, "orders": with_options(table("orders"), json!({"provider": "${tagged}"}))})
+    };
+    let stack = Stack::deployed(&program("eu-west-1"));
+    stack.cloud.clear_log().unwrap();
+    assert_contains(&stack.up(&program("eu-west-2"), &[]), &[STAYS]);
+    assert_eq!(stack.cloud.mutations().unwrap().len(), 0);
+    stack.assert_destroys();
+}
+
+#[test]
+fn dl03_wrong_region_and_its_revert_change_nothing() {
+    let stack = Stack::deployed(&mixed());
+    stack.cloud.clear_log().unwrap();
+    stack.set_region("eu-west-2");
+    let output = stack.up(&mixed(), &[]);
+    assert_eq!(output.split_once("Diagnostics:").unwrap().1.matches(STAYS).count(), 1, "{output}");
+    stack.run(&mixed(), &REFRESH, true);
+    stack.set_region("eu-west-1");
+    assert!(!stack.up(&mixed(), &[]).contains(STAYS));
+    assert_eq!(stack.cloud.mutations().unwrap().len(), 0);
+    stack.assert_destroys();
+}
+
+#[test]
+fn dl04_pinning_the_true_region_deploys_and_stores_no_guess() {
+    let mut stack = Stack::deployed(&mixed());
+    stack.forget_locations();
+    stack.sandbox.set_env("AWS_REGION", "us-east-1");
+    stack.set_region("eu-west-1");
+    stack.cloud.clear_log().unwrap();
+    stack.up(&mixed(), &[]);
+    stack.up(&mixed(), &["--refresh"]);
+    assert!(!stack.sandbox.export().unwrap().to_string().contains("us-east-1"));
+    assert_eq!(stack.cloud.mutations().unwrap().len(), 0);
+    stack.assert_destroys();
+}
+
+#[test]
+fn state_without_a_region_is_found_by_its_arn_or_in_the_old_providers_region() {
+    let resources = json!({"logs": log_group("app"), "network": vpc()});
+    let stack = Stack::new();
+    stack.set_region("eu-west-1");
+    stack.up(&resources, &[]);
+    stack.forget_locations();
+    stack.set_region("eu-west-2");
+    stack.cloud.clear_log().unwrap();
+    assert_contains(&stack.up(&resources, &[]), &[STAYS]);
+    stack.up(&resources, &["--refresh"]);
+    assert_eq!((stack.cloud.mutations().unwrap().len(), stack.places(VPC, "region").len()), (0, 1));
+    stack.assert_destroys();
 }
 
 #[test]
 fn region_from_the_environment_moves_nothing_and_loses_nothing() {
     let mut stack = Stack::deployed(&mixed());
     stack.sandbox.set_env("AWS_REGION", "eu-west-2");
-    assert_contains(&stack.up(&mixed(), &["--refresh"]), &["existing resources stay in eu-west-1"]);
-    assert_eq!(stack.log_group_region(), "eu-west-1");
+    assert_contains(&stack.up(&mixed(), &["--refresh"]), &[STAYS]);
+    assert_eq!([LOGS, BUCKET].map(|it| stack.places(it, "region")), [["eu-west-1"]; 2]);
     stack.assert_destroys();
 }
 
 #[test]
-fn unknown_region_fails_before_any_change() {
-    let stack = Stack::deployed(&mixed());
-    stack.forget_regions();
+fn edit_replaces_nothing_while_the_regions_differ_and_the_advised_command_moves_it() {
+    let kept = |days: u8, options: Json| json!({"logs": with_options(resource("logs:LogGroup", json!({"logGroupName": "app", "retentionInDays": days})), options)});
+    let stack = Stack::deployed(&kept(1, json!({})));
     stack.set_region("eu-west-2");
-    stack.cloud.clear_log().unwrap();
-    assert_contains(&stack.run(&mixed(), &["up", "--yes"], false), &["run `pulumi refresh` to record it"]);
-    assert_eq!(stack.cloud.mutations().unwrap().len(), 0);
-    stack.set_region("eu-west-1");
-    stack.up(&mixed(), &[]);
-    stack.sandbox.succeed(&["refresh", "--yes", "--skip-preview"]).unwrap();
-    stack.set_region("eu-west-2");
-    stack.up(&mixed(), &[]);
+    stack.up(&kept(3, json!({})), &[]);
+    assert_eq!(stack.model(LOGS)["RetentionInDays"], 3);
+    let refusal = ["app stays in eu-west-1, but its replacement would be created in eu-west-2"];
+    assert_contains(&stack.fail(&kept(5, json!({"replaceOnChanges": ["retentionInDays"]})), &[]), &refusal);
+    let renamed = json!({"logs": log_group("app-v2")});
+    let error = stack.run(&renamed, &["preview"], false);
+    assert_contains(&error, &refusal);
+    stack.up(&renamed, &advised(&error, "up --replace")[1..]);
+    assert_eq!(stack.places(LOGS, "region"), ["eu-west-2"]);
+}
+
+#[test]
+fn original_of_half_a_move_is_kept_or_given_up_as_the_error_says() {
+    for keeps in [true, false] {
+        let stack = Stack::half_a_move("dynamodb:Table", &table("orders"));
+        let error = stack.fail(&json!({"moved": table("orders")}), &[]);
+        assert_contains(
+            &error,
+            &[r#"`import: '{"TableName":"orders"}'`"#, "deploy once with the region of its replacement"],
+        );
+        assert_eq!(stack.places(TABLE, "region"), ["eu-west-1", "eu-west-2"]);
+        let options = if keeps { json!({"import": r#"{"TableName":"orders"}"#}) } else { json!({}) };
+        let region = if keeps { "eu-west-1" } else { "eu-west-2" };
+        stack.set_region(region);
+        stack.up(&json!({"moved": with_options(table("orders"), options)}), &[]);
+        assert_eq!(stack.places(TABLE, "region"), [region]);
+    }
+}
+
+#[test]
+fn revert_of_a_move_by_an_earlier_release_takes_the_original_back() {
+    let worker = function(json!({"functionName": "worker"}));
+    let stack = Stack::half_a_move("lambda:Function", &worker);
+    stack.edit_state(|entries| {
+        let mut state = entries.iter().find(|entry| entry["delete"] == true).unwrap()["outputs"].clone();
+        state.as_object_mut().unwrap().retain(|key, _| key != "__region" && key != "__account");
+        let current = entries.iter_mut().find(|entry| entry["id"] == "worker" && entry["delete"] != true).unwrap();
+        let at = current["outputs"]["__created"].as_f64().unwrap() / 1000.0;
+        current["outputs"]["__previous"] = json!([{"id": "worker", "region": "eu-west-1", "state": state, "at": at}]);
+    });
+    assert_contains(&stack.up(&json!({"moved": worker}), &[]), &["worker is taken back"]);
+    assert_eq!(
+        (stack.places(FUNCTION, "region"), stack.requests("CREATE", "worker")),
+        (vec!["eu-west-1".to_owned()], 2)
+    );
     stack.assert_destroys();
 }

@@ -1,15 +1,12 @@
 //! A failed deployment can be reverted.
 
 use serde_json::{Value as Json, json};
+use tests::harness::binaries::built;
 
-use super::{Stack, TABLE, assert_contains, function, log_group, resource, role, table, urn, with_options};
-
-const FUNCTION: &str = "AWS::Lambda::Function";
-
-/// A resource, and a function that uses its id.
-fn used(resource: Json) -> Json {
-    json!({"used": resource, "user": function(json!({"environment": {"variables": {"ID": "${used.id}"}}}))})
-}
+use super::{
+    BUCKET, FUNCTION, Stack, TABLE, advised, assert_contains, function, log_group, resource, role, table, urn, used,
+    with_options,
+};
 
 /// Deploys `old`, and fails after it has been replaced by `new`.
 fn failed_rename(old: &Json, new: &Json) -> Stack {
@@ -31,6 +28,116 @@ fn reverted_rename_takes_the_table_back_even_if_the_run_fails_again() {
     stack.up(&original, &[]);
     assert_eq!((stack.ids(TABLE), stack.requests("DELETE", "orders")), (vec!["orders".to_owned()], 0));
     stack.assert_destroys();
+}
+
+#[test]
+fn dl05_revert_returns_to_a_bucket_with_a_generated_name() {
+    let original = used(resource("s3:Bucket", json!({})));
+    let stack = Stack::deployed(&original);
+    let name = stack.ids(BUCKET).remove(0);
+    let object = format!("{}/{name}/report.csv", stack.cloud.url());
+    let authorization =
+        "AWS4-HMAC-SHA256 Credential=test/20300101/eu-west-1/s3/aws4_request, SignedHeaders=host, Signature=none";
+    ureq::put(&object).header("authorization", authorization).send("data").unwrap();
+    stack.fail(&used(resource("s3:Bucket", json!({"bucketName": "files"}))), &[]);
+    assert_contains(&stack.run(&original, &["preview"], true), &[&format!("{name} is taken back")]);
+    stack.up(&original, &[]);
+    assert_eq!(stack.ids(BUCKET), [name.as_str()]);
+    assert_eq!(stack.model(FUNCTION)["Environment"]["Variables"]["ID"], name);
+    assert!(ureq::get(&object).call().is_ok());
+    stack.up(&original, &["--expect-no-changes"]);
+}
+
+#[test]
+fn name_that_is_omitted_after_a_finished_replacement_replaces_nothing() {
+    let bucket = |properties| json!({"files": resource("s3:Bucket", properties)});
+    let stack = Stack::deployed(&bucket(json!({})));
+    stack.up(&bucket(json!({"bucketName": "files"})), &[]);
+    stack.up(&bucket(json!({})), &["--expect-no-changes"]);
+}
+
+#[test]
+fn dl06_failed_rename_of_a_function_is_reverted() {
+    let named = |name: &str| used(function(json!({"functionName": name})));
+    let stack = failed_rename(&named("worker"), &named("worker-v2"));
+    assert_contains(&stack.up(&named("worker"), &[]), &["worker is taken back"]);
+    assert_eq!((stack.requests("DELETE", "worker"), stack.requests("DELETE", "worker-v2")), (0, 1));
+    stack.assert_destroys();
+}
+
+#[test]
+fn dl07_claim_reaches_the_old_provider_without_the_journal() {
+    let version = |name, version| used(with_options(table(name), json!({"version": version})));
+    for has_temporary_folder in [true, false] {
+        let mut stack = Stack::new();
+        stack.sandbox.set_env("PULUMI_AWS_NATIVE_JOURNAL", "off");
+        for version in ["1.85.999", "1.85.1000"] {
+            stack.sandbox.add_plugin(version, &built("pulumi-resource-aws-native").unwrap()).unwrap();
+        }
+        stack.up(&version("orders", "1.85.999"), &[]);
+        stack.deny("update", FUNCTION);
+        stack.fail(&version("orders-v2", "1.85.1000"), &[]);
+        if has_temporary_folder {
+            stack.up(&version("orders", "1.85.1000"), &[]);
+            assert_eq!(stack.ids(TABLE), ["orders"]);
+        } else {
+            stack.sandbox.set_env("TMPDIR", "/dev/null/none");
+            assert_contains(
+                &stack.fail(&version("orders", "1.85.1000"), &[]),
+                &["nor the temporary folder is writable"],
+            );
+        }
+        assert_eq!(stack.requests("DELETE", "orders"), 0);
+    }
+}
+
+#[test]
+fn dl08_retained_table_that_another_stack_has_changed_is_not_taken_back() {
+    let retained = |name| json!({"orders": with_options(table(name), json!({"retainOnDelete": true}))});
+    let stack = Stack::deployed(&retained("orders"));
+    stack.up(&retained("orders-v2"), &[]);
+    let protect = json!([{"op": "add", "path": "/DeletionProtectionEnabled", "value": true}]);
+    stack.cloud.drift(TABLE, "orders", &protect).unwrap();
+    let mut returning = retained("orders");
+    returning["orders"]["properties"]["deletionProtectionEnabled"] = json!(false);
+    stack.cloud.clear_log().unwrap();
+    assert_contains(
+        &stack.fail(&returning, &[]),
+        &["orders already exists", "properties have changed", "choose another name"],
+    );
+    assert_eq!(stack.cloud.mutations().unwrap().len(), 0);
+}
+
+#[test]
+fn changed_original_with_a_generated_name_is_kept_or_given_up_as_the_error_says() {
+    const QUEUE: &str = "AWS::SQS::Queue";
+    let queue = |properties| resource("sqs:Queue", properties);
+    for keeps in [true, false] {
+        let stack = Stack::deployed(&used(queue(json!({}))));
+        let original = stack.ids(QUEUE).remove(0);
+        stack.deny("update", FUNCTION);
+        stack.fail(&used(queue(json!({"fifoQueue": true}))), &[]);
+        stack.cloud.drift(QUEUE, &original, &json!([{"op": "add", "path": "/DelaySeconds", "value": 7}])).unwrap();
+        let error = stack.fail(&used(queue(json!({}))), &["--continue-on-error"]);
+        assert_contains(&error, &[&format!("`import: {original}`")]);
+        match keeps {
+            true => stack.up(&used(with_options(queue(json!({})), json!({"import": original}))), &[]),
+            false => stack.up(&used(queue(json!({}))), &advised(&error, "up --replace")[1..]),
+        };
+        assert!(matches!(&stack.ids(QUEUE)[..], [id] if (*id == original) == keeps));
+    }
+}
+
+#[test]
+fn rollback_of_a_task_definition_creates_a_new_one() {
+    let task = |image: &str| {
+        let containers = json!([{"name": "web", "image": image, "memory": 128}]);
+        used(resource("ecs:TaskDefinition", json!({"family": "web", "containerDefinitions": containers})))
+    };
+    let stack = failed_rename(&task("web:1"), &task("web:2"));
+    let earlier = stack.ids("AWS::ECS::TaskDefinition");
+    stack.up(&task("web:1"), &[]);
+    assert!(matches!(&stack.ids("AWS::ECS::TaskDefinition")[..], [id] if !earlier.contains(id)));
 }
 
 #[test]
@@ -69,10 +176,7 @@ fn name_that_someone_has_created_again_is_not_taken_back() {
     let stack = Stack::deployed(&json!({"logs": log_group("app")}));
     stack.up(&json!({"logs": log_group("app-v2")}), &[]);
     stack.cloud.create_resource("eu-west-1", "AWS::Logs::LogGroup", &json!({"LogGroupName": "app"})).unwrap();
-    assert_contains(
-        &stack.fail(&json!({"logs": log_group("app")}), &[]),
-        &["cannot verify that app is the original resource"],
-    );
+    assert_contains(&stack.fail(&json!({"logs": log_group("app")}), &[]), &["cannot verify that it is the original"]);
     stack.sandbox.succeed(&["destroy", "--yes", "--skip-preview"]).unwrap();
     assert_eq!(stack.ids("AWS::Logs::LogGroup"), ["app"]);
 }

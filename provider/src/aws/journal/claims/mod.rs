@@ -8,7 +8,7 @@
 //! | claim | made by | outranks |
 //! |---|---|---|
 //! | `Created` | the Create of a Cloud Control resource | every entry |
-//! | `Current` | a Diff after a Check; a write of an object or a custom resource | an entry with another [`Mark`] |
+//! | `Current` | a Diff after a Check; a write of an object or a custom resource | an entry with another [`Instance`] |
 //! | `Listed` | any other Diff, as after a refresh | an entry with an earlier time or none |
 //!
 //! A deployment never means to delete what it has just created. Other callers may, so for them a Diff must have carried the
@@ -33,7 +33,7 @@ pub(crate) struct Key(String);
 
 /// Distinguishes the entries that have one identifier.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-pub(crate) enum Mark {
+pub(crate) enum Instance {
     /// The time of the create or import, if the state has it.
     Time(Option<f64>),
     /// The instance of an object, or the request of a custom resource's Create event.
@@ -43,7 +43,7 @@ pub(crate) enum Mark {
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub(crate) enum Claim {
     Created,
-    Current(Mark),
+    Current(Instance),
     Listed(f64),
 }
 
@@ -51,20 +51,20 @@ pub(crate) enum Claim {
 #[derive(Debug, Default)]
 struct Holders {
     is_created: bool,
-    current: Option<Mark>,
+    current: Option<Instance>,
     latest: Option<f64>,
 }
 
 /// The claims of one run.
 #[derive(Debug, Default)]
 pub(crate) struct Claims {
-    /// Where the provider processes of a run exchange their claims. `None` if the journal is disabled.
+    /// The first choice of a folder in which the provider processes of a run exchange their claims.
     folder: Option<PathBuf>,
-    run: Mutex<Run>,
+    run: Mutex<Register>,
 }
 
 #[derive(Debug, Default)]
-struct Run {
+struct Register {
     is_deployment: bool,
     holders: HashMap<Key, Holders>,
     /// Outside a deployment, URN and identifier of the resources that a Diff carried.
@@ -83,19 +83,19 @@ impl Holders {
     fn add(&mut self, claim: Claim) {
         match claim {
             Claim::Created => self.is_created = true,
-            Claim::Current(mark) => self.current = Some(mark),
+            Claim::Current(instance) => self.current = Some(instance),
             Claim::Listed(time) => self.latest = Some(self.latest.map_or(time, |latest| latest.max(time))),
         }
     }
 
-    fn outranking(&self, mark: &Mark) -> Option<Claim> {
+    fn outranking(&self, instance: &Instance) -> Option<Claim> {
         if self.is_created {
             return Some(Claim::Created);
         }
-        match (&self.current, self.latest, mark) {
-            (Some(current), ..) => (current != mark).then(|| Claim::Current(current.clone())),
+        match (&self.current, self.latest, instance) {
+            (Some(current), ..) => (current != instance).then(|| Claim::Current(current.clone())),
             // `None` sorts first, so an entry without a time is outranked by any entry with one.
-            (None, Some(latest), Mark::Time(time)) if Some(latest) > *time => Some(Claim::Listed(latest)),
+            (None, Some(latest), Instance::Time(time)) if Some(latest) > *time => Some(Claim::Listed(latest)),
             (None, ..) => None,
         }
     }
@@ -110,9 +110,8 @@ impl Claims {
     /// processes by the engine's address.
     pub(crate) fn begin_run(&self, provider_id: Option<&str>, engine: Option<&str>, caller: Caller) {
         let is_deployment = provider_id.is_some_and(|id| uuid::Uuid::parse_str(id).is_ok());
-        let place = self.folder.clone().zip(engine).filter(|_| is_deployment);
-        let shared = place.map(|(folder, engine)| Shared::new(folder, engine, caller));
-        *self.run() = Run { is_deployment, shared, ..Run::default() };
+        let shared = engine.filter(|_| is_deployment).map(|engine| Shared::new(self.folder.clone(), engine, caller));
+        *self.run() = Register { is_deployment, shared, ..Register::default() };
     }
 
     /// Removes this process's file.
@@ -124,16 +123,20 @@ impl Claims {
         self.run().is_deployment
     }
 
-    pub(crate) fn add(&self, key: Key, claim: Claim) {
+    /// Returns whether the other processes of the run can see the claim.
+    pub(crate) fn add(&self, key: Key, claim: Claim) -> bool {
         let mut run = self.run();
-        if let Some(shared) = &mut run.shared {
-            shared.publish(&key, &claim);
-        }
+        let is_published = run.shared.as_mut().is_none_or(|shared| shared.publish(&key, &claim));
         run.holders.entry(key).or_default().add(claim);
+        is_published
     }
 
-    /// Records that a Diff carried this identifier.
-    pub(crate) fn compared(&self, urn: &str, identifier: &str) {
+    pub(crate) fn can_publish(&self) -> bool {
+        self.run().shared.as_mut().is_none_or(|shared| shared.file().is_some())
+    }
+
+    /// Records that a Diff carried this identifier, which a create may return again.
+    pub(crate) fn expect_create(&self, urn: &str, identifier: &str) {
         let mut run = self.run();
         if !run.is_deployment {
             run.compared.insert((urn.to_owned(), identifier.to_owned()));
@@ -147,24 +150,24 @@ impl Claims {
         }
     }
 
-    /// Undoes [`Self::compared`], as after a deletion. Returns whether a Diff had carried the identifier.
+    /// Undoes [`Self::expect_create`], as after a deletion. Returns whether a Diff had carried the identifier.
     pub(crate) fn forget(&self, urn: &str, identifier: &str) -> bool {
         self.run().compared.remove(&(urn.to_owned(), identifier.to_owned()))
     }
 
-    /// The claim that keeps the entry with this mark from deleting the resource.
-    pub(crate) fn outranking(&self, key: &Key, mark: &Mark) -> Option<Claim> {
+    /// The claim that keeps the entry with this instance from deleting the resource.
+    pub(crate) fn outranking(&self, key: &Key, instance: &Instance) -> Option<Claim> {
         let run = &mut *self.run();
         for (key, claim) in run.shared.iter_mut().flat_map(Shared::receive) {
             run.holders.entry(key).or_default().add(claim);
         }
         let holders = run.holders.get_mut(key)?;
-        let claim = holders.outranking(mark);
+        let claim = holders.outranking(instance);
         holders.is_created &= run.is_deployment;
         claim
     }
 
-    fn run(&self) -> MutexGuard<'_, Run> {
+    fn run(&self) -> MutexGuard<'_, Register> {
         self.run.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
@@ -181,13 +184,13 @@ mod tests {
 
     #[test]
     fn claim_outranks_other_entries_only() {
-        let at = |time| Mark::Time(Some(time));
+        let at = |time| Instance::Time(Some(time));
         for (claims, deleted, is_retained) in [
             (vec![Claim::Created], at(9.0), true),
             (vec![Claim::Current(at(2.0))], at(2.0), false),
             (vec![Claim::Current(at(2.0))], at(3.0), true),
-            (vec![Claim::Current(Mark::Time(None))], Mark::Time(None), false),
-            (vec![Claim::Listed(2.0)], Mark::Time(None), true),
+            (vec![Claim::Current(Instance::Time(None))], Instance::Time(None), false),
+            (vec![Claim::Listed(2.0)], Instance::Time(None), true),
             (vec![Claim::Listed(2.0), Claim::Listed(1.0)], at(2.0), false),
             (vec![Claim::Listed(3.0), Claim::Current(at(2.0))], at(2.0), false),
         ] {
@@ -198,18 +201,34 @@ mod tests {
     }
 
     #[test]
+    fn claims_need_no_journal() {
+        let file = tempfile::NamedTempFile::new().unwrap();
+        let engine = file.path().to_string_lossy();
+        for journal in [None, Some(file.path())] {
+            let [creator, deleter] = [(); 2].map(|()| {
+                let claims = Claims::new(journal);
+                claims.begin_run(PROVIDER, Some(&engine), Caller::new("", Some("1"), "profile"));
+                claims
+            });
+            let key = Key::new("AWS::DynamoDB::Table", "eu-west-1", "orders");
+            assert!(creator.can_publish() && creator.add(key.clone(), Claim::Created));
+            assert_eq!(deleter.outranking(&key, &Instance::Time(None)), Some(Claim::Created));
+        }
+    }
+
+    #[test]
     fn claims_reach_the_running_processes_of_one_engine_and_account() {
         let folder = tempfile::tempdir().unwrap();
         let process = |engine, account: &str| {
             let claims = Claims::new(Some(folder.path()));
-            claims.begin_run(PROVIDER, Some(engine), Caller::new("", Some(account), Some("profile")));
+            claims.begin_run(PROVIDER, Some(engine), Caller::new("", Some(account), "profile"));
             claims
         };
         let role = |region| Key::new("AWS::IAM::Role", region, "deploy");
         let creator = process("127.0.0.1:1", "1");
         creator.add(role("eu-west-1"), Claim::Created);
         let sees =
-            |engine, account| process(engine, account).outranking(&role("us-east-1"), &Mark::Time(None)).is_some();
+            |engine, account| process(engine, account).outranking(&role("us-east-1"), &Instance::Time(None)).is_some();
         assert_eq!(
             [sees("127.0.0.1:1", "1"), sees("127.0.0.1:2", "1"), sees("127.0.0.1:1", "2")],
             [true, false, false]

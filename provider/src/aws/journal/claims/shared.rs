@@ -2,7 +2,7 @@
 //!
 //! An entry is deleted by the provider that it names, which after an SDK upgrade is another process than the one that made
 //! the claim. Each process appends to a file that it keeps locked. A file without a lock is left over, and is removed.
-//! I/O errors only limit a claim to its own process.
+//! The files are in the journal's folder, or in the temporary one if that is off or not writable.
 
 use std::collections::HashMap;
 use std::fs::{self, File};
@@ -27,9 +27,9 @@ pub(crate) struct Caller {
 
 impl Caller {
     /// `credentials` describes their source, for providers that skip the lookup of the account.
-    pub(crate) fn new(endpoint: &str, account: Option<&str>, credentials: Option<&str>) -> Self {
+    pub(crate) fn new(endpoint: &str, account: Option<&str>, credentials: &str) -> Self {
         let hash = |text: &str| digest(&[text]);
-        Self { endpoint: hash(endpoint), account: account.map(hash), credentials: credentials.map(hash) }
+        Self { endpoint: hash(endpoint), account: account.map(hash), credentials: Some(hash(credentials)) }
     }
 
     fn is_same(&self, other: &Self) -> bool {
@@ -43,7 +43,8 @@ impl Caller {
 
 #[derive(Debug)]
 pub(super) struct Shared {
-    folder: PathBuf,
+    journal: Option<PathBuf>,
+    temporary: PathBuf,
     /// The start of the names of this run's files.
     run: String,
     caller: Caller,
@@ -54,20 +55,27 @@ pub(super) struct Shared {
 }
 
 impl Shared {
-    pub(super) fn new(folder: PathBuf, engine: &str, caller: Caller) -> Self {
-        Self { folder, run: digest(&[engine]), caller, own: None, offsets: HashMap::new() }
+    pub(super) fn new(journal: Option<PathBuf>, engine: &str, caller: Caller) -> Self {
+        let run = digest(&[engine]);
+        let temporary = std::env::temp_dir().join(format!("pulumi-aws-native-{run}"));
+        Self { journal, temporary, run, caller, own: None, offsets: HashMap::new() }
     }
 
-    /// Appends a line. The first line of a file is the caller.
-    pub(super) fn publish(&mut self, key: &Key, claim: &Claim) {
+    /// Appends a line, and returns whether that succeeded.
+    pub(super) fn publish(&mut self, key: &Key, claim: &Claim) -> bool {
+        let line = serde_json::to_string(&(key, claim)).ok();
+        self.file().zip(line).is_some_and(|(file, line)| file.write_all((line + "\n").as_bytes()).is_ok())
+    }
+
+    /// This process's file, whose first line is the caller.
+    pub(super) fn file(&mut self) -> Option<&mut File> {
         if self.own.is_none() {
             // Listing removes the files of killed processes.
             self.running();
-            self.own = Some(self.create());
+            let in_journal = self.journal.as_ref().and_then(|folder| self.create(folder).ok());
+            self.own = Some(in_journal.map_or_else(|| self.create(&self.temporary), Ok));
         }
-        if let (Some(Ok((file, _))), Ok(line)) = (&mut self.own, serde_json::to_string(&(key, claim))) {
-            let _ = file.write_all((line + "\n").as_bytes());
-        }
+        self.own.iter_mut().flatten().next().map(|(file, _)| file)
     }
 
     /// Returns the claims that other processes have published since the last call.
@@ -97,16 +105,17 @@ impl Shared {
     fn running(&self) -> Vec<PathBuf> {
         let own = self.own.iter().flatten().next().map(|(_, locked)| locked.path.as_path());
         let is_other = |path: &Path| path.extension().is_some_and(|it| it == EXTENSION) && Some(path) != own;
-        let paths = fs::read_dir(&self.folder).into_iter().flatten().flatten().map(|entry| entry.path());
+        let folders = self.journal.iter().chain(make_private(&self.temporary).is_ok().then_some(&self.temporary));
+        let paths = folders.flat_map(fs::read_dir).flatten().flatten().map(|entry| entry.path());
         paths
             .filter(|path| is_other(path) && Locked::acquire(path, Target::NATIVE).map(Locked::remove).is_none())
             .collect()
     }
 
     /// The file gets its name only once it is locked, so that no other process takes it for a leftover.
-    fn create(&self) -> io::Result<(File, Locked)> {
-        let new = self.folder.join(format!("{}-{}.new", self.run, uuid::Uuid::new_v4().simple()));
-        files::create_folder(&self.folder)?;
+    fn create(&self, folder: &Path) -> io::Result<(File, Locked)> {
+        let new = folder.join(format!("{}-{}.new", self.run, uuid::Uuid::new_v4().simple()));
+        files::create_folder(folder).and_then(|()| make_private(folder))?;
         let (mut file, lock) = (files::create(&new)?, Target::NATIVE.open(&new)?);
         let _ = lock.try_lock();
         file.write_all((serde_json::to_string(&self.caller)? + "\n").as_bytes())?;
@@ -116,12 +125,20 @@ impl Shared {
     }
 }
 
+/// Fails for another user's folder, whose claims must not count.
+fn make_private(folder: &Path) -> io::Result<()> {
+    #[cfg(unix)]
+    fs::set_permissions(folder, std::os::unix::fs::PermissionsExt::from_mode(0o700))?;
+    fs::symlink_metadata(folder)?.is_dir().then_some(()).ok_or_else(|| io::ErrorKind::NotADirectory.into())
+}
+
 impl Drop for Shared {
     fn drop(&mut self) {
         if let Some(Ok((file, locked))) = self.own.take() {
             drop(file);
+            let folder = locked.path.parent().map(Path::to_owned);
             let _ = locked.remove();
-            let _ = fs::remove_dir(&self.folder);
+            let _ = folder.map(fs::remove_dir);
         }
     }
 }

@@ -7,17 +7,18 @@ use tests::harness::sandbox::Sandbox;
 use super::run::Run;
 use super::state::State;
 use super::{assert_contains, fixture, model, restore_cloud};
-use crate::support::{assert_destroys, assert_error, load_recorded_stack};
+use crate::support::{assert_destroys, load_recorded_stack};
 
 #[tokio::test]
-async fn provider_in_another_region_moves_resources_and_deletes_them_where_they_are() {
+async fn provider_in_another_region_leaves_resources_and_deletes_them_where_they_are() {
     let cloud = restore_cloud("stack");
     let state = State::load("stack/state.json");
     let run = Run::start_with(&cloud, &state.entry("default"), &json!({"region": "eu-west-2"})).await;
     for name in ["network", "secret-network", "extension", "custom"] {
         let entry = state.entry(name);
-        assert_eq!(run.diff(&entry, &entry.program()).await.unwrap().replaces, ["region"], "{name}");
+        assert_eq!(run.diff(&entry, &entry.program()).await.unwrap().replaces, [""; 0], "{name}");
     }
+    assert_contains(&run.warnings(), "existing resources stay in eu-west-1");
     for entry in ["network", "secret-network", "extension"].map(|name| state.entry(name)) {
         assert!(model(&cloud, &entry.id).is_some());
         run.delete(&entry).await.unwrap();
@@ -26,23 +27,17 @@ async fn provider_in_another_region_moves_resources_and_deletes_them_where_they_
 }
 
 #[test]
-fn up_finishes_half_a_move() {
+fn up_after_half_a_move_deletes_the_replaced_resources_and_moves_no_other() {
     let (cloud, sandbox) = load_half_a_move();
     sandbox.up().unwrap();
     let mut requests =
         Vec::from_iter(cloud.mutations().unwrap().into_iter().map(|it| it.operation + " " + &it.type_name));
     requests.sort();
-    let expected = [
-        "CreateResource AWS::S3::Bucket",
-        "CreateResource AWS::SQS::Queue",
-        "DeleteResource AWS::EC2::VPC",
-        "DeleteResource AWS::S3::Bucket",
-        "DeleteResource AWS::SNS::Topic",
-        "DeleteResource AWS::SQS::Queue",
-    ];
-    assert_eq!(requests, expected);
+    assert_eq!(requests, ["DeleteResource AWS::EC2::VPC", "DeleteResource AWS::SNS::Topic"]);
     // The managed policy is global.
-    assert_eq!(regions(&cloud), ["", "eu-west-2", "eu-west-2", "eu-west-2", "eu-west-2"]);
+    assert_eq!(regions(&cloud), ["", "eu-west-1", "eu-west-1", "eu-west-2", "eu-west-2"]);
+    sandbox.succeed(&["refresh", "--yes", "--skip-preview"]).unwrap();
+    assert_destroys(&sandbox, &cloud);
 }
 
 #[test]
@@ -53,15 +48,14 @@ fn destroy_after_half_a_move_empties_both_regions() {
 }
 
 #[tokio::test]
-async fn former_region_from_the_environment_is_not_acted_on() {
+async fn guessed_region_counts_if_a_read_finds_the_generated_id_there() {
     let cloud = restore_cloud("guessed-region");
     let state = State::load("guessed-region/state.json");
     let run = Run::start(&cloud, &state.entry("default")).await;
     let network = state.entry("network");
-    let status = assert_error(run.diff(&network, &network.program()).await, "does not show in which region");
-    assert_contains(status.message(), &network.id);
-    assert_error(run.delete(&network).await, "does not show in which region");
-    assert_eq!(cloud.mutations().unwrap().len(), 0);
+    assert_eq!(run.changed_paths(&network, &network.program()).await, [""; 0]);
+    run.delete(&network).await.unwrap();
+    assert_eq!(model(&cloud, &network.id), None);
 }
 
 fn load_half_a_move() -> (Cloud, Sandbox) {

@@ -1,0 +1,202 @@
+//! Finds the region and the account of a resource. Neither is an input, so no setting moves it.
+
+use value::{Map, Value};
+
+use super::{Entry, Stack, refused};
+use crate::aws::cloud_control::{CloudControl as _, CloudError, DEFAULT_DEADLINE, Model, Operation, is_generated};
+use crate::config::region::{has_region_format, is_same};
+use crate::lifecycle::advice;
+use crate::model::existence;
+use crate::model::requests::Failure;
+use crate::resources::Kind;
+use crate::state::checkpoint;
+
+impl Stack<'_> {
+    /// Sets the region and account of a stored entry. It reads only if the provider's region or account has changed.
+    pub(super) async fn locate(self, entry: &mut Entry, outputs: &Map) -> Result<(), Failure> {
+        let id = entry.id.clone();
+        let arn = entry.type_name.as_deref().and_then(|type_name| own_arn(type_name, &id, outputs));
+        let part = |index| arn.and_then(|arn| arn.split(':').nth(index));
+        let recorded = entry.annotations.region.as_deref().filter(|region| is_host_label(region));
+        let region = recorded.or(part(3).filter(|region| has_region_format(region))).map(str::to_owned);
+        match region {
+            _ if entry.is_global() => {}
+            Some(region) => self.record_region(entry, region),
+            None if self.former_regions.other_than(self.region).is_empty() => {}
+            None => self.cancelable(self.search_former_regions(entry, outputs)).await?,
+        }
+        let in_arn = part(4).filter(|account| account.len() == 12 && account.bytes().all(|it| it.is_ascii_digit()));
+        // The ARN in a composite identifier may be that of a parent which another account shares.
+        let arn = arn.filter(|arn| !arn.contains('|'));
+        let owner = entry.annotations.account.as_deref().or(arn.and(in_arn)).map(str::to_owned);
+        let Some((owner, caller)) = owner.zip(self.account) else { return Ok(()) };
+        if owner != caller {
+            let found = self.cancelable(self.look(entry, &entry.region)).await?.ok().flatten();
+            // A bucket's ARN has no account, so that it also stands for a globally unique name.
+            let is_found = found.as_ref().and_then(Model::as_object).is_some_and(|model| match arn {
+                Some(arn) => model.values().any(|value| value == arn),
+                None => has_generated_id(&entry.id, outputs, &entry.region),
+            });
+            entry.other_account = Some(owner).filter(|_| !is_found);
+        }
+        if entry.other_account.is_none() {
+            self.record_account(entry);
+        }
+        Ok(())
+    }
+
+    /// Looks for a resource whose state shows no region in those that its provider had.
+    async fn search_former_regions(self, entry: &mut Entry, outputs: &Map) {
+        for former in self.former_regions.other_than(self.region) {
+            let is_proof = has_generated_id(&entry.id, outputs, &former.name);
+            if !is_host_label(&former.name) || !(is_proof || former.is_trusted) {
+                continue;
+            }
+            match self.look(entry, &former.name).await {
+                Ok(Some(_)) if is_proof => {
+                    entry.has_new_region = self.is_deployment();
+                    return self.record_region(entry, former.name);
+                }
+                Ok(Some(_)) | Err(_) if former.is_trusted => return entry.region = former.name,
+                _ => {}
+            }
+        }
+    }
+
+    /// Records where a read has found a stored resource, if it cannot have found another one of that name.
+    pub(super) fn found(self, entry: &mut Entry, outputs: &Map) {
+        let is_recorded =
+            entry.annotations.account.is_some() && (entry.annotations.region.is_some() || entry.is_global());
+        if !is_recorded && entry.type_name.is_some() && has_generated_id(&entry.id, outputs, &entry.region) {
+            self.record_location(entry);
+        }
+    }
+
+    /// Records where the resource was created or imported.
+    pub(super) fn record_location(self, entry: &mut Entry) {
+        if !entry.is_global() {
+            self.record_region(entry, entry.region.clone());
+        }
+        self.record_account(entry);
+    }
+
+    /// Callers other than the engine keep no stack, so their outputs get no location.
+    fn record_region(self, entry: &mut Entry, region: String) {
+        if self.is_deployment() {
+            entry.annotations.region = Some(region.clone());
+        }
+        entry.region = region;
+    }
+
+    fn record_account(self, entry: &mut Entry) {
+        if self.is_deployment() && entry.type_name.is_some() && entry.annotations.account.is_none() {
+            entry.annotations.account = self.account.map(str::to_owned);
+        }
+    }
+
+    async fn look(self, entry: &Entry, region: &str) -> Result<Option<Model>, CloudError> {
+        let Some(type_name) = entry.type_name.as_deref() else { return Ok(None) };
+        let read = Operation { urn: entry.urn.as_str(), type_name, deadline: DEFAULT_DEADLINE, secrets: None };
+        (self.clients)(region).cloud.read(&read, &entry.id).await
+    }
+
+    /// An object follows its bucket.
+    pub(super) fn is_elsewhere(self, entry: &Entry) -> bool {
+        !is_same(&entry.region, self.region) && !matches!(entry.kind, Kind::Object)
+    }
+
+    /// The warning about an entry in another region, and the error for its replacement.
+    pub(super) fn region_messages(self, entry: &Entry) -> (String, String) {
+        let (old, new) = match self.settings.is_region_secret {
+            true => ("the old region", "the provider's"),
+            false => (entry.region.as_str(), self.region),
+        };
+        let warning = format!(
+            "existing resources stay in {old}, although new ones are created in {new}; to move one, run \
+             `pulumi up --replace` with its URN"
+        );
+        let error = format!(
+            "{} stays in {old}, but its replacement would be created in {new}; set the provider's region to {old}, or \
+             move it with {}",
+            entry.id,
+            advice::replace(&entry.urn)
+        );
+        (warning, error)
+    }
+
+    /// The error for a call that would read or change the resource with the credentials of another account.
+    pub(crate) fn check_account(self, entry: &Entry) -> Result<(), Failure> {
+        let Some((owner, caller)) = entry.other_account.as_ref().zip(self.account) else { return Ok(()) };
+        Err(refused(format!(
+            "{} belongs to account {owner}, but the credentials are for account {caller}; use credentials of {owner}, or \
+             remove the entry with `pulumi state delete {}`, which leaves the resource in AWS",
+            entry.id,
+            crate::diagnostics::hints::shell_quote(entry.urn.as_str())
+        )))
+    }
+}
+
+impl Entry {
+    pub(super) fn is_global(&self) -> bool {
+        self.type_name.as_deref().is_some_and(existence::is_global)
+    }
+}
+
+/// Whether AWS chose the id, so that no other region or account has it. The id of a singleton is a word without digits.
+pub(super) fn has_generated_id(id: &str, outputs: &Map, region: &str) -> bool {
+    let Some(mut inputs) = checkpoint::inputs(outputs).cloned().map(Value::Object) else { return false };
+    reveal(&mut inputs);
+    id.contains(|character: char| character.is_ascii_digit())
+        && value::json::to_json(&inputs).is_ok_and(|inputs| is_generated(id, &inputs, region))
+}
+
+fn reveal(value: &mut Value) {
+    *value = std::mem::take(value).into_unsecret();
+    value.each_child_mut(reveal);
+}
+
+/// A region becomes part of a host name.
+fn is_host_label(region: &str) -> bool {
+    !region.is_empty() && region.bytes().all(|it| it.is_ascii_alphanumeric() || it == b'-')
+}
+
+/// The output that has the resource's own ARN, or else an identifier that starts with one.
+fn own_arn<'a>(type_name: &str, id: &'a str, outputs: &'a Map) -> Option<&'a str> {
+    // The ARN of a subscription has the region and account of its topic.
+    if type_name == "AWS::SNS::Subscription" {
+        return None;
+    }
+    let short_name = type_name.rsplit("::").next()?;
+    let is_own =
+        |name: &str| name.strip_suffix("Arn").map_or(name == "arn", |stem| stem.eq_ignore_ascii_case(short_name));
+    let arns = outputs.iter().filter(|(name, _)| is_own(name)).filter_map(|(_, arn)| arn.unsecret().as_str());
+    arns.chain([id]).find(|arn| arn.starts_with("arn:"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_arn_of_the_resource_itself_counts() {
+        for (type_name, id, name, is_own) in [
+            ("AWS::SNS::Topic", "arn:own", "displayName", true),
+            ("AWS::SNS::Subscription", "arn:own", "arn", false),
+            ("AWS::Logs::LogGroup", "g", "arn", true),
+            ("AWS::RDS::DBInstance", "d", "dbInstanceArn", true),
+            ("AWS::KMS::ReplicaKey", "k", "primaryKeyArn", false),
+        ] {
+            let outputs = Map::from([(name.to_owned(), "arn:own".into())]);
+            assert_eq!(own_arn(type_name, id, &outputs).is_some(), is_own, "{type_name}");
+        }
+    }
+
+    #[test]
+    fn name_or_singleton_is_no_generated_id() {
+        let mut outputs = Map::new();
+        checkpoint::put(&mut outputs, Map::from([("name".to_owned(), Value::secret("app2"))]));
+        for (id, expected) in [("vpc-0a1", true), ("app2", false), ("VdmAttributes", false), ("111122223333", false)] {
+            assert_eq!(has_generated_id(id, &outputs, "eu-west-1"), expected, "{id}");
+        }
+    }
+}

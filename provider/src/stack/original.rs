@@ -1,0 +1,131 @@
+//! Gathers the facts of the take-back table.
+//!
+//! No call tells a state that the resource which it replaced was deleted after all, or retained. Someone else may have
+//! that name, or may have imported the resource, so both its identity and its properties are compared.
+
+use value::{Map, Urn, Value};
+
+use super::location;
+use super::tables::{Original, RevertFacts};
+use crate::aws::Clients;
+use crate::aws::cloud_control::{CloudControl as _, DEFAULT_DEADLINE, Operation};
+use crate::change::plan::{ignore, replacement};
+use crate::compare::{Comparison, Secrecy};
+use crate::inputs::autoname::has_generated_name;
+use crate::lifecycle::Lifecycle;
+use crate::model::place::Object;
+use crate::model::requests::DiffRequest;
+use crate::model::resource_type::ResourceType;
+use crate::model::{convert, existence, shared_lists};
+use crate::state::checkpoint;
+use crate::state::stored::StoredState;
+use crate::state::stored::annotations::Predecessor;
+
+/// The lower-case names of outputs that hold the time of the create.
+const CREATION_TIMES: &str = "createdat createdate createddate createdtime createdtimestamp createtime creationdate \
+    creationtime creationtimestamp";
+
+#[derive(Clone, Copy)]
+pub(super) struct Candidate<'a> {
+    pub(super) resource_type: ResourceType,
+    pub(super) urn: &'a Urn,
+    pub(super) old: &'a Predecessor,
+    /// Whether the program leaves the name to the provider. One that it sets may only look generated.
+    pub(super) omits_name: bool,
+    pub(super) ignore_changes: &'a [String],
+}
+
+pub(super) async fn facts(candidate: Candidate<'_>, clients: &Clients, can_claim: bool) -> RevertFacts {
+    let Candidate { resource_type, urn, old, .. } = candidate;
+    let type_name = resource_type.cfn_type();
+    let read = Operation { urn: urn.as_str(), type_name, deadline: DEFAULT_DEADLINE, secrets: None };
+    let found = clients.cloud.read(&read, &old.id).await;
+    let (original, is_unchanged) = match found.map(|it| it.map(|it| convert::from_cfn(&it, resource_type.properties())))
+    {
+        Ok(None) => (Original::Gone, false),
+        Ok(Some(Ok(live))) => (candidate.identity(&live, clients).await, candidate.is_unchanged(live)),
+        Ok(Some(Err(_))) | Err(_) => (Original::Unreadable, false),
+    };
+    RevertFacts { original, holds_data: existence::holds_data(type_name, &old.state), is_unchanged, can_claim }
+}
+
+impl Candidate<'_> {
+    /// Whether an update can apply `news` to it, and a create would collide with it or lose its data.
+    pub(super) fn fits(self, news: &Map) -> bool {
+        let Self { resource_type, urn, old, .. } = self;
+        let Some(inputs) = checkpoint::inputs(&old.state) else { return false };
+        let mut diff = DiffRequest {
+            id: old.id.clone(),
+            urn: urn.clone(),
+            olds: old.state.clone(),
+            news: news.clone(),
+            old_inputs: None,
+            ignore_changes: self.ignore_changes.to_vec(),
+        };
+        if let Some(spec) = resource_type.auto_name().filter(|_| self.omits_name) {
+            diff.news.remove(spec.property);
+            diff.news.extend(inputs.get(spec.property).map(|name| (spec.property.to_owned(), name.clone())));
+        }
+        Lifecycle::new(resource_type, &None, None).diff(&diff).replaces.is_empty()
+            && (existence::holds_data(resource_type.cfn_type(), &old.state)
+                || replacement::deletes_first(resource_type.resource, urn, inputs, news))
+    }
+
+    pub(super) fn has_generated_id(self) -> bool {
+        location::has_generated_id(&self.old.id, &self.old.state, &self.old.region)
+    }
+
+    /// A proof is the same unique id or creation time, or else a generated identifier or name.
+    async fn identity(self, live: &Map, clients: &Clients) -> Original {
+        let Self { resource_type, urn, old, .. } = self;
+        let own_id = format!("{}id", resource_type.cfn_type().rsplit("::").next().unwrap_or_default().to_lowercase());
+        // Other ids, such as a load balancer's hosted zone, are the same for many resources.
+        let is_stamp = |name: &str, value: &Value| match name.to_lowercase() {
+            name if name == own_id || name.ends_with("resourceid") => {
+                value.as_str().is_some_and(|id| location::has_generated_id(id, &old.state, &old.region))
+            }
+            name => CREATION_TIMES.split(' ').any(|time| time == name),
+        };
+        let outputs = resource_type.properties().iter().filter(|property| !property.input());
+        let stamps = outputs.filter_map(|property| Some((property.name(), live.get(property.name())?)));
+        let mut agreement: Vec<Option<bool>> = stamps
+            .filter(|(name, value)| is_stamp(name, value))
+            .map(|(name, value)| old.state.get(name).map(|old| old.unsecret() == value))
+            .collect();
+        if let Some(stamp) = &old.stamp {
+            let live = clients.services.creation_stamp(resource_type.cfn_type(), &old.id).await;
+            agreement.push(live.map(|live| live == *stamp));
+        }
+        let named = resource_type.auto_name().zip(checkpoint::inputs(&old.state)).filter(|_| self.omits_name);
+        let is_generated =
+            self.has_generated_id() || named.is_some_and(|(spec, inputs)| has_generated_name(spec, urn, inputs));
+        match agreement {
+            _ if agreement.contains(&Some(false)) => Original::Unproven,
+            _ if agreement.contains(&Some(true)) || is_generated => Original::Proven,
+            _ if agreement.is_empty() => Original::Unprovable,
+            _ => Original::Unproven,
+        }
+    }
+
+    /// Whether the writable properties read as they last did. Tags and shared lists also change through other resources.
+    fn is_unchanged(self, live: Map) -> bool {
+        let resource_type = self.resource_type;
+        let parse = || StoredState::parse(resource_type, &self.old.state, None);
+        let before = parse();
+        let (after, ..) = parse().refreshed(live);
+        let reset = ignore::reset(self.ignore_changes, before.outputs(), after.outputs());
+        let after = reset.as_ref().unwrap_or(after.outputs());
+        let is_shared = |name: &str| {
+            resource_type.resource.tags().is_some_and(|tags| tags.property == name)
+                || shared_lists::of(resource_type.cfn_type())
+                    .any(|list| list.path.split('/').next().is_some_and(|top| top.eq_ignore_ascii_case(name)))
+        };
+        let mut writable = resource_type.properties().iter().filter(|it| it.input() && !is_shared(it.name()));
+        writable.all(|property| match (before.outputs().get(property.name()), after.get(property.name())) {
+            (Some(old), Some(new)) => {
+                Comparison::desired(Secrecy::Ignored).matches(old, new, Object::of(resource_type).place(property))
+            }
+            (old, new) => old.or(new).is_none_or(|value| value.unsecret().is_null()),
+        })
+    }
+}

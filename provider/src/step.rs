@@ -1,0 +1,263 @@
+//! What one call of the engine passes to a later one: one [`Step`] per URN, with a pure transition for each call.
+//!
+//! `docs/dev/engine-steps.md` has the order of the calls. All of this comes from the requests of one run and ends with it.
+
+use std::collections::{HashMap, HashSet};
+use std::sync::{Mutex, MutexGuard, PoisonError};
+
+use metadata::view::Resource;
+use value::{Map, Urn};
+
+use crate::inputs::autoname::origin::CheckedName;
+use crate::model::place::lookup;
+use crate::state::stored::annotations::Predecessor;
+
+/// Why the engine sends a Diff.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum DiffKind {
+    /// After a Check, for the program's resource.
+    Program,
+    /// For a dependent of a resource that is about to be deleted first. A replacement follows without another Diff.
+    Probe,
+    /// After a Read, also of an entry that awaits its deletion. The engine only displays the result.
+    Refresh,
+}
+
+#[derive(Default)]
+pub(crate) struct Step {
+    /// The name that the latest Check returned.
+    pub(crate) name: Option<CheckedName>,
+    /// Whether the latest Diff carried a resource that no read has found.
+    pub(crate) is_missing: bool,
+    /// Between a Check and its Diff: whether an input is unknown as a whole.
+    check: Option<bool>,
+    phase: Phase,
+}
+
+#[derive(Default)]
+enum Phase {
+    #[default]
+    Unseen,
+    /// A refresh has compared an entry, or one was deleted.
+    Seen,
+    Planned(Box<Planned>),
+    /// A Create or an Update has left a resource. The id is that of the entry which it replaces.
+    Written(Option<String>),
+    /// A Create has left nothing, and no call has shown the current entry.
+    NotCreated,
+}
+
+/// What Diff has found out about the current entry.
+#[derive(Clone, Default)]
+pub(crate) struct Planned {
+    pub(crate) id: String,
+    /// Whether a replacement may follow, which `replaceOnChanges` can make of any change.
+    pub(crate) may_replace: bool,
+    /// The error for such a replacement.
+    pub(crate) refusal: Option<String>,
+    /// The entry itself, if a later revert may need it and it is not deleted first.
+    pub(crate) current: Option<Predecessor>,
+    /// The resources that the entry has replaced, the latest first.
+    pub(crate) earlier: Vec<Predecessor>,
+    pub(crate) ignore_changes: Vec<String>,
+    /// Whether a Create may take one of `earlier` back, which a forced replacement must not.
+    pub(crate) may_revert: bool,
+    pub(crate) take_back: Option<Predecessor>,
+    /// `region` or `name`, if the entry stays although the program may ask for its original by that.
+    pub(crate) stays_despite: Option<&'static str>,
+}
+
+impl Step {
+    pub(crate) fn checked(&mut self, inputs: &Map) {
+        self.check = Some(has_unknown_input(inputs));
+    }
+
+    pub(crate) fn classify(&self, news: &Map) -> DiffKind {
+        match (self.check, has_unknown_input(news)) {
+            (Some(true), _) | (Some(false), false) => DiffKind::Program,
+            (_, true) => DiffKind::Probe,
+            (None, false) => DiffKind::Refresh,
+        }
+    }
+
+    /// Records a Diff, and returns its kind.
+    pub(crate) fn diffed(&mut self, news: &Map) -> DiffKind {
+        let kind = self.classify(news);
+        self.check = None;
+        self.seen();
+        kind
+    }
+
+    pub(crate) fn planned(&mut self, plan: Planned) {
+        self.phase = Phase::Planned(Box::new(plan));
+    }
+
+    pub(crate) fn not_created(&mut self) {
+        if let Phase::Unseen = self.phase {
+            self.phase = Phase::NotCreated;
+        }
+    }
+
+    /// Records a Create or an Update that left the resource `id`. Returns the id of the entry that it replaces.
+    fn written(&mut self, id: &str) -> Option<String> {
+        let replaced = match std::mem::take(&mut self.phase) {
+            Phase::Planned(plan) => Some(plan.id).filter(|old| plan.may_replace && !self.is_missing && old != id),
+            // After an error hook, the engine finishes a failed create with an Update.
+            Phase::Written(replaced) => replaced,
+            Phase::Unseen | Phase::Seen | Phase::NotCreated => None,
+        };
+        self.phase = Phase::Written(replaced.clone());
+        replaced
+    }
+
+    pub(crate) fn deleted(&mut self, id: &str) {
+        self.seen();
+        if let Phase::Planned(plan) = &mut self.phase {
+            plan.current.take_if(|current| current.id == id);
+        }
+    }
+
+    pub(crate) fn plan(&self) -> Option<Planned> {
+        if let Phase::Planned(plan) = &self.phase { Some(Planned::clone(plan)) } else { None }
+    }
+
+    pub(crate) fn has_failed_unseen(&self) -> bool {
+        matches!(self.phase, Phase::NotCreated)
+    }
+
+    fn seen(&mut self) {
+        if let Phase::Unseen = self.phase {
+            self.phase = Phase::Seen;
+        }
+    }
+}
+
+fn has_unknown_input(inputs: &Map) -> bool {
+    inputs.values().any(|input| input.unsecret().is_unknown())
+}
+
+/// A replaced resource that may still have its name.
+#[derive(Clone)]
+pub(crate) struct Namesake {
+    pub(crate) urn: Urn,
+    pub(crate) id: String,
+    /// The id of the current entry, or `None` if this run replaces the resource.
+    pub(crate) replaced_by: Option<String>,
+}
+
+/// The steps of one provider process.
+#[derive(Default)]
+pub(crate) struct Steps(Mutex<Table>);
+
+/// Two facts are not found by URN: an alias changes that, and a name passes from one resource to another.
+#[derive(Default)]
+struct Table {
+    steps: HashMap<String, Step>,
+    /// The token and id of each resource whose replacement has failed but is in the state.
+    half_replaced: HashSet<(String, String)>,
+    namesakes: HashMap<(&'static str, String), Namesake>,
+}
+
+impl Steps {
+    pub(crate) fn with<T>(&self, urn: &str, call: impl FnOnce(&mut Step) -> T) -> T {
+        call(self.table().steps.entry(urn.to_owned()).or_default())
+    }
+
+    pub(crate) fn written(&self, urn: &Urn, id: &str, has_failed: bool) {
+        let Some(replaced) = self.with(urn.as_str(), |step| step.written(id)) else { return };
+        let replaced = (urn.type_token().to_owned(), replaced);
+        match has_failed {
+            true => self.table().half_replaced.insert(replaced),
+            false => self.table().half_replaced.remove(&replaced),
+        };
+    }
+
+    pub(crate) fn is_half_replaced(&self, urn: &Urn, id: &str) -> bool {
+        self.table().half_replaced.contains(&(urn.type_token().to_owned(), id.to_owned()))
+    }
+
+    pub(crate) fn add_namesake(&self, resource: Resource, inputs: &Map, namesake: Namesake) {
+        self.table().namesakes.extend(name(resource, inputs).map(|name| (name, namesake)));
+    }
+
+    pub(crate) fn namesake(&self, resource: Resource, inputs: &Map) -> Option<Namesake> {
+        self.table().namesakes.get(&name(resource, inputs)?).cloned()
+    }
+
+    fn table(&self) -> MutexGuard<'_, Table> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+/// Earlier states contain secrets.
+impl std::fmt::Debug for Steps {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.debug_struct("Steps").finish_non_exhaustive()
+    }
+}
+
+/// The type, and in lower case the name property or else the only part of the identifier.
+fn name(resource: Resource, inputs: &Map) -> Option<(&'static str, String)> {
+    let identifier = resource.primary_identifier();
+    let path =
+        resource.auto_name().map(|spec| spec.property).or(identifier.get(0).filter(|_| identifier.len() == 1))?;
+    Some((resource.cfn_type(), lookup(inputs, path)?.unsecret().as_str()?.to_lowercase()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn planned(id: &str) -> Planned {
+        Planned { id: id.to_owned(), may_replace: true, ..Planned::default() }
+    }
+
+    #[test]
+    fn diff_is_the_programs_only_directly_after_its_check() {
+        let known = Map::new();
+        let unknown = Map::from([("name".to_owned(), value::Unknown::String.into())]);
+        for (checked, news, first, second) in [
+            (None, &known, DiffKind::Refresh, DiffKind::Refresh),
+            (None, &unknown, DiffKind::Probe, DiffKind::Probe),
+            (Some(&known), &known, DiffKind::Program, DiffKind::Refresh),
+            (Some(&known), &unknown, DiffKind::Probe, DiffKind::Probe),
+            (Some(&unknown), &unknown, DiffKind::Program, DiffKind::Probe),
+        ] {
+            let mut step = Step::default();
+            checked.into_iter().for_each(|inputs| step.checked(inputs));
+            assert_eq!([step.diffed(news), step.diffed(news)], [first, second], "{checked:?} {news:?}");
+        }
+    }
+
+    #[test]
+    fn failed_create_is_unseen_unless_a_call_has_carried_an_entry() {
+        let calls: [(fn(&mut Step), bool); 5] = [
+            (|_| {}, true),
+            (|step| step.checked(&Map::new()), true),
+            (|step| _ = step.diffed(&Map::new()), false),
+            (|step| step.planned(planned("old")), false),
+            (|step| step.deleted("old"), false),
+        ];
+        for (index, (call, expected)) in calls.into_iter().enumerate() {
+            let mut step = Step::default();
+            call(&mut step);
+            step.not_created();
+            assert_eq!(step.has_failed_unseen(), expected, "{index}");
+        }
+    }
+
+    #[test]
+    fn original_is_half_replaced_until_its_replacement_succeeds() {
+        let urn = |name| Urn::new("dev", "test", None, "aws-native:test:Thing", name).unwrap();
+        let steps = Steps::default();
+        steps.with(urn("new").as_str(), |step| step.planned(planned("old")));
+        steps.written(&urn("new"), "copy", true);
+        assert!(steps.is_half_replaced(&urn("alias"), "old") && !steps.is_half_replaced(&urn("new"), "copy"));
+        steps.written(&urn("new"), "copy", false);
+        assert!(!steps.is_half_replaced(&urn("alias"), "old"));
+
+        steps.with(urn("updated").as_str(), |step| step.planned(planned("same")));
+        steps.written(&urn("updated"), "same", true);
+        assert!(!steps.is_half_replaced(&urn("updated"), "same"));
+    }
+}
