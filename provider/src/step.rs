@@ -100,10 +100,12 @@ impl Step {
 
     /// Records a Create or an Update that left the resource `id`. Returns the id of the entry that it replaces.
     fn written(&mut self, id: &str) -> Option<String> {
-        let replaced = match std::mem::take(&mut self.phase) {
-            Phase::Planned(plan) => Some(plan.id).filter(|old| plan.may_replace && !self.is_missing && old != id),
+        let replaced = match &self.phase {
+            // The entry stays, and the deletion of its originals still depends on the plan.
+            Phase::Planned(plan) if plan.id == id => return None,
+            Phase::Planned(plan) => Some(plan.id.clone()).filter(|_| plan.may_replace && !self.is_missing),
             // After an error hook, the engine finishes a failed create with an Update.
-            Phase::Written(replaced) => replaced,
+            Phase::Written(replaced) => replaced.clone(),
             Phase::Unseen | Phase::Seen | Phase::NotCreated => None,
         };
         self.phase = Phase::Written(replaced.clone());
@@ -259,5 +261,6 @@ mod tests {
         steps.with(urn("updated").as_str(), |step| step.planned(planned("same")));
         steps.written(&urn("updated"), "same", true);
         assert!(!steps.is_half_replaced(&urn("updated"), "same"));
+        assert!(steps.with(urn("updated").as_str(), |step| step.plan().is_some()));
     }
 }

@@ -71,6 +71,7 @@ fn a_resource_that_the_engine_could_not_save_is_reported() {
 
     let output = sandbox.succeed(UP).unwrap().all();
     assert!(output.contains(&format!("an earlier run created {VPC_URN} as {lost}")), "{output}");
+    assert!(output.contains("`pulumi stack --show-ids`") && !output.contains("delete it"), "{output}");
     assert_ne!(sandbox.state().unwrap()[0]["id"], lost.as_str());
 }
 

@@ -129,7 +129,9 @@ fn edit_replaces_nothing_while_the_regions_differ_and_the_advised_command_moves_
 fn original_of_half_a_move_is_kept_or_given_up_as_the_error_says() {
     for keeps in [true, false] {
         let stack = Stack::half_a_move("dynamodb:Table", &table("orders"));
-        let error = stack.fail(&json!({"moved": table("orders")}), &[]);
+        let mut edited = table("orders");
+        edited["properties"]["tags"] = json!([{"key": "team", "value": "shop"}]);
+        let error = stack.fail(&json!({"moved": edited}), &[]);
         assert_contains(
             &error,
             &[r#"`import: '{"TableName":"orders"}'`"#, "deploy once with the region of its replacement"],
