@@ -71,7 +71,8 @@ fn dl10_advised_allowance_opens_only_that_resource() {
 
 #[test]
 fn config_protects_an_explicit_provider_in_a_plain_destroy_and_lifts_nothing_in_code() {
-    for (settings, advice) in [(json!({}), "pulumi config set"), (json!({"protectData": true}), "in the program")] {
+    for (in_code, advice) in [(None, "pulumi config set"), (Some(true), "in the program")] {
+        let settings = json!({"region": "eu-west-1", "protectData": in_code});
         let provider = json!({"type": "pulumi:providers:aws-native", "properties": settings});
         let resources =
             json!({"own": provider, "orders": with_options(table("orders"), json!({"provider": "${own}"}))});
@@ -79,7 +80,7 @@ fn config_protects_an_explicit_provider_in_a_plain_destroy_and_lifts_nothing_in_
         stack.sandbox.configure("aws-native:protectData", "true", false).unwrap();
         assert_contains(&stack.run(&resources, &DESTROY, false), &["`protectData` forbids", advice]);
         stack.sandbox.configure("aws-native:allowDataLoss", r#"["orders"]"#, false).unwrap();
-        stack.run(&resources, &DESTROY, settings == json!({}));
+        stack.run(&resources, &DESTROY, in_code.is_none());
     }
 }
 
