@@ -63,8 +63,10 @@ pub(crate) struct Planned {
     /// Whether a Create may take one of `earlier` back, which a forced replacement must not.
     pub(crate) may_revert: bool,
     pub(crate) take_back: Option<Predecessor>,
-    /// `region` or `name`, if the entry stays although the program may ask for its original by that.
-    pub(crate) stays_despite: Option<&'static str>,
+    /// The ids of the originals in the entry's region that the program's inputs fit.
+    pub(crate) wanted: Vec<String>,
+    /// Whether the entry stays in another region than the provider's.
+    pub(crate) is_elsewhere: bool,
 }
 
 impl Step {

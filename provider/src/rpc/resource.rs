@@ -162,7 +162,9 @@ impl Provider {
         {
             force_destroy.put(inputs);
         }
-        if entry.is_some() || is_import {
+        if let Some(dropped) = entry.take_if(|_| matches!(result, Ok(None))) {
+            self.warn(&request.urn, stack.dropped(dropped).as_slice()).await;
+        } else if entry.is_some() || is_import {
             stack.read(kind, &urn, entry, &mut result);
         }
         if let Ok(Some(ReadFound { id, .. })) | Err(Failure::InitFailed { id, .. }) = &result {

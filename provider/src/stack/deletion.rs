@@ -10,10 +10,10 @@ use crate::lifecycle::advice::{collision, data};
 use crate::model::existence;
 use crate::model::requests::{DiffResult, Failure};
 use crate::resources::Kind;
-use crate::step::DiffKind;
+use crate::step::{DiffKind, Planned};
 
 impl Entry {
-    fn holds_data(&self, outputs: &Map) -> bool {
+    pub(super) fn holds_data(&self, outputs: &Map) -> bool {
         self.type_name.as_deref().is_some_and(|type_name| existence::holds_data(type_name, outputs))
     }
 }
@@ -25,16 +25,24 @@ impl Stack<'_> {
         entry: &Entry,
         outputs: &Map,
         kind: DiffKind,
+        plan: &Planned,
         result: &mut DiffResult,
     ) -> Result<(), Failure> {
         if result.replaces.is_empty() || !entry.holds_data(outputs) || entry.is_missing(outputs) {
             return Ok(());
         }
+        let action = match &plan.take_back {
+            Some(original) => format!("the revert to {} would delete", original.id),
+            None => format!("a change of {} would replace", result.replaces.join(", ")),
+        };
         if kind != DiffKind::Refresh && self.settings.protects_data_of(&entry.urn) {
-            return Err(self.protected(entry, &format!("a change of {} would replace", result.replaces.join(", "))));
+            return Err(self.protected(entry, &action));
         }
         result.warnings.extend(entry.emptying_warning(outputs));
-        result.warnings.extend(entry.type_name.as_deref().and_then(data::cost));
+        result.warnings.extend(match plan.take_back {
+            Some(_) => Some(format!("this revert deletes {} with whatever was written to it", entry.id)),
+            None => entry.type_name.as_deref().and_then(data::cost),
+        });
         Ok(())
     }
 
@@ -61,7 +69,7 @@ impl Stack<'_> {
             is_claimed: claim.is_some(),
             is_half_replaced: self.journal.steps.is_half_replaced(urn, id),
             holds_data: entry.holds_data(outputs),
-            is_wanted_again: is_here && plan.stays_despite.is_some(),
+            is_wanted_again: plan.wanted.contains(id) || (is_here && plan.is_elsewhere),
             is_protected: self.settings.protects_data_of(urn),
         };
         let kept = |reason: &str| format!("{id} was not deleted: {reason}");
@@ -82,11 +90,14 @@ impl Stack<'_> {
             ),
             Deletion::WantedAgain => {
                 let resource = if let Kind::Standard(it) = entry.kind { Some(it.resource) } else { None };
+                let keep = match is_here {
+                    true => collision::import(resource, id, &plan.id),
+                    false => format!("set the provider's region to {}", self.regions(entry).0),
+                };
                 kept(&format!(
-                    "it has the data, and the program asks for it again; to keep it, {}; to give it up, deploy once with \
-                     the {} of its replacement",
-                    collision::import(resource, id, &plan.id),
-                    plan.stays_despite.unwrap_or_default()
+                    "it has the data, and the program asks for it again; to keep it, {keep}; to give it up, deploy once \
+                     with the {} of its replacement",
+                    if plan.wanted.contains(id) { "inputs" } else { "region" }
                 ))
             }
         };

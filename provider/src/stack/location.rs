@@ -105,12 +105,17 @@ impl Stack<'_> {
         !is_same(&entry.region, self.region) && !matches!(entry.kind, Kind::Object)
     }
 
+    /// The regions of the entry and of the provider, as a message may name them.
+    pub(super) fn regions(self, entry: &Entry) -> (String, String) {
+        match self.settings.is_region_secret {
+            true => ("the old region".to_owned(), "the provider's".to_owned()),
+            false => (entry.region.clone(), self.region.to_owned()),
+        }
+    }
+
     /// The warning about an entry in another region, and the error for its replacement.
     pub(super) fn region_messages(self, entry: &Entry) -> (String, String) {
-        let (old, new) = match self.settings.is_region_secret {
-            true => ("the old region", "the provider's"),
-            false => (entry.region.as_str(), self.region),
-        };
+        let (old, new) = self.regions(entry);
         let warning = format!(
             "existing resources stay in {old}, although new ones are created in {new}; to move one, run \
              `pulumi up --replace` with its URN"

@@ -183,7 +183,7 @@ impl Stack<'_> {
             ..Planned::default()
         };
         if let (Kind::Standard(resource_type), DiffKind::Program, false) = (entry.kind, kind, plan.earlier.is_empty()) {
-            self.cancelable(self.plan_unseen_revert(resource_type, &entry, request, &mut plan, result)).await?;
+            self.cancelable(self.plan_revert(resource_type, &entry, request, &mut plan, result)).await?;
         }
         if self.is_elsewhere(&entry) && plan.take_back.is_none() && kind != DiffKind::Refresh {
             let (warning, mut error) = self.region_messages(&entry);
@@ -195,9 +195,9 @@ impl Stack<'_> {
             // The old provider's settings, which led to the region, leave the state with this run.
             result.record_only |= entry.has_new_region;
             plan.refusal = Some(error).filter(|_| kind == DiffKind::Program && has_changes(result));
-            plan.stays_despite = Some("region");
+            plan.is_elsewhere = true;
         }
-        self.name_lost_data(&entry, &request.olds, kind, result)?;
+        self.name_lost_data(&entry, &request.olds, kind, &plan, result)?;
         if kind != DiffKind::Refresh && self.is_deployment() {
             plan.may_replace = has_changes(result);
             plan.may_revert = !result.replaces.is_empty();
@@ -295,14 +295,8 @@ impl Stack<'_> {
         mut entry: Option<Entry>,
         result: &mut Result<ReadResult, Failure>,
     ) {
-        match (&*result, &mut entry) {
-            (Ok(Some(found)), Some(entry)) => self.found(entry, &found.properties),
-            // A replacement that never came to exist leaves the state, together with its record of what it replaced.
-            (Ok(None), Some(entry)) if self.is_deployment() && !entry.annotations.previous.is_empty() => {
-                let earlier = std::mem::take(&mut entry.annotations.previous);
-                self.remember(entry, None, Planned { earlier, may_revert: true, ..Planned::default() });
-            }
-            _ => {}
+        if let (Ok(Some(found)), Some(entry)) = (&*result, &mut entry) {
+            self.found(entry, &found.properties);
         }
         let (Ok(Some(ReadFound { id, properties, inputs })) | Err(Failure::InitFailed { id, properties, inputs, .. })) =
             result

@@ -13,13 +13,13 @@ use crate::aws::cloud_control::CloudControl as _;
 use crate::aws::journal::claims::{Claim, Key};
 use crate::change::plan::replacement::deletes_first;
 use crate::config::region::is_same;
-use crate::inputs::autoname::has_generated_name;
+use crate::diagnostics::redact::Secrets;
 use crate::inputs::autoname::origin::NameOrigin;
 use crate::lifecycle::advice::collision;
 use crate::lifecycle::{Lifecycle, advice};
 use crate::model::existence;
 use crate::model::requests::{
-    ChangeKind, CheckResult, Code, CreateRequest, CreateResult, DiffRequest, DiffResult, Failure, UpdateRequest,
+    CheckResult, Code, CreateRequest, CreateResult, DiffRequest, DiffResult, Failure, UpdateRequest,
 };
 use crate::model::resource_type::ResourceType;
 use crate::process::clock;
@@ -29,9 +29,9 @@ use crate::state::stored::annotations::{self, Predecessor};
 use crate::step::{Namesake, Planned};
 
 impl Stack<'_> {
-    /// Plans a revert that changes no input: the provider has the original's region again, or the program omits a name
-    /// again, so that Check has kept the one of the replacement.
-    pub(super) async fn plan_unseen_revert(
+    /// Looks for an original that the program's inputs fit. They may fit the current resource too: the provider has the
+    /// original's region again, Check has kept a name that the program omits again, or a value equals AWS's default.
+    pub(super) async fn plan_revert(
         self,
         resource_type: ResourceType,
         entry: &Entry,
@@ -39,31 +39,21 @@ impl Stack<'_> {
         plan: &mut Planned,
         result: &mut DiffResult,
     ) {
-        let urn = &entry.urn;
-        let name = resource_type.auto_name().filter(|spec| {
-            let is_generated = |state| checkpoint::inputs(state).is_some_and(|it| has_generated_name(*spec, urn, it));
-            result.replaces.is_empty()
-                && self.omits_name(urn)
-                && !is_generated(&request.olds)
-                && plan.earlier.first().is_some_and(|old| is_generated(&old.state))
-        });
-        let cause = match (self.is_elsewhere(entry), name) {
-            (true, _) => "region",
-            (false, Some(spec)) => spec.property,
-            (false, None) => return,
-        };
-        match self.find_original(resource_type, urn, &request.news, plan).await {
-            Ok(None) => {}
-            Ok(Some(old)) => {
-                plan.take_back = Some(old);
-                result.detailed.extend(name.map(|spec| (spec.property.to_owned(), ChangeKind::UpdateReplace)));
-                result.replaces.push(cause.to_owned());
-                result.stables.clear();
-                result.delete_before_replace = false;
-            }
-            // An error would also block a stack whose original is only retained. The Delete of any other is refused.
-            Err(_) => plan.stays_despite = Some("name"),
+        let is_replacement = !result.replaces.is_empty();
+        // An ignored value is no reason for a replacement.
+        let ignored = if is_replacement { &request.ignore_changes[..] } else { &[] };
+        let fitting = self.fitting(resource_type, &entry.urn, &request.news, &plan.earlier, ignored);
+        let beside = fitting.iter().filter(|it| entry.is_global() || is_same(&it.old.region, &entry.region));
+        // An error would also block a stack whose original is only retained, so its Delete is refused instead.
+        plan.wanted = beside.map(|it| it.old.id.clone()).collect();
+        let Ok(Some(old)) = self.find_original(&fitting, &plan.id).await else { return };
+        if !is_replacement {
+            // The engine needs the name of a property that causes the replacement.
+            result.replaces.push(if self.is_elsewhere(entry) { "region" } else { "id" }.to_owned());
+            result.stables.clear();
+            result.delete_before_replace = false;
         }
+        plan.take_back = Some(old);
     }
 
     /// Keeps the plan for the step's later calls. With `outputs`, it adds the entry if a revert would collide with it or
@@ -101,20 +91,24 @@ impl Stack<'_> {
         mut plan: Planned,
         checked: &CheckResult,
     ) -> Result<Option<Map>, Failure> {
+        let fitting = self.fitting(resource_type, urn, &checked.inputs, &plan.earlier, &plan.ignore_changes);
         if plan.take_back.is_none() && checked.failures.is_empty() {
-            plan.take_back = self.find_original(resource_type, urn, &checked.inputs, &plan).await?;
+            plan.take_back = self.find_original(&fitting, &plan.id).await?;
         }
-        let Some(old) = &plan.take_back else { return Ok(None) };
+        // The new resource supersedes these, so that no later Diff takes its own inputs for a revert.
+        let superseded = Vec::from_iter(fitting.iter().map(|it| it.old.id.clone()));
+        plan.earlier.retain(|old| !(superseded.contains(&old.id) && self.is_here(resource_type, old)));
+        let take_back = plan.take_back.clone();
+        self.step(urn, |step| step.planned(plan));
+        let Some(old) = take_back else { return Ok(None) };
         // The engine replaces those children without a Diff and skips their Delete, so the provider never sees them.
         let warning = format!(
             "{} is taken back with its data: it was replaced but not deleted; if that run also replaced resources whose \
              `deletedWith` names this one, their originals stay in AWS outside the state, so import or delete them",
             old.id
         );
-        let inputs = checkpoint::inputs(&old.state).cloned();
-        self.step(urn, |step| step.planned(plan));
-        (self.clients)(self.region).cloud.warn(urn.as_str(), &warning).await;
-        Ok(inputs)
+        (self.clients)(self.region).cloud.warn(urn.as_str(), &Secrets::of([&old.state]).hide(warning)).await;
+        Ok(checkpoint::inputs(&old.state).cloned())
     }
 
     /// Creates the resource, or updates the original that Check has chosen. `previous` receives the states that the new
@@ -164,45 +158,60 @@ impl Stack<'_> {
         }
     }
 
-    /// Applies the take-back table to each original that `news` fit, until it gives another result than a create.
-    async fn find_original(
+    fn fitting<'a>(
         self,
         resource_type: ResourceType,
-        urn: &Urn,
+        urn: &'a Urn,
         news: &Map,
-        plan: &Planned,
-    ) -> Result<Option<Predecessor>, Failure> {
-        let omits_name = self.omits_name(urn);
-        for old in plan.earlier.iter().filter(|old| self.is_here(resource_type, old)) {
-            let candidate = Candidate { resource_type, urn, old, omits_name, ignore_changes: &plan.ignore_changes };
-            if !candidate.fits(news) {
-                continue;
-            }
+        earlier: &'a [Predecessor],
+        ignore_changes: &'a [String],
+    ) -> Vec<Candidate<'a>> {
+        let omits_name = self.step(urn, |step| step.name.as_ref().is_some_and(|it| it.origin != NameOrigin::Program));
+        let candidates = earlier.iter().map(|old| Candidate { resource_type, urn, old, omits_name, ignore_changes });
+        candidates.filter(|candidate| candidate.fits(news)).collect()
+    }
+
+    /// Applies the take-back table to each candidate, until it gives another result than a create.
+    async fn find_original(self, fitting: &[Candidate<'_>], current: &str) -> Result<Option<Predecessor>, Failure> {
+        for candidate in fitting.iter().filter(|it| self.is_here(it.resource_type, it.old)) {
+            let Candidate { resource_type, urn, old, .. } = *candidate;
             let can_claim = self.journal.claims.can_publish();
-            let obstacle =
-                match tables::revert(original::facts(candidate, &(self.clients)(self.region), can_claim).await) {
-                    Revert::Create => continue,
-                    Revert::TakeBack => return Ok(Some(old.clone())),
-                    Revert::Refuse(obstacle) => obstacle,
-                };
-            let alternative = match omits_name || candidate.has_generated_id() {
+            let facts = original::facts(*candidate, &(self.clients)(self.region), can_claim).await;
+            let obstacle = match tables::revert(facts) {
+                Revert::Create => continue,
+                Revert::TakeBack => return Ok(Some(old.clone())),
+                Revert::Refuse(obstacle) => obstacle,
+            };
+            let alternative = match candidate.omits_name || candidate.has_generated_id() {
                 true => format!("to give it up with its data, run {}", advice::replace(urn)),
                 false => "otherwise choose another name".to_owned(),
             };
             let message = format!(
-                "{} already exists: it is the resource that this one replaced, or has its name, but cannot be taken back \
-                 because {}; if it is yours, {}, which keeps it with its data; {alternative}",
+                "{} already exists, but cannot be taken back as the resource that this one replaced, because {}; if it \
+                 is yours, {}, which keeps it with its data; {alternative}",
                 old.id,
                 reason(obstacle),
-                collision::import(Some(resource_type.resource), &old.id, &plan.id)
+                collision::import(Some(resource_type.resource), &old.id, current)
             );
             return Err(Failure::Refused { code: Code::AlreadyExists, message });
         }
         Ok(None)
     }
 
-    fn omits_name(self, urn: &Urn) -> bool {
-        self.step(urn, |step| step.name.as_ref().is_some_and(|name| name.origin != NameOrigin::Program))
+    /// Passes the originals of an entry that a refresh drops to a Create later in this run, and names those with data.
+    pub(crate) fn dropped(self, mut entry: Entry) -> Option<String> {
+        let earlier = std::mem::take(&mut entry.annotations.previous);
+        let original = earlier.first().filter(|_| self.is_deployment())?;
+        let warning = entry.holds_data(&original.state).then(|| {
+            format!(
+                "the record that this resource replaced {0} leaves the state with it; if {0} awaits its deletion and you \
+                 revert the program, {1}, or it may be deleted with its data",
+                original.id,
+                collision::import(None, &original.id, "")
+            )
+        });
+        self.remember(&entry, None, Planned { earlier, may_revert: true, ..Planned::default() });
+        warning
     }
 
     fn is_here(self, resource_type: ResourceType, old: &Predecessor) -> bool {

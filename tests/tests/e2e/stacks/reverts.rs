@@ -4,8 +4,8 @@ use serde_json::{Value as Json, json};
 use tests::harness::binaries::built;
 
 use super::{
-    BUCKET, FUNCTION, Stack, TABLE, advised, assert_contains, function, log_group, resource, role, table, urn, used,
-    with_options,
+    BUCKET, FUNCTION, REFRESH, Stack, TABLE, advised, assert_contains, function, log_group, resource, role, table, urn,
+    used, with_options,
 };
 
 /// Deploys `old`, and fails after it has been replaced by `new`.
@@ -54,6 +54,50 @@ fn name_that_is_omitted_after_a_finished_replacement_replaces_nothing() {
     let stack = Stack::deployed(&bucket(json!({})));
     stack.up(&bucket(json!({"bucketName": "files"})), &[]);
     stack.up(&bucket(json!({})), &["--expect-no-changes"]);
+}
+
+#[test]
+fn revert_to_a_value_that_the_replacement_has_by_default_takes_the_original_back() {
+    const FILES: &str = "AWS::EFS::FileSystem";
+    let original = used(resource("efs:FileSystem", json!({"performanceMode": "generalPurpose"})));
+    let stack = Stack::deployed(&original);
+    let ids = stack.ids(FILES);
+    stack.deny("update", FUNCTION);
+    stack.fail(&used(resource("efs:FileSystem", json!({}))), &[]);
+    let output = stack.up(&original, &[]);
+    assert_contains(&output, &["this revert deletes"]);
+    assert!(!output.contains("undo the change"), "{output}");
+    assert_eq!(stack.ids(FILES), ids);
+}
+
+#[test]
+fn revert_in_another_region_keeps_the_original_until_the_region_is_restored() {
+    const LOGS: &str = "AWS::Logs::LogGroup";
+    let original = used(resource("logs:LogGroup", json!({})));
+    let mut stack = Stack::deployed(&original);
+    let ids = stack.ids(LOGS);
+    stack.deny("update", FUNCTION);
+    stack.fail(&used(log_group("app")), &[]);
+    stack.sandbox.set_env("AWS_REGION", "eu-west-2");
+    assert_contains(&stack.fail(&original, &[]), &["to keep it, set the provider's region to eu-west-1"]);
+    stack.sandbox.set_env("AWS_REGION", "eu-west-1");
+    stack.up(&original, &[]);
+    assert_eq!(stack.ids(LOGS), ids);
+}
+
+#[test]
+fn refresh_that_drops_a_replacement_names_the_import_that_keeps_the_original() {
+    const LOGS: &str = "AWS::Logs::LogGroup";
+    let unnamed = |options| used(with_options(resource("logs:LogGroup", json!({})), options));
+    let stack = Stack::deployed(&unnamed(json!({})));
+    let ids = stack.ids(LOGS);
+    stack.deny("update", FUNCTION);
+    stack.fail(&used(log_group("app")), &[]);
+    let place = format!("account=123456789012&region=eu-west-1&type={LOGS}&identifier=app");
+    ureq::delete(format!("{}/_emu/resources?{place}", stack.cloud.url())).call().unwrap();
+    assert_contains(&stack.run(&json!({}), &REFRESH, true), &[&format!("`import: {}`", ids[0])]);
+    stack.up(&unnamed(json!({"import": ids[0]})), &[]);
+    assert_eq!(stack.ids(LOGS), ids);
 }
 
 #[test]
