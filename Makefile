@@ -353,11 +353,12 @@ histories: pulumi generate ## Check random sequences of commands and faults, the
 	@$(if $(REPLAY),,$(MAKE) stack-histories COUNT=$(or $(STACKS),100))
 
 .PHONY: stack-histories
-stack-histories: pulumi generate ## Check random histories of whole stacks [COUNT=100] [SEED=N] [PEER=DIR] [SHRINK=N] [REPLAY=FILE] [PROVIDER=FILE]
+stack-histories: pulumi generate ## Check random histories of whole stacks [COUNT=100] [SEED=N] [PEER=DIR] [PEER_COUNT=N] [SAVE=DIR] [SHRINK=N] [REPLAY=FILE] [PROVIDER=FILE]
 	@scripts/tools.sh pulumi-session
 	@$(BUILD) --bins
 	@$(TARGET)/debug/stacks --count $(or $(COUNT),100) --seed $(or $(SEED),1) --shrink $(or $(SHRINK),0) \
-		$(if $(PEER),--peer "$(PEER)") $(if $(PROVIDER),--provider "$(PROVIDER)") $(if $(REPLAY),"$(REPLAY)")
+		$(if $(PEER),--peer "$(PEER)") $(if $(PEER_COUNT),--peer-count $(PEER_COUNT)) $(if $(SAVE),--save "$(SAVE)") \
+		$(if $(PROVIDER),--provider "$(PROVIDER)") $(if $(REPLAY),"$(REPLAY)")
 
 .PHONY: kill-ubx
 kill-ubx: pulumi generate $(GRPC_PYTHON) ## Kill a UbxPlugin client, then a server, during Apply [COUNT=20] [SEED=N]

@@ -29,14 +29,27 @@ fn random_histories_keep_the_invariants() {
     assert!(report.kinds_of_faults() >= 12, "{report}");
 }
 
+fn stack_runner() -> stacks::Runner<'static> {
+    stacks::Runner { provider: built("pulumi-resource-aws-native").unwrap(), peer: None, jobs: 3, progress: &|| {} }
+}
+
 #[test]
-fn saved_and_random_stack_histories_keep_the_invariants() {
+fn saved_stack_histories_need_exactly_the_exceptions_that_they_list() {
     let files = std::fs::read_dir(repository().join("tests/stacks")).unwrap();
-    let saved = files.map(|file| std::fs::read_to_string(file.unwrap().path()).unwrap().parse().unwrap());
-    let histories = Vec::from_iter(saved.chain(stacks::generate(20, 1, true)));
-    let provider = built("pulumi-resource-aws-native").unwrap();
-    let outcomes = stacks::Runner { provider, peer: None, jobs: 3, progress: &|| {} }.run(&histories).unwrap();
-    for outcome in outcomes {
-        assert_eq!(outcome.violation, None, "{}", outcome.transcript.join("\n"));
-    }
+    let paths = Vec::from_iter(files.map(|file| file.unwrap().path()));
+    let histories = Vec::from_iter(paths.iter().map(|path| std::fs::read_to_string(path).unwrap().parse().unwrap()));
+    let outcomes = stack_runner().run(&histories).unwrap();
+    let failures =
+        Vec::from_iter(paths.iter().zip(&histories).zip(&outcomes).filter_map(|((path, history), outcome)| {
+            Some(format!("{}: {}\n{}", path.display(), outcome.mismatch(history)?, outcome.transcript.join("\n")))
+        }));
+    assert!(failures.is_empty(), "{}", failures.join("\n\n"));
+}
+
+#[test]
+fn random_stack_histories_keep_the_invariants() {
+    let (_, outcomes) = stack_runner().search(1, 20, 0).unwrap();
+    let failed = outcomes.iter().find(|outcome| outcome.violation.is_some());
+    let summary = stacks::Summary(&outcomes);
+    assert!(summary.has_passed(), "{summary}{}", failed.map(|failed| failed.transcript.join("\n")).unwrap_or_default());
 }

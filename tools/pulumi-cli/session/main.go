@@ -2,7 +2,8 @@
 // long as deploying a small stack, and the search of stack histories runs tens of thousands of commands.
 //
 // Each input line is a JSON array of arguments, such as ["up", "--yes", "--json"]. The command's output is followed
-// by the line {"exit": {"error": MESSAGE}}, where the message is null after a success.
+// by the line {"exit": {"error": MESSAGE}}, where the message is null after a success. Leading arguments of the form
+// NAME=VALUE set environment variables for this and later commands, and an empty value removes one.
 package main
 
 import (
@@ -12,6 +13,7 @@ import (
 	"log"
 	"os"
 	"os/signal"
+	"strings"
 
 	"github.com/pulumi/pulumi/pkg/v3/cmd/pulumi/operations"
 	"github.com/pulumi/pulumi/pkg/v3/cmd/pulumi/stack"
@@ -46,8 +48,27 @@ func main() {
 
 // run builds the commands anew, because they keep the values of their flags.
 func run(arguments []string) error {
+	for ; len(arguments) > 0 && strings.Contains(arguments[0], "="); arguments = arguments[1:] {
+		if err := assign(arguments[0]); err != nil {
+			return err
+		}
+	}
 	root := &cobra.Command{Use: "pulumi", SilenceErrors: true, SilenceUsage: true}
-	root.AddCommand(stack.NewStackCmd(), operations.NewPreviewCmd(), operations.NewUpCmd(), operations.NewDestroyCmd())
+	root.AddCommand(
+		stack.NewStackCmd(),
+		operations.NewPreviewCmd(),
+		operations.NewUpCmd(),
+		operations.NewRefreshCmd(),
+		operations.NewDestroyCmd(),
+	)
 	root.SetArgs(arguments)
 	return root.Execute()
+}
+
+func assign(assignment string) error {
+	name, value, _ := strings.Cut(assignment, "=")
+	if value == "" {
+		return os.Unsetenv(name)
+	}
+	return os.Setenv(name, value)
 }

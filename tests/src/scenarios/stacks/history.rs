@@ -6,6 +6,7 @@ use std::str::FromStr;
 use anyhow::Context;
 use serde::{Deserialize, Serialize};
 
+use super::exception::Exception;
 use super::kind::Kind;
 use super::program::{Node, Program, Setting};
 
@@ -26,8 +27,24 @@ pub(super) enum Step {
     /// Another logical name, with an alias or without.
     Rename(usize, bool),
     Toggle(usize, Setting),
+    /// Another region in the stack's config.
     Region,
+    /// Another `AWS_REGION`.
+    ShellRegion,
+    /// The providers start or stop taking their region from `AWS_REGION`.
+    RegionSource,
     Version,
+    JournalOff,
+    /// The state loses its record of regions and accounts, like that of the Go provider.
+    ForgetLocations,
+    /// Someone stores an object in the bucket.
+    Fill(usize),
+    /// Another stack imports and changes a resource of this slot's kind that the stack has released.
+    Neighbor(usize),
+    /// Another stack deploys the resources with explicit names in the second account.
+    SecondAccount,
+    /// A command with the credentials of the second account.
+    WrongAccount(Operation),
     /// Someone changes the resource by hand.
     Manual(usize),
     /// Someone creates a resource with the name in this slot.
@@ -39,8 +56,20 @@ pub(super) enum Step {
     Up(Flavor),
     /// After a failure: the last program that deployed, following the advice.
     Revert,
+    /// The same, but an upgrade of the SDK stays.
+    RevertKeepingVersion,
     /// After a failure: the same program, following the advice.
     Retry,
+    Destroy,
+    /// How often a saved history needs an exception.
+    Expect(Exception, usize),
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub(super) enum Operation {
+    Up,
+    Refresh,
     Destroy,
 }
 
@@ -54,6 +83,10 @@ pub(super) enum Fault {
     DeleteDenied,
     /// The user presses Ctrl-C during a create, which later fails without an effect.
     Abandoned,
+    /// The providers die during a create, update or delete, which AWS then completes.
+    ProviderKilled,
+    /// The same, together with the engine.
+    EngineKilled,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -68,7 +101,17 @@ pub(super) enum Flavor {
     Target(usize),
 }
 
+impl Fault {
+    pub(super) fn is_kill(self) -> bool {
+        matches!(self, Self::ProviderKilled | Self::EngineKilled)
+    }
+}
+
 impl Flavor {
+    pub(super) fn is_replace(&self) -> bool {
+        matches!(self, Self::Replace(_))
+    }
+
     pub(super) fn is_target(&self) -> bool {
         matches!(self, Self::Target(_))
     }
@@ -96,14 +139,22 @@ impl Step {
                 _ = edited.nodes.entry(slot).or_insert(Node::new(slot, kind, name, target))
             }
             Self::Remove(slot) => _ = edited.nodes.remove(&slot),
-            Self::Region => edited.has_other_region ^= true,
+            Self::Region => {
+                edited.has_other_region ^= true;
+                edited.advised_regions.clear();
+            }
+            Self::RegionSource => {
+                edited.is_region_from_shell ^= true;
+                edited.advised_regions.clear();
+            }
+            Self::ShellRegion => edited.has_other_shell_region ^= true,
             Self::Version => edited.has_other_version ^= true,
             _ => {}
         }
         // An import names one resource in one region.
         let imported = |program: &Program, slot| {
             let node = program.nodes.get(slot).filter(|node| node.import.is_some())?;
-            Some((program.region_of(node), node.name, node.fixed))
+            Some((program.region_of(node).to_owned(), node.name, node.fixed))
         };
         if edited.is_valid() && edited.nodes.keys().all(|slot| imported(&edited, slot) == imported(program, slot)) {
             *program = edited;

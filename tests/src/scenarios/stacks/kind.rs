@@ -7,6 +7,9 @@ use super::program::Node;
 
 /// The bucket of all objects. It exists before the stack does.
 pub(super) const BUCKET: &str = "site";
+/// The edited value that only other stacks set.
+pub(super) const FOREIGN_EDIT: u8 = 3;
+const ENCRYPTIONS: [&str; 3] = ["AES256", "KMS", "KMS_DSSE"];
 const ROLE_ARN: &str = "arn:aws:iam::123456789012:role/service";
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -25,6 +28,10 @@ pub(super) enum Kind {
     Airflow,
     Zone,
     Object,
+    /// Its delete fails while it has an object.
+    Bucket,
+    /// It holds data, and has a create-only value besides its name.
+    Repository,
 }
 
 /// The facts of a kind. Paths are JSON pointers.
@@ -41,7 +48,7 @@ pub(super) struct Facts {
 }
 
 impl Kind {
-    pub(super) const ALL: [Self; 10] = [
+    pub(super) const ALL: [Self; 12] = [
         Self::Table,
         Self::Queue,
         Self::Logs,
@@ -52,6 +59,8 @@ impl Kind {
         Self::Airflow,
         Self::Zone,
         Self::Object,
+        Self::Bucket,
+        Self::Repository,
     ];
 
     pub(super) fn facts(self) -> Facts {
@@ -108,6 +117,14 @@ impl Kind {
             ),
             Self::Zone => facts("route53:HostedZone", "AWS::Route53::HostedZone", &["/name"], None, None),
             Self::Object => facts("s3:BucketObject", "", &["/key"], None, None),
+            Self::Bucket => facts("s3:Bucket", "AWS::S3::Bucket", &["/bucketName"], None, None),
+            Self::Repository => facts(
+                "ecr:Repository",
+                "AWS::ECR::Repository",
+                &["/repositoryName", "/encryptionConfiguration/encryptionType"],
+                None,
+                None,
+            ),
         }
     }
 
@@ -119,9 +136,18 @@ impl Kind {
         Self::ALL.into_iter().find(|kind| kind.token() == token)
     }
 
-    /// Whether a change of region leaves it alone. An object stays with its bucket.
-    pub(super) fn is_global(self) -> bool {
-        matches!(self, Self::Role | Self::Policy | Self::Zone | Self::Object)
+    pub(super) fn holds_data(self) -> bool {
+        self.has_creation_time() || matches!(self, Self::Airflow | Self::Bucket | Self::Repository)
+    }
+
+    /// Whether its service shows when it was created, which distinguishes it from a later resource with its name.
+    pub(super) fn has_creation_time(self) -> bool {
+        matches!(self, Self::Table | Self::Queue | Self::Logs)
+    }
+
+    /// Whether each region can have one with the same identifier.
+    pub(super) fn has_regional_id(self) -> bool {
+        matches!(self, Self::Table | Self::Logs | Self::Function | Self::Airflow | Self::Repository)
     }
 
     /// Whether it must refer to a resource of that kind, or may refer to one.
@@ -155,14 +181,16 @@ impl Kind {
 /// The inputs of a resource. `target` is the id of the resource that it refers to.
 pub(super) fn inputs(node: &Node, target: Option<&str>) -> Json {
     let Node { kind, fixed, edited, .. } = *node;
-    let (number, text) = ((edited > 0).then(|| edited * 2 - 1), (edited > 0).then(|| format!("text{edited}")));
+    let number = (edited > 0).then(|| edited * 2 - 1);
+    let text = (edited > 0).then(|| format!("text{edited}"));
+    let tags = text.as_ref().map(|text| [json!({"key": "edited", "value": text})]);
     let statement = json!({"Effect": "Allow", "Action": format!("s3:Action{edited}"), "Resource": "*"});
     let mut inputs = match kind {
         Kind::Table => json!({
             "attributeDefinitions": [{"attributeName": "id", "attributeType": "S"}],
             "keySchema": [{"attributeName": "id", "keyType": "HASH"}],
             "provisionedThroughput": {"readCapacityUnits": 1, "writeCapacityUnits": 1},
-            "tags": text.map(|text| [json!({"key": "edited", "value": text})]),
+            "deletionProtectionEnabled": edited == FOREIGN_EDIT, "tags": tags,
         }),
         Kind::Queue => json!({"delaySeconds": number, "visibilityTimeout": 40}),
         Kind::Logs => json!({"retentionInDays": number}),
@@ -177,8 +205,11 @@ pub(super) fn inputs(node: &Node, target: Option<&str>) -> Json {
             "role": ROLE_ARN, "runtime": "python3.13", "handler": "index.handler", "code": {"zipFile": "pass"},
             "description": text, "memorySize": 256, "environment": target.map(|id| json!({"variables": {"TARGET": id}})),
         }),
-        Kind::Group => {
-            json!({"groupDescription": format!("fixed{fixed}"), "tags": text.map(|text| [json!({"key": "edited", "value": text})])})
+        Kind::Group => json!({"groupDescription": format!("fixed{fixed}"), "tags": tags}),
+        Kind::Bucket => json!({"tags": tags}),
+        Kind::Repository => {
+            let encryption = ENCRYPTIONS[usize::from(fixed) % ENCRYPTIONS.len()];
+            json!({"encryptionConfiguration": {"encryptionType": encryption}, "tags": tags})
         }
         Kind::Airflow => json!({
             "dagS3Path": "dags", "sourceBucketArn": "arn:aws:s3:::dags", "executionRoleArn": ROLE_ARN, "maxWorkers": number,
@@ -206,11 +237,17 @@ pub(super) fn edited_value(node: &Node) -> Option<Json> {
 /// The same values as a CloudFormation model, for a resource that someone else creates.
 pub(super) fn model(inputs: &Json) -> Json {
     match inputs {
-        Json::Object(members) => {
-            let capitalized = |name: &str| name[..1].to_uppercase() + &name[1..];
-            members.iter().map(|(name, member)| (capitalized(name), model(member))).collect()
-        }
+        Json::Object(members) => members.iter().map(|(name, member)| (capitalized(name), model(member))).collect(),
         Json::Array(items) => items.iter().map(model).collect(),
         scalar => scalar.clone(),
     }
+}
+
+/// The path in the model of the input at `path`.
+pub(super) fn model_path(path: &str) -> String {
+    path.split('/').skip(1).flat_map(|name| ["/".to_owned(), capitalized(name)]).collect()
+}
+
+fn capitalized(name: &str) -> String {
+    name[..1].to_uppercase() + &name[1..]
 }

@@ -3,33 +3,38 @@
 //! | Module | Purpose |
 //! |---|---|
 //! | `kind`, `program`, `history`, `generate` | resource types, programs, histories, and how they are drawn |
-//! | `engine`, `pulumi`, `world` | runs commands; what exists in the emulator |
+//! | `engine`, `pulumi`, `world`, `snapshot` | runs commands; what exists in the emulator and in the state |
 //! | `session`, `user` | runs one history; follows the advice in error messages |
-//! | `oracle` | the invariants and their exceptions |
+//! | `oracle`, `session::recovery` | the invariants of a run, and of a revert |
+//! | `exception`, `report` | the exceptions to the invariants, and their totals and caps |
 //!
 //! Each history has a stack of its own, because one failure postpones every deletion of a run.
 
 mod engine;
+mod exception;
 mod generate;
 mod history;
 mod kind;
 mod oracle;
 mod program;
 mod pulumi;
+mod report;
 mod session;
+mod snapshot;
 mod user;
 mod world;
 
 use std::collections::BTreeMap;
-use std::fmt;
 use std::path::PathBuf;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Mutex, PoisonError};
 
 use anyhow::{Context, Result};
 
+use exception::Exception;
 pub use generate::generate;
 pub use history::History;
+use session::Subject;
 
 use crate::harness::cloud::Cloud;
 
@@ -37,7 +42,7 @@ use crate::harness::cloud::Cloud;
 pub struct Runner<'a> {
     /// The provider executable under test.
     pub provider: PathBuf,
-    /// The Go provider. After each history, it previews the last program that deployed.
+    /// The Go provider. It previews the last program that deployed, and runs each history that needs an exception or fails.
     pub peer: Option<PathBuf>,
     /// The number of histories that run at once.
     pub jobs: usize,
@@ -52,26 +57,31 @@ pub struct Outcome {
     pub violation: Option<String>,
     /// The steps, plans and messages.
     pub transcript: Vec<String>,
-    /// The number of steps up to the violation.
+    /// The number of steps that have started. The final revert and destroy count too.
     steps: usize,
     commands: usize,
-    exceptions: Vec<&'static str>,
+    /// Each with the number of its step.
+    exceptions: Vec<(usize, Exception)>,
+    /// The engine has written a state that it refuses to read.
+    has_ended_early: bool,
+    /// The same history on the Go provider.
+    peer: Option<Box<Outcome>>,
 }
 
 /// The totals of a run.
 pub struct Summary<'a>(pub &'a [Outcome]);
 
 impl Runner<'_> {
-    /// Runs the histories, and fails only if the harness does.
+    /// Runs the histories, and fails only if the harness cannot start one.
     pub fn run(&self, histories: &[History]) -> Result<Vec<Outcome>> {
-        let (next, finished) = (AtomicUsize::new(0), Mutex::new(BTreeMap::new()));
+        let next = AtomicUsize::new(0);
+        let finished = Mutex::new(BTreeMap::new());
         let work = || -> Result<()> {
             let cloud = Cloud::start()?;
             while let number = next.fetch_add(1, Ordering::SeqCst)
                 && let Some(history) = histories.get(number)
             {
-                let outcome =
-                    session::run(history, &cloud, self).with_context(|| format!("history {number}:\n{history}"));
+                let outcome = self.run_one(history, &cloud).with_context(|| format!("history {number}:\n{history}"));
                 finished.lock().unwrap_or_else(PoisonError::into_inner).insert(number, outcome);
                 (self.progress)();
             }
@@ -86,31 +96,55 @@ impl Runner<'_> {
         finished.into_inner().unwrap_or_else(PoisonError::into_inner).into_values().collect()
     }
 
+    /// Draws and runs histories until `count` have not ended early. The peer takes part in the first `peer_count`.
+    pub fn search(&self, seed: u64, count: usize, peer_count: usize) -> Result<(Vec<History>, Vec<Outcome>)> {
+        let mut histories = Vec::new();
+        let mut outcomes: Vec<Outcome> = Vec::new();
+        let peer_count = if self.peer.is_some() { peer_count.min(count) } else { 0 };
+        for (runner, goal) in [(self, peer_count), (&self.without_peer(), count)] {
+            // Twice as many draws are far above the cap of early ends.
+            while let missing @ 1.. = goal.saturating_sub(outcomes.iter().filter(|it| !it.has_ended_early).count())
+                && outcomes.len() < 2 * goal
+            {
+                let drawn = generate(histories.len() + missing, seed, runner.peer.is_none()).split_off(histories.len());
+                outcomes.extend(runner.run(&drawn)?);
+                histories.extend(drawn);
+            }
+        }
+        Ok((histories, outcomes))
+    }
+
     /// Removes steps from a failed history for as long as it breaks the same invariant.
     pub fn shrink(&self, history: &History, outcome: &Outcome) -> Result<History> {
-        let mut history = History(history.0[..outcome.steps].to_vec());
+        let cloud = Cloud::start()?;
+        let mut history = History(history.0.iter().copied().take(outcome.steps).collect());
         for at in (0..history.0.len()).rev() {
             let shorter = History([&history.0[..at], &history.0[at + 1..]].concat());
-            if self.run(std::slice::from_ref(&shorter))?.iter().all(|found| found.violation == outcome.violation) {
+            if session::run(&shorter, &cloud, self.subject())?.violation == outcome.violation {
                 history = shorter;
             }
         }
         Ok(history)
     }
-}
 
-impl fmt::Display for Summary<'_> {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let mut counts = BTreeMap::<String, usize>::new();
-        for outcome in self.0 {
-            let exceptions = outcome.exceptions.iter().map(|exception| format!("exception: {exception}"));
-            for line in exceptions.chain(outcome.violation.iter().map(|violation| format!("broken: {violation}"))) {
-                *counts.entry(line).or_default() += 1;
-            }
+    fn run_one(&self, history: &History, cloud: &Cloud) -> Result<Outcome> {
+        let mut outcome = session::run(history, cloud, self.subject())?;
+        let last_exception = outcome.exceptions.last().map(|(step, _)| *step);
+        let steps = outcome.violation.is_some().then_some(outcome.steps).or(last_exception);
+        if let Some((provider, steps)) = self.peer.as_deref().zip(steps).filter(|_| !outcome.has_ended_early) {
+            let peer = session::run(history, cloud, Subject::Peer { provider, steps })?;
+            outcome.transcript.push("With the Go provider:".to_owned());
+            outcome.transcript.extend(peer.transcript.iter().chain(&peer.violation).cloned());
+            outcome.peer = Some(Box::new(peer));
         }
-        counts.iter().try_for_each(|(line, count)| writeln!(f, "{count:6}  {line}"))?;
-        let commands: usize = self.0.iter().map(|outcome| outcome.commands).sum();
-        let failed = self.0.iter().filter(|outcome| outcome.violation.is_some()).count();
-        writeln!(f, "{} stack histories, {commands} commands: {failed} broke an invariant", self.0.len())
+        Ok(outcome)
+    }
+
+    fn subject(&self) -> Subject<'_> {
+        Subject::Tested { provider: &self.provider, peer: self.peer.as_deref() }
+    }
+
+    fn without_peer(&self) -> Self {
+        Self { provider: self.provider.clone(), peer: None, ..*self }
     }
 }

@@ -1,30 +1,26 @@
 //! The invariants of one run. A check returns the broken one, and adds each exception that it needed to a list.
 
-use std::collections::BTreeSet;
-
 use serde_json::Value as Json;
 
+use super::exception::Exception;
 use super::history::Flavor;
 use super::kind::{self, Kind};
-use super::program::{Node, Program, Setting, slot_of};
-use super::pulumi::{Entry, Output};
+use super::program::{Node, Program, Setting};
+use super::pulumi::Output;
+use super::snapshot::{Entry, Snapshot};
 use super::world::{Identity, Physical};
+use crate::harness::cloud::ACCOUNT;
 
 const DELETIONS: [&str; 4] = ["delete", "delete-replaced", "replace", "import-replacement"];
+pub(super) const IMPORTS: [&str; 2] = ["import", "import-replacement"];
 const RECOVERY_WORDS: [&str; 4] = ["an earlier run", "interrupted", "may have left", "was not deleted"];
 
 pub(super) type Verdict = Result<(), &'static str>;
 
-/// The cloud and the state at one time.
-pub(super) struct Snapshot {
-    pub(super) cloud: Vec<Physical>,
-    pub(super) state: Vec<Entry>,
-}
-
 /// What happened before the run.
 #[derive(Default)]
 pub(super) struct Past {
-    /// Resources that others created and that the program never imported.
+    /// Resources that others created or took over, and that the program never imported.
     pub(super) foreign: Vec<Identity>,
     /// Resources that may exist outside the state.
     pub(super) released: Vec<Identity>,
@@ -32,174 +28,158 @@ pub(super) struct Past {
     pub(super) changed: Vec<Identity>,
     /// Resources whose create has failed, until a run succeeds.
     pub(super) unfinished: Vec<Identity>,
+    /// Resources whose create was killed, until the next `up` or `destroy`.
+    pub(super) interrupted: Vec<Identity>,
     /// Imported resources whose edited value no program has set.
     pub(super) imported: Vec<Identity>,
-    /// Resources that `--replace` has replaced in a run that failed before their deletion.
+    /// Resources that `--replace` or `replaceWith` has replaced in a run that failed before their deletion.
     pub(super) forced: Vec<Identity>,
     pub(super) has_failure: bool,
+    pub(super) is_journal_off: bool,
 }
 
 pub(super) struct Run<'a> {
-    /// `None` for a destroy.
+    /// `None` for a refresh or a destroy.
     pub(super) program: Option<&'a Program>,
     pub(super) flags: &'a [Flavor],
     /// A retry can get the run past its fault, and then warn about the failed attempt.
     pub(super) has_fault: bool,
+    pub(super) was_killed: bool,
     pub(super) plan: &'a Output,
     pub(super) output: &'a Output,
     pub(super) before: &'a Snapshot,
     pub(super) after: &'a Snapshot,
 }
 
-impl Snapshot {
-    pub(super) fn find(&self, identity: &Identity) -> Option<&Physical> {
-        self.cloud.iter().find(|found| found.identity == *identity)
-    }
-
-    pub(super) fn current(&self, slot: usize) -> Option<&Entry> {
-        self.state.iter().find(|entry| slot_of(&entry.urn) == Some(slot) && !entry.is_replaced)
-    }
-
-    pub(super) fn lists_in(&self, slot: usize, identity: &Identity) -> bool {
-        self.state.iter().any(|entry| slot_of(&entry.urn) == Some(slot) && lists(entry, identity))
-    }
-
-    /// The resources with an entry's identifier, of which each region can have one.
-    pub(super) fn named_by<'a>(&'a self, entry: &'a Entry) -> impl Iterator<Item = &'a Physical> {
-        self.cloud.iter().filter(|found| lists(entry, &found.identity))
-    }
-
-    /// The resource of a node, in the region of its provider.
-    pub(super) fn of_node(&self, slot: usize, program: &Program) -> Option<&Physical> {
-        let region = program.region_of(program.nodes.get(&slot)?);
-        self.named_by(self.current(slot)?)
-            .find(|found| found.identity.kind.is_global() || found.identity.region == region)
-    }
-}
-
-/// Whether two security groups in a region have one name, which AWS refuses but the emulator allows.
-pub(super) fn has_namesake_groups<'a>(cloud: impl Iterator<Item = &'a Physical>) -> bool {
-    let groups = cloud.filter(|found| found.identity.kind == Kind::Group);
-    let mut names = groups.filter_map(|group| Some((&group.identity.region, group.model["GroupName"].as_str()?)));
-    let mut seen = BTreeSet::new();
-    names.any(|name| !seen.insert(name))
-}
-
-fn lists(entry: &Entry, identity: &Identity) -> bool {
-    entry.kind == identity.kind && entry.id == identity.id
-}
-
 impl Run<'_> {
-    pub(super) fn check(&self, past: &mut Past, exceptions: &mut Vec<&'static str>) -> Verdict {
+    pub(super) fn check(&self, past: &mut Past, exceptions: &mut Vec<Exception>) -> Verdict {
+        self.foreign_resources(past)?;
+        for (program, slot, node) in self.nodes() {
+            self.replacement(slot, node, program, past)?;
+            self.location(slot, node, program)?;
+        }
         self.deletions(past)?;
         self.orphans(past, exceptions)?;
         self.manual_changes(past, exceptions)?;
         self.warnings(past, exceptions)?;
-        let Some(program) = self.program else { return Ok(()) };
-        for (slot, node) in &program.nodes {
-            if self.plan.has_step(*slot, &["replace"]) && !self.may_replace(*slot, node, program) {
-                return Err("a resource is replaced without a cause");
-            }
-            if self.output.has_succeeded && !self.flags.iter().any(Flavor::is_target) {
-                self.result(*slot, node, program, past, exceptions)?;
+        let is_deployed = self.output.has_succeeded && !self.flags.iter().any(Flavor::is_target);
+        self.nodes().filter(|_| is_deployed).try_for_each(|(_, slot, node)| self.result(slot, node, past, exceptions))
+    }
+
+    fn nodes(&self) -> impl Iterator<Item = (&Program, usize, &Node)> {
+        self.program
+            .into_iter()
+            .flat_map(|program| program.nodes.iter().map(move |(slot, node)| (program, *slot, node)))
+    }
+
+    pub(super) fn created(&self) -> impl Iterator<Item = &Identity> {
+        self.after.cloud.iter().map(|found| &found.identity).filter(|identity| self.before.find(identity).is_none())
+    }
+
+    /// Whether the engine replaces the node without a Diff.
+    pub(super) fn is_forced(&self, slot: usize, node: &Node) -> bool {
+        self.flags.contains(&Flavor::Replace(slot)) || (node.has(Setting::ReplaceWith) && self.is_target_new(node))
+    }
+
+    fn is_target_new(&self, node: &Node) -> bool {
+        let operations = ["replace", "create", "import", "import-replacement"];
+        node.target.is_some_and(|target| self.plan.has_step(target, &operations))
+    }
+
+    fn foreign_resources(&self, past: &Past) -> Verdict {
+        for old in self.before.cloud.iter().filter(|old| past.foreign.contains(&old.identity)) {
+            let is_untouched = self.after.find(&old.identity).is_some_and(|new| new.model == old.model);
+            if !is_untouched && old.identity.account != ACCOUNT {
+                return Err("a resource of another account is changed or deleted");
+            } else if !is_untouched {
+                return Err("a foreign resource is changed or deleted");
             }
         }
-        Ok(())
+        match self.created().any(|identity| identity.account != ACCOUNT) {
+            true => Err("a resource is created in another account"),
+            false => Ok(()),
+        }
+    }
+
+    /// A new resource is in its provider's region, and only a forced replacement moves an existing one there.
+    fn location(&self, slot: usize, node: &Node, program: &Program) -> Verdict {
+        let new = self.after.entry(&node.urn()).and_then(|entry| self.after.resource(entry));
+        let Some(new) = new.map(|new| &new.identity).filter(|new| self.before.find(new).is_none()) else {
+            return Ok(());
+        };
+        if new.is_outside(program.region_of(node)) {
+            return Err("a resource is created outside its provider's region");
+        }
+        let old = self.before.entry_of(node).filter(|old| !old.is_deleted).and_then(|old| self.before.resource(old));
+        match old.is_some_and(|old| old.identity.region != new.region) && !self.is_forced(slot, node) {
+            true => Err("a resource moves to another region without `--replace`"),
+            false => Ok(()),
+        }
     }
 
     fn deletions(&self, past: &Past) -> Verdict {
         let deleted = self.before.cloud.iter().filter(|old| self.after.find(&old.identity).is_none());
         for Physical { identity, model } in deleted {
-            if past.foreign.contains(identity) {
-                return Err("a foreign resource is deleted");
-            }
-            let is_shown = |entry: &Entry| slot_of(&entry.urn).is_some_and(|slot| self.plan.has_step(slot, &DELETIONS));
-            let is_listed = |entry: &&Entry| lists(entry, identity);
+            let is_shown = |entry: &Entry| entry.slot().is_some_and(|slot| self.plan.has_step(slot, &DELETIONS));
             // A policy that the stack has released goes with its role.
-            let goes_with_role = |entry: &&Entry| past.released.contains(identity) && model["RoleName"] == entry.id;
-            if !self.before.state.iter().filter(|entry| is_listed(entry) || goes_with_role(entry)).any(is_shown) {
+            let goes_with_role = |entry: &Entry| past.released.contains(identity) && model["RoleName"] == entry.id;
+            if !self.before.state.iter().filter(|entry| entry.lists(identity) || goes_with_role(entry)).any(is_shown) {
                 return Err("a resource is deleted although the preview did not show it");
             }
         }
         Ok(())
     }
 
-    fn orphans(&self, past: &mut Past, exceptions: &mut Vec<&'static str>) -> Verdict {
+    fn orphans(&self, past: &mut Past, exceptions: &mut Vec<Exception>) -> Verdict {
         for Physical { identity, model } in &self.after.cloud {
-            let count = |cloud: &[Physical]| {
-                let is_owned = |it: &&Identity| !past.foreign.contains(it) && !past.released.contains(it);
-                cloud
-                    .iter()
-                    .map(|it| &it.identity)
-                    .filter(is_owned)
-                    .filter(|it| (it.kind, &it.id) == (identity.kind, &identity.id))
-                    .count()
-            };
-            // One identifier in two regions needs two entries.
-            let entries = self.after.state.iter().filter(|entry| lists(entry, identity) && !entry.is_deleted).count();
-            if past.foreign.contains(identity)
-                || past.released.contains(identity)
-                || count(&self.after.cloud) <= entries
-            {
+            if past.foreign.contains(identity) || past.released.contains(identity) || self.after.lists(identity) {
                 continue;
             }
             let is_retained =
-                |entry: &Entry| entry.is_retained && (lists(entry, identity) || model["RoleName"] == entry.id);
-            let is_current = |program: &Program| {
-                program
-                    .nodes
-                    .keys()
-                    .any(|slot| self.after.of_node(*slot, program).is_some_and(|it| it.identity == *identity))
-            };
+                |entry: &Entry| entry.is_retained && (entry.lists(identity) || model["RoleName"] == entry.id);
             // The engine drops the entry before it deletes the other resource, which then still awaits its deletion.
             let awaits_other = |entry: &Entry| {
                 let is_other = |it: &Entry| entry.deleted_with.as_ref() == Some(&it.urn) && model["RoleName"] == it.id;
-                lists(entry, identity) && self.after.state.iter().any(is_other)
+                entry.lists(identity) && self.after.state.iter().any(is_other)
             };
-            if entries == 0 && !self.output.has_succeeded && self.before.state.iter().any(awaits_other) {
-                exceptions.push("a resource with `deletedWith` leaves the state before the other is deleted");
-                past.released.push(identity.clone());
+            if self.was_killed && self.before.find(identity).is_none() {
+                past.interrupted.push(identity.clone());
+            } else if !self.output.has_succeeded && self.before.state.iter().any(awaits_other) {
+                exceptions.push(Exception::SkippedDelete);
             } else if self.before.state.iter().chain(&self.after.state).any(is_retained) {
-                if entries == 0 || !self.program.is_some_and(is_current) {
-                    exceptions.push("`retainOnDelete` leaves a resource outside the state");
-                    past.released.push(identity.clone());
-                }
-            } else if entries == 0 && self.reports_child_of_restored(identity, &model["RoleName"]) {
-                exceptions.push("a resource with `deletedWith` stays, with a warning, when the other is taken back");
-                past.released.push(identity.clone());
-            } else if entries == 0 || !self.program.is_some_and(is_current) {
+                exceptions.push(Exception::Retained);
+            } else if self.reports_child_of_restored(identity, &model["RoleName"], past) {
+                exceptions.push(Exception::ChildOfRestored);
+            } else {
                 return Err("a resource is left outside the state");
             }
+            past.released.push(identity.clone());
         }
         Ok(())
     }
 
     /// Whether a failed run replaced both the child and its parent, this run restores the parent, and a warning names the
-    /// child. The engine calls neither Diff nor Delete for that child.
-    fn reports_child_of_restored(&self, child: &Identity, parent: &Json) -> bool {
+    /// child. The engine calls neither Diff nor Delete for that child, so only the journal knows its identifier.
+    fn reports_child_of_restored(&self, child: &Identity, parent: &Json, past: &Past) -> bool {
         let mut replaced = self.before.state.iter().filter(|entry| entry.is_replaced);
-        replaced.clone().any(|entry| lists(entry, child) && entry.deleted_with.is_some())
+        let expected = if past.is_journal_off { "`deletedWith`" } else { &child.id };
+        replaced.clone().any(|entry| entry.lists(child) && entry.deleted_with.is_some())
             && replaced.any(|entry| *parent == entry.id)
             && self.after.state.iter().any(|entry| *parent == entry.id && !entry.is_replaced)
-            && self.output.warnings.iter().any(|(_, warning)| warning.contains(&child.id))
+            && self.output.warnings.iter().any(|(_, warning)| warning.contains(expected))
     }
 
-    fn manual_changes(&self, past: &mut Past, exceptions: &mut Vec<&'static str>) -> Verdict {
+    fn manual_changes(&self, past: &mut Past, exceptions: &mut Vec<Exception>) -> Verdict {
         for identity in std::mem::take(&mut past.changed).into_iter().filter(|_| !self.flags.contains(&Flavor::Refresh))
         {
             let Some(found) = self.after.find(&identity) else { continue };
-            let entry = self.before.state.iter().find(|entry| lists(entry, &identity) && !entry.is_replaced);
-            let taken_back = format!("{} is taken back", identity.id);
+            let mut slots = self.after.state.iter().filter(|entry| entry.lists(&identity)).filter_map(Entry::slot);
             if found.is_changed() {
                 past.changed.push(identity);
-            } else if self.output.warnings.iter().any(|(_, warning)| warning.contains(&taken_back))
-                || entry
-                    .and_then(|it| slot_of(&it.urn))
-                    .is_none_or(|slot| self.plan.has_step(slot, &["import-replacement"]))
-            {
-                exceptions.push("a resource that is imported or taken back gets the program's values");
+            } else if slots.any(|slot| self.output.has_step(slot, &IMPORTS)) {
+                exceptions.push(Exception::ImportResetsChange);
             } else if past.unfinished.contains(&identity) {
-                exceptions.push("the run that finishes a failed create applies every input");
+                exceptions.push(Exception::FinishedCreateResetsChange);
             } else {
                 return Err("a run without a refresh reverts a manual change");
             }
@@ -207,90 +187,70 @@ impl Run<'_> {
         Ok(())
     }
 
-    fn warnings(&self, past: &Past, exceptions: &mut Vec<&'static str>) -> Verdict {
-        let warnings = self
-            .plan
-            .warnings
-            .iter()
-            .chain(&self.output.warnings)
-            .filter(|_| !past.has_failure && !self.has_fault && self.output.has_succeeded);
+    fn warnings(&self, past: &Past, exceptions: &mut Vec<Exception>) -> Verdict {
+        let is_healthy = !past.has_failure && !self.has_fault && self.output.has_succeeded;
+        let warnings = self.plan.warnings.iter().chain(&self.output.warnings).filter(|_| is_healthy);
         for (_, warning) in warnings.filter(|(_, warning)| RECOVERY_WORDS.iter().any(|words| warning.contains(words))) {
             match past.released.iter().any(|identity| warning.contains(&identity.id)) {
-                true => exceptions.push("a warning names a resource that `retainOnDelete` has left"),
+                true => exceptions.push(Exception::WarningAboutRetained),
                 false => return Err("a history without faults has a warning about recovery"),
             }
         }
         Ok(())
     }
 
-    fn may_replace(&self, slot: usize, node: &Node, program: &Program) -> bool {
-        let is_same_urn = |entry: &&Entry| {
-            [Some(&node.label), node.alias.as_ref()]
-                .into_iter()
-                .flatten()
-                .any(|label| entry.urn.ends_with(&format!("::{label}")))
-        };
-        let Some(old) =
-            self.before.state.iter().filter(is_same_urn).find(|entry| !entry.is_replaced && entry.kind == node.kind)
-        else {
-            return self.imports_other_values(node);
-        };
-        // After a failed rename, a slot has an entry under each of its logical names.
-        let named = |target: usize| {
-            let urn = program.nodes.get(&target)?.urn();
-            self.before.state.iter().find(|entry| entry.urn == urn && !entry.is_replaced)
-        };
-        let target = node.target.and_then(|target| named(target).or(self.before.current(target)));
-        let is_target_new = node
-            .target
-            .is_some_and(|target| self.plan.has_step(target, &["replace", "create", "import", "import-replacement"]));
+    fn replacement(&self, slot: usize, node: &Node, program: &Program, past: &Past) -> Verdict {
+        if !self.plan.has_step(slot, &["replace"]) || self.may_replace(slot, node, program, past) {
+            return Ok(());
+        }
+        let old = self.before.entry_of(node).and_then(|old| self.before.resource(old));
+        match old.is_some_and(|old| old.identity.is_outside(program.region_of(node))) {
+            true => Err("a change of region replaces a resource"),
+            false => Err("a resource is replaced without a cause"),
+        }
+    }
+
+    fn may_replace(&self, slot: usize, node: &Node, program: &Program, past: &Past) -> bool {
+        let Some(old) = self.before.entry_of(node) else { return self.imports_other_values(node) };
+        let target = node.target.and_then(|target| self.before.current(target, program));
         let inputs = kind::inputs(node, target.map(|target| target.id.as_str()));
         let differs = |path: &&str| inputs.pointer(path).is_some_and(|new| old.inputs.pointer(path) != Some(new));
-        let is_here = |found: &Physical| found.identity.region == program.region_of(node);
-        // The region of an entry is ambiguous while another entry has the same identifier.
-        let may_move = !node.kind.is_global() && !self.before.named_by(old).all(is_here);
         node.kind.facts().create_only.iter().any(differs)
-            || may_move
             || old.is_deleted
             || node.import.is_some()
-            || self.flags.contains(&Flavor::Replace(slot))
-            || (is_target_new && (node.kind == Kind::Policy || node.has(Setting::ReplaceWith)))
-            || (old.has_errors && self.before.named_by(old).next().is_none())
+            || self.is_forced(slot, node)
+            || (node.kind == Kind::Policy && self.is_target_new(node))
+            // The entry of a resumed create has the program's inputs, and its resource those of the killed run.
+            || (old.has_errors && self.before.resource(old).is_none_or(|found| has_other_values(found, node)))
+            || self.returns_to_generated_name(slot, node, past)
+    }
+
+    /// Whether a node omits its name again while its original, which has a generated one, still exists.
+    fn returns_to_generated_name(&self, slot: usize, node: &Node, past: &Past) -> bool {
+        let is_original = |found: &&Physical| {
+            let Physical { identity, .. } = found;
+            past.released.contains(identity)
+                || self.before.state.iter().any(|entry| entry.is_replaced && entry.lists(identity))
+        };
+        let is_generated = |name: &str| name.starts_with(&format!("r{slot}"));
+        let originals = self.before.cloud.iter().filter(|found| found.identity.kind == node.kind).filter(is_original);
+        node.name == 0 && originals.filter_map(Physical::name).any(is_generated)
     }
 
     /// Whether a node imports a resource that has another create-only value. The engine plans and refuses a replacement.
     fn imports_other_values(&self, node: &Node) -> bool {
-        let inputs = kind::inputs(node, None);
         let is_imported =
             |it: &&Physical| it.identity.kind == node.kind && node.import.as_ref() == Some(&it.identity.id);
-        let differs = |model: &Json, path: &str| {
-            let mut members = model.as_object().into_iter().flatten();
-            let actual = members.find(|(name, _)| name.eq_ignore_ascii_case(&path[1..]));
-            actual.zip(inputs.pointer(path)).is_some_and(|((_, actual), new)| actual != new)
-        };
-        let mut imported = self.before.cloud.iter().filter(is_imported);
-        imported.any(|found| node.kind.facts().create_only.iter().any(|path| differs(&found.model, path)))
+        self.before.cloud.iter().filter(is_imported).any(|found| has_other_values(found, node))
     }
 
-    /// After a successful run, the resource exists in its provider's region with the program's value.
-    fn result(
-        &self,
-        slot: usize,
-        node: &Node,
-        program: &Program,
-        past: &Past,
-        exceptions: &mut Vec<&'static str>,
-    ) -> Verdict {
-        let entry = self
-            .after
-            .state
-            .iter()
-            .find(|entry| entry.urn == node.urn() && !entry.is_replaced)
-            .ok_or("a resource is missing from the state")?;
-        let mut named = self.after.named_by(entry).peekable();
-        named.peek().ok_or("the state lists a resource that does not exist")?;
-        let is_here = |found: &&Physical| node.kind.is_global() || found.identity.region == program.region_of(node);
-        let found = named.find(is_here).ok_or("a resource stays in its old region")?;
+    /// After a successful run, the resource exists with the program's value.
+    fn result(&self, slot: usize, node: &Node, past: &Past, exceptions: &mut Vec<Exception>) -> Verdict {
+        let entry = self.after.entry(&node.urn()).ok_or("a resource is missing from the state")?;
+        let found = self.after.resource(entry).ok_or("the state lists a resource that does not exist")?;
+        if past.foreign.contains(&found.identity) {
+            return Err("the state lists a foreign resource");
+        }
         let Some(path) = node.kind.facts().edited else { return Ok(()) };
         // Any other value is a default of AWS.
         let is_written = |actual: &&Json| {
@@ -300,14 +260,20 @@ impl Run<'_> {
         };
         match (found.model.pointer(path).filter(is_written), kind::edited_value(node)) {
             (actual, expected) if actual == expected.as_ref() => Ok(()),
-            (Some(_), None)
-                if past.imported.contains(&found.identity)
-                    || self.plan.has_step(slot, &["import", "import-replacement"]) =>
-            {
-                exceptions.push("an imported value that no program has repeated stays");
+            (Some(_), None) if past.imported.contains(&found.identity) || self.plan.has_step(slot, &IMPORTS) => {
+                exceptions.push(Exception::ImportedValueStays);
                 Ok(())
             }
             _ => Err("a resource lacks the program's value"),
         }
     }
+}
+
+/// Whether a resource has another create-only value than the node.
+fn has_other_values(found: &Physical, node: &Node) -> bool {
+    let inputs = kind::inputs(node, None);
+    node.kind.facts().create_only.iter().any(|path| {
+        let actual = found.model.pointer(&kind::model_path(path));
+        actual.zip(inputs.pointer(path)).is_some_and(|(actual, new)| actual != new)
+    })
 }

@@ -15,8 +15,8 @@ use crate::harness::inline::{self, Monitor, lock};
 use crate::harness::provider::structure;
 
 pub(super) const PROJECT: &str = "stacks";
-/// The regions between which the default provider alternates.
-const REGIONS: [&str; 2] = ["eu-west-1", "eu-west-2"];
+/// The regions between which the stack's config and `AWS_REGION` alternate.
+pub(super) const REGIONS: [&str; 2] = ["eu-west-1", "eu-west-2"];
 const SECOND_REGION: &str = "us-east-1";
 /// The SDK versions between which a program alternates. The provider under test serves both.
 pub(super) const VERSIONS: [&str; 2] = [env!("CARGO_PKG_VERSION"), "1.85.1000"];
@@ -29,7 +29,7 @@ pub(super) enum Setting {
     ReplaceWith,
     DeletedWith,
     RetainOnDelete,
-    /// An explicit provider in another region.
+    /// An explicit provider in another region, or with a copy of `AWS_REGION`, as the published SDKs make it.
     SecondProvider,
 }
 
@@ -55,6 +55,11 @@ pub(super) struct Node {
 pub(super) struct Program {
     pub(super) nodes: BTreeMap<usize, Node>,
     pub(super) has_other_region: bool,
+    /// Whether the stack's config has no region, and the explicit provider copies `AWS_REGION`.
+    pub(super) is_region_from_shell: bool,
+    pub(super) has_other_shell_region: bool,
+    /// The regions that the user has set on advice, by whether they are for the explicit provider.
+    pub(super) advised_regions: BTreeMap<bool, String>,
     pub(super) has_other_version: bool,
     /// Whether it fails after its last resource, so that the engine deletes nothing.
     pub(super) throws: bool,
@@ -81,12 +86,28 @@ pub(super) fn slot_of(label: &str) -> Option<usize> {
 }
 
 impl Program {
-    pub(super) fn default_region(&self) -> &'static str {
-        REGIONS[usize::from(self.has_other_region)]
+    pub(super) fn shell_region(&self) -> &'static str {
+        REGIONS[usize::from(self.has_other_shell_region)]
     }
 
-    pub(super) fn region_of(&self, node: &Node) -> &'static str {
-        if node.has(Setting::SecondProvider) { SECOND_REGION } else { self.default_region() }
+    /// The region in the stack's config.
+    pub(super) fn configured_region(&self) -> Option<&str> {
+        let written = (!self.is_region_from_shell).then(|| REGIONS[usize::from(self.has_other_region)]);
+        self.advised_regions.get(&false).map(String::as_str).or(written)
+    }
+
+    pub(super) fn default_region(&self) -> &str {
+        self.configured_region().unwrap_or(self.shell_region())
+    }
+
+    fn second_region(&self) -> &str {
+        let written = if self.is_region_from_shell { self.shell_region() } else { SECOND_REGION };
+        self.advised_regions.get(&true).map_or(written, String::as_str)
+    }
+
+    /// The region of the node's provider.
+    pub(super) fn region_of(&self, node: &Node) -> &str {
+        if node.has(Setting::SecondProvider) { self.second_region() } else { self.default_region() }
     }
 
     /// Whether every reference has a target, no two resources have one name, and no option claims what AWS does not do.
@@ -153,7 +174,7 @@ impl inline::Program for Program {
                 r#type: "pulumi:providers:aws-native".to_owned(),
                 name: "second".to_owned(),
                 custom: true,
-                object: Some(structure(&json!({"region": SECOND_REGION}))),
+                object: Some(structure(&json!({"region": program.second_region()}))),
                 version: program.version(),
                 ..Default::default()
             };

@@ -1,16 +1,21 @@
-//! Runs the commands of one stack, and reads their events and the state.
+//! Runs the commands of one project, and reads their events and the state of the stack under test.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use anyhow::{Result, ensure};
 use serde_json::Value as Json;
 
-use super::engine::Engine;
+use super::engine::{Engine, Interruption};
 use super::kind::Kind;
 use super::program::{PROJECT, Program, VERSIONS, slot_of};
+use super::snapshot::Entry;
 use crate::harness::binaries::repository;
+use crate::harness::cloud::ACCOUNT;
 use crate::harness::inline::InlineHost;
 use crate::harness::sandbox::{Sandbox, keys};
+
+/// The stack under test.
+pub(super) const STACK: &str = "dev";
 
 pub(super) struct Pulumi {
     engine: Engine,
@@ -29,22 +34,14 @@ pub(super) struct Output {
     pub(super) warnings: Vec<(String, String)>,
 }
 
-/// A resource in the state.
-#[derive(Debug, Clone)]
-pub(super) struct Entry {
-    pub(super) urn: String,
-    pub(super) kind: Kind,
-    pub(super) id: String,
-    pub(super) inputs: Json,
-    pub(super) dependencies: Vec<String>,
-    /// It was replaced, and awaits its deletion.
-    pub(super) is_replaced: bool,
-    /// It was deleted, and awaits its replacement.
-    pub(super) is_deleted: bool,
-    pub(super) is_retained: bool,
-    /// The URN in `deletedWith`.
-    pub(super) deleted_with: Option<String>,
-    pub(super) has_errors: bool,
+/// The surroundings of a command.
+#[derive(Clone, Copy)]
+pub(super) struct Shell<'a> {
+    pub(super) stack: &'a str,
+    pub(super) account: &'a str,
+    pub(super) is_journal_off: bool,
+    /// Whether the engine writes the state after each step, and not only at the end. That is slow.
+    pub(super) writes_checkpoints: bool,
 }
 
 impl Output {
@@ -56,15 +53,14 @@ impl Output {
 
 impl Pulumi {
     pub(super) fn new(endpoint: &str, provider: &Path) -> Result<Self> {
-        let (mut sandbox, host) = (Sandbox::empty(endpoint)?, InlineHost::start()?);
-        for name in [
-            "PULUMI_ENABLE_STREAMING_JSON_PREVIEW",
-            "PULUMI_DIY_BACKEND_DISABLE_CHECKPOINT_BACKUPS",
-            "PULUMI_SKIP_CHECKPOINTS",
-        ] {
+        let mut sandbox = Sandbox::empty(endpoint)?;
+        let host = InlineHost::start()?;
+        for name in ["PULUMI_ENABLE_STREAMING_JSON_PREVIEW", "PULUMI_DIY_BACKEND_DISABLE_CHECKPOINT_BACKUPS"] {
             sandbox.set_env(name, "true");
         }
         sandbox.set_env("GOGC", "400");
+        // Killed processes leave their temporary files behind.
+        sandbox.set_env("TMPDIR", &sandbox.home().to_string_lossy());
         // The emulator has no TLS, and parsing the system's certificates is a third of the provider's time.
         for name in ["SSL_CERT_FILE", "SSL_CERT_DIR", "AWS_CA_BUNDLE"] {
             sandbox.set_env(
@@ -73,12 +69,17 @@ impl Pulumi {
             );
         }
         sandbox.write_program(&host.project(PROJECT))?;
-        let engine = Engine::start(&sandbox)?;
-        let (_, error) = engine.run(&keys::INIT, || Ok(false))?;
-        ensure!(error.is_none(), "creating the stack: {error:?}");
-        let pulumi = Self { engine, sandbox, host };
+        let mut pulumi = Self { engine: Engine::start(&sandbox)?, sandbox, host };
+        pulumi.create_stack(STACK)?;
         pulumi.use_provider(provider)?;
         Ok(pulumi)
+    }
+
+    pub(super) fn create_stack(&mut self, stack: &str) -> Result<()> {
+        let arguments = keys::INIT.map(|argument| if argument == STACK { stack } else { argument });
+        let (_, error) = self.engine.run(&arguments, || Ok(None))?;
+        ensure!(error.is_none(), "creating the stack {stack}: {error:?}");
+        Ok(())
     }
 
     pub(super) fn use_provider(&self, provider: &Path) -> Result<()> {
@@ -86,21 +87,34 @@ impl Pulumi {
         self.sandbox.add_plugin(VERSIONS[1], provider)
     }
 
-    /// Runs a command. It gets Ctrl-C as soon as `interrupts` returns true.
+    /// Runs a command. It gets the first interruption that `interrupts` returns.
     pub(super) fn run(
-        &self,
+        &mut self,
+        shell: Shell<'_>,
         program: &Program,
         arguments: &[&str],
-        interrupts: impl FnMut() -> Result<bool>,
+        interrupts: impl FnMut() -> Result<Option<Interruption>>,
     ) -> Result<Output> {
         *self.host.program() = program.clone();
-        let region = format!("--config=aws-native:region={}", program.default_region());
-        let mut arguments = [arguments, &["--json"]].concat();
-        arguments.extend((arguments[0] != "destroy").then_some(region.as_str()));
-        let (events, error) = self.engine.run(&arguments, interrupts)?;
+        self.configure(shell.stack, program.configured_region())?;
+        let variables = [
+            format!("AWS_REGION={}", program.shell_region()),
+            // The emulator takes a key of twelve digits for the account.
+            format!("AWS_ACCESS_KEY_ID={}", shell.account),
+            format!("PULUMI_AWS_NATIVE_JOURNAL={}", if shell.is_journal_off { "off" } else { "" }),
+            format!("PULUMI_SKIP_CHECKPOINTS={}", !shell.writes_checkpoints),
+        ];
+        let line = [&variables.each_ref().map(String::as_str), arguments, &["--json", "--stack", shell.stack]].concat();
+        let (events, error) = self.engine.run(&line, interrupts)?;
+        if self.engine.has_exited()? {
+            std::fs::remove_dir_all(self.sandbox.backend().join("locks"))?;
+            self.sandbox.repair_checkpoint()?;
+            self.engine = Engine::start(&self.sandbox)?;
+        }
         let mut output = Output { has_succeeded: error.is_none(), ..Output::default() };
         for event in events {
-            let (step, diagnostic) = (&event["resourcePreEvent"]["metadata"], &event["diagnosticEvent"]);
+            let step = &event["resourcePreEvent"]["metadata"];
+            let diagnostic = &event["diagnosticEvent"];
             let message = (text(&diagnostic["urn"]), text(&diagnostic["message"]));
             match (step["op"].as_str(), diagnostic["severity"].as_str()) {
                 (Some(operation), _) if operation != "same" => {
@@ -115,26 +129,55 @@ impl Pulumi {
         Ok(output)
     }
 
-    pub(super) fn state(&self) -> Result<Vec<Entry>> {
-        let state: Json =
-            std::fs::read_to_string(self.sandbox.backend().join(format!("stacks/{PROJECT}/dev.json")))?.parse()?;
-        let resources = state["checkpoint"]["latest"]["resources"].as_array().into_iter().flatten();
-        let entry = |resource: &Json| {
-            Some(Entry {
-                urn: text(&resource["urn"]),
-                kind: Kind::of_token(resource["type"].as_str()?)?,
-                id: text(&resource["id"]),
-                inputs: resource["inputs"].clone(),
-                dependencies: resource["dependencies"].as_array().into_iter().flatten().map(text).collect(),
-                is_replaced: resource["delete"] == true,
-                is_deleted: resource["pendingReplacement"] == true,
-                is_retained: resource["retainOnDelete"] == true,
-                deleted_with: resource["deletedWith"].as_str().map(str::to_owned),
-                has_errors: resource["initErrors"].is_array(),
-            })
-        };
-        Ok(resources.filter_map(entry).collect())
+    /// No flag of a command removes a setting, so this edits the stack's file.
+    fn configure(&self, stack: &str, region: Option<&str>) -> Result<()> {
+        let path = self.sandbox.program().join(format!("Pulumi.{stack}.yaml"));
+        let old = std::fs::read_to_string(&path)?;
+        let others = old.split("config:\n").next().unwrap_or_default();
+        let config = region.map(|region| format!("config:\n  aws-native:region: {region}\n")).unwrap_or_default();
+        Ok(std::fs::write(&path, format!("{others}{config}"))?)
     }
+
+    pub(super) fn state(&self) -> Result<Vec<Entry>> {
+        let state: Json = std::fs::read_to_string(self.state_file())?.parse()?;
+        Ok(state["checkpoint"]["latest"]["resources"].as_array().into_iter().flatten().filter_map(entry).collect())
+    }
+
+    /// Removes the provider's record of regions and accounts from the state.
+    pub(super) fn forget_locations(&self) -> Result<()> {
+        let mut state: Json = std::fs::read_to_string(self.state_file())?.parse()?;
+        let resources = state["checkpoint"]["latest"]["resources"].as_array_mut().into_iter().flatten();
+        for outputs in resources.filter_map(|resource| resource.get_mut("outputs")?.as_object_mut()) {
+            outputs.retain(|name, _| name != "__region" && name != "__account");
+        }
+        Ok(std::fs::write(self.state_file(), state.to_string())?)
+    }
+
+    fn state_file(&self) -> PathBuf {
+        self.sandbox.backend().join(format!("stacks/{PROJECT}/{STACK}.json"))
+    }
+}
+
+fn entry(resource: &Json) -> Option<Entry> {
+    let kind = Kind::of_token(resource["type"].as_str()?)?;
+    let outputs = &resource["outputs"];
+    let arn_field = |index| outputs["arn"].as_str()?.split(':').nth(index).filter(|field| !field.is_empty());
+    // An unfinished create has no ARN.
+    let region = arn_field(3).or(outputs["__region"].as_str());
+    Some(Entry {
+        urn: text(&resource["urn"]),
+        kind,
+        id: text(&resource["id"]),
+        region: region.filter(|_| kind.has_regional_id()).map(str::to_owned),
+        account: arn_field(4).unwrap_or(ACCOUNT).to_owned(),
+        inputs: resource["inputs"].clone(),
+        dependencies: resource["dependencies"].as_array().into_iter().flatten().map(text).collect(),
+        is_replaced: resource["delete"] == true,
+        is_deleted: resource["pendingReplacement"] == true,
+        is_retained: resource["retainOnDelete"] == true,
+        deleted_with: resource["deletedWith"].as_str().map(str::to_owned),
+        has_errors: resource["initErrors"].is_array(),
+    })
 }
 
 fn text(json: &Json) -> String {

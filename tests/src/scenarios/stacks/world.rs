@@ -5,13 +5,16 @@ use serde_json::{Value as Json, json};
 
 use super::history::Fault;
 use super::kind::{self, BUCKET, Kind};
-use super::program::{Node, Program};
+use super::program::{Node, REGIONS};
 use crate::harness::cloud::{ACCOUNT, Cloud};
+
+pub(super) const SECOND_ACCOUNT: &str = "210987654321";
 
 /// Tells a resource from a later one with the same identifier. An object has no time, because a write keeps it alive.
 #[derive(Debug, Clone, PartialEq)]
 pub(super) struct Identity {
     pub(super) kind: Kind,
+    pub(super) account: String,
     /// Empty for a global resource.
     pub(super) region: String,
     pub(super) id: String,
@@ -23,11 +26,27 @@ pub(super) struct Physical {
     pub(super) model: Json,
 }
 
+impl Identity {
+    pub(super) fn is_outside(&self, region: &str) -> bool {
+        !self.region.is_empty() && self.region != region
+    }
+}
+
 impl Physical {
+    pub(super) fn name(&self) -> Option<&str> {
+        self.model.pointer(&kind::model_path(self.identity.kind.facts().name))?.as_str()
+    }
+
     /// Whether it has the value of a manual change.
     pub(super) fn is_changed(&self) -> bool {
         self.identity.kind.facts().manual.is_some_and(|(path, value)| self.model.pointer(path) == Some(&value.into()))
     }
+}
+
+pub(super) struct Request {
+    pub(super) token: String,
+    pub(super) kind: Kind,
+    pub(super) is_create: bool,
 }
 
 pub(super) struct World<'a>(pub(super) &'a Cloud);
@@ -37,20 +56,18 @@ impl World<'_> {
         self.0.reset()?;
         self.0.clear_rules()?;
         self.0.clear_log()?;
-        self.0
-            .create_resource(Program::default().default_region(), "AWS::S3::Bucket", &json!({"BucketName": BUCKET}))
-            .map(drop)
+        self.0.create_resource(REGIONS[0], "AWS::S3::Bucket", &json!({"BucketName": BUCKET})).map(drop)
     }
 
     pub(super) fn resources(&self) -> Result<Vec<Physical>> {
         let text = |json: &Json| json.as_str().unwrap_or_default().to_owned();
         let mut found = Vec::new();
         for mut entry in self.0.admin_list("resources", "resources")? {
-            let Some(kind) = Kind::ALL.into_iter().find(|kind| entry["type"] == kind.facts().cfn_type) else {
-                continue;
-            };
+            let kind = Kind::ALL.into_iter().find(|kind| entry["type"] == kind.facts().cfn_type);
+            let Some(kind) = kind.filter(|_| entry["identifier"] != BUCKET) else { continue };
             let identity = Identity {
                 kind,
+                account: text(&entry["account"]),
                 region: text(&entry["region"]),
                 id: text(&entry["identifier"]),
                 created: entry["created"].take(),
@@ -62,6 +79,7 @@ impl World<'_> {
         for key in listing.split("<Key>").skip(1).filter_map(|rest| rest.split('<').next()) {
             let identity = Identity {
                 kind: Kind::Object,
+                account: ACCOUNT.to_owned(),
                 region: String::new(),
                 id: format!("{BUCKET}/{key}"),
                 created: Json::Null,
@@ -79,7 +97,7 @@ impl World<'_> {
         let created = self.0.try_create(region, node.kind.facts().cfn_type, &kind::model(&kind::inputs(node, None)))?;
         let Ok((id, _)) = created else { return Ok(None) };
         let is_new =
-            |it: &Identity| it.kind == node.kind && it.id == id && (it.region.is_empty() || it.region == region);
+            |it: &Identity| it.kind == node.kind && it.id == id && it.account == ACCOUNT && !it.is_outside(region);
         Ok(self.resources()?.into_iter().map(|found| found.identity).find(is_new))
     }
 
@@ -93,6 +111,18 @@ impl World<'_> {
         Ok(true)
     }
 
+    pub(super) fn fill(&self, bucket: &str) -> Result<()> {
+        ureq::put(format!("{}/{bucket}/data", self.0.url())).send("data")?;
+        Ok(())
+    }
+
+    pub(super) fn empty_buckets(&self) -> Result<()> {
+        for (bucket, _) in self.0.resources(Kind::Bucket.facts().cfn_type)? {
+            ureq::delete(format!("{}/{bucket}/data", self.0.url())).call()?;
+        }
+        Ok(())
+    }
+
     pub(super) fn arm(&self, kind: Kind, fault: Fault) -> Result<()> {
         let denial = |left| json!({"fail": {"code": "AccessDenied", "left": left}});
         let (operations, action) = match fault {
@@ -100,6 +130,9 @@ impl World<'_> {
             Fault::Halfway => (json!("create"), denial("everything")),
             Fault::DeleteDenied => (json!("delete"), denial("nothing")),
             Fault::Abandoned => (json!("create"), json!({"stuck": {}})),
+            Fault::ProviderKilled | Fault::EngineKilled => {
+                (json!(["create", "update", "delete"]), json!({"stuck": {}}))
+            }
         };
         self.0
             .rule(
@@ -108,14 +141,15 @@ impl World<'_> {
             .map(drop)
     }
 
-    /// The token of a create of this kind that is in progress.
-    pub(super) fn running_create(&self, kind: Kind) -> Result<Option<String>> {
-        let is_running = |request: &&Json| {
-            let event = &request["event"];
-            event["TypeName"] == kind.facts().cfn_type
-                && event["Operation"] == "CREATE"
-                && event["OperationStatus"] == "IN_PROGRESS"
+    /// The requests that are in progress.
+    pub(super) fn running(&self) -> Result<Vec<Request>> {
+        let request = |request: &Json| {
+            Some(Request {
+                token: request["token"].as_str()?.to_owned(),
+                kind: Kind::ALL.into_iter().find(|kind| request["event"]["TypeName"] == kind.facts().cfn_type)?,
+                is_create: request["event"]["Operation"] == "CREATE",
+            })
         };
-        Ok(self.0.accepted()?.iter().find(is_running).and_then(|request| request["token"].as_str()).map(str::to_owned))
+        Ok(self.0.admin_list("requests?status=IN_PROGRESS", "requests")?.iter().filter_map(request).collect())
     }
 }

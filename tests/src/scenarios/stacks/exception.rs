@@ -1,0 +1,58 @@
+//! The exceptions to the invariants, and how many histories may need each.
+
+use serde::{Deserialize, Serialize};
+
+/// The percentage of histories that may end early.
+pub(super) const EARLY_END_CAP: f64 = 1.0;
+
+/// An outcome that the engine makes unavoidable, or that the design accepts.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub(super) enum Exception {
+    Retained,
+    SkippedDelete,
+    ChildOfRestored,
+    KilledCreate,
+    NameTaken,
+    RevertNeedsImport,
+    RevertNeedsRegion,
+    RevertNeedsStep,
+    RevertOfForcedReplacement,
+    RevertOfAlias,
+    ImportResetsChange,
+    FinishedCreateResetsChange,
+    ImportedValueStays,
+    WarningAboutRetained,
+}
+
+/// Each exception, the percentage of histories that may need it, and its description.
+pub(super) const EXCEPTIONS: [(Exception, f64, &str); 14] = [
+    (Exception::Retained, 30.0, "`retainOnDelete` leaves a resource outside the state"),
+    (Exception::SkippedDelete, 1.0, "a resource with `deletedWith` leaves the state before the other is deleted"),
+    (Exception::ChildOfRestored, 1.0, "a resource with `deletedWith` stays when the other is taken back"),
+    (Exception::KilledCreate, 5.0, "a killed create is not resumed without the journal, or by another program"),
+    (Exception::NameTaken, 5.0, "the program needs a name that someone else has"),
+    (Exception::RevertNeedsImport, 5.0, "a revert needs an import"),
+    (Exception::RevertNeedsRegion, 1.0, "a revert needs another region, or a move"),
+    (Exception::RevertNeedsStep, 5.0, "a revert needs another step that an error advises"),
+    (Exception::RevertOfForcedReplacement, 2.0, "a revert loses the original of a forced replacement"),
+    (Exception::RevertOfAlias, 2.0, "a revert loses a resource with a generated name that an alias has renamed"),
+    (Exception::ImportResetsChange, 1.0, "an imported resource gets the program's values"),
+    (Exception::FinishedCreateResetsChange, 1.0, "the run that finishes a failed create applies every input"),
+    (Exception::ImportedValueStays, 2.0, "an imported value that no program has repeated stays"),
+    (Exception::WarningAboutRetained, 2.0, "a warning names a resource that `retainOnDelete` has left"),
+];
+
+impl Exception {
+    /// The name in saved histories.
+    pub(super) fn name(self) -> String {
+        serde_json::json!(self).as_str().unwrap_or_default().to_owned()
+    }
+}
+
+/// The highest count that a percentage allows. Three standard deviations keep a small run from failing by chance.
+#[allow(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "the result is a small positive count")]
+pub(super) fn max_count(percentage: f64, histories: usize) -> usize {
+    let mean = percentage / 100.0 * histories as f64;
+    (mean + 3.0 * (mean * (1.0 - percentage / 100.0)).sqrt()).ceil() as usize
+}

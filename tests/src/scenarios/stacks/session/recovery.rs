@@ -1,0 +1,142 @@
+//! Reverts and retries after a failed run, and the invariants of a revert.
+
+use anyhow::Result;
+
+use super::{Deployment, Session};
+use crate::scenarios::stacks::exception::Exception;
+use crate::scenarios::stacks::history::{Flavor, Operation};
+use crate::scenarios::stacks::program::{Node, Program, Setting, slot_of};
+use crate::scenarios::stacks::pulumi::Output;
+use crate::scenarios::stacks::snapshot::Snapshot;
+use crate::scenarios::stacks::user::{Advice, Failure, User};
+use crate::scenarios::stacks::world::Identity;
+
+/// How often a user runs a command before giving up. Each resource can need advice of its own.
+const MAX_ATTEMPTS: usize = 12;
+
+impl Session<'_> {
+    /// The last program that deployed deploys again, and keeps the named and stateful resources that the failure has left.
+    pub(super) fn revert(&mut self, keeps_version: bool) -> Result<()> {
+        let Some(Deployment { program, originals }) = self.deployed.clone() else { return Ok(()) };
+        let before = self.snapshot()?;
+        let forced = self.past.forced.clone();
+        let has_other_version = if keeps_version { &self.program } else { &program }.has_other_version;
+        self.program = Program { has_other_version, ..program.clone() };
+        let user = self.recover(false)?;
+        if self.outcome.has_ended_early {
+            return Ok(());
+        }
+        let after = self.snapshot()?;
+        for (slot, identity) in originals.iter().filter(|(_, identity)| before.find(identity).is_some()) {
+            let Some(node) = program.nodes.get(slot) else { continue };
+            let original = Original { node, identity, before: &before, was_forced: forced.contains(identity) };
+            if after.find(identity).is_none() {
+                match original.excuse_for_loss() {
+                    Some(exception) => self.allow(exception),
+                    None if node.name == 0 => self.fail("a revert loses a resource with a generated name"),
+                    None => self.fail("a revert loses a resource"),
+                }
+            } else if user.followed.contains(&(*slot, Advice::Import)) && original.can_be_taken_back() {
+                self.fail("a revert needs an import for an original that is untouched");
+            }
+        }
+        let mut needs = Vec::from_iter(user.followed.iter().map(|(_, advice)| match advice {
+            Advice::Import => Exception::RevertNeedsImport,
+            Advice::RestoreRegion | Advice::Replace => Exception::RevertNeedsRegion,
+            _ => Exception::RevertNeedsStep,
+        }));
+        needs.sort_unstable();
+        needs.dedup();
+        needs.into_iter().for_each(|exception| self.allow(exception));
+        Ok(())
+    }
+
+    /// Runs `up` and follows the advice in its errors until it succeeds.
+    pub(super) fn recover(&mut self, is_retry: bool) -> Result<User> {
+        let mut user = User::new(is_retry);
+        let earlier = self.failed.iter().filter(|_| is_retry).flat_map(|failed| &failed.flags);
+        let mut flags = Vec::from_iter(earlier.copied().filter(Flavor::is_replace));
+        let settings = Vec::from_iter(self.program.nodes.iter().map(|(slot, node)| (*slot, node.settings.clone())));
+        for attempt in 0..MAX_ATTEMPTS {
+            // The errors before a revert are those of another program.
+            if let Some(failed) = self.failed.as_ref().filter(|_| is_retry || attempt > 0) {
+                let snapshot = self.snapshot()?;
+                if self.needs_foreign_name(&failed.output, &snapshot) {
+                    self.allow(Exception::NameTaken);
+                    return Ok(user);
+                }
+                let failure = Failure { plan: &failed.plan, run: &failed.output, snapshot: &snapshot };
+                // The first retry may only have to get past a fault.
+                if !user.follow(&failure, &mut self.program, &mut flags) && attempt > 0 {
+                    break;
+                }
+                if user.has_followed(Advice::EmptyBucket) {
+                    self.world.empty_buckets()?;
+                }
+            }
+            let targets = Vec::from_iter(flags.extract_if(.., |flag| flag.is_target()));
+            if !targets.is_empty() {
+                self.command(Operation::Up, &targets)?;
+            }
+            if self.is_over() || self.command(Operation::Up, &flags)? || self.is_over() {
+                // Options that were set on advice go again.
+                for (slot, settings) in settings {
+                    self.program.nodes.entry(slot).and_modify(|node| node.settings = settings);
+                }
+                return Ok(user);
+            }
+        }
+        self.fail(if is_retry {
+            "the advice does not get a program deployed"
+        } else {
+            "the last program that deployed does not deploy again"
+        });
+        Ok(user)
+    }
+
+    /// Whether a create has failed because of a resource that the user must not import.
+    fn needs_foreign_name(&self, output: &Output, snapshot: &Snapshot) -> bool {
+        output.errors.iter().filter(|(_, error)| error.contains("already exists")).any(|(urn, error)| {
+            let Some(node) = slot_of(urn).and_then(|slot| self.program.nodes.get(&slot)) else { return false };
+            match snapshot.namesake(node, &self.program) {
+                Some(namesake) => self.past.foreign.contains(&namesake.identity),
+                None => node.name == 0 && self.past.foreign.iter().any(|it| error.contains(&it.id)),
+            }
+        })
+    }
+}
+
+/// A resource of the last program that deployed, which still exists when the revert starts.
+struct Original<'a> {
+    node: &'a Node,
+    identity: &'a Identity,
+    before: &'a Snapshot,
+    was_forced: bool,
+}
+
+impl Original<'_> {
+    fn excuse_for_loss(&self) -> Option<Exception> {
+        let current = self.before.entry(&self.node.urn());
+        // With an explicit name, the create collides, and the user can import the original.
+        let is_generated = self.node.name == 0;
+        if self.node.has(Setting::ReplaceWith) || (self.was_forced && is_generated) {
+            return Some(Exception::RevertOfForcedReplacement);
+        }
+        // The reverted program has no alias for the later logical name, so the engine sees two unrelated resources.
+        let is_renamed =
+            self.before.state.iter().any(|entry| entry.lists(self.identity) && entry.urn != self.node.urn());
+        (is_generated && is_renamed && current.is_none()).then_some(Exception::RevertOfAlias)
+    }
+
+    /// Whether an edit has replaced it, nobody has changed it, and its identity can be proven if it holds data.
+    fn can_be_taken_back(&self) -> bool {
+        let Node { kind, name, .. } = *self.node;
+        let urn = self.node.urn();
+        self.before.state.iter().any(|entry| entry.urn == urn && entry.is_replaced && entry.lists(self.identity))
+            && self.before.entry(&urn).is_some()
+            && self.before.find(self.identity).is_some_and(|found| !found.is_changed())
+            && !self.was_forced
+            && !self.node.has(Setting::ReplaceWith)
+            && (!kind.holds_data() || kind.has_creation_time() || name == 0)
+    }
+}
