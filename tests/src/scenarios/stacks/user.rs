@@ -112,6 +112,10 @@ impl User {
             is_other && (message.contains(&format!("identifier '{}'", entry.id)) || group == Some(&entry.id))
         });
         let leaving = holder.filter(|entry| gives_up_name(entry, declared));
+        // Only the user can see that a failed move has left the original in the provider's region.
+        let mut originals =
+            in_slot().filter(|entry| entry.is_replaced).filter_map(|entry| failure.snapshot.resource(entry));
+        let undoes_move = originals.any(|original| !original.identity.is_outside(declared.region_of(node)));
         let fits = |(at, advice): &(usize, Advice)| match advice {
             Advice::Alias => former_label.is_some() && node.alias.as_deref() != former_label,
             Advice::HolderFirst => leaving.is_some(),
@@ -120,7 +124,8 @@ impl User {
             Advice::Import if holder.is_some() => false,
             Advice::Import => !message[..*at].ends_with("has left it, set ") || (was_left && is_replacement),
             Advice::AnotherName => self.may_rename,
-            Advice::RestoreRegion | Advice::Replace | Advice::EmptyBucket | Advice::Rerun => true,
+            Advice::RestoreRegion => !undoes_move,
+            Advice::Replace | Advice::EmptyBucket | Advice::Rerun => true,
         };
         let mut found =
             Vec::from_iter(WORDS.iter().filter_map(|(words, advice)| Some((message.find(words)?, *advice))));
