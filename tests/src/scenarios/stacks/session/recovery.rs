@@ -31,7 +31,7 @@ impl Session<'_> {
             let Some(node) = program.nodes.get(slot) else { continue };
             let original = Original { node, identity, before: &before, was_forced: forced.contains(identity) };
             if after.find(identity).is_none() {
-                match original.excuse_for_loss() {
+                match original.excuse_for_loss(program.region_of(node)) {
                     Some(exception) => self.allow(exception),
                     None if node.name == 0 => self.fail("a revert loses a resource with a generated name"),
                     None => self.fail("a revert loses a resource"),
@@ -115,11 +115,16 @@ struct Original<'a> {
 }
 
 impl Original<'_> {
-    fn excuse_for_loss(&self) -> Option<Exception> {
+    fn excuse_for_loss(&self, region: &str) -> Option<Exception> {
         let current = self.before.entry(&self.node.urn());
         // With an explicit name, the create collides, and the user can import the original.
         let is_generated = self.node.name == 0;
-        if self.node.has(Setting::ReplaceWith) || (self.was_forced && is_generated) {
+        // After a move nothing collides, and Delete refuses only a stateful original in the provider's region.
+        let has_moved = current.and_then(|entry| self.before.resource(entry)).is_some_and(|current| {
+            current.identity.region != self.identity.region
+                && (!self.node.kind.holds_data() || self.identity.is_outside(region))
+        });
+        if self.node.has(Setting::ReplaceWith) || (self.was_forced && (is_generated || has_moved)) {
             return Some(Exception::RevertOfForcedReplacement);
         }
         // The reverted program has no alias for the later logical name, so the engine sees two unrelated resources.
