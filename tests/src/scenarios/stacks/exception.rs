@@ -36,7 +36,7 @@ pub(super) const EXCEPTIONS: [(Exception, f64, &str); 14] = [
     (Exception::RevertNeedsRegion, 1.0, "a revert needs another region, or a move"),
     (Exception::RevertNeedsStep, 5.0, "a revert needs another step that an error advises"),
     (Exception::RevertOfForcedReplacement, 2.0, "a revert loses the original of a forced replacement"),
-    (Exception::RevertOfAlias, 2.0, "a revert loses a resource with a generated name that an alias has renamed"),
+    (Exception::RevertOfAlias, 2.0, "a revert loses a resource that an alias has renamed, if no name collides"),
     (Exception::ImportResetsChange, 1.0, "an imported resource gets the program's values"),
     (Exception::FinishedCreateResetsChange, 1.0, "the run that finishes a failed create applies every input"),
     (Exception::ImportedValueStays, 2.0, "an imported value that no program has repeated stays"),

@@ -130,7 +130,8 @@ impl Original<'_> {
         // The reverted program has no alias for the later logical name, so the engine sees two unrelated resources.
         let is_renamed =
             self.before.state.iter().any(|entry| entry.lists(self.identity) && entry.urn != self.node.urn());
-        (is_generated && is_renamed && current.is_none()).then_some(Exception::RevertOfAlias)
+        let collides = !is_generated && !self.identity.is_outside(region);
+        (is_renamed && !collides && current.is_none()).then_some(Exception::RevertOfAlias)
     }
 
     /// Whether an edit has replaced it, nobody has changed it, and its identity can be proven if it holds data.
