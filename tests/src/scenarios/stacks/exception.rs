@@ -13,6 +13,7 @@ pub(super) enum Exception {
     SkippedDelete,
     ChildOfRestored,
     KilledCreate,
+    KilledUpdate,
     NameTaken,
     RevertNeedsImport,
     RevertNeedsRegion,
@@ -26,11 +27,12 @@ pub(super) enum Exception {
 }
 
 /// Each exception, the percentage of histories that may need it, and its description.
-pub(super) const EXCEPTIONS: [(Exception, f64, &str); 14] = [
+pub(super) const EXCEPTIONS: [(Exception, f64, &str); 15] = [
     (Exception::Retained, 30.0, "`retainOnDelete` leaves a resource outside the state"),
     (Exception::SkippedDelete, 1.0, "a resource with `deletedWith` leaves the state before the other is deleted"),
     (Exception::ChildOfRestored, 1.0, "a resource with `deletedWith` stays when the other is taken back"),
     (Exception::KilledCreate, 5.0, "a killed create is not resumed without the journal, or by another program"),
+    (Exception::KilledUpdate, 1.0, "a value that a killed update has added stays"),
     (Exception::NameTaken, 5.0, "the program needs a name that someone else has"),
     (Exception::RevertNeedsImport, 5.0, "a revert needs an import"),
     (Exception::RevertNeedsRegion, 1.0, "a revert needs another region, or a move"),

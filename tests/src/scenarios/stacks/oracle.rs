@@ -32,6 +32,8 @@ pub(super) struct Past {
     pub(super) interrupted: Vec<Identity>,
     /// Imported resources whose edited value no program has set.
     pub(super) imported: Vec<Identity>,
+    /// Resources whose edited value a killed update has set, and no successful run since.
+    pub(super) unrecorded: Vec<Identity>,
     /// Resources that `--replace` or `replaceWith` has replaced in a run that failed before their deletion.
     pub(super) forced: Vec<Identity>,
     pub(super) has_failure: bool,
@@ -262,6 +264,10 @@ impl Run<'_> {
             (actual, expected) if actual == expected.as_ref() => Ok(()),
             (Some(_), None) if past.imported.contains(&found.identity) || self.plan.has_step(slot, &IMPORTS) => {
                 exceptions.push(Exception::ImportedValueStays);
+                Ok(())
+            }
+            (Some(_), None) if past.unrecorded.contains(&found.identity) => {
+                exceptions.push(Exception::KilledUpdate);
                 Ok(())
             }
             _ => Err("a resource lacks the program's value"),

@@ -12,6 +12,7 @@ use crate::scenarios::stacks::oracle::{IMPORTS, Run};
 use crate::scenarios::stacks::program::{Node, Program, REGIONS};
 use crate::scenarios::stacks::pulumi::{Output, Shell};
 use crate::scenarios::stacks::snapshot::Snapshot;
+use crate::scenarios::stacks::world::Physical;
 
 /// What a kill leaves for the user to do.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -216,6 +217,13 @@ impl Session<'_> {
         self.past.has_failure |= !has_succeeded;
         self.past.released.retain(|identity| !after.lists(identity));
         self.past.unfinished.extend(run.created().filter(|_| !has_succeeded).cloned());
+        let was_updated = |new: &&Physical| {
+            let path = new.identity.kind.facts().edited;
+            let old = run.before.find(&new.identity);
+            old.zip(path).is_some_and(|(old, path)| old.model.pointer(path) != new.model.pointer(path))
+        };
+        let updated = after.cloud.iter().filter(was_updated).map(|found| found.identity.clone());
+        self.past.unrecorded.extend(updated.filter(|_| run.was_killed));
         let Some(program) = run.program else { return };
         for (slot, node) in &program.nodes {
             if run.is_forced(*slot, node) {
@@ -228,6 +236,7 @@ impl Session<'_> {
                 self.past.imported.push(found.clone());
             } else if has_succeeded && node.edited > 0 {
                 self.past.imported.retain(|identity| identity != found);
+                self.past.unrecorded.retain(|identity| identity != found);
             }
             // An import is declared for one run. Its id is JSON if the entry that it replaces has the same one.
             if node.import.as_ref().is_some_and(|id| *id == found.id || (is_imported && id.contains(&found.id))) {
