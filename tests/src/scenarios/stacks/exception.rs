@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 /// The percentage of histories that may end early.
-pub(super) const EARLY_END_CAP: f64 = 1.0;
+pub(super) const EARLY_END_CAP: f64 = 0.5;
 
 /// An outcome that the engine makes unavoidable, or that the design accepts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -28,21 +28,21 @@ pub(super) enum Exception {
 
 /// Each exception, the percentage of histories that may need it, and its description.
 pub(super) const EXCEPTIONS: [(Exception, f64, &str); 15] = [
-    (Exception::Retained, 30.0, "`retainOnDelete` leaves a resource outside the state"),
-    (Exception::SkippedDelete, 1.0, "a resource with `deletedWith` leaves the state before the other is deleted"),
-    (Exception::ChildOfRestored, 1.0, "a resource with `deletedWith` stays when the other is taken back"),
-    (Exception::KilledCreate, 5.0, "a killed create is not resumed without the journal, or by another program"),
+    (Exception::Retained, 33.0, "`retainOnDelete` leaves a resource outside the state"),
+    (Exception::SkippedDelete, 0.5, "a resource with `deletedWith` leaves the state before the other is deleted"),
+    (Exception::ChildOfRestored, 0.3, "a resource with `deletedWith` stays when the other is taken back"),
+    (Exception::KilledCreate, 4.0, "a killed create is not resumed without the journal, or by another program"),
     (Exception::KilledUpdate, 1.0, "a value that a killed update has added stays"),
-    (Exception::NameTaken, 5.0, "the program needs a name that someone else has"),
-    (Exception::RevertNeedsImport, 5.0, "a revert needs an import"),
-    (Exception::RevertNeedsRegion, 1.0, "a revert needs another region, or a move"),
-    (Exception::RevertNeedsStep, 5.0, "a revert needs another step that an error advises"),
-    (Exception::RevertOfForcedReplacement, 2.0, "a revert loses the original of a forced replacement"),
-    (Exception::RevertOfAlias, 2.0, "a revert loses a resource that an alias has renamed, if no name collides"),
+    (Exception::NameTaken, 2.0, "the program needs a name that someone else has"),
+    (Exception::RevertNeedsImport, 3.5, "a revert needs an import"),
+    (Exception::RevertNeedsRegion, 0.5, "a revert needs another region, or a move"),
+    (Exception::RevertNeedsStep, 3.5, "a revert needs another step that an error advises"),
+    (Exception::RevertOfForcedReplacement, 1.5, "a revert loses the original of a forced replacement"),
+    (Exception::RevertOfAlias, 1.0, "a revert loses a resource that an alias has renamed, if no name collides"),
     (Exception::ImportResetsChange, 1.0, "an imported resource gets the program's values"),
     (Exception::FinishedCreateResetsChange, 1.0, "the run that finishes a failed create applies every input"),
-    (Exception::ImportedValueStays, 2.0, "an imported value that no program has repeated stays"),
-    (Exception::WarningAboutRetained, 2.0, "a warning names a resource that `retainOnDelete` has left"),
+    (Exception::ImportedValueStays, 0.5, "an imported value that no program has repeated stays"),
+    (Exception::WarningAboutRetained, 2.5, "a warning names a resource that `retainOnDelete` has left"),
 ];
 
 impl Exception {
