@@ -43,10 +43,12 @@ impl Stack<'_> {
         // An ignored value is no reason for a replacement.
         let ignored = if is_replacement { &request.ignore_changes[..] } else { &[] };
         let fitting = self.fitting(resource_type, &entry.urn, &request.news, &plan.earlier, ignored);
-        let beside = fitting.iter().filter(|it| entry.is_global() || is_same(&it.old.region, &entry.region));
+        let found = self.find_original(&fitting, &plan.id).await;
+        let may_exist = fitting.iter().filter(|it| found.is_err() || !self.is_here(resource_type, it.old));
+        let beside = may_exist.filter(|it| entry.is_global() || is_same(&it.old.region, &entry.region));
         // An error would also block a stack whose original is only retained, so its Delete is refused instead.
         plan.wanted = beside.map(|it| it.old.id.clone()).collect();
-        let Ok(Some(old)) = self.find_original(&fitting, &plan.id).await else { return };
+        let Ok(Some(old)) = found else { return };
         if !is_replacement {
             // The engine needs the name of a property that causes the replacement.
             result.replaces.push(if self.is_elsewhere(entry) { "region" } else { "id" }.to_owned());

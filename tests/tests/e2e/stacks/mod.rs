@@ -16,6 +16,7 @@ const REFRESH: [&str; 3] = ["refresh", "--yes", "--skip-preview"];
 const DESTROY: [&str; 3] = ["destroy", "--yes", "--skip-preview"];
 const BUCKET: &str = "AWS::S3::Bucket";
 const FUNCTION: &str = "AWS::Lambda::Function";
+const LOGS: &str = "AWS::Logs::LogGroup";
 const VPC: &str = "AWS::EC2::VPC";
 const TABLE: &str = "AWS::DynamoDB::Table";
 
@@ -76,6 +77,11 @@ impl Stack {
         let matches =
             |request: &&Json| request["event"]["Operation"] == operation && request["event"]["Identifier"] == id;
         self.cloud.accepted().unwrap().iter().filter(matches).count()
+    }
+
+    fn delete_in_aws(&self, type_name: &str, id: &str) {
+        let place = format!("account=123456789012&region=eu-west-1&type={type_name}&identifier={id}");
+        ureq::delete(format!("{}/_emu/resources?{place}", self.cloud.url())).call().unwrap();
     }
 
     /// Edits the entries of the state, whose secrets are in plain text meanwhile.

@@ -3,11 +3,10 @@
 use serde_json::{Value as Json, json};
 
 use super::{
-    BUCKET, FUNCTION, REFRESH, Stack, TABLE, VPC, advised, assert_contains, function, log_group, resource, role, table,
-    urn, vpc, with_options,
+    BUCKET, FUNCTION, LOGS, REFRESH, Stack, TABLE, VPC, advised, assert_contains, function, log_group, resource, role,
+    table, urn, vpc, with_options,
 };
 
-const LOGS: &str = "AWS::Logs::LogGroup";
 const STAYS: &str = "existing resources stay in eu-west-1";
 
 impl Stack {

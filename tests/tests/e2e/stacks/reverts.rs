@@ -4,8 +4,8 @@ use serde_json::{Value as Json, json};
 use tests::harness::binaries::built;
 
 use super::{
-    BUCKET, FUNCTION, REFRESH, Stack, TABLE, advised, assert_contains, function, log_group, resource, role, table, urn,
-    used, with_options,
+    BUCKET, FUNCTION, LOGS, REFRESH, Stack, TABLE, advised, assert_contains, function, log_group, resource, role,
+    table, urn, used, with_options,
 };
 
 /// Deploys `old`, and fails after it has been replaced by `new`.
@@ -72,7 +72,6 @@ fn revert_to_a_value_that_the_replacement_has_by_default_takes_the_original_back
 
 #[test]
 fn revert_in_another_region_keeps_the_original_until_the_region_is_restored() {
-    const LOGS: &str = "AWS::Logs::LogGroup";
     let original = used(resource("logs:LogGroup", json!({})));
     let mut stack = Stack::deployed(&original);
     let ids = stack.ids(LOGS);
@@ -87,17 +86,24 @@ fn revert_in_another_region_keeps_the_original_until_the_region_is_restored() {
 
 #[test]
 fn refresh_that_drops_a_replacement_names_the_import_that_keeps_the_original() {
-    const LOGS: &str = "AWS::Logs::LogGroup";
     let unnamed = |options| used(with_options(resource("logs:LogGroup", json!({})), options));
     let stack = Stack::deployed(&unnamed(json!({})));
     let ids = stack.ids(LOGS);
     stack.deny("update", FUNCTION);
     stack.fail(&used(log_group("app")), &[]);
-    let place = format!("account=123456789012&region=eu-west-1&type={LOGS}&identifier=app");
-    ureq::delete(format!("{}/_emu/resources?{place}", stack.cloud.url())).call().unwrap();
+    stack.delete_in_aws(LOGS, "app");
     assert_contains(&stack.run(&json!({}), &REFRESH, true), &[&format!("`import: {}`", ids[0])]);
     stack.up(&unnamed(json!({"import": ids[0]})), &[]);
     assert_eq!(stack.ids(LOGS), ids);
+}
+
+#[test]
+fn original_that_someone_has_deleted_blocks_no_revert() {
+    let original = used(resource("logs:LogGroup", json!({})));
+    let stack = failed_rename(&original, &used(log_group("app")));
+    stack.delete_in_aws(LOGS, stack.ids(LOGS).iter().find(|id| *id != "app").unwrap());
+    stack.up(&original, &[]);
+    assert_eq!(stack.ids(LOGS), ["app"]);
 }
 
 #[test]
