@@ -153,7 +153,7 @@ impl User {
                 flags.retain(|flag| *flag != Flavor::Replace(slot));
             }
             Advice::RestoreRegion => {
-                let region = message[at + RESTORE_REGION.len()..].split(',').next().unwrap_or_default();
+                let region = message[at + RESTORE_REGION.len()..].split([',', ';']).next().unwrap_or_default();
                 program.advised_regions.insert(node.has(Setting::SecondProvider), region.to_owned());
             }
             Advice::Replace => flags.push(Flavor::Replace(slot)),
