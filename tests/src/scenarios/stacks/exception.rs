@@ -20,6 +20,7 @@ pub(super) enum Exception {
     RevertNeedsStep,
     RevertOfForcedReplacement,
     RevertOfAlias,
+    RevertWithoutRecord,
     ImportResetsChange,
     FinishedCreateResetsChange,
     ImportedValueStays,
@@ -27,7 +28,7 @@ pub(super) enum Exception {
 }
 
 /// Each exception, the percentage of histories that may need it, and its description.
-pub(super) const EXCEPTIONS: [(Exception, f64, &str); 15] = [
+pub(super) const EXCEPTIONS: [(Exception, f64, &str); 16] = [
     (Exception::Retained, 33.0, "`retainOnDelete` leaves a resource outside the state"),
     (Exception::SkippedDelete, 0.5, "a resource with `deletedWith` leaves the state before the other is deleted"),
     (Exception::ChildOfRestored, 0.3, "a resource with `deletedWith` stays when the other is taken back"),
@@ -39,6 +40,11 @@ pub(super) const EXCEPTIONS: [(Exception, f64, &str); 15] = [
     (Exception::RevertNeedsStep, 3.5, "a revert needs another step that an error advises"),
     (Exception::RevertOfForcedReplacement, 1.5, "a revert loses the original of a forced replacement"),
     (Exception::RevertOfAlias, 1.0, "a revert loses a resource that an alias has renamed, if no name collides"),
+    (
+        Exception::RevertWithoutRecord,
+        0.3,
+        "a revert loses an original whose record a refresh has dropped, with a warning",
+    ),
     (Exception::ImportResetsChange, 1.0, "an imported resource gets the program's values"),
     (Exception::FinishedCreateResetsChange, 1.0, "the run that finishes a failed create applies every input"),
     (Exception::ImportedValueStays, 0.5, "an imported value that no program has repeated stays"),

@@ -36,6 +36,8 @@ pub(super) struct Past {
     pub(super) unrecorded: Vec<Identity>,
     /// Resources that `--replace` or `replaceWith` has replaced in a run that failed before their deletion.
     pub(super) forced: Vec<Identity>,
+    /// Originals whose record has left the state with a replacement that never existed, as a warning has reported.
+    pub(super) forgotten: Vec<Identity>,
     pub(super) has_failure: bool,
     pub(super) is_journal_off: bool,
 }

@@ -12,7 +12,7 @@ use crate::scenarios::stacks::oracle::{IMPORTS, Run};
 use crate::scenarios::stacks::program::{Node, Program, REGIONS};
 use crate::scenarios::stacks::pulumi::{Output, Shell};
 use crate::scenarios::stacks::snapshot::Snapshot;
-use crate::scenarios::stacks::world::Physical;
+use crate::scenarios::stacks::world::{Identity, Physical};
 
 /// What a kill leaves for the user to do.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -217,6 +217,11 @@ impl Session<'_> {
         self.past.has_failure |= !has_succeeded;
         self.past.released.retain(|identity| !after.lists(identity));
         self.past.unfinished.extend(run.created().filter(|_| !has_succeeded).cloned());
+        let is_forgotten = |original: &&Identity| {
+            let expected = format!("the record that this resource replaced {} leaves the state", original.id);
+            output.warnings.iter().any(|(_, warning)| warning.contains(&expected))
+        };
+        self.past.forgotten.extend(run.before.cloud.iter().map(|found| &found.identity).filter(is_forgotten).cloned());
         let was_updated = |new: &&Physical| {
             let path = new.identity.kind.facts().edited;
             let old = run.before.find(&new.identity);

@@ -29,7 +29,13 @@ impl Session<'_> {
         let after = self.snapshot()?;
         for (slot, identity) in originals.iter().filter(|(_, identity)| before.find(identity).is_some()) {
             let Some(node) = program.nodes.get(slot) else { continue };
-            let original = Original { node, identity, before: &before, was_forced: forced.contains(identity) };
+            let original = Original {
+                node,
+                identity,
+                before: &before,
+                was_forced: forced.contains(identity),
+                is_forgotten: self.past.forgotten.contains(identity),
+            };
             if after.find(identity).is_none() {
                 match original.excuse_for_loss(program.region_of(node)) {
                     Some(exception) => self.allow(exception),
@@ -40,6 +46,9 @@ impl Session<'_> {
                 self.fail("a revert needs an import for an original that is untouched");
             }
         }
+        self.past
+            .forgotten
+            .retain(|identity| after.state.iter().any(|entry| entry.is_replaced && entry.lists(identity)));
         let mut needs = Vec::from_iter(user.followed.iter().map(|(_, advice)| match advice {
             Advice::Import => Exception::RevertNeedsImport,
             Advice::RestoreRegion | Advice::Replace => Exception::RevertNeedsRegion,
@@ -112,6 +121,7 @@ struct Original<'a> {
     identity: &'a Identity,
     before: &'a Snapshot,
     was_forced: bool,
+    is_forgotten: bool,
 }
 
 impl Original<'_> {
@@ -127,10 +137,13 @@ impl Original<'_> {
         if self.node.has(Setting::ReplaceWith) || (self.was_forced && (is_generated || has_moved)) {
             return Some(Exception::RevertOfForcedReplacement);
         }
+        let collides = !is_generated && !self.identity.is_outside(region);
+        if self.is_forgotten && !collides {
+            return Some(Exception::RevertWithoutRecord);
+        }
         // The reverted program has no alias for the later logical name, so the engine sees two unrelated resources.
         let is_renamed =
             self.before.state.iter().any(|entry| entry.lists(self.identity) && entry.urn != self.node.urn());
-        let collides = !is_generated && !self.identity.is_outside(region);
         (is_renamed && !collides && current.is_none()).then_some(Exception::RevertOfAlias)
     }
 
@@ -139,9 +152,11 @@ impl Original<'_> {
         let Node { kind, name, .. } = *self.node;
         let urn = self.node.urn();
         self.before.state.iter().any(|entry| entry.urn == urn && entry.is_replaced && entry.lists(self.identity))
-            && self.before.entry(&urn).is_some()
+            // Without data, no warning reports that the record is dropped with a replacement that never existed.
+            && self.before.entry(&urn).is_some_and(|current| kind.holds_data() || self.before.resource(current).is_some())
             && self.before.find(self.identity).is_some_and(|found| !found.is_changed())
             && !self.was_forced
+            && !self.is_forgotten
             && !self.node.has(Setting::ReplaceWith)
             && (!kind.holds_data() || kind.has_creation_time() || name == 0)
     }
