@@ -28,7 +28,7 @@ impl Session<'_> {
     pub(super) fn command(&mut self, operation: Operation, flags: &[Flavor]) -> Result<bool> {
         let before = self.snapshot()?;
         let fault = self.fault.take();
-        let program = self.program_for(operation);
+        let program = self.program_for(operation, flags);
         let selection = self.selection(operation, flags, &before);
         let selection = Vec::from_iter(selection.iter().map(String::as_str));
         let plan = self.plan(operation, &program, &selection, &before)?;
@@ -98,10 +98,16 @@ impl Session<'_> {
         Ok(has_succeeded)
     }
 
-    /// A refresh or a destroy uses the provider in the state, which may depend on the shell for the region.
-    fn program_for(&self, operation: Operation) -> Program {
+    /// The provider in the state may take its region from the shell. If the entries show none either, any provider reads
+    /// and deletes them in the wrong region. So only an `up` of the deployed resources gets another shell then.
+    fn program_for(&self, operation: Operation, flags: &[Flavor]) -> Program {
         let mut program = self.program.clone();
-        if operation != Operation::Up && self.is_unlocated {
+        let deployed = self.deployed.as_ref().filter(|_| self.failed.is_none()).map(|deployed| &deployed.program);
+        let changes_only_region = operation == Operation::Up
+            && !flags.iter().any(|flag| matches!(flag, Flavor::Refresh | Flavor::Replace(_)))
+            && deployed
+                .is_some_and(|it| it.nodes == program.nodes && it.has_other_version == program.has_other_version);
+        if self.is_unlocated && !changes_only_region {
             program.has_other_shell_region = program.default_region() == REGIONS[1];
         }
         program
