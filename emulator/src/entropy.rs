@@ -23,6 +23,11 @@ const HEX: &[u8] = b"0123456789abcdef";
 const DIGITS: &[u8] = b"0123456789";
 
 impl Entropy {
+    /// Returns the id of something that exists once for each `owner`, such as the main route table of a VPC.
+    pub(crate) fn derived_id(prefix: &str, owner: &str) -> String {
+        format!("{prefix}-{}", Entropy::new(&[prefix, owner]).hex(17))
+    }
+
     /// Creates a generator keyed by `parts`.
     pub(crate) fn new(parts: &[&str]) -> Entropy {
         Entropy { key: sha256(parts), block: [0; 32], used: 32, round: 0 }

@@ -9,3 +9,7 @@ arns: # the service authorization reference
   DBSubnetGroup: "arn:{partition}:rds:{region}:{account}:subgrp:{SubnetGroupName}"
   EventSubscription: "arn:{partition}:rds:{region}:{account}:es:{SubscriptionName}"
   GlobalCluster: "arn:{partition}:rds::{account}:global-cluster:{GlobalCluster}"
+types:
+  DBSubnetGroup:
+    reason: "RDS, Neptune and DocumentDB list with the same call, and a subnet group has no engine to filter by (inferred from the schemas)."
+    also-lists: [{ each: 'AWS::RDS::DBSubnetGroup' }, { each: 'AWS::Neptune::DBSubnetGroup' }]

@@ -246,6 +246,12 @@ arns: # the service authorization reference
   VerifiedAccessTrustProvider: "arn:{partition}:ec2:{region}:{account}:verified-access-trust-provider/{VerifiedAccessTrustProviderId}"
   Volume: "arn:{partition}:ec2:{region}:{account}:volume/{VolumeId}"
 types:
+  SubnetRouteTableAssociation:
+    reason: "The list has each VPC's main association, whose read fails because it has no subnet (formae 3be694c). The wording is ours."
+    also-lists:
+      - each: AWS::EC2::VPC
+        id-prefix: rtbassoc
+        read-fails: { code: InvalidRequestException, message: "Invalid request provided: the association does not belong to a subnet" }
   EIP:
     reason: "Allocation ids begin with eipalloc-; addresses are public."
     values:

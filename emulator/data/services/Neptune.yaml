@@ -10,6 +10,9 @@ arns: # the service authorization reference
   DBSubnetGroup: "arn:{partition}:rds:{region}:{account}:subgrp:{SubnetGroupName}"
   EventSubscription: "arn:{partition}:rds:{region}:{account}:es:{SubscriptionName}"
 types:
+  DBSubnetGroup:
+    reason: "RDS, Neptune and DocumentDB list with the same call, and a subnet group has no engine to filter by (inferred from the schemas)."
+    also-lists: [{ each: 'AWS::RDS::DBSubnetGroup' }, { each: 'AWS::DocDB::DBSubnetGroup' }]
   DBCluster:
     reason: "Endpoints are like those of RDS with neptune for rds; the port is 8182 unless specified (Neptune user guide)."
     link: https://docs.aws.amazon.com/neptune/latest/userguide/feature-overview-endpoints.html

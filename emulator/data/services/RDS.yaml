@@ -19,6 +19,9 @@ arns: # the service authorization reference
   Integration: "arn:{partition}:rds:{region}:{account}:integration:{IntegrationIdentifier}"
   OptionGroup: "arn:{partition}:rds:{region}:{account}:og:{OptionGroupName}"
 types:
+  DBSubnetGroup:
+    reason: "RDS, Neptune and DocumentDB list with the same call, and a subnet group has no engine to filter by (inferred from the schemas)."
+    also-lists: [{ each: 'AWS::Neptune::DBSubnetGroup' }, { each: 'AWS::DocDB::DBSubnetGroup' }]
   DBCluster:
     reason: "Cluster endpoints have cluster- or cluster-ro- before the code of the account and region (Aurora user guide). Resource ids begin with cluster-."
     link: https://docs.aws.amazon.com/AmazonRDS/latest/AuroraUserGuide/Aurora.Overview.Endpoints.html

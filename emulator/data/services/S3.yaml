@@ -20,6 +20,11 @@ types:
     reason: "Return values of the type's documentation; the endpoints of S3 by partition and region."
     link: https://docs.aws.amazon.com/general/latest/gr/s3.html
     everywhere: true # names are unique over all accounts and regions
+    also-lists: # aws-cloudformation/cloudformation-languageserver#221; the status is from aws/aws-cli#6464
+      - each: AWS::S3::Bucket
+        read-fails:
+          code: GeneralServiceException
+          message: "The bucket you are attempting to access must be addressed using the specified endpoint. Please send all future requests to this endpoint. (Service: S3, Status Code: 301)"
     values:
       /properties/Arn: "arn:{partition}:s3:::{BucketName}"
       /properties/DomainName: "{BucketName}.s3.{suffix}"

@@ -4,8 +4,8 @@ use std::borrow::Cow;
 
 use serde_json::{Value, json};
 
-use super::Call;
 use super::types::resource_type;
+use super::{Call, also_listed};
 use crate::api::error::ApiError;
 use crate::api::members::Members;
 use crate::codec::json;
@@ -26,14 +26,26 @@ pub(super) fn get(call: &Call<'_>, members: &Members<'_>) -> Result<Value, ApiEr
     {
         return Err(error);
     }
-    let found = find(call, &txn, &resource, &table, members.text("Identifier"))?.clone();
+    let found = match find(call, &txn, &resource, &table, members.text("Identifier")) {
+        Ok(found) => found.clone(),
+        Err(error) => {
+            drop(txn);
+            let (identifier, model) =
+                also_listed::items(call, &resource, Some(members.text("Identifier"))).pop().ok_or(error)?;
+            return Ok(response(&resource, &identifier, &model?));
+        }
+    };
     let subject = call.subject(&resource.name, Some(&found.identifier), "");
     let read_fault = injection::read_fault(&mut txn, &subject, &found);
     drop(txn);
     let visible = visible_model(call.core, &resource, &found, &read_fault)
         .ok_or_else(|| ApiError::not_found(&resource.name, &found.identifier, &call.core.next_request_id()))?;
-    let description = json!({"Identifier": found.identifier, "Properties": visible.to_string()});
-    Ok(json!({"TypeName": resource.name, "ResourceDescription": description}))
+    Ok(response(&resource, &found.identifier, &visible))
+}
+
+fn response(resource: &ResourceType, identifier: &str, model: &Value) -> Value {
+    let description = json!({"Identifier": identifier, "Properties": model.to_string()});
+    json!({"TypeName": resource.name, "ResourceDescription": description})
 }
 
 /// Returns the model that a read sees, or `None` if a fault hides the resource.

@@ -2,10 +2,10 @@
 
 use serde_json::{Map, Value, json};
 
-use super::Call;
 use super::get::visible_model;
 use super::pagination::Paginator;
 use super::types::resource_type;
+use super::{Call, also_listed};
 use crate::api::error::{ApiError, Code};
 use crate::api::members::Members;
 use crate::clock::unix_millis;
@@ -78,6 +78,10 @@ pub(super) fn list(call: &Call<'_>, members: &Members<'_>) -> Result<Value, ApiE
             break false;
         }
     };
+    if !has_more && filters.is_empty() {
+        let others = also_listed::items(call, &resource, None);
+        descriptions.extend(others.iter().map(|(identifier, _)| also_listed::description(&resource, identifier)));
+    }
     let mut response = json!({"TypeName": resource.name, "ResourceDescriptions": descriptions});
     if has_more && let Some(members) = response.as_object_mut() {
         members.insert("NextToken".to_owned(), json!(paginator.token(call, last, now)));

@@ -4,6 +4,7 @@
 //! token, operation-specific checks, concurrency. Expensive work happens outside transactions, and its preconditions
 //! are checked again at acceptance.
 
+mod also_listed;
 mod authorization;
 mod blocked_delete;
 mod create;

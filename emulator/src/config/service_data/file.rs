@@ -14,6 +14,7 @@ use serde::{Deserialize, Deserializer};
 use serde_json::Value;
 
 use super::template::Template;
+use crate::api::error::Code;
 use crate::config::Detail;
 use crate::faults::action::Class;
 
@@ -108,12 +109,36 @@ pub(crate) struct TypeFacts {
     pub(crate) conditional: Vec<ConditionalChange>,
     /// Maps list inputs that are not properties to the properties they filter.
     pub(crate) list_inputs: BTreeMap<String, String>,
+    /// Items that the list also returns, in profiles with model facts.
+    pub(crate) also_lists: Vec<AlsoListed>,
     /// Whether an update with an empty list of tags fails.
     pub(crate) refuses_empty_tags: bool,
     /// Types of dependent resources whose references do not block a delete.
     pub(crate) deletes_with: Vec<String>,
     /// Properties that reference another resource by a bare identifier.
     pub(crate) plain_identifiers: Vec<String>,
+}
+
+/// Items that a list returns although they are not resources of its type and region.
+#[derive(Debug, Clone, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields, rename_all = "kebab-case")]
+pub(crate) struct AlsoListed {
+    /// The type that has one resource for each item. For the list's own type, these are the resources of other regions.
+    pub(crate) each: String,
+    /// The prefix of an id that is derived from that resource's. By default, the item has the same identifier.
+    #[serde(default)]
+    pub(crate) id_prefix: Option<String>,
+    /// The error of a read. By default, a read returns the properties that both types have.
+    #[serde(default)]
+    pub(crate) read_fails: Option<ReadFailure>,
+}
+
+/// The error of a read.
+#[derive(Debug, Clone, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct ReadFailure {
+    pub(crate) code: Code,
+    pub(crate) message: String,
 }
 
 /// A template for a generated value, or a list of cases of which the first applicable one is used.

@@ -1,8 +1,10 @@
 //! The default VPC of each account and region, with a subnet per zone and a main route table. They are not Cloud Control resources.
 
 use super::{Filters, identifier};
+use crate::entropy::Entropy;
 use crate::services::ServiceCall;
 use crate::services::error::ServiceError;
+use crate::wire::xml;
 
 const RANGE: &str = "172.31.0.0/16";
 
@@ -40,15 +42,26 @@ pub(super) fn subnets(call: &ServiceCall<'_>) -> Result<String, ServiceError> {
     Ok(format!("<subnetSet>{items}</subnetSet>"))
 }
 
+/// Returns the main route tables. With model facts, the VPCs of Cloud Control have one too.
 pub(super) fn route_tables(call: &ServiceCall<'_>) -> Result<String, ServiceError> {
-    let vpc = id(call);
-    let id = identifier(call, "rtb", &vpc);
-    let values = [("route-table-id", id.as_str()), ("vpc-id", &vpc), ("association.main", "true")];
-    let item = Filters::read(&call.form()).pass(&values)?.then(|| {
-        format!(
-            "<item><routeTableId>{id}</routeTableId><vpcId>{vpc}</vpcId>\
-             <associationSet><item><main>true</main></item></associationSet></item>"
-        )
-    });
-    Ok(format!("<routeTableSet>{}</routeTableSet>", item.unwrap_or_default()))
+    let default = id(call);
+    let mut tables = vec![(identifier(call, "rtb", &default), default)];
+    if call.core.options.profile.model_facts.is_some() {
+        let key = call.core.table_key(&call.request.caller.scope, "AWS::EC2::VPC");
+        let vpcs: Vec<_> = call.txn().after(&key, 0, None).map(|it| it.identifier.to_string()).collect();
+        tables.extend(vpcs.into_iter().map(|vpc| (Entropy::derived_id("rtb", &vpc), vpc)));
+    }
+    let filters = Filters::read(&call.form());
+    let mut items = String::new();
+    for (id, vpc) in tables {
+        if filters.pass(&[("route-table-id", id.as_str()), ("vpc-id", &vpc), ("association.main", "true")])? {
+            items += &format!(
+                "<item><routeTableId>{id}</routeTableId><vpcId>{}</vpcId><associationSet><item>\
+                 <routeTableAssociationId>{}</routeTableAssociationId><main>true</main></item></associationSet></item>",
+                xml::escape(&vpc),
+                Entropy::derived_id("rtbassoc", &vpc)
+            );
+        }
+    }
+    Ok(format!("<routeTableSet>{items}</routeTableSet>"))
 }

@@ -101,7 +101,7 @@ fn regions(call: &ServiceCall<'_>) -> Result<String, ServiceError> {
     }
     let filters = Filters::read(&form);
     let mut items = String::new();
-    for region in all {
+    for region in all.into_iter().filter(|it| call.core.regions.exists(it)) {
         let endpoint = format!("ec2.{region}.{}", scope.suffix());
         let values = [("region-name", region), ("endpoint", &endpoint), ("opt-in-status", "opt-in-not-required")];
         if filters.pass(&values)? && (names.is_empty() || names.iter().any(|name| name == region)) {
