@@ -8,7 +8,7 @@
 //! | `parameters` | the deployed parameter values in the templates |
 //! | `evaluate`, `unknowns`, `inputs` | the values of expressions; those that only AWS reveals; values as Pulumi inputs |
 //! | `cloud_control`, `survey` | the resource that has a physical id; what each declaration is in AWS |
-//! | `literal`, `masks`, `sensitive`, `patch` | edits that give a declaration AWS's values, without its secrets |
+//! | `literal`, `masks`, `patch` | edits that give a declaration AWS's values, without its secrets |
 //! | `references`, `ignored`, `checked` | references that cannot stay; `ignoreChanges`; default tags and generated names |
 //! | `reconcile` | the edited templates, and the state that belongs to them |
 //! | `report`, `risks` | the report, and warnings about the release |
@@ -31,7 +31,6 @@ mod release;
 mod report;
 mod retain;
 mod risks;
-pub(crate) mod sensitive;
 mod survey;
 mod unknowns;
 

@@ -1,30 +1,45 @@
 //! Discovers the resources of a region, and turns them into a program and its imports. It only reads.
 //!
-//! Only `walk` and this module call AWS.
+//! Only `evidence`, `walk` and this module call AWS.
 //!
 //! | module | purpose |
 //! |---|---|
-//! | `found`, `selection` | a resource with its model; the filters |
-//! | `sources`, `plan`, `problem`, `walk` | how each type is listed; the types and permissions of a run; its requests |
+//! | `found`, `selection`, `conditions` | a resource with its model; the filters; the conditions in the tables |
+//! | `sources`, `plan` | how each type is listed; the types and permissions of a run |
+//! | `problem`, `queue`, `walk` | failed requests; their pace; the search |
 //! | `relations`, `index`, `links` | the types that a property refers to; the keys of resources; the references |
-//! | `shared_lists`, `family` | entries that are also resources; parents and parts |
-//! | `aws_created`, `stacks`, `states`, `verdicts` | the owners of resources, and what is left out |
-//! | `names`, `defaults`, `inputs`, `cycles`, `program` | the declarations and the imports |
-//! | `manifest`, `report` | `discovery.json`; the table, the JSON and the warnings |
+//! | `shared_lists`, `family`, `twins` | entries that are also resources; parents and parts; one resource under several types |
+//! | `aws_created`, `managed`, `place`, `stacks`, `states` | the owners of resources |
+//! | `evidence`, `verdicts` | the calls that reveal owners; what is left out |
+//! | `names`, `defaults`, `derived`, `expressible`, `inputs` | the name and the inputs of a declaration |
+//! | `cycles`, `guard`, `program` | the program |
+//! | `manifest`, `declared`, `imports` | `discovery.json`; what the program still declares; the imports |
+//! | `coverage`, `report` | how far each type was searched; the table, the JSON and the warnings |
 
 mod aws_created;
+mod conditions;
+mod coverage;
 mod cycles;
+mod declared;
 mod defaults;
+mod derived;
+mod evidence;
+mod expressible;
 mod family;
 mod found;
+mod guard;
+mod imports;
 mod index;
 mod inputs;
 mod links;
+mod managed;
 mod manifest;
 mod names;
+mod place;
 mod plan;
 mod problem;
 mod program;
+mod queue;
 mod relations;
 mod report;
 mod selection;
@@ -32,6 +47,7 @@ mod shared_lists;
 mod sources;
 mod stacks;
 mod states;
+mod twins;
 mod verdicts;
 mod walk;
 
@@ -40,26 +56,25 @@ use std::path::Path;
 use std::pin::pin;
 use std::time::Duration;
 
+pub(crate) use imports::{guards_only, imports};
 use indicatif::ProgressBar;
-use metadata::view::Operation;
 use provider::aws::{CloudFormation, Inventory};
 pub(crate) use selection::Filters;
-use tokio::time::timeout;
 
+use self::evidence::{Evidence, Gatherer};
 use self::family::Family;
 use self::found::Found;
 use self::manifest::Manifest;
 use self::plan::Plan;
-use self::problem::{Cause, Problem};
+use self::problem::Problem;
 use self::program::Builder;
 use self::relations::Relations;
 use self::selection::Selection;
-use self::stacks::Stacks;
 use self::states::States;
-use self::verdicts::{Evidence, Verdict};
+use self::verdicts::{Judge, Verdict};
 use self::walk::{Walk, Walked};
-use crate::adopt::cloudformation::{self, provider_error};
-use crate::adopt::{self, Import};
+use crate::adopt;
+use crate::adopt::cloudformation::provider_error;
 use crate::diagnostic::{Diagnostic, Diagnostics, error, warning};
 use crate::template::Stack;
 use crate::translate::{self, Options, Project, RunningStack};
@@ -81,6 +96,7 @@ pub(crate) struct Request {
 pub(crate) struct Discovery {
     account: String,
     region: String,
+    selection: Selection,
     plan: Plan,
     relations: Relations,
     found: Vec<Found>,
@@ -93,8 +109,13 @@ pub(crate) struct Discovery {
 }
 
 impl Discovery {
+    /// Whether neither more permissions nor another run could find more.
     pub fn is_complete(&self) -> bool {
-        self.problems.is_empty() && self.stopped.is_none()
+        self.open_problems().next().is_none() && self.stopped.is_none()
+    }
+
+    fn open_problems(&self) -> impl Iterator<Item = &Problem> {
+        self.problems.iter().filter(|problem| !problem.cause.is_permanent())
     }
 
     fn kept(&self) -> impl Iterator<Item = usize> {
@@ -113,7 +134,7 @@ impl Discovery {
 /// Returns the IAM actions that a search needs and that only read, and the others that AWS's schemas list for it.
 pub(crate) fn actions(request: &Request) -> Result<(BTreeSet<String>, BTreeSet<String>), Diagnostic> {
     let selection = Selection::new(&request.filters)?;
-    Ok(Plan::new(&selection, request.region.as_deref()).actions(&selection))
+    Ok(Plan::new(&selection, request.region.as_deref()).actions())
 }
 
 /// Searches until it is done or the user interrupts it. The files of states are relative to `directory`.
@@ -123,7 +144,9 @@ pub(crate) async fn search(request: &Request, directory: &Path) -> Result<Discov
     let (session, configuration) =
         adopt::connect(request.region.as_deref(), request.profile.as_deref(), Some(ATTEMPTS)).await?;
     let (account, region) = (session.account().await.map_err(provider_error)?.to_owned(), session.region.clone());
-    let clients = (Inventory::new(&session, &configuration), CloudFormation::new(&session, &configuration));
+    evidence.caller = session.known_caller().unwrap_or_default().to_owned();
+    let inventory = Inventory::new(&session, &configuration);
+    let client = |region: &str| CloudFormation::new(&session, &configuration).in_region(region);
     let limit = Duration::from_secs(request.filters.timeout.unwrap_or(DEFAULT_TIMEOUT_SECONDS).into());
     let plan = Plan::new(&selection, Some(&region));
 
@@ -135,62 +158,30 @@ pub(crate) async fn search(request: &Request, directory: &Path) -> Result<Discov
         }
     });
     // The owners come first, so that an interrupted search still leaves out what it should.
+    let gatherer = Gatherer { inventory: &inventory, client: &client, region: &region, limit };
     let walked = tokio::select! {
-        problems = gather(&mut evidence, &clients, &plan, &region, limit) => {
-            let walked = Walk::new(&plan, &selection, &account).run((&clients.0, limit), &progress, interrupt).await;
+        problems = gatherer.run(&plan, &mut evidence) => {
+            let walk = Walk::new(&plan, &selection, &account, &evidence.main_associations, limit);
+            let walked = walk.run(&inventory, &progress, interrupt).await;
             walked.map(|walked| Walked { problems: [problems, walked.problems].concat(), ..walked })
         }
         () = &mut interrupt => Ok(Walked { found: Vec::new(), problems: Vec::new(), stopped: Some(INTERRUPTED.to_owned()) }),
     };
     progress.finish_and_clear();
-    let Walked { found, mut problems, stopped } = walked?;
-    for name in plan.unlisted.iter().filter(|name| selection.named_types.contains(*name)) {
-        let message = "it has no list handler, or one that needs an input which no other resource has";
-        let resource = generated::resource_by_cfn(name);
-        problems.extend(resource.map(|it| Problem::of_type(it, Operation::Read, Cause::Unsupported, message)));
-    }
+    let Walked { found, problems, stopped } = walked?;
     let relations = Relations::default();
     let families = family::of(&found, &relations);
-    let verdicts = verdicts::of(&found, &families, &selection, &evidence, &region);
+    let verdicts =
+        Judge { selection: &selection, evidence: &evidence, account: &account, region: &region }.run(&found, &families);
     let names = names::of(&found, &families, &verdicts);
-    Ok(Discovery { account, region, plan, relations, found, families, verdicts, names, problems, stopped })
+    Ok(Discovery { account, region, selection, plan, relations, found, families, verdicts, names, problems, stopped })
 }
-
-/// Reads the stacks and the default network.
-async fn gather(
-    evidence: &mut Evidence,
-    (inventory, client): &(Inventory, CloudFormation),
-    plan: &Plan,
-    region: &str,
-    limit: Duration,
-) -> Vec<Problem> {
-    let problem = |subject, failure: Diagnostic, actions: &[&str]| {
-        let actions = actions.iter().map(|action| (*action).to_owned()).collect();
-        Problem::new(subject, Cause::of_message(&failure.message), &failure.message, actions)
-    };
-    let mut problems = Vec::new();
-    match cloudformation::all_stacks(client).await {
-        Ok(stacks) => evidence.stacks = Stacks::new(stacks, region),
-        Err(failure) => problems.push(problem(STACKS, failure, &plan::STACK_ACTIONS)),
-    }
-    if plan.needs_default_network() {
-        let network = timeout(limit, inventory.default_network()).await.map_err(provider_error);
-        match network.and_then(|network| network.map_err(provider_error)) {
-            Ok(network) => evidence.network = network,
-            Err(failure) => {
-                problems.push(problem("The default VPC and main route tables", failure, &plan::NETWORK_ACTIONS))
-            }
-        }
-    }
-    problems
-}
-
-const STACKS: &str = "CloudFormation stacks";
 
 /// Without the stacks' lists, a program could take a resource that a stack owns, and either could then delete it.
-fn require_owners(discovery: &Discovery, filters: &Filters) -> Result<(), Diagnostic> {
-    let problem = discovery.problems.iter().find(|problem| problem.subject == STACKS);
-    let Some(problem) = problem.filter(|_| !filters.include.contains(&selection::Owner::Cloudformation)) else {
+fn require_owners(discovery: &Discovery) -> Result<(), Diagnostic> {
+    let problem = discovery.problems.iter().find(|problem| problem.subject == evidence::STACKS);
+    let Some(problem) = problem.filter(|_| !discovery.selection.include.contains(&selection::Owner::Cloudformation))
+    else {
         return Ok(());
     };
     let help = format!("grant {}, or pass `--include cloudformation` to take them too", problem.actions.join(", "));
@@ -208,8 +199,8 @@ pub(crate) async fn convert(
     let earlier = out.and_then(|out| crate::load::text_in(out, manifest::FILE));
     let earlier = diagnostics.check(earlier.map(|text| Manifest::parse(&text)).transpose())?;
     let mut discovery = diagnostics.check(search(request, directory).await)?;
-    diagnostics.check(require_owners(&discovery, &request.filters))?;
-    if let Some(earlier) = earlier {
+    diagnostics.check(require_owners(&discovery))?;
+    if let Some(earlier) = &earlier {
         diagnostics.check(earlier.require_place(&discovery.account, &discovery.region))?;
         names::keep(&mut discovery.names, &discovery.found, &earlier.resources);
         let declared: HashSet<_> = discovery.names.iter().collect();
@@ -223,10 +214,21 @@ pub(crate) async fn convert(
         }
     }
     discovery.check(diagnostics)?;
-    let (template, entries) = Builder::new(&discovery).template(diagnostics);
+    // A resource that the program has already keeps its guard. Any other needs an import, and so a new guard.
+    let mut guards = HashMap::new();
+    let mut next_guard = 1;
+    if let Some((earlier, out)) = earlier.as_ref().zip(out) {
+        let declared = earlier.declared_in(out);
+        for (name, guard) in earlier.resources.iter().filter_map(|it| Some((it.name.as_str(), it.guard?))) {
+            next_guard = next_guard.max(guard.saturating_add(1));
+            guards.extend(declared.contains(name).then_some((name, guard)));
+        }
+    }
+    let guard_of = |name: &str| guards.get(name).copied().unwrap_or(next_guard);
+    let (template, entries) = Builder::new(&discovery).template(&guard_of, diagnostics);
     let manifest = Manifest::new(&discovery.account, &discovery.region, request.filters.flags(), entries);
     let help = format!("run `pulumi stack init` if there is no stack, and then `{}`", manifest.import_command());
-    diagnostics.report(warning(None, "`pulumi up` before the import would create these resources again", help));
+    diagnostics.report(warning(None, "`pulumi up` fails until these resources are imported", help));
     let running = RunningStack { region: discovery.region.clone(), ..RunningStack::default() };
     drop(discovery);
     let (options, mut located) =
@@ -237,76 +239,4 @@ pub(crate) async fn convert(
     located.into_sorted().into_iter().for_each(|it| diagnostics.report(Diagnostic { location: None, ..it }));
     files.insert(manifest::FILE.to_owned(), manifest.text());
     Some(files)
-}
-
-/// Returns the discovered resources for `pulumi import`. In a converted project, those are the ones that it declares.
-pub(crate) async fn imports(request: &Request, diagnostics: &mut Diagnostics) -> Option<Vec<Import>> {
-    let manifest = crate::load::text_in_project(manifest::FILE).map(|text| Manifest::parse(&text));
-    let manifest = diagnostics.check(manifest.transpose())?;
-    let region = request.region.clone().or_else(|| Some(manifest.as_ref()?.region.clone()));
-    let discovery = diagnostics.check(search(&Request { region, ..request.clone() }, Path::new(".")).await)?;
-    diagnostics.check(require_owners(&discovery, &request.filters))?;
-    if let Some(cause) = &discovery.stopped {
-        diagnostics.report(error(
-            None,
-            format!("the search stopped early: {cause}"),
-            "run again; nothing was imported",
-        ));
-        return None;
-    }
-    discovery.check(diagnostics)?;
-    let builder = Builder::new(&discovery);
-    match manifest {
-        Some(manifest) => declared_imports(&discovery, &builder, &manifest, diagnostics),
-        None => Some(discovery.kept().map(|it| builder.import(it, &discovery.names[it]).0).collect()),
-    }
-}
-
-fn declared_imports(
-    discovery: &Discovery,
-    builder: &Builder<'_>,
-    manifest: &Manifest,
-    diagnostics: &mut Diagnostics,
-) -> Option<Vec<Import>> {
-    const FILE: &str = manifest::FILE;
-    diagnostics.check(manifest.require_place(&discovery.account, &discovery.region))?;
-    let key = |position: usize| (discovery.found[position].type_name(), discovery.found[position].identifier.as_str());
-    let mut remaining: HashMap<_, _> = discovery.kept().map(|position| (key(position), position)).collect();
-    let (mut imports, mut missing, mut changed) = (Vec::new(), Vec::new(), Vec::new());
-    for entry in &manifest.resources {
-        match remaining.remove(&(entry.r#type.as_str(), entry.id.as_str())).map(|it| builder.import(it, &entry.name)) {
-            Some((import, checksum)) if checksum == entry.checksum => imports.push(import),
-            Some(_) => changed.push(entry.name.as_str()),
-            None => missing.push(entry.name.as_str()),
-        }
-    }
-    let again = format!("overwrite the program with `{}`", manifest.convert_command());
-    if !missing.is_empty() {
-        let message = format!(
-            "the program declares {} that the search did not find: {}",
-            report::count(missing.len(), "resource"),
-            report::examples(&missing)
-        );
-        let help = format!("run `{}`, or, if AWS no longer has them, {again}", manifest.import_command());
-        diagnostics.report(error(None, message, help));
-    }
-    if !changed.is_empty() {
-        let message = format!(
-            "AWS has changed since the conversion, so the program does not match {}",
-            report::examples(&changed)
-        );
-        let help = format!("{again}; other filters than the conversion's can cause this too");
-        diagnostics.report(error(None, message, help));
-    }
-    let mut added: Vec<_> = remaining.into_values().map(|it| discovery.names[it].as_str()).collect();
-    added.sort_unstable();
-    if !added.is_empty() {
-        let message = format!(
-            "{FILE} lacks {}, so the import skips {}",
-            report::count(added.len(), "resource"),
-            report::examples(&added)
-        );
-        diagnostics.report(warning(None, message, format!("to include them, {again}")));
-    }
-    Some(imports)
 }

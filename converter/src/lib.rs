@@ -6,6 +6,7 @@
 //! | module | purpose |
 //! |---|---|
 //! | `diagnostic` | errors and warnings with template locations |
+//! | `secrets` | the values that stay out of files and messages |
 //! | `document` | YAML and JSON to nodes with locations |
 //! | `template` | nodes to declarations and expressions; native equivalents of types that Cloud Control lacks |
 //! | `physical_id` | the relation between `Ref` and the Cloud Control identifier |
@@ -31,5 +32,6 @@ mod load;
 mod pcl;
 mod physical_id;
 mod rpc;
+mod secrets;
 mod template;
 mod translate;

@@ -1,6 +1,7 @@
 //! Reads a template file, with the local templates of its nested stacks.
 
 mod file;
+mod program;
 mod sam;
 
 use std::borrow::Cow;
@@ -8,7 +9,8 @@ use std::collections::{BTreeMap, HashMap};
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
-pub(crate) use file::{find_template, text_in, text_in_project};
+pub(crate) use file::{find_template, project_directory, text_in, text_in_project};
+pub(crate) use program::visit_sources;
 
 use crate::diagnostic::{Diagnostic, Diagnostics, Location, error};
 use crate::document::{self, Kind, Node};

@@ -64,11 +64,13 @@ impl Converter for Service {
         &self,
         request: Request<wire::ConvertStateRequest>,
     ) -> Result<Response<wire::ConvertStateResponse>, Status> {
-        let ImportArguments { stack, discover, region, profile, filters } = arguments::parse(&request.get_ref().args)?;
+        let ImportArguments { stack, discover, new_stack, region, profile, filters } =
+            arguments::parse(&request.get_ref().args)?;
         let (imports, diagnostics) = run(async move |diagnostics| {
             diagnostics.check(filters.require(discover))?;
             match stack {
                 Some(stack) => Some(adopt::imports(&adopt::Request { stack, region, profile }, diagnostics).await),
+                None if new_stack => diagnostics.check(discover::guards_only()),
                 None => discover::imports(&discover::Request { filters, region, profile }, diagnostics).await,
             }
         })

@@ -94,6 +94,8 @@ pub(crate) struct Resource {
     pub ignored: Vec<PropertyPath>,
     /// It has `protect`, whether or not it is retained.
     pub is_protected: bool,
+    /// It is the import guard of a discovery, and stands for nothing in AWS.
+    pub is_guard: bool,
 }
 
 #[derive(Debug, Clone)]

@@ -9,6 +9,7 @@ mod conditions;
 mod config;
 mod eventual;
 mod functions;
+pub(crate) mod guard;
 mod lists;
 mod names;
 mod numbers;

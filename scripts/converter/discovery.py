@@ -1,25 +1,30 @@
 """Deploys templates of the corpus on the emulator, forgets their state, and discovers and imports what they created.
 
-The recordings of AWS are then imported in the same way.
+The recordings of AWS are then imported in the same way. Each account gets planted secrets before, and an edit of each resource after.
 """
 
 import argparse
 import json
 import re
+import shutil
+import subprocess
 import sys
+from collections import Counter
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
 import adopt_recordings
 import corpus
+import languages
 from adoption import EMULATOR_FLAGS
 from compare import Facts
 from corpus import Case, Failure, cause_of
 from deploy import first_error
 from expected_failures import ExpectedFailures
 from placement import Placed, place, sample
-from recovery import Key, discover, recover
+from planting import Planted, plant, plant_in_account
+from recovery import Key, Recovered, discover, recover
 from sandbox import CommandFailed, Emulator, Sandbox, emulator
 from takeover import Violation
 
@@ -40,6 +45,8 @@ class Result:
     """The CloudFormation type and identifier of the resources that no search can find."""
     missed: list[Failure] = field(default_factory=list)
     invented: list[Failure] = field(default_factory=list)
+    planted: Planted = field(default_factory=Planted)
+    recovered: Recovered | None = None
 
 
 def main() -> int:
@@ -49,6 +56,7 @@ def main() -> int:
     parser.add_argument("--count", type=int, default=50)
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--only", default="", help="a regular expression for template paths, without the recordings")
+    parser.add_argument("--types", action="store_true", help="also compile every program as Python and TypeScript")
     arguments = parser.parse_args()
     facts, binaries = Facts(arguments.facts), arguments.binaries.resolve()
     work = binaries.parent / "check-discovery"
@@ -61,9 +69,15 @@ def main() -> int:
         parser.error("no template is selected")
     results = corpus.in_parallel("discovering", lambda case: check(case, binaries, facts), selected)
     has_passed = report(results, expected)
-    if arguments.only:
-        return int(not has_passed)
-    return int(not (check_recordings(binaries, arguments.facts) and has_passed))
+    if not arguments.only:
+        accounts, total = check_recordings(binaries, arguments.facts, work)
+        print(f"Named with --resource, because their parent was not recorded or they cannot be listed: {sum(len(it.named) for it in accounts)}")
+        has_passed &= corpus.all_pass("Recordings imported without a write", sum(it.resources for it in accounts), total)
+        results += accounts
+    report_edits_and_secrets(results)
+    if arguments.types:
+        has_passed &= check_types([it.case for it in results if it.recovered], binaries, work)
+    return int(not has_passed)
 
 
 def check(case: Case, binaries: Path, facts: Facts) -> Result:
@@ -72,14 +86,15 @@ def check(case: Case, binaries: Path, facts: Facts) -> Result:
         if isinstance(placed, Failure):
             return Result(case, not_placed=placed)
         aws.admin("PUT", "stacks", {})
-        models = {(stored["type"], stored["identifier"]): stored["model"] for stored in aws.admin("GET", "resources")}
         result = Result(case, resources=len(placed.resources), expected=len(placed.references))
+        plant_in_account(aws, result.planted)
+        models = {(stored["type"], stored["identifier"]): stored["model"] for stored in aws.admin("GET", "resources")}
         sandbox = Sandbox(case.directory / "discovery", binaries, aws)
-        (sandbox.work / "models.json").write_text(json.dumps(list(models.items()), indent=1))
+        (case.directory / "models.json").write_text(json.dumps(list(models.items()), indent=1))
         try:
             identifiers = {identifier for _, identifier in placed.resources}
             result.named, filters = _search(sandbox, aws, models, {key for key in models if key[1] in identifiers})
-            recovered = recover(sandbox, aws, models, *filters)
+            recovered = result.recovered = recover(sandbox, aws, models, *filters)
             missed = placed.references - recovered.references
             invented = recovered.references - _with_indirect(placed.references)
             result.missed = [_describe(case, placed, "missed", pair) for pair in sorted(missed)]
@@ -141,34 +156,61 @@ def _describe(case: Case, placed: Placed, kind: str, pair: tuple[Key, Key]) -> F
     return Failure(case, f"{kind}: {types}", identifiers, names)
 
 
-def check_recordings(binaries: Path, facts: Path) -> bool:
+def report_edits_and_secrets(results: list[Result]) -> None:
+    done = [(it.planted, it.recovered) for it in results if it.recovered]
+    print(f"Edited without a replacement: {sum(it.edited for _, it in done)} of {sum(len(it.inputs) for _, it in done)} resources")
+    undone = Counter(type_name for _, it in done for type_name in it.undone)
+    print(f"Edits undone because the emulator rejects the patched model: {undone.total()} {dict(undone)}")
+    print(f"Planted secrets, none of them in clear: {sum(planted.secrets for planted, _ in done)}")
+    others = sum(planted.others for planted, _ in done)
+    print(f"Other values that became config: {sum(it.withheld for _, it in done)}; the planted collections had {others}")
+
+
+def check_types(cases: list[Case], binaries: Path, work: Path) -> bool:
+    for case in cases:
+        shutil.copytree(case.directory / "discovery/pcl", case.pcl, dirs_exist_ok=True)
+    schema = work / "schema.json"
+    command = [str(binaries / "pulumi-gen-aws-native"), "export", "schema", "--without-docs", "-o", str(schema)]
+    subprocess.run(command, cwd=corpus.ROOT, check=True)
+    failures = languages.compile_all(cases, schema, work)
+    corpus.print_by_cause(failures)
+    return corpus.all_pass("Programs that compile", len(set(cases) - {it.case for it in failures}), len(cases))
+
+
+def check_recordings(binaries: Path, facts: Path, work: Path) -> tuple[list[Result], int]:
+    """Returns the result of each account, and the number of recordings."""
     with emulator(binaries) as aws:
         recordings = adopt_recordings.load(facts, aws)
-    accounts = list(enumerate(adopt_recordings.divide(recordings)))
-    counts = corpus.in_parallel("discovering", lambda account: check_account(*account, binaries), accounts)
-    imported, named = (sum(column) for column in zip(*counts, strict=True))
-    print(f"Named with --resource, because their parent was not recorded or they cannot be listed: {named}")
-    return corpus.all_pass("Recordings imported without a write", imported, len(recordings))
+    accounts = [
+        (corpus.case(f"recordings-{number}", Path("recordings"), work), account)
+        for number, account in enumerate(adopt_recordings.divide(recordings))
+    ]
+    return corpus.in_parallel("discovering", lambda account: check_account(*account, binaries), accounts), len(recordings)
 
 
-def check_account(number: int, recordings: list[adopt_recordings.Recording], binaries: Path) -> tuple[int, int]:
-    """Returns the number of imported recordings, and of those that the search alone does not return."""
+def check_account(case: Case, recordings: list[adopt_recordings.Recording], binaries: Path) -> Result:
+    result = Result(case)
+    for recording in recordings:
+        plant(recording.type_name, recording.live, result.planted)
     with emulator(binaries, account=adopt_recordings.PLACE["account"]) as aws:
         adopt_recordings.place(recordings, aws)
         aws.admin("PUT", "stacks", {})
-        sandbox = Sandbox(binaries.parent / f"check-discovery/recordings-{number}", binaries, aws)
+        sandbox = Sandbox(case.directory / "discovery", binaries, aws)
         models = {(it.type_name, it.identifier): _merged(it.declared, it.live) for it in recordings}
         # Some recordings have the tags of the stack that created them.
         filters = [f"--type={type_name}" for type_name in sorted({it.type_name for it in recordings})] + [INCLUDE]
         try:
             found = {(it["type"], it["id"]) for it in discover(sandbox, INCLUDE)["resources"]}
-            named = [f"--resource={type_name}={identifier}" for type_name, identifier in sorted(set(models) - found)]
-            identifiers = {identifier for _, identifier in recover(sandbox, aws, models, *filters, *named).inputs}
+            result.named = sorted(set(models) - found)
+            named = [f"--resource={type_name}={identifier}" for type_name, identifier in result.named]
+            result.recovered = recover(sandbox, aws, models, *filters, *named)
         except (CommandFailed, Violation) as failure:
             (sandbox.work / "output.log").write_text(str(failure))
             print(f"{sandbox.work}: {str(failure)[-2000:]}")
-            return 0, 0
-        return sum(it.identifier in identifiers for it in recordings), len(named)
+            return result
+        identifiers = {identifier for _, identifier in result.recovered.inputs}
+        result.resources = sum(it.identifier in identifiers for it in recordings)
+        return result
 
 
 def _merged(declared: Any, live: Any) -> Any:

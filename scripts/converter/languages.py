@@ -38,15 +38,26 @@ FUNCTIONS = {
 
 def check(cases: Sequence[Case], package_schema: Path, work: Path) -> list[Failure]:
     """Returns the programs that do not compile, then those that do not run under mocks or differ between languages."""
+    not_compiled, generated = _compile(cases, package_schema, work)
+    package = json.loads((work / "sdk-schema.json").read_text())
+    results = in_parallel("running", lambda case: _run_both(case, package, work), list(filter(is_runnable, generated)))
+    return not_compiled + [failure for failure in results if failure]
+
+
+def compile_all(cases: Sequence[Case], package_schema: Path, work: Path) -> list[Failure]:
+    """Returns the programs that do not bind strictly or do not compile."""
+    return _compile(cases, package_schema, work)[0]
+
+
+def _compile(cases: Sequence[Case], package_schema: Path, work: Path) -> tuple[list[Failure], list[Case]]:
+    """Also returns the cases for which both programs were generated."""
     schema = _prepare(cases, package_schema, work)
     not_compiled = [failure for language in LANGUAGES for failure in bind.generate(cases, schema, language)]
     not_generated = {failure.case for failure in not_compiled}
     generated = [case for case in cases if case not in not_generated]
     not_compiled += _compile_typescript(generated, work)
     not_compiled += [failure for case in generated if (failure := _compile_python(case))]
-    package = json.loads(schema.read_text())
-    results = in_parallel("running", lambda case: _run_both(case, package, work), list(filter(is_runnable, generated)))
-    return not_compiled + [failure for failure in results if failure]
+    return not_compiled, generated
 
 
 def is_runnable(case: Case) -> bool:

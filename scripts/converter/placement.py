@@ -87,8 +87,8 @@ def place(case: Case, binaries: Path, aws: Emulator, facts: Facts) -> Placed | F
         "outputs": _outputs(template),
         "tags": tags,
     }
-    masked = {name: parameter["value"] for name, parameter in stack["parameters"].items() if parameter["noEcho"]}
-    secrets = {key.lower(): value for key, value in (masked | configuration(case.pcl, template)).items()}
+    values = {name: parameter["value"] for name, parameter in stack["parameters"].items()}
+    secrets = {key.lower(): value for key, value in (values | configuration(case.pcl, template)).items()}
     stacks = {STACK_NAME: stack} | ({PARENT_NAME: _parent(stack)} if is_nested(case) else {})
     aws.admin("PUT", "stacks", stacks)
     (case.directory / "stacks.json").write_text(json.dumps(stacks, indent=1))

@@ -66,9 +66,8 @@ def _configure(sandbox: Sandbox, warnings: str, known: Mapping[str, str]) -> dic
         if not hint:
             continue
         if place and not inputs:
-            state = json.loads(sandbox.pulumi("stack", "export", "--show-secrets"))["deployment"]["resources"]
-            inputs = {resource["urn"].split("::", 3)[3]: resource.get("inputs", {}) for resource in state}
-        value = (_find(inputs[place[2]], place[1]) if place else None) or known.get(hint[2].lower())
+            inputs = stored_inputs(sandbox)
+        value = (find_input(inputs[place[2]], place[1]) if place else None) or known.get(hint[2].lower())
         if value is None and (secret := SECRET.search(warning)):
             value = for_secret(secret[1] or "")
         if value is None:
@@ -80,7 +79,13 @@ def _configure(sandbox: Sandbox, warnings: str, known: Mapping[str, str]) -> dic
     return secrets
 
 
-def _find(value: Any, path: str) -> str | None:
+def stored_inputs(sandbox: Sandbox) -> dict[str, Any]:
+    """Returns the inputs in the state by logical name, with their secrets."""
+    state = json.loads(sandbox.pulumi("stack", "export", "--show-secrets"))["deployment"]["resources"]
+    return {resource["urn"].split("::", 3)[3]: resource.get("inputs", {}) for resource in state}
+
+
+def find_input(value: Any, path: str) -> str | None:
     for index, quoted, name in STEP.findall(path):
         value = value[int(index)] if index else value.get(json.loads(f'"{quoted}"') if quoted else name)
         while isinstance(value, dict) and SIGNATURE in value:

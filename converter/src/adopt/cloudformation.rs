@@ -52,7 +52,7 @@ pub(super) async fn read_stack(client: &CloudFormation, name: &str, region: &str
 /// The resources of one stack.
 pub(crate) struct Owned {
     pub id: String,
-    /// The name of the stack's root.
+    /// The ARN of the stack's root.
     pub root: String,
     pub members: Vec<Member>,
 }
@@ -70,7 +70,7 @@ pub(crate) async fn all_stacks(client: &CloudFormation) -> Result<Vec<Owned>, Di
         let existing =
             summaries.into_iter().filter(|it| !matches!(&*it.resource_status, "DELETE_COMPLETE" | "DELETE_SKIPPED"));
         let members = existing.map(|it| Member { type_name: it.resource_type, physical_id: it.physical_resource_id });
-        let root = stack.root_id.as_deref().map_or(&*stack.stack_name, crate::template::stack_name).to_owned();
+        let root = stack.root_id.unwrap_or_else(|| stack.stack_id.clone());
         Ok(Owned { id: stack.stack_id, root, members: members.collect() })
     };
     futures_util::stream::iter(stacks).map(owned).buffered(MAX_CONCURRENT_LISTS).try_collect().await

@@ -48,6 +48,13 @@ pub(crate) struct Member {
 }
 
 impl Deployed {
+    /// Whether text is a part of a physical id, which the report and every message about that resource show anyway.
+    pub fn has_in_an_id(&self, text: &str) -> bool {
+        const MIN_LENGTH: usize = 8;
+        let is_own = || self.resources.values().any(|member| member.physical_id.contains(text));
+        text.len() >= MIN_LENGTH && (is_own() || self.nested.values().any(|child| child.has_in_an_id(text)))
+    }
+
     /// Returns this stack and all nested ones, parents first.
     pub fn tree(&self) -> Vec<&Self> {
         let mut stacks = vec![self];

@@ -12,7 +12,7 @@ use serde_json::Value as Json;
 use value::{Map, Unknown, Value};
 
 use super::deployed::{Deployed, url_suffix};
-use super::parameters::is_unset;
+use super::parameters::{is_masked, is_unset};
 use super::unknowns::Unknowns;
 use crate::template::{Condition, DynamicReference, Expr, ExprKind, Parameter, Pseudo, Resource, Stack, Template};
 
@@ -254,7 +254,7 @@ fn parameter(parameter: &Parameter, deployed: &Deployed, passed: Option<&Value>)
     }
     let text = match running.resolved.get(&parameter.name).or(running.parameters.get(&parameter.name)) {
         _ if parameter.is_ssm_name => None,
-        Some(text) if !parameter.is_secret && !text.contains("{{resolve:") => Some(text.clone()),
+        Some(text) if !is_masked(parameter, text) && !text.contains("{{resolve:") => Some(text.clone()),
         _ => passed.map_or_else(|| parameter.default.clone(), scalar),
     };
     let value = match text {

@@ -8,6 +8,7 @@ use super::unknowns::Unknowns;
 use crate::diagnostic::{Diagnostic, Diagnostics, warning};
 use crate::document::edit;
 use crate::document::{Kind, Node, is_number};
+use crate::secrets;
 use crate::template::{self, Expr, ExprKind, Parameter, Stack};
 use crate::translate::config_key;
 
@@ -70,15 +71,29 @@ pub(super) fn parse(root: &Deployed, diagnostics: &mut Diagnostics) -> Stack {
         let value = root.description.parameters.get(&parameter.name);
         // CloudFormation resolves a dynamic reference in a parameter value, but config is plain text.
         parameter.is_secret |= value.is_some_and(|value| value.contains("{{resolve:"));
+        let is_pinned = root.description.resolved.contains_key(&parameter.name);
+        parameter.is_secret |= !is_pinned && value.is_some_and(|value| is_doubtful(parameter, value, root));
         if parameter.is_secret {
-            // The running value is masked, and the template's default may not be that value.
+            // The template's default may not be the running value.
             (parameter.default, parameter.is_optional) = (None, false);
-        } else if !is_unset(parameter, value) && !root.description.resolved.contains_key(&parameter.name) {
+        } else if !is_unset(parameter, value) && !is_pinned {
             parameter.default = value.or(parameter.default.as_ref()).cloned();
             parameter.is_number &= value.iter().flat_map(|it| it.split(',')).all(|item| is_number(item.trim()));
         }
     }
     stack
+}
+
+/// Whether a value that someone passed without `NoEcho` may be a secret.
+fn is_doubtful(parameter: &Parameter, value: &String, root: &Deployed) -> bool {
+    let is_in_template = parameter.default.as_ref() == Some(value) || parameter.allowed_values.contains(value);
+    let is_exempt = is_in_template || parameter.is_ssm_name || is_unset(parameter, Some(value));
+    !is_exempt && !root.has_in_an_id(value) && secrets::is_doubtful(&parameter.name, value)
+}
+
+/// Whether CloudFormation has returned asterisks for the value of a parameter.
+pub(super) fn is_masked(parameter: &Parameter, value: &str) -> bool {
+    parameter.is_secret && value.bytes().all(|it| it == b'*')
 }
 
 /// Whether a parameter whose default is `AWS::NoValue` was deployed without a value.
@@ -100,9 +115,14 @@ pub(super) fn report(
         let Parameter { name, at, .. } = parameter;
         let command = format!("pulumi config set --secret {}", config_key(name));
         let hint = unknowns.hint(&Expr { at: at.clone(), kind: ExprKind::Parameter(name.clone()) });
+        let value = deployed.description.parameters.get(name);
+        let message = match value.is_some_and(|it| !is_masked(parameter, it) && !it.contains("{{resolve:")) {
+            true => format!("the parameter `{name}` may be a secret; `aws cloudformation describe-stacks` shows it"),
+            false => format!("CloudFormation does not return the value of the parameter `{name}`{hint}"),
+        };
         diagnostics.report(warning(
             at,
-            format!("CloudFormation does not return the value of the parameter `{name}`{hint}"),
+            message,
             format!("after `pulumi stack init`, enter the value that is in effect: {command}"),
         ));
     }
@@ -164,6 +184,7 @@ Parameters:
   Size: {Type: Number, Default: 1}
   Password: {Type: String, NoEcho: true, Default: changeme}
   Token: {Type: String}
+  Vendor: {Type: String}
   Image: {Type: 'AWS::SSM::Parameter::Value<AWS::EC2::Image::Id>', Default: /latest, AllowedValues: [/latest]}
   Zones: {Type: 'AWS::SSM::Parameter::Value<List<String>>'}
 Resources: {Queue: {Type: AWS::SQS::Queue}}";
@@ -172,6 +193,7 @@ Resources: {Queue: {Type: AWS::SQS::Queue}}";
             ("Size", "3"),
             ("Password", "****"),
             ("Token", "{{resolve:secretsmanager:token}}"),
+            ("Vendor", "Zk3Jq8Lm2Xv9"),
             ("Image", "/latest"),
             ("Zones", "/zones"),
         ]);
@@ -181,7 +203,14 @@ Resources: {Queue: {Type: AWS::SQS::Queue}}";
         let secret = (None, true, false);
         assert_eq!(
             found,
-            [(Some("3"), false, false), secret, secret, (Some("ami-1"), false, false), (Some("a,b"), false, true)]
+            [
+                (Some("3"), false, false),
+                secret,
+                secret,
+                secret,
+                (Some("ami-1"), false, false),
+                (Some("a,b"), false, true)
+            ]
         );
         assert!(parameters.iter().all(|it| !it.is_ssm_name && it.allowed_values.is_empty()));
     }

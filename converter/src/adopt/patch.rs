@@ -162,13 +162,22 @@ impl Patch<'_, '_> {
         if self.is_learning {
             return self.scope.learn(expr, new, Some(&self.place(path)));
         }
-        let new = &if old.contains_secret() { Value::secret(new.unsecret().clone()) } else { new.clone() };
+        let is_lookup = |part: &&Expr| matches!(&part.kind, ExprKind::Dynamic(it) if matches!(**it, DynamicReference::Parameter { .. }));
+        let has_lookup = evaluate::parts(expr).iter().any(is_lookup);
+        let new = &match new.unsecret().as_str() {
+            _ if old.contains_secret() => Value::secret(new.unsecret().clone()),
+            // Unless the release's template has the deployed value, the release would write today's.
+            Some(text) if has_lookup && !crate::secrets::is_credential(last_key(path), text) => text.into(),
+            _ => new.clone(),
+        };
         self.note(path.clone(), Some((old, expr)), Some(new));
         let public = Some(new).filter(|new| !self.has_secret(new));
-        let text = public.and_then(Value::as_str);
+        // Text that the template has too, apart from its masks, is no more secret than the template.
+        let text = new.unsecret().as_str().filter(|text| !old.contains_secret() && !self.scope.unknowns.leaks(text));
         let restored = text.and_then(|text| masks::restore(expr, text, self.scope));
-        let is_lookup = |part: &&Expr| matches!(&part.kind, ExprKind::Dynamic(it) if matches!(**it, DynamicReference::Parameter { .. }));
-        if restored.is_some() || evaluate::parts(expr).iter().any(is_lookup) {
+        if restored.is_some() {
+            self.pinned.extend(text.map(|text| (expr.at.clone(), text.to_owned())));
+        } else if has_lookup {
             self.pinned.extend(public.and_then(scalar).map(|text| (expr.at.clone(), text)));
         }
         *expr = restored.unwrap_or_else(|| self.literal(new, Some(place), path, &expr.at));
@@ -182,8 +191,7 @@ impl Patch<'_, '_> {
             }
             let name = format!("{} {}", without_hash(self.names.0), last_key(path));
             let description = format!("the value that AWS has as {}", self.place(path));
-            let kind =
-                ExprKind::Supplied(Box::new(Supplied { name, description, is_secret: true, is_optional: false }));
+            let kind = ExprKind::Supplied(Box::new(Supplied { name, description, is_secret: true }));
             self.scope.unknowns.supply(&Expr { at: at.clone(), kind: kind.clone() }, scalar.clone());
             Some(kind)
         })

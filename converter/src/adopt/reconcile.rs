@@ -17,8 +17,9 @@ use super::references::References;
 use super::report::{Entry, Imported, Outcome};
 use super::survey::{Finding, Found, Survey, instance_name, logical_id, qualified};
 use super::unknowns::Unknowns;
-use super::{Import, checked, ignored, inputs, literal, sensitive};
+use super::{Import, checked, ignored, inputs, literal};
 use crate::diagnostic::Location;
+use crate::secrets::Detector;
 use crate::template::{ExprKind, Resource, Stack, Template};
 use crate::translate::{self, CUSTOM_RESOURCE};
 
@@ -252,16 +253,18 @@ impl Reconciler<'_> {
         object: Object,
         context: &mut Context<'_>,
     ) -> Vec<Difference> {
-        let key = (context.scope.deployed.description.id.clone(), logical_id(resource).to_owned());
+        let deployed = context.scope.deployed;
+        let key = (deployed.description.id.clone(), logical_id(resource).to_owned());
         let names = (resource.name.as_str(), &*qualified(context.parent, &resource.name));
         let (scope, is_learning) = (&mut context.scope, self.is_learning);
         let mut patch = Patch { scope, names, is_learning, differences: Vec::new(), pinned: Vec::new() };
         // The first pass must not edit a nested stack's arguments, which it evaluates afterward.
         let mut properties = resource.properties.clone();
         let (mut declared, mut actual) = (values.0.clone(), values.1.clone());
-        for values in [&mut declared, &mut actual] {
-            sensitive::mark(values, translate::without_hash(&resource.name));
-        }
+        let owners = [translate::without_hash(&resource.name), &resource.type_name];
+        // The template's author has written its free values into a file already.
+        Detector { owners: &owners, is_public: &|_| true }.mark(&mut declared, object);
+        Detector { owners: &owners, is_public: &|text| deployed.has_in_an_id(text) }.mark(&mut actual, object);
         patch.members(
             &mut properties,
             (&declared, &actual),

@@ -155,8 +155,9 @@ impl Scope<'_> {
 
     /// Returns what the program has in place of an expression that it cannot evaluate: the deployed value, or config.
     pub fn stand_in(&mut self, expr: &Expr, owner: Option<&str>) -> Option<ExprKind> {
-        let is_secret = self.secrecy(expr)?;
         let known = self.unknowns.facts.get(&expr.to_string()).map(|fact| fact.value.clone());
+        let is_credential = |text| crate::secrets::is_credential(&expr.to_string(), text);
+        let is_secret = self.secrecy(expr)? || known.as_ref().and_then(Value::as_str).is_some_and(is_credential);
         let (name, description) = match (&expr.kind, &known) {
             (ExprKind::Parameter(_), _) | (ExprKind::Dynamic(_) | ExprKind::Supplied(_), None) => return None,
             (_, Some(value)) if !is_secret && !self.is_custom_attribute(expr) => {
@@ -176,8 +177,7 @@ impl Scope<'_> {
             _ => ("attribute".to_owned(), format!("the deployed value of {expr}")),
         };
         let description = description + &self.unknowns.hint(expr);
-        let config =
-            expr.with(ExprKind::Supplied(Box::new(Supplied { name, description, is_secret, is_optional: false })));
+        let config = expr.with(ExprKind::Supplied(Box::new(Supplied { name, description, is_secret })));
         known.into_iter().for_each(|value| self.unknowns.supply(&config, value));
         Some(config.kind)
     }

@@ -6,19 +6,22 @@ use std::sync::LazyLock;
 use provider::aws::DefaultNetwork;
 use serde_json::Value as Json;
 
+use super::conditions::{self, matches};
 use super::family::Family;
 use super::found::{self, Found, scalar, values_at};
 
 const TABLE: &str = include_str!("../../data/aws-created.tsv");
 
 const DEFAULT_VPC: &str = "the default VPC or a part of it";
-const VPC_PART: &str = "a part of a VPC";
+pub(super) const VPC_PART: &str = "a part of a VPC";
 const INSTANCE_PART: &str = "created with an instance";
 const DEFAULT_RULE: &str = "a default rule of a security group";
 
-/// The types whose parts are AWS's if they are. In the others, such as the default security group, users add their own.
-const CLOSED: [&str; 6] =
-    ["IAM::Role", "EC2::Instance", "EC2::NetworkInterface", "EC2::Volume", "EC2::NetworkAcl", "EC2::DHCPOptions"];
+/// The reasons for resources to which users add parts of their own, as they add rules to the default security group.
+const OPEN_REASONS: [&str; 3] = [DEFAULT_VPC, VPC_PART, "a default of its service"];
+/// The types to which they add none, whatever the reason.
+const CLOSED: [&str; 2] = ["EC2::NetworkAcl", "EC2::DHCPOptions"];
+pub(super) const MANAGED: &str = "managed by AWS";
 
 /// For a type, the type that reveals whether AWS created it.
 const WITNESSES: [(&str, &str); 10] = [
@@ -51,14 +54,16 @@ pub(super) fn witnesses(type_name: &str) -> impl Iterator<Item = &'static str> {
     WITNESSES.iter().filter(move |(name, _)| *name == type_name).map(|(_, witness)| *witness)
 }
 
-pub(super) fn includes_parts(type_name: &str) -> bool {
-    CLOSED.contains(&short(type_name))
+/// Whether the parts of a resource that AWS has created are AWS's too. A user's resource may refer to a managed one, such as
+/// a document, but is not listed under it.
+pub(super) fn includes_parts(type_name: &str, reason: &str, is_listed_under: bool) -> bool {
+    CLOSED.contains(&short(type_name)) || (!OPEN_REASONS.contains(&reason) && (reason != MANAGED || is_listed_under))
 }
 
 /// Returns the reason if the identifier alone gives one.
 pub(super) fn by_identifier(type_name: &str, identifier: &str) -> Option<&'static str> {
     if identifier.starts_with("arn:") && identifier.split(':').nth(4) == Some("aws") {
-        return Some("managed by AWS");
+        return Some(MANAGED);
     }
     let mut rules = RULES.get(short(type_name))?.iter();
     rules.find(|(condition, _)| condition.strip_prefix("id=").is_some_and(|it| matches(it, identifier))).map(|it| it.1)
@@ -66,23 +71,8 @@ pub(super) fn by_identifier(type_name: &str, identifier: &str) -> Option<&'stati
 
 fn by_model(found: &Found, model: &Json) -> Option<&'static str> {
     let tags = found.tags(model);
-    let holds = |condition: &str| match (condition.strip_prefix('!'), condition.split_once('=')) {
-        (Some(path), _) => values_at(model, path).iter().all(|value| value.is_null() || *value == ""),
-        (_, Some((path, pattern))) => match path.strip_prefix("tag:") {
-            Some(key) => tags.iter().any(|(name, value)| name == key && matches(pattern, value)),
-            None => values_at(model, path).into_iter().filter_map(scalar).any(|value| matches(pattern, &value)),
-        },
-        _ => false,
-    };
     let mut rules = [short(found.type_name()), "*"].into_iter().filter_map(|name| RULES.get(name)).flatten();
-    rules.find(|(conditions, _)| conditions.split(" & ").all(holds)).map(|(_, reason)| *reason)
-}
-
-fn matches(pattern: &str, text: &str) -> bool {
-    let Some((first, rest)) = pattern.split_once('*') else { return pattern == text };
-    let (middle, last) = rest.rsplit_once('*').unwrap_or(("", rest));
-    let inner = text.strip_prefix(first).and_then(|text| text.strip_suffix(last));
-    inner.and_then(|inner| middle.split('*').try_fold(inner, |text, piece| Some(text.split_once(piece)?.1))).is_some()
+    rules.find(|(conditions, _)| conditions::hold(conditions, model, &tags)).map(|(_, reason)| *reason)
 }
 
 /// Knows the ids that other resources reveal as AWS's.
@@ -172,12 +162,6 @@ impl<'a> Recognizer<'a> {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn patterns_match_the_whole_value() {
-        assert!(matches("a*b*c", "a-b-c") && matches("*", "") && matches("a*", "a") && matches("a", "a"));
-        assert!(!matches("a*b*c", "a-c") && !matches("a*a", "a") && !matches("a", "ab"));
-    }
 
     #[test]
     fn every_row_names_known_types_and_properties() {

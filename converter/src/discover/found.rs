@@ -28,6 +28,8 @@ pub(super) struct Origin {
     pub inputs: Vec<(String, String)>,
     /// `--resource` names it.
     pub is_named: bool,
+    /// The read was redirected to another region, so the model is empty.
+    pub is_redirected: bool,
 }
 
 impl Found {

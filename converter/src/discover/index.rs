@@ -13,7 +13,7 @@ use metadata::view::{Property, Resource, Type};
 use value::{Map, Value};
 
 use super::found::{is_own, stem};
-use crate::adopt::sensitive::is_sensitive;
+use crate::secrets::is_credential_name;
 
 /// The services whose names can contain `/`, so that `role/app` is not the resource in `role/app/admin`.
 const PATH_SERVICES: [&str; 7] = ["ecr", "events", "iam", "kms", "logs", "secretsmanager", "ssm"];
@@ -124,7 +124,7 @@ fn scope(resource: Resource) -> impl Iterator<Item = &'static str> {
 /// Returns the strings among the outputs, with those of read-only objects such as `Endpoint.Address`.
 fn outputs(resource: Resource, live: &Map) -> Vec<(Property, String, &str)> {
     let mut outputs = Vec::new();
-    for property in resource.properties().iter().filter(|it| !is_sensitive(it.name())) {
+    for property in resource.properties().iter().filter(|it| !is_credential_name(it.name())) {
         match (live.get(property.name()), property.ty()) {
             (Some(Value::String(text)), Type::String) if !text.is_empty() => {
                 outputs.push((property, property.cfn_name().to_owned(), text.as_str()));

@@ -3,12 +3,17 @@
 use metadata::view::{Resource, Type};
 use provider::lifecycle::Settings;
 use provider::model::place::{Object, Place, Shape};
+use provider::model::requests::CheckFailure;
 use serde_json::Value as Json;
 use value::{Map, Unknown, Value};
 
-use super::defaults;
 use super::found::Found;
-use crate::adopt::{checked, sensitive};
+use super::{defaults, derived, expressible};
+use crate::adopt::checked;
+use crate::secrets::{Detector, is_credential_name};
+
+/// Whether a string stands for another resource of the program.
+pub(super) type IsReference<'a> = &'a dyn Fn(&str) -> bool;
 
 /// It has no `Debug`, because it contains secrets.
 pub(super) struct Inputs {
@@ -17,24 +22,50 @@ pub(super) struct Inputs {
     /// What Check makes of them, and so what the engine stores.
     pub checked: Map,
     /// The reasons for which Check rejects them.
-    pub failures: Vec<String>,
+    pub failures: Vec<CheckFailure>,
+    /// The paths that are omitted, because the SDK or Check would reject AWS's value.
+    pub rejected: Vec<String>,
+    /// The optional passwords that are omitted, because it is unknown whether they are set.
+    pub passwords: Vec<&'static str>,
     /// A key with a line break was omitted, because Pulumi's generators do not escape it.
     pub lacks_keys: bool,
 }
 
+/// Returns the reason if no program can declare a resource.
+pub(super) fn obstacle(found: &Found) -> Option<String> {
+    expressible::prune(&mut found.live(), Object::of(found.resource)).err()
+}
+
 /// `model` lacks the entries of shared lists that are declared elsewhere.
-pub(super) fn of(found: &Found, model: &Json) -> Inputs {
+pub(super) fn of(found: &Found, mut model: Json, is_reference: IsReference<'_>) -> Inputs {
+    derived::remove(found.type_name(), &mut model);
     let mut short = model.clone();
     defaults::remove(found.resource, &mut short);
-    let (inputs, complaints) = attempt(found, &short);
+    let mut best = attempt(found, &short, is_reference);
     // A default can be needed by a rule such as "one of these is required".
-    let complete = Some(model).filter(|model| complaints > 0 && **model != short).map(|model| attempt(found, model));
-    complete.filter(|(_, others)| *others < complaints).map_or(inputs, |(complete, _)| complete)
+    if best.1 > 0 && model != short {
+        best = std::cmp::min_by_key(best, attempt(found, &model, is_reference), |(_, complaints)| *complaints);
+    }
+    let inputs = best.0;
+    // One rejected value would fail the preview of the whole program.
+    let names = inputs.failures.iter().filter_map(|it| it.property.split(['.', '[']).next());
+    let optional: Vec<_> =
+        names.filter_map(|it| found.resource.properties().get(it)).filter(|it| !it.required()).collect();
+    if let Some(members) = short.as_object_mut().filter(|_| !optional.is_empty()) {
+        members.retain(|name, _| optional.iter().all(|it| it.cfn_name() != name));
+        let (mut reduced, _) = attempt(found, &short, is_reference);
+        if reduced.failures.is_empty() {
+            reduced.rejected.extend(optional.iter().map(|it| it.name().to_owned()));
+            return reduced;
+        }
+    }
+    inputs
 }
 
 /// Also returns the number of Check's failures and warnings.
-fn attempt(found: &Found, model: &Json) -> (Inputs, usize) {
-    let (resource, values) = (found.resource, found.to_sdk(model));
+fn attempt(found: &Found, model: &Json, is_reference: IsReference<'_>) -> (Inputs, usize) {
+    let resource = found.resource;
+    let values = found.to_sdk(model);
     let mut program = provider::adopted::imported_inputs(resource, values.clone(), checked::schemas());
     // The key of the parent is write-only in some types.
     for property in resource.properties().iter().filter(|it| it.input() && it.required()) {
@@ -45,54 +76,48 @@ fn attempt(found: &Found, model: &Json) -> (Inputs, usize) {
         }
     }
     let lacks_keys = remove_multiline_keys(&mut program);
-    mark_secrets(resource, &mut program);
+    let rejected = expressible::prune(&mut program, Object::of(resource)).unwrap_or_default();
+    mark_secrets(resource, &mut program, is_reference);
     require(&mut program, Object::of(resource));
-    program.extend(
-        passwords(resource).filter(|it| !values.contains_key(*it)).map(|it| (it.to_owned(), Unknown::String.into())),
-    );
-    let (checked, failures, warnings) = match checked::check(resource, &program, &values, &Settings::default()) {
-        Some(result) => {
-            (result.inputs, result.failures.into_iter().map(|it| it.reason).collect(), result.warnings.len())
-        }
-        None => (program.clone(), Vec::new(), 0),
+    // A password that the user adds before the first `up` counts as applied.
+    let passwords: Vec<_> = passwords(resource).filter(|it| !values.contains_key(*it)).collect();
+    let mut stored = program.clone();
+    stored.extend(passwords.iter().map(|it| ((*it).to_owned(), Unknown::String.into())));
+    let (checked, failures, warnings) = match checked::check(resource, &stored, &values, &Settings::default()) {
+        Some(result) => (result.inputs, result.failures, result.warnings.len()),
+        None => (stored, Vec::new(), 0),
     };
+    program.iter_mut().for_each(|(name, value)| expand_unknown(value, Object::of(resource).member(name).1, 0));
     let complaints = warnings + failures.len();
-    (Inputs { program, checked, failures, lacks_keys }, complaints)
+    (Inputs { program, checked, failures, rejected, passwords, lacks_keys }, complaints)
 }
 
-/// Returns the optional passwords and tokens that AWS never returns, so that it is unknown whether they are set.
-pub(super) fn passwords(resource: Resource) -> impl Iterator<Item = &'static str> {
+/// Returns the optional passwords and tokens that AWS never returns.
+fn passwords(resource: Resource) -> impl Iterator<Item = &'static str> {
     resource.properties().iter().filter_map(move |property| {
         let is_hidden = property.input() && Object::of(resource).place(property).is_write_only();
-        let is_password = sensitive::is_sensitive(property.name()) || property.name() == "secretString";
-        let is_request_token = ["clientToken", "idempotencyToken"].contains(&property.name());
         let is_optional_string = matches!(property.ty(), Type::String) && !property.required();
-        (is_hidden && is_password && !is_request_token && is_optional_string).then_some(property.name())
+        (is_hidden && is_optional_string && is_credential_name(property.name())).then_some(property.name())
     })
 }
 
-/// Marks the values that are secret by their name or by their look.
-pub(super) fn mark_secrets(resource: Resource, members: &mut Map) {
-    let is_secure_parameter = members.get("type").and_then(Value::as_str) == Some("SecureString");
-    sensitive::mark(members, if is_secure_parameter { "secret" } else { "" });
-    members.iter_mut().for_each(|(name, value)| correct_marks(value, Object::of(resource).member(name).1));
+pub(super) fn mark_secrets(resource: Resource, members: &mut Map, is_reference: IsReference<'_>) {
+    Detector { owners: &[resource.cfn_type()], is_public: is_reference }.mark(members, Object::of(resource));
 }
 
-fn correct_marks(value: &mut Value, place: Place) {
-    if let Some(text) = value.unsecret().as_str() {
-        // `credentials` is often the ARN of a role.
-        let is_public = text.is_empty() || text.starts_with("arn:") || matches!(place.ty, Type::Enum(_));
-        let is_secret = (value.is_secret() && !is_public) || looks_secret(text);
-        *value = if is_secret { Value::secret(text) } else { text.into() };
+/// Replaces an unknown object with its required members, because config for a whole object has no type in TypeScript.
+fn expand_unknown(value: &mut Value, place: Place, depth: usize) {
+    const MAX_DEPTH: usize = 32;
+    if value.is_unknown()
+        && depth < MAX_DEPTH
+        && let Shape::Declared(object) = place.shape(&Map::new().into())
+        && matches!(place.ty, Type::Object(_))
+    {
+        let mut members = Map::new();
+        require(&mut members, object);
+        *value = members.into();
     }
-    each_part(value, place, &mut correct_marks);
-}
-
-/// A private key, or a URL with a password.
-fn looks_secret(text: &str) -> bool {
-    let mut authorities = text.split("://").skip(1).filter_map(|rest| rest.split(['/', ' ', '\n', '"']).next());
-    text.contains("PRIVATE KEY-----")
-        || authorities.any(|it| it.split_once('@').is_some_and(|(user, _)| user.contains(':')))
+    each_part(value, place, &mut |part, place| expand_unknown(part, place, depth + 1));
 }
 
 /// Adds the required inputs that the read lacks as unknown.

@@ -1,4 +1,7 @@
-//! `discovery.json`, which lists the resources of a generated program, so that the import adds exactly those.
+//! `discovery.json`, which lists the resources of a generated program, so that the import adds no others.
+
+use std::collections::HashSet;
+use std::path::Path;
 
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
@@ -26,12 +29,15 @@ pub(super) struct Entry {
     pub r#type: String,
     pub id: String,
     pub checksum: String,
+    /// The number of the import guard that it depends on. The programs of earlier releases have none.
+    #[serde(default)]
+    pub guard: Option<u32>,
 }
 
 impl Entry {
-    pub fn new(name: &str, found: &Found, inputs: &Map) -> Self {
+    pub fn new(name: &str, found: &Found, inputs: &Map, guard: u32) -> Self {
         let (name, id) = (name.to_owned(), found.identifier.clone());
-        Self { name, r#type: found.type_name().to_owned(), id, checksum: checksum(inputs) }
+        Self { name, r#type: found.type_name().to_owned(), id, checksum: checksum(inputs), guard: Some(guard) }
     }
 }
 
@@ -48,6 +54,11 @@ impl Manifest {
         let message =
             format!("according to {FILE}, the program is for account {} and region {}", self.account, self.region);
         Err(error(None, message, "select them with --profile and --region, or convert into a new directory"))
+    }
+
+    /// Returns the names of the resources that the user has not removed from the program in `directory`.
+    pub fn declared_in(&self, directory: &Path) -> HashSet<&str> {
+        super::declared::among(&self.resources.iter().map(|entry| entry.name.as_str()).collect(), directory)
     }
 
     pub fn import_command(&self) -> String {

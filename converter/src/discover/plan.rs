@@ -6,11 +6,25 @@ use metadata::view::{Operation, Resource};
 
 use super::selection::Selection;
 use super::sources::{self, Source};
-use super::{aws_created, shared_lists};
+use super::{aws_created, shared_lists, stacks};
 
 /// The beginnings of the IAM actions that change nothing. Some schemas list others for a read, such as `iam:PassRole`.
 const READ_VERBS: [&str; 10] =
     ["BatchDescribe", "BatchGet", "Describe", "Get", "Head", "List", "Lookup", "Read", "Search", "View"];
+
+/// The beginnings of the actions that read the contents of buckets and tables, in lower case. Some schemas list them for the
+/// files and items that a resource is created from.
+const CONTENTS: [&str; 9] = [
+    "dynamodb:batchgetitem",
+    "dynamodb:getitem",
+    "dynamodb:getrecords",
+    "kinesis:getrecords",
+    "s3:getobject",
+    "s3:listbucket",
+    "s3:listobjects",
+    "s3tables:gettabledata",
+    "s3vectors:getvectors",
+];
 
 pub(super) struct Plan {
     /// The selected types, and those that lead to them or reveal their owner.
@@ -19,6 +33,8 @@ pub(super) struct Plan {
     pub unlisted: Vec<&'static str>,
     /// The selected types that are searched only if `--type` names them.
     pub on_request: Vec<&'static str>,
+    /// The types of `--resource`.
+    named: Vec<&'static str>,
 }
 
 impl Plan {
@@ -46,7 +62,8 @@ impl Plan {
             let reached: Vec<_> = all.extract_if(.., |_, sources| sources.iter().any(is_reached)).collect();
             if reached.is_empty() {
                 let unlisted = selected.into_iter().filter(|name| !sources.contains_key(name)).collect();
-                return Self { sources, unlisted, on_request };
+                let named = selection.resources.iter().map(|(name, _)| *name).collect();
+                return Self { sources, unlisted, on_request, named };
             }
             sources.extend(reached);
         }
@@ -58,14 +75,19 @@ impl Plan {
             .any(|name| self.sources.contains_key(name))
     }
 
+    pub fn has_global_types(&self) -> bool {
+        self.sources.keys().chain(&self.named).any(|name| stacks::spans_regions(name))
+    }
+
     /// Returns the actions that only read, and the others that the handlers' schemas list.
-    pub fn actions(&self, selection: &Selection) -> (BTreeSet<String>, BTreeSet<String>) {
+    pub fn actions(&self) -> (BTreeSet<String>, BTreeSet<String>) {
         let listed = self.sources.keys().flat_map(|name| [(*name, Operation::List), (*name, Operation::Read)]);
-        let named = selection.resources.iter().map(|(name, _)| (*name, Operation::Read));
+        let named = self.named.iter().map(|name| (*name, Operation::Read));
         let handlers =
             listed.chain(named).filter_map(|(name, it)| Some(actions(generated::resource_by_cfn(name)?, it)));
         let mut own = STACK_ACTIONS.to_vec();
         own.extend(NETWORK_ACTIONS.iter().filter(|_| self.needs_default_network()));
+        own.extend(self.has_global_types().then_some(REGIONS_ACTION));
         handlers.flatten().chain(own.into_iter().map(str::to_owned)).partition(|action| {
             action.split_once(':').is_some_and(|(_, name)| {
                 READ_VERBS.iter().any(|verb| name.get(..verb.len()).is_some_and(|it| it.eq_ignore_ascii_case(verb)))
@@ -75,6 +97,7 @@ impl Plan {
 }
 
 pub(super) const STACK_ACTIONS: [&str; 2] = ["cloudformation:DescribeStacks", "cloudformation:ListStackResources"];
+pub(super) const REGIONS_ACTION: &str = "ec2:DescribeRegions";
 pub(super) const NETWORK_ACTIONS: [&str; 3] = ["ec2:DescribeRouteTables", "ec2:DescribeSubnets", "ec2:DescribeVpcs"];
 
 /// Returns the IAM actions for a list or a read.
@@ -84,7 +107,12 @@ pub(super) fn actions(resource: Resource, operation: Operation) -> Vec<String> {
     // Some schemas write `EC2:`.
     let normalize =
         |action: &str| action.trim().split_once(':').map(|(it, name)| format!("{}:{name}", it.to_lowercase()));
-    [call].into_iter().chain(handler.permissions.iter()).filter_map(normalize).collect()
+    // HeadBucket needs `s3:ListBucket`.
+    let is_needed = |action: &String| {
+        (resource.cfn_type() == "AWS::S3::Bucket" && action == "s3:ListBucket")
+            || !CONTENTS.iter().any(|start| action.to_lowercase().starts_with(start))
+    };
+    [call].into_iter().chain(handler.permissions.iter()).filter_map(normalize).filter(is_needed).collect()
 }
 
 #[cfg(test)]
@@ -114,9 +142,13 @@ mod tests {
     }
 
     #[test]
-    fn policy_has_no_action_that_writes() {
-        let (plan, selection) = plan(&[]);
-        let (reads, others) = plan.actions(&selection);
+    fn policy_neither_writes_nor_reads_contents() {
+        let (reads, others) = plan(&[]).0.actions();
+        let is_content = |it: &&String| ["s3:getobject", "item"].iter().any(|part| it.to_lowercase().ends_with(part));
+        assert_eq!(
+            reads.iter().filter(is_content).find(|it| it.starts_with("s3:") || it.starts_with("dynamodb:")),
+            None
+        );
         assert!(["s3:ListAllMyBuckets", "apigateway:GET", "ec2:DescribeVpcs"].iter().all(|it| reads.contains(*it)));
         assert!(
             others.contains("iam:PassRole") && !reads.iter().any(|it| it.contains(":Create") || it.ends_with(":*"))

@@ -1,6 +1,6 @@
 //! Writes the kept resources as a template, for the translator, and as imports.
 
-use std::collections::{BTreeMap, HashMap, HashSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
 use provider::adopted::Adopted;
 use provider::model::place::Object;
@@ -11,16 +11,23 @@ use super::index::Index;
 use super::inputs::{self, Inputs};
 use super::links::{Linker, Reference};
 use super::shared_lists::{self, Filler};
-use super::{Discovery, manifest};
+use super::{Discovery, guard, manifest};
 use crate::adopt::{Import, ignored, literal};
 use crate::diagnostic::{Diagnostics, Location, warning};
 use crate::template::{Expr, ExprKind, Resource, Supplied, Template};
+
+const HEADER: &str = concat!(
+    "These resources exist. Outside YAML, this program needs the SDK of aws-native ",
+    env!("CARGO_PKG_VERSION"),
+    ", which its `make sdk` generates. A published SDK may lack types and inputs."
+);
 
 /// Builds the declarations of one discovery.
 pub(super) struct Builder<'a> {
     discovery: &'a Discovery,
     /// The keys of the kept resources.
     index: Index,
+    identifiers: HashSet<&'a str>,
 }
 
 impl<'a> Builder<'a> {
@@ -29,10 +36,15 @@ impl<'a> Builder<'a> {
         for position in discovery.kept() {
             let found = &discovery.found[position];
             let mut live = found.live();
-            inputs::mark_secrets(found.resource, &mut live);
+            inputs::mark_secrets(found.resource, &mut live, &|_| true);
             index.add(position, found.resource, &live);
         }
-        Self { discovery, index }
+        let identifiers = discovery.kept().map(|it| discovery.found[it].identifier.as_str()).collect();
+        Self { discovery, index, identifiers }
+    }
+
+    fn is_reference(&self, text: &str) -> bool {
+        self.index.unique(text).is_some() || self.identifiers.contains(text)
     }
 
     fn inputs(&self, position: usize) -> Inputs {
@@ -51,21 +63,25 @@ impl<'a> Builder<'a> {
             })
             .collect();
         shared_lists::remove_entries(found.type_name(), &mut model, &fillers, &|id| self.index.unique(id).is_some());
-        inputs::of(found, &model)
+        inputs::of(found, model, &|text| self.is_reference(text))
     }
 
     /// Returns the import of a resource, and the checksum of its inputs.
     pub fn import(&self, position: usize, name: &str) -> (Import, String) {
         let (found, checked) = (&self.discovery.found[position], self.inputs(position).checked);
         let (checksum, mut live) = (manifest::checksum(&checked), found.live());
-        inputs::mark_secrets(found.resource, &mut live);
+        inputs::mark_secrets(found.resource, &mut live, &|text| self.is_reference(text));
         let Adopted { inputs, outputs } = Adopted::resource(found.resource, checked, live, &self.discovery.region);
         let (token, id) = (found.resource.token().to_owned(), Some(found.identifier.clone()));
         (Import { token, name: name.to_owned(), id, parent: None, inputs, outputs }, checksum)
     }
 
-    /// Returns the template, and its resources for the manifest.
-    pub fn template(&self, diagnostics: &mut Diagnostics) -> (Template, Vec<manifest::Entry>) {
+    /// Returns the template, and its resources for the manifest. `guard_of` returns the number of a resource's import guard.
+    pub fn template(
+        &self,
+        guard_of: &dyn Fn(&str) -> u32,
+        diagnostics: &mut Diagnostics,
+    ) -> (Template, Vec<manifest::Entry>) {
         let Discovery { found: all, names, relations, .. } = self.discovery;
         let linker = Linker { index: &self.index, relations };
         let (mut drafts, mut entries) = (HashMap::new(), Vec::new());
@@ -73,12 +89,24 @@ impl<'a> Builder<'a> {
         let mut users = HashSet::new();
         for position in self.discovery.kept() {
             let (found, name) = (&all[position], &names[position]);
-            let Inputs { program, checked, failures, lacks_keys } = self.inputs(position);
-            entries.push(manifest::Entry::new(name, found, &checked));
+            let Inputs { program, checked, failures, rejected, passwords, lacks_keys } = self.inputs(position);
+            entries.push(manifest::Entry::new(name, found, &checked, guard_of(name)));
             for failure in failures {
-                let message = format!("the provider will reject a value that AWS returned for `{name}`: {failure}");
+                let message =
+                    format!("the provider will reject a value that AWS returned for `{name}`: {}", failure.reason);
                 diagnostics.report(warning(None, message, "correct or remove that input in the program"));
             }
+            let mut comments = Vec::new();
+            for path in rejected {
+                let message = format!("`{name}` omits `{path}`, because the SDK or the provider rejects AWS's value");
+                diagnostics.report(warning(
+                    None,
+                    message,
+                    "it stays in AWS, but a replacement or a copy would lack it",
+                ));
+                comments.push(format!("{path}: omitted, because the SDK or the provider rejects AWS's value."));
+            }
+            comments.extend(passwords.iter().map(|it| format!("AWS does not return {it}. If it is set, add it as a secret before you replace or copy this resource.")));
             if lacks_keys {
                 let message = format!("`{name}` has a key with a line break, which a generated program cannot contain");
                 diagnostics.report(warning(None, message, "add it by hand if you want to manage it; it stays in AWS"));
@@ -92,11 +120,12 @@ impl<'a> Builder<'a> {
             }
             edges[position] =
                 strengths.into_iter().map(|(target, strength)| Edge { target, strength, is_dropped: false }).collect();
-            drafts.insert(position, (program, references));
+            drafts.insert(position, (program, references, comments));
         }
-        let mut resources = Vec::new();
+        let guards: BTreeSet<_> = entries.iter().filter_map(|entry| entry.guard).collect();
+        let mut resources: Vec<_> = guards.into_iter().map(|number| guard::declaration(number, location())).collect();
         for position in cycles::order(self.discovery.kept(), &mut edges) {
-            let Some((program, mut references)) = drafts.remove(&position) else { continue };
+            let Some((program, mut references, comments)) = drafts.remove(&position) else { continue };
             let dropped: Vec<_> =
                 edges[position].iter().filter(|edge| edge.is_dropped).map(|edge| edge.target).collect();
             references.retain(|reference| dropped.binary_search(&reference.link.target).is_err());
@@ -104,7 +133,8 @@ impl<'a> Builder<'a> {
             let cycles = dropped
                 .iter()
                 .map(|it| format!("Names {} by value, because a reference would form a cycle.", names[*it]));
-            resource.comments.extend(cycles);
+            resource.comments.extend(comments.into_iter().chain(cycles));
+            resource.depends_on.push(guard::name(guard_of(&resource.name)));
             let is_used_by = |type_name: &str| users.contains(&(position, type_name));
             for (path, manager) in ignored::paths(&resource.type_name, &program.into(), &|_| false, &is_used_by) {
                 resource.comments.push(ignored::comment(&path, manager));
@@ -113,19 +143,19 @@ impl<'a> Builder<'a> {
             resources.push(resource);
         }
         if let Some(first) = resources.first_mut() {
-            first.comments.insert(0, "These resources exist. Import them before the first `pulumi up`.".to_owned());
+            first.comments.insert(0, HEADER.to_owned());
         }
         (Template { resources, ..Template::default() }, entries)
     }
 
     fn declaration(&self, position: usize, program: &Map, references: &[Reference]) -> Resource {
         let (found, name) = (&self.discovery.found[position], &self.discovery.names[position]);
-        let at = Location { file: manifest::FILE.into(), line: 1, column: 1 };
+        let at = location();
         let mut by_path = HashMap::<_, Vec<_>>::new();
         references.iter().for_each(|reference| by_path.entry(reference.path.to_string()).or_default().push(reference));
         let mut replace = |value: &Value, path: &PropertyPath| {
             if value.is_secret() || value.is_unknown() {
-                return Some(config(found.resource, name, path, value));
+                return Some(config(name, path, value));
             }
             Some(self.with_references(value.as_str()?, by_path.get(&path.to_string())?, &at))
         };
@@ -145,23 +175,7 @@ impl<'a> Builder<'a> {
         // The name comes first, where a reader looks for it.
         let own = found.resource.auto_name().and_then(|name| found.resource.properties().get(name.property));
         properties.sort_by_key(|(key, _)| own.is_none_or(|own| own.cfn_name() != key));
-        Resource {
-            name: name.clone(),
-            type_name: found.type_name().to_owned(),
-            origin: None,
-            condition: None,
-            for_each: None,
-            properties,
-            depends_on: Vec::new(),
-            // The default would retain a database, as CloudFormation does.
-            deletion_policy: Some(Expr { at: at.clone(), kind: ExprKind::String("Delete".to_owned()) }),
-            update_replace_policy: None,
-            unsupported: Vec::new(),
-            comments,
-            ignored: Vec::new(),
-            is_protected: true,
-            at,
-        }
+        Resource { properties, comments, ..resource(name.clone(), found.type_name(), at.clone()) }
     }
 
     /// `references` are in the order of their ranges.
@@ -179,17 +193,40 @@ impl<'a> Builder<'a> {
     }
 }
 
+fn location() -> Location {
+    Location { file: manifest::FILE.into(), line: 1, column: 1 }
+}
+
+/// Returns a protected declaration without properties.
+pub(super) fn resource(name: String, type_name: &str, at: Location) -> Resource {
+    Resource {
+        name,
+        type_name: type_name.to_owned(),
+        origin: None,
+        condition: None,
+        for_each: None,
+        properties: Vec::new(),
+        depends_on: Vec::new(),
+        // The default would retain a database, as CloudFormation does.
+        deletion_policy: Some(Expr { at: at.clone(), kind: ExprKind::String("Delete".to_owned()) }),
+        update_replace_policy: None,
+        unsupported: Vec::new(),
+        comments: Vec::new(),
+        ignored: Vec::new(),
+        is_protected: true,
+        is_guard: false,
+        at,
+    }
+}
+
 /// Returns the secret config for a value that is secret or that AWS does not return.
-fn config(resource: metadata::view::Resource, name: &str, path: &PropertyPath, value: &Value) -> ExprKind {
+fn config(name: &str, path: &PropertyPath, value: &Value) -> ExprKind {
     let mut keys =
         path.segments().iter().filter_map(|it| if let Segment::Key(key) = it { Some(key.as_str()) } else { None });
     let last = keys.next_back().unwrap_or_default();
-    let is_optional =
-        value.is_unknown() && path.segments().len() == 1 && inputs::passwords(resource).any(|it| it == last);
-    let description = match (value.is_unknown(), is_optional) {
-        (false, _) => format!("the value that AWS has as the input `{path}` of `{name}`"),
-        (true, false) => format!("the current value of `{path}` of `{name}`, which AWS does not return"),
-        (true, true) => format!("the current value of `{path}` of `{name}`, if it has one and you want to manage it"),
+    let description = match value.is_unknown() {
+        false => format!("the value that AWS has as the input `{path}` of `{name}`"),
+        true => format!("the current value of `{path}` of `{name}`, which AWS does not return"),
     };
-    ExprKind::Supplied(Box::new(Supplied { name: format!("{name} {last}"), description, is_secret: true, is_optional }))
+    ExprKind::Supplied(Box::new(Supplied { name: format!("{name} {last}"), description, is_secret: true }))
 }

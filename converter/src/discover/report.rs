@@ -1,10 +1,13 @@
 //! Presents a discovery as a table, as JSON, or as the warnings of a conversion.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Value as Json, json};
 
 use super::Discovery;
+use super::coverage::Status;
+use super::found::service;
+use super::problem::Cause;
 use super::selection::Owner;
 use super::verdicts::Reason;
 use crate::diagnostic::{Diagnostics, warning};
@@ -36,7 +39,8 @@ impl Discovery {
             "stopped": self.stopped,
             "resources": kept.collect::<Json>(),
             "leftOut": left_out.collect::<Json>(),
-            "problems": self.problems,
+            "problems": Vec::from_iter(self.open_problems()),
+            "types": self.coverage(),
             "notSearched": {"unlisted": self.plan.unlisted, "onRequest": self.plan.on_request},
         })
     }
@@ -63,12 +67,29 @@ impl Discovery {
         if !skipped.is_empty() {
             lines.push(format!("\nNot searched: {}. `--json` lists them.", skipped.join(", and ")));
         }
+        let unused = self.problems.iter().filter(|it| it.cause == Cause::Unavailable);
+        let unused = Vec::from_iter(unused.map(|it| service(it.subject)).collect::<BTreeSet<_>>());
+        if !unused.is_empty() {
+            lines.push(format!("\nNot enabled in this account: {}. `--json` has their errors.", unused.join(", ")));
+        }
+        let gaps = self.gaps();
+        if !gaps.is_empty() {
+            lines.push("\nNo search finds more of these; add what is missing with `--resource TYPE=ID`:".to_owned());
+            lines.extend(gaps.iter().map(|line| format!("  {line}")));
+        }
         if !self.is_complete() {
             lines.push("\nThe result is partial:".to_owned());
             lines.extend(self.stopped.iter().map(|cause| format!("  The search stopped early: {cause}")));
-            lines.extend(self.problems.iter().map(|it| format!("  {}\n    next step: {}", it.summary(), it.help())));
+            lines.extend(self.open_problems().map(|it| format!("  {}\n    next step: {}", it.summary(), it.help())));
         }
         lines.join("\n") + "\n"
+    }
+
+    /// Returns a line for each type with a gap that neither permissions nor another run can close.
+    fn gaps(&self) -> Vec<String> {
+        let gaps = self.coverage().into_iter().filter(|it| it.needs_a_line);
+        let status = |status| if status == Status::Partly { "partly searched" } else { "not searched" };
+        gaps.map(|it| format!("{}: {}: {}", it.r#type, status(it.status), it.reason.unwrap_or_default())).collect()
     }
 
     /// Returns a line for each reason, with the flag or the command that gets those resources.
@@ -83,6 +104,11 @@ impl Discovery {
                 if inherited > 0 { format!(", {inherited} of them as parts of its resources") } else { String::new() };
             match owner {
                 Owner::Aws => format!("{all} created by AWS: {detail} (--include aws)"),
+                Owner::Account => format!("{all} for {detail}{parts} (--include account)"),
+                Owner::Controller => format!("{all} run by {detail}{parts} (--include controller)"),
+                Owner::Region => format!("{all} in {detail} (--region)"),
+                Owner::Excluded => format!("{all} with the tag {detail}{parts} (--exclude-tag)"),
+                Owner::Unsupported => format!("{all} that no program can declare: {detail}"),
                 Owner::Pulumi => format!("{all} in the Pulumi state {detail}{parts} (--include pulumi)"),
                 Owner::Cloudformation => format!(
                     "{all} owned by the stack {}{parts}; adopt it with `pulumi convert --from cloudformation --language \
@@ -110,16 +136,24 @@ impl Discovery {
         let shared = self.kept().filter(|it| self.verdicts[*it].shared_with.is_some());
         let shared: Vec<_> = shared.map(|it| self.names[it].as_str()).collect();
         if !shared.is_empty() {
-            let message =
-                format!("another stack also manages {}: {}", count(shared.len(), "resource"), examples(&shared));
+            let message = format!(
+                "another stack or owner also manages {}: {}",
+                count(shared.len(), "resource"),
+                examples(&shared)
+            );
             let help = "retain and remove them there, or a deletion in either stack deletes them for both";
             diagnostics.report(warning(None, message, help));
         }
-        for problem in self.problems.iter().take(MAX_WARNINGS) {
+        let gaps = self.gaps();
+        if !gaps.is_empty() {
+            let message = format!("the search may have missed resources:\n  {}", gaps.join("\n  "));
+            diagnostics.report(warning(None, message, "add each with `--resource TYPE=ID`"));
+        }
+        for problem in self.open_problems().take(MAX_WARNINGS) {
             diagnostics.report(warning(None, problem.summary(), problem.help()));
         }
         if !self.is_complete() {
-            let cause = self.stopped.clone().unwrap_or_else(|| count(self.problems.len(), "problem"));
+            let cause = self.stopped.clone().unwrap_or_else(|| count(self.open_problems().count(), "problem"));
             let help = "`pulumi-converter-cloudformation discover` with the same filters lists every problem";
             diagnostics.conclude(warning(None, format!("the discovery is partial: {cause}"), help));
         }

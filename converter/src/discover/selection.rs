@@ -24,18 +24,27 @@ pub(crate) struct Filters {
     /// Add one resource by its id, also of a type that cannot be listed
     #[arg(long = "resource", value_name = "TYPE=ID")]
     pub resources: Vec<String>,
+    /// Do not search these types
+    #[arg(long = "exclude-type", value_name = "TYPE", value_delimiter = ',')]
+    pub excluded_types: Vec<String>,
+    /// Do not search the types of these services
+    #[arg(long = "exclude-service", value_name = "SERVICE", value_delimiter = ',')]
+    pub excluded_services: Vec<String>,
+    /// Leave out the resources with any of these tags, and their parts
+    #[arg(long = "exclude-tag", value_name = "KEY[=VALUE]")]
+    pub excluded_tags: Vec<String>,
     /// Leave out the resources in this output of `pulumi stack export`
     #[arg(long = "state", value_name = "FILE")]
     pub states: Vec<PathBuf>,
     /// Keep what would be left out
     #[arg(long, value_name = "OWNER", value_delimiter = ',')]
     pub include: Vec<Owner>,
-    /// The longest wait for one request, with its retries [default: 60]
+    /// The longest wait for one request, and for any success while requests are throttled [default: 60]
     #[arg(long, value_name = "SECONDS", value_parser = clap::value_parser!(u16).range(1..))]
     pub timeout: Option<u16>,
 }
 
-/// The party that manages a resource which is left out.
+/// The party that manages a resource which is left out, or another cause that no `--include` lifts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, clap::ValueEnum, serde::Serialize)]
 #[serde(rename_all = "lowercase")]
 pub(crate) enum Owner {
@@ -45,6 +54,19 @@ pub(crate) enum Owner {
     Cloudformation,
     /// What AWS creates by itself
     Aws,
+    /// What another account or the organization owns, and the caller's own user
+    Account,
+    /// What a controller runs, such as one of Kubernetes
+    Controller,
+    /// It belongs to another region.
+    #[value(skip)]
+    Region,
+    /// `--exclude-tag` matches it.
+    #[value(skip)]
+    Excluded,
+    /// No program can declare it.
+    #[value(skip)]
+    Unsupported,
 }
 
 impl Filters {
@@ -60,6 +82,9 @@ impl Filters {
             ("--service", &self.services),
             ("--tag", &self.tags),
             ("--resource", &self.resources),
+            ("--exclude-type", &self.excluded_types),
+            ("--exclude-service", &self.excluded_services),
+            ("--exclude-tag", &self.excluded_tags),
             ("--state", &states),
             ("--include", &owners.collect()),
         ];
@@ -88,6 +113,7 @@ pub(super) struct Selection {
     pub resources: BTreeSet<Key>,
     /// The accepted values of each key, where `None` is any value.
     tags: BTreeMap<String, Vec<Option<String>>>,
+    excluded_tags: Vec<(String, Option<String>)>,
     pub include: Vec<Owner>,
 }
 
@@ -115,11 +141,30 @@ impl Selection {
             selection.types.extend(generated::resources().map(Resource::cfn_type));
         }
         selection.types.extend(&selection.named_types);
+        for name in &filters.excluded_types {
+            selection.types.remove(find_type(name)?.cfn_type());
+        }
+        for name in &filters.excluded_services {
+            find_service(name)?.iter().for_each(|name| _ = selection.types.remove(name));
+        }
+        for text in &filters.excluded_tags {
+            let (key, value) = parse_tag(text)?;
+            selection.excluded_tags.push((key.to_owned(), value.map(str::to_owned)));
+        }
         Ok(selection)
     }
 
     pub fn has_tags(&self) -> bool {
         !self.tags.is_empty()
+    }
+
+    /// Returns the key of the first excluded tag among `tags`.
+    pub fn excluded_key(&self, tags: &[(String, String)]) -> Option<String> {
+        let mut excluded = self.excluded_tags.iter();
+        let found = excluded.find(|(key, value)| {
+            tags.iter().any(|(name, actual)| name == key && value.as_ref().is_none_or(|value| value == actual))
+        });
+        found.map(|(key, _)| key.clone())
     }
 
     pub fn accepts(&self, tags: &[(String, String)]) -> bool {

@@ -2,38 +2,59 @@
 
 use std::collections::HashMap;
 
+use provider::aws::Inventory;
 use serde_json::Value as Json;
 
 use super::found::Found;
+use super::twins;
 use crate::adopt::cloudformation::Owned;
 use crate::physical_id;
 
-/// The resources of the region's stacks. A stack's name is that of its root.
+/// Whether a stack of another region can own a resource of this type.
+pub(super) fn spans_regions(type_name: &str) -> bool {
+    Inventory::is_global(type_name) || ["AWS::DynamoDB::GlobalTable", "AWS::DynamoDB::Table"].contains(&type_name)
+}
+
+/// The resources of stacks. A stack goes by the name of its root, or in another region by that root's ARN.
 #[derive(Default)]
 pub(super) struct Stacks {
     /// The stacks that have a physical id, by type.
     members: HashMap<(String, String), Vec<String>>,
     /// By ARN.
     roots: HashMap<String, String>,
-    /// The region, unless its stacks could not be listed.
-    region: Option<String>,
+    /// The regions whose stacks were listed.
+    regions: Vec<String>,
 }
 
 impl Stacks {
-    pub fn new(stacks: Vec<Owned>, region: &str) -> Self {
-        let mut index = Self { region: Some(region.to_owned()), ..Self::default() };
+    pub fn add_own_region(&mut self, mut stacks: Vec<Owned>, region: &str) {
+        stacks.iter_mut().for_each(|it| it.root = crate::template::stack_name(&it.root).to_owned());
+        self.add(stacks, region);
+    }
+
+    pub fn add_other_region(&mut self, mut stacks: Vec<Owned>, region: &str) {
+        // A plain table of the same name in another region is another table.
+        let is_shared = |name: &str| spans_regions(name) && name != "AWS::DynamoDB::Table";
+        stacks.iter_mut().for_each(|it| it.members.retain(|member| is_shared(&member.type_name)));
+        self.add(stacks, region);
+    }
+
+    fn add(&mut self, stacks: Vec<Owned>, region: &str) {
+        self.regions.push(region.to_owned());
         for Owned { id, root, members } in stacks {
             for member in members {
-                index.members.entry((member.type_name, member.physical_id)).or_default().push(root.clone());
+                self.members.entry((member.type_name, member.physical_id)).or_default().push(root.clone());
             }
-            index.roots.insert(id, root);
+            self.roots.insert(id, root);
         }
-        index
     }
 
     /// `of_parents` are the stacks that own the resource's parents.
     pub fn owner(&self, found: &Found, model: &Json, of_parents: &[&str]) -> Option<String> {
-        let listing = |id: &str| self.members.get(&(found.type_name().to_owned(), id.to_owned())).into_iter().flatten();
+        let listing = |id: &str| {
+            let keys = twins::of(found.type_name()).into_iter().map(|name| (name.to_owned(), id.to_owned()));
+            keys.filter_map(|key| self.members.get(&key)).flatten().collect::<Vec<_>>().into_iter()
+        };
         let is_set = |name: &str| model.get(name).is_some_and(|value| !matches!(value.as_str(), Some("" | "default")));
         let by_physical_id = || {
             let id = physical_id::computed(found.resource, &is_set, &found.identifier, model)?;
@@ -47,11 +68,10 @@ impl Stacks {
         listing(&found.identifier).next().or_else(by_physical_id).cloned().or_else(|| self.by_tag(found, model))
     }
 
-    /// A resource keeps its tags when its stack is deleted, so they count unless that is known. The stack of a role can be
-    /// in another region, and is then named by its ARN.
+    /// A resource keeps its tags when its stack is deleted, so they count unless that is known.
     fn by_tag(&self, found: &Found, model: &Json) -> Option<String> {
         let (_, id) = found.tags(model).into_iter().find(|(key, _)| key == "aws:cloudformation:stack-id")?;
-        let is_listed = self.region.as_deref().is_some_and(|region| id.split(':').nth(3) == Some(region));
+        let is_listed = self.regions.iter().any(|region| id.split(':').nth(3) == Some(region));
         self.roots.get(&id).cloned().or((!is_listed).then_some(id))
     }
 }

@@ -1,15 +1,19 @@
 //! Reads the resources of Pulumi states.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 use std::fs::File;
 use std::io::Read as _;
 use std::path::{Path, PathBuf};
 
+use metadata::view::Operation;
+use provider::aws::Inventory;
+use provider::compare::arn::{is_arn, same_resource};
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 use serde_json::Value as Json;
 
-use super::found::Found;
+use super::found::{Found, is_own, noun, service};
+use super::twins;
 use crate::diagnostic::{Diagnostic, error};
 
 const MAX_BYTES: u64 = 256 << 20;
@@ -18,14 +22,17 @@ const EXPORT_HELP: &str = "write it with `pulumi stack export --file FILE`";
 /// The file that lists each resource.
 #[derive(Default)]
 pub(super) struct States {
-    /// By type and id, with the ARN and the region where the state has them.
-    native: HashMap<(&'static str, String), Vec<Listed>>,
-    /// The ARNs and generated ids of other providers' resources.
-    foreign: HashMap<String, String>,
+    entries: Vec<Listed>,
+    /// The positions of the entries, by the last segment of each part of their id and of their ARN.
+    by_tail: HashMap<String, Vec<usize>>,
 }
 
 struct Listed {
     file: String,
+    /// The type, if the entry is this provider's.
+    native: Option<&'static str>,
+    token: String,
+    id: String,
     arn: Option<String>,
     region: Option<String>,
 }
@@ -111,37 +118,95 @@ impl States {
             let outputs = entry.outputs.unwrap_or_default();
             let [arn, region] = [&outputs.arn, &outputs.region].map(|it| it.as_str().map(str::to_owned));
             let extension = || generated::resource_by_cfn(outputs.r#type.as_str()?);
-            match generated::resource(&entry.r#type).or_else(extension) {
-                Some(resource) => {
-                    let listed = Listed { file: file.to_owned(), arn, region };
-                    self.native.entry((resource.cfn_type(), entry.id)).or_default().push(listed);
-                }
-                // Another provider's id may be a mere name, but not if it looks like `rtb-0a1b2c3d`.
-                None => {
-                    let is_generated = entry
-                        .id
-                        .rsplit_once('-')
-                        .is_some_and(|(_, it)| it.len() >= 8 && it.bytes().all(|it| it.is_ascii_hexdigit()));
-                    let id = Some(entry.id).filter(|id| is_generated || id.starts_with("arn:"));
-                    self.foreign.extend(arn.into_iter().chain(id).map(|key| (key, file.to_owned())));
-                }
-            }
+            let native = generated::resource(&entry.r#type).or_else(extension).map(|it| it.cfn_type());
+            let tails: HashSet<_> = entry.id.split('|').chain(arn.as_deref()).map(tail).collect();
+            tails.into_iter().for_each(|tail| self.by_tail.entry(tail).or_default().push(self.entries.len()));
+            self.entries.push(Listed { file: file.to_owned(), native, token: entry.r#type, id: entry.id, arn, region });
         }
         Ok(())
     }
 
     /// Returns the file that lists a resource. One with the same name in another account or region does not count.
-    pub fn file_of(&self, found: &Found, model: &Json, region: &str) -> Option<&str> {
-        let arn = found.arn(model);
-        let is_same = |listed: &&Listed| {
-            listed.region.as_deref().is_none_or(|it| it == region)
-                && listed.arn.as_deref().zip(arn).is_none_or(|(a, b)| a == b)
+    pub fn file_of(&self, found: &Found, model: &Json, account: &str, region: &str) -> Option<&str> {
+        let arn = found.arn(model).map(without_wildcard);
+        let is_here = |listed: &&Listed| {
+            let field = |position| listed.arn.as_deref()?.split(':').nth(position).filter(|it| !it.is_empty());
+            let is_in_region = listed.region.as_deref().or(field(3)).is_none_or(|it| it == region);
+            let is_in_place =
+                (is_in_region || spans_regions(found.type_name(), listed)) && field(4).is_none_or(|it| it == account);
+            is_in_place || (arn.is_some() && listed.arn.as_deref().map(without_wildcard) == arn)
         };
-        let native = self.native.get(&found.key()).and_then(|listed| listed.iter().find(is_same)).map(|it| &it.file);
-        // Cloud Control ends the ARN of a log group with `:*`.
-        let keys = arn.map(|arn| arn.trim_end_matches(":*")).into_iter().chain([found.identifier.as_str()]);
-        native.or_else(|| keys.into_iter().find_map(|key| self.foreign.get(key))).map(String::as_str)
+        let positions = found.identifier.split('|').chain(arn).filter_map(|it| self.by_tail.get(&tail(it))).flatten();
+        let mut candidates = positions.map(|it| &self.entries[*it]).filter(is_here);
+        let listed = candidates.find(|listed| match listed.native {
+            Some(native) => {
+                twins::of(found.type_name()).contains(&native) && has_same_parts(&listed.id, &found.identifier)
+            }
+            None => listed.is_foreign_entry_of(found, arn),
+        });
+        listed.map(|it| it.file.as_str())
     }
+}
+
+impl Listed {
+    /// Another provider's id is often a mere name, so the service must agree, and the ARN if both have one.
+    fn is_foreign_entry_of(&self, found: &Found, arn: Option<&str>) -> bool {
+        let own_arn = self.arn.as_deref().or(Some(self.id.as_str()).filter(|it| is_arn(it))).map(without_wildcard);
+        let has_same_noun =
+            self.token.rsplit(':').next().is_some_and(|it| it.eq_ignore_ascii_case(noun(found.type_name())));
+        match own_arn.zip(arn) {
+            Some((one, other)) if one == other => return true,
+            Some(_) if !has_same_noun => return false,
+            _ => {}
+        }
+        let is_key = |part: &str| is_same(&self.id, part) || own_arn.is_some_and(|it| is_same(it, part));
+        let parts: Vec<_> = found.identifier.split('|').collect();
+        // Many APIs have a stage `prod`, so the own key of a child counts only together with the keys of its parents.
+        let has_all = parts.iter().all(|part| self.id.contains(part) || own_arn.is_some_and(|it| it.contains(part)));
+        let mut named = found.resource.primary_identifier().iter().zip(&parts);
+        let is_match =
+            named.any(|(name, part)| is_key(part) && (parts.len() == 1 || has_all || !is_own(found.resource, name)));
+        is_match && (self.has_service_of(found) || is_generated(&self.id))
+    }
+
+    /// Compares the module of `aws:route53/zone:Zone`, and the service in the ARN, with the type's service and IAM prefixes.
+    fn has_service_of(&self, found: &Found) -> bool {
+        let module = self.token.split([':', '/']).nth(1).unwrap_or_default();
+        let of_arn = self.arn.as_deref().and_then(|it| it.split(':').nth(2)).unwrap_or(module);
+        let own = service(found.type_name()).to_ascii_lowercase();
+        let actions = found.resource.handler(Operation::List).into_iter().flat_map(|it| it.permissions.iter());
+        let mut prefixes = actions.filter_map(|it| it.split(':').next()).chain([own.as_str()]);
+        module.starts_with(&own)
+            || prefixes.any(|it| it.eq_ignore_ascii_case(module) || it.eq_ignore_ascii_case(of_arn))
+    }
+}
+
+fn spans_regions(type_name: &str, listed: &Listed) -> bool {
+    Inventory::is_global(type_name) || listed.native == Some("AWS::DynamoDB::GlobalTable")
+}
+
+/// Whether an id looks like `rtb-0a1b2c3d`.
+fn is_generated(id: &str) -> bool {
+    id.rsplit_once('-').is_some_and(|(_, it)| it.len() >= 8 && it.bytes().all(|it| it.is_ascii_hexdigit()))
+}
+
+/// A create can return an ARN where a list returns the name.
+fn has_same_parts(one: &str, other: &str) -> bool {
+    one.split('|').count() == other.split('|').count()
+        && one.split('|').zip(other.split('|')).all(|(a, b)| is_same(a, b))
+}
+
+fn is_same(one: &str, other: &str) -> bool {
+    one == other || same_resource(one, other)
+}
+
+/// Cloud Control ends the ARN of a log group with `:*`.
+fn without_wildcard(arn: &str) -> &str {
+    arn.trim_end_matches(":*")
+}
+
+fn tail(text: &str) -> String {
+    without_wildcard(text).rsplit(['/', ':']).next().unwrap_or_default().to_lowercase()
 }
 
 #[cfg(test)]
@@ -152,14 +217,48 @@ mod tests {
     use super::*;
 
     fn lists(entry: &Json) -> bool {
+        let model = json!({"LogGroupName": "app", "Arn": "arn:aws:logs:eu-west-1:1:log-group:app:*"});
+        lists_resource(entry, &example("Logs::LogGroup", "app", &model))
+    }
+
+    fn lists_resource(entry: &Json, found: &Found) -> bool {
         let mut entry = entry.clone();
         entry["urn"] = "urn".into();
         let text = json!({"version": 3, "deployment": {"resources": [entry]}}).to_string();
         let utf16: Vec<_> = format!("\u{feff}{text}\r\n").encode_utf16().flat_map(u16::to_le_bytes).collect();
         let mut states = States::default();
         states.add("prod.json", &utf16).unwrap();
-        let model = json!({"LogGroupName": "app", "Arn": "arn:aws:logs:eu-west-1:1:log-group:app:*"});
-        states.file_of(&example("Logs::LogGroup", "app", &model), &model, "eu-west-1").is_some()
+        states.file_of(found, &found.model(), "1", "eu-west-1").is_some()
+    }
+
+    #[test]
+    fn identifiers_are_compared_part_by_part() {
+        const SERVICE: &str = "arn:aws:ecs:eu-west-1:1:service/main/web";
+        let classic = |token: &str, id: &str, arn: &str| json!({"type": token, "id": id, "outputs": {"arn": arn}});
+        let zone = classic("aws:route53/zone:Zone", "Z1", "arn:aws:route53:::hostedzone/Z1");
+        let api = classic("aws:apigateway/restApi:RestApi", "abc", "arn:aws:apigateway:eu-west-1::/restapis/abc");
+        let stage = classic(
+            "aws:apigateway/stage:Stage",
+            "ags-abc-prod",
+            "arn:aws:apigateway:eu-west-1::/restapis/abc/stages/prod",
+        );
+        let subnets = classic("aws:rds/subnetGroup:SubnetGroup", "db", "arn:aws:rds:eu-west-1:1:subgrp:db");
+        let service =
+            json!({"type": "aws-native:ecs:Service", "id": format!("{SERVICE}|arn:aws:ecs:eu-west-1:1:cluster/main")});
+        for (entry, type_name, id, expected) in [
+            (&zone, "Route53::HostedZone", "Z1", true),
+            (&api, "ApiGateway::RestApi", "abc", true),
+            (&api, "ApiGateway::Method", "abc|r1|GET", true),
+            (&api, "S3::Bucket", "abc", false),
+            (&stage, "ApiGateway::Stage", "abc|prod", true),
+            (&stage, "ApiGateway::Stage", "xyz|prod", false),
+            (&subnets, "Neptune::DBSubnetGroup", "db", true),
+            (&json!({"type": "aws-native:rds:DbSubnetGroup", "id": "db"}), "DocDB::DBSubnetGroup", "db", true),
+            (&service, "ECS::Service", &format!("{SERVICE}|main"), true),
+            (&service, "ECS::Service", &format!("{SERVICE}2|main"), false),
+        ] {
+            assert_eq!(lists_resource(entry, &example(type_name, id, &json!({}))), expected, "{type_name} {id}");
+        }
     }
 
     #[test]

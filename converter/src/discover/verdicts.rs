@@ -2,25 +2,34 @@
 
 use std::collections::HashMap;
 
-use provider::aws::DefaultNetwork;
+use serde_json::Value as Json;
 
 use super::aws_created::{self, Recognizer};
+use super::evidence::Evidence;
 use super::family::Family;
 use super::found::Found;
+use super::place::{self, Holder};
 use super::selection::{Owner, Selection};
-use super::stacks::Stacks;
-use super::states::States;
+use super::{inputs, managed, twins};
 
 /// The longest chain of parents that is followed, such as API, resource, method.
 const MAX_DEPTH: usize = 6;
 
-/// The types that lose against another type with the same ARN.
-const SECOND_CHOICES: [&str; 2] = ["AWS::DynamoDB::GlobalTable", "AWS::KMS::ReplicaKey"];
+/// The order in which the reasons for one resource are reported.
+const OWNERS: [Owner; 7] = [
+    Owner::Pulumi,
+    Owner::Cloudformation,
+    Owner::Account,
+    Owner::Aws,
+    Owner::Controller,
+    Owner::Region,
+    Owner::Excluded,
+];
 
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Reason {
     pub owner: Owner,
-    /// The file, the stack, or what AWS created.
+    /// The file, the stack, the account, the controller, or what AWS created.
     pub detail: String,
     /// The owner has its parent. It may have been added by hand.
     pub is_inherited: bool,
@@ -32,7 +41,7 @@ pub(super) struct Verdict {
     pub is_selected: bool,
     /// The first owner that no flag includes.
     pub left_out: Option<Reason>,
-    /// A stack or a state that manages it, although a flag includes it.
+    /// Another party than AWS that manages it, although a flag includes it.
     pub shared_with: Option<Reason>,
 }
 
@@ -42,81 +51,145 @@ impl Verdict {
     }
 }
 
-/// What is known about the owners of resources.
-#[derive(Default)]
-pub(super) struct Evidence {
-    pub states: States,
-    pub stacks: Stacks,
-    pub network: DefaultNetwork,
+pub(super) struct Judge<'a> {
+    pub selection: &'a Selection,
+    pub evidence: &'a Evidence,
+    pub account: &'a str,
+    pub region: &'a str,
 }
 
-pub(super) fn of(
-    all: &[Found],
-    families: &[Family],
-    selection: &Selection,
-    evidence: &Evidence,
-    region: &str,
-) -> Vec<Verdict> {
-    let recognizer = Recognizer::new(all, &evidence.network);
-    let (mut reasons, mut has_tags) = (vec![Vec::<Reason>::new(); all.len()], vec![false; all.len()]);
-    let mut arns = HashMap::<String, Vec<usize>>::new();
-    for position in parents_first(families) {
-        let (found, family) = (&all[position], &families[position]);
-        let model = found.model();
-        let of_parents = |owner| family.parents.iter().map(move |it| (*it, owner));
-        let reason_of = |(parent, owner): (usize, Owner)| reasons[parent].iter().find(|it| it.owner == owner);
-        let parent_stacks: Vec<_> =
-            of_parents(Owner::Cloudformation).filter_map(reason_of).map(|it| &*it.detail).collect();
-        let direct = [
-            (Owner::Pulumi, evidence.states.file_of(found, &model, region).map(str::to_owned)),
-            (Owner::Cloudformation, evidence.stacks.owner(found, &model, &parent_stacks)),
-            (
-                Owner::Aws,
-                recognizer.reason(found, &model, family).filter(|_| !found.origin.is_named).map(str::to_owned),
-            ),
-        ];
-        // A stack's list has its security group, but not the rules that the template declares inside the group.
-        let inherited = |owner| match owner {
-            _ if !family.is_part || found.origin.is_named => None,
-            Owner::Aws => of_parents(owner)
-                .filter(|(it, _)| aws_created::includes_parts(all[*it].type_name()))
-                .find_map(reason_of),
-            Owner::Pulumi | Owner::Cloudformation => {
-                of_parents(owner).map(reason_of).collect::<Option<Vec<_>>>()?.pop()
+/// One resource while its parents are judged already.
+struct Case<'a> {
+    found: &'a Found,
+    model: Json,
+    family: &'a Family,
+    /// Each parent with its reasons.
+    parents: Vec<(&'a Found, &'a [Reason])>,
+}
+
+impl Judge<'_> {
+    pub fn run(&self, all: &[Found], families: &[Family]) -> Vec<Verdict> {
+        let selection = self.selection;
+        let recognizer = Recognizer::new(all, &self.evidence.network);
+        let mut reasons = vec![Vec::<Reason>::new(); all.len()];
+        let mut has_tags = vec![false; all.len()];
+        let mut by_arn = HashMap::<_, Vec<_>>::new();
+        let mut by_id = HashMap::<_, Vec<_>>::new();
+        for position in parents_first(families) {
+            let found = &all[position];
+            let family = &families[position];
+            let parents = family.parents.iter().map(|it| (&all[*it], &reasons[*it][..])).collect();
+            let case = Case { found, model: found.model(), family, parents };
+            let own = OWNERS.iter().filter_map(|&owner| match self.direct(owner, &case, &recognizer) {
+                Some(detail) => Some(Reason { owner, detail, is_inherited: false }),
+                None => {
+                    self.inherited(owner, &case).map(|it| Reason { is_inherited: owner != Owner::Aws, ..it.clone() })
+                }
+            });
+            let own = own.collect();
+            has_tags[position] = !selection.has_tags()
+                || selection.accepts(&found.tags(&case.model))
+                || (family.is_part && family.parents.iter().any(|parent| has_tags[*parent]));
+            if let Some(arn) = found.arn(&case.model).filter(|_| !family.is_part) {
+                by_arn.entry(arn.to_owned()).or_default().push(position);
+            }
+            if let [first, _, ..] = twins::of(found.type_name())[..] {
+                by_id.entry((first, &found.identifier)).or_default().push(position);
+            }
+            reasons[position] = own;
+        }
+        let verdict = |(position, found): (usize, &Found)| {
+            // What has no model cannot be included.
+            let is_included = |it: &&Reason| selection.include.contains(&it.owner) && !self.is_main_association(found);
+            let (included, excluded): (Vec<_>, Vec<_>) = reasons[position].iter().partition(is_included);
+            Verdict {
+                is_selected: found.origin.is_named
+                    || (selection.types.contains(found.type_name()) && has_tags[position]),
+                left_out: excluded.first().copied().cloned(),
+                shared_with: included.into_iter().find(|it| it.owner != Owner::Aws).cloned(),
             }
         };
-        let own = direct.into_iter().filter_map(|(owner, detail)| match detail {
-            Some(detail) => Some(Reason { owner, detail, is_inherited: false }),
-            None => inherited(owner).map(|it| Reason { is_inherited: owner != Owner::Aws, ..it.clone() }),
-        });
-        reasons[position] = own.collect();
-        has_tags[position] = !selection.has_tags()
-            || selection.accepts(&found.tags(&model))
-            || (family.is_part && family.parents.iter().any(|parent| has_tags[*parent]));
-        found.arn(&model).into_iter().for_each(|arn| arns.entry(arn.to_owned()).or_default().push(position));
-    }
-    let verdict = |(position, found): (usize, &Found)| {
-        let (included, excluded): (Vec<_>, Vec<_>) =
-            reasons[position].iter().partition(|it| selection.include.contains(&it.owner));
-        Verdict {
-            is_selected: found.origin.is_named || (selection.types.contains(found.type_name()) && has_tags[position]),
-            left_out: excluded.first().copied().cloned(),
-            shared_with: included.into_iter().find(|it| it.owner != Owner::Aws).cloned(),
+        let mut verdicts: Vec<_> = all.iter().enumerate().map(verdict).collect();
+        by_id.into_values().chain(by_arn.into_values()).for_each(|same| keep_one_type(all, same, &mut verdicts));
+        for (verdict, found) in verdicts.iter_mut().zip(all).filter(|(verdict, _)| verdict.is_kept()) {
+            let obstacle = inputs::obstacle(found).map(|cause| format!("{}: {cause}", found.type_name()));
+            verdict.left_out = obstacle.map(|detail| Reason { owner: Owner::Unsupported, detail, is_inherited: false });
         }
-    };
-    let mut verdicts: Vec<_> = all.iter().enumerate().map(verdict).collect();
-    arns.into_values().for_each(|same| keep_one_type(all, families, same, &mut verdicts));
-    verdicts
+        verdicts
+    }
+
+    fn is_main_association(&self, found: &Found) -> bool {
+        self.evidence.main_associations.contains(&found.identifier)
+    }
+
+    /// Returns the detail if the resource itself shows that `owner` has it. Only a stack or a state outranks `--resource`.
+    fn direct(&self, owner: Owner, case: &Case<'_>, recognizer: &Recognizer<'_>) -> Option<String> {
+        let Case { found, model, .. } = case;
+        let text = |text: &str| Some(text.to_owned());
+        match owner {
+            Owner::Pulumi => text(self.evidence.states.file_of(found, model, self.account, self.region)?),
+            Owner::Cloudformation => {
+                let reasons = case.parents.iter().flat_map(|(_, reasons)| *reasons);
+                let stacks: Vec<_> = reasons.filter(|it| it.owner == owner).map(|it| &*it.detail).collect();
+                self.evidence.stacks.owner(found, model, &stacks)
+            }
+            Owner::Aws if self.is_main_association(found) => text(aws_created::VPC_PART),
+            _ if found.origin.is_named => None,
+            Owner::Aws => {
+                let by_arn = || (place::holder(found, model) == Holder::Aws).then_some(aws_created::MANAGED);
+                text(recognizer.reason(found, model, case.family).or_else(by_arn)?)
+            }
+            Owner::Account => match place::holder(found, model) {
+                _ if found.arn(model) == Some(&self.evidence.caller) => text("the user who runs this search"),
+                Holder::Account(other) if other != self.account => Some(format!("the account {other}")),
+                _ => text(managed::reason(found, model, owner)?),
+            },
+            Owner::Controller => text(managed::reason(found, model, owner)?),
+            Owner::Region => place::is_elsewhere(found, model, self.region).then(|| "another region".to_owned()),
+            Owner::Excluded => self.selection.excluded_key(&found.tags(model)),
+            Owner::Unsupported => None,
+        }
+    }
+
+    /// Returns the parent's reason if it extends to the resource.
+    fn inherited<'c>(&self, owner: Owner, case: &Case<'c>) -> Option<&'c Reason> {
+        let Case { found, family, .. } = case;
+        let is_listed_under = found.origin.parent.is_some();
+        let mut reasons =
+            case.parents.iter().map(|(it, reasons)| Some((it, reasons.iter().find(|it| it.owner == owner)?)));
+        match owner {
+            _ if found.origin.is_named => None,
+            // A stack's list has its security group, but not the rules that the template declares inside the group.
+            Owner::Pulumi | Owner::Cloudformation if family.is_part => {
+                Some(reasons.collect::<Option<Vec<_>>>()?.pop()?.1)
+            }
+            Owner::Aws if family.is_part => {
+                let mut reasons = reasons.flatten();
+                Some(
+                    reasons
+                        .find(|(it, reason)| {
+                            aws_created::includes_parts(it.type_name(), &reason.detail, is_listed_under)
+                        })?
+                        .1,
+                )
+            }
+            Owner::Account if !family.is_part && place::holder(found, &case.model) != Holder::Unknown => None,
+            Owner::Account | Owner::Controller | Owner::Region if family.is_part || is_listed_under => {
+                reasons.find_map(|it| Some(it?.1))
+            }
+            Owner::Excluded if family.is_part => reasons.find_map(|it| Some(it?.1)),
+            _ => None,
+        }
+    }
 }
 
-/// Two types can show one resource, and deleting either would delete both.
-fn keep_one_type(all: &[Found], families: &[Family], mut same: Vec<usize>, verdicts: &mut [Verdict]) {
-    same.retain(|it| !families[*it].is_part && (verdicts[*it].is_selected || verdicts[*it].left_out.is_some()));
-    let first = same.iter().copied().min_by_key(|it| {
-        let is_second = SECOND_CHOICES.contains(&all[*it].type_name());
-        (verdicts[*it].left_out.is_none(), !all[*it].origin.is_named, is_second, *it)
-    });
-    let Some(first) = first else { return };
+/// Several types can show one resource, and deleting any would delete all.
+fn keep_one_type(all: &[Found], mut same: Vec<usize>, verdicts: &mut [Verdict]) {
+    same.retain(|it| verdicts[*it].is_selected || verdicts[*it].left_out.is_some());
+    let ranked = same.iter().copied().zip(twins::ranks(all, &same));
+    let first =
+        ranked.min_by_key(|(it, rank)| (verdicts[*it].left_out.is_none(), !all[*it].origin.is_named, *rank, *it));
+    let Some((first, _)) = first else { return };
     for other in same.into_iter().filter(|it| all[*it].type_name() != all[first].type_name()) {
         let owner = verdicts[first].left_out.clone();
         verdicts[other].is_selected &= owner.is_some();

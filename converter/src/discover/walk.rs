@@ -1,8 +1,9 @@
 //! Lists and reads resources, from parents to children. Every call here is a read.
 //!
-//! Lists and reads have separate rate limits, so each has its own queue, and both run at once.
+//! Lists and reads have separate rate limits, so each has its own queue, and both run at once. A throttled request is
+//! queued again for as long as any other request gets a response.
 
-use std::collections::{BTreeMap, HashMap, HashSet, VecDeque};
+use std::collections::{BTreeMap, HashMap, HashSet};
 use std::pin::Pin;
 use std::time::Duration;
 
@@ -15,12 +16,13 @@ use provider::aws::cloud_control::CloudErrorKind;
 use provider::aws::cloud_control::api::RequestError;
 use provider::model::convert;
 use serde_json::Value as Json;
-use tokio::time::timeout;
+use tokio::time::{Instant, sleep_until, timeout};
 
 use super::aws_created;
-use super::found::{Found, Key, Origin};
+use super::found::{Found, Key, Origin, service};
 use super::plan::Plan;
-use super::problem::{Cause, Problem};
+use super::problem::{self, Cause, Problem};
+use super::queue::Queue;
 use super::selection::{Owner, Selection};
 use super::sources::Source;
 use crate::diagnostic::{Diagnostic, error};
@@ -32,7 +34,7 @@ const MAX_PAGES: usize = 5_000;
 const MAX_IDLE_PAGES: usize = 200;
 const MAX_LISTS: usize = 16;
 const MAX_READS: usize = 48;
-/// A type is given up after so many requests that were slow or stayed throttled.
+/// A type is given up after so many requests that were slow.
 const MAX_STALLS: usize = 3;
 /// The run stops after so many requests in a row that reached no endpoint.
 const MAX_UNREACHABLE: usize = 32;
@@ -40,10 +42,16 @@ const MAX_UNREACHABLE: usize = 32;
 pub(super) struct Walk<'a> {
     selection: &'a Selection,
     account: &'a str,
+    /// The identifiers that are listed, but have no model.
+    unreadable: &'a [String],
+    /// The longest wait for a response, and for one that is not throttled.
+    limit: Duration,
+    /// The time of the last response that was not throttled.
+    progressed_at: Instant,
     /// The sources that each type is the parent of.
     children: HashMap<&'static str, Vec<(Resource, &'a Source)>>,
-    lists: VecDeque<List>,
-    reads: VecDeque<Read>,
+    lists: Queue<List>,
+    reads: Queue<Read>,
     seen: HashSet<Key>,
     /// The number of listed identifiers.
     listed: usize,
@@ -79,19 +87,39 @@ struct Read {
 /// `None` stands for a timeout.
 type Response<T> = Option<Result<T, RequestError>>;
 
+/// The circumstances that decide what a failed request means.
+#[derive(Clone, Copy)]
+struct Attempt {
+    operation: Operation,
+    may_be_absent: bool,
+    /// See [`Cause::of`].
+    is_in_use: bool,
+    /// Any failure leaves the result partial.
+    is_required: bool,
+}
+
 enum Done {
     List(List, Response<(Vec<String>, Option<String>)>),
     Read(Read, Response<(Option<String>, String)>),
 }
 
 impl<'a> Walk<'a> {
-    pub fn new(plan: &'a Plan, selection: &'a Selection, account: &'a str) -> Self {
+    pub fn new(
+        plan: &'a Plan,
+        selection: &'a Selection,
+        account: &'a str,
+        unreadable: &'a [String],
+        limit: Duration,
+    ) -> Self {
         let mut walk = Self {
             selection,
             account,
+            unreadable,
+            limit,
+            progressed_at: Instant::now(),
             children: HashMap::new(),
-            lists: VecDeque::new(),
-            reads: VecDeque::new(),
+            lists: Queue::new(),
+            reads: Queue::new(),
             seen: HashSet::new(),
             listed: 0,
             stalls: HashMap::new(),
@@ -119,19 +147,20 @@ impl<'a> Walk<'a> {
     /// Ends early, with what it has, when `interrupt` completes.
     pub async fn run(
         mut self,
-        (client, limit): (&Inventory, Duration),
+        client: &Inventory,
         progress: &ProgressBar,
         mut interrupt: Pin<&mut impl Future>,
     ) -> Result<Walked, Diagnostic> {
         let (mut lists, mut reads) = (FuturesUnordered::new(), FuturesUnordered::new());
+        let limit = self.limit;
         while self.stopped.is_none() {
             while lists.len() < MAX_LISTS
-                && let Some(list) = self.lists.pop_front()
+                && let Some(list) = self.lists.pop(Instant::now())
             {
                 lists.extend(self.admits(list.resource).then(|| send_list(client, list, limit)));
             }
             while reads.len() < MAX_READS
-                && let Some(read) = self.reads.pop_front()
+                && let Some(read) = self.reads.pop(Instant::now())
             {
                 reads.extend(self.admits(read.resource).then(|| send_read(client, read, limit)));
             }
@@ -140,7 +169,13 @@ impl<'a> Walk<'a> {
                 break;
             }
             progress.set_message(format!("Found {} resources; {open} requests to go", self.found.len()));
+            let due = [
+                self.lists.due().filter(|_| lists.len() < MAX_LISTS),
+                self.reads.due().filter(|_| reads.len() < MAX_READS),
+            ];
+            let due = due.into_iter().flatten().min();
             let done = tokio::select! {
+                () = sleep_until(due.unwrap_or_else(Instant::now)), if due.is_some() => continue,
                 Some(done) = lists.next() => done,
                 Some(done) = reads.next() => done,
                 _ = &mut interrupt => {
@@ -149,8 +184,28 @@ impl<'a> Walk<'a> {
                 }
             };
             match done {
-                Done::List(list, response) => self.accept_page(list, response, limit)?,
-                Done::Read(read, response) => self.accept_model(read, response, limit),
+                Done::List(list, Some(Err(error))) if Cause::of(&error, true) == Cause::Throttled => {
+                    let service = service(list.resource.cfn_type());
+                    self.lists.throttled(service, list, Instant::now());
+                    if self.progressed_at.elapsed() > limit {
+                        let abandoned = self.lists.abandon(service);
+                        abandoned
+                            .iter()
+                            .for_each(|it| self.report_error(it.resource, Operation::List, Cause::Throttled, &error));
+                    }
+                }
+                Done::Read(read, Some(Err(error))) if Cause::of(&error, true) == Cause::Throttled => {
+                    let service = service(read.resource.cfn_type());
+                    self.reads.throttled(service, read, Instant::now());
+                    if self.progressed_at.elapsed() > limit {
+                        let abandoned = self.reads.abandon(service);
+                        abandoned
+                            .iter()
+                            .for_each(|it| self.report_error(it.resource, Operation::Read, Cause::Throttled, &error));
+                    }
+                }
+                Done::List(list, response) => self.accept_page(list, response)?,
+                Done::Read(read, response) => self.accept_model(read, response),
             }
         }
         self.found.sort_by_cached_key(|it| (it.key(), !it.origin.is_named));
@@ -160,15 +215,12 @@ impl<'a> Walk<'a> {
 
     fn start(&mut self, resource: Resource, source: &Source, parent: Option<Key>, model: &Json) {
         for inputs in source.requests(model, self.account) {
-            let origin = Origin { parent: parent.clone(), inputs, is_named: false };
+            let origin = Origin { parent: parent.clone(), inputs, ..Origin::default() };
             if resource.handler(Operation::List).is_some() {
-                self.lists.push_back(List {
-                    resource,
-                    origin,
-                    token: None,
-                    used_tokens: HashSet::new(),
-                    idle_pages: 0,
-                });
+                self.lists.push(
+                    service(resource.cfn_type()),
+                    List { resource, origin, token: None, used_tokens: HashSet::new(), idle_pages: 0 },
+                );
             } else {
                 let parts: Vec<_> = origin.inputs.iter().map(|(_, value)| value.as_str()).collect();
                 self.add_read(resource, parts.join("|"), origin);
@@ -183,11 +235,12 @@ impl<'a> Walk<'a> {
         let is_counted_only = !self.selection.include.contains(&Owner::Aws)
             && !self.selection.resources.contains(&key)
             && aws_created::by_identifier(resource.cfn_type(), &identifier).is_some();
+        let is_counted_only = is_counted_only && !self.children.contains_key(resource.cfn_type());
         let is_new = self.seen.insert(key);
-        if is_new && is_counted_only && !self.children.contains_key(resource.cfn_type()) {
+        if is_new && (is_counted_only || self.unreadable.contains(&identifier)) {
             self.found.push(Found { resource, identifier, text: "{}".into(), origin });
         } else if is_new {
-            self.reads.push_back(Read { resource, identifier, origin });
+            self.reads.push(service(resource.cfn_type()), Read { resource, identifier, origin });
         }
         is_new
     }
@@ -196,8 +249,7 @@ impl<'a> Walk<'a> {
     fn admits(&mut self, resource: Resource) -> bool {
         let name = resource.cfn_type();
         let is_given_up = self.stalls.get(name).is_some_and(|stalls| *stalls >= MAX_STALLS);
-        let cause = [Cause::Slow, Cause::Throttled].into_iter().find(|it| self.problems.contains_key(&(name, *it)));
-        if let Some(problem) = cause.filter(|_| is_given_up).and_then(|it| self.problems.get_mut(&(name, it))) {
+        if let Some(problem) = self.problems.get_mut(&(name, Cause::Slow)).filter(|_| is_given_up) {
             problem.requests += 1;
         }
         !is_given_up
@@ -207,14 +259,15 @@ impl<'a> Walk<'a> {
         &mut self,
         mut list: List,
         response: Response<(Vec<String>, Option<String>)>,
-        limit: Duration,
     ) -> Result<(), Diagnostic> {
         // Handlers report a function without a policy, for example, as not found.
         let may_be_absent = list.origin.parent.is_some() && list.token.is_none();
-        let Some((identifiers, token)) = self.check((list.resource, Operation::List), response, may_be_absent, limit)
-        else {
-            return Ok(());
-        };
+        let is_in_use = list.origin.parent.is_some() || list.token.is_some();
+        // A later page can fail because its token has expired.
+        let attempt =
+            Attempt { operation: Operation::List, may_be_absent, is_in_use, is_required: list.token.is_some() };
+        self.lists.accepted(service(list.resource.cfn_type()));
+        let Some((identifiers, token)) = self.check(list.resource, attempt, response) else { return Ok(()) };
         let before = self.listed;
         for identifier in identifiers {
             self.listed += usize::from(self.add_read(list.resource, identifier, list.origin.clone()));
@@ -239,7 +292,7 @@ impl<'a> Walk<'a> {
                 format!("ListResources returned more than {MAX_PAGES} pages")
             }
             true => {
-                self.lists.push_front(List { token: Some(token), ..list });
+                self.lists.push(service(list.resource.cfn_type()), List { token: Some(token), ..list });
                 return Ok(());
             }
         };
@@ -247,14 +300,26 @@ impl<'a> Walk<'a> {
         Ok(())
     }
 
-    fn accept_model(&mut self, read: Read, response: Response<(Option<String>, String)>, limit: Duration) {
+    fn accept_model(&mut self, read: Read, response: Response<(Option<String>, String)>) {
         let Read { resource, identifier, origin } = read;
         let is_named = self.selection.resources.contains(&(resource.cfn_type(), identifier.clone()));
-        let Some((primary, text)) = self.check((resource, Operation::Read), response, !is_named, limit) else { return };
+        self.reads.accepted(service(resource.cfn_type()));
+        if !is_named && matches!(&response, Some(Err(error)) if problem::is_redirect(error)) {
+            let origin = Origin { is_redirected: true, ..origin };
+            return self.found.push(Found { resource, identifier, text: "{}".into(), origin });
+        }
+        let attempt =
+            Attempt { operation: Operation::Read, may_be_absent: !is_named, is_in_use: true, is_required: is_named };
+        let Some((primary, text)) = self.check(resource, attempt, response) else { return };
         let model = serde_json::from_str::<Json>(&text).unwrap_or_default();
         if !model.is_object() || convert::from_cfn(&model, resource.properties()).is_err() {
             let message = format!("the model of `{identifier}` does not have the structure of its schema");
-            return self.report(Problem::of_type(resource, Operation::Read, Cause::Failed, &message));
+            return self.report(Problem::of_type(
+                resource,
+                Operation::Read,
+                if is_named { Cause::Failed } else { Cause::Refused },
+                &message,
+            ));
         }
         // A read by another identifier returns the primary one, which the state needs.
         let (identifier, origin) = (primary.unwrap_or(identifier), Origin { is_named, ..origin });
@@ -266,33 +331,34 @@ impl<'a> Walk<'a> {
         self.found.push(found);
     }
 
-    fn check<T>(
-        &mut self,
-        (resource, operation): (Resource, Operation),
-        response: Response<T>,
-        may_be_absent: bool,
-        limit: Duration,
-    ) -> Option<T> {
+    fn check<T>(&mut self, resource: Resource, attempt: Attempt, response: Response<T>) -> Option<T> {
         let is_unreachable = matches!(&response, Some(Err(error)) if error.kind == CloudErrorKind::Unreachable);
         self.unreachable = if is_unreachable { self.unreachable + 1 } else { 0 };
-        let (cause, message) = match response {
-            Some(Ok(result)) => return Some(result),
-            Some(Err(error)) if may_be_absent && error.is_gone() => return None,
-            Some(Err(error)) => {
-                let message = format!("{} failed: {}", error.call, error.message);
-                if let CloudErrorKind::Credentials { next } = &error.kind {
-                    self.stopped = Some(format!("{message}; {next}"));
-                    return None;
-                }
-                self.stopped = (self.unreachable >= MAX_UNREACHABLE).then(|| message.clone());
-                (Cause::of(&error), message)
-            }
-            None => (Cause::Slow, format!("no result within {} s", limit.as_secs())),
+        let Some(response) = response else {
+            *self.stalls.entry(resource.cfn_type()).or_default() += 1;
+            let message = format!("no result within {} s", self.limit.as_secs());
+            self.report(Problem::of_type(resource, attempt.operation, Cause::Slow, &message));
+            return None;
         };
-        *self.stalls.entry(resource.cfn_type()).or_default() +=
-            usize::from(matches!(cause, Cause::Slow | Cause::Throttled));
-        self.report(Problem::of_type(resource, operation, cause, &message));
+        self.progressed_at = Instant::now();
+        match response {
+            Ok(result) => return Some(result),
+            Err(error) if attempt.may_be_absent && error.is_gone() => {}
+            Err(RequestError { kind: CloudErrorKind::Credentials { next }, call, message, .. }) => {
+                self.stopped = Some(format!("{call} failed: {message}; {next}"));
+            }
+            Err(error) => {
+                self.stopped = (self.unreachable >= MAX_UNREACHABLE).then(|| describe(&error));
+                let cause = Cause::of(&error, attempt.is_in_use);
+                let cause = if attempt.is_required && cause.is_permanent() { Cause::Failed } else { cause };
+                self.report_error(resource, attempt.operation, cause, &error);
+            }
+        }
         None
+    }
+
+    fn report_error(&mut self, resource: Resource, operation: Operation, cause: Cause, error: &RequestError) {
+        self.report(Problem::of_type(resource, operation, cause, &describe(error)));
     }
 
     fn report(&mut self, problem: Problem) {
@@ -303,6 +369,10 @@ impl<'a> Walk<'a> {
         known.actions.sort();
         known.actions.dedup();
     }
+}
+
+fn describe(error: &RequestError) -> String {
+    format!("{} failed: {}", error.call, error.message)
 }
 
 async fn send_list(client: &Inventory, list: List, limit: Duration) -> Done {

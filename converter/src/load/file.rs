@@ -38,13 +38,18 @@ fn is_template(directory: &Path, name: &str) -> bool {
     (text.contains("Resources:") || text.contains("\"Resources\"")) && text.contains("::")
 }
 
-/// Returns the text of a file beside the nearest project file, which Pulumi also searches for upward.
-pub(crate) fn text_in_project(name: &str) -> Option<String> {
+/// Returns the directory of the nearest project file, which Pulumi also searches for upward.
+pub(crate) fn project_directory() -> Option<PathBuf> {
     let current = Path::new(".").canonicalize().ok()?;
     let is_project = |directory: &&Path| {
         ["yaml", "yml", "json"].iter().any(|it| directory.join("Pulumi").with_extension(it).is_file())
     };
-    text_in(current.ancestors().find(is_project)?, name)
+    current.ancestors().find(is_project).map(Path::to_owned)
+}
+
+/// Returns the text of a file beside the nearest project file.
+pub(crate) fn text_in_project(name: &str) -> Option<String> {
+    text_in(&project_directory()?, name)
 }
 
 /// Returns the text of a file, if it can be read.

@@ -28,6 +28,9 @@ pub(super) struct ImportArguments {
     /// Import the existing resources that the filters select
     #[arg(long)]
     pub discover: bool,
+    /// Import nothing from AWS, and let this stack of a discovered program create resources of its own
+    #[arg(long, requires = "discover", conflicts_with = "stack")]
+    pub new_stack: bool,
     /// The region of the stack or the discovery
     #[arg(long)]
     pub region: Option<String>,

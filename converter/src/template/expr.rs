@@ -93,8 +93,6 @@ pub(crate) struct Supplied {
     /// A noun phrase. Equal descriptions share their config.
     pub description: String,
     pub is_secret: bool,
-    /// The program also runs without it.
-    pub is_optional: bool,
 }
 
 #[derive(Debug, Clone)]

@@ -164,7 +164,7 @@ impl Parser<'_> {
         description.extend(region.map(|region| format!(" in {region}")));
         description.extend(role.map(|role| format!(", in the account of {role}")));
         let name = format!("{} {}", stack.constant().unwrap_or("stack"), output.constant().unwrap_or("output"));
-        Ok(ExprKind::Supplied(Box::new(Supplied { name, description, is_secret: false, is_optional: false })))
+        Ok(ExprKind::Supplied(Box::new(Supplied { name, description, is_secret: false })))
     }
 
     /// Parses the first two arguments of `Fn::FindInMap`. A computed name becomes part of a key in [`ALL_MAPPINGS`].

@@ -54,6 +54,7 @@ impl Parser<'_> {
             comments: Vec::new(),
             ignored: Vec::new(),
             is_protected: false,
+            is_guard: false,
         })
     }
 

@@ -25,6 +25,9 @@ impl<'a> Translator<'a> {
         let (name, (_, target)) = (variable.name.clone(), variable.source);
         self.begin(resource.condition.as_ref());
         self.notes.extend(resource.comments.iter().cloned());
+        if resource.is_guard {
+            return self.guard(name);
+        }
         let (keyword, token, mut inputs) = match target {
             Target::Native(native) => {
                 let inputs = self.properties(&resource.properties, native.properties(), &resource.at);

@@ -113,13 +113,12 @@ impl<'a> Translator<'a> {
     }
 
     pub(super) fn supplied(&mut self, supplied: &Supplied, shape: &Shape, at: &Location) -> Term {
-        let Supplied { name, description, is_secret, is_optional } = supplied.clone();
+        let Supplied { name, description, is_secret } = supplied.clone();
         let purpose = if is_secret { Purpose::Secret } else { Purpose::Value }(description.clone());
         // Pulumi converts a string to any scalar.
         let is_structured = matches!(shape, Shape::List(_) | Shape::Map(_) | Shape::Object(_));
-        let (shape, default) =
-            (if is_structured { shape.clone() } else { Shape::String }, is_optional.then_some(Term::Null));
-        let setting = Setting { purpose, name, at: at.clone(), description, default, shape };
+        let shape = if is_structured { shape.clone() } else { Shape::String };
+        let setting = Setting { purpose, name, at: at.clone(), description, default: None, shape };
         if is_secret { self.secret_setting(setting) } else { self.setting(setting) }
     }
 

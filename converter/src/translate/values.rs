@@ -113,6 +113,7 @@ impl<'a> Translator<'a> {
         let mut terms = Vec::new();
         let mut optional_at = None;
         for (key, value) in entries {
+            self.check_literal(key, value);
             let term = self.value(value, shape);
             optional_at = optional_at.or(Some(&value.at).filter(|_| value.may_be_absent()));
             terms.push((key.clone(), if matches!(shape, Shape::Any) { term } else { self.optional(term) }));
@@ -144,6 +145,9 @@ impl<'a> Translator<'a> {
                 let message = format!("`{key}` is read as `{}`", property.cfn_name());
                 self.diagnostics.report(warning(&value.at, message, "check that CloudFormation did not ignore it"));
             }
+            if !matches!(property.ty(), Type::Enum(_)) {
+                self.check_literal(key, value);
+            }
             let shape = property.ty().into();
             let term = if property.required() { self.required(value, &shape) } else { self.value(value, &shape) };
             let term = if lacks_properties(property.ty()) { term.in_branches(&untyped) } else { term };
@@ -159,6 +163,18 @@ impl<'a> Translator<'a> {
             }
         }
         terms
+    }
+
+    /// Warns about a credential that the template has as text.
+    fn check_literal(&mut self, key: &str, value: &Expr) {
+        if matches!(&value.kind, ExprKind::String(text) if crate::secrets::is_credential(key, text)) {
+            let message = format!("the template's `{key}` looks like a credential, and the program repeats it");
+            self.diagnostics.report(warning(
+                &value.at,
+                message,
+                "move it to secret config before you commit the program",
+            ));
+        }
     }
 
     /// A program cannot name such a property, so its placeholder is a variable.

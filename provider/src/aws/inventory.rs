@@ -8,6 +8,9 @@ use super::services::Services;
 use crate::config::Configuration;
 use crate::model::requests::Failure;
 
+/// A throttled call returns early, so that the converter can slow down its service alone.
+const MAX_ATTEMPTS: u32 = 3;
+
 /// Lists and reads resources with the provider's credentials, retries and rate limiter.
 pub struct Inventory {
     client: aws_sdk_cloudcontrol::Client,
@@ -31,11 +34,15 @@ impl Inventory {
     /// Creates a client in the region of `session`.
     #[must_use]
     pub fn new(session: &Session, configuration: &Configuration) -> Self {
-        let (client, limiter) = (session.cloud_control.clone(), session.rate_limiter.clone());
+        let config = session.cloud_control.config();
+        let retries = config.retry_config().map(|it| it.clone().with_max_attempts(it.max_attempts().min(MAX_ATTEMPTS)));
+        let mut builder = config.to_builder();
+        builder.set_retry_config(retries);
+        let client = aws_sdk_cloudcontrol::Client::from_conf(builder.build());
         Self {
             api: SdkApi::new(client.clone(), None),
             client,
-            limiter,
+            limiter: session.rate_limiter.clone(),
             services: Services::new(session, configuration, false),
         }
     }
@@ -77,10 +84,38 @@ impl Inventory {
         let failed = |error: super::services::ServiceError| error.into_failure("failed to describe the network");
         let (vpc, subnets) = Box::pin(self.services.default_vpc()).await.map_err(failed)?.unzip();
         let subnets = subnets.into_iter().flatten().filter(|subnet| subnet.default_for_az);
+        let tables = Box::pin(self.services.main_route_tables()).await.map_err(failed)?;
         Ok(DefaultNetwork {
             vpc: vpc.map(|vpc| vpc.vpc_id),
             subnets: subnets.map(|subnet| subnet.subnet_id).collect(),
-            main_route_tables: Box::pin(self.services.main_route_tables()).await.map_err(failed)?,
+            main_route_tables: tables.into_iter().map(|table| table.route_table_id).collect(),
         })
+    }
+
+    /// Returns the ids of the associations that make route tables the main ones.
+    ///
+    /// # Errors
+    ///
+    /// Returns AWS's error with a next step.
+    pub async fn main_associations(&self) -> Result<Vec<String>, Failure> {
+        let tables = Box::pin(self.services.main_route_tables()).await;
+        let tables = tables.map_err(|error| error.into_failure("failed to describe the route tables"))?;
+        let associations = tables.into_iter().flat_map(|table| table.association_set.item);
+        Ok(associations.filter(|it| it.main).map(|it| it.route_table_association_id).collect())
+    }
+
+    /// Returns the regions that the account has enabled.
+    ///
+    /// # Errors
+    ///
+    /// Returns AWS's error with a next step.
+    pub async fn enabled_regions(&self) -> Result<Vec<String>, Failure> {
+        Box::pin(self.services.regions()).await.map_err(|error| error.into_failure("failed to list the regions"))
+    }
+
+    /// Whether resources of a CloudFormation type belong to no region.
+    #[must_use]
+    pub fn is_global(type_name: &str) -> bool {
+        crate::model::existence::is_global(type_name)
     }
 }

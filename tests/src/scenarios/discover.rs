@@ -31,13 +31,20 @@ pub fn demo(out: &mut impl Write) -> Result<()> {
     write!(out, "\n$ cat Main.yaml\n{}", fs::read_to_string(sandbox.program().join("Main.yaml"))?)?;
     sandbox.init_stack()?;
     step(&sandbox, "Import the resources", &[&IMPORT[..], &["--discover"], &FILTERS].concat(), out)?;
-    ensure!(sandbox.state()?.len() == count, "expected {count} resources in the stack");
+    ensure!(without_guards(sandbox.state()?).len() == count, "expected {count} resources in the stack");
     step(&sandbox, "Confirm that the program matches AWS", &["preview", "--expect-no-changes"], out)?;
 
     let mutations = cloud.mutations()?;
     ensure!(mutations.is_empty() && cloud.all_resources()? == before, "the import changed resources: {mutations:?}");
     writeln!(out, "\nImported {count} resources without a write to AWS.")?;
     Ok(())
+}
+
+/// Removes the import guards from the entries of a state.
+#[must_use]
+pub fn without_guards(mut state: Vec<Json>) -> Vec<Json> {
+    state.retain(|entry| entry["inputs"]["resourceType"] != "Custom::ImportGuard");
+    state
 }
 
 /// Creates resources as someone would in the console, and a service-linked role. Returns the number of the former.

@@ -1,4 +1,4 @@
-//! Describes Availability Zones, images, the default VPC and main route tables.
+//! Describes regions, Availability Zones, images, the default VPC and main route tables.
 
 use std::collections::HashSet;
 
@@ -77,7 +77,7 @@ pub(crate) struct Set<T> {
 #[serde(rename_all = "camelCase")]
 struct Page<T> {
     #[serde(alias = "availabilityZoneInfo", alias = "imagesSet", alias = "vpcSet", alias = "subnetSet")]
-    #[serde(alias = "routeTableSet")]
+    #[serde(alias = "routeTableSet", alias = "regionInfo")]
     items: Set<T>,
     #[serde(default)]
     next_token: String,
@@ -91,8 +91,22 @@ struct Zone {
 
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
-struct RouteTable {
-    route_table_id: String,
+struct Region {
+    region_name: String,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+pub(crate) struct RouteTable {
+    pub route_table_id: String,
+    pub association_set: Set<Association>,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+pub(crate) struct Association {
+    pub route_table_association_id: String,
+    pub main: bool,
 }
 
 impl Services {
@@ -102,6 +116,13 @@ impl Services {
         let parameters = [VERSION, ("Filter.1.Name", "region-name"), ("Filter.1.Value.1", region)];
         let page: Page<Zone> = self.query(request, &parameters).await?;
         Ok(page.items.item.into_iter().map(|zone| zone.zone_name).collect())
+    }
+
+    /// Returns the enabled regions. Each is a DNS label, because it becomes part of a host name.
+    pub(crate) async fn regions(&self) -> Result<Vec<String>, ServiceError> {
+        let request = self.request(Service::Ec2, "DescribeRegions", &self.region);
+        let page: Page<Region> = self.query(request, &[VERSION]).await?;
+        Ok(page.items.item.into_iter().map(|it| it.region_name).filter(|it| super::is_host_label(it)).collect())
     }
 
     /// Visits the matching images page by page, because an owner such as `amazon` has tens of thousands.
@@ -127,10 +148,11 @@ impl Services {
         Ok(Some((vpc, subnets)))
     }
 
-    pub(crate) async fn main_route_tables(&self) -> Result<Vec<String>, ServiceError> {
-        let (filter, mut ids) = (filter_parameters(&[("association.main", vec!["true"])]), Vec::new());
-        self.describe("DescribeRouteTables", &filter, |table: RouteTable| ids.push(table.route_table_id)).await?;
-        Ok(ids)
+    pub(crate) async fn main_route_tables(&self) -> Result<Vec<RouteTable>, ServiceError> {
+        let filter = filter_parameters(&[("association.main", vec!["true"])]);
+        let mut tables = Vec::new();
+        self.describe("DescribeRouteTables", &filter, |table| tables.push(table)).await?;
+        Ok(tables)
     }
 
     async fn describe<T: DeserializeOwned>(

@@ -1,6 +1,8 @@
 //! Discovery of existing resources, as a command and through the Pulumi CLI.
 
 mod faults;
+mod owners;
+mod program;
 
 use serde_json::{Value as Json, json};
 use tests::harness::cloud::ACCOUNT;
@@ -18,6 +20,11 @@ impl Templates {
     fn discover(&self, filters: &[&str]) -> Json {
         let output = self.command(&[&["discover", "--json"], filters].concat());
         output.out.parse().unwrap_or_else(|_| panic!("{}", output.all()))
+    }
+
+    /// Returns the state without its import guards.
+    fn discovered(&self) -> Vec<Json> {
+        discover::without_guards(self.sandbox.state().unwrap())
     }
 
     fn import_discovered(&self, filters: &[&str]) -> CliOutput {
@@ -172,7 +179,7 @@ fn names_and_tags_stay_text() {
     let filters = ["--type", "apigatewayv2:Api"];
     assert!(!account.command(&[&["discover"], &filters[..]].concat()).out.contains('\u{1b}'));
     account.take_over(&filters, &[]);
-    let state = account.sandbox.state().unwrap();
+    let state = account.discovered();
     assert!(values.iter().all(|value| state.iter().any(|entry| entry["inputs"]["tags"]["Name"] == *value)));
 }
 
@@ -183,17 +190,10 @@ fn import_takes_exactly_what_the_program_declares() {
     let filters = ["--type", "logs:LogGroup"];
     assert!(account.convert(&[&["--discover"], &filters[..]].concat()).ok);
     account.sandbox.init_stack().unwrap();
-    let set_days = |days: u32| {
-        let patch = json!([{"op": "replace", "path": "/RetentionInDays", "value": days}]);
-        account.cloud.drift("AWS::Logs::LogGroup", "orders", &patch).unwrap();
-    };
-    set_days(14);
-    assert_fails(&account.import_discovered(&filters), &["AWS has changed since the conversion", "ordersLogGroup"]);
-    set_days(7);
     // The program would delete a resource that it does not declare.
     account.create("AWS::Logs::LogGroup", &json!({"LogGroupName": "later"}));
     assert_contains(&account.import_discovered(&filters).all(), &["the import skips laterLogGroup"]);
-    assert_eq!(account.sandbox.state().unwrap().len(), 1);
+    assert_eq!(account.discovered().len(), 1);
     assert!(account.sandbox.preview().unwrap().is_empty());
 }
 
@@ -204,12 +204,12 @@ fn second_conversion_keeps_the_names_of_the_project_and_its_resources() {
     account.create("AWS::EC2::VPC", &vpc);
     let output = account.take_over(&["--type", "ec2:Vpc"], &[]);
     assert_contains(&output, &["--generate-code=false -- --discover --type ec2:Vpc`"]);
-    let before = account.sandbox.state().unwrap();
+    let before = account.discovered();
     account.create("AWS::EC2::VPC", &vpc);
     assert!(account.convert(&["--force", "--discover", "--type", "ec2:Vpc"]).ok);
     assert!(account.import_discovered(&["--type", "ec2:Vpc"]).ok);
     assert!(account.sandbox.preview().unwrap().is_empty());
-    let after = account.sandbox.state().unwrap();
+    let after = account.discovered();
     assert!(after.len() == 2 && after.iter().any(|it| it["urn"] == before[0]["urn"] && it["id"] == before[0]["id"]));
     account.create("AWS::Logs::LogGroup", &json!({"LogGroupName": "orders"}));
     let narrower = account.convert(&["--force", "--discover", "--type", "logs:LogGroup"]);
@@ -234,7 +234,8 @@ fn discovery_works_on_ministack() {
     origin.configure("apiKey", "canary-ministack-51", true).unwrap();
     origin.up().unwrap();
     let keys = |sandbox: &Sandbox| {
-        let mut keys = Vec::from_iter(sandbox.state().unwrap().iter().map(|it| format!("{} {}", it["type"], it["id"])));
+        let state = discover::without_guards(sandbox.state().unwrap());
+        let mut keys = Vec::from_iter(state.iter().map(|it| format!("{} {}", it["type"], it["id"])));
         keys.sort();
         keys
     };

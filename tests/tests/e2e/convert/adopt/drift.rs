@@ -192,7 +192,8 @@ Parameters: {Password: {Type: String, NoEcho: true}}
 Resources:
   Logs: {Type: AWS::Logs::LogGroup}"
         .to_owned()
-        + &function_template(variables);
+        + &function_template(variables)
+        + "\n      Description: old";
     let secrets = [
         ("password", PASSWORD),
         ("appVia", "new://rotated-value"),
@@ -202,12 +203,12 @@ Resources:
     ];
     let actual = json!({
         "URL": format!("db://app:{PASSWORD}@logs"), "VIA": secrets[1].1, "COPY": secrets[2].1, "API_TOKEN": secrets[3].1,
-        "KEY": secrets[4].1, "LOGS": "logs", "LEVEL": "${debug} {{resolve:ssm:x}}",
+        "KEY": secrets[4].1, "LOGS": "logs", "LEVEL": "debug",
     });
-    let models = [
-        ("Logs", "AWS::Logs::LogGroup", json!({"LogGroupName": "logs"})),
-        ("App", "AWS::Lambda::Function", function(&actual)),
-    ];
+    let mut app = function(&actual);
+    app["Description"] = "${debug} {{resolve:ssm:x}}".into();
+    let models =
+        [("Logs", "AWS::Logs::LogGroup", json!({"LogGroupName": "logs"})), ("App", "AWS::Lambda::Function", app)];
     account.place_stack(&template, &models, json!({"parameters": {"Password": {"value": PASSWORD, "noEcho": true}}}));
     let warnings = account.adopt(&secrets);
     let program = account.read("Main.yaml");
@@ -374,4 +375,32 @@ Resources:
     assert_eq!([&account.imported()["Version"], &account.imported()["Alias"]], [&version, &alias]);
     let program = account.read("Main.yaml");
     assert!(!program.contains(label) && !program.contains(alias_id), "{program}");
+}
+
+#[test]
+fn free_values_that_differ_from_the_template_reach_no_file() {
+    let account = Templates::new(&[]);
+    let variables =
+        "{DATABASE_URL: unset, SIGNING_KEY: unset, VENDOR: !Ref Vendor, LEVEL: info, API_TOKEN: in-the-template}";
+    let template = "Parameters: {Vendor: {Type: String}}\nResources:".to_owned() + &function_template(variables);
+    let secrets = [
+        ("appDatabaseUrl", "postgres://app:midsummer@db/shop"),
+        ("appSigningKey", "pem -----BEGIN PRIVATE KEY----- midwinter"),
+        ("vendor", "Zk3Jq8Lm2Xv9"),
+    ];
+    let actual = json!({
+        "DATABASE_URL": secrets[0].1,
+        "SIGNING_KEY": secrets[1].1,
+        "VENDOR": secrets[2].1,
+        "LEVEL": "debug",
+        "API_TOKEN": "in-the-template",
+    });
+    let parameters = json!({"parameters": {"Vendor": {"value": secrets[2].1}}});
+    account.place_stack(&template, &[("App", "AWS::Lambda::Function", function(&actual))], parameters);
+    let output = account.adopt(&secrets);
+    let files =
+        ["Main.yaml", "adoption.txt", "release/template.json", "release/release.sh"].map(|file| account.read(file));
+    let all = [files.concat(), output, account.sandbox.export().unwrap().to_string()].concat();
+    assert_contains(&all, &["LEVEL: debug", "the template's `API_TOKEN` looks like a credential"]);
+    assert_eq!(["midsummer", "midwinter", secrets[2].1].iter().find(|it| all.contains(**it)), None);
 }

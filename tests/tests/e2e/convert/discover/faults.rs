@@ -37,13 +37,29 @@ fn failing_types_are_reported_and_the_search_goes_on() {
         account.cloud.rule(&rule).unwrap();
     }
     let types = "logs:LogGroup,s3:Bucket,sqs:Queue,kms:Key,ecr:Repository";
-    let output = discover(&account, &["--timeout", "8", "--type", types]).output().unwrap();
+    let output = discover(&account, &["--timeout", "5", "--type", types]).output().unwrap();
     assert_eq!(output.status.code(), PARTIAL);
     let table = stdout(&output);
     assert_contains(&table, &["ordersLogGroup", "Found 1 resource ", "The result is partial"]);
-    assert_contains(&table, &["Bucket: denied", "Queue: throttled", "Key: too slow", "Repository: unsupported"]);
+    assert_contains(
+        &table,
+        &["Bucket: denied", "Queue: throttled", "Key: too slow", "Repository: unsupported"],
+    );
     assert_contains(&table, &["s3:GetBucketTagging", "sqs:ListQueues", "kms:ListKeys", "ecr:DescribeRepositories"]);
     assert_eq!(discover(&account, &["--type", "logs:LogGroup"]).output().unwrap().status.code(), Some(0));
+}
+
+#[test]
+fn throttling_is_waited_out() {
+    let account = Templates::new(&[]);
+    for number in 0..30 {
+        account.create("AWS::Logs::LogGroup", &json!({"LogGroupName": format!("group{number}")}));
+    }
+    let limit = json!({"throttle": {"rate": 5, "burst": 5}});
+    account.cloud.rule(&json!({"when": {"operation": "read", "type": "AWS::Logs::LogGroup"}, "then": limit})).unwrap();
+    let output = discover(&account, &["--type", "logs:LogGroup"]).output().unwrap();
+    assert_eq!(output.status.code(), Some(0));
+    assert_contains(&stdout(&output), &["Found 30 resources"]);
 }
 
 #[test]

@@ -46,7 +46,7 @@ fn accepted_constraints_show_changes_that_only_a_deployment_notices() {
 }
 
 #[test]
-fn import_adds_exactly_the_discovered_resources_unless_one_has_changed() {
+fn import_adds_exactly_the_discovered_resources_and_names_one_that_has_changed() {
     const LOG_GROUP: &str = "AWS::Logs::LogGroup";
     let cloud = restore_cloud("discovered");
     cloud.create_resource("eu-west-1", LOG_GROUP, &json!({"LogGroupName": "later"})).unwrap();
@@ -59,6 +59,7 @@ fn import_adds_exactly_the_discovered_resources_unless_one_has_changed() {
     let preview = ["import", "--from", "cloudformation", "--generate-code=false", "--preview-only", "--"];
     let import = [&preview[..], &["--discover", "--type", "logs:LogGroup,sqs:Queue"]].concat();
     let output = sandbox.succeed(&import).unwrap().all();
+    assert!(!output.contains("AWS has changed"), "{output}");
     for expected in ["ordersLogGroup import", "jobsQueue import", "2 to import"] {
         assert_contains(&output, expected);
     }
@@ -66,6 +67,8 @@ fn import_adds_exactly_the_discovered_resources_unless_one_has_changed() {
     cloud.drift(LOG_GROUP, "orders", &json!([{"op": "replace", "path": "/RetentionInDays", "value": 30}])).unwrap();
     let output = sandbox.run(&import).unwrap();
     assert!(!output.ok);
-    assert_contains(&output.all(), "the program does not match ordersLogGroup");
-    assert_contains(&output.all(), "--discover --type");
+    let output = output.all();
+    for expected in ["the program may not match ordersLogGroup", "--discover --type"] {
+        assert_contains(&output, expected);
+    }
 }

@@ -1,0 +1,52 @@
+//! Recognizes credentials inside any text.
+
+use super::names;
+
+const MARKERS: [&str; 5] = [
+    "PRIVATE KEY-----",
+    "hooks.slack.com/services/",
+    "discord.com/api/webhooks/",
+    "events.pagerduty.com/integration/",
+    ".webhook.office.com/",
+];
+/// The beginnings of well-known tokens.
+const PREFIXES: &str =
+    "AIza gho_ ghp_ ghs_ github_pat_ glpat- rk_live_ sk-ant- sk-proj- sk_live_ sk_test_ whsec_ xoxb- xoxp-";
+const MIN_TOKEN_LENGTH: usize = 20;
+const MAX_NAME_LENGTH: usize = 64;
+
+pub(super) fn has_credential(text: &str) -> bool {
+    let is_token = |word: &str| {
+        let is_jwt = word.starts_with("eyJ") && word.contains(".eyJ");
+        word.len() >= MIN_TOKEN_LENGTH && (is_jwt || PREFIXES.split(' ').any(|prefix| word.starts_with(prefix)))
+    };
+    MARKERS.iter().any(|marker| text.contains(marker))
+        || has_url_with_password(text)
+        || text.split(|it| !is_word(it) && it != '.').any(is_token)
+        || text.match_indices(['=', ':']).any(|(at, sign)| assigns_credential(&text[..at], sign, &text[at + 1..]))
+}
+
+fn is_word(character: char) -> bool {
+    character.is_ascii_alphanumeric() || matches!(character, '_' | '-')
+}
+
+fn has_url_with_password(text: &str) -> bool {
+    let mut authorities = text.split("://").skip(1).filter_map(|rest| rest.split(['/', ' ', '\n', '"']).next());
+    authorities.any(|it| it.split_once('@').is_some_and(|(user, _)| user.contains(':')))
+}
+
+/// Recognizes `Password=x`, `password = "x"` and `"password": "x"`, but neither prose, code nor a placeholder.
+fn assigns_credential(before: &str, sign: &str, after: &str) -> bool {
+    let padding = [' ', '"', '\'', '\\'];
+    let is_quoted = after.trim_start_matches([' ', '\\']).starts_with(['"', '\'']);
+    if !is_quoted && (sign == ":" || after.starts_with(' ')) {
+        return false;
+    }
+    let before = before.trim_end_matches(padding);
+    let length = before.chars().rev().take(MAX_NAME_LENGTH).take_while(|it| is_word(*it)).count();
+    let name = &before[before.len() - length..];
+    let value = after.trim_start_matches(padding);
+    let is_literal = value.starts_with(|it: char| !"$<{[%#,;&=}\n".contains(it)) && !value.starts_with("arn:");
+    let is_short_name = ["authorization", "pwd", "sig"].iter().any(|it| name.eq_ignore_ascii_case(it));
+    is_literal && (is_short_name || names::is_credential(name))
+}

@@ -1,0 +1,97 @@
+//! Recognizes the free values that are plainly harmless: references, numbers, addresses and short words.
+
+use serde_json::Value as Json;
+
+use super::names;
+
+const MAX_TEXT_LENGTH: usize = 4096;
+const MAX_PHRASE_LENGTH: usize = 20;
+const MAX_NUMBER_LENGTH: usize = 18;
+/// The length of an account's id.
+const MAX_DIGITS: usize = 12;
+const ID_PREFIXES: &str = "ami eipalloc eni fs fsap i igw lt nat pl rtb sg snap subnet tgw vol vpc vpce";
+const AWS_DOMAINS: [&str; 4] = [".amazonaws.com", ".amazonaws.com.cn", ".cloudfront.net", ".on.aws"];
+const DOMAINS: [&str; 7] = [".com", ".dev", ".internal", ".io", ".local", ".net", ".org"];
+/// The beginnings of paths, media types and API Gateway's expressions.
+const PATHS: &str = "/ ./ $ -- application/ text/ context. integration. method. stageVariables.";
+
+pub(super) fn is_harmless(name: &str, text: &str) -> bool {
+    if text.is_empty() || is_arn(text) || ["true", "false"].iter().any(|it| text.eq_ignore_ascii_case(it)) {
+        return true;
+    }
+    if text.len() > MAX_TEXT_LENGTH || names::is_suspicious(name) {
+        return false;
+    }
+    match serde_json::from_str(text) {
+        Ok(document @ (Json::Object(_) | Json::Array(_))) => has_only_harmless(name, &document),
+        _ => text.trim_matches('\'').split(',').map(str::trim).all(is_item),
+    }
+}
+
+fn has_only_harmless(name: &str, value: &Json) -> bool {
+    match value {
+        Json::Object(members) => members.iter().all(|(key, it)| has_only_harmless(key, it)),
+        Json::Array(items) => items.iter().all(|it| has_only_harmless(name, it)),
+        Json::String(text) => !super::is_doubtful(name, text),
+        Json::Number(_) => !names::is_suspicious(name),
+        Json::Bool(_) | Json::Null => true,
+    }
+}
+
+fn is_item(text: &str) -> bool {
+    let is_phrase = text.len() <= MAX_PHRASE_LENGTH && has_only_words(text) && !names::has_inner_hint(text);
+    let is_path = PATHS.split(' ').any(|start| text.starts_with(start)) && has_only_words(text);
+    is_phrase || is_path || is_arn(text) || is_number(text) || is_id(text) || is_address(text)
+}
+
+fn is_arn(text: &str) -> bool {
+    text.starts_with("arn:") && !text.contains([' ', '\n', ',', ';'])
+}
+
+/// Also a version, a date or a range of addresses.
+fn is_number(text: &str) -> bool {
+    let is_digits = |run: &str| run.len() <= MAX_DIGITS && run.bytes().all(|it| it.is_ascii_digit());
+    text.len() <= MAX_NUMBER_LENGTH && text.split(['.', '-', ':', '/']).all(is_digits)
+}
+
+fn is_id(text: &str) -> bool {
+    text.split_once('-').is_some_and(|(prefix, digits)| {
+        let is_hex = [8, 17].contains(&digits.len()) && digits.bytes().all(|it| it.is_ascii_hexdigit());
+        is_hex && ID_PREFIXES.split(' ').any(|it| it == prefix)
+    })
+}
+
+/// A host or URL without a user, a query or a generated path.
+fn is_address(text: &str) -> bool {
+    let (scheme, rest) = text.split_once("://").unwrap_or(("", text));
+    let (authority, path) = rest.split_once('/').unwrap_or((rest, ""));
+    let (host, port) = authority.split_once(':').unwrap_or((authority, ""));
+    let is_aws = AWS_DOMAINS.iter().any(|it| host.ends_with(it))
+        && host.bytes().all(|it| it.is_ascii_alphanumeric() || b".-".contains(&it));
+    let is_host = !scheme.is_empty() || DOMAINS.iter().any(|it| host.ends_with(it));
+    (is_aws || (is_host && has_only_words(host)))
+        && has_only_words(scheme)
+        && is_number(port)
+        && path.split('/').all(|segment| is_number(segment) || has_only_words(segment))
+}
+
+fn has_only_words(text: &str) -> bool {
+    text.split([' ', '-', '_', '.', '/', ':', '*', '$']).all(is_word)
+}
+
+/// Accepts `orders`, `INFO`, `logLevel`, `ec2` and `8080`, but neither `hunter2` nor `xKqPzL`.
+fn is_word(word: &str) -> bool {
+    let letters = word.trim_end_matches(|it: char| it.is_ascii_digit());
+    let digits = word.len() - letters.len();
+    if !letters.bytes().all(|it| it.is_ascii_alphabetic()) {
+        return false;
+    }
+    if digits > 0 {
+        return (letters.is_empty() && digits <= 5) || (letters.len() <= 3 && digits <= 2);
+    }
+    let is_pronounceable = letters.split(|it| "aeiouyAEIOUY".contains(it)).all(|consonants| consonants.len() <= 5);
+    let mut humps = letters.split(|it: char| it.is_ascii_uppercase()).skip(1);
+    let has_plain_case = !letters.contains(|it: char| it.is_ascii_lowercase()) || humps.all(|rest| !rest.is_empty());
+    let capitals = letters.bytes().filter(u8::is_ascii_uppercase).count();
+    is_pronounceable && has_plain_case && (capitals <= 1 || capitals == letters.len() || capitals * 3 <= letters.len())
+}

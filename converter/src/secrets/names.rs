@@ -1,0 +1,79 @@
+//! Interprets the names of properties, variables and headers.
+
+use heck::ToSnakeCase;
+
+/// The endings of the names of credentials. They include the credentials that AWS's API models mark as `sensitive`.
+const CREDENTIALS: &str = "accesskey activationkey apikey apikeyvalue authcode authenticationmaterial authkey \
+    authorizationcode connectionstring credential credentials licensekey passphrase passwd password privatekey secret \
+    secretkey secretstring secretvalue sharedkey signingkey streamkey token tokenvalue vsankey";
+/// These make a request idempotent, or name a function.
+const PUBLIC_TOKENS: &str = "clienttoken creationtoken idempotencytoken requesttoken servicetoken";
+/// The words that suggest a credential anywhere in the name of a free value.
+const HINTS: &str = "auth authorization cookie cred creds dsn hmac key keys license otp pass pepper pin private psk pw pwd \
+    salt seed signature";
+/// The same, also inside a word, as in `PGPASSWORD`.
+const INNER_HINTS: &str = "apikey credential passphrase passw secret token";
+/// The last words of names that only describe a credential, as in `TOKEN_TTL`.
+const QUALIFIERS: &str = "arn days enabled endpoint file header id length minutes mode name path prefix region seconds size \
+    timeout ttl type url version";
+const DESCRIPTIVE: &str =
+    "attributes dimension dimensions filter filters labels models selector selectors tag tags templates";
+/// The typed strings, and lists of them, that hold free values.
+const FREE_PROPERTIES: &str = "args arguments command commands configurationValues entryPoint input inputTemplate payload \
+    searchString userData";
+/// The words that name a collection of free values, inside a document or as a property.
+const FREE_ENTRIES: &str = "arguments env environment headers parameters variables";
+/// The words that do so only as a property.
+const FREE_DOCUMENTS: &str =
+    "args config configuration configurations input options overrides params properties settings";
+
+fn has(list: &str, word: &str) -> bool {
+    list.split(' ').any(|it| it == word)
+}
+
+fn has_word(list: &str, name: &str) -> bool {
+    name.to_snake_case().split('_').any(|word| has(list, word))
+}
+
+pub(crate) fn is_credential(name: &str) -> bool {
+    let name = name.to_ascii_lowercase().replace(['_', '-'], "");
+    let ends_with = |list: &str| list.split(' ').any(|end| name.ends_with(end));
+    ends_with(CREDENTIALS) && !ends_with(PUBLIC_TOKENS)
+}
+
+/// Whether the name of a free value suggests a credential.
+pub(super) fn is_suspicious(name: &str) -> bool {
+    let words = name.to_snake_case();
+    let is_qualified = words.rsplit('_').next().is_some_and(|last| has(QUALIFIERS, last));
+    !is_qualified && (has_word(HINTS, name) || has_inner_hint(&words))
+}
+
+pub(super) fn has_inner_hint(text: &str) -> bool {
+    let text = text.to_ascii_lowercase();
+    INNER_HINTS.split(' ').any(|hint| text.contains(hint))
+}
+
+/// Whether a member is the second half of a pair such as `{headerName, headerValue}`.
+pub(super) fn is_value(key: &str) -> bool {
+    ["value", "values"].contains(&key) || key.ends_with("Value") || key.ends_with("Values")
+}
+
+pub(super) fn is_label(key: &str) -> bool {
+    ["name", "key"].contains(&key) || key.ends_with("Name") || key.ends_with("Key")
+}
+
+pub(super) fn is_descriptive(key: &str) -> bool {
+    has_word(DESCRIPTIVE, key)
+}
+
+pub(super) fn is_free_property(key: &str) -> bool {
+    has(FREE_PROPERTIES, key)
+}
+
+pub(super) fn holds_free_entries(key: &str) -> bool {
+    has_word(FREE_ENTRIES, key)
+}
+
+pub(super) fn is_free_document(key: &str) -> bool {
+    holds_free_entries(key) || has_word(FREE_DOCUMENTS, key)
+}

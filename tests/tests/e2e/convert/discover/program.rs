@@ -1,0 +1,156 @@
+//! The program of an account that is in use: its secrets, its first edits, and its relation to the import.
+
+use serde_json::json;
+use tests::harness::cloud::ACCOUNT;
+
+use super::column;
+use crate::convert::{Templates, assert_contains, assert_fails};
+
+const LOG_GROUP: &str = "AWS::Logs::LogGroup";
+const LOG_GROUPS: [&str; 2] = ["--type", "logs:LogGroup"];
+const UP: [&str; 3] = ["up", "--yes", "--skip-preview"];
+
+impl Templates {
+    /// Converts the log groups with these names, and creates the stack.
+    fn with_log_groups(names: &[&str]) -> Self {
+        let account = Self::new(&[]);
+        for name in names {
+            account.create(LOG_GROUP, &json!({"LogGroupName": name, "RetentionInDays": 7}));
+        }
+        assert!(account.convert(&[&["--discover"], &LOG_GROUPS[..]].concat()).ok);
+        account.sandbox.init_stack().unwrap();
+        account
+    }
+
+    fn edit_main(&self, from: &str, to: &str) {
+        let program = self.read("Main.yaml");
+        assert_contains(&program, &[from]);
+        self.write("Main.yaml", &program.replace(from, to));
+    }
+}
+
+#[test]
+fn derived_values_are_not_declared_so_the_first_edits_work() {
+    let account = Templates::new(&[]);
+    let instance = json!({"ImageId": "ami-1", "SecurityGroupIds": ["sg-1"], "SecurityGroups": ["web"]});
+    let instance = account.create("AWS::EC2::Instance", &instance);
+    let rule = json!({"GroupId": "sg-1", "GroupName": "web", "IpProtocol": "tcp", "FromPort": 80, "ToPort": 80});
+    account.create("AWS::EC2::SecurityGroupIngress", &rule);
+    account.take_over(&["--type", "ec2:Instance,ec2:SecurityGroupIngress"], &[]);
+    assert!(!account.read("Main.yaml").contains("web"));
+
+    account.edit_main("[sg-1]", "[sg-1, sg-2]");
+    account.edit_main("Port: 80", "Port: 443");
+    account.edit_main("protect: true", "protect: false");
+    account.sandbox.succeed(&["state", "unprotect", "--all", "--yes"]).unwrap();
+    account.sandbox.up().unwrap();
+    let [rule] = &account.models("AWS::EC2::SecurityGroupIngress")[..] else { panic!() };
+    assert!(rule["FromPort"] == 443 && rule.get("GroupName").is_none(), "{rule}");
+    let names = json!([{"op": "add", "path": "/SecurityGroups/-", "value": "admin"}]);
+    account.cloud.drift("AWS::EC2::Instance", &instance, &names).unwrap();
+    account.sandbox.succeed(&["preview", "--refresh", "--expect-no-changes"]).unwrap();
+}
+
+#[test]
+fn program_has_only_what_its_language_accepts() {
+    let account = Templates::new(&[]);
+    for name in ["plain", "secure"] {
+        account.create("AWS::SSM::Parameter", &json!({"Name": name, "Type": "String", "Value": "on"}));
+    }
+    let secure = json!([{"op": "replace", "path": "/Type", "value": "SecureString"}]);
+    account.cloud.drift("AWS::SSM::Parameter", "secure", &secure).unwrap();
+    account.create("AWS::SecretsManager::Secret", &json!({"Name": "key"}));
+    let layer = json!({"LayerName": "tools", "Content": {"S3Bucket": "code", "S3Key": "tools.zip"}});
+    account.create("AWS::Lambda::LayerVersion", &layer);
+    let [(layer, _)] = &account.cloud.resources("AWS::Lambda::LayerVersion").unwrap()[..] else { panic!() };
+    let filters =
+        ["--type", "ssm:Parameter,secretsmanager:Secret", "--resource", &format!("lambda:LayerVersion={layer}")];
+    let name = column(&account.discover(&filters), "resources", "name")[0].to_owned();
+    let output =
+        account.take_over(&filters, &[(&format!("{name}S3Bucket"), "code"), (&format!("{name}S3Key"), "tools.zip")]);
+    assert_contains(
+        &output,
+        &["1 that no program can declare: AWS::SSM::Parameter: its `type` cannot be `SecureString`"],
+    );
+    let program = account.read("Main.yaml");
+    assert_contains(
+        &program,
+        &["AWS does not return secretString", concat!("SDK of aws-native ", env!("CARGO_PKG_VERSION"))],
+    );
+    assert!(!program.contains("secure") && !output.contains("YAML host cannot run"), "{output}\n{program}");
+}
+
+#[test]
+fn free_values_and_typed_credentials_reach_no_file() {
+    let account = Templates::new(&[]);
+    let secrets = [
+        ("partnerApiKeyValue", "anExampleOfAnApiKeyValue"),
+        ("workerFunctionStripeKey", "stripes"),
+        ("workerFunctionDbPass", "midsummer"),
+        ("workerFunctionSecretKeyBase", "0f3a9c"),
+        ("workerFunctionStore", "Server=db;Password=midwinter"),
+        ("workerFunctionVendor", "Zk3Jq8Lm2Xv9"),
+    ];
+    account.create("AWS::ApiGateway::ApiKey", &json!({"Name": "partner", "Value": secrets[0].1}));
+    let names = ["STRIPE_KEY", "DB_PASS", "SECRET_KEY_BASE", "STORE", "VENDOR"];
+    let variables = names.into_iter().zip(secrets[1..].iter().map(|it| it.1)).chain([("LEVEL", "info")]);
+    let function = json!({
+        "FunctionName": "worker",
+        "Role": format!("arn:aws:iam::{ACCOUNT}:role/worker"),
+        "Code": {"S3Bucket": "code", "S3Key": "worker.zip"},
+        "Environment": {"Variables": variables.collect::<serde_json::Value>()},
+    });
+    account.create("AWS::Lambda::Function", &function);
+    let output = account.take_over(&["--type", "apigateway:ApiKey,lambda:Function"], &secrets);
+    let files = ["Main.yaml", "Pulumi.yaml", "discovery.json"].map(|file| account.read(file)).concat();
+    let all = [files, output, account.sandbox.export().unwrap().to_string()].concat();
+    assert_contains(&all, &["LEVEL: info"]);
+    assert_eq!(secrets.iter().find(|(_, value)| all.contains(value)), None);
+}
+
+#[test]
+fn up_before_the_import_creates_nothing() {
+    let account = Templates::with_log_groups(&["orders"]);
+    let refused = account.sandbox.run(&UP).unwrap();
+    assert!(!refused.ok && refused.all().contains("runPulumiImportFirst"), "{}", refused.all());
+    assert!(account.import_discovered(&LOG_GROUPS).ok);
+    account.sandbox.succeed(&UP).unwrap();
+
+    account.create(LOG_GROUP, &json!({"LogGroupName": "later"}));
+    assert!(account.convert(&[&["--force", "--discover"], &LOG_GROUPS[..]].concat()).ok);
+    let refused = account.sandbox.run(&UP).unwrap();
+    assert!(!refused.ok && refused.all().contains("runPulumiImportFirst2"), "{}", refused.all());
+    assert!(account.cloud.mutations().unwrap().is_empty());
+}
+
+#[test]
+fn new_stack_imports_nothing_and_creates_its_own_resources() {
+    let account = Templates::with_log_groups(&["orders"]);
+    account.sandbox.configure("aws-native:region", "us-east-1", false).unwrap();
+    account.cloud.clear_log().unwrap();
+    assert!(account.import_discovered(&["--new-stack"]).ok);
+    assert!(account.discovered().is_empty() && account.cloud.requests().unwrap().is_empty());
+    account.sandbox.succeed(&UP).unwrap();
+    assert_eq!(account.cloud.all_resources().unwrap().len(), 2);
+    account.sandbox.succeed(&["state", "unprotect", "--all", "--yes"]).unwrap();
+    account.sandbox.succeed(&["destroy", "--yes", "--skip-preview"]).unwrap();
+    assert_eq!(account.models(LOG_GROUP).len(), 1);
+}
+
+#[test]
+fn filters_exclude_types_services_and_tags() {
+    let account = Templates::new(&[]);
+    for tool in ["terraform", "none"] {
+        let model = json!({"Name": tool, "ProtocolType": "HTTP", "Tags": {"tool": tool}});
+        let api = account.create("AWS::ApiGatewayV2::Api", &model);
+        account.create("AWS::ApiGatewayV2::Route", &json!({"ApiId": api, "RouteKey": "GET /items"}));
+        account.create("AWS::ApiGatewayV2::Stage", &json!({"ApiId": api, "StageName": "prod"}));
+    }
+    account.create("AWS::SQS::Queue", &json!({"QueueName": "jobs"}));
+    let excluded =
+        ["--exclude-service", "sqs", "--exclude-type", "apigatewayv2:Stage", "--exclude-tag", "tool=terraform"];
+    let result = account.discover(&[&["--service", "apigatewayv2,sqs"], &excluded[..]].concat());
+    assert_eq!(column(&result, "resources", "name"), ["noneApi", "noneGetItemsRoute"]);
+    assert_eq!(column(&result, "leftOut", "owner"), ["excluded"; 2]);
+    assert_fails(&account.command(&["discover", "--exclude-type", "s3:Buckett"]), &["unknown resource type"]);
+}
