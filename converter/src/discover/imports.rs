@@ -91,7 +91,7 @@ fn declared_imports(
         let message =
             format!("AWS has changed since the conversion, so the program may not match {}", examples(&changed));
         let help = "`pulumi preview --diff` shows each difference; edit the program, or `pulumi up` undoes the change";
-        diagnostics.report(error(None, message, help));
+        diagnostics.report(warning(None, message, help));
     }
     let mut added: Vec<_> = remaining.into_values().map(|it| discovery.names[it].as_str()).collect();
     added.sort_unstable();

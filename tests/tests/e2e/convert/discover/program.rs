@@ -124,6 +124,21 @@ fn up_before_the_import_creates_nothing() {
 }
 
 #[test]
+fn removed_resource_is_not_imported_and_a_changed_one_shows_in_the_preview() {
+    let account = Templates::with_log_groups(&["orders", "terraform"]);
+    let program = account.read("Main.yaml");
+    account.write("Main.yaml", program.split("  terraformLogGroup:").next().unwrap());
+    let patch = json!([{"op": "replace", "path": "/RetentionInDays", "value": 14}]);
+    account.cloud.drift(LOG_GROUP, "orders", &patch).unwrap();
+    let imported = account.import_discovered(&LOG_GROUPS);
+    assert!(imported.ok, "{}", imported.all());
+    assert_contains(&imported.all(), &["the import skips terraformLogGroup", "may not match ordersLogGroup"]);
+    assert!(account.discovered().len() == 1 && account.cloud.mutations().unwrap().is_empty());
+    let [step] = &account.sandbox.preview().unwrap().steps[..] else { panic!() };
+    assert!(step.operation == "update" && step.changes.keys().eq(["retentionInDays"]), "{step:?}");
+}
+
+#[test]
 fn new_stack_imports_nothing_and_creates_its_own_resources() {
     let account = Templates::with_log_groups(&["orders"]);
     account.sandbox.configure("aws-native:region", "us-east-1", false).unwrap();

@@ -65,10 +65,8 @@ fn import_adds_exactly_the_discovered_resources_and_names_one_that_has_changed()
     }
 
     cloud.drift(LOG_GROUP, "orders", &json!([{"op": "replace", "path": "/RetentionInDays", "value": 30}])).unwrap();
-    let output = sandbox.run(&import).unwrap();
-    assert!(!output.ok);
-    let output = output.all();
-    for expected in ["the program may not match ordersLogGroup", "--discover --type"] {
+    let output = sandbox.succeed(&import).unwrap().all();
+    for expected in ["the program may not match ordersLogGroup", "2 to import", "--discover --type"] {
         assert_contains(&output, expected);
     }
 }
