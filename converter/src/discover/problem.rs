@@ -113,7 +113,7 @@ impl Problem {
 
 impl Cause {
     pub fn is_permanent(self) -> bool {
-        matches!(self, Self::Unavailable | Self::Refused)
+        matches!(self, Self::Unsupported | Self::Unavailable | Self::Refused)
     }
 
     /// `is_in_use` is set if the service has returned a resource that led to this request.

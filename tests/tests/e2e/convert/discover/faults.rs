@@ -43,9 +43,9 @@ fn failing_types_are_reported_and_the_search_goes_on() {
     assert_contains(&table, &["ordersLogGroup", "Found 1 resource ", "The result is partial"]);
     assert_contains(
         &table,
-        &["Bucket: denied", "Queue: throttled", "Key: too slow", "Repository: unsupported"],
+        &["Bucket: denied", "Queue: throttled", "Key: too slow", "Repository: not searched: unsupported"],
     );
-    assert_contains(&table, &["s3:GetBucketTagging", "sqs:ListQueues", "kms:ListKeys", "ecr:DescribeRepositories"]);
+    assert_contains(&table, &["s3:GetBucketTagging", "sqs:ListQueues", "kms:ListKeys"]);
     assert_eq!(discover(&account, &["--type", "logs:LogGroup"]).output().unwrap().status.code(), Some(0));
 }
 
