@@ -24,6 +24,7 @@ Key = tuple[str, str]
 """The token and identifier of a resource."""
 
 PLACE = re.compile(r"`([^`]+)` of `([^`]+)`")
+CREDENTIAL = re.compile(r"(?i)password|secret$|token$|apikey")
 ACRONYM = re.compile(r"[A-Z]+(?=s\b|[A-Z][a-z]|\d|\b)")
 
 
@@ -94,8 +95,9 @@ def _configure(sandbox: Sandbox, warnings: str, models: Mapping[Key, Any]) -> in
             value = find_input(inputs[place[2]], place[1]) if "AWS has" in warning else _find(models[keys[place[2]]], place[1])
         if value is None:
             raise Violation("asks for config that the user cannot know", warning)
-        # A short value is there by chance.
-        if "AWS has" in warning and len(value) > 12 and value in program + warnings:
+        # A short value is there by chance, and a free value may repeat a typed one, such as a name.
+        is_named = CREDENTIAL.search(hint[2])
+        if "AWS has" in warning and is_named and len(value) > 12 and value in program + warnings:
             raise Violation("a secret is in the project or the warnings", hint[2])
         withheld += "AWS has" in warning and MARKER not in value
         settings += ["--secret", f"{hint[2]}={value}"]
