@@ -163,7 +163,7 @@ impl Provider {
             force_destroy.put(inputs);
         }
         if let Some(dropped) = entry.take_if(|_| matches!(result, Ok(None))) {
-            self.warn(&request.urn, stack.dropped(dropped).as_slice()).await;
+            self.warn(&request.urn, &stack.dropped(dropped)).await;
         } else if entry.is_some() || is_import {
             stack.read(kind, &urn, entry, &mut result);
         }

@@ -97,9 +97,6 @@ impl Stack<'_> {
         if plan.take_back.is_none() && checked.failures.is_empty() {
             plan.take_back = self.find_original(&fitting, &plan.id).await?;
         }
-        // The new resource supersedes these, so that no later Diff takes its own inputs for a revert.
-        let superseded = Vec::from_iter(fitting.iter().map(|it| it.old.id.clone()));
-        plan.earlier.retain(|old| !(superseded.contains(&old.id) && self.is_here(resource_type, old)));
         let take_back = plan.take_back.clone();
         self.step(urn, |step| step.planned(plan));
         let Some(old) = take_back else { return Ok(None) };
@@ -131,6 +128,10 @@ impl Stack<'_> {
             previous.push(old);
         }
         previous.extend(plan.earlier);
+        // A later Diff would take these very inputs for a revert to an original that they fit.
+        previous.retain(|old| {
+            self.fitting(resource_type, &request.urn, &request.properties, std::slice::from_ref(old), &[]).is_empty()
+        });
         let Some(Predecessor { id, mut state, .. }) = plan.take_back else {
             return lifecycle.create(request, &clients.cloud).await;
         };
@@ -201,19 +202,21 @@ impl Stack<'_> {
     }
 
     /// Passes the originals of an entry that a refresh drops to a Create later in this run, and names those with data.
-    pub(crate) fn dropped(self, mut entry: Entry) -> Option<String> {
+    pub(crate) fn dropped(self, mut entry: Entry) -> Vec<String> {
         let earlier = std::mem::take(&mut entry.annotations.previous);
-        let original = earlier.first().filter(|_| self.is_deployment())?;
-        let warning = entry.holds_data(&original.state).then(|| {
+        let warning = |original: &Predecessor| {
             format!(
                 "the record that this resource replaced {0} leaves the state with it; if {0} awaits its deletion and you \
                  revert the program, {1}, or it may be deleted with its data",
                 original.id,
                 collision::import(None, &original.id, "")
             )
-        });
-        self.remember(&entry, None, Planned { earlier, may_revert: true, ..Planned::default() });
-        warning
+        };
+        let warnings = earlier.iter().filter(|original| entry.holds_data(&original.state)).map(warning).collect();
+        if self.is_deployment() && !earlier.is_empty() {
+            self.remember(&entry, None, Planned { earlier, may_revert: true, ..Planned::default() });
+        }
+        warnings
     }
 
     fn is_here(self, resource_type: ResourceType, old: &Predecessor) -> bool {

@@ -106,6 +106,21 @@ fn original_that_someone_has_deleted_blocks_no_revert() {
     assert_eq!(stack.ids(LOGS), ["app"]);
 }
 
+/// The probe replaces the stream, although the log group gets its name again.
+#[test]
+fn retained_dependent_with_the_same_inputs_is_no_original() {
+    let program = |class: &str| {
+        let logs = resource("logs:LogGroup", json!({"logGroupName": "app", "logGroupClass": class}));
+        let options = json!({"replaceOnChanges": ["logGroupClass"], "deleteBeforeReplace": true});
+        let stream = resource("logs:LogStream", json!({"logGroupName": "${logs.id}"}));
+        json!({"logs": with_options(logs, options), "stream": with_options(stream, json!({"retainOnDelete": true}))})
+    };
+    let stack = Stack::deployed(&program("STANDARD"));
+    stack.up(&program("INFREQUENT_ACCESS"), &[]);
+    assert_eq!(stack.ids("AWS::Logs::LogStream").len(), 2);
+    stack.up(&program("INFREQUENT_ACCESS"), &["--expect-no-changes"]);
+}
+
 #[test]
 fn dl06_failed_rename_of_a_function_is_reverted() {
     let named = |name: &str| used(function(json!({"functionName": name})));
