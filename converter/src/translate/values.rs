@@ -44,7 +44,8 @@ impl<'a> Translator<'a> {
         }
     }
 
-    /// Translates a value for a place that TypeScript does not let be `undefined`: a required property or a list item.
+    /// Translates a value for a place that TypeScript does not let be `undefined`: a required property, a list item or
+    /// the value of a map.
     pub(super) fn required(&mut self, expr: &'a Expr, shape: &Shape) -> Term {
         match (&expr.kind, shape) {
             (ExprKind::If { condition, then, otherwise }, Shape::String) => {
@@ -52,6 +53,9 @@ impl<'a> Translator<'a> {
             }
             (ExprKind::Attribute(name, attribute), Shape::String) if self.is_optional_output(name, attribute) => {
                 self.value(expr, shape).into_string()
+            }
+            (ExprKind::Attribute(..), Shape::Union(arms)) if arms.iter().all(|it| matches!(it, Shape::String)) => {
+                self.required(expr, &Shape::String)
             }
             (ExprKind::Ref(name), Shape::String) => match self.value(expr, shape) {
                 term if self.is_optional_physical_id(name, &term) => term.into_string(),
@@ -114,7 +118,8 @@ impl<'a> Translator<'a> {
         let mut optional_at = None;
         for (key, value) in entries {
             self.check_literal(key, value);
-            let term = self.value(value, shape);
+            let is_attribute = matches!(value.kind, ExprKind::Attribute(..));
+            let term = if is_attribute { self.required(value, shape) } else { self.value(value, shape) };
             optional_at = optional_at.or(Some(&value.at).filter(|_| value.may_be_absent()));
             terms.push((key.clone(), if matches!(shape, Shape::Any) { term } else { self.optional(term) }));
         }

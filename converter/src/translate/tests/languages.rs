@@ -99,3 +99,15 @@ Resources:
     Properties: {Dimensions: [{Name: RuleName, Value: !Ref Cron}]}";
     check(template, &[r#"value = join("", [cron.name])"#], &[]);
 }
+
+#[test]
+fn optional_output_becomes_a_string_in_a_map_and_in_a_list_of_enums() {
+    let template = "
+Resources:
+  Table: {Type: AWS::SSM::Parameter, Properties: {Type: String, Value: a}}
+  Stage: {Type: AWS::ApiGateway::Stage, Properties: {RestApiId: a, Variables: {name: !GetAtt Table.Name}}}
+  Providers:
+    Type: AWS::ECS::ClusterCapacityProviderAssociations
+    Properties: {Cluster: a, CapacityProviders: [!GetAtt Table.Name], DefaultCapacityProviderStrategy: []}";
+    check(template, &[r#"name = join("", [table.name])"#, r#"[join("", [table.name])]"#], &[]);
+}
