@@ -55,8 +55,9 @@ pub(super) fn ranks(all: &[Found], same: &[usize]) -> Vec<u8> {
     let quoted = same.first().map(|it| format!("\"{}\"", all[*it].identifier)).unwrap_or_default();
     let mut engines = Vec::new();
     let mut users = Vec::new();
-    let is_mixed = services.iter().any(|it| Some(it) != services.first());
-    for (position, found) in all.iter().enumerate().filter(|_| is_mixed) {
+    // Most groups have one resource, and must not cost a pass over all others.
+    let candidates = if services.iter().any(|it| Some(it) != services.first()) { all } else { &[] };
+    for (position, found) in candidates.iter().enumerate() {
         if services.contains(&service(found.type_name())) && found.text.contains(&quoted) {
             let model = found.model();
             engines.extend(["Engine", "Family"].iter().filter_map(|it| model[it].as_str().map(str::to_owned)));
