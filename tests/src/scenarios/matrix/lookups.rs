@@ -11,6 +11,9 @@ use super::engine::Engine;
 use super::report::Outcome;
 use crate::scenarios::models::oracle;
 
+/// The endings of the types whose list also has an item for each resource of another type, which may run at the same time.
+const LISTS_OTHERS: [&str; 2] = ["::DBSubnetGroup", "::EC2::SubnetRouteTableAssociation"];
+
 /// The getter must return the cloud's model, given the identifier properties.
 pub fn getter(engine: &Engine<'_>, resource: Resource, live: &Map) -> Result<Outcome> {
     let Some(getter) = resource.getter() else { return Ok(Outcome::NotApplicable("no getter")) };
@@ -31,7 +34,8 @@ pub fn list(engine: &Engine<'_>, resource: Resource, id: &str, live: &Map, is_sh
         return Ok(Outcome::NotApplicable("the handler requires an input that the model lacks"));
     };
     let mut ids = engine.list(resource.token(), &query)?;
-    ids.retain(|listed| !is_shared || listed == id);
+    let lists_others = is_shared || LISTS_OTHERS.iter().any(|ending| resource.cfn_type().ends_with(ending));
+    ids.retain(|listed| !lists_others || listed == id);
     ensure!(ids == [id], "List returned {ids:?}, expected {id:?}");
     Ok(Outcome::Passed)
 }
