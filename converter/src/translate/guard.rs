@@ -1,7 +1,7 @@
 //! The import guard of a discovered program: a resource that only `pulumi import` can add to a stack.
 //!
 //! Every discovered resource depends on it, so `pulumi up` before the import creates none of them. It is a custom resource,
-//! because the provider rejects the `import` option of one and never reads one from AWS. It is retained, so it gets no event.
+//! because the provider rejects the `import` option of one and never reads one from AWS. The provider knows its id, and sends it no event.
 
 use super::program::Translator;
 use super::resources::CUSTOM_RESOURCE;

@@ -27,6 +27,9 @@ mod update;
 
 pub(crate) const TOKEN: &str = "aws-native:cloudformation:CustomResourceEmulator";
 
+/// The id of the converter's import guard, which stands for nothing in AWS and only `pulumi import` can add to a stack.
+const IMPORT_GUARD: &str = "import-guard";
+
 /// The operations of a custom resource that call AWS.
 #[derive(Clone, Copy)]
 pub(crate) struct CustomResource<'a> {
@@ -81,7 +84,13 @@ fn mark(state: &State) -> Instance {
 /// Returns the state unchanged, because the protocol has no read event.
 pub(crate) fn read(request: ReadRequest) -> Result<ReadResult, Failure> {
     let Some(properties) = request.properties.filter(|state| !state.is_empty()) else {
-        let message = "a custom resource cannot be imported, because its protocol has no read event; create it instead";
+        let message = match request.id == IMPORT_GUARD {
+            true => {
+                "the discovered resources are not imported yet, so this run would create them again; run `pulumi import \
+                     --from cloudformation --generate-code=false -- --discover` with the filters of the conversion"
+            }
+            false => "a custom resource cannot be imported, because its protocol has no read event; create it instead",
+        };
         return Err(Failure::Refused { code: Code::Unimplemented, message: message.to_owned() });
     };
     let inputs = match request.inputs.filter(|inputs| !inputs.is_empty()) {

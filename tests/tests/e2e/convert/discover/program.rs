@@ -112,7 +112,8 @@ fn free_values_and_typed_credentials_reach_no_file() {
 fn up_before_the_import_creates_nothing() {
     let account = Templates::with_log_groups(&["orders"]);
     let refused = account.sandbox.run(&UP).unwrap();
-    assert!(!refused.ok && refused.all().contains("runPulumiImportFirst"), "{}", refused.all());
+    assert!(!refused.ok);
+    assert_contains(&refused.all(), &["runPulumiImportFirst", "not imported yet"]);
     assert!(account.import_discovered(&LOG_GROUPS).ok);
     account.sandbox.succeed(&UP).unwrap();
 
@@ -121,6 +122,15 @@ fn up_before_the_import_creates_nothing() {
     let refused = account.sandbox.run(&UP).unwrap();
     assert!(!refused.ok && refused.all().contains("runPulumiImportFirst2"), "{}", refused.all());
     assert!(account.cloud.mutations().unwrap().is_empty());
+}
+
+#[test]
+fn destroy_before_the_first_up_sends_the_guard_no_event() {
+    let account = Templates::with_log_groups(&["orders"]);
+    assert!(account.import_discovered(&LOG_GROUPS).ok);
+    account.sandbox.succeed(&["state", "unprotect", "--all", "--yes"]).unwrap();
+    account.sandbox.succeed(&["destroy", "--yes", "--skip-preview"]).unwrap();
+    assert!(account.sandbox.state().unwrap().is_empty());
 }
 
 #[test]
