@@ -42,7 +42,8 @@ impl Stack<'_> {
         let is_replacement = !result.replaces.is_empty();
         // An ignored value is no reason for a replacement.
         let ignored = if is_replacement { &request.ignore_changes[..] } else { &[] };
-        let fitting = self.fitting(resource_type, &entry.urn, &request.news, &plan.earlier, ignored);
+        let mut fitting = self.fitting(resource_type, &entry.urn, &request.news, &plan.earlier, ignored);
+        fitting.retain(|candidate| is_replacement || !candidate.old.is_superseded);
         let found = self.find_original(&fitting, &plan.id).await;
         let may_exist = fitting.iter().filter(|it| found.is_err() || !self.is_here(resource_type, it.old));
         let beside = may_exist.filter(|it| entry.is_global() || is_same(&it.old.region, &entry.region));
@@ -73,6 +74,7 @@ impl Stack<'_> {
             state: outputs.clone(),
             stamp: None,
             replaced_at: clock::now(),
+            is_superseded: false,
         });
         let earlier = plan.earlier.iter().map(|old| (old, Some(entry.id.clone())));
         for (old, replaced_by) in earlier.chain(plan.current.iter().map(|old| (old, None))) {
@@ -128,10 +130,10 @@ impl Stack<'_> {
             previous.push(old);
         }
         previous.extend(plan.earlier);
-        // A later Diff would take these very inputs for a revert to an original that they fit.
-        previous.retain(|old| {
-            self.fitting(resource_type, &request.urn, &request.properties, std::slice::from_ref(old), &[]).is_empty()
-        });
+        for old in previous.iter_mut() {
+            let alone = std::slice::from_ref(&*old);
+            old.is_superseded = !self.fitting(resource_type, &request.urn, &request.properties, alone, &[]).is_empty();
+        }
         let Some(Predecessor { id, mut state, .. }) = plan.take_back else {
             return lifecycle.create(request, &clients.cloud).await;
         };

@@ -46,6 +46,8 @@ pub(crate) struct Predecessor {
     pub(crate) stamp: Option<String>,
     /// The time of the replacement, since the Unix epoch.
     pub(crate) replaced_at: Duration,
+    /// Whether the inputs of its replacement fit it too, so that they are no sign of a revert.
+    pub(crate) is_superseded: bool,
 }
 
 impl Annotations {
@@ -91,6 +93,7 @@ impl Predecessor {
             state: stored.get("state")?.as_object()?.clone(),
             stamp: text("stamp"),
             replaced_at: Duration::try_from_secs_f64(stored.get("at")?.as_number()?).ok()?,
+            is_superseded: is_set(stored.get("superseded").cloned()),
         })
     }
 
@@ -103,6 +106,7 @@ impl Predecessor {
             ("region", Some(self.region.into())),
             ("state", Some(self.state.into_iter().map(unwrap).collect())),
             ("stamp", self.stamp.map(Value::from)),
+            ("superseded", self.is_superseded.then(|| true.into())),
             ("at", Some(Value::Number(self.replaced_at.as_secs_f64().floor()))),
         ];
         fields.into_iter().filter_map(|(key, value): (&str, Option<Value>)| Some((key.to_owned(), value?))).collect()

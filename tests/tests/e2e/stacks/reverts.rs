@@ -4,8 +4,8 @@ use serde_json::{Value as Json, json};
 use tests::harness::binaries::built;
 
 use super::{
-    BUCKET, FUNCTION, LOGS, REFRESH, Stack, TABLE, advised, assert_contains, function, log_group, resource, role,
-    table, urn, used, with_options,
+    BUCKET, FUNCTION, LOGS, REFRESH, Stack, TABLE, VPC, advised, assert_contains, function, log_group, resource, role,
+    table, urn, used, vpc, with_options,
 };
 
 /// Deploys `old`, and fails after it has been replaced by `new`.
@@ -119,6 +119,18 @@ fn retained_dependent_with_the_same_inputs_is_no_original() {
     stack.up(&program("INFREQUENT_ACCESS"), &[]);
     assert_eq!(stack.ids("AWS::Logs::LogStream").len(), 2);
     stack.up(&program("INFREQUENT_ACCESS"), &["--expect-no-changes"]);
+}
+
+#[test]
+fn revert_of_a_failed_revert_takes_the_named_resource_back() {
+    let unnamed = used(resource("logs:LogGroup", json!({})));
+    let stack = failed_rename(&unnamed, &used(log_group("app")));
+    stack.deny("create", VPC);
+    let mut failing = unnamed.clone();
+    failing["later"] = with_options(vpc(), json!({"dependsOn": ["${used}"]}));
+    assert_contains(&stack.fail(&failing, &[]), &["this revert deletes app"]);
+    assert_contains(&stack.up(&used(log_group("app")), &[]), &["app is taken back"]);
+    assert_eq!(stack.ids(LOGS), ["app"]);
 }
 
 #[test]
