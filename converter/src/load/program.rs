@@ -2,7 +2,9 @@
 
 use std::path::Path;
 
-const EXTENSIONS: [&str; 12] = ["cs", "fs", "go", "java", "js", "mjs", "mts", "pp", "py", "ts", "yaml", "yml"];
+const EXTENSIONS: [&str; 10] = ["cs", "fs", "go", "java", "js", "mjs", "mts", "pp", "py", "ts"];
+/// A YAML program has no other files.
+const YAML_FILES: [&str; 4] = ["Main.yaml", "Main.yml", "Pulumi.yaml", "Pulumi.yml"];
 /// The directories of dependencies and build results.
 const SKIPPED: [&str; 7] = ["bin", "node_modules", "obj", "sdks", "site-packages", "target", "venv"];
 const MAX_DEPTH: usize = 12;
@@ -20,7 +22,8 @@ pub(crate) fn visit_sources(directory: &Path, visit: &mut dyn FnMut(&str)) {
             if entry.file_type().is_ok_and(|it| it.is_dir()) {
                 // A directory with a project file has another program.
                 open.extend((depth < MAX_DEPTH && !path.join("Pulumi.yaml").exists()).then_some((path, depth + 1)));
-            } else if EXTENSIONS.iter().any(|it| path.extension().is_some_and(|own| own == *it))
+            } else if (YAML_FILES.contains(&name.as_str())
+                || EXTENSIONS.iter().any(|it| path.extension().is_some_and(|own| own == *it)))
                 && let Some(text) = super::text_in(&directory, &name)
             {
                 visit(&text);

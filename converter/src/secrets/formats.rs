@@ -2,7 +2,12 @@
 
 use super::names;
 
-const MARKERS: [&str; 5] = [
+const MARKERS: [&str; 9] = [
+    // Password hashes, as in htpasswd.
+    "$2a$",
+    "$2b$",
+    "$2y$",
+    "$apr1$",
     "PRIVATE KEY-----",
     "hooks.slack.com/services/",
     "discord.com/api/webhooks/",

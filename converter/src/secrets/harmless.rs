@@ -39,6 +39,13 @@ fn has_only_harmless(name: &str, value: &Json) -> bool {
 }
 
 fn is_item(text: &str) -> bool {
+    // As in `Bearer swordfish` or `--password swordfish`.
+    let is_labeled = |(label, _): (&str, &str)| {
+        ["basic", "bearer"].iter().any(|it| label.eq_ignore_ascii_case(it)) || names::is_suspicious(label)
+    };
+    if text.split_once(' ').is_some_and(is_labeled) {
+        return false;
+    }
     let is_phrase = text.len() <= MAX_PHRASE_LENGTH && has_only_words(text) && !names::has_inner_hint(text);
     let is_path = PATHS.split(' ').any(|start| text.starts_with(start)) && has_only_words(text);
     is_phrase || is_path || is_arn(text) || is_number(text) || is_id(text) || is_address(text)

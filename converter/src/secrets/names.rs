@@ -12,7 +12,7 @@ const PUBLIC_TOKENS: &str = "clienttoken creationtoken idempotencytoken requestt
 const HINTS: &str = "auth authorization cookie cred creds dsn hmac key keys license otp pass pepper pin private psk pw pwd \
     salt seed signature";
 /// The same, also inside a word, as in `PGPASSWORD`.
-const INNER_HINTS: &str = "apikey credential passphrase passw secret token";
+const INNER_HINTS: &str = "apikey credential passcode passphrase passw secret token";
 /// The last words of names that only describe a credential, as in `TOKEN_TTL`.
 const QUALIFIERS: &str = "arn days enabled endpoint file header id length minutes mode name path prefix region seconds size \
     timeout ttl type url version";

@@ -138,6 +138,7 @@ fn removed_resource_is_not_imported_and_a_changed_one_shows_in_the_preview() {
     let account = Templates::with_log_groups(&["orders", "terraform"]);
     let program = account.read("Main.yaml");
     account.write("Main.yaml", program.split("  terraformLogGroup:").next().unwrap());
+    account.write("removed.yaml", &program);
     let patch = json!([{"op": "replace", "path": "/RetentionInDays", "value": 14}]);
     account.cloud.drift(LOG_GROUP, "orders", &patch).unwrap();
     let imported = account.import_discovered(&LOG_GROUPS);
