@@ -235,7 +235,8 @@ mod tests {
 
     #[test]
     fn failed_create_is_unseen_unless_a_call_has_carried_an_entry() {
-        let calls: [(fn(&mut Step), bool); 5] = [
+        type Call = fn(&mut Step);
+        let calls: [(Call, bool); 5] = [
             (|_| {}, true),
             (|step| step.checked(&Map::new()), true),
             (|step| _ = step.diffed(&Map::new()), false),
