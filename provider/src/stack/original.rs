@@ -71,6 +71,17 @@ impl Candidate<'_> {
                 || replacement::deletes_first(resource_type.resource, urn, inputs, news))
     }
 
+    /// Whether inputs that also fit the current resource ask for this one. Omitting a name asks for no explicit one.
+    pub(super) fn is_asked_for(self, news: &Map) -> bool {
+        let Self { resource_type, urn, old, .. } = self;
+        let named = resource_type.auto_name().zip(checkpoint::inputs(&old.state)).filter(|_| self.omits_name);
+        !old.is_superseded
+            && named.is_none_or(|(spec, inputs)| {
+                has_generated_name(spec, urn, inputs)
+                    || inputs.get(spec.property).is_none_or(|name| Some(name) == news.get(spec.property))
+            })
+    }
+
     pub(super) fn has_generated_id(self) -> bool {
         location::has_generated_id(&self.old.id, &self.old.state, &self.old.region)
     }

@@ -43,7 +43,7 @@ impl Stack<'_> {
         // An ignored value is no reason for a replacement.
         let ignored = if is_replacement { &request.ignore_changes[..] } else { &[] };
         let mut fitting = self.fitting(resource_type, &entry.urn, &request.news, &plan.earlier, ignored);
-        fitting.retain(|candidate| is_replacement || !candidate.old.is_superseded);
+        fitting.retain(|candidate| is_replacement || candidate.is_asked_for(&request.news));
         let found = self.find_original(&fitting, &plan.id).await;
         let may_exist = fitting.iter().filter(|it| found.is_err() || !self.is_here(resource_type, it.old));
         let beside = may_exist.filter(|it| entry.is_global() || is_same(&it.old.region, &entry.region));

@@ -134,6 +134,13 @@ fn revert_of_a_failed_revert_takes_the_named_resource_back() {
 }
 
 #[test]
+fn omitting_a_name_returns_to_no_explicit_one() {
+    let stack = failed_rename(&used(log_group("app")), &used(log_group("app-v2")));
+    stack.up(&used(resource("logs:LogGroup", json!({}))), &[]);
+    assert_eq!(stack.ids(LOGS), ["app-v2"]);
+}
+
+#[test]
 fn dl06_failed_rename_of_a_function_is_reverted() {
     let named = |name: &str| used(function(json!({"functionName": name})));
     let stack = failed_rename(&named("worker"), &named("worker-v2"));
