@@ -270,13 +270,12 @@ def other_location_in_the_ir() -> None:
 
     server, elsewhere = Server(), Server(AWS_REGION="ap-south-1")
     server.apply(groups("a")).expect("a create")
-    contains(server.apply(configured(region="us-east-1")).error, "eu-west-1, but the IR", "us-east-1", "first apply")
+    contains(server.apply(configured(region="us-east-1")).error, "eu-west-1, but the IR", "us-east-1", "destroy the")
     keys = configured(access_key="111122223333", secret_key="canary")
     contains(server.apply(keys).error, "123456789012", "the IR selects account 111122223333")
     server.apply(configured(region="eu-west-1")).expect("a same")
-    elsewhere.apply(configured(region="us-east-1")).expect("a replace")
-    assert [model["Arn"].split(":")[3] for model in live().values()] == ["us-east-1"]
-    contains(server.plan(groups("a")), "us-east-1, but the IR", "eu-west-1")
+    contains(elsewhere.apply(configured(region="us-east-1")).error, "eu-west-1, but the IR", "us-east-1")
+    assert [model["Arn"].split(":")[3] for model in live().values()] == ["eu-west-1"]
     Run(elsewhere.send("Destroy", groups("a"))).expect("a delete")
     assert not live()
 

@@ -73,14 +73,9 @@ impl fmt::Display for Location {
     }
 }
 
-/// Returns the name of a provider's tag. It depends on the configured region, which an IR may change.
+/// Returns the name of a provider's tag. It depends on the configured region, as the tags of earlier releases do.
 pub(crate) fn tag(provider: &str, settings: &Settings) -> String {
     format!("{TAG_PREFIX}{:.16}", digest([provider, &configured_region(settings).unwrap_or_default()]))
-}
-
-/// Whether both settings name a region, and these differ.
-pub(crate) fn changes_region(old: &Settings, new: &Settings) -> bool {
-    matches!((configured_region(old), configured_region(new)), (Some(old), Some(new)) if old != new)
 }
 
 /// Returns an empty string for a region that is secret or computed.

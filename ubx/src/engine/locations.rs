@@ -56,11 +56,10 @@ impl Engine<'_> {
             let known = probe.location.clone().or(&recorded);
             let expected = known.clone().or(&expected);
             merge(&mut tags, tag, known.clone());
-            // A provider of the IR that takes over the old one's name or resources must select the same location,
-            // unless its configured region differs: the provider then leaves the resources in their recorded one.
+            // A provider of the IR that takes over the old one's name or resources must select the same location.
             for (new, probe) in declared.iter().zip(declared_probes) {
                 let inherits = new.name == old.name || old.resource_names().any(|name| new.resources.contains(name));
-                if inherits && !location::changes_region(&old.settings, &new.settings) {
+                if inherits {
                     expected.check(&probe.location, &new.name, "the IR", RESTORE_SETTINGS)?;
                     confirm(&recorded, probe, &new.name)?;
                     merge(&mut tags, location::tag(&new.name, &new.settings), known.clone());

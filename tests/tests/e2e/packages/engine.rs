@@ -43,7 +43,8 @@ fn only_the_default_provider_inherits_the_stack_settings() {
     assert_settled(&sandbox);
 
     sandbox.configure("aws-native:region", "eu-south-1", false).unwrap();
-    let plan = sandbox.succeed(&["preview"]).unwrap().all();
+    // The program's getter then looks in the new region, and fails.
+    let plan = sandbox.run(&["preview"]).unwrap().all();
     assert!(plan.contains("stay in eu-north-1, although new ones are created in eu-south-1"), "{plan}");
     assert!(!plan.contains("stay in us-west-2") && !plan.contains("to replace"), "{plan}");
     // The stored provider keeps its region and ignores settings that are added later.
