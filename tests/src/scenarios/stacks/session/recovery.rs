@@ -147,7 +147,7 @@ impl Original<'_> {
         (is_renamed && !collides && current.is_none()).then_some(Exception::RevertOfAlias)
     }
 
-    /// Whether an edit has replaced it, nobody has changed it, and its identity can be proven if it holds data.
+    /// Whether an edit has replaced it, it has no manual change, and its identity can be proven if it holds data.
     fn can_be_taken_back(&self) -> bool {
         let Node { kind, name, .. } = *self.node;
         let urn = self.node.urn();
