@@ -17,4 +17,4 @@ files '*.py' | xargs "$venv/bin/ruff" check --no-cache
 files '*.py' ':!tests/' ':!tools/extras/' | xargs "$venv/bin/mypy" --strict --config-file scripts/mypy.ini --cache-dir "$venv/cache"
 
 scripts/go.sh run github.com/rhysd/actionlint/cmd/actionlint@v1.7.12 .github/workflows/*.yml
-for tool in check-clients check-examples gen-java gen-sdk pulumi-cli; do scripts/go.sh -C "tools/$tool" vet ./...; done
+for tool in check-clients gen-java gen-sdk pulumi-cli; do scripts/go.sh -C "tools/$tool" vet ./...; done
