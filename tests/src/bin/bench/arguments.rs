@@ -58,11 +58,7 @@ impl Arguments {
             *peer = std::path::absolute(&peer)?;
             let generator = generator::PEER_PATHS.iter().filter(|_| self.only.contains(&Part::Generator));
             for path in [PROVIDER].iter().chain(generator).map(|path| peer.join(path)) {
-                ensure!(
-                    path.exists(),
-                    "{} is missing; see docs/user/performance.md for what PEER needs",
-                    path.display()
-                );
+                ensure!(path.exists(), "{} is missing; see docs/dev/benchmarks.md for what PEER needs", path.display());
             }
         }
         if let Some(chart) = &self.chart {
