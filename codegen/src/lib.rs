@@ -14,8 +14,6 @@
 //!
 //! - An enum beside a type of the same name plus `Input` or `Output` breaks the Go SDK. `make check-sdk` detects this.
 //! - The change report does not cover list ordering or name constraints.
-//! - Example synthesis ignores `if`/`then`, `dependencies` and `dependentExcluded`. An example that violates one is
-//!   omitted and listed in `generated/report/examples.json`.
 //! - There is no warning if `required` or `createOnlyProperties` names a missing property, or if a zip archive repeats an entry.
 //! - `names.lock` is checked against the inventory by name only, not by owner.
 //! - Overlay `copy` operations, shared descriptions and pattern alternatives have no size limit.

@@ -3,10 +3,9 @@ runtime: yaml
 description: A Lambda function with the code in a folder, and a new version for every change.
 
 variables:
-  partition:
+  current:
     fn::invoke:
-      function: aws-native:getPartition
-      return: partition
+      function: aws-native:index:getPartition
 
 resources:
   artifacts:
@@ -16,7 +15,7 @@ resources:
   code:
     type: aws-native:s3:BucketObject
     properties:
-      bucket: ${artifacts.bucketName}
+      bucket: ${artifacts.id}
       source:
         fn::fileArchive: ./code
 
@@ -31,7 +30,7 @@ resources:
               Service: lambda.amazonaws.com
             Action: sts:AssumeRole
       managedPolicyArns:
-        - arn:${partition}:iam::aws:policy/service-role/AWSLambdaBasicExecutionRole
+        - arn:${current.partition}:iam::aws:policy/service-role/AWSLambdaBasicExecutionRole
 
   handler:
     type: aws-native:lambda:Function
@@ -47,7 +46,7 @@ resources:
   version:
     type: aws-native:lambda:Version
     properties:
-      functionName: ${handler.functionName}
+      functionName: ${handler.id}
       codeSha256: ${code.sha256}
 
 outputs:

@@ -9,8 +9,7 @@ mod widen;
 use crate::compat::baseline::Baseline;
 use crate::compat::names::{Claims, NameLock, Resolver};
 use crate::docs::coverage::Coverage;
-use crate::docs::example::values::TooLarge;
-use crate::docs::example::{Example, ExampleSources, written};
+use crate::docs::example::written;
 use crate::docs::notes::{self, PackageKind};
 use crate::docs::{self, Docs};
 use crate::generate::report::Report;
@@ -161,7 +160,7 @@ impl Output {
 /// Schemas are processed in type name order, because a later resource can overwrite an earlier one's object type.
 /// An unusable schema is recorded in [`Output::skips`] and does not stop the run.
 pub fn generate(input: Input) -> Output {
-    generate_from(input, None, &ExampleSources::default())
+    generate_from(input, None, &[])
 }
 
 /// Like [`generate()`], but preserves the `baseline` and accepts the inputs of the published SDK. A type that several
@@ -169,18 +168,17 @@ pub fn generate(input: Input) -> Output {
 ///
 /// To preserve whole resources too, add [`Baseline::retired_schemas`] to the sources.
 pub fn generate_compatible(input: Input, baseline: &Baseline) -> Output {
-    generate_from(input, Some(baseline), &ExampleSources::default())
+    generate_from(input, Some(baseline), &[])
 }
 
 /// Like [`generate_compatible`], or [`generate()`] without a baseline, but with the programs of `cf-schemas/examples`.
 ///
-/// `documents` has the schemas as JSON by type name, so that synthesized examples are also validated against keywords
-/// that a [`Source`] omits, such as `if`.
-pub fn generate_with_examples(input: Input, baseline: Option<&Baseline>, documents: BTreeMap<&str, &str>) -> Output {
-    generate_from(input, baseline, &ExampleSources { written: written::ALL, documents })
+/// `_documents` is ignored. Earlier releases validated synthesized examples against it.
+pub fn generate_with_examples(input: Input, baseline: Option<&Baseline>, _documents: BTreeMap<&str, &str>) -> Output {
+    generate_from(input, baseline, written::ALL)
 }
 
-fn generate_from(input: Input, baseline: Option<&Baseline>, examples: &ExampleSources<'_>) -> Output {
+fn generate_from(input: Input, baseline: Option<&Baseline>, examples: &[written::File]) -> Output {
     let mut output = lower_all(input, baseline, examples, is_first_party);
     if baseline.is_some() {
         widen::apply(&mut output.package, &mut output.resources);
@@ -194,7 +192,7 @@ fn generate_from(input: Input, baseline: Option<&Baseline>, examples: &ExampleSo
 pub(crate) fn lower_all(
     mut input: Input,
     baseline: Option<&Baseline>,
-    examples: &ExampleSources<'_>,
+    examples: &[written::File],
     shares_types: fn(&TypeName) -> bool,
 ) -> Output {
     let mut sources = std::mem::take(&mut input.sources);
@@ -212,7 +210,7 @@ pub(crate) fn lower_all(
     let run = std::thread::scope(|scope| {
         let (sender, prepared) = std::sync::mpsc::sync_channel(MAX_QUEUED_SCHEMAS);
         scope.spawn(move || sources.into_iter().map(prepare).all(|source| sender.send(source).is_ok()));
-        lower_in_order(prepared, &input, baseline, examples, shares_types)
+        lower_in_order(prepared, &input, baseline, shares_types)
     });
     let output = run.finish(input.availability, &input.docs_source, &input.semantics, examples);
     Output { names: input.names, ..output }
@@ -222,7 +220,6 @@ fn lower_in_order(
     sources: impl IntoIterator<Item = (Source, Option<Found>)>,
     input: &Input,
     baseline: Option<&Baseline>,
-    examples: &ExampleSources<'_>,
     shares_types: fn(&TypeName) -> bool,
 ) -> Run {
     let mut run = Run::new(input);
@@ -269,9 +266,6 @@ fn lower_in_order(
                 if !shares_types(&schema.type_name) {
                     resolver.reserve_tokens(resource.types.keys().cloned());
                 }
-                if let (Ok(example), Some(document)) = (&mut resource.example, examples.documents.get(name.as_str())) {
-                    example.validate_conditions(document);
-                }
                 for (token, registered) in resource.types.iter_mut().filter(|_| merges_types) {
                     shared_types::merge(&mut registered.definition, run.package.types.get(token));
                 }
@@ -290,15 +284,9 @@ fn type_name(source: &Source) -> &str {
     }
 }
 
-/// Sections appended to a resource's description once all types are known.
-struct DocSections {
-    import: Option<String>,
-    example: Result<Example, TooLarge>,
-}
-
 struct Run {
-    /// By resource token.
-    sections: BTreeMap<String, DocSections>,
+    /// The import sections of descriptions, by resource token.
+    imports: BTreeMap<String, String>,
     package: Package,
     namespaces: BTreeMap<String, String>,
     resources: Vec<model::Resource>,
@@ -316,11 +304,7 @@ struct Run {
 impl Run {
     fn new(input: &Input) -> Run {
         Run {
-            sections: header::examples()
-                .map(|(token, inputs)| {
-                    (token.to_owned(), DocSections { import: None, example: Ok(Example::unchecked(inputs)) })
-                })
-                .into(),
+            imports: BTreeMap::new(),
             package: header::package(&input.availability.complete(input.regions.clone())),
             namespaces: BTreeMap::new(),
             resources: Vec::new(),
@@ -356,13 +340,12 @@ impl Run {
         if let Some(rust_names) = rust_names(&resource.names.token) {
             self.rust_names.insert(rust_names, resource.model.cfn_type.clone());
         }
-        let Resource { names, import, example, spec, getter, types, model, runtime, findings, claims, trace, .. } =
-            resource;
+        let Resource { names, import, spec, getter, types, model, runtime, findings, claims, trace, .. } = resource;
         self.traces.extend(trace);
         for (token, claims) in claims {
             self.claims.entry(token).or_default().extend(claims);
         }
-        self.sections.insert(names.token.clone(), DocSections { import, example });
+        self.imports.extend(import.map(|section| (names.token.clone(), section)));
         self.effects.extend(findings.effects);
         let types = types.into_iter().map(|(token, registered)| (token, registered.definition));
         self.package.types.extend(types);
@@ -378,13 +361,12 @@ impl Run {
     }
 
     /// Appends the example and import sections to resource descriptions.
-    fn append_doc_sections(&mut self, examples: &ExampleSources<'_>) {
-        for (token, DocSections { import, example }) in std::mem::take(&mut self.sections) {
-            let example = self.report.examples.section(&self.package, &token, examples.written, example);
-            let Some(resource) = self.package.resources.get_mut(&token) else { continue };
+    fn append_doc_sections(&mut self, examples: &[written::File]) {
+        let examples = self.report.examples.sections(&self.package, examples);
+        for (token, resource) in &mut self.package.resources {
             let text = resource.description.take();
-            let parts = [text.as_deref(), example.as_deref(), import.as_deref()];
-            let description = parts.into_iter().flatten().collect::<Vec<_>>().join("\n\n");
+            let sections = [&examples, &self.imports].map(|sections| sections.get(token).map(String::as_str));
+            let description = [text.as_deref()].into_iter().chain(sections).flatten().collect::<Vec<_>>().join("\n\n");
             resource.description = Some(Text::from(description)).filter(|description| !description.is_empty());
         }
     }
@@ -394,7 +376,7 @@ impl Run {
         availability: Availability,
         docs_source: &str,
         semantics: &Semantics,
-        examples: &ExampleSources<'_>,
+        examples: &[written::File],
     ) -> Output {
         self.append_doc_sections(examples);
         self.package.language = header::language_block(&self.namespaces);

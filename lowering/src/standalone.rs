@@ -10,7 +10,6 @@ use metadata::model;
 use serde::Serialize;
 use serde_json::{Value, json};
 
-use crate::docs::example::ExampleSources;
 use crate::docs::notes::{self, PackageKind};
 use crate::generate::{Input, Source, lower_all};
 use crate::package::tokens::{PACKAGE, is_identifier};
@@ -41,7 +40,7 @@ impl Standalone {
     ) -> Result<(Self, Vec<model::Resource>), Vec<Skip>> {
         let mut skips: Vec<Skip> = sources.iter().filter_map(unmanageable).collect();
         let input = Input { semantics, runtime: false, ..Input::new(sources) };
-        let mut output = lower_all(input, None, &ExampleSources::default(), |_| false);
+        let mut output = lower_all(input, None, &[], |_| false);
         skips.extend(output.skips);
         if !skips.is_empty() {
             return Err(skips);
@@ -86,7 +85,7 @@ impl Standalone {
     fn section(&self, entries: &BTreeMap<impl AsRef<str>, impl Serialize>) -> Value {
         let moved = entries.iter().map(|(built_in, entry)| {
             let (token, mut entry) = (self.token(built_in.as_ref()), json!(entry));
-            // The example and the import command name the resource.
+            // The import command names the resource.
             if let Some(Value::String(description)) = entry.get_mut("description") {
                 *description = description.replace(built_in.as_ref(), &token);
             }

@@ -203,8 +203,7 @@ fn run_stages(
         Some(baseline) if has_all_types => baseline::add_retired(baseline, &mut input, &mut schemas.documents)?,
         _ => BTreeSet::new(),
     };
-    let documents = schemas.documents.iter().map(|(name, document)| (name.as_str(), document.text.as_str()));
-    let generate = move || generate_with_examples(input, baseline.as_ref(), documents.collect());
+    let generate = move || generate_with_examples(input, baseline.as_ref(), BTreeMap::new());
     let busy = console.busy("generating");
     let output = stages.stage("derive package and metadata", generate, |_| 0);
     busy.finish_and_clear();

@@ -122,10 +122,8 @@ fn summary(report: &Report, skips: &[SkipEntry<'_>]) -> String {
             report.unmarked_create_only.len(),
         ),
         ("types renamed to avoid a collision (renamed-types.json)", report.renamed_types.len()),
+        ("resources with an example", report.examples.unchecked.len()),
         ("resources without an example (examples.json)", report.examples.without.len()),
-        ("examples that satisfy their CloudFormation schema", report.examples.valid),
-        ("examples that violate only patterns", report.examples.break_patterns.len()),
-        ("examples that violate other constraints", report.examples.break_rules.len()),
         ("resources with schema warnings (warnings.json)", report.warnings.len()),
         ("regions without a description (undescribed-regions.json)", report.undescribed_regions.len()),
     ] {

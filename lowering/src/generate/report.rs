@@ -31,7 +31,7 @@ pub struct Report {
     /// Differences between sources, if there are several.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub merge: Option<MergeReport>,
-    /// Validation results of the examples.
+    /// The resources with and without an example.
     pub examples: Examples,
     /// Description coverage.
     pub coverage: Coverage,

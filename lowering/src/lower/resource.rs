@@ -3,14 +3,12 @@
 use crate::compat::baseline::{Baseline, property_type};
 use crate::compat::names::{Claim, Claims, Resolver};
 use crate::docs;
-use crate::docs::example::values::{TooLarge, ValueGenerator};
-use crate::docs::example::{Example, groups, strings, validate};
 use crate::lower::autoname::{self, Candidate};
 use crate::lower::create_only;
 use crate::lower::getter;
 use crate::lower::go_metadata::{self, RuntimeResource};
 use crate::lower::list_inputs;
-use crate::lower::model::{Listed, Paths, Registered, TagsProperty, TopLevel, find};
+use crate::lower::model::{Listed, Paths, Registered, TagsProperty, TopLevel};
 use crate::lower::pointers::declaring;
 use crate::lower::provider_metadata;
 use crate::lower::retired;
@@ -37,8 +35,6 @@ pub(crate) struct Resource {
     pub names: Names,
     /// The import section of the description.
     pub import: Option<String>,
-    /// Values for the required inputs, for an example.
-    pub example: Result<Example, TooLarge>,
     pub spec: ResourceSpec,
     pub getter: Option<FunctionSpec>,
     pub types: BTreeMap<Token, Registered>,
@@ -167,13 +163,11 @@ pub(crate) fn assemble(
     let findings =
         Findings { unmarked, renamed_types: renamed, warnings: warnings(schema, &names), effects: found.effects };
     let import = docs::import::section(schema, &names.token);
-    let example = example(schema, &spec, &properties, &types, earlier_types, auto_named);
     let claims = own_claims(&names, claims);
     let substitutes = substitutes.into_values().collect();
     Ok(Resource {
         names,
         import,
-        example,
         spec,
         getter: getter.ok(),
         types,
@@ -211,32 +205,6 @@ fn own_claims(names: &Names, claims: BTreeMap<Token, BTreeSet<Token>>) -> BTreeM
     claims
         .map(|(token, wanted)| (token.to_string(), wanted.iter().map(|wanted| claim(&token, wanted)).collect()))
         .collect()
-}
-
-/// Generates example inputs. They are type-checked at the end, because later resources may overwrite shared types.
-fn example(
-    schema: &ResourceSchema,
-    spec: &ResourceSpec,
-    properties: &[TopLevel<'_>],
-    types: &BTreeMap<Token, Registered>,
-    earlier_types: &BTreeMap<Token, TypeDefinition>,
-    auto_named: Option<String>,
-) -> Result<Example, TooLarge> {
-    let lookup = |token: &Token| types.get(token).map(|own| &own.definition).or_else(|| earlier_types.get(token));
-    let generator = ValueGenerator::new(Some(schema), &lookup);
-    let required = properties.iter().filter(|property| {
-        let is_required_name = property.required_input && auto_named.as_ref() == Some(&property.sdk_name);
-        property.newly_required
-            || spec.required_inputs.binary_search(&property.sdk_name).is_ok()
-            || (is_required_name && !strings::allows_generated_name(schema.resolve(property.node)))
-    });
-    let is_input = |name: &str| find(properties, name).is_some_and(|property| property.input);
-    let wanted = groups::members(schema, &schema.rules, required.map(|property| property.cfn_name), is_input);
-    let wanted = properties.iter().filter(|property| wanted.contains(property.cfn_name));
-    let wanted = wanted.map(|property| (property.sdk_name.as_str(), &property.spec.ty, Some(property.node)));
-    let inputs = generator.inputs(wanted)?;
-    let violations = validate::violations(schema, &inputs);
-    Ok(Example { inputs, violations, auto_named })
 }
 
 /// Warns about a renamed resource, and about an identifier that is missing or names no property.

@@ -8,7 +8,7 @@ mod resources;
 mod types;
 
 pub(crate) use languages::block as language_block;
-pub(crate) use resources::{FORCE_DESTROY, add_force_destroy, examples};
+pub(crate) use resources::{FORCE_DESTROY, add_force_destroy};
 
 use crate::package::data::Region;
 use crate::package::{Package, Properties, PropertySpec, Text, TypeSpec};

@@ -1,12 +1,10 @@
-//! Checks input validation against the generated examples and independent test vectors.
+//! Checks input validation against independent test vectors.
 
 use cfn::bundle::Bundle;
 use provider::inputs::validate::Schema;
 use provider::lifecycle::{CheckRequest, Lifecycle, Settings};
 use serde_json::Value as Json;
-use value::{Map, Urn, Value};
-
-use crate::resource_examples::{published, written};
+use value::{Map, Urn};
 
 /// Returns Check's failures and warnings.
 fn diagnostics(token: &str, news: Map) -> Vec<String> {
@@ -23,24 +21,6 @@ fn diagnostics(token: &str, news: Map) -> Vec<String> {
     let schema = Some(std::sync::Arc::new(schema));
     let response = Lifecycle::new(resource, &schema, None).check(request, &Settings::default(), None).unwrap();
     response.failures.into_iter().map(|failure| failure.reason).chain(response.warnings).collect()
-}
-
-/// Written examples have references, so `resource_examples` checks them in the engine.
-#[test]
-fn generated_examples_validate_without_warnings() {
-    let (mut examples, written) = (published(), written());
-    examples.retain(|token, _| generated::resource(token).is_some() && !written.contains_key(token));
-    let mut wrong = Vec::new();
-    for (token, text) in &examples {
-        let program: Json = codegen::yaml::read(token, text).unwrap();
-        let inputs = match value::json::from_json(&program["resources"]["example"]["properties"]) {
-            Value::Object(inputs) => inputs,
-            _ => Map::new(),
-        };
-        wrong.extend(diagnostics(token, inputs).iter().map(|message| format!("{token}: {message}")));
-    }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-    assert!(examples.len() >= 1200, "only {} examples; see generated/report/examples.json", examples.len());
 }
 
 /// `tests/vectors/verdicts.jsonl` has another validator's verdicts, ignoring patterns and cfn-lint keywords.

@@ -4,6 +4,9 @@ use serde_json::{Map, Value};
 
 use crate::package::{ASSET, Package, Properties, TypeDefinition, TypeSpec};
 
+/// The functions of Pulumi YAML that turn a string into a local asset or archive.
+const ASSET_FUNCTIONS: [&str; 3] = ["fn::fileArchive", "fn::fileAsset", "fn::stringAsset"];
+
 /// Type-checks the inputs of the resource `token`.
 ///
 /// # Errors
@@ -61,7 +64,9 @@ fn check_value(package: &Package, path: &str, spec: &TypeSpec, value: &Value) ->
             let fitting = arms.iter().any(|arm| check_value(package, path, arm, value).is_ok());
             expect(fitting, "value of any of the types")
         }
-        TypeSpec::Ref(token) if **token == *ASSET => expect(value["fn::stringAsset"].is_string(), "asset"),
+        TypeSpec::Ref(token) if **token == *ASSET => {
+            expect(ASSET_FUNCTIONS.iter().any(|function| value[function].is_string()), "asset")
+        }
         TypeSpec::Ref(token) => match package.types.get(token) {
             Some(TypeDefinition::Object(object)) => {
                 check_properties(package, path, &object.properties, &object.required, value)

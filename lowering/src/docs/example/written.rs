@@ -8,31 +8,49 @@ use serde_json::{Map, Value};
 use super::check;
 use crate::package::Package;
 use crate::package::tokens::PACKAGE;
-use crate::source::yaml;
+use crate::source::yaml::{self, YamlError};
 
 macro_rules! embed {
-    ($($name:literal)*) => {
-        &[$(Written { name: $name, text: include_str!(concat!("../../../../cf-schemas/examples/", $name, ".yaml")) }),*]
+    ($($name:literal $(=> $project:literal)?)*) => {
+        &[$(File {
+            path: concat!("cf-schemas/examples/", $name, ".yaml"),
+            text: include_str!(concat!("../../../../cf-schemas/examples/", $name, ".yaml")),
+            project: concat!($(include_str!(concat!("../../../../", $project, "/Pulumi.yaml")))?),
+        }),*]
     };
 }
 
-/// Every file of the folder. A test fails for a file that is missing here.
-pub(crate) const ALL: &[Written] = embed! {
-    "apigateway.Account" "apigateway.Deployment" "apigateway.Method" "apigateway.Resource" "apigateway.RestApi"
-    "apigateway.Stage" "apigateway.UsagePlan" "batch.JobDefinition" "cloudwatch.Alarm" "dynamodb.Table" "ec2.Eip"
-    "ec2.FlowLog" "ec2.Instance" "ec2.InternetGateway" "ec2.NatGateway" "ec2.Route" "ec2.RouteTable"
-    "ec2.SecurityGroup" "ec2.SecurityGroupIngress" "ec2.Subnet" "ec2.SubnetRouteTableAssociation" "ec2.Vpc"
-    "ec2.VpcEndpoint" "ec2.VpcGatewayAttachment" "ecs.Cluster" "ecs.Service" "ecs.TaskDefinition"
-    "elasticloadbalancingv2.Listener" "events.Rule" "iam.Role" "iam.RolePolicy" "kms.Key" "lambda.Function"
-    "lambda.Permission" "logs.LogGroup" "rds.DbInstance" "s3.Bucket" "s3.BucketPolicy" "sns.Topic"
-    "sns.TopicInlinePolicy" "sqs.Queue" "sqs.QueueInlinePolicy" "ssm.Parameter" "stepfunctions.StateMachine"
+/// Every file of the folder, with the `project` of its header. A test fails for a file that is missing here.
+pub(crate) const ALL: &[File] = embed! {
+    "alarm" "api-logging" "bucket" "bucket-policy" "cluster" "database" "flow-log" "http-api" "ingress-rule" "instance"
+    "internet-route" "job-definition" "key" "log-group" "nat-gateway" "parameter" "permission" "queue" "queue-policy"
+    "repository" "rest-api" "rest-method" "role" "role-policy" "schedule" "security-group" "service" "site"
+    "state-machine" "subnet" "table" "task-definition" "topic" "topic-policy" "usage-plan" "vpc" "vpc-endpoint"
+    "function-from-folder" => "examples/function-from-folder"
 };
 
-/// A Pulumi YAML program whose first line is a comment with its title.
-pub(crate) struct Written {
-    /// `module.Resource`
-    name: &'static str,
+/// A YAML header, followed by `---` and a Pulumi YAML program unless a project has the program.
+pub(crate) struct File {
+    pub(super) path: &'static str,
     text: &'static str,
+    /// The project's `Pulumi.yaml`, or an empty string. Its program follows the first blank line.
+    project: &'static str,
+}
+
+/// The other keys of a header are for the test that edits the program.
+#[derive(Deserialize)]
+struct Header {
+    title: String,
+    types: Vec<String>,
+}
+
+/// A parsed [`File`].
+pub(super) struct Written {
+    path: &'static str,
+    pub(super) title: String,
+    /// The resources that show this program, as `module:Resource`.
+    types: Vec<String>,
+    pub(super) program: &'static str,
 }
 
 #[derive(Deserialize)]
@@ -47,32 +65,48 @@ struct Declaration {
     properties: Map<String, Value>,
 }
 
-impl Written {
-    /// Whether this is the example of the resource `token`.
-    pub(super) fn describes(&self, token: &str) -> bool {
-        token.split(':').eq([PACKAGE].into_iter().chain(self.name.split('.')))
-    }
-
-    /// Returns the title and the program, or the reason that the program does not fit `package`.
-    pub(super) fn checked(&self, package: &Package) -> Result<(&'static str, &'static str), String> {
-        let file = format!("cf-schemas/examples/{}.yaml", self.name);
-        let program: Program = yaml::read(&file, self.text).map_err(|error| error.to_string())?;
-        check_outputs(package, &program, self.text)
-            .and_then(|()| check_inputs(package, program))
-            .map_err(|reason| format!("{file} does not fit these schemas: {reason}; update the example"))?;
-        let parts = self.text.strip_prefix("# ").and_then(|text| text.split_once('\n'));
-        parts.ok_or_else(|| format!("{file}:1:1: the title is missing; start the file with `# Title`"))
+impl File {
+    pub(super) fn parse(&self) -> Result<Written, YamlError> {
+        let in_project = self.project.split_once("\n\n").map_or("", |(_, program)| program);
+        let (header, program) = self.text.split_once("\n---\n").unwrap_or((self.text, in_project));
+        let Header { title, types } = yaml::read(self.path, header)?;
+        Ok(Written { path: self.path, title, types, program })
     }
 }
 
-/// Type-checks each resource. Interpolations and top-level `fn::toJSON` calls count as strings.
+impl Written {
+    /// Whether this is the example of the resource `token`.
+    pub(super) fn describes(&self, token: &str) -> bool {
+        self.types.iter().any(|name| token.split_once(':') == Some((PACKAGE, name)))
+    }
+
+    /// Returns the reason that the program does not fit `package` as an error.
+    pub(super) fn check(&self, package: &Package) -> Result<(), String> {
+        let path = self.path;
+        let program: Program =
+            yaml::read("program", self.program).map_err(|error| format!("{path} is invalid: {error}"))?;
+        check_outputs(package, &program, self.program)
+            .and_then(|()| check_inputs(package, program))
+            .map_err(|reason| format!("{path} does not fit these schemas: {reason}; update the example"))
+    }
+}
+
+/// Type-checks each resource. Interpolations and `fn::toJSON` calls count as strings.
 fn check_inputs(package: &Package, program: Program) -> Result<(), String> {
-    program.resources.into_values().try_for_each(|Declaration { r#type, mut properties }| {
-        for value in properties.values_mut().filter(|value| value.get("fn::toJSON").is_some()) {
-            *value = Value::from("");
-        }
-        check::inputs(package, &r#type, &Value::Object(properties))
+    program.resources.into_values().try_for_each(|Declaration { r#type, properties }| {
+        let mut inputs = Value::Object(properties);
+        replace_json_calls(&mut inputs);
+        check::inputs(package, &r#type, &inputs)
     })
+}
+
+fn replace_json_calls(value: &mut Value) {
+    match value {
+        Value::Object(fields) if fields.contains_key("fn::toJSON") => *value = Value::from(""),
+        Value::Object(fields) => fields.values_mut().for_each(replace_json_calls),
+        Value::Array(items) => items.iter_mut().for_each(replace_json_calls),
+        Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => {}
+    }
 }
 
 /// Checks that each `${resource.output}` exists.

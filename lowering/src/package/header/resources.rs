@@ -2,7 +2,6 @@
 
 use super::{described, properties, reference};
 use crate::package::{ASSET, Package, ResourceSpec, Text, TypeSpec};
-use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
 /// The hand-written resources in service modules.
@@ -18,24 +17,6 @@ pub(super) fn all() -> BTreeMap<String, ResourceSpec> {
         (CUSTOM_RESOURCE.to_owned(), custom_resource_emulator()),
         (BUCKET_OBJECT.to_owned(), bucket_object()),
     ])
-}
-
-/// Returns example inputs for each resource.
-pub(crate) fn examples() -> [(&'static str, Value); 3] {
-    [
-        (BUCKET_OBJECT, json!({"bucket": "example-bucket", "source": {"fn::stringAsset": "example"}})),
-        (EXTENSION_RESOURCE, json!({"type": "Example::Service::Thing", "properties": {"Name": "example"}})),
-        (
-            CUSTOM_RESOURCE,
-            json!({
-                "bucketKeyPrefix": "responses/",
-                "bucketName": "example-bucket",
-                "customResourceProperties": {"Name": "example"},
-                "resourceType": "Custom::Thing",
-                "serviceToken": "arn:aws:lambda:us-east-1:123456789012:function:example",
-            }),
-        ),
-    ]
 }
 
 /// The resource and the name of an input that the provider implements, and that no metadata has.
@@ -131,7 +112,8 @@ fn bucket_object() -> ResourceSpec {
     ResourceSpec {
         description: Some(Text::from(
             "An S3 object with the content of an asset or archive, such as the code of a Lambda function. It never \
-             overwrites or deletes an object that it did not create or import. The import ID is `BUCKET/KEY`.",
+             overwrites or deletes an object that it did not create or import. Its `id`, which is also the import \
+             ID, is `BUCKET/KEY` and not the key; other resources take the output `key`.",
         )),
         inputs: properties(&[
             ("bucket", string(), "The name of the bucket, which must be in the provider's region."),

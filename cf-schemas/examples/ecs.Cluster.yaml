@@ -1,8 +1,0 @@
-# A cluster with Container Insights
-resources:
-  cluster:
-    type: aws-native:ecs:Cluster
-    properties:
-      clusterSettings:
-        - name: containerInsights
-          value: enabled
