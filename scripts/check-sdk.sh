@@ -86,7 +86,8 @@ compile_java() {
 # Pyright parses all of an SDK, so it gets one with only the examples' services.
 python_examples() {
   local services
-  services=$(grep -oh 'aws-native:[a-z0-9]*' cf-schemas/examples/*.yaml | cut -d: -f2 | grep -vx index | sort -u | paste -sd, -)
+  services=$(grep -oh 'aws-native:[a-z0-9]*' cf-schemas/examples/*.yaml examples/function-from-folder/Pulumi.yaml |
+    cut -d: -f2 | grep -vx index | sort -u | paste -sd, -)
   SDK_SERVICES=$services scripts/sdk.sh python --out "$work/slim" >/dev/null || return
   echo '{"extraPaths": ["../../slim/python"]}' >"$examples/python/pyrightconfig.json"
   "$work/nodejs/node_modules/.bin/pyright" --warnings --pythonpath "$work/python/bin/python" --project "$examples/python"
@@ -104,9 +105,9 @@ run_python() {
     rm -rf "$build" && "$python" "$root/tools/check-sdk/python/program.py"
 }
 
-construct_examples() {
+construct_resources() {
   "${CARGO_TARGET_DIR:-target}/debug/pulumi-gen-aws-native" export schema -o "$work/schema.json" &&
-    "$work/python/bin/python" -B tools/check-sdk/python/examples.py "$work/schema.json"
+    "$work/python/bin/python" -B tools/check-sdk/python/resources.py "$work/schema.json"
 }
 
 type_check() {
@@ -126,7 +127,7 @@ check_python() {
   step "the Python SDK is made, within budget" generate python
   step "every Python file compiles" "$work/python/bin/python" tools/check-sdk/python/check.py sdk/python
   step "a Python program runs" run_python
-  step "Python constructs every resource" construct_examples
+  step "Python constructs every resource" construct_resources
   step "the Python examples type-check" python_examples
 }
 

@@ -36,7 +36,7 @@ func convert(source string, pkg *schema.Package) (map[string][]byte, error) {
 		return nil, diagnostics
 	}
 	for name, code := range files {
-		files[name] = []byte(inserted.restore(string(code)))
+		files[name] = []byte(avoidShadowing(inserted.restore(string(code))))
 	}
 	return files, err
 }

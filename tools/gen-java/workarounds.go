@@ -1,7 +1,9 @@
 package main
 
 import (
+	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/hashicorp/hcl/v2"
 	"github.com/zclconf/go-cty/cty"
@@ -11,6 +13,30 @@ import (
 	"github.com/pulumi/pulumi/pkg/v3/codegen/pcl"
 	"github.com/pulumi/pulumi/pkg/v3/codegen/schema"
 )
+
+var (
+	tupleLambda  = regexp.MustCompile(`(?s)values -> \{\n.*?\n +\}`)
+	tupleElement = regexp.MustCompile(`var (\w+) = values\.t\d+;`)
+)
+
+// avoidShadowing renames the variable for an element of a tuple if the method has one of that name, which javac rejects.
+func avoidShadowing(code string) string {
+	return tupleLambda.ReplaceAllStringFunc(code, func(lambda string) string {
+		for _, match := range tupleElement.FindAllStringSubmatch(lambda, -1) {
+			if name := match[1]; strings.Contains(code, "final var "+name+" =") {
+				// The first alternative leaves string literals unchanged.
+				use := regexp.MustCompile(`("(?:[^"\\]|\\.)*")|[ ,(]` + name + `\b`)
+				lambda = use.ReplaceAllStringFunc(lambda, func(found string) string {
+					if found[0] == '"' {
+						return found
+					}
+					return found[:1] + "_" + name
+				})
+			}
+		}
+		return lambda
+	})
+}
 
 // avoidPanics rewrites expressions on which the program generator panics: quoted keys and calls without arguments.
 func avoidPanics(expression model.Expression) (model.Expression, hcl.Diagnostics) {

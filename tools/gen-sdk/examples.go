@@ -11,20 +11,17 @@ import (
 	"github.com/pulumi/pulumi/pkg/v3/codegen/schema"
 )
 
-// synthesizedTitle marks an example that the generator derived from the schema, not one in cf-schemas/examples.
-const synthesizedTitle = "Required inputs"
-
 var (
 	examplesSection = regexp.MustCompile(`(?s)\{\{% examples %\}\}.*?\{\{% /examples %\}\}\n*`)
-	yamlExample     = regexp.MustCompile("(?s)### ([^\n]*)\n.*?(```yaml\n(.*?\n)```)")
+	yamlExample     = regexp.MustCompile("(?s)```yaml\n(.*?\n)```")
 )
 
 // translation is a package whose examples are in one SDK language.
 type translation struct {
 	spec *schema.PackageSpec
-	// programs holds each example in a directory named after its resource.
+	// programs holds each distinct example in a directory named after its first resource.
 	programs files
-	// failures lists the written examples that were omitted.
+	// failures lists the examples that were omitted.
 	failures []error
 }
 
@@ -33,6 +30,8 @@ func translate(spec *schema.PackageSpec, l language) translation {
 	translated := *spec
 	translated.Resources = maps.Clone(spec.Resources)
 	result := translation{spec: &translated, programs: files{}}
+	// Several resources can show the same program.
+	converted := map[string]string{}
 	for _, token := range slices.Sorted(maps.Keys(spec.Resources)) {
 		resource := spec.Resources[token]
 		resource.Description = examplesSection.ReplaceAllStringFunc(resource.Description, func(section string) string {
@@ -40,19 +39,18 @@ func translate(spec *schema.PackageSpec, l language) translation {
 			if match == nil {
 				return section
 			}
-			written, fence, program := match[1] != synthesizedTitle, match[2], match[3]
-			if !written && !l.synthesizedExamples {
-				return ""
-			}
-			code, err := l.convert(spec, program)
-			if err != nil {
-				if written {
+			fence, program := match[0], match[1]
+			code, isConverted := converted[program]
+			if !isConverted {
+				var err error
+				if code, err = l.convert(spec, program); err != nil {
 					result.failures = append(result.failures, fmt.Errorf("no %s example for %s: %w", l.name, token, err))
+					return ""
 				}
-				return ""
+				converted[program] = code
+				directory := strings.ReplaceAll(strings.TrimPrefix(token, spec.Name+":"), ":", "_")
+				result.programs[path.Join(directory, l.mainFile)] = []byte(code)
 			}
-			directory := strings.ReplaceAll(strings.TrimPrefix(token, spec.Name+":"), ":", "_")
-			result.programs[path.Join(directory, l.mainFile)] = []byte(code)
 			return strings.Replace(section, fence, "```"+l.fence+"\n"+code+"```", 1)
 		})
 		translated.Resources[token] = resource

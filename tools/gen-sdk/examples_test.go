@@ -2,6 +2,8 @@ package main
 
 import (
 	"bytes"
+	"fmt"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -39,7 +41,6 @@ func TestUnconvertibleExamplesAreOmitted(t *testing.T) {
 	for _, test := range []struct{ title, token, mode, warning, failure string }{
 		{"Invalid", thing, "${missing}", "example for " + thing, "example for " + thing},
 		{"Outside of a slim SDK", "aws-native:other:Thing", "fast", "", "aws-native:other:Thing is not in this SDK"},
-		{synthesizedTitle, thing, "${missing}", "", ""},
 	} {
 		for _, l := range languages {
 			translated := translate(specWithExample(test.title, test.token, test.mode), l)
@@ -50,6 +51,18 @@ func TestUnconvertibleExamplesAreOmitted(t *testing.T) {
 			check(t, test.title, reportExamples(translated, "", l, &warnings), "")
 			expect(t, l.name, test.warning, warnings.String())
 			check(t, test.title, reportExamples(translated, t.TempDir(), l, &warnings), test.failure)
+		}
+	}
+}
+
+// Without this option, the example of a REST API would never publish an edit.
+func TestEverySdkKeepsTheReplacementTrigger(t *testing.T) {
+	spec := specWithExample("A trigger", thing, "fast\n    options:\n      replacementTrigger: second")
+	option := regexp.MustCompile(`(?i)replacement_?trigger\W.*"second"`)
+	for _, l := range languages {
+		translated := translate(spec, l)
+		if description := translated.spec.Resources[thing].Description; !option.MatchString(description) {
+			t.Errorf("the %s example lacks the option: %s %v", l.name, description, translated.failures)
 		}
 	}
 }
@@ -73,4 +86,14 @@ func specWithExample(title, token, mode string) *schema.PackageSpec {
 		"\n```\n\n{{% /example %}}\n{{% /examples %}}\n\nAfter."
 	spec.Resources[thing] = resource
 	return spec
+}
+
+// The .NET examples are only parsed, which would accept Apply on a plain value.
+func TestDotnetExamplesUseTheResolvedValuesOfATuple(t *testing.T) {
+	const applied = "account.Apply(getAccountIdResult => getAccountIdResult.AccountId)"
+	const lambda = "var account = values.Item1;\n    return %s;\n  }),\n"
+	fixed := fixDotnetExample(fmt.Sprintf(lambda, applied) + applied)
+	if expected := fmt.Sprintf(lambda, "account.AccountId") + applied; fixed != expected {
+		t.Errorf("expected %q, found %q", expected, fixed)
+	}
 }

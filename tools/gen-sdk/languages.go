@@ -34,8 +34,6 @@ type language struct {
 	externalProgram func(*schema.PackageSpec, string) (files, error)
 	// fence is the language's name in Markdown, and mainFile the file of a printed program.
 	fence, mainFile string
-	// synthesizedExamples converts all examples, where `make check-sdk` can afford to type-check them.
-	synthesizedExamples bool
 	// fixExample optionally corrects a printed example.
 	fixExample func(string) string
 	// extras optionally returns additional files of the published SDK.
@@ -63,11 +61,10 @@ var languages = []language{
 		extras: pythonReadme,
 	},
 	{
-		name:                "nodejs",
-		fence:               "typescript",
-		mainFile:            "index.ts",
-		synthesizedExamples: true,
-		program:             nodejs.GenerateProgram,
+		name:     "nodejs",
+		fence:    "typescript",
+		mainFile: "index.ts",
+		program:  nodejs.GenerateProgram,
 		project: func(directory string, project workspace.Project, program *pcl.Program) error {
 			return nodejs.GenerateProject(directory, project, program, nil, false, "nodejs")
 		},

@@ -19,7 +19,7 @@ import (
 const usage = `usage: gen-sdk python|nodejs|go|java|dotnet|all --schema FILE --out FOLDER --version X.Y.Z [--check-budget] [--examples FOLDER]
 
 Writes OUT/LANGUAGE, and for Go also OUT/go.mod, as the published module is laid out.
---examples also writes the examples to FOLDER/LANGUAGE, and fails if a written one cannot be converted.
+--examples also writes the examples to FOLDER/LANGUAGE, and fails if one cannot be converted.
 `
 
 // options holds the command-line arguments.
@@ -97,7 +97,7 @@ func run(args []string, stdout io.Writer, stderr *os.File) error {
 	return errors.Join(exceeded...)
 }
 
-// reportExamples warns about omitted examples. Given a folder, it writes the examples there and requires every written one.
+// reportExamples warns about omitted examples. Given a folder, it writes the examples there and requires every one.
 func reportExamples(translated translation, folder string, l language, stderr io.Writer) error {
 	if folder != "" {
 		return errors.Join(append(translated.failures, writeFiles(filepath.Join(folder, l.name), translated.programs))...)

@@ -8,13 +8,17 @@ import (
 var (
 	goUntyped = strings.NewReplacer("pulumi.Any{", "pulumi.Any([]interface{}{", "]string{", "]interface{}{")
 
-	csharpBareDictionary = regexp.MustCompile(`(?m)^( +)(\n +\{\n +\{ ")`)
+	csharpBareDictionary = regexp.MustCompile(`(?m)(^ +|var \w+ = |", )(\n +\{\n +\{ ")`)
+	csharpTupleLambda    = regexp.MustCompile(`(?s)= values\.Item1;.*?\n +\}\)`)
+	csharpAppliedResult  = regexp.MustCompile(`\.Apply\(get\w+Result => get\w+Result(\.\w+)\)`)
 	csharpFunctionInput  = regexp.MustCompile(`(\.Inputs\.Get\w+)InputArgs\b`)
 )
 
 // fixGoExample corrects what Pulumi's generator prints but Go rejects: a map passed to a function without inputs,
-// pulumi.Any as the type of a list, and outputs in the string collections of an untyped input.
+// a plain map converted to pulumi.Map, pulumi.Any as the type of a list, and outputs in the string collections of an
+// untyped input.
 func fixGoExample(code string) string {
+	code = strings.ReplaceAll(code, " pulumi.Map(", " pulumi.ToMap(")
 	lines := strings.Split(strings.ReplaceAll(code, "(ctx, map[string]interface{}{}, nil)", "(ctx)"), "\n")
 	// The start of the line that closes the current untyped input, if any.
 	closing := ""
@@ -33,9 +37,13 @@ func fixGoExample(code string) string {
 	return strings.Join(lines, "\n")
 }
 
-// fixDotnetExample adds the type that Pulumi's generator omits for an object in an untyped list,
-// and gives the nested inputs of a function the class name that they have in the SDK.
+// fixDotnetExample adds the type that Pulumi's generator omits for an object in a variable or an untyped collection,
+// removes Apply from a function's result that a tuple has already resolved, and gives the nested inputs of a function
+// the class name that they have in the SDK.
 func fixDotnetExample(code string) string {
+	code = csharpTupleLambda.ReplaceAllStringFunc(code, func(lambda string) string {
+		return csharpAppliedResult.ReplaceAllString(lambda, "$1")
+	})
 	code = csharpBareDictionary.ReplaceAllString(code, "${1}new Dictionary<string, object?>${2}")
 	return csharpFunctionInput.ReplaceAllString(code, "${1}Args")
 }

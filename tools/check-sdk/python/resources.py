@@ -1,7 +1,7 @@
 """Constructs every resource of a package schema through the installed Python SDK, on the engine's mocks.
 
-Each resource gets its synthesized example, if any, and then a value for every input. The mocks return the inputs as outputs.
-Usage: python examples.py SCHEMA
+Each resource gets a value for every input. The mocks return the inputs as outputs.
+Usage: python resources.py SCHEMA
 """
 
 import asyncio
@@ -14,8 +14,6 @@ from typing import Any
 
 import pulumi
 import pulumi_aws_native
-
-import yaml
 
 Json = dict[str, Any]
 ANY = "pulumi.json#/Any"
@@ -74,26 +72,21 @@ class Sampler:
         return self.properties(specs)
 
 
-def example(description: str) -> Json:
-    program = yaml.safe_load(description.split("```yaml\n")[1].split("\n```")[0])
-    return program["resources"]["example"].get("properties") or {}
-
-
 def resource_class(token: str) -> Any:
     _, module, name = token.split(":")
     scope = pulumi_aws_native if module == "index" else getattr(pulumi_aws_native, module, None)
     return getattr(scope or getattr(pulumi_aws_native, f"{module}_"), name)
 
 
-async def construct(mocks: Echo, token: str, name: str, inputs: Json) -> None:
+async def construct(mocks: Echo, token: str, inputs: Json) -> None:
     cls = resource_class(token)
     parameters = list(inspect.signature(cls._internal_init).parameters)[3:-1]
     keywords = {parameter.replace("_", ""): parameter for parameter in parameters}
-    resource = cls(name, **{keywords[key.lower().replace("_", "")]: value for key, value in inputs.items()})
+    resource = cls(token, **{keywords[key.lower().replace("_", "")]: value for key, value in inputs.items()})
     outputs = [value for value in vars(resource).values() if isinstance(value, pulumi.Output)]
     await asyncio.gather(*(output.future() for output in outputs))
-    if mocks.inputs[name] != inputs:
-        raise ValueError(f"sent {mocks.inputs[name]} for {inputs}")
+    if mocks.inputs[token] != inputs:
+        raise ValueError(f"sent {mocks.inputs[token]} for {inputs}")
 
 
 async def check(schema: Json) -> int:
@@ -103,14 +96,12 @@ async def check(schema: Json) -> int:
     resources = {token: spec for token, spec in schema["resources"].items() if not spec.get("isOverlay")}
     failures = 0
     for token, spec in resources.items():
-        complete = Sampler(schema["types"]).properties(spec.get("inputProperties", {}))
-        cases = [("example", example(spec["description"]))] if "### Required inputs" in spec["description"] else []
-        for kind, inputs in [*cases, ("every input", complete)]:
-            try:
-                await construct(mocks, token, f"{token}, {kind}", inputs)
-            except (AssertionError, AttributeError, KeyError, TypeError, ValueError) as error:
-                failures += 1
-                print(f"{token}, {kind}: {type(error).__name__}: {str(error)[-300:]}")
+        inputs = Sampler(schema["types"]).properties(spec.get("inputProperties", {}))
+        try:
+            await construct(mocks, token, inputs)
+        except (AssertionError, AttributeError, KeyError, TypeError, ValueError) as error:
+            failures += 1
+            print(f"{token}: {type(error).__name__}: {str(error)[-300:]}")
     print(f"{len(resources)} resources constructed, {failures} failures")
     return 1 if failures or not resources else 0
 
