@@ -43,7 +43,8 @@ pub(crate) fn describe(schema: &ResourceSchema, node: &Node) -> Text {
 fn values(schema: &ResourceSchema, node: &Node, text: &str) -> Option<String> {
     let mut values = allowed(schema, node);
     if values.is_empty() {
-        values = schema.resolve(node).and_then(|node| node.items.first()).map(|item| allowed(schema, item))?;
+        let list = schema.resolve(node).filter(|node| node.completed_types().only() == Some(JsonType::Array))?;
+        values = allowed(schema, list.items.first()?);
     }
     let shown: Vec<String> = values.iter().map(|value| value_text(value)).collect();
     let is_mentioned = || shown.iter().all(|value| has_word(text, value));
@@ -76,14 +77,15 @@ fn has_word(text: &str, value: &str) -> bool {
         })
 }
 
+/// Returns the values of an enum or of a union of enums. A union with another arm allows more than can be listed.
 fn allowed<'a>(schema: &'a ResourceSchema, node: &'a Node) -> Vec<&'a Value> {
     let Some(node) = schema.resolve(node) else { return Vec::new() };
-    let mut values: Vec<&Value> = node.enumeration.iter().collect();
-    if values.is_empty() {
-        let branches = node.any_of.iter().chain(&node.one_of).filter_map(|branch| schema.resolve(branch));
-        values = branches.flat_map(|branch| &branch.enumeration).collect();
+    if !node.enumeration.is_empty() {
+        return node.enumeration.iter().collect();
     }
-    values
+    let arms = node.any_of.iter().chain(&node.one_of);
+    let enums: Option<Vec<_>> = arms.map(|arm| schema.resolve(arm).filter(|arm| !arm.enumeration.is_empty())).collect();
+    enums.into_iter().flatten().flat_map(|arm| &arm.enumeration).collect()
 }
 
 /// Formats a value as one line of code, or in quotes if a code span cannot hold it.
@@ -162,6 +164,10 @@ mod tests {
                 "Many": {"type": "string", "enum": numbers},
                 "Name": {"type": "string", "minLength": 1, "maxLength": 64, "pattern": "^[a-z]+$"},
                 "Long": {"type": "string", "maxLength": 9000, "pattern": "x".repeat(99)},
+                "Enums": {"oneOf": [{"$ref": "#/definitions/Mood"}, {"enum": ["BAD"]}]},
+                "ArnOrEmpty": {"type": "string", "anyOf": [{"format": "AWS::KMS::Key.Arn"}, {"enum": [""]}]},
+                "OpenList": {"type": "array", "items": {"anyOf": [{"enum": ["A"]}, {"type": "string"}]}},
+                "StringOrList": {"type": ["string", "array"], "items": {"$ref": "#/definitions/Mood"}},
             },
             "definitions": {
                 "Mood": {"type": "string", "enum": ["GOOD", ""]},
@@ -175,6 +181,9 @@ mod tests {
         assert!(text("Many").ends_with("`V11`, `V12` and 8 more."), "{}", text("Many"));
         let name = format!("{UNDESCRIBED}\n\n1 to 64 characters. Pattern: `^[a-z]+$`.");
         assert_eq!(text("Name"), name);
-        assert_eq!(text("Long"), UNDESCRIBED);
+        assert_eq!(text("Enums"), format!("{UNDESCRIBED}\n\nAllowed values: `GOOD`, \"\", `BAD`."));
+        for name in ["Long", "ArnOrEmpty", "OpenList", "StringOrList"] {
+            assert_eq!(text(name), UNDESCRIBED, "{name}");
+        }
     }
 }
