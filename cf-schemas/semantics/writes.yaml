@@ -148,13 +148,13 @@ delete-only:
   - type: AWS::RDS::DBCluster
     property: deleteAutomatedBackups
     assumed: "true"
-    advice: the automated backups are deleted too, so take a snapshot first
+    advice: the automated backups are deleted too, and only the final and manual snapshots stay
     source: aws-cloudformation/aws-cloudformation-resource-providers-rds@5a410e84 aws-rds-dbcluster Translator.java
     evidence: handler
   - type: AWS::RDS::DBInstance
     property: deleteAutomatedBackups
     assumed: "true"
-    advice: the automated backups are deleted too, so take a snapshot first
+    advice: the automated backups are deleted too, and only the final and manual snapshots stay
     source: aws-cloudformation/aws-cloudformation-resource-providers-rds@5a410e84 aws-rds-dbinstance Translator.java
     evidence: handler
   - type: AWS::Redshift::EndpointAuthorization
@@ -184,3 +184,101 @@ unreadable:
     advice: use the default group, or `aws:scheduler:Schedule` of the `aws` package
     source: "go-to-k/cdkd#961"
     evidence: seen
+
+# Types that copy another resource when they are created. The description advises `replacementTrigger` if AWS assigns the
+# id, and `advice`. Types whose name ends in Snapshot or Backup need no row.
+captures:
+  - { type: "AWS::ApiGateway::Deployment", of: the REST API }
+  - { type: "AWS::ApiGateway::DocumentationVersion", of: the documentation, advice: change `documentationVersion` }
+  - { type: "AWS::ApiGatewayV2::Deployment", of: the API, advice: use a stage with `autoDeploy` }
+  - { type: "AWS::Bedrock::AutomatedReasoningPolicyVersion", of: the policy, advice: set `lastUpdatedDefinitionHash` to the policy's `definitionHash` }
+  - { type: "AWS::Bedrock::FlowVersion", of: the flow, advice: change `description` }
+  - { type: "AWS::Bedrock::GuardrailVersion", of: the guardrail, advice: change `description` }
+  - { type: "AWS::Bedrock::PromptVersion", of: the prompt, advice: change `description` }
+  - { type: "AWS::CloudFormation::HookVersion", of: the package, advice: change `schemaHandlerPackage` }
+  - { type: "AWS::CloudFormation::ModuleVersion", of: the package, advice: change `modulePackage` }
+  - { type: "AWS::CloudFormation::ResourceVersion", of: the package, advice: change `schemaHandlerPackage` }
+  - { type: "AWS::Connect::ContactFlowModuleVersion", of: the module, advice: change `description` }
+  - { type: "AWS::Connect::ContactFlowVersion", of: the flow, advice: change `description` }
+  - { type: "AWS::Connect::ViewVersion", of: the view, advice: set `viewContentSha256` to the view's output of that name }
+  - { type: "AWS::GameLift::Build", of: the object in S3, advice: change `storageLocation` }
+  - { type: "AWS::Lambda::LayerVersion", of: the object in S3, advice: change `content` to a new key or version }
+  - { type: "AWS::Lambda::Version", of: the function's code and configuration, advice: "set `codeSha256` to the code's hash, which covers only the code" }
+  - { type: "AWS::Lex::BotVersion", of: the bot }
+  - { type: "AWS::RoboMaker::RobotApplicationVersion", of: the application }
+  - { type: "AWS::RoboMaker::SimulationApplicationVersion", of: the application }
+  - { type: "AWS::SageMaker::ImageVersion", of: the container image, advice: change `baseImage` }
+  - { type: "AWS::StepFunctions::StateMachineVersion", of: the state machine, advice: set `stateMachineRevisionId` to the state machine's output of that name }
+  - { type: "AWS::Wisdom::AIAgentVersion", of: the agent, advice: set `modifiedTimeSeconds` to the agent's output of that name }
+  - { type: "AWS::Wisdom::AIGuardrailVersion", of: the guardrail, advice: set `modifiedTimeSeconds` to the guardrail's output of that name }
+  - { type: "AWS::Wisdom::AIPromptVersion", of: the prompt, advice: set `modifiedTimeSeconds` to the prompt's output of that name }
+  - { type: "AWS::Wisdom::MessageTemplateVersion", of: the template }
+
+# What a delete leaves behind, or does not where users expect it to. `effect` follows "A delete" in the description,
+# and is part of Check's error for an input such as `skipFinalSnapshot`.
+# CloudFormation's default says nothing about a snapshot, because Cloud Control passes the handler no policy at all.
+deletes:
+  - type: AWS::ACMPCA::CertificateAuthority
+    effect: leaves the authority restorable for 30 days
+    source: aws-cloudformation/aws-cloudformation-resource-providers-acmpca@c1fa1fca aws-acmpca-certificateauthority AcmPcaClient.java
+    evidence: handler
+  - type: AWS::Batch::JobDefinition
+    effect: only deregisters the revision, which AWS keeps for 180 days
+    source: Batch API reference, DeregisterJobDefinition
+    evidence: inferred
+  - type: AWS::CloudTrail::EventDataStore
+    effect: leaves the store pending deletion for seven days
+    source: CloudTrail API reference, DeleteEventDataStore
+    evidence: inferred
+  - type: AWS::ECS::TaskDefinition
+    effect: only deregisters the revision, which stays as `INACTIVE`
+    source: ECS API reference, DeregisterTaskDefinition
+    evidence: inferred
+  - type: AWS::KMS::Key
+    effect: leaves the key unusable and pending deletion for 30 days
+    source: aws-cloudformation/aws-cloudformation-resource-providers-kms@f2d71685 common KeyTranslator.java
+    evidence: handler
+  - type: AWS::KMS::ReplicaKey
+    effect: leaves the key unusable and pending deletion for 30 days
+    source: aws-cloudformation/aws-cloudformation-resource-providers-kms@f2d71685 common KeyTranslator.java
+    evidence: handler
+  - type: AWS::Lightsail::Database
+    effect: takes no final snapshot
+    source: aws-cloudformation/aws-cloudformation-resource-providers-lightsail@1f83e5a8 aws-lightsail-database Translator.java
+    evidence: handler
+  - type: AWS::Organizations::Account
+    effect: closes the account, although CloudFormation retains it by default
+    source: aws-cloudformation/aws-cloudformation-resource-providers-organizations@e9c0335e aws-organizations-account DeleteHandler.java
+    evidence: handler
+  - type: AWS::PaymentCryptography::Key
+    effect: leaves the key unusable and pending deletion for a waiting period
+    source: Payment Cryptography API reference, DeleteKey
+    evidence: inferred
+  - type: AWS::RDS::DBCluster
+    effect: always takes a final snapshot, which is not in the state, and which is billed and counts against a quota until you delete it
+    source: aws-cloudformation/aws-cloudformation-resource-providers-rds@5a410e84 aws-rds-dbcluster DeleteHandler.java
+    evidence: handler
+  - type: AWS::RDS::DBInstance
+    effect: always takes a final snapshot, except of a read replica or a cluster's instance; the snapshot is not in the state, and is billed and counts against a quota until you delete it
+    source: "radius-project/samples#938; aws-cloudformation/aws-cloudformation-resource-providers-rds@5a410e84 aws-rds-dbinstance DeleteHandler.java"
+    evidence: seen
+  - type: AWS::Redshift::Cluster
+    effect: takes no final snapshot
+    source: aws-cloudformation/aws-cloudformation-resource-providers-redshift@06507148 aws-redshift-cluster Translator.java
+    evidence: handler
+  - type: AWS::SES::MailManagerArchive
+    effect: leaves the archive inaccessible and pending deletion for 30 days
+    source: Mail Manager API reference, DeleteArchive
+    evidence: inferred
+  - type: AWS::SageMaker::ProcessingJob
+    effect: only stops the job and removes its tags
+    source: the type's documentation
+    evidence: inferred
+  - type: AWS::SecretsManager::Secret
+    effect: is permanent, with no recovery window
+    source: CloudFormation User Guide, DeletionPolicy attribute
+    evidence: inferred
+  - type: AWS::Signer::SigningProfile
+    effect: only cancels the profile, which stays listed
+    source: Signer API reference, CancelSigningProfile
+    evidence: inferred

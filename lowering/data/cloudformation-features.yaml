@@ -2,14 +2,14 @@
 #
 # A description that contains one of the `phrases` gets the `note`. A phrase is case-sensitive, has at least four bytes
 # and matches whole words. A description with an `unless` string is about a service's own feature of the same name.
+# A note describes Pulumi, never a handler: what a delete does is a row of cf-schemas/semantics/writes.yaml.
 # The rows are model-written from a survey of the package schema; generated/tests/it/notes.rs repeats that survey.
 
 - phrases: [DeletionPolicy, deletion policy, deletion policies, UpdateReplacePolicy, aws-attribute-deletionpolicy]
   unless: [deletion policy for the data source, deletion policy for the shared]
   note: >-
-    There is no `DeletionPolicy` or `UpdateReplacePolicy`, and no default one. The resource option `retainOnDelete`
-    keeps a deleted or replaced resource in AWS, and `protect` rejects the deletion. `Snapshot` has no equivalent, so
-    take snapshots yourself.
+    `DeletionPolicy` and `UpdateReplacePolicy` cannot be set. The resource option `retainOnDelete` keeps a deleted or
+    replaced resource in AWS, and `protect` rejects the deletion. No option requests or skips a final snapshot.
 - phrases: [stack policy, stack policies]
   note: Instead of a stack policy, use the resource option `protect`, which prevents replacement and deletion.
 - phrases: [DependsOn, declare a dependency, aws-attribute-dependson]
@@ -46,7 +46,7 @@
     `UpdatePolicy` has no equivalent. To get a rolling update, an instance refresh or an upgrade that depends on it,
     use the service's own API.
 - phrases: [CreationPolicy, cfn-signal, cfn-init, "AWS::CloudFormation::Init"]
-  note: "`CreationPolicy`, `cfn-signal` and `cfn-init` have no equivalent: a create waits for no signal."
+  note: "`CreationPolicy`, `cfn-signal` and `cfn-init` have no equivalent: the provider waits for no signal."
 - phrases:
     [drift detection, Drift detection, detect drift, stack drift, as drift, avoid drift, will drift, drift state, perpetual drift]
   note: Detect drift with `pulumi refresh`, whose comparison can differ from CloudFormation's.

@@ -17,6 +17,32 @@ pub struct Table {
     extended: BTreeMap<String, Vec<String>>,
     delete_only: Vec<UnseenInput>,
     unreadable: Vec<UnseenInput>,
+    #[serde(rename = "captures")]
+    _captures: Vec<Capture>,
+    deletes: Vec<Delete>,
+}
+
+/// Only descriptions use these rows.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Capture {
+    #[serde(rename = "type")]
+    _type: String,
+    #[serde(rename = "of")]
+    _of: String,
+    #[serde(rename = "advice")]
+    _advice: Option<String>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Delete {
+    r#type: String,
+    effect: String,
+    #[serde(rename = "source")]
+    _source: String,
+    #[serde(rename = "evidence")]
+    _evidence: Evidence,
 }
 
 #[derive(Deserialize)]
@@ -44,12 +70,14 @@ struct UnseenInput {
 
 pub fn emit(table: &Table) -> TokenStream {
     let overwriting: Vec<_> = table.overwriting.iter().map(|row| row.r#type.clone()).collect();
+    let deletes = table.deletes.iter().map(|Delete { r#type: cfn_type, effect, .. }| quote!((#cfn_type, #effect)));
     TokenStream::from_iter([
         list("OVERWRITING", &overwriting),
         map("ADJUSTED", &table.adjusted),
         map("EXTENDED", &table.extended),
         unseen_inputs("DELETE_ONLY", &table.delete_only),
         unseen_inputs("UNREADABLE", &table.unreadable),
+        array("DELETES", &quote!((&str, &str)), deletes),
     ])
 }
 

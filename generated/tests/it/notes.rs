@@ -134,6 +134,72 @@ fn notes_match_known_behavior() {
 }
 
 #[test]
+fn types_that_capture_another_resource_say_how_to_capture_it_again() {
+    for row in items(&table("writes")["captures"]) {
+        let resource = resource_by_cfn(row["type"].as_str().unwrap()).unwrap();
+        let (_, ways) = text(resource.token()).split_once("To publish a change, ").expect(resource.token());
+        let has_chosen_id = row["type"] == "AWS::ApiGateway::DocumentationVersion";
+        assert_eq!(ways.starts_with("set the resource option `replacementTrigger`"), !has_chosen_id, "{row}");
+        let advice = row["advice"].as_str().unwrap_or_default();
+        assert!(ways.contains(advice), "{row}");
+        if let Some(("change " | "set ", rest)) = advice.split_once('`') {
+            assert!(input_of(row, &rest.split('`').next().into()).contains(REPLACES), "{row}");
+        }
+    }
+    for token in ["apigateway:Deployment", "apigatewayv2:Deployment", "lambda:Version", "lambda:LayerVersion"] {
+        assert!(text(token).contains("`replacementTrigger` (Pulumi 3.208.0 or later)"), "{token}");
+    }
+    assert!(text("apigateway:RestApi").contains("after its `apigateway.Deployment` is replaced"));
+    assert!(text("lightsail:DiskSnapshot").contains("captures its source"));
+    assert!(!text("ec2:SnapshotBlockPublicAccess").contains("This resource captures"));
+}
+
+#[test]
+fn only_rows_of_data_assert_what_a_delete_leaves_behind() {
+    for row in items(&table("writes")["deletes"]) {
+        let token = resource_by_cfn(row["type"].as_str().unwrap()).unwrap().token();
+        assert!(text(token).contains(&format!("**A delete** {}.", row["effect"].as_str().unwrap())), "{row}");
+    }
+    for (token, effect) in [
+        ("rds:DbInstance", "always takes a final snapshot, except of a read replica"),
+        ("redshift:Cluster", "takes no final snapshot"),
+        ("neptune:DbCluster", "may take a final snapshot"),
+        ("ec2:Volume", "may take a final snapshot"),
+    ] {
+        assert!(text(token).contains(&format!("**A delete** {effect}")), "{token}");
+    }
+    assert!(!text("sqs:Queue").contains("**A delete**"));
+    for claim in ["no default one", "snapshots yourself", "which is lost when"] {
+        assert!(!text("rds:DbInstance").contains(claim), "{claim}");
+    }
+}
+
+#[test]
+fn inputs_that_read_an_object_point_to_bucket_object() {
+    for (location, note, expected) in [
+        ("lambda:Function", "`s3.BucketObject`", true),
+        ("lambda:Function", "`functionCode`", true),
+        ("lambda:Function.code", "`s3.BucketObject`", true),
+        ("lambda:Function.code", "`functionCode`", true),
+        ("lambda:LayerVersion.content", "`s3.BucketObject`", true),
+        ("lambda:LayerVersion.content", "`functionCode`", false),
+        ("stepfunctions:StateMachine.definitionS3Location", "`s3.BucketObject`", true),
+        ("databrew:Job.outputLocation", "`s3.BucketObject`", false),
+        ("s3:BucketObject", "not the key", true),
+    ] {
+        assert_eq!(text(location).contains(note), expected, "{location}: {note}");
+    }
+}
+
+#[test]
+fn enum_in_one_arm_of_a_union_is_not_listed_as_the_allowed_values() {
+    for input in ["lambda:Function.kmsKeyArn", "sns:Topic.kmsMasterKeyId", "batch:ComputeEnvironment.serviceRole"] {
+        assert!(!text(input).contains("Allowed values"), "{input}");
+    }
+    assert!(descriptions().iter().all(|(_, text)| !text.contains("Allowed values: \"\".")));
+}
+
+#[test]
 fn cloudformation_features_are_followed_by_their_equivalent() {
     let all = descriptions();
     let of_services = all.iter().filter(|(token, _)| !token.contains(":cloudformation:") && !token.contains(":index:"));

@@ -3,12 +3,15 @@
 //! The notes come from the runtime metadata and the semantics tables, on which the provider acts too. They follow AWS's
 //! text, so that a deprecation notice and the summary stay first.
 
+mod capture;
+mod deletion;
 mod facts;
 mod features;
 mod nested;
 mod scope;
 mod shared_list;
 mod tables;
+mod uploads;
 
 use std::collections::BTreeMap;
 

@@ -4,10 +4,17 @@ use metadata::model::{Property, Resource, Type};
 
 use super::scope::{Note, Scope};
 use super::tables::{CREDENTIALS, Row, SharedList, TABLES, Tables, Updates, Writes};
+use super::{capture, deletion, uploads};
 
-const HOLDS_DATA: &str = "**This resource holds data**, which is lost when it is deleted or replaced. The resource \
-    option `protect` and the provider setting `protectData` prevent both, and `retainOnDelete` keeps the old resource. \
-    Deploy them with `pulumi up` before the change that deletes or replaces it.";
+const HOLDS_DATA: &str = "**This resource holds data**, which can be lost when it is deleted or replaced. The \
+    resource option `protect` and the provider setting `protectData` prevent both, and `retainOnDelete` keeps the old \
+    resource. Deploy them with `pulumi up` before the change that deletes or replaces it.";
+
+/// Sentences that point from a type to another one that its users need.
+const SEE_ALSO: [(&str, &str); 2] = [
+    ("AWS::ApiGateway::RestApi", "A stage serves a change only after its `apigateway.Deployment` is replaced."),
+    (uploads::FUNCTION_CODE.0, uploads::FUNCTION_CODE_NOTE),
+];
 
 /// The input of `delete-only` that the provider implements itself in the built-in package.
 const EMPTY_ON_DELETE: (&str, &str) = ("AWS::ECR::Repository", "emptyOnDelete");
@@ -70,6 +77,10 @@ impl Facts {
         if self.holds_data {
             self.resource.push(HOLDS_DATA.to_owned());
         }
+        self.resource.extend(deletion::note(resource, &tables.writes.deletes));
+        self.resource.extend(capture::note(resource, &tables.writes.captures));
+        self.resource.extend(SEE_ALSO.iter().filter(|row| row.0 == resource.cfn_type).map(|row| row.1.to_owned()));
+        self.add_uploads(resource);
         let credentials =
             CREDENTIALS.lines().filter_map(|line| line.strip_prefix(&resource.cfn_type)?.strip_prefix('\t'));
         let credentials = credentials.filter_map(|rest| sdk_path(resource, rest.split('\t').next()?));
@@ -85,6 +96,16 @@ impl Facts {
         }
         self.add_updates(resource, &tables.updates);
         self.add_writes(resource, &tables.writes, kind);
+    }
+
+    fn add_uploads(&mut self, resource: &Resource) {
+        for input in uploads::inputs(resource) {
+            let mut text = uploads::NOTE.to_owned();
+            if (resource.cfn_type.as_str(), input.name.as_str()) == uploads::FUNCTION_CODE {
+                text = format!("{text} {}", uploads::FUNCTION_CODE_NOTE);
+            }
+            self.add(resource, &input.name, Note::Other(text));
+        }
     }
 
     fn add_updates(&mut self, resource: &Resource, updates: &Updates) {

@@ -64,6 +64,8 @@ pub(super) struct Row {
     #[serde(default)]
     pub is: Vec<String>,
     pub advice: Option<String>,
+    pub of: Option<String>,
+    pub effect: Option<String>,
 }
 
 #[derive(Deserialize)]
@@ -74,6 +76,8 @@ pub(super) struct Writes {
     pub extended: BTreeMap<String, Vec<String>>,
     pub delete_only: Vec<UnseenInput>,
     pub unreadable: Vec<UnseenInput>,
+    pub captures: Vec<Row>,
+    pub deletes: Vec<Row>,
 }
 
 #[derive(Deserialize)]

@@ -11,7 +11,7 @@ use super::path::{Path, Step};
 use crate::diagnostics::suggest::closest;
 use crate::model::convert::{MAX_EXACT_INTEGER, kind_name};
 use crate::model::requests::CheckFailure;
-use crate::model::union;
+use crate::model::{union, writes};
 
 /// Inside a union or a secret, this module does not check required properties.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -32,7 +32,21 @@ pub(super) fn validate(resource: Resource, inputs: &Map, check_enums: bool) -> (
     let (found, mistyped, path) = Default::default();
     let mut validator = Validator { found, mistyped, path, secret: false, check_enums };
     validator.members(inputs, resource.properties(), Strictness::Full);
+    validator.found.failures.iter_mut().for_each(|failure| explain_delete_option(resource, failure));
     (validator.found, validator.mistyped)
+}
+
+/// Gives the type's behavior in place of a similar name, if the failure is about an input such as `skipFinalSnapshot`.
+fn explain_delete_option(resource: Resource, failure: &mut CheckFailure) {
+    let name = &failure.property;
+    if writes::is_delete_option(name) && resource.properties().get(name).is_none() {
+        let effect = writes::delete_effect(resource.cfn_type()).map(|effect| format!(", which {effect}"));
+        failure.reason = format!(
+            "unknown property {name}: Cloud Control has no options for a delete{}; remove the input, and use the \
+             resource option `retainOnDelete` if the resource must stay",
+            effect.unwrap_or_default()
+        );
+    }
 }
 
 struct Validator<'a> {

@@ -55,3 +55,24 @@ fn every_value_passes_check() {
     let all = values.into_iter().flat_map(|(cfn_type, path, value)| complaints(cfn_type, &path, value));
     assert_eq!(all.collect::<Vec<_>>(), [""; 0]);
 }
+
+/// TW08.
+#[test]
+fn delete_option_of_the_classic_provider_is_rejected_with_the_effect_of_a_delete() {
+    let reason = |token: &str, name: &str| {
+        let result = Stack::new(token, value::Map::new()).check(&json!({name: "x"}));
+        result.failures.iter().find(|failure| failure.property == name).map(|failure| failure.reason.clone())
+    };
+    for (token, name, effect) in [
+        ("rds:DbInstance", "skipFinalSnapshot", ", which always takes a final snapshot, except of a read replica"),
+        ("rds:DbCluster", "finalSnapshotIdentifier", ", which always takes a final snapshot"),
+        ("redshift:Cluster", "skip_final_snapshot", ", which takes no final snapshot"),
+        ("secretsmanager:Secret", "recoveryWindowInDays", ", which is permanent"),
+        ("logs:LogGroup", "skipDestroy", "; remove the input, and use the resource option `retainOnDelete`"),
+    ] {
+        let expected = format!("unknown property {name}: Cloud Control has no options for a delete{effect}");
+        let found = reason(token, name).unwrap();
+        assert!(found.starts_with(&expected), "{found}");
+    }
+    assert_eq!(reason("memorydb:Cluster", "finalSnapshotName"), None, "this type has the input");
+}
