@@ -2,5 +2,6 @@
 
 mod architecture;
 mod errors;
+mod index;
 mod layers;
 mod manual;

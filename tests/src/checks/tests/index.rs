@@ -1,0 +1,33 @@
+//! Checks that `docs/README.md` lists every page of the manual.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use crate::harness::binaries::repository;
+
+fn pages_below(folder: &Path) -> Vec<PathBuf> {
+    let mut pages = Vec::new();
+    for entry in fs::read_dir(folder).unwrap() {
+        let path = entry.unwrap().path();
+        if path.is_dir() {
+            pages.extend(pages_below(&path));
+        } else if path.extension() == Some("md".as_ref()) {
+            pages.push(path);
+        }
+    }
+    pages
+}
+
+#[test]
+fn index_links_to_every_page() {
+    let docs = repository().join("docs");
+    let index_path = docs.join("README.md");
+    let index = fs::read_to_string(&index_path).unwrap();
+    let links = index.split("](").skip(1).filter_map(|rest| rest.split([')', '#']).next());
+    let linked = Vec::from_iter(links.map(|link| docs.join(link)));
+
+    let mut missing = pages_below(&docs);
+    assert!(missing.contains(&docs.join("user/getting-started.md")), "the search found {missing:?}");
+    missing.retain(|page| *page != index_path && !linked.contains(page));
+    assert!(missing.is_empty(), "add these pages to docs/README.md: {missing:#?}");
+}
