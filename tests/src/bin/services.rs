@@ -1,7 +1,7 @@
-//! `make demo-package`, `make demo-convert`, `make demo-discover`, `make demo-ubx`, `make demo-lumi` and `make bench-ubx`.
+//! `make bench-ubx` and the `make demo-*` targets.
 #![allow(clippy::print_stdout, reason = "this program prints a report")]
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::time::Instant;
 
 use anyhow::{Context, Result, ensure};
@@ -9,9 +9,15 @@ use serde_json::{Value as Json, json};
 use tests::harness::lumi::Lumi;
 use tests::harness::ubx::{IR_FILE, Ubx, example};
 
-/// Runs a parameterized package, the converter, and the UbxPlugin and lumirpc services against the emulator.
+/// Runs demos and a benchmark against the emulator.
 #[derive(clap::Parser)]
 enum Arguments {
+    /// Compares the plans of this provider and the Go provider for the README's program.
+    DemoPeer {
+        /// The folder with the Go provider's `pulumi-resource-aws-native`.
+        #[arg(long, value_name = "DIR")]
+        peer: Option<PathBuf>,
+    },
     /// Takes a third-party type through its lifecycle.
     DemoPackage,
     /// Converts and deploys a CloudFormation template, and adopts a running stack.
@@ -39,6 +45,7 @@ const COMPARISONS: [(&str, &str); 4] =
 
 fn main() -> Result<()> {
     match clap::Parser::parse() {
+        Arguments::DemoPeer { peer } => tests::scenarios::comparison::demo(peer.as_deref(), &mut std::io::stdout()),
         Arguments::DemoPackage => tests::scenarios::package::demo(&mut std::io::stdout()),
         Arguments::DemoConvert => tests::scenarios::convert::demo(&mut std::io::stdout()),
         Arguments::DemoDiscover => tests::scenarios::discover::demo(&mut std::io::stdout()),

@@ -2,6 +2,7 @@
 
 pub mod bench;
 pub mod chaos;
+pub mod comparison;
 pub mod convert;
 pub mod demo;
 pub mod discover;

@@ -35,6 +35,7 @@ mod package_schema;
 mod packages;
 mod printed_code;
 mod published_sdk;
+mod readme;
 mod resource_examples;
 mod rule_warnings;
 mod scale;
