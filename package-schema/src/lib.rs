@@ -6,11 +6,13 @@
 //! | module | purpose |
 //! |---|---|
 //! | `error`, `suggest` | errors and "did you mean" |
+//! | `classic` | the equivalents in `aws-native` of the names of the `aws` package |
 //! | `compact` | a smaller copy of a schema that is being received |
 //! | `types`, `definitions` | property types; resources, functions and named types |
 //! | `section` | the index of one schema section, and token resolution |
 //! | `package` | the entry point |
 
+mod classic;
 mod compact;
 mod definitions;
 mod error;
@@ -19,6 +21,7 @@ mod section;
 mod suggest;
 mod types;
 
+pub use classic::{classic_hint, classic_note};
 pub use compact::Compactor;
 pub use definitions::{Function, NamedType, Object, Property, Resource, Returns};
 pub use error::Error;

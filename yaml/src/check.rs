@@ -138,6 +138,9 @@ impl<'a> Checker<'a> {
         if self.failed_packages.insert((target.package(), pin)) {
             self.diagnostics.report(failure);
         }
+        if let Some(alternative) = self.packages.classic_alternative(target) {
+            self.diagnostics.report(alternative);
+        }
         None
     }
 

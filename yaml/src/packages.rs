@@ -13,13 +13,15 @@ use std::rc::Rc;
 
 use bytes::Bytes;
 use descriptor::Descriptor;
-use package_schema::{Package, Returns};
+use package_schema::{Package, Returns, classic_hint};
 use types::{FunctionType, ObjectType, ResourceType, Ty};
 
 use crate::ast::{LOCAL_PACKAGE, Pin, Target};
 use crate::diagnostic::{Diagnostic, Result, Span, error};
 
 pub(crate) const STACK_REFERENCE: &str = "pulumi:pulumi:StackReference";
+
+const AWS_NATIVE: &str = "aws-native";
 
 /// The schema of the engine's built-in package, `pulumi`.
 const BUILTIN_SCHEMA: &str = include_str!("packages/pulumi.json");
@@ -38,6 +40,11 @@ const SDK_ONLY_TYPES: &[(&str, &str)] = &[
 pub(crate) trait SchemaSource {
     /// Returns the schema JSON of a package, blocking until it is available.
     fn schema(&self, descriptor: &Descriptor) -> Result<Bytes, String>;
+
+    /// Whether asking for the schema could make the engine download a plugin.
+    fn may_download(&self, _: &Descriptor) -> bool {
+        false
+    }
 }
 
 pub(crate) struct LoadedPackage {
@@ -48,6 +55,13 @@ pub(crate) struct LoadedPackage {
 impl LoadedPackage {
     pub fn resource_token(&self, written: &str) -> Option<String> {
         self.schema.resources.resolve(written).map(str::to_owned)
+    }
+
+    fn classic_hint(&self, written: &str) -> Option<String> {
+        let Package { resources, functions, .. } = &self.schema;
+        // A function that is used as a resource, or the reverse, must not be suggested for itself.
+        let is_absent = resources.resolve(written).or(functions.resolve(written)).is_none();
+        classic_hint(written, &Vec::from_iter(resources.tokens().chain(functions.tokens()))).filter(|_| is_absent)
     }
 }
 
@@ -120,7 +134,7 @@ impl<'a> Packages<'a> {
         }
         let similar = packages.iter().find_map(|it| it.schema.resources.suggest(written));
         let tokens = packages.iter().flat_map(|it| it.schema.resources.tokens());
-        Err(not_found("resource type", target, &suggest::alternatives(written, similar, tokens)))
+        Err(not_found("resource type", target, &packages, &suggest::alternatives(written, similar, tokens)))
     }
 
     pub fn function(&self, target: &Target, pin: &Pin) -> Result<FunctionType> {
@@ -134,7 +148,7 @@ impl<'a> Packages<'a> {
             }
         }
         let similar = packages.iter().find_map(|it| it.schema.functions.suggest(written));
-        Err(not_found("function", target, similar.as_slice()))
+        Err(not_found("function", target, &packages, similar.as_slice()))
     }
 
     fn function_type(&self, package: &Rc<LoadedPackage>, token: &str, span: Span) -> Result<Option<FunctionType>> {
@@ -168,6 +182,22 @@ impl<'a> Packages<'a> {
         descriptor::for_namespace(self.declared, target.package(), pin).iter().map(load).collect()
     }
 
+    /// Returns an error that names the equivalent in `aws-native` of a target whose package failed to load.
+    pub fn classic_alternative(&self, target: &Target) -> Option<Diagnostic> {
+        let (written, package) = (target.token.text.as_str(), target.package());
+        // In a token with two parts, such as `lb:Listener`, the package may be meant as a module.
+        if package == AWS_NATIVE || package != "aws" && written.matches(':').count() != 1 {
+            return None;
+        }
+        let descriptors = descriptor::for_namespace(self.declared, AWS_NATIVE, &Pin::default());
+        let installed = descriptors.iter().find(|it| it.name() == AWS_NATIVE && !self.source.may_download(it));
+        let hint = match installed.and_then(|descriptor| self.load(descriptor).ok()) {
+            Some(native) => native.classic_hint(written),
+            None => classic_hint(written, &[]),
+        };
+        Some(error(target.token.span, format!("`{written}` needs the package `{package}`")).help(hint?))
+    }
+
     fn load(&self, descriptor: &Descriptor) -> Result<Rc<LoadedPackage>, String> {
         cached(&self.loaded, descriptor.clone(), || {
             let json =
@@ -178,11 +208,13 @@ impl<'a> Packages<'a> {
     }
 }
 
-fn not_found(kind: &str, target: &Target, alternatives: &[&str]) -> Diagnostic {
-    let help = match alternatives {
-        [] => format!("check the name, and the installed version of package `{}`", target.package()),
-        [token] => format!("did you mean `{token}`?"),
-        tokens => format!("did you mean one of `{}`?", tokens.join("`, `")),
-    };
+fn not_found(kind: &str, target: &Target, packages: &[Rc<LoadedPackage>], alternatives: &[&str]) -> Diagnostic {
+    let native = packages.iter().find(|package| package.descriptor.name() == AWS_NATIVE);
+    let help =
+        native.and_then(|native| native.classic_hint(&target.token.text)).unwrap_or_else(|| match alternatives {
+            [] => format!("check the name, and the installed version of package `{}`", target.package()),
+            [token] => format!("did you mean `{token}`?"),
+            tokens => format!("did you mean one of `{}`?", tokens.join("`, `")),
+        });
     error(target.token.span, format!("unknown {kind} `{}`", target.token.text)).help(help)
 }

@@ -85,7 +85,12 @@ fn unknown_names_get_a_next_step() {
         ("s3:Buckt", "did you mean `aws-native:s3:Bucket`?"),
         ("AWS::SQS::Qeue", "did you mean `aws-native:sqs:Queue`?"),
         ("aws:sqs/queue:Queue", "did you mean `aws-native:sqs:Queue`?"),
-        ("sqs.Queue", "name one of its resources: sqs:Queue, "),
+        ("sqs.Queue", "did you mean `aws-native:sqs:Queue`?"),
+        ("sqs", "name one of its resources: sqs:Queue, "),
+        ("aws.iam.RolePolicyAttachment", "equivalent: `managedPolicyArns` of `aws-native:iam:Role`"),
+        ("acm:Certificate", "equivalent: `aws-native:certificatemanager:Certificate`\n"),
+        ("iam:Policy", "equivalent: `aws-native:iam:ManagedPolicy`"),
+        ("iam:AccessKey", "\nCloud Control does not support AWS::IAM::AccessKey"),
         ("bucket", "`aws-native:s3:Bucket`"),
         ("AWS::IAM::Policy", "use aws-native:iam:RolePolicy"),
         ("s3:Bucket.tag", "has no property `tag`; did you mean `tags`?"),
@@ -98,6 +103,13 @@ fn unknown_names_get_a_next_step() {
         assert!(error.contains(expected), "{arguments}: {error}");
         assert_eq!((output.status.code(), output.stdout.len()), (Some(1), 0));
     }
+}
+
+#[test]
+fn tw09_page_says_if_the_name_means_something_else_in_the_aws_package() {
+    check("s3:BucketWebsiteConfiguration", &["(type)", "\nCLASSIC\n", "`websiteConfiguration`", "\nPROPERTIES\n"]);
+    check("lex:Bot", &["(resource", "\nCLASSIC\n", "V1"]);
+    assert!(!check("sqs:Queue", &[]).contains("CLASSIC"));
 }
 
 #[test]

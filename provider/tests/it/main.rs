@@ -1,6 +1,7 @@
 //! Integration tests of the provider library, in one binary so that they link once.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, reason = "a test stops at its first failure")]
 
+mod classic;
 mod every_type;
 mod explain;
 mod invariants;

@@ -12,7 +12,7 @@ pub const ALLOWED: &[(&str, &[&str])] = &[
     ("metadata", &[]),
     ("package-schema", &[]),
     ("protocol", &["value"]),
-    ("provider", &["cfn", "generated", "lowering", "metadata", "protocol", "value"]),
+    ("provider", &["cfn", "generated", "lowering", "metadata", "package-schema", "protocol", "value"]),
     ("tests", &["cfn", "codegen", "emulator", "generated", "metadata", "protocol", "provider", "value"]),
     ("ubx", &["package-schema", "protocol", "value"]),
     ("value", &[]),

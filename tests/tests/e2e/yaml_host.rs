@@ -54,6 +54,36 @@ resources:
     }
 }
 
+#[test]
+fn tw09_classic_names_lead_to_their_equivalents_in_a_check_and_a_run() {
+    let cloud = Cloud::start().unwrap();
+    let program = "name: host
+runtime: yaml
+variables:
+  zone: {fn::invoke: {function: aws-native:route53:getZone}}
+resources:
+  a: {type: aws-native:acm:Certificate}
+  b: {type: aws:lb/loadBalancer:LoadBalancer}
+  c: {type: aws:s3:BucketV2}
+  d: {type: iam:RolePolicyAttachment}
+";
+    let sandbox = Sandbox::of_text(program, cloud.url()).unwrap();
+    let mut check = Command::new(binaries::built("pulumi-language-yaml").unwrap());
+    let check = check.arg("check").arg(sandbox.program()).env("PULUMI_HOME", sandbox.home()).output().unwrap();
+    for output in [String::from_utf8(check.stderr).unwrap(), sandbox.run(&["preview"]).unwrap().all()] {
+        for token in [
+            "cloudcontrol:findResources",
+            "certificatemanager:Certificate",
+            "elasticloadbalancingv2:LoadBalancer",
+            "s3:Bucket`?",
+            "iam:Role`",
+        ] {
+            assert!(output.contains(&format!("`aws-native:{token}")), "{token}: {output}");
+        }
+        assert!(!output.contains("acmpca") && !output.contains("medialive"), "{output}");
+    }
+}
+
 /// Returns the `yaml` blocks below a heading of the manual.
 fn manual_examples(heading: &str) -> Vec<String> {
     let page = fs::read_to_string(binaries::repository().join("docs/user/yaml.md")).unwrap().replace("\r\n", "\n");

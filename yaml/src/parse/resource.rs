@@ -86,7 +86,9 @@ impl Parser<'_> {
     ) -> Result<Target> {
         if !matches!(token.text.split(':').count(), 2 | 3) || token.text.starts_with(':') || token.text.ends_with(':') {
             let invalid = error(token.span, format!("invalid token `{}`", token.text));
-            return Err(invalid.help("write `PACKAGE:MODULE:NAME` or `PACKAGE:NAME`, such as `aws-native:s3:Bucket`"));
+            let format = "write `PACKAGE:MODULE:NAME` or `PACKAGE:NAME`, such as `aws-native:s3:Bucket`";
+            let classic = package_schema::classic_hint(&token.text, &[]).map(|hint| format!("\n{hint}"));
+            return Err(invalid.help(format!("{format}{}", classic.unwrap_or_default())));
         }
         let fields = option_fields(allowed);
         let record = self.match_fields(options, &fields, Severity::Warning);

@@ -68,6 +68,10 @@ impl SchemaSource for Loader<'_> {
         });
         schema.map_err(|status| status.message().to_owned())
     }
+
+    fn may_download(&self, descriptor: &Descriptor) -> bool {
+        plugins::find(descriptor).is_none()
+    }
 }
 
 /// Starts a provider plugin without an engine and returns its schema. The provider is never configured.

@@ -35,6 +35,17 @@ fn short_format_has_one_line_per_error() {
 }
 
 #[test]
+fn classic_name_gets_its_equivalent_only_if_the_aws_package_is_missing() {
+    let schema = r#"{"name": "aws", "resources": {"aws:iam/rolePolicyAttachment:RolePolicyAttachment": {}}}"#;
+    let files = [("Pulumi.yaml", "resources: {a: {type: 'aws:iam:RolePolicyAttachment'}}"), ("aws.json", schema)];
+    assert_eq!(check(&files, &["--strict", "--schema", "aws.json"]), (true, String::new()));
+    let expected = ["pulumi plugin install resource aws", "`managedPolicyArns` of `aws-native:iam:Role`"];
+    assert_contains(&check(&files, &[]).1, &expected);
+    let dotted = [("Pulumi.yaml", "resources: {a: {type: aws.sns.TopicSubscription}}")];
+    assert_contains(&check(&dotted, &[]).1, &["invalid token", "`aws-native:sns:Subscription`"]);
+}
+
+#[test]
 fn warnings_fail_only_in_strict_mode() {
     let files = [("Pulumi.yaml", "outputs: {a: 012}")];
     assert!(check(&files, &[]).0 && !check(&files, &["--strict"]).0);

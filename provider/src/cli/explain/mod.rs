@@ -10,6 +10,7 @@ use super::Embedded;
 use super::schema::{Package, decode};
 use page::Source;
 
+mod classic;
 mod lifecycle;
 mod manual;
 mod page;
@@ -17,7 +18,8 @@ mod text;
 
 #[derive(Debug, clap::Args)]
 pub(super) struct Arguments {
-    /// Such as aws-native:s3:Bucket, s3:getBucket or AWS::S3::Bucket; s3:Bucket.tags selects a property, and E34 an error
+    /// Such as aws-native:s3:Bucket, s3:getBucket or AWS::S3::Bucket; s3:Bucket.tags selects a property, and E34 an error.
+    /// A name from the aws package, such as aws.lb.Listener, gets its equivalent
     #[arg(value_name = "TYPE", required_unless_present = "pages")]
     name: Option<String>,
     /// Also show nested types, at any depth
@@ -45,7 +47,8 @@ pub(super) fn run(
     let source = Source { package: &package, resource_by_token };
     if let Some(argument) = &arguments.name {
         let (name, path) = argument.split_once('.').unwrap_or((argument, ""));
-        let (token, entry) = package.find(embedded, name)?;
+        let (token, entry) =
+            package.find(embedded, name).map_err(|error| classic::answer(&package, argument).unwrap_or(error))?;
         let mut page = source.page(token, &serde_json::from_str(entry.get())?);
         for property in path.split_terminator('.') {
             source.select(&mut page, property)?;

@@ -2,6 +2,7 @@
 
 use anyhow::{Result, bail};
 use metadata::view::Resource;
+use package_schema::classic_note;
 use serde::Serialize;
 use serde_json::Value;
 
@@ -74,6 +75,7 @@ impl Source<'_> {
             sections: Vec::new(),
             types: Vec::new(),
         };
+        page.add("Classic", &classic_note(token).unwrap_or_default(), Vec::new());
         let example = example.split_inclusive('\n').filter(|line| !line.starts_with("{{%") && !line.starts_with("## "));
         page.add("Example", &example.map(|line| line.trim_start_matches("### ")).collect::<String>(), Vec::new());
         if self.package.resources.contains_key(token) {

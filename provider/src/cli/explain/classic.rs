@@ -1,0 +1,17 @@
+//! The error for a name from the classic `aws` package.
+
+use anyhow::{Error, anyhow};
+use package_schema::classic_hint;
+
+use crate::cli::schema::Package;
+use crate::diagnostics::unsupported_types;
+
+/// Returns an error that names the equivalent of `name`, which the package lacks. `None` if it may be a misspelling.
+pub(super) fn answer(package: &Package<'_>, name: &str) -> Option<Error> {
+    let tokens = Vec::from_iter(package.resources.keys().chain(package.functions.keys()).copied());
+    let hint = classic_hint(name, &tokens)?;
+    // `iam:Policy` is also the token of a CloudFormation type, with another meaning.
+    let unsupported = unsupported_types::find(&format!("aws-native:{}", name.trim_start_matches("aws-native:")));
+    let advice = unsupported.map(|unsupported| format!("\n{}", unsupported.advice())).unwrap_or_default();
+    Some(anyhow!("the schema has no resource or function `{name}`; {hint}{advice}"))
+}
