@@ -64,13 +64,14 @@ impl Stack<'_> {
         };
         let (has_failed_unseen, plan) = self.step(urn, |step| (step.has_failed_unseen(), step.plan()));
         let plan = plan.unwrap_or_default();
+        let is_wanted = plan.wanted.contains(id) || self.journal.claims.is_wanted_by_another_process(urn.as_str(), id);
         let facts = DeleteFacts {
             is_in_other_account: entry.other_account.is_some(),
             has_failed_unseen: has_failed_unseen && self.is_deployment(),
             is_claimed: claim.is_some(),
             is_half_replaced: self.journal.steps.is_half_replaced(urn, id),
             holds_data: entry.holds_data(outputs),
-            is_wanted_again: plan.wanted.contains(id) || (is_here && plan.is_elsewhere),
+            is_wanted_again: is_wanted || (is_here && plan.is_elsewhere),
             is_protected: self.settings.protects_data_of(urn),
         };
         let kept = |reason: &str| format!("{id} was not deleted: {reason}");
@@ -98,7 +99,7 @@ impl Stack<'_> {
                 kept(&format!(
                     "it has the data, and the program may ask for it again; to keep it, {keep}; to give it up, deploy once \
                      with the {} of its replacement",
-                    if plan.wanted.contains(id) { "inputs" } else { "region" }
+                    if is_wanted { "inputs" } else { "region" }
                 ))
             }
         };

@@ -54,7 +54,12 @@ impl Stack<'_> {
         let beside = may_exist.filter(|it| entry.is_global() || is_same(&it.old.region, &entry.region));
         // An error would also block a stack whose original is only retained, so its Delete is refused instead.
         plan.wanted = beside.map(|it| it.old.id.clone()).collect();
-        let Ok(Some(old)) = found else { return };
+        let Ok(Some(old)) = found else {
+            for id in plan.wanted.iter().filter(|_| !is_replacement) {
+                self.journal.claims.publish_wanted(entry.urn.as_str(), id);
+            }
+            return;
+        };
         if !is_replacement {
             // The engine needs the name of a property that causes the replacement.
             result.replaces.push(if self.is_elsewhere(entry) { "region" } else { "id" }.to_owned());

@@ -10,6 +10,7 @@
 //! | `Created` | the Create of a Cloud Control resource | every entry |
 //! | `Current` | a Diff after a Check; a write of an object or a custom resource | an entry with another [`Instance`] |
 //! | `Listed` | any other Diff, as after a refresh | an entry with an earlier time or none |
+//! | `Wanted` | a Diff after a Check, for an original that the program fits | nothing, but its Delete may be refused |
 //!
 //! A deployment never means to delete what it has just created. Other callers may, so for them a Diff must have carried the
 //! identifier before the create, and the claim holds for one Delete.
@@ -45,6 +46,8 @@ pub(crate) enum Claim {
     Created,
     Current(Instance),
     Listed(f64),
+    /// Earlier releases skip this line.
+    Wanted,
 }
 
 /// The claims on one identifier.
@@ -53,6 +56,7 @@ struct Holders {
     is_created: bool,
     current: Option<Instance>,
     latest: Option<f64>,
+    is_wanted: bool,
 }
 
 /// The claims of one run.
@@ -85,6 +89,7 @@ impl Holders {
             Claim::Created => self.is_created = true,
             Claim::Current(instance) => self.current = Some(instance),
             Claim::Listed(time) => self.latest = Some(self.latest.map_or(time, |latest| latest.max(time))),
+            Claim::Wanted => self.is_wanted = true,
         }
     }
 
@@ -97,6 +102,14 @@ impl Holders {
             // `None` sorts first, so an entry without a time is outranked by any entry with one.
             (None, Some(latest), Instance::Time(time)) if Some(latest) > *time => Some(Claim::Listed(latest)),
             (None, ..) => None,
+        }
+    }
+}
+
+impl Register {
+    fn receive(&mut self) {
+        for (key, claim) in self.shared.iter_mut().flat_map(Shared::receive) {
+            self.holders.entry(key).or_default().add(claim);
         }
     }
 }
@@ -158,13 +171,24 @@ impl Claims {
     /// The claim that keeps the entry with this instance from deleting the resource.
     pub(crate) fn outranking(&self, key: &Key, instance: &Instance) -> Option<Claim> {
         let run = &mut *self.run();
-        for (key, claim) in run.shared.iter_mut().flat_map(Shared::receive) {
-            run.holders.entry(key).or_default().add(claim);
-        }
+        run.receive();
         let holders = run.holders.get_mut(key)?;
         let claim = holders.outranking(instance);
         holders.is_created &= run.is_deployment;
         claim
+    }
+
+    /// Tells the other processes that the program may ask for this original again. This process has the plan for that.
+    pub(crate) fn publish_wanted(&self, urn: &str, identifier: &str) {
+        if let Some(shared) = &mut self.run().shared {
+            shared.publish(&Key(digest(&[urn, identifier])), &Claim::Wanted);
+        }
+    }
+
+    pub(crate) fn is_wanted_by_another_process(&self, urn: &str, identifier: &str) -> bool {
+        let mut run = self.run();
+        run.receive();
+        run.holders.get(&Key(digest(&[urn, identifier]))).is_some_and(|holders| holders.is_wanted)
     }
 
     fn run(&self) -> MutexGuard<'_, Register> {
@@ -233,6 +257,10 @@ mod tests {
             [sees("127.0.0.1:1", "1"), sees("127.0.0.1:2", "1"), sees("127.0.0.1:1", "2")],
             [true, false, false]
         );
+        creator.publish_wanted("urn", "original");
+        let deleter = process("127.0.0.1:1", "1");
+        assert!(deleter.is_wanted_by_another_process("urn", "original"));
+        assert!(!deleter.is_wanted_by_another_process("other", "original"));
         creator.end_run();
         assert!(!sees("127.0.0.1:1", "1"));
         assert_eq!(std::fs::read_dir(folder.path()).unwrap().count(), 0);
