@@ -205,11 +205,14 @@ impl Session<'_> {
         let replacements = Vec::from_iter(run.flags.iter().copied().filter(Flavor::is_replace));
         let current = run.program.filter(|_| !self.past.is_journal_off).map(|program| (program.clone(), replacements));
         let is_resumable = current.is_some() && self.resumable == current && self.account == ACCOUNT;
-        let collides = run.output.errors.iter().any(|(_, error)| error.contains("already exists"));
         for identity in std::mem::take(&mut self.past.interrupted) {
             if run.after.lists(&identity) || run.after.find(&identity).is_none() {
                 continue;
             }
+            // The collision of another type can end the run before this create.
+            let token = identity.kind.token();
+            let collides =
+                run.output.errors.iter().any(|(urn, error)| urn.contains(&token) && error.contains("already exists"));
             match is_resumable && (run.output.has_succeeded || collides) {
                 true => self.fail("the same program does not resume a killed create"),
                 false => self.allow(Exception::KilledCreate),
