@@ -302,6 +302,17 @@ pub(crate) fn unsecret_mut(mut value: &mut Value) -> &mut Value {
     value
 }
 
+/// A copy without secret marks at any depth.
+pub(crate) fn revealed(members: &Map) -> Map {
+    fn reveal(value: &mut Value) {
+        *value = std::mem::take(value).into_unsecret();
+        value.each_child_mut(reveal);
+    }
+    let mut members = members.clone();
+    members.values_mut().for_each(reveal);
+    members
+}
+
 /// Returns the non-null value at a `/`-separated path, unwrapping its parents' secrets but not its own.
 pub fn lookup<'v>(members: &'v Map, path: &str) -> Option<&'v Value> {
     let mut segments = path.split('/');

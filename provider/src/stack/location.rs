@@ -10,6 +10,7 @@ use crate::diagnostics::hints::state_delete;
 use crate::diagnostics::manual::Topic;
 use crate::lifecycle::advice;
 use crate::model::existence;
+use crate::model::place::revealed;
 use crate::model::requests::Failure;
 use crate::resources::Kind;
 use crate::state::checkpoint;
@@ -159,15 +160,9 @@ pub(super) async fn read(clients: &Clients, urn: &Urn, type_name: &str, id: &str
 
 /// Whether AWS chose the id, so that no other region or account has it. The id of a singleton is a word without digits.
 pub(super) fn has_generated_id(id: &str, outputs: &Map, region: &str) -> bool {
-    let Some(mut inputs) = checkpoint::inputs(outputs).cloned().map(Value::Object) else { return false };
-    reveal(&mut inputs);
+    let Some(inputs) = checkpoint::inputs(outputs).map(revealed).map(Value::Object) else { return false };
     id.contains(|character: char| character.is_ascii_digit())
         && value::json::to_json(&inputs).is_ok_and(|inputs| is_generated(id, &inputs, region))
-}
-
-fn reveal(value: &mut Value) {
-    *value = std::mem::take(value).into_unsecret();
-    value.each_child_mut(reveal);
 }
 
 /// A region becomes part of a host name.

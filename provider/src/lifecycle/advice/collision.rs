@@ -1,6 +1,6 @@
 //! Advice for a create whose name is taken.
 //!
-//! AWS reports the same error whoever has the name. An import is advised only for a resource that a read has found or
+//! AWS reports the same error for any owner of the name. An import is advised only for a resource that a read has found or
 //! that the state lists, and the manual has the cases that only the user can tell apart.
 
 use metadata::view::Resource;

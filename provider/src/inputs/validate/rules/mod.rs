@@ -12,6 +12,7 @@ use super::combinations::Evaluator;
 use super::instance::{Instance, Shape};
 use super::path::Step;
 use super::schema::{Node, Schema};
+use crate::model::place::revealed;
 use crate::model::requests::{CheckFailure, CheckResult};
 use walker::{Context, Finding, Position, Walker};
 
@@ -183,17 +184,6 @@ fn apply(context: &Context<'_>, instance: &Instance<'_>, root: Node<'_>, positio
     let document = value::json::from_json(&json);
     let document = if instance.secret { Value::Secret(Box::new(document)) } else { document };
     Walker::findings(context, &Instance::free_form(&document), root, position)
-}
-
-fn revealed(members: &Map) -> Map {
-    fn reveal(value: &Value) -> Value {
-        match value.unsecret() {
-            Value::Object(members) => Value::Object(revealed(members)),
-            Value::Array(items) => Value::Array(items.iter().map(reveal).collect()),
-            other => other.clone(),
-        }
-    }
-    members.iter().map(|(name, member)| (name.clone(), reveal(member))).collect()
 }
 
 /// The findings in the old inputs: the offending values of each [`Finding::identity`].
