@@ -9,7 +9,7 @@ const TROUBLESHOOTING: &str = include_str!("../../../../docs/user/troubleshootin
 /// Returns a whole page, or an entry such as `E34`. `None` if the argument names neither, and so may be a type.
 pub(super) fn find(argument: &str) -> Option<Result<String>> {
     match argument {
-        "errors" => Some(Ok(ERRORS.to_owned())),
+        "errors" => Some(Ok(printed(ERRORS.lines()))),
         "troubleshooting" => Some(Ok(TROUBLESHOOTING.to_owned())),
         _ if is_rule(argument) => Some(Ok(RULES.to_owned())),
         _ => argument.strip_prefix(['E', 'e'])?.parse().ok().map(entry),
@@ -37,7 +37,12 @@ fn entry(number: u16) -> Result<String> {
 fn section(page: &str, is_wanted: impl Fn(&str) -> bool) -> Option<String> {
     let mut lines = page.lines().skip_while(|line| !title(line).is_some_and(&is_wanted));
     let heading = lines.next()?;
-    Some(lines.take_while(|line| title(line).is_none()).fold(format!("{heading}\n"), |text, line| text + line + "\n"))
+    Some(printed(std::iter::once(heading).chain(lines.take_while(|line| title(line).is_none()))))
+}
+
+/// Omits the HTML anchors that keep the links to former titles working.
+fn printed<'a>(lines: impl Iterator<Item = &'a str>) -> String {
+    lines.flat_map(|line| [line.split_once("<a id=").map_or(line, |(text, _)| text), "\n"]).collect()
 }
 
 fn title(line: &str) -> Option<&str> {
@@ -62,11 +67,17 @@ mod tests {
             let argument = pointer.split('`').nth(1).unwrap().rsplit(' ').next().unwrap();
             let text = find(argument).unwrap().unwrap();
             assert!(text.starts_with(&format!("### {argument}: ")), "{text}");
-            let printed = Vec::from_iter(text.lines().filter_map(title).map(anchor));
+            let anchors = Vec::from_iter(text.lines().filter_map(title).map(anchor));
             for link in text.split("](troubleshooting.md#").skip(1).filter_map(|rest| rest.split(')').next()) {
-                assert!(printed.iter().any(|anchor| anchor == link), "{argument} lacks {link}");
+                assert!(anchors.iter().any(|anchor| anchor == link), "{argument} lacks {link}");
             }
         }
+    }
+
+    #[test]
+    fn html_anchors_are_not_printed() {
+        assert!(ERRORS.contains("<a id="));
+        assert!(["errors", "E4"].into_iter().all(|name| !find(name).unwrap().unwrap().contains("<a ")));
     }
 
     #[test]
