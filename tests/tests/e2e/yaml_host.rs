@@ -84,6 +84,19 @@ resources:
     }
 }
 
+#[test]
+fn tw08_unknown_input_without_a_close_name_leads_to_the_description() {
+    let cloud = Cloud::start().unwrap();
+    let program = "name: host
+runtime: yaml
+resources:
+  database: {type: aws-native:rds:DbInstance, properties: {skipFinalSnapshot: true}}
+";
+    let output = Sandbox::of_text(program, cloud.url()).unwrap().run(&["preview"]).unwrap().all();
+    assert!(output.contains("`pulumi-resource-aws-native explain aws-native:rds:DbInstance`"), "{output}");
+    assert!(!output.contains("expected one of"), "{output}");
+}
+
 /// Returns the `yaml` blocks below a heading of the manual.
 fn manual_examples(heading: &str) -> Vec<String> {
     let page = fs::read_to_string(binaries::repository().join("docs/user/yaml.md")).unwrap().replace("\r\n", "\n");

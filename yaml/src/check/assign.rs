@@ -214,7 +214,12 @@ impl<'c, 'a> Assignment<'c, 'a> {
                 continue;
             }
             misspelled.extend(package_schema::closest(key, expected.schema.names()));
-            let unknown = error(field.key_span, format!("`{}` has no property `{key}`", expected.token));
+            let mut unknown = error(field.key_span, format!("`{}` has no property `{key}`", expected.token));
+            // A close name replaces this hint.
+            if expected.token.starts_with("aws-native:") && expected.package.resource_token(&expected.token).is_some() {
+                let command = format!("pulumi-resource-aws-native explain {}", expected.token);
+                unknown = unknown.help(format!("`{command}` describes its inputs and its behavior"));
+            }
             self.problems.push(unknown.suggest(key, expected.schema.names()));
         }
         let is_present = |name: &str| object.fields.contains_key(name) || misspelled.contains(&name);
