@@ -1,6 +1,6 @@
 //! Deletion policies. A resource that CloudFormation would retain or snapshot gets `retainOnDelete`.
 //!
-//! Pulumi has one option for both deletion and replacement, and takes no snapshots, so any such policy retains.
+//! Pulumi has one option for both deletion and replacement, and none that requests a snapshot, so any such policy retains.
 
 use super::program::Translator;
 use crate::diagnostic::warning;
@@ -19,7 +19,7 @@ impl<'a> Translator<'a> {
         }
         if may_snapshot {
             let message =
-                format!("`{}` is retained, because Pulumi takes no snapshot before it deletes", resource.name);
+                format!("`{}` is retained, because no Pulumi option requests a final snapshot", resource.name);
             self.diagnostics.report(warning(&resource.at, message, "when you remove it, delete it in AWS yourself"));
         }
         let [on_delete, on_replace] = policies.map(|policy| policy.as_ref().map_or(Some("Delete"), Expr::constant));
