@@ -63,6 +63,11 @@ demo: ## Deploy, update and destroy a stack on the emulator [PROFILE=realistic|c
 	@echo "[4/4] Running the demo"
 	@$(TARGET)/debug/demo $(if $(PROFILE),--profile "$(PROFILE)") --seed $(or $(SEED),4)
 
+.PHONY: demo-peer
+demo-peer: pulumi generate ## Run the README's comparison with the Go provider, on the emulator [PEER=DIR]
+	@$(BUILD) --bins
+	@$(TARGET)/debug/services $@ $(if $(PEER),--peer "$(abspath $(PEER))")
+
 .PHONY: demo-package
 demo-package: pulumi generate ## Build a typed package from a third-party schema and deploy it on the emulator
 	@$(BUILD) --bins
@@ -223,8 +228,8 @@ check-extras: pulumi generate $(SDK_PYTHON) ## Install, type-check and deploy th
 	@$(foreach sdk,$(or $(SDK),python nodejs),scripts/check-extras.sh "$(sdk)" $(ONLY) &&) true
 
 .PHONY: check-examples
-check-examples: generate ## Type-check the examples in the package schema
-	@scripts/check-examples.sh
+check-examples: pulumi generate ## Deploy, edit and destroy the examples of the package schema, as `make test` also does
+	$(TEST) $(QUIET) --workspace --test e2e -- resource_examples::
 
 .PHONY: check-reference
 check-reference: generate ## Build a slim reference and test its links, escaping and search

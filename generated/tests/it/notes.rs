@@ -137,7 +137,7 @@ fn notes_match_known_behavior() {
 fn types_that_capture_another_resource_say_how_to_capture_it_again() {
     for row in items(&table("writes")["captures"]) {
         let resource = resource_by_cfn(row["type"].as_str().unwrap()).unwrap();
-        let (_, ways) = text(resource.token()).split_once("To publish a change, ").expect(resource.token());
+        let (_, ways) = text(resource.token()).split_once("To publish a change, ").unwrap_or_else(|| panic!("{row}"));
         let has_chosen_id = row["type"] == "AWS::ApiGateway::DocumentationVersion";
         assert_eq!(ways.starts_with("set the resource option `replacementTrigger`"), !has_chosen_id, "{row}");
         let advice = row["advice"].as_str().unwrap_or_default();
