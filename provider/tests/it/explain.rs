@@ -88,6 +88,7 @@ fn unknown_names_get_a_next_step() {
         ("sqs.Queue", "did you mean `aws-native:sqs:Queue`?"),
         ("sqs", "name one of its resources: sqs:Queue, "),
         ("aws.iam.RolePolicyAttachment", "equivalent: `managedPolicyArns` of `aws-native:iam:Role`"),
+        ("aws.iam.Role.assume_role_policy", "did you mean `aws-native:iam:Role`?"),
         ("acm:Certificate", "equivalent: `aws-native:certificatemanager:Certificate`\n"),
         ("iam:Policy", "equivalent: `aws-native:iam:ManagedPolicy`"),
         ("iam:AccessKey", "\nCloud Control does not support AWS::IAM::AccessKey"),

@@ -9,7 +9,8 @@ use crate::diagnostics::unsupported_types;
 /// Returns an error that names the equivalent of `name`, which the package lacks. `None` if it may be a misspelling.
 pub(super) fn answer(package: &Package<'_>, name: &str) -> Option<Error> {
     let tokens = Vec::from_iter(package.resources.keys().chain(package.functions.keys()).copied());
-    let hint = classic_hint(name, &tokens)?;
+    // A dotted name can end with a property.
+    let hint = classic_hint(name, &tokens).or_else(|| classic_hint(name.rsplit_once('.')?.0, &tokens))?;
     // `iam:Policy` is also the token of a CloudFormation type, with another meaning.
     let unsupported = unsupported_types::find(&format!("aws-native:{}", name.trim_start_matches("aws-native:")));
     let advice = unsupported.map(|unsupported| format!("\n{}", unsupported.advice())).unwrap_or_default();
