@@ -125,7 +125,7 @@ class Lifecycle(unittest.TestCase):
     def test_preview_plans_every_resource(self):
         self.assertRegex(self.preview_log, r"\+ 12 to create\s+6 unchanged")
 
-    def test_tw01_force_destroy_empties_only_the_named_buckets(self):
+    def test_force_destroy_empties_only_the_named_buckets(self):
         emptied = {urn for urn, each in self.created.items() if "forceDestroy" in each.get("inputs", {})}
         self.assertEqual(emptied, {"s3:Bucket::uploads", "s3:Bucket::far", "test:index:App$s3:Bucket::scratch"})
         self.assertIn("test:index:App$s3:Bucket$s3:Bucket::scratch", self.created)
@@ -133,7 +133,7 @@ class Lifecycle(unittest.TestCase):
         self.assertEqual(self.record, b"kept")
         self.assertEqual((self.destroyed, self.buckets), ({}, []))
 
-    def test_tw02_bucket_object_takes_resource_options(self):
+    def test_bucket_object_takes_resource_options(self):
         note = self.created["test:index:App$s3:Bucket$s3:BucketObject::note"]
         self.assertEqual(sorted(note["inputs"].keys() & {"opts", "key"}), ["key"])
         self.assertEqual((note["retainOnDelete"], note["ignoreChanges"]), (True, ["cacheControl"]))

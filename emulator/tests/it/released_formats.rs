@@ -1,4 +1,4 @@
-//! Files that releases wrote or read still open, with the same content. Those below are from commit 9b73d87, and
+//! Files that releases wrote or read still open, with the same content. Those below are from release 1.85.0, and
 //! `tests/states/README.md` describes the later ones.
 //!
 //! Never regenerate the fixtures with a newer build; add new ones when a format changes.
@@ -30,16 +30,16 @@ fn state_format_1_opens_with_every_table() {
 }
 
 #[test]
-fn state_of_release_10d351b3_has_its_stacks_exports_and_multipart_upload() {
-    const FOLDER: &str = "../../../../tests/states/release-10d351b3/emulator";
+fn state_of_the_second_1_85_1000_has_its_stacks_exports_and_multipart_upload() {
+    const FOLDER: &str = "../../../../tests/states/release-1.85.1000-second/emulator";
     let folder = extract(&format!("{FOLDER}/state.zip"));
     let client = start(Some(folder.path()));
     replay(client.emulator.port(), &format!("{FOLDER}/responses.jsonl"));
 }
 
 #[test]
-fn state_of_release_d4a23656_has_the_tags_of_its_object() {
-    const FOLDER: &str = "../../../../tests/states/release-d4a23656/emulator";
+fn state_of_1_85_1001_has_the_tags_of_its_object() {
+    const FOLDER: &str = "../../../../tests/states/release-1.85.1001/emulator";
     let folder = extract(&format!("{FOLDER}/state.zip"));
     let client = start(Some(folder.path()));
     replay(client.emulator.port(), &format!("{FOLDER}/responses.jsonl"));

@@ -1,4 +1,4 @@
-//! Names from the classic `aws` package (TW09). `explain.rs` tests the command's output.
+//! Names from the classic `aws` package. `explain.rs` tests the command's output.
 
 use std::process::Command;
 use std::sync::LazyLock;
@@ -59,7 +59,7 @@ const RENAMED: &[(&str, &str)] = &[
 ];
 
 #[test]
-fn tw09_common_names_lead_to_their_equivalent_first() {
+fn common_names_lead_to_their_equivalent_first() {
     for (name, expected) in SAME.split_whitespace().map(|name| (name, name)).chain(RENAMED.iter().copied()) {
         check(&format!("aws:{name}"), expected);
     }

@@ -107,7 +107,7 @@ fn unknown_names_get_a_next_step() {
 }
 
 #[test]
-fn tw09_page_says_if_the_name_means_something_else_in_the_aws_package() {
+fn page_says_if_the_name_means_something_else_in_the_aws_package() {
     check("s3:BucketWebsiteConfiguration", &["(type)", "\nCLASSIC\n", "`websiteConfiguration`", "\nPROPERTIES\n"]);
     check("lex:Bot", &["(resource", "\nCLASSIC\n", "V1"]);
     assert!(!check("sqs:Queue", &[]).contains("CLASSIC"));

@@ -118,7 +118,7 @@ fn schema_prints_the_package_or_one_entry() {
 }
 
 #[test]
-fn t6_schema_names_the_equivalents_of_a_missing_type() {
+fn schema_names_the_equivalents_of_a_missing_type() {
     for name in ["aws-native:iam:Policy", "iam:Policy", "AWS::IAM::Policy"] {
         assert_contains(&output(&mut provider(&["schema", name]), 1), &["use aws-native:iam:RolePolicy or"]);
     }

@@ -155,7 +155,7 @@ fn package_schema_has_exactly_the_tested_programs() {
     assert_eq!(published.into_keys().collect::<Vec<_>>(), [""; 0]);
 }
 
-/// TW10. One stack has all programs, because starting the engine takes longer than deploying one.
+/// One stack has all programs, because starting the engine takes longer than deploying one.
 #[test]
 fn examples_deploy_and_accept_their_edits_without_warnings() {
     let mut examples = examples();
@@ -185,7 +185,7 @@ fn examples_deploy_and_accept_their_edits_without_warnings() {
     assert_destroys(&sandbox, &cloud);
 }
 
-/// TW04. Only the edit of `rest-api` changes resources of these types.
+/// Only the edit of `rest-api` changes resources of these types.
 fn assert_rest_api_was_published(cloud: &Cloud) {
     let calls = cloud.mutations().unwrap().into_iter().filter_map(|call| {
         let name = call.type_name.strip_prefix("AWS::ApiGateway::")?;

@@ -21,7 +21,7 @@ resources:
 const FINDING: &str = r#"assumeRolePolicyDocument.Statement[0]: has an unknown key; rename "effect" to "Effect""#;
 
 #[test]
-fn tw07_policy_with_a_lowercase_key_is_reported_until_it_is_fixed_or_silenced() {
+fn policy_with_a_lowercase_key_is_reported_until_it_is_fixed_or_silenced() {
     let cloud = Cloud::start().unwrap();
     let sandbox = Sandbox::of_text(PROGRAM, cloud.url()).unwrap();
     sandbox.configure("aws-native:strictValidation", "true", false).unwrap();

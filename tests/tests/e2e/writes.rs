@@ -243,7 +243,7 @@ fn definition(paths: Json) -> Json {
 }
 
 #[tokio::test]
-async fn t1_an_api_with_a_definition_gets_no_generated_name() {
+async fn an_api_with_a_definition_gets_no_generated_name() {
     let account = Account::start().await;
     let api = account.deploy("apigatewayv2:Api", definition(json!({}))).await;
     assert_eq!(account.model("AWS::ApiGatewayV2::Api")["Name"], "shop");
@@ -251,7 +251,7 @@ async fn t1_an_api_with_a_definition_gets_no_generated_name() {
 }
 
 #[tokio::test]
-async fn t2_an_unchanged_definition_is_omitted_and_a_changed_one_is_reported_in_the_plan() {
+async fn an_unchanged_definition_is_omitted_and_a_changed_one_is_reported_in_the_plan() {
     let mut account = Account::start().await;
     let mut api = account.deploy("apigatewayv2:Api", definition(json!({}))).await;
     api.converge(json!({"tags": {"team": "shop"}})).await;
@@ -264,7 +264,7 @@ async fn t2_an_unchanged_definition_is_omitted_and_a_changed_one_is_reported_in_
 }
 
 #[tokio::test]
-async fn t4_generated_names_avoid_reserved_prefixes() {
+async fn generated_names_avoid_reserved_prefixes() {
     let account = Account::start().await;
     for (token, name, program) in [
         ("ssm:Parameter", "ssmEndpoint", json!({"type": "String", "value": "v"})),

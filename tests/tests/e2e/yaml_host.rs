@@ -55,7 +55,7 @@ resources:
 }
 
 #[test]
-fn tw09_classic_names_lead_to_their_equivalents_in_a_check_and_a_run() {
+fn classic_names_lead_to_their_equivalents_in_a_check_and_a_run() {
     let cloud = Cloud::start().unwrap();
     let program = "name: host
 runtime: yaml
@@ -85,7 +85,7 @@ resources:
 }
 
 #[test]
-fn tw08_unknown_input_without_a_close_name_leads_to_the_description() {
+fn unknown_input_without_a_close_name_leads_to_the_description() {
     let cloud = Cloud::start().unwrap();
     let program = "name: host
 runtime: yaml

@@ -245,7 +245,7 @@ fn definition() -> Value {
 }
 
 #[test]
-fn t1_a_definition_excludes_a_name() {
+fn a_definition_excludes_a_name() {
     let (client, type_name) = (realistic(), "AWS::ApiGatewayV2::Api");
     let named = json!({"Body": definition(), "Name": "api-5ca7ff1"});
     assert_contains(&outcome(&client.create(type_name, &named)), "Redundant fields [name]");
@@ -255,7 +255,7 @@ fn t1_a_definition_excludes_a_name() {
 }
 
 #[test]
-fn t2_no_patch_can_send_a_definition() {
+fn no_patch_can_send_a_definition() {
     let client = realistic();
     let api = Subject::new(&client, "AWS::ApiGatewayV2::Api", json!({"Body": definition()}));
     assert_contains(&api.update(json!({"/Body": definition()})), "Redundant fields");
@@ -266,7 +266,7 @@ fn t2_no_patch_can_send_a_definition() {
 }
 
 #[test]
-fn t4_reserved_name_prefixes_are_rejected() {
+fn reserved_name_prefixes_are_rejected() {
     let client = realistic();
     for (type_name, property, name) in [
         ("AWS::SSM::Parameter", "Name", "SsmEndpoint-5ca7ff1"),
@@ -322,7 +322,7 @@ fn alternatives_for_other_formats_do_not_apply() {
 }
 
 #[test]
-fn t2_a_state_machine_is_read_with_a_string_that_excludes_its_definition() {
+fn a_state_machine_is_read_with_a_string_that_excludes_its_definition() {
     let client = realistic();
     let definition = |start: &str| json!({"StartAt": start, "States": {start: {"Type": "Succeed"}}});
     let machine = Subject::new(&client, "AWS::StepFunctions::StateMachine", json!({"Definition": definition("A")}));

@@ -44,7 +44,7 @@ fn set(client: &Client, type_name: &str, identifier: &str, path: &str, value: Va
 }
 
 #[test]
-fn l8_omitted_properties_get_recorded_defaults() {
+fn omitted_properties_get_recorded_defaults() {
     let client = realistic();
     let table = read_back(&client, "AWS::DynamoDB::Table", &json!({"SSESpecification": {"SSEEnabled": true}}));
     assert_eq!(table["TimeToLiveSpecification"], json!({"Enabled": false}));
@@ -59,7 +59,7 @@ fn l8_omitted_properties_get_recorded_defaults() {
 }
 
 #[test]
-fn l8_general_rules_cover_types_without_recordings() {
+fn general_rules_cover_types_without_recordings() {
     let (client, type_name) = (realistic(), "AWS::AppStream::AppBlockBuilder");
     let model = read_back(&client, type_name, &json!({}));
     assert_eq!((&model["Tags"], &model["EnableDefaultInternetAccess"]), (&json!([]), &json!(false)));
@@ -68,7 +68,7 @@ fn l8_general_rules_cover_types_without_recordings() {
 }
 
 #[test]
-fn l8_declared_lists_gain_entries_on_create_and_update() {
+fn declared_lists_gain_entries_on_create_and_update() {
     let (client, type_name) = (realistic(), "AWS::ElasticLoadBalancingV2::TargetGroup");
     let attribute = |value: &str| json!({"Key": "stickiness.type", "Value": value});
     let (id, _) = created(&client, type_name, &json!({"TargetGroupAttributes": [attribute("app_cookie")]}));
@@ -88,7 +88,7 @@ fn l8_declared_lists_gain_entries_on_create_and_update() {
 }
 
 #[test]
-fn l8_values_are_rewritten_and_lists_reordered() {
+fn values_are_rewritten_and_lists_reordered() {
     let client = realistic();
     for (type_name, property, declared, expected) in [
         ("AWS::EMRServerless::Application", "Type", json!("SPARK"), json!("Spark")),

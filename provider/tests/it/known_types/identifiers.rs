@@ -51,7 +51,7 @@ async fn a_part_of_the_identifier_replaces_an_extension_resource() {
 }
 
 #[test]
-fn t5_a_change_of_the_nested_name_replaces() {
+fn a_change_of_the_nested_name_replaces() {
     let program = |input| json!({ "catalogId": "1", "databaseInput": input });
     let outputs = with(&program(json!({ "name": "sales" })), "databaseName", json!("sales"));
     let stack = Stack::new("glue:Database", state(outputs, program(json!({ "name": "sales" }))));

@@ -66,7 +66,6 @@ fn cases() -> [Case; 5] {
     ]
 }
 
-/// CT01.
 #[tokio::test]
 async fn a_refresh_warns_and_plans_nothing_and_the_program_can_adopt_the_value() {
     for Case { token, program, live, drift, adoption, path } in cases() {

@@ -24,7 +24,7 @@ async fn an_existing_resource_gets_no_generated_name() {
 }
 
 #[tokio::test]
-async fn l4_an_imported_resource_keeps_its_name_or_stays_unnamed() {
+async fn an_imported_resource_keeps_its_name_or_stays_unnamed() {
     for (token, live) in [
         ("signer:SigningProfile", json!({ "ProfileName": "p", "PlatformId": "AWSLambda-SHA384-ECDSA" })),
         ("ssm:MaintenanceWindowTarget", json!({ "WindowId": "w", "ResourceType": "INSTANCE" })),
@@ -37,14 +37,14 @@ async fn l4_an_imported_resource_keeps_its_name_or_stays_unnamed() {
 }
 
 #[tokio::test]
-async fn l5_an_import_keeps_a_required_empty_list() {
+async fn an_import_keeps_a_required_empty_list() {
     let live = json!({ "Cluster": "c", "CapacityProviders": ["FARGATE"], "DefaultCapacityProviderStrategy": [] });
     let stack = Stack::imported("ecs:ClusterCapacityProviderAssociations", &live).await;
     assert_eq!(stack.check(&json_of(stack.inputs())).failures, []);
 }
 
 #[tokio::test]
-async fn l6_an_import_omits_placeholders() {
+async fn an_import_omits_placeholders() {
     let live = json!({ "Qualifier": "q", "DestinationConfig": { "OnSuccess": {}, "OnFailure": {} } });
     assert_eq!(json_of(Stack::imported("lambda:EventInvokeConfig", &live).await.inputs()), json!({ "qualifier": "q" }));
     let live = json!({ "MetricsConfigurations": [{ "Id": "m", "TagFilters": [null, {}] }] });
@@ -62,7 +62,7 @@ async fn a_nested_property_that_the_existing_resource_lacks_is_only_a_warning() 
 }
 
 #[tokio::test]
-async fn l7_only_a_value_that_the_program_wrote_is_removed() {
+async fn only_a_value_that_the_program_wrote_is_removed() {
     let live = json!({ "QueueName": "q", "FifoQueue": false, "SqsManagedSseEnabled": true, "DelaySeconds": 5 });
     let mut stack = Stack::imported("sqs:Queue", &live).await;
     assert_eq!(stack.refresh(&live).await.state, fixture("imported"));
@@ -77,7 +77,7 @@ async fn l7_only_a_value_that_the_program_wrote_is_removed() {
 }
 
 #[tokio::test]
-async fn l7_imported_entries_are_not_drift_and_imported_tags_survive_updates() {
+async fn imported_entries_are_not_drift_and_imported_tags_survive_updates() {
     let (program, live) = (attributes("a=1"), live_attributes("x=0 a=1"));
     let mut stack = Stack::imported("elasticloadbalancingv2:TargetGroup", &live).await;
     assert_eq!(stack.update(&program, &live).await, json!([]));
@@ -110,7 +110,6 @@ async fn imported_elements_are_matched_through_property_transforms() {
     assert_ne!(stack.plan(&json!({ "schema": [{ "name": "other" }] })), NOTHING);
 }
 
-/// FB09.
 #[tokio::test]
 async fn imported_dns_name_matches_the_program_in_any_case_and_without_its_dot() {
     for (token, pointer, live) in [

@@ -32,7 +32,7 @@ pub fn live_attributes(text: &str) -> Json {
 }
 
 #[tokio::test]
-async fn l1_a_rewritten_value_is_not_drift_but_a_later_change_is() {
+async fn a_rewritten_value_is_not_drift_but_a_later_change_is() {
     let (program, live) = (schedule("60 minutes", "0"), live_schedule("1 hour", "0"));
     let mut stack = Stack::created(CANARY, &program, &live).await;
     assert_eq!(stack.refresh(&live).await.inputs(), props(program.clone()));
@@ -46,7 +46,7 @@ async fn l1_a_rewritten_value_is_not_drift_but_a_later_change_is() {
 }
 
 #[tokio::test]
-async fn l2_entries_that_the_service_added_are_not_drift_but_later_ones_are() {
+async fn entries_that_the_service_added_are_not_drift_but_later_ones_are() {
     let program = attributes("a=1");
     let mut stack = Stack::created(GROUP, &program, &live_attributes("x=0 a=1 y=0")).await;
     for (live, inputs) in [
@@ -68,7 +68,7 @@ async fn l2_entries_that_the_service_added_are_not_drift_but_later_ones_are() {
 }
 
 #[tokio::test]
-async fn l3_order_counts_only_if_the_service_preserved_it() {
+async fn order_counts_only_if_the_service_preserved_it() {
     let program = json!({ "layers": ["a", "b", "c"] });
     let live = |order: &str| json!({ "Layers": order.chars().collect::<Vec<_>>() });
     let mut stack = Stack::created("lambda:Function", &program, &live("cab")).await;

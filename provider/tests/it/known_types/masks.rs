@@ -89,7 +89,6 @@ impl Masked {
     }
 }
 
-/// RA01.
 #[tokio::test]
 async fn an_unrelated_update_sends_the_programs_value() {
     for case in [stack(), pipeline(), provider(), connection(), queue()] {
@@ -106,7 +105,7 @@ async fn an_unrelated_update_sends_the_programs_value() {
     }
 }
 
-/// RA01, on the state that d4a23656 wrote.
+/// Starts from the state that 1.85.1001 wrote.
 #[tokio::test]
 async fn a_mask_that_was_recorded_as_a_spelling_is_not_sent() {
     let (case, parameters) = (stack(), |password| json!({"parameters": {"Password": secret(password), "Size": "1"}}));
@@ -120,7 +119,6 @@ async fn a_mask_that_was_recorded_as_a_spelling_is_not_sent() {
     assert_eq!((deployment.plan(&program), deployment.warnings()), (vec![], String::new()));
 }
 
-/// RA02.
 #[tokio::test]
 async fn a_rotated_secret_causes_no_warning_and_no_drift() {
     for case in [stack(), pipeline(), provider(), connection(), queue()] {
@@ -144,7 +142,6 @@ async fn a_failed_rotation_is_undone_by_the_earlier_program() {
     assert_eq!(deployment.update(&program).await.unwrap()["Parameters"]["Password"], "one");
 }
 
-/// RA03.
 #[tokio::test]
 async fn an_import_records_no_mask_and_the_preview_asks_for_the_value() {
     for (case, path, edit) in [
@@ -168,7 +165,7 @@ async fn an_import_records_no_mask_and_the_preview_asks_for_the_value() {
     }
 }
 
-/// RA03, with the code that d4a23656 printed.
+/// The program is the code that an import with 1.85.1001 printed.
 #[tokio::test]
 async fn a_mask_that_an_earlier_import_printed_is_named() {
     let case = stack();

@@ -30,7 +30,7 @@ fn assert_names(cases: &[(&str, &str, &str)]) {
 }
 
 #[test]
-fn t1_an_input_that_excludes_a_name_prevents_one() {
+fn an_input_that_excludes_a_name_prevents_one() {
     for (token, program) in [
         ("apigatewayv2:Api", json!({ "body": { "openapi": "3.0.1" } })),
         ("apigatewayv2:Api", json!({ "bodyS3Location": "$unknown" })),
@@ -47,7 +47,7 @@ fn t1_an_input_that_excludes_a_name_prevents_one() {
 }
 
 #[test]
-fn t4_a_reserved_prefix_is_avoided() {
+fn a_reserved_prefix_is_avoided() {
     assert_names(&[
         ("ssm:Parameter", "ssmEndpoint", "r-ssmEndpoint-dd5306f"),
         ("ssm:Parameter", "AWSRegion", "r-AWSRegion-dd5306f"),
@@ -68,7 +68,7 @@ fn t4_a_reserved_prefix_is_avoided() {
 }
 
 #[test]
-fn t5_a_name_in_another_input_is_not_contradicted() {
+fn a_name_in_another_input_is_not_contradicted() {
     assert_eq!(
         name("glue:Database", "db", json!({}), json!({ "databaseInput": { "name": "sales" } })),
         Some("sales".into())
@@ -80,7 +80,6 @@ fn t5_a_name_in_another_input_is_not_contradicted() {
     assert_eq!(name("events:EventBus", "bus", json!({}), json!({ "eventSourceName": source })), Some(source.into()));
 }
 
-/// RA06.
 #[tokio::test]
 async fn name_that_is_excluded_or_given_in_a_nested_property_is_not_generated() {
     for (token, program, live) in [
@@ -109,7 +108,6 @@ async fn name_that_is_excluded_or_given_in_a_nested_property_is_not_generated() 
     assert_eq!(name("xray:SamplingRule", "web", json!({}), json!({ "samplingRule": "$unknown" })), None);
 }
 
-/// RA06.
 #[test]
 fn nested_name_of_something_else_does_not_prevent_a_name() {
     for (token, program) in [

@@ -45,7 +45,7 @@ async fn null_elements_survive_create_refresh_update_and_import() {
 }
 
 #[tokio::test]
-async fn t7_null_properties_of_a_state_machine_are_sent() {
+async fn null_properties_of_a_state_machine_are_sent() {
     let definition = |state: Json| json!({ "StartAt": "a", "States": { "a": state } });
     let role = "arn:aws:iam::111122223333:role/r";
     let program = |state| json!({ "stateMachineName": "m", "roleArn": role, "definition": definition(state) });
@@ -63,7 +63,7 @@ async fn t7_null_properties_of_a_state_machine_are_sent() {
 }
 
 #[tokio::test]
-async fn t7_null_properties_of_a_readable_document_are_patched_and_refreshed() {
+async fn null_properties_of_a_readable_document_are_patched_and_refreshed() {
     let [absent, null, zero] =
         [json!({ "a": 1 }), json!({ "a": 1, "default": null }), json!({ "a": 1, "default": 0 })].map(|it| model(&it));
     let mut served = Served::new("apigateway:Model", "a|m").await;
@@ -91,7 +91,7 @@ async fn t7_null_properties_of_a_readable_document_are_patched_and_refreshed() {
 }
 
 #[tokio::test]
-async fn t7_nulls_that_only_one_side_has_are_not_drift() {
+async fn nulls_that_only_one_side_has_are_not_drift() {
     let ((plain, plain_live), (null, null_live)) = (model(&json!({ "a": 1 })), model(&json!({ "a": 1, "b": null })));
     // The Go provider left nulls out of its outputs.
     let mut stack = Stack::new("apigateway:Model", state(plain.clone(), plain.clone()));
@@ -102,7 +102,7 @@ async fn t7_nulls_that_only_one_side_has_are_not_drift() {
 }
 
 #[tokio::test]
-async fn t7_a_null_that_an_earlier_provider_dropped_does_not_replace() {
+async fn a_null_that_an_earlier_provider_dropped_does_not_replace() {
     let program = |settings| json!({ "name": "c", "securityConfiguration": settings });
     let old = program(json!({ "a": [1], "b": {} }));
     let stack = Stack::new("emr:SecurityConfiguration", state(old.clone(), old));

@@ -25,7 +25,6 @@ impl Case {
     }
 }
 
-/// FB01.
 #[tokio::test]
 async fn a_filled_value_goes_at_any_depth() {
     let group = Case {
@@ -70,7 +69,7 @@ async fn a_common_word_does_not_remove_a_distant_value() {
     assert_eq!(group.refused().await, None);
 }
 
-/// FB02 and FB03. Other updates keep the values.
+/// Other updates keep the values.
 #[tokio::test]
 async fn a_node_group_can_be_upgraded() {
     let program = json!({"version": "1.32"});
@@ -95,7 +94,6 @@ async fn a_node_group_can_be_upgraded() {
     }
 }
 
-/// HB03.
 #[tokio::test]
 async fn the_filled_values_of_a_feature_go_with_its_switch() {
     for (token, switch, cfn_switch, key) in [
@@ -114,7 +112,6 @@ async fn the_filled_values_of_a_feature_go_with_its_switch() {
     }
 }
 
-/// HB05.
 #[tokio::test]
 async fn an_empty_list_goes_from_an_object_that_the_refusal_names() {
     for history in [History::Created, History::Switched] {
@@ -146,7 +143,7 @@ async fn an_empty_list_goes_from_an_object_that_the_refusal_names() {
     }
 }
 
-/// HB07. A valid value of unknown origin stays.
+/// A valid value of unknown origin stays.
 #[tokio::test]
 async fn an_imported_value_goes_only_if_the_schema_rejects_it() {
     for (token, live, message, is_retried) in [
@@ -174,7 +171,6 @@ async fn an_imported_value_goes_only_if_the_schema_rejects_it() {
     }
 }
 
-/// CT05.
 #[tokio::test]
 async fn only_the_keys_that_aws_calls_extraneous_go() {
     let tag = |value: &str| json!({"Key": "team", "Value": value, "PropagateAtLaunch": true});

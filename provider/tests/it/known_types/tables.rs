@@ -27,7 +27,6 @@ fn complaints(cfn_type: &Json, path: &str, value: Json) -> Vec<String> {
     failures.chain(result.warnings.iter().cloned()).filter(is_about_value).collect()
 }
 
-/// CT06.
 #[test]
 fn every_value_passes_check() {
     assert_eq!(complaints(&json!("AWS::ApplicationInsights::Application"), "LogPatternSets", json!([])).len(), 1);
@@ -56,7 +55,6 @@ fn every_value_passes_check() {
     assert_eq!(all.collect::<Vec<_>>(), [""; 0]);
 }
 
-/// TW08.
 #[test]
 fn delete_option_of_the_classic_provider_is_rejected_with_the_effect_of_a_delete() {
     let reason = |token: &str, name: &str| {

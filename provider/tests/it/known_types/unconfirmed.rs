@@ -6,7 +6,6 @@ use super::deployment::{Deployment, History, with};
 use super::stack::NOTHING;
 use crate::support::fake_cloud::Outcome;
 
-/// HB01.
 #[tokio::test]
 async fn a_value_that_no_read_has_returned_goes_with_the_next_update() {
     let rule = |days: u32| json!({"id": "r", "status": "Enabled", "expirationInDays": days});
@@ -39,7 +38,6 @@ async fn a_value_that_no_read_has_returned_goes_with_the_next_update() {
     }
 }
 
-/// HB02.
 #[tokio::test]
 async fn an_ignored_value_is_sent_until_a_read_confirms_it() {
     for (token, (name, cfn_name), (wanted, other), (unrelated, cfn_unrelated)) in [
@@ -121,7 +119,6 @@ fn with_read_only_members() -> [(&'static str, Json, Json, &'static str); 2] {
     ]
 }
 
-/// HB04.
 #[tokio::test]
 async fn a_removed_object_takes_its_read_only_members() {
     for (token, program, live, _) in with_read_only_members() {
@@ -130,7 +127,7 @@ async fn a_removed_object_takes_its_read_only_members() {
     }
 }
 
-/// HB04, if Cloud Control refuses that.
+/// Cloud Control may reject the removal of an object that has read-only properties.
 #[tokio::test]
 async fn an_object_whose_removal_is_refused_stays_whole() {
     for (token, program, live, name) in with_read_only_members() {
@@ -151,7 +148,6 @@ async fn an_object_whose_removal_is_refused_stays_whole() {
     }
 }
 
-/// HB06.
 #[tokio::test]
 async fn the_removal_of_a_write_only_value_reaches_the_handler() {
     let headers = json!({"headerParameters": [{"key": "k", "value": "v"}]});

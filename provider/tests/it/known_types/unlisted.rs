@@ -24,7 +24,6 @@ fn read_tags(pairs: &[(&str, &str)]) -> Json {
     pairs.iter().map(|(key, value)| json!({"Key": key, "Value": value})).collect()
 }
 
-/// CT02.
 #[tokio::test]
 async fn a_tag_that_a_service_needs_is_never_removed() {
     for (token, key) in [("autoscaling:AutoScalingGroup", "AmazonECSManaged"), ("wafv2:WebAcl", "FMManaged")] {
@@ -50,7 +49,7 @@ async fn a_program_can_set_the_tag_of_a_service() {
     assert_eq!(model["Tags"], read_tags(&[("AmazonECSManaged", "1")]));
 }
 
-/// CT02 and DL12, for a list, a map, untyped tags and nested ones.
+/// Covers a list, a map, untyped tags and nested ones.
 #[tokio::test]
 async fn a_foreign_tag_survives_edits_until_a_plan_shows_it() {
     type Shape = fn(&[(&str, &str)]) -> Json;
@@ -99,7 +98,6 @@ async fn deployed_table() -> Deployment {
     Deployment::new(History::Created, "dynamodb:GlobalTable", &table(false), &live).await
 }
 
-/// DL13.
 #[tokio::test]
 async fn a_new_entry_of_an_unordered_list_is_carried_until_a_plan_shows_it() {
     let subnets = |id: &str| json!({"subnetIds": ["a", id]});
@@ -230,7 +228,6 @@ async fn a_secret_list_is_reported_without_its_values() {
     assert!(deployment.warnings().contains("in subnetIds: AWS's entry 1;"));
 }
 
-/// DL14.
 #[tokio::test]
 async fn success_is_checked_against_what_was_sent() {
     let variables = |value: &str| json!({"environment": {"variables": {"A": value, "B": "1"}}});
@@ -255,7 +252,6 @@ async fn success_is_checked_against_what_was_sent() {
     }
 }
 
-/// CT03.
 #[tokio::test]
 async fn restricting_egress_removes_both_default_rules() {
     let defaults = json!([{"IpProtocol": "-1", "CidrIp": "0.0.0.0/0"}, {"IpProtocol": "-1", "CidrIpv6": "::/0", "FromPort": -1, "ToPort": -1}]);
@@ -277,7 +273,6 @@ async fn restricting_egress_removes_both_default_rules() {
     }
 }
 
-/// DL11.
 #[tokio::test]
 async fn a_foreign_entry_of_a_shared_list_gets_one_warning() {
     let ssh = json!({"IpProtocol": "tcp", "FromPort": 22, "ToPort": 22, "CidrIp": "0.0.0.0/0"});

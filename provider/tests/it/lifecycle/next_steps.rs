@@ -65,7 +65,6 @@ fn creates() {
     }
 }
 
-/// TW11 and FB08.
 #[test]
 fn permissions_are_advised_only_for_a_reported_denial() {
     let denied = |rest: &str| format!("User: arn:aws:iam::1:user/a is not authorized to perform: {rest}");
@@ -252,7 +251,6 @@ fn every_error_code_is_documented_and_is_no_reason_for_a_next_step() {
         assert_eq!(create.is_some(), is_fact || class == ErrorClass::AlreadyExists, "{listed}");
         assert_eq!(read.is_some(), is_fact || class == ErrorClass::Validation, "{listed}");
         assert_eq!(update.is_some(), is_fact, "{listed}");
-        // RA10.
         assert_eq!(delete.unwrap().contains("`pulumi state delete`"), !is_open, "{listed}");
     }
     assert!(missing.is_empty(), "missing rows:\n{}", missing.join("\n"));

@@ -45,7 +45,6 @@ async fn destroy(sts: (u16, &'static str), responses: &'static [&'static str]) -
     (deleted.err().map(|status| status.message().to_owned()), bodies.collect())
 }
 
-/// CT07.
 #[tokio::test]
 async fn responses_that_break_off_and_single_busy_keys_are_retried() {
     const BROKEN_OFF: &str = r#"<?xml version="1.0" encoding="UTF-8"?>"#;

@@ -24,7 +24,7 @@ async fn request_of(function: &str, arguments: Json) -> String {
     server.seen().remove(0).body
 }
 
-/// FB05, and FB06 for `includeDeprecated`.
+/// Also covers `includeDeprecated`.
 #[tokio::test]
 async fn image_search_asks_for_available_images_unless_the_program_filters_on_the_state() {
     let filter = |name: &str, value: &str| json!([{"name": name, "values": [value]}]);
@@ -40,7 +40,6 @@ async fn image_search_asks_for_available_images_unless_the_program_filters_on_th
     }
 }
 
-/// FB06.
 #[tokio::test]
 async fn secret_lookup_names_the_current_stage_unless_the_program_selects_a_version() {
     for (arguments, expected) in [

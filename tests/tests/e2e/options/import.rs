@@ -75,7 +75,7 @@ fn partial_import_id_reports_the_expected_format() {
 }
 
 #[test]
-fn l7_the_import_option_leaves_values_that_the_program_did_not_write() {
+fn the_import_option_leaves_values_that_the_program_did_not_write() {
     let (cloud, sandbox) = planned(
         "  alerts:
     type: aws-native:sns:Topic

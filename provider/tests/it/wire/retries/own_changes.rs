@@ -49,7 +49,6 @@ fn rejection(message: &str) -> String {
     failed(&format!("FAILED/InvalidRequest+10#{message}"))
 }
 
-/// FB04.
 #[tokio::test(start_paused = true)]
 async fn create_that_overtakes_a_sibling_is_retried_until_once_after_it() {
     for message in [ROUTE, ADDRESS] {
@@ -64,7 +63,6 @@ async fn create_that_overtakes_a_sibling_is_retried_until_once_after_it() {
     }
 }
 
-/// FB04.
 #[tokio::test(start_paused = true)]
 async fn sibling_that_ends_during_the_attempt_earns_a_retry_only_by_succeeding() {
     let late = failed(&format!("~9000 FAILED/InvalidRequest#{ROUTE}"));
@@ -78,7 +76,6 @@ async fn sibling_that_ends_during_the_attempt_earns_a_retry_only_by_succeeding()
     }
 }
 
-/// FB04.
 #[tokio::test(start_paused = true)]
 async fn mistake_fails_within_two_minutes_beside_a_slow_create() {
     for (failures, seconds) in [
@@ -95,7 +92,6 @@ async fn mistake_fails_within_two_minutes_beside_a_slow_create() {
     }
 }
 
-/// FB04.
 #[tokio::test(start_paused = true)]
 async fn mistakes_do_not_wait_for_each_other() {
     // Every attempt ends while the other create is running.
@@ -109,7 +105,7 @@ async fn mistakes_do_not_wait_for_each_other() {
     harness.calls();
 }
 
-/// FB04 and RA08: a read can miss a new resource, so a generated identifier rules out another request.
+/// A read can miss a new resource, so a generated identifier rules out another request.
 #[tokio::test(start_paused = true)]
 async fn create_that_reported_a_generated_identifier_is_not_repeated() {
     for (read, is_recorded) in [("get {}\n", true), ("get !ResourceNotFoundException\n", false)] {
@@ -126,7 +122,6 @@ async fn create_that_reported_a_generated_identifier_is_not_repeated() {
     }
 }
 
-/// RA08.
 #[tokio::test(start_paused = true)]
 async fn rejection_that_mentions_iam_is_retried_shortly_after_a_write_to_iam() {
     for (code, message, age, is_retried) in [

@@ -57,7 +57,7 @@ async fn code_is_sent_whole_and_only_if_the_update_needs_it() {
 }
 
 #[tokio::test]
-async fn t2_an_unchanged_definition_is_omitted_and_a_changed_one_warns() {
+async fn an_unchanged_definition_is_omitted_and_a_changed_one_warns() {
     let old = json!({"body": {"openapi": "3.0.1", "paths": {"/a": {}}}});
     let live = json!({"Name": "shop", "ProtocolType": "HTTP"});
     let mut tagged = Edit::new("apigatewayv2:Api", &old, json!({"tags": {"team": "web"}}), &live);
@@ -79,7 +79,7 @@ fn pipe(stream: Json, change: Json) -> Edit {
 }
 
 #[tokio::test]
-async fn t3_an_object_is_never_sent_without_a_required_property() {
+async fn an_object_is_never_sent_without_a_required_property() {
     let stream = |size: u8| json!({"startingPosition": "LATEST", "batchSize": size});
     let resized = json!({"sourceParameters": {"dynamoDbStreamParameters": stream(5)}});
     for (change, size) in [(json!({"description": "d"}), 1), (resized, 5)] {
@@ -98,7 +98,7 @@ async fn t3_an_object_is_never_sent_without_a_required_property() {
 }
 
 #[tokio::test]
-async fn t3_an_object_with_only_create_only_properties_is_omitted() {
+async fn an_object_with_only_create_only_properties_is_omitted() {
     let edit = pipe(json!({"startingPosition": "LATEST"}), json!({"description": "d"}));
     assert_eq!((edit.warnings(), edit.model().await), (String::new(), json!({"Description": "d"})));
 }
@@ -111,7 +111,7 @@ async fn a_secret_is_not_generated_again() {
 }
 
 #[tokio::test]
-async fn t2_a_state_machine_gets_one_definition() {
+async fn a_state_machine_gets_one_definition() {
     let (old, live) = (json!({"definition": {"StartAt": "own"}}), json!({"DefinitionString": "{}"}));
     let mut edit = Edit::new("stepfunctions:StateMachine", &old, json!({"roleArn": "r"}), &live);
     assert_eq!(edit.model().await, json!({"Definition": {"StartAt": "own"}, "RoleArn": "r"}));
