@@ -280,8 +280,8 @@ def other_location_in_the_ir() -> None:
     assert not live()
 
 
-def other_location_than_release_45cd0f6() -> None:
-    released = Path(__file__).parents[1] / "states/release-45cd0f6/ubx"
+def other_location_than_the_first_1_85_1000() -> None:
+    released = Path(__file__).parents[1] / "states/release-1.85.1000-first/ubx"
     shutil.copytree(released / "store", ".ubx")
     ir = str(released / "ir.json")
     contains(command("destroy", ir, AWS_REGION="us-east-1"), "region eu-west-1, but", "us-east-1", "stack tag set")

@@ -1,4 +1,4 @@
-//! The accepted state that release 45cd0f6 wrote is still a baseline. The fixture must never be regenerated.
+//! The accepted state that the first 1.85.1000 wrote is still a baseline. The fixture must never be regenerated.
 
 use std::fs;
 use std::path::Path;
@@ -9,7 +9,7 @@ use crate::checkout::{names_in, pin, run, write};
 
 #[test]
 fn released_inventory_accepts_its_schema_and_reports_breaking_changes() {
-    let fixture = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/states/release-45cd0f6/accepted");
+    let fixture = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/states/release-1.85.1000-first/accepted");
     let checkout = tempfile::tempdir().unwrap();
     let path = checkout.path();
     fs::create_dir_all(path.join("cf-schemas/overlays")).unwrap();

@@ -1,11 +1,11 @@
-//! Opens files that releases wrote: 1.85.0 here, 10d351b3 and d4a23656 in their modules, and 45cd0f6 in the others.
-//! The fixtures must never be regenerated.
+//! Opens files that releases wrote: 1.85.0 here, the first 1.85.1000 in `journal`, `stack` and `tools`, and each later
+//! one in its own module. The fixtures must never be regenerated.
 
 mod bucket;
 mod function;
 mod journal;
-mod release_10d351b3;
-mod release_d4a23656;
+mod release_1_85_1000_second;
+mod release_1_85_1001;
 mod stack;
 mod tools;
 
@@ -30,19 +30,19 @@ fn read(name: &str) -> String {
     std::fs::read_to_string(path(name)).unwrap()
 }
 
-/// The path of a file that release 45cd0f6 wrote.
+/// The path of a file that the first 1.85.1000 wrote.
 fn fixture(name: &str) -> std::path::PathBuf {
-    repository().join("tests/states/release-45cd0f6").join(name)
+    repository().join("tests/states/release-1.85.1000-first").join(name)
 }
 
 fn fixture_text(name: &str) -> String {
     std::fs::read_to_string(fixture(name)).unwrap()
 }
 
-/// Loads the program, the state and the emulator snapshot in a folder of release 45cd0f6.
+/// Loads the program, the state and the emulator snapshot in a folder of the first 1.85.1000.
 fn load(name: &str, cloud: &Cloud) -> Sandbox {
     let sandbox = Sandbox::of_folder(&fixture(name), cloud.url()).unwrap();
-    load_recorded_stack(&format!("release-45cd0f6/{name}"), cloud, &sandbox);
+    load_recorded_stack(&format!("release-1.85.1000-first/{name}"), cloud, &sandbox);
     sandbox
 }
 

@@ -1,4 +1,4 @@
-//! Continues a `pulumi up` that was killed under release 45cd0f6, from its state and its journal.
+//! Continues a `pulumi up` that was killed under the first 1.85.1000, from its state and its journal.
 //!
 //! | resource | last journal line | in AWS | in the state |
 //! |---|---|---|---|

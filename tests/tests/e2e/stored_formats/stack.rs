@@ -1,4 +1,4 @@
-//! Continues a stack in which release 45cd0f6 left every combination of reserved keys that it writes.
+//! Continues a stack in which the first 1.85.1000 left every combination of reserved keys that it writes.
 //!
 //! The tests assert plans and requests, never the keys themselves, so they hold for any later stored format.
 //! `tests/states/README.md` gives the history and the keys of each resource.

@@ -1,4 +1,4 @@
-//! Opens what release 45cd0f6 stored outside a plain stack: a package, a UbxPlugin store and an installation.
+//! Opens what the first 1.85.1000 stored outside a plain stack: a package, a UbxPlugin store and an installation.
 
 use std::fs;
 use std::path::Path;

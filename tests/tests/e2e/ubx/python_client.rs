@@ -43,7 +43,7 @@ cases!(
     new_store_is_announced,
     other_location_in_the_environment,
     other_location_in_the_ir,
-    other_location_than_release_45cd0f6,
+    other_location_than_the_first_1_85_1000,
     outside_changes,
     outdated_provider_settings,
     engine_locks,

@@ -19,7 +19,7 @@ fn extension_works_from_its_stored_parameter() {
     let cloud = Cloud::with_schemas(&repository().join("examples/package/schemas")).unwrap();
     let sandbox = Sandbox::of_folder(&fixture("extension"), cloud.url()).unwrap();
     sandbox.use_plugin("1.85.1000", &built("pulumi-resource-aws-native").unwrap()).unwrap();
-    load_recorded_stack("release-10d351b3/extension", &cloud, &sandbox);
+    load_recorded_stack("release-1.85.1000-second/extension", &cloud, &sandbox);
     let (identifier, _) = monitor(&cloud).unwrap();
     sandbox.edit("\"intervalSeconds\": 60", "\"intervalSeconds\": 30").unwrap();
     sandbox.up().unwrap();

@@ -1,4 +1,4 @@
-//! Opens what release d4a23656 stored. `tests/states/README.md` gives the history of each fixture.
+//! Opens what release 1.85.1001 stored. `tests/states/README.md` gives the history of each fixture.
 //!
 //! The tests assert plans, requests and the resulting resources, never the keys, so they hold for any later format.
 
@@ -20,7 +20,7 @@ use tests::harness::cloud::Cloud;
 use super::bucket::Bucket;
 
 fn fixture(name: &str) -> PathBuf {
-    repository().join("tests/states/release-d4a23656").join(name)
+    repository().join("tests/states/release-1.85.1001").join(name)
 }
 
 fn fixture_json(name: &str) -> Json {

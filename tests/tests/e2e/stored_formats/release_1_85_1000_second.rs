@@ -1,4 +1,4 @@
-//! Opens what release 10d351b3 stored. `tests/states/README.md` gives the history of each fixture.
+//! Opens what the second 1.85.1000 stored. `tests/states/README.md` gives the history of each fixture.
 //!
 //! The tests assert plans, requests and the resulting resources, never the keys, so they hold for any later format.
 
@@ -16,7 +16,7 @@ use super::bucket::Bucket;
 use super::function::serve_function;
 
 fn fixture(name: &str) -> PathBuf {
-    repository().join("tests/states/release-10d351b3").join(name)
+    repository().join("tests/states/release-1.85.1000-second").join(name)
 }
 
 fn fixture_json(name: &str) -> Json {

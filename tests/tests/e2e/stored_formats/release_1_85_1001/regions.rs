@@ -61,7 +61,7 @@ async fn guessed_region_counts_if_a_read_finds_the_generated_id_there() {
 fn load_half_a_move() -> (Cloud, Sandbox) {
     let cloud = Cloud::start().unwrap();
     let sandbox = Sandbox::of_folder(&fixture("moving"), cloud.url()).unwrap();
-    load_recorded_stack("release-d4a23656/moving", &cloud, &sandbox);
+    load_recorded_stack("release-1.85.1001/moving", &cloud, &sandbox);
     (cloud, sandbox)
 }
 
