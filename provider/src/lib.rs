@@ -15,7 +15,7 @@
 //! | `aws` | credentials, service clients and the create journal |
 //! | `lifecycle` | Check, Diff, Create, Read, Update, Delete and List over plain values |
 //! | `resources`, `functions` | the hand-written resources; Invoke |
-//! | `stack` | rules across the resources, providers and runs of a stack: regions, accounts, reverts, deletion and emptying |
+//! | `stack` | rules across the resources, providers and runs of a stack: regions, accounts, imports, reverts, deletion and emptying |
 //! | `adopted` | the state of a resource that the converter takes over from a CloudFormation stack or a discovery |
 //! | `packages` | packages that Parameterize builds from a user's schemas |
 //! | `published_sdk` | the schema and the imported inputs for programs on a published SDK |

@@ -43,6 +43,7 @@ mod resource;
 mod run;
 pub mod schema;
 mod service;
+mod sides;
 mod status;
 
 /// The cloud of a configured provider.

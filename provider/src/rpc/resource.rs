@@ -6,6 +6,7 @@ use value::Map;
 
 use super::configured::Configured;
 use super::run::Run;
+use super::sides::Sides;
 use super::{Field, Provider, decode, diff, pb, status};
 use crate::aws::Clients;
 use crate::lifecycle::{CreateRequest, DeleteRequest, DiffRequest, Failure, ReadFound, ReadRequest, UpdateRequest};
@@ -13,18 +14,17 @@ use crate::model::tags;
 use crate::resources::Kind;
 use crate::resources::custom::{self, CustomResource};
 use crate::resources::object::{self, BucketObject};
-use crate::stack::{Emptying, ForceDestroy};
+use crate::stack::{Emptying, ForceDestroy, imports};
+use crate::state::credentials;
 use crate::state::stored::StoredState;
-use crate::state::stored::annotations::{self, Annotations, Takeover};
-use crate::state::{checkpoint, credentials};
 use crate::{published_sdk, stack};
 
 impl Provider {
     pub(super) async fn diff_resource(&self, request: pb::DiffRequest) -> Result<pb::DiffResponse, Status> {
         let urn = decode::urn(&request.urn)?;
         let kind = self.kind(urn.type_token(), "Resource")?;
-        let Decoded { olds, old_inputs, news, annotations, force_destroy } =
-            Decoded::read(kind, &request.olds, &request.old_inputs, &request.news)?;
+        let Sides { olds, old_inputs, news, annotations, force_destroy } =
+            Sides::decode(kind, &request.olds, &request.old_inputs, &request.news)?;
         let run = self.run();
         let configured = run.configured.get();
         let journal = configured.as_ref().map(|configured| &*configured.journal);
@@ -42,7 +42,8 @@ impl Provider {
         force_destroy.plan(&annotations, &mut result);
         if let Some(configured) = &configured {
             configured.journal.settle_unless_older(&request.urn, &diff.id, StoredState::creation_time(&diff.olds));
-            if let (Kind::Standard(resource), false) = (kind, configured.configuration.settings.default_tags.is_empty())
+            if let Kind::Standard(resource) = kind
+                && !configured.configuration.settings.default_tags.is_empty()
             {
                 result.warnings.extend(tags::defaults::replacement_warning(*resource, &result.replaces));
             }
@@ -122,16 +123,14 @@ impl Provider {
         };
         let failed = |failure| self.failed(failure, kind, &request.inputs, &[&request.inputs, &request.properties]);
         let created_at = read.properties.as_ref().and_then(StoredState::creation_time);
-        let is_import = read.properties.as_ref().and_then(checkpoint::inputs).is_none()
-            && read.inputs.as_ref().is_none_or(Map::is_empty);
+        let is_import = imports::is_import(&read);
+        let reads_entry = imports::reads_entry(&read);
         let clients = |region: &str| self.clients(&configured, region);
         let stack = configured.stack(&run, &clients);
-        // A `get` with arguments sends them as both, and names no stored resource either.
-        let is_stored = read.properties != read.inputs;
         let force_destroy = read.inputs.as_mut().map(|inputs| ForceDestroy::take(kind, inputs));
         let mut entry = None;
-        if let Some(outputs) = read.properties.as_mut().filter(|outputs| is_stored && !outputs.is_empty()) {
-            let annotations = stack::take_annotations(kind, outputs, read.inputs.as_mut());
+        if reads_entry && let Some(outputs) = &mut read.properties {
+            let annotations = imports::take_annotations(kind, outputs, read.inputs.as_mut());
             let stored = stack.entry(kind, &urn, &request.id, outputs, annotations).await.map_err(failed)?;
             stack.check_account(entry.insert(stored)).map_err(failed)?;
         }
@@ -161,12 +160,15 @@ impl Provider {
             let warning = published_sdk::import::omit_missing(*resource_type, &mut found.inputs);
             self.warn(&request.urn, warning.as_slice()).await;
         }
-        if let (Some(force_destroy), Ok(Some(ReadFound { inputs, .. })) | Err(Failure::InitFailed { inputs, .. })) =
-            (force_destroy.filter(|_| entry.is_some()), &mut result)
+        if entry.is_some()
+            && let Some(force_destroy) = force_destroy
+            && let Ok(Some(ReadFound { inputs, .. })) | Err(Failure::InitFailed { inputs, .. }) = &mut result
         {
             force_destroy.put(inputs);
         }
-        if let Some(dropped) = entry.take_if(|_| matches!(result, Ok(None))) {
+        if matches!(result, Ok(None))
+            && let Some(dropped) = entry.take()
+        {
             self.warn(&request.urn, &stack.dropped(dropped)).await;
         } else if entry.is_some() || is_import {
             stack.read(kind, &urn, entry, &mut result);
@@ -195,8 +197,8 @@ impl Provider {
         let urn = decode::urn(&request.urn)?;
         let (run, configured) = (self.run(), self.configured()?);
         let kind = self.kind(urn.type_token(), "Resource")?;
-        let Decoded { olds, old_inputs, news, annotations, force_destroy } =
-            Decoded::read(kind, &request.olds, &request.old_inputs, &request.news)?;
+        let Sides { olds, old_inputs, news, annotations, force_destroy } =
+            Sides::decode(kind, &request.olds, &request.old_inputs, &request.news)?;
         let failed = |failure| {
             self.failed(failure, kind, &request.old_inputs, &[&request.news, &request.old_inputs, &request.olds])
         };
@@ -220,7 +222,8 @@ impl Provider {
         let respond = |outputs: &Map| {
             Ok(pb::UpdateResponse { properties: Some(encode(outputs, kind.encoding())), refresh_before_update: false })
         };
-        if let (Kind::Standard(resource_type), true) = (kind, is_toggled || entry.has_new_region)
+        if let Kind::Standard(resource_type) = kind
+            && (is_toggled || entry.has_new_region)
             && self.lifecycle(resource_type, Some(&configured)).has_nothing_to_apply(&update)
         {
             let mut outputs = stack.annotated(entry, &force_destroy, update.olds);
@@ -255,8 +258,8 @@ impl Provider {
             (_, state) => state?,
         };
         let inputs = || decode::field(&request.old_inputs, decode::RECORDED, "malformed recorded inputs");
-        let mut supplied = annotations::has_assumed_paths(&state).then(inputs).and_then(Result::ok);
-        let annotations = stack::take_annotations(kind, &mut state, supplied.as_mut());
+        let mut supplied = if imports::needs_engine_inputs(&state) { inputs().ok() } else { None };
+        let annotations = imports::take_annotations(kind, &mut state, supplied.as_mut());
         let clients = |region: &str| self.clients(&configured, region);
         let stack = configured.stack(&run, &clients);
         let entry = stack.entry(kind, &urn, &request.id, &state, annotations).await.map_err(failed)?;
@@ -278,17 +281,15 @@ impl Provider {
             Kind::Standard(resource_type) => {
                 let lifecycle = self.lifecycle(resource_type, Some(&configured));
                 // Malformed inputs cannot request the emptying, and `lumirpc` sends none.
-                match entry
-                    .container()
-                    .filter(|_| !self.is_lumi)
-                    .and_then(|container| Some((container, inputs().ok()?)))
+                if let Some(container) = entry.container()
+                    && !self.is_lumi
+                    && let Ok(inputs) = inputs()
                 {
-                    Some((container, inputs)) => {
-                        let (session, cancellation) = (&*configured.session, &run.operations);
-                        let emptying = Emptying { container, entry: &entry, clients: &clients, session, cancellation };
-                        Box::pin(emptying.delete(lifecycle, delete, &state, &inputs)).await
-                    }
-                    None => lifecycle.delete(delete, &state, &clients.cloud).await,
+                    let (session, cancellation) = (&*configured.session, &run.operations);
+                    let emptying = Emptying { container, entry: &entry, clients: &clients, session, cancellation };
+                    Box::pin(emptying.delete(lifecycle, delete, &state, &inputs)).await
+                } else {
+                    lifecycle.delete(delete, &state, &clients.cloud).await
                 }
             }
             Kind::Extension(extension) => Box::pin(extension.delete(delete, &state, &inputs()?, &clients.cloud)).await,
@@ -346,39 +347,5 @@ impl<'a> Target<'a> {
             uploads: &self.configured.journal.uploads,
             claims: &self.configured.journal.claims,
         }
-    }
-}
-
-/// The decoded state and inputs of a Diff or Update.
-struct Decoded {
-    olds: Map,
-    /// The inputs that the engine recorded. They are essential only for a state without a checkpoint.
-    old_inputs: Option<Map>,
-    news: Map,
-    annotations: Annotations,
-    force_destroy: ForceDestroy,
-}
-
-impl Decoded {
-    fn read(kind: Kind, olds: &Field, old_inputs: &Field, news: &Field) -> Result<Self, Status> {
-        const MALFORMED_STATE: &str = "diff failed because malformed resource inputs";
-        let options = kind.input_decoding();
-        let mut olds = decode::field(olds, options, MALFORMED_STATE)?;
-        let mut news = decode::field(news, options, "failed to parse inputs for update")?;
-        // The Diff of a refresh has the engine's stored inputs as its new side.
-        annotations::unmark_import_inputs(&mut news);
-        let force_destroy = ForceDestroy::take(kind, &mut news);
-        let mut old_inputs = match checkpoint::inputs(&olds) {
-            // The checkpoint already shows that nothing changed, so the engine's copy is not decoded.
-            Some(recorded) if *recorded == news && !annotations::has_assumed_paths(&olds) => None,
-            Some(_) => decode::optional(old_inputs, options, MALFORMED_STATE).unwrap_or_default(),
-            None => decode::optional(old_inputs, options, MALFORMED_STATE)?,
-        };
-        old_inputs.iter_mut().for_each(|inputs| drop(ForceDestroy::take(kind, inputs)));
-        let annotations = stack::take_annotations(kind, &mut olds, old_inputs.as_mut());
-        if let Some(Takeover::Converted(paths)) = &annotations.takeover {
-            paths.fill(&mut olds, &news);
-        }
-        Ok(Self { olds, old_inputs, news, annotations, force_destroy })
     }
 }

@@ -43,7 +43,10 @@ impl Entry {
 
     /// The warning for a planned replacement.
     pub(super) fn emptying_warning(&self, outputs: &Map) -> Option<String> {
-        let container = self.container().filter(|_| self.is_to_be_emptied(outputs))?;
+        let container = self.container()?;
+        if !self.is_to_be_emptied(outputs) {
+            return None;
+        }
         Some(format!(
             "{} will be emptied when it is deleted: its state has `{}`, which removes {}",
             self.id,
@@ -67,7 +70,7 @@ fn requests(container: Container, inputs: &Map) -> bool {
     inputs.get(container.input()).is_some_and(|flag| flag.unsecret().as_bool() == Some(true))
 }
 
-/// A hook that forbids the delete can use the same words, as in "bucket is not empty", and does not guard S3 or ECR.
+/// A hook that forbids the delete can use the same message, as in "bucket is not empty", and does not guard S3 or ECR.
 fn is_due_to_contents(container: Container, message: &str) -> bool {
     let (cause, hooks) = message.split_once(HOOKS).unwrap_or((message, ""));
     container.is_not_empty(cause) && !cause.contains("hook(s) failed") && !hooks.contains("FailureMode: FAIL")
@@ -126,12 +129,13 @@ impl Emptying<'_> {
 
     fn note(&self, was_emptied: bool) -> String {
         let (input, contents) = (self.container.input(), self.container.contents());
-        match was_emptied {
-            true => "it was emptied, but something keeps writing to it; stop that, then retry".to_owned(),
-            false => format!(
+        if was_emptied {
+            "it was emptied, but something keeps writing to it; stop that, then retry".to_owned()
+        } else {
+            format!(
                 "with `{input}: true`, a delete also removes {contents}; that counts only after a successful \
                  `pulumi up` has recorded it for this resource, so a resource that is already replaced must be emptied by hand"
-            ),
+            )
         }
     }
 

@@ -17,7 +17,10 @@ pub(crate) struct ForceDestroy(Option<Value>);
 
 impl ForceDestroy {
     pub(crate) fn take(kind: Kind, inputs: &mut Map) -> Self {
-        Self(is_bucket(kind).then(|| inputs.remove(NAME)).flatten().filter(|value| !value.unsecret().is_null()))
+        if !is_bucket(kind) {
+            return Self(None);
+        }
+        Self(inputs.remove(NAME).filter(|value| !value.unsecret().is_null()))
     }
 
     pub(crate) fn put(self, inputs: &mut Map) {
@@ -26,8 +29,9 @@ impl ForceDestroy {
 
     /// Validates the value, and returns it to the checked inputs.
     pub(crate) fn check(self, kind: Kind, checked: &mut CheckResult) {
-        for failure in checked.failures.iter_mut().filter(|_| is_bucket(kind)) {
-            if failure.reason == format!("unknown property {}", failure.property)
+        for failure in &mut checked.failures {
+            if is_bucket(kind)
+                && failure.reason == format!("unknown property {}", failure.property)
                 && suggest::closest(&failure.property, [NAME, "forceDelete", "emptyOnDelete"].into_iter()).is_some()
             {
                 failure.reason += &format!("; did you mean {NAME:?}?");
@@ -46,9 +50,9 @@ impl ForceDestroy {
         self.0.clone().filter(|value| value.unsecret().as_bool() == Some(true))
     }
 
-    /// The value after a failed update. Such an update can only withdraw the request.
+    /// The value after a failed update. Such an update can turn `forceDestroy` off, but not on.
     pub(super) fn after_failure(&self, old: &Annotations) -> Self {
-        Self(self.recorded().filter(|_| old.force_destroy.is_some()))
+        if old.force_destroy.is_some() { Self(self.recorded()) } else { Self(None) }
     }
 
     pub(crate) fn change(&self, old: &Annotations) -> Option<ChangeKind> {

@@ -23,11 +23,12 @@ impl Stack<'_> {
         let part = |index| arn.and_then(|arn| arn.split(':').nth(index));
         let recorded = entry.annotations.region.as_deref().filter(|region| is_host_label(region));
         let region = recorded.or(part(3).filter(|region| has_region_format(region))).map(str::to_owned);
-        match region {
-            _ if entry.is_global() => {}
-            Some(region) => self.record_region(entry, region),
-            None if self.former_regions.other_than(self.region).is_empty() => {}
-            None => self.cancelable(self.search_former_regions(entry, outputs)).await?,
+        if !entry.is_global() {
+            if let Some(region) = region {
+                self.record_region(entry, region);
+            } else if !self.former_regions.other_than(self.region).is_empty() {
+                self.cancelable(self.search_former_regions(entry, outputs)).await?;
+            }
         }
         let in_arn = part(4).filter(|account| account.len() == 12 && account.bytes().all(|it| it.is_ascii_digit()));
         // The ARN in a composite identifier may be that of a parent which another account shares.
@@ -36,12 +37,14 @@ impl Stack<'_> {
         let Some((owner, caller)) = owner.zip(self.account) else { return Ok(()) };
         if owner != caller {
             let found = self.cancelable(self.look(entry, &entry.region)).await?.ok().flatten();
-            // A bucket's ARN has no account, so that it also stands for a globally unique name.
+            // An equal ARN proves identity. A bucket's has no account, but bucket names are globally unique.
             let is_found = found.as_ref().and_then(Model::as_object).is_some_and(|model| match arn {
                 Some(arn) => model.values().any(|value| value == arn),
                 None => has_generated_id(&entry.id, outputs, &entry.region),
             });
-            entry.other_account = Some(owner).filter(|_| !is_found);
+            if !is_found {
+                entry.other_account = Some(owner);
+            }
         }
         if entry.other_account.is_none() {
             self.record_account(entry);
@@ -49,7 +52,7 @@ impl Stack<'_> {
         Ok(())
     }
 
-    /// Looks for a resource whose state shows no region in those that its provider had.
+    /// Searches the provider's former regions for a resource whose state has no region.
     async fn search_former_regions(self, entry: &mut Entry, outputs: &Map) {
         for former in self.former_regions.other_than(self.region) {
             let is_proof = has_generated_id(&entry.id, outputs, &former.name);
@@ -67,7 +70,8 @@ impl Stack<'_> {
         }
     }
 
-    /// Records where a read has found a stored resource, if it cannot have found another one of that name.
+    /// Records where a read has found a stored resource. That requires a generated id, because a name can exist in several
+    /// regions and accounts.
     pub(super) fn found(self, entry: &mut Entry, outputs: &Map) {
         let is_recorded =
             entry.annotations.account.is_some() && (entry.annotations.region.is_some() || entry.is_global());
@@ -103,16 +107,17 @@ impl Stack<'_> {
         read(&(self.clients)(region), &entry.urn, type_name, &entry.id).await
     }
 
-    /// An object follows its bucket.
+    /// Whether the entry stays in another region than the provider's. An object never does, because it follows its bucket.
     pub(super) fn is_elsewhere(self, entry: &Entry) -> bool {
         !is_same(&entry.region, self.region) && !matches!(entry.kind, Kind::Object)
     }
 
     /// The regions of the entry and of the provider, as a message may name them.
     pub(super) fn regions(self, entry: &Entry) -> (String, String) {
-        match self.settings.is_region_secret {
-            true => ("the old region".to_owned(), "the provider's".to_owned()),
-            false => (entry.region.clone(), self.region.to_owned()),
+        if self.settings.is_region_secret {
+            ("the old region".to_owned(), "the provider's".to_owned())
+        } else {
+            (entry.region.clone(), self.region.to_owned())
         }
     }
 
@@ -165,7 +170,7 @@ pub(super) fn has_generated_id(id: &str, outputs: &Map, region: &str) -> bool {
         && value::json::to_json(&inputs).is_ok_and(|inputs| is_generated(id, &inputs, region))
 }
 
-/// A region becomes part of a host name.
+/// Whether a region from the state is safe to use in a host name.
 fn is_host_label(region: &str) -> bool {
     !region.is_empty() && region.bytes().all(|it| it.is_ascii_alphanumeric() || it == b'-')
 }

@@ -4,14 +4,19 @@
 //! |---|---|
 //! | `location` | a resource is managed in the region and the account where it exists |
 //! | `tables` | whether a Delete runs, and whether a Create takes a replaced resource back |
-//! | `deletion`; `reverts`, `original` | the facts and the effects of the first table; of the second |
+//! | `deletion` | the facts and the errors of the Delete table |
+//! | `original`, `reverts` | the facts of the take-back table; its effects |
+//! | `data_loss` | a Diff warns about a replacement that loses data, or fails under `protectData` |
+//! | `imports` | an imported resource takes the program's inputs once a program has run |
 //! | `emptying`, `force_destroy` | a Delete empties a bucket or a repository if the state requests it |
 //!
 //! `docs/dev/engine-steps.md` has the order of the engine's calls, on which they depend.
 
+mod data_loss;
 mod deletion;
 mod emptying;
 mod force_destroy;
+pub(crate) mod imports;
 mod location;
 mod original;
 mod reverts;
@@ -27,13 +32,13 @@ use crate::aws::journal::Journal;
 use crate::aws::journal::claims::{Claim, Instance, Key};
 use crate::config::region::is_same;
 use crate::config::{FormerRegions, StackSettings};
+use crate::model::existence;
 use crate::model::requests::{
     CheckRequest, Code, CreateResult, DiffRequest, DiffResult, Failure, ReadFound, ReadResult,
 };
-use crate::process::clock;
 use crate::resources::{Kind, custom, object};
 use crate::state::stored::StoredState;
-use crate::state::stored::annotations::{self, Annotations, Predecessor, Takeover};
+use crate::state::stored::annotations::{self, Annotations, Predecessor};
 use crate::step::{DiffKind, Planned, Step};
 
 pub(crate) use emptying::Emptying;
@@ -76,12 +81,16 @@ impl Entry {
         &self.region
     }
 
+    fn holds_data(&self, outputs: &Map) -> bool {
+        self.type_name.as_deref().is_some_and(|type_name| existence::holds_data(type_name, outputs))
+    }
+
     /// Whether no read has ever found the resource.
     fn is_missing(&self, outputs: &Map) -> bool {
         matches!(self.kind, Kind::Standard(resource_type) if StoredState::parse(resource_type, outputs, None).is_missing())
     }
 
-    /// What the entry with these outputs claims.
+    /// The key that the entry claims, and the value that distinguishes it from other entries with that key.
     fn identity(&self, outputs: &Map) -> Option<(Key, Instance)> {
         let Self { id, urn, .. } = self;
         Some(match self.kind {
@@ -97,22 +106,6 @@ impl Entry {
             Kind::Object => (Key::new(object::TOKEN, "", id), object::mark(id, outputs)?),
         })
     }
-}
-
-/// Takes the annotations off a stored resource. `inputs` is the engine's copy.
-pub(crate) fn take_annotations(kind: Kind, outputs: &mut Map, inputs: Option<&mut Map>) -> Annotations {
-    let mut taken = Annotations::take(outputs, clock::now());
-    let Some(inputs) = inputs else { return taken };
-    if annotations::unmark_import_inputs(inputs) {
-        return taken;
-    }
-    // A program has run since the import, and the engine has its inputs.
-    match (taken.takeover.take(), kind) {
-        (Some(Takeover::Converted(paths)), _) => paths.fill(outputs, inputs),
-        (Some(Takeover::Import), Kind::Standard(it)) => *outputs = annotations::claimed_import(it, outputs),
-        _ => {}
-    }
-    taken
 }
 
 fn refused(message: String) -> Failure {
@@ -151,7 +144,7 @@ impl Stack<'_> {
     pub(crate) fn check(self, request: &CheckRequest) -> Result<Option<Planned>, Failure> {
         let plan = self.step(&request.urn, |step| {
             step.checked(&request.news);
-            request.olds.is_empty().then(|| step.plan())?
+            if request.olds.is_empty() { step.plan() } else { None }
         });
         match plan {
             Some(Planned { refusal: Some(message), .. }) => Err(refused(message)),
@@ -164,7 +157,7 @@ impl Stack<'_> {
         self.step(urn, |step| step.plan().is_some())
     }
 
-    /// Completes the result of a Diff, and notes what later calls of the run must know about the entry.
+    /// Completes the result of a Diff, and records the plan for the run's later calls.
     pub(crate) async fn plan(
         self,
         mut entry: Entry,
@@ -186,7 +179,10 @@ impl Stack<'_> {
             ignore_changes: request.ignore_changes.clone(),
             ..Planned::default()
         };
-        if let (Kind::Standard(resource_type), DiffKind::Program, false) = (entry.kind, kind, plan.earlier.is_empty()) {
+        if let Kind::Standard(resource_type) = entry.kind
+            && kind == DiffKind::Program
+            && !plan.earlier.is_empty()
+        {
             self.cancelable(self.plan_revert(resource_type, &entry, request, &mut plan, result)).await?;
         }
         if self.is_elsewhere(&entry) && plan.take_back.is_none() && kind != DiffKind::Refresh {
@@ -195,12 +191,14 @@ impl Stack<'_> {
                 return Err(refused(error));
             }
             result.warnings_once.push(warning);
-            // The old provider's settings, which led to the region, leave the state with this run.
+            // Record the region now: it was found through the old provider's settings, which this run removes.
             result.record_only |= entry.has_new_region;
-            plan.refusal = Some(error).filter(|_| kind == DiffKind::Program && has_changes(result));
+            if kind == DiffKind::Program && has_changes(result) {
+                plan.refusal = Some(error);
+            }
             plan.is_elsewhere = true;
         }
-        self.name_lost_data(&entry, &request.olds, kind, &plan, result)?;
+        self.check_data_loss(&entry, &request.olds, kind, &plan, result)?;
         if kind != DiffKind::Refresh && self.is_deployment() {
             plan.may_replace = has_changes(result);
             plan.may_revert = !result.replaces.is_empty();
@@ -241,7 +239,9 @@ impl Stack<'_> {
         let mut entry = self.new_entry(kind, urn, id, properties);
         previous.retain(|old| old.id != *id || !(entry.is_global() || is_same(&old.region, self.region)));
         entry.annotations.previous = previous;
-        entry.annotations.force_destroy = force_destroy.recorded().filter(|_| !has_failed);
+        if !has_failed {
+            entry.annotations.force_destroy = force_destroy.recorded();
+        }
         self.record_location(&mut entry);
         if let Some(key) = self.written(&entry, properties, has_failed) {
             self.journal.claims.created(urn.as_str(), id, key);
@@ -254,7 +254,7 @@ impl Stack<'_> {
         entry.annotations.force_destroy = match result {
             Err(Failure::InitFailed { inputs, .. }) => {
                 let kept = force_destroy.after_failure(&entry.annotations);
-                // Empty inputs stand for the engine's old ones.
+                // If the inputs are empty, the engine keeps its old ones.
                 if !inputs.is_empty() {
                     kept.clone().put(inputs);
                 }
@@ -272,7 +272,9 @@ impl Stack<'_> {
         self.annotate(entry, properties);
     }
 
-    /// Records a write, and returns the key of a Cloud Control resource. Any write can change the id of another kind.
+    /// Records a write, and returns the key of a Cloud Control resource.
+    ///
+    /// An update can change the id of an object or custom resource, so each of their writes claims it again.
     fn written(self, entry: &Entry, outputs: &Map, has_failed: bool) -> Option<Key> {
         let (key, instance) = entry.identity(outputs)?;
         if let Instance::Token(_) = instance {
@@ -306,15 +308,7 @@ impl Stack<'_> {
         else {
             return;
         };
-        let entry = entry.unwrap_or_else(|| {
-            let mut entry = self.new_entry(kind, urn, id, properties);
-            if self.is_deployment() && entry.type_name.is_some() {
-                annotations::mark_claimed_at(properties, clock::now());
-                entry.annotations.takeover = matches!(kind, Kind::Standard(_)).then_some(Takeover::Import);
-            }
-            self.record_location(&mut entry);
-            entry
-        });
+        let entry = entry.unwrap_or_else(|| self.imported_entry(kind, urn, id, properties));
         if let Kind::Object = kind {
             object::vouch_for(&self.journal.uploads, urn, id, properties, inputs);
         }
@@ -336,10 +330,12 @@ impl Stack<'_> {
         self.journal.claims.is_deployment()
     }
 
-    /// Runs reads that a healthy run does not need. A canceled one must not count as a failed one.
+    /// Runs reads that only a revert or a change of region or account needs. Cancellation is an error, because a canceled
+    /// read must not be mistaken for a failed one.
     async fn cancelable<T>(self, reads: impl Future<Output = T>) -> Result<T, Failure> {
-        let result = self.cancellation.run_until_cancelled(Box::pin(reads)).await;
-        let canceled = || Failure::Refused { code: Code::Canceled, message: "the call was canceled".to_owned() };
-        result.filter(|_| !self.cancellation.is_cancelled()).ok_or_else(canceled)
+        match self.cancellation.run_until_cancelled(Box::pin(reads)).await {
+            Some(result) if !self.cancellation.is_cancelled() => Ok(result),
+            _ => Err(Failure::Refused { code: Code::Canceled, message: "the call was canceled".to_owned() }),
+        }
     }
 }

@@ -1,7 +1,7 @@
 //! Gathers the facts of the take-back table.
 //!
-//! No call tells a state that the resource which it replaced was deleted after all, or retained. Someone else may have
-//! that name, or may have imported the resource, so both its identity and its properties are compared.
+//! The engine never reports whether an original was deleted later, or retained. Someone else may have reused its name, or
+//! may have imported it, so both its identity and its properties are compared.
 
 use value::{Map, Urn, Value};
 
@@ -24,12 +24,13 @@ use crate::state::stored::annotations::Predecessor;
 const CREATION_TIMES: &str = "createdat createdate createddate createdtime createdtimestamp createtime creationdate \
     creationtime creationtimestamp";
 
+/// An original that a revert may take back.
 #[derive(Clone, Copy)]
 pub(super) struct Candidate<'a> {
     pub(super) resource_type: ResourceType,
     pub(super) urn: &'a Urn,
     pub(super) old: &'a Predecessor,
-    /// Whether the program leaves the name to the provider. One that it sets may only look generated.
+    /// Whether the program leaves the name to the provider. A name that the program sets may merely look generated.
     pub(super) omits_name: bool,
     pub(super) ignore_changes: &'a [String],
 }
@@ -37,18 +38,21 @@ pub(super) struct Candidate<'a> {
 pub(super) async fn facts(candidate: Candidate<'_>, clients: &Clients, can_claim: bool) -> RevertFacts {
     let Candidate { resource_type, urn, old, .. } = candidate;
     let type_name = resource_type.cfn_type();
-    let found = location::read(clients, urn, type_name, &old.id).await;
-    let (original, is_unchanged) = match found.map(|it| it.map(|it| convert::from_cfn(&it, resource_type.properties())))
-    {
-        Ok(None) => (Original::Gone, false),
-        Ok(Some(Ok(live))) => (candidate.identity(&live, clients).await, candidate.is_unchanged(live)),
-        Ok(Some(Err(_))) | Err(_) => (Original::Unreadable, false),
+    let holds_data = existence::holds_data(type_name, &old.state);
+    let not_read = |original| RevertFacts { original, holds_data, is_unchanged: false, can_claim };
+    let live = match location::read(clients, urn, type_name, &old.id).await {
+        Ok(Some(model)) => convert::from_cfn(&model, resource_type.properties()),
+        Ok(None) => return not_read(Original::Gone),
+        Err(_) => return not_read(Original::Unreadable),
     };
-    RevertFacts { original, holds_data: existence::holds_data(type_name, &old.state), is_unchanged, can_claim }
+    let Ok(live) = live else { return not_read(Original::Unreadable) };
+    let original = candidate.identity(&live, clients).await;
+    let is_unchanged = candidate.is_unchanged(live);
+    RevertFacts { original, holds_data, is_unchanged, can_claim }
 }
 
 impl Candidate<'_> {
-    /// Whether an update can apply `news` to it, and a create would collide with it or lose its data.
+    /// Whether an update can apply `news` to the original, and a create would collide with it or lose its data.
     pub(super) fn fits(self, news: &Map) -> bool {
         let Self { resource_type, urn, old, .. } = self;
         let Some(inputs) = checkpoint::inputs(&old.state) else { return false };
@@ -60,7 +64,9 @@ impl Candidate<'_> {
             old_inputs: None,
             ignore_changes: self.ignore_changes.to_vec(),
         };
-        if let Some(spec) = resource_type.auto_name().filter(|_| self.omits_name) {
+        if let Some(spec) = resource_type.auto_name()
+            && self.omits_name
+        {
             diff.news.remove(spec.property);
             diff.news.extend(inputs.get(spec.property).map(|name| (spec.property.to_owned(), name.clone())));
         }
@@ -69,23 +75,30 @@ impl Candidate<'_> {
                 || replacement::deletes_first(resource_type.resource, urn, inputs, news))
     }
 
-    /// Whether it has an explicit name, which the program omits and the current resource does not have.
+    /// Whether the original has an explicit name, which the program omits and the current resource does not have.
     pub(super) fn is_unnamed(self, news: &Map) -> bool {
-        let Self { resource_type, urn, old, .. } = self;
-        let named = resource_type.auto_name().zip(checkpoint::inputs(&old.state)).filter(|_| self.omits_name);
-        named.is_some_and(|(spec, inputs)| {
-            !has_generated_name(spec, urn, inputs)
-                && inputs.get(spec.property).is_some_and(|name| Some(name) != news.get(spec.property))
-        })
+        let Some(spec) = self.resource_type.auto_name() else { return false };
+        let Some(inputs) = checkpoint::inputs(&self.old.state) else { return false };
+        self.omits_name
+            && !has_generated_name(spec, self.urn, inputs)
+            && inputs.get(spec.property).is_some_and(|name| Some(name) != news.get(spec.property))
+    }
+
+    /// Whether the provider generated the original's name, and the program still omits it.
+    fn has_generated_name(self) -> bool {
+        let Some(spec) = self.resource_type.auto_name() else { return false };
+        let Some(inputs) = checkpoint::inputs(&self.old.state) else { return false };
+        self.omits_name && has_generated_name(spec, self.urn, inputs)
     }
 
     pub(super) fn has_generated_id(self) -> bool {
         location::has_generated_id(&self.old.id, &self.old.state, &self.old.region)
     }
 
-    /// A proof is the same unique id or creation time, or else a generated identifier or name.
+    /// Decides whether `live` is the original. An equal unique id or creation time proves that. Unless one of those
+    /// differs, so does a generated identifier or name.
     async fn identity(self, live: &Map, clients: &Clients) -> Original {
-        let Self { resource_type, urn, old, .. } = self;
+        let Self { resource_type, old, .. } = self;
         let own_id = format!("{}id", resource_type.cfn_type().rsplit("::").next().unwrap_or_default().to_lowercase());
         // Other ids, such as a load balancer's hosted zone, are the same for many resources.
         let is_stamp = |name: &str, value: &Value| match name.to_lowercase() {
@@ -96,6 +109,7 @@ impl Candidate<'_> {
         };
         let outputs = resource_type.properties().iter().filter(|property| !property.input());
         let stamps = outputs.filter_map(|property| Some((property.name(), live.get(property.name())?)));
+        // For each unique id or creation time, whether it is equal. `None` if one side is unknown.
         let mut agreement: Vec<Option<bool>> = stamps
             .filter(|(name, value)| is_stamp(name, value))
             .map(|(name, value)| old.state.get(name).map(|old| old.unsecret() == value))
@@ -104,18 +118,18 @@ impl Candidate<'_> {
             let live = clients.services.creation_stamp(resource_type.cfn_type(), &old.id).await;
             agreement.push(live.map(|live| live == *stamp));
         }
-        let named = resource_type.auto_name().zip(checkpoint::inputs(&old.state)).filter(|_| self.omits_name);
-        let is_generated =
-            self.has_generated_id() || named.is_some_and(|(spec, inputs)| has_generated_name(spec, urn, inputs));
-        match agreement {
-            _ if agreement.contains(&Some(false)) => Original::Unproven,
-            _ if agreement.contains(&Some(true)) || is_generated => Original::Proven,
-            _ if agreement.is_empty() => Original::Unprovable,
-            _ => Original::Unproven,
+        if agreement.contains(&Some(false)) {
+            Original::Unproven
+        } else if agreement.contains(&Some(true)) || self.has_generated_id() || self.has_generated_name() {
+            Original::Proven
+        } else if agreement.is_empty() {
+            Original::Unprovable
+        } else {
+            Original::Unproven
         }
     }
 
-    /// Whether the writable properties read as they last did. Tags and shared lists also change through other resources.
+    /// Whether the writable properties equal the last read. Tags and shared lists are skipped: other resources change them.
     fn is_unchanged(self, live: Map) -> bool {
         let resource_type = self.resource_type;
         let parse = || StoredState::parse(resource_type, &self.old.state, None);

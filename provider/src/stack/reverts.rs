@@ -30,8 +30,10 @@ use crate::state::stored::annotations::{self, Predecessor};
 use crate::step::{Namesake, Planned};
 
 impl Stack<'_> {
-    /// Looks for an original that the program's inputs fit. They may fit the current resource too: the provider has the
-    /// original's region again, Check has kept a name that the program omits again, or a value equals AWS's default.
+    /// Plans the take-back of an original that the program's inputs fit, or else records the originals that they may mean.
+    ///
+    /// The inputs can fit an original although the current resource needs no replacement: the provider is back in the
+    /// original's region, the program omits the name again, or a value equals AWS's default.
     pub(super) async fn plan_revert(
         self,
         resource_type: ResourceType,
@@ -44,19 +46,30 @@ impl Stack<'_> {
         // An ignored value is no reason for a replacement.
         let ignored = if is_replacement { &request.ignore_changes[..] } else { &[] };
         let mut fitting = self.fitting(resource_type, &entry.urn, &request.news, &plan.earlier, ignored);
-        fitting.retain(|candidate| is_replacement || !candidate.old.is_superseded);
-        let mut unnamed = Vec::from_iter(fitting.extract_if(.., |it| !is_replacement && it.is_unnamed(&request.news)));
+        let mut unnamed = Vec::new();
+        if !is_replacement {
+            // Skip an original that already matched the program when its replacement was created.
+            fitting.retain(|candidate| !candidate.old.is_superseded);
+            unnamed.extend(fitting.extract_if(.., |candidate| candidate.is_unnamed(&request.news)));
+        }
         let found = self.find_original(&fitting, &plan.id).await;
-        // A resource keeps a name that the program drops, so a program without one may be the one that it last had.
-        unnamed.retain(|_| found.is_ok());
-        let may_exist = fitting.iter().filter(|it| found.is_err() || !self.is_here(resource_type, it.old));
-        let may_exist = may_exist.chain(&unnamed);
-        let beside = may_exist.filter(|it| entry.is_global() || is_same(&it.old.region, &entry.region));
-        // An error would also block a stack whose original is only retained, so its Delete is refused instead.
-        plan.wanted = beside.map(|it| it.old.id.clone()).collect();
+
+        // An error here would also block a stack whose original is only retained. So a wanted original fails its Delete.
+        let mut wanted = fitting;
+        if found.is_ok() {
+            // The take-back table has decided on those in the provider's region.
+            wanted.retain(|candidate| !self.is_here(resource_type, candidate.old));
+            // Removing a name renames nothing, so an unnamed program may still mean these originals.
+            wanted.extend(unnamed);
+        }
+        wanted.retain(|candidate| entry.is_global() || is_same(&candidate.old.region, &entry.region));
+        plan.wanted = wanted.iter().map(|candidate| candidate.old.id.clone()).collect();
+
         let Ok(Some(old)) = found else {
-            for id in plan.wanted.iter().filter(|_| !is_replacement) {
-                self.journal.claims.publish_wanted(entry.urn.as_str(), id);
+            if !is_replacement {
+                for id in &plan.wanted {
+                    self.journal.claims.publish_wanted(entry.urn.as_str(), id);
+                }
             }
             return;
         };
@@ -69,8 +82,8 @@ impl Stack<'_> {
         plan.take_back = Some(old);
     }
 
-    /// Keeps the plan for the step's later calls. With `outputs`, it adds the entry if a revert would collide with it or
-    /// lose its data.
+    /// Stores the plan for the step's later calls. With `outputs`, it records the entry as an original if a revert would
+    /// collide with it or lose its data.
     pub(super) fn remember(self, entry: &Entry, outputs: Option<&Map>, mut plan: Planned) {
         let Kind::Standard(resource_type) = entry.kind else { return self.step(&entry.urn, |step| step.planned(plan)) };
         let resource = resource_type.resource;
@@ -88,7 +101,9 @@ impl Stack<'_> {
         });
         let earlier = plan.earlier.iter().map(|old| (old, Some(entry.id.clone())));
         for (old, replaced_by) in earlier.chain(plan.current.iter().map(|old| (old, None))) {
-            if let Some(inputs) = checkpoint::inputs(&old.state).filter(|_| self.is_here(resource_type, old)) {
+            if let Some(inputs) = checkpoint::inputs(&old.state)
+                && self.is_here(resource_type, old)
+            {
                 let namesake = Namesake { urn: entry.urn.clone(), id: old.id.clone(), replaced_by };
                 self.journal.steps.add_namesake(resource, inputs, namesake);
             }
@@ -96,8 +111,8 @@ impl Stack<'_> {
         self.step(&entry.urn, |step| step.planned(plan));
     }
 
-    /// Decides, in the Check that precedes the Create of a replacement, whether that takes an original back. If so, it
-    /// returns the original's inputs, with which Check must be repeated so that it keeps the name.
+    /// Decides, in the Check of a replacement, whether its Create takes an original back. If so, it returns the original's
+    /// inputs. The caller must repeat Check with them as the old inputs, to preserve the name.
     pub(crate) async fn check_replacement(
         self,
         resource_type: ResourceType,
@@ -112,7 +127,7 @@ impl Stack<'_> {
         let take_back = plan.take_back.clone();
         self.step(urn, |step| step.planned(plan));
         let Some(old) = take_back else { return Ok(None) };
-        // The engine replaces those children without a Diff and skips their Delete, so the provider never sees them.
+        // The engine replaces a `deletedWith` dependent without a Diff and skips its Delete, so the provider never sees it.
         let warning = format!(
             "{} is taken back with its data: it was replaced but not deleted; if that run also replaced resources whose \
              `deletedWith` names this one, their originals stay in AWS outside the state, so import or delete them",
@@ -132,7 +147,10 @@ impl Stack<'_> {
         previous: &mut Vec<Predecessor>,
     ) -> Result<CreateResult, Failure> {
         let clients = (self.clients)(self.region);
-        let plan = self.step(&request.urn, |step| step.plan()).filter(|_| !request.preview).unwrap_or_default();
+        let plan = match self.step(&request.urn, |step| step.plan()) {
+            Some(plan) if !request.preview => plan,
+            _ => Planned::default(),
+        };
         if let Some(mut old) = plan.current {
             let clients = (self.clients)(&old.region);
             let stamp = Box::pin(clients.services.creation_stamp(resource_type.cfn_type(), &old.id));
@@ -186,7 +204,7 @@ impl Stack<'_> {
         candidates.filter(|candidate| candidate.fits(news)).collect()
     }
 
-    /// Applies the take-back table to each candidate, until it gives another result than a create.
+    /// Applies the take-back table to each candidate, until the result is not `Create`.
     async fn find_original(self, fitting: &[Candidate<'_>], current: &str) -> Result<Option<Predecessor>, Failure> {
         for candidate in fitting.iter().filter(|it| self.is_here(it.resource_type, it.old)) {
             let Candidate { resource_type, urn, old, .. } = *candidate;
@@ -197,9 +215,10 @@ impl Stack<'_> {
                 Revert::TakeBack => return Ok(Some(old.clone())),
                 Revert::Refuse(obstacle) => obstacle,
             };
-            let alternative = match candidate.omits_name || candidate.has_generated_id() {
-                true => format!("to give it up with its data, run {}", advice::replace(urn)),
-                false => "otherwise choose another name, which deletes it if the state still lists it".to_owned(),
+            let alternative = if candidate.omits_name || candidate.has_generated_id() {
+                format!("to give it up with its data, run {}", advice::replace(urn))
+            } else {
+                "otherwise choose another name, which deletes it if the state still lists it".to_owned()
             };
             let message = format!(
                 "{} already exists, but cannot be taken back as the resource that this one replaced, because {}; if it \
@@ -214,12 +233,13 @@ impl Stack<'_> {
         Ok(None)
     }
 
-    /// Passes the originals of an entry that a refresh drops to a Create later in this run, and names those with data.
+    /// Handles an entry that a refresh drops. Its originals stay available to a Create later in this run. Returns a warning
+    /// for each one that holds data.
     pub(crate) fn dropped(self, mut entry: Entry) -> Vec<String> {
         let earlier = std::mem::take(&mut entry.annotations.previous);
         let warning = |original: &Predecessor| {
             format!(
-                "the record that this resource replaced {0} leaves the state with it; if {0} awaits its deletion and you \
+                "this resource is gone, so the provider forgets that it replaced {0}; if {0} awaits its deletion and you \
                  revert the program, {1}, or it may be deleted with its data",
                 original.id,
                 collision::import(None, &original.id, "")

@@ -1,7 +1,7 @@
 //! The two decisions that can lose a resource, as pure functions. `docs/dev/engine-steps.md` prints both tables, and the
 //! tests compare every combination of facts with that page.
 
-/// What is known when the engine deletes an entry.
+/// The facts about an entry that the engine deletes. `deletion` gathers them.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct DeleteFacts {
     pub(super) is_in_other_account: bool,
@@ -26,7 +26,7 @@ pub(super) enum Deletion {
 
 pub(super) fn deletion(facts: DeleteFacts) -> Deletion {
     match facts {
-        // A claim is on the caller's account, so it says nothing about this entry.
+        // Claims apply only to the caller's account, so this row precedes `is_claimed`.
         DeleteFacts { is_in_other_account: true, .. } => Deletion::OtherAccount,
         DeleteFacts { has_failed_unseen: true, .. } => Deletion::FailedUnseen,
         DeleteFacts { is_claimed: true, .. } => Deletion::Spare,
@@ -37,7 +37,7 @@ pub(super) fn deletion(facts: DeleteFacts) -> Deletion {
     }
 }
 
-/// What is known about an original that the program's inputs fit.
+/// The facts about an original that the program's inputs fit. `original` gathers them.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct RevertFacts {
     pub(super) original: Original,
@@ -46,15 +46,16 @@ pub(super) struct RevertFacts {
     pub(super) can_claim: bool,
 }
 
-/// What a read of its identifier shows.
+/// The result of reading the original's identifier.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Original {
     Gone,
     Unreadable,
+    /// The resource that has the identifier is the original.
     Proven,
     /// The type offers a proof of identity, which is missing or differs.
     Unproven,
-    /// The type offers none.
+    /// The type offers no proof of identity.
     Unprovable,
 }
 

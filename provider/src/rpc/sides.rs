@@ -1,0 +1,43 @@
+//! Decodes the old and the new side of a Diff or an Update.
+
+use tonic::Status;
+use value::Map;
+
+use super::{Field, decode};
+use crate::resources::Kind;
+use crate::stack::{ForceDestroy, imports};
+use crate::state::checkpoint;
+use crate::state::stored::annotations::Annotations;
+
+/// The state and the inputs, with the parts that belong to the stack's rules taken off.
+pub(super) struct Sides {
+    pub(super) olds: Map,
+    /// The inputs that the engine recorded. They are essential only for a state without a checkpoint.
+    pub(super) old_inputs: Option<Map>,
+    pub(super) news: Map,
+    pub(super) annotations: Annotations,
+    pub(super) force_destroy: ForceDestroy,
+}
+
+impl Sides {
+    pub(super) fn decode(kind: Kind, olds: &Field, old_inputs: &Field, news: &Field) -> Result<Self, Status> {
+        const MALFORMED_STATE: &str = "diff failed because malformed resource inputs";
+        let options = kind.input_decoding();
+        let mut olds = decode::field(olds, options, MALFORMED_STATE)?;
+        let mut news = decode::field(news, options, "failed to parse inputs for update")?;
+        imports::unmark(&mut news);
+        let force_destroy = ForceDestroy::take(kind, &mut news);
+        let mut old_inputs = match checkpoint::inputs(&olds) {
+            // The checkpoint already shows that nothing changed, so the engine's copy is not decoded.
+            Some(recorded) if *recorded == news && !imports::needs_engine_inputs(&olds) => None,
+            Some(_) => decode::optional(old_inputs, options, MALFORMED_STATE).unwrap_or_default(),
+            None => decode::optional(old_inputs, options, MALFORMED_STATE)?,
+        };
+        if let Some(inputs) = &mut old_inputs {
+            ForceDestroy::take(kind, inputs);
+        }
+        let annotations = imports::take_annotations(kind, &mut olds, old_inputs.as_mut());
+        imports::assume_program_values(&annotations, &mut olds, &news);
+        Ok(Self { olds, old_inputs, news, annotations, force_destroy })
+    }
+}

@@ -1,0 +1,50 @@
+//! The warnings of a Diff whose replacement loses data, and the error of `protectData`.
+
+use value::Map;
+
+use super::{Entry, Stack, refused};
+use crate::diagnostics::manual::Topic;
+use crate::lifecycle::advice::data;
+use crate::model::requests::{DiffResult, Failure};
+use crate::step::{DiffKind, Planned};
+
+impl Stack<'_> {
+    /// Warns about a planned replacement that loses data. With `protectData` it fails if the engine would act on the plan.
+    pub(super) fn check_data_loss(
+        self,
+        entry: &Entry,
+        outputs: &Map,
+        kind: DiffKind,
+        plan: &Planned,
+        result: &mut DiffResult,
+    ) -> Result<(), Failure> {
+        if result.replaces.is_empty() || !entry.holds_data(outputs) || entry.is_missing(outputs) {
+            return Ok(());
+        }
+        let action = match &plan.take_back {
+            Some(original) => format!("the revert to {} would delete", original.id),
+            None => format!("a change of {} would replace", result.replaces.join(", ")),
+        };
+        if kind != DiffKind::Refresh && self.settings.protects_data_of(&entry.urn) {
+            return Err(self.protected(entry, &action));
+        }
+        result.warnings.extend(entry.emptying_warning(outputs));
+        if plan.take_back.is_some() {
+            result.warnings.push(format!("this revert deletes {} with whatever was written to it", entry.id));
+        } else {
+            result.warnings.extend(entry.type_name.as_deref().and_then(data::cost));
+        }
+        Ok(())
+    }
+
+    /// The error for an `action` that `protectData` forbids.
+    pub(super) fn protected(self, entry: &Entry, action: &str) -> Failure {
+        refused(format!(
+            "{action} {} {} and lose its data, which `protectData` forbids; to allow it, {}{}",
+            entry.type_name.as_deref().unwrap_or_default(),
+            entry.id,
+            self.settings.allowance(&entry.urn),
+            Topic::PROTECTED_DATA
+        ))
+    }
+}

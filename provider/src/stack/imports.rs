@@ -1,0 +1,71 @@
+//! Recognizes an import, and follows its state until the first program has run.
+//!
+//! The inputs of an import are not the user's yet, so Read marks them. Once the engine's copy of the inputs lacks that mark,
+//! a program has run since the import.
+
+use value::{Map, Urn};
+
+use super::{Entry, Stack};
+use crate::model::requests::ReadRequest;
+use crate::process::clock;
+use crate::resources::Kind;
+use crate::state::checkpoint;
+use crate::state::stored::annotations::{self, Annotations, Takeover};
+
+/// Whether a Read has neither a checkpoint nor inputs.
+pub(crate) fn is_import(read: &ReadRequest) -> bool {
+    read.properties.as_ref().and_then(checkpoint::inputs).is_none() && read.inputs.as_ref().is_none_or(Map::is_empty)
+}
+
+/// Whether a Read is for an entry of the state. A `get` sends its arguments as both the state and the inputs.
+pub(crate) fn reads_entry(read: &ReadRequest) -> bool {
+    read.properties != read.inputs && read.properties.as_ref().is_some_and(|outputs| !outputs.is_empty())
+}
+
+/// Removes the mark from the new inputs of a Diff. After a refresh, those are the engine's stored inputs.
+pub(crate) fn unmark(news: &mut Map) {
+    annotations::unmark_import_inputs(news);
+}
+
+/// Whether [`take_annotations`] needs the engine's inputs to complete the checkpoint of a converted resource.
+pub(crate) fn needs_engine_inputs(outputs: &Map) -> bool {
+    annotations::has_assumed_paths(outputs)
+}
+
+/// Takes the annotations off a stored resource, and ends its import if a program has run. `inputs` is the engine's copy.
+pub(crate) fn take_annotations(kind: Kind, outputs: &mut Map, inputs: Option<&mut Map>) -> Annotations {
+    let mut taken = Annotations::take(outputs, clock::now());
+    let Some(inputs) = inputs else { return taken };
+    if annotations::unmark_import_inputs(inputs) {
+        return taken;
+    }
+    // A program has run since the import, and the engine has its inputs.
+    match (taken.takeover.take(), kind) {
+        (Some(Takeover::Converted(paths)), _) => paths.fill(outputs, inputs),
+        (Some(Takeover::Import), Kind::Standard(it)) => *outputs = annotations::claimed_import(it, outputs),
+        _ => {}
+    }
+    taken
+}
+
+/// In the first run after a conversion, takes the values that the converter could not supply from the program.
+pub(crate) fn assume_program_values(annotations: &Annotations, outputs: &mut Map, news: &Map) {
+    if let Some(Takeover::Converted(paths)) = &annotations.takeover {
+        paths.fill(outputs, news);
+    }
+}
+
+impl Stack<'_> {
+    /// Returns the entry for a resource that an import has found, and records the time of the import in its outputs.
+    pub(super) fn imported_entry(self, kind: Kind, urn: &Urn, id: &str, outputs: &mut Map) -> Entry {
+        let mut entry = self.new_entry(kind, urn, id, outputs);
+        if self.is_deployment() && entry.type_name.is_some() {
+            annotations::mark_claimed_at(outputs, clock::now());
+            if let Kind::Standard(_) = kind {
+                entry.annotations.takeover = Some(Takeover::Import);
+            }
+        }
+        self.record_location(&mut entry);
+        entry
+    }
+}
