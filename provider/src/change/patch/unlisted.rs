@@ -66,7 +66,7 @@ pub(super) fn restore(
         };
         let Some(read) = model.pointer(&pointer(&list.cfn_steps)) else { continue };
         let current = result.pointer(&pointer(&steps));
-        let is_changed = list.is_changed && patch.overlaps(&pointer(&steps));
+        let is_changed = list.is_list_changed && patch.overlaps(&pointer(&steps));
         let is_blocked = is_changed && list.staying().any(|entry| entry.fate == Fate::Blocks);
         let Some(restored) = restored(current, read, list, is_changed).filter(|_| !is_blocked) else {
             patch.blocking.extend(Entries::of(list, list.staying()));

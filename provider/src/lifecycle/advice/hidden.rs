@@ -19,7 +19,7 @@ pub(in crate::lifecycle) fn of_update(resource_type: ResourceType, sides: &Sides
     let (state, news) = (&sides.state, &*sides.news);
     let Some(olds) = sides.recorded().inputs.filter(|_| !plan.detailed.is_empty()) else { return Vec::new() };
     let mut warnings = Vec::from_iter(masked(resource_type, state, olds, news));
-    for list in state.unlisted(olds, news, state.outputs()).iter().filter(|list| list.is_edited) {
+    for list in state.unlisted(olds, news, state.outputs()).iter().filter(|list| list.is_outer_list_changed) {
         if let Some(named) = Entries::of(list, list.entries.iter().filter(|entry| entry.fate == Fate::Named)) {
             warnings.push(format!(
                 "this update removes entries that AWS has and the program does not list, {}; add those that must stay \

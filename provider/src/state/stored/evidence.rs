@@ -38,7 +38,7 @@ impl StoredState {
         let versions = Versions {
             old: Some(olds),
             new: Some(news),
-            known: Some(&self.outputs),
+            last_read: Some(&self.outputs),
             form: Some(&form),
             tentative: Some(&tentative),
             origins: &self.unwritten,

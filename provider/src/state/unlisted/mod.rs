@@ -32,10 +32,10 @@ pub(crate) struct Unlisted {
     /// The position for messages, as far as it is not secret.
     pub(crate) path: String,
     pub(crate) are_tags: bool,
-    /// Whether the program changes the list itself.
-    pub(crate) is_changed: bool,
-    /// Whether it changes the list or one around it, which a patch then sends.
-    pub(crate) is_edited: bool,
+    /// Whether the program changes this list. Tags always count as changed.
+    pub(crate) is_list_changed: bool,
+    /// Whether the program changes the outermost list on the path, which a patch then sends whole. Tags are not such a list.
+    pub(crate) is_outer_list_changed: bool,
     pub(crate) entries: Vec<Entry>,
 }
 
@@ -60,13 +60,15 @@ pub(crate) enum Fate {
     Kept,
     /// It stays, and the next refresh reports it as drift.
     Carried,
+    /// The preview names it, and the update removes it.
     Named,
+    /// It stops the update.
     Blocks,
 }
 
 /// Removes the entries that the next refresh must report from `other`, which is another version of `live`.
 pub(crate) fn remove(found: &[Unlisted], live: &Map, other: &mut Map, object: Object) {
-    // Inner lists come last. They go first, because a removal from an outer one shifts their positions.
+    // Start with the inner lists, because a removal from an outer one shifts their positions.
     for list in found.iter().rev() {
         list.remove_from(live, other, object);
     }

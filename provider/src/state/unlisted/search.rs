@@ -19,17 +19,17 @@ use crate::state::element_matching::{Guess, align, identifier_of, inverse, partn
 use crate::state::import::is_placeholder;
 use crate::state::origins::Origins;
 
-/// What is known beside the live value at one path.
+/// The other versions of the live value at one path.
 pub(crate) struct Versions<'a, T> {
     pub(crate) old: Option<&'a T>,
     pub(crate) new: Option<&'a T>,
     /// The last read, from which the plan was made.
-    pub(crate) known: Option<&'a T>,
+    pub(crate) last_read: Option<&'a T>,
     /// AWS's confirmed form of `old`.
     pub(crate) form: Option<&'a T>,
     /// A form that may contain drift.
     pub(crate) tentative: Option<&'a T>,
-    /// The origins of the values in `known`.
+    /// The origins of the values in `last_read`.
     pub(crate) origins: &'a Origins,
 }
 
@@ -40,8 +40,8 @@ struct Site<'a> {
     base_steps: Vec<Segment>,
     path: PropertyPath,
     is_secret: bool,
-    /// `None` outside lists.
-    is_edited: Option<bool>,
+    /// `None` until the traversal has entered a list.
+    is_outer_list_changed: Option<bool>,
     /// AWS adds entries of its own below this top-level property.
     is_extended: bool,
 }
@@ -71,7 +71,7 @@ pub(crate) fn find(resource_type: ResourceType, versions: Versions<'_, Map>, liv
             base_steps: vec![name.as_str().into()],
             path: PropertyPath::new().join(name.as_str()),
             is_secret: false,
-            is_edited: None,
+            is_outer_list_changed: None,
             is_extended: writes::is_extended(resource_type.cfn_type(), name),
         };
         search.value(place, live, site);
@@ -81,9 +81,9 @@ pub(crate) fn find(resource_type: ResourceType, versions: Versions<'_, Map>, liv
 
 impl<'a, T> Versions<'a, T> {
     fn map(&self, origins: &'a Origins, part: impl Fn(&'a T) -> Option<&'a Value>) -> Versions<'a, Value> {
-        let Self { old, new, known, form, tentative, .. } = *self;
-        let [old, new, known, form, tentative] = [old, new, known, form, tentative].map(|side| part(side?));
-        Versions { old, new, known, form, tentative, origins }
+        let Self { old, new, last_read, form, tentative, .. } = *self;
+        let [old, new, last_read, form, tentative] = [old, new, last_read, form, tentative].map(|side| part(side?));
+        Versions { old, new, last_read, form, tentative, origins }
     }
 }
 
@@ -94,9 +94,9 @@ struct Search {
 
 impl Search {
     fn value(&mut self, place: Place, live: &Value, mut site: Site<'_>) {
-        let Versions { old, new, known, .. } = site.versions;
+        let Versions { old, new, last_read, .. } = site.versions;
         let sides = || old.into_iter().chain(new);
-        site.is_secret |= sides().chain(known).any(Value::is_secret);
+        site.is_secret |= sides().chain(last_read).any(Value::is_secret);
         let live = live.unsecret();
         let is_document = place.may_hold_policy()
             || place.marks.hint() == Some(EqualityHint::JsonDocument)
@@ -134,50 +134,55 @@ impl Search {
                 if sides().all(|side| side.unsecret().as_array().is_some())
                     && !self.shared.contains(&site.path.to_string()) =>
             {
-                self.list((place, element), items, site);
+                self.list(place, element, items, site);
             }
             _ => {}
         }
     }
 
     fn tags<'v>(&mut self, place: Place, live: impl Iterator<Item = (Segment, &'v str)>, site: Site<'_>) {
-        let Versions { old, new, known, form, origins, .. } = site.versions;
-        let filled = known.filter(|_| old.is_none() && *origins == Origins::Filled);
+        let Versions { old, new, last_read, form, origins, .. } = site.versions;
+        let filled = if old.is_none() && *origins == Origins::Filled { last_read } else { None };
         let [old, new, form, filled] = [old, new, form, filled].map(tags::keys);
         let unlisted = live.filter(|(_, key)| place.shows(key) && !old.contains(key) && !new.contains(key));
         let entries = unlisted.map(|(at, key)| {
             let fate = if form.contains(key) || filled.contains(key) { Fate::Kept } else { Fate::Carried };
             Entry { at, label: String::new(), fate }
         });
-        self.push(&site, (true, true), entries.collect());
+        let entries = Vec::from_iter(entries);
+        if !entries.is_empty() {
+            self.found.push(Unlisted { are_tags: true, is_list_changed: true, ..site.unlisted(entries) });
+        }
     }
 
-    fn list(&mut self, (place, element): (Place, Place), live: &[Value], mut site: Site<'_>) {
-        let Versions { old, new, known, form, tentative, origins } = site.versions;
-        let (is_first_set, is_removed) = (old.is_none(), new.is_none());
+    fn list(&mut self, place: Place, element: Place, live: &[Value], mut site: Site<'_>) {
+        let Versions { old, new, last_read, form, tentative, origins } = site.versions;
+        let is_first_set = old.is_none();
+        let is_removed = new.is_none();
         let is_same =
             old.zip(new).is_some_and(|(old, new)| Comparison::desired(Secrecy::Ignored).matches(old, new, place));
-        site.is_edited.get_or_insert(!is_same);
-        let is_secret = site.is_secret || [old, new, known].into_iter().flatten().any(has_secret_item);
-        let [old, new, known, form, tentative] = [old, new, known, form, tentative].map(items);
+        site.is_outer_list_changed.get_or_insert(!is_same);
+        let is_secret = site.is_secret || [old, new, last_read].into_iter().flatten().any(has_secret_item);
+        let [old, new, last_read, form, tentative] = [old, new, last_read, form, tentative].map(items);
+        // For each live entry, the index of its partner in each version.
         let owners = |side| inverse(&partners(side, live, element, Guess::ByName, InputPath::NOWHERE), live.len());
-        let [of_old, of_new, of_known, of_form, of_tentative] = [old, new, known, form, tentative].map(owners);
-        // The last read ties a live entry to an input that AWS has respelled.
-        let old_of_known = inverse(&align(old, known, element), known.len());
-        let is_own = |at: usize| of_old[at].or(of_new[at]).or_else(|| old_of_known[of_known[at]?]).is_some();
+        let [of_old, of_new, of_last_read, of_form, of_tentative] = [old, new, last_read, form, tentative].map(owners);
+        // If AWS has reformatted an input, only the last read connects it to its live entry.
+        let old_of_last_read = inverse(&align(old, last_read, element), last_read.len());
+        let is_own = |at: usize| of_old[at].or(of_new[at]).or_else(|| old_of_last_read[of_last_read[at]?]).is_some();
         let unlisted: Vec<_> =
             (0..live.len()).filter(|at| !is_own(*at) && !is_placeholder(&live[*at], element)).collect();
 
-        let appeared = unlisted.iter().filter(|at| of_known[**at].is_none()).count();
-        let vanished = known.len() - of_known.iter().flatten().count();
-        // A refresh would not put these into the inputs, or the list may never have been the program's alone.
+        let appeared = unlisted.iter().filter(|at| of_last_read[**at].is_none()).count();
+        let vanished = last_read.len() - of_last_read.iter().flatten().count();
+        // A refresh would not add these entries to the inputs, or the program sets this list for the first time.
         let is_named =
             |at: usize| is_first_set || of_tentative[at].is_some() || element.touches(&live[at], Mark::CreateOnly);
         let fate = |at: usize| {
             let is_scalar = hints::as_text(live[at].unsecret()).is_some();
             let has_identity = identifier_of(&live[at], element).is_some() || is_scalar;
             let was_filled = site.is_extended || (is_first_set && *origins == Origins::Filled);
-            match of_known[at] {
+            match of_last_read[at] {
                 _ if of_form[at].is_some() => None,
                 Some(_) if was_filled => None,
                 Some(_) if is_named(at) => Some(Fate::Named),
@@ -191,64 +196,71 @@ impl Search {
         };
         let label = |at: usize| {
             let key = identifier_of(&live[at], element).unwrap_or(&live[at]);
-            let text = hints::as_text(key).filter(|_| !is_secret && !key.is_secret());
-            text.map_or_else(|| format!("AWS's entry {at}"), |text| format!("{text:?}"))
+            match hints::as_text(key) {
+                Some(text) if !is_secret && !key.is_secret() => format!("{text:?}"),
+                _ => format!("AWS's entry {at}"),
+            }
         };
         let entry = |at: &usize| Some(Entry { at: (*at).into(), label: label(*at), fate: fate(*at)? });
         let entries: Vec<_> = unlisted.iter().filter_map(entry).collect();
         let fates: BTreeMap<_, _> = entries.iter().map(|entry| (entry.at.clone(), entry.fate)).collect();
-        self.push(&site, (false, !is_same), entries);
-
-        if live.iter().all(|item| hints::as_text(item.unsecret()).is_some()) {
-            return;
+        if !entries.is_empty() {
+            self.found.push(Unlisted { is_list_changed: !is_same, ..site.unlisted(entries) });
         }
+        if live.iter().any(|item| hints::as_text(item.unsecret()).is_none()) {
+            self.elements(element, live, &fates, &site);
+        }
+    }
+
+    /// Searches inside the program's elements of a list. `fates` has the list's unlisted entries.
+    fn elements(&mut self, element: Place, live: &[Value], fates: &BTreeMap<Segment, Fate>, site: &Site<'_>) {
+        let Versions { old, new, last_read, form, tentative, origins } = site.versions;
+        let [old, new, last_read, form, tentative] = [old, new, last_read, form, tentative].map(items);
         // The program's elements, with their positions in the read and once the entries that stay are set aside.
         let fate_of = |at: &usize| fates.get(&Segment::Index(*at)).copied();
         let remaining = (0..live.len()).filter(|at| fate_of(at).is_none_or(|fate| fate == Fate::Named));
         let positions: Vec<_> =
             remaining.zip(0..).filter(|(at, _)| fate_of(at).is_none()).map(<[usize; 2]>::from).collect();
         let base: Vec<_> = positions.iter().map(|[at, _]| live[*at].clone()).collect();
-        let [of_old, of_new, of_known, of_form, of_tentative] =
-            [old, new, known, form, tentative].map(|side| inverse(&align(side, &base, element), base.len()));
-        // An element that the program removes goes with all that it holds.
+        let [of_old, of_new, of_last_read, of_form, of_tentative] =
+            [old, new, last_read, form, tentative].map(|side| inverse(&align(side, &base, element), base.len()));
+        // Skip an element that the program removes, because its inner lists are removed with it.
         for (at, item) in base.iter().enumerate().filter(|(at, _)| of_new[*at].is_some()) {
             let versions = Versions {
                 old: of_old[at].map(|at| &old[at]),
                 new: of_new[at].map(|at| &new[at]),
-                known: of_known[at].map(|at| &known[at]),
+                last_read: of_last_read[at].map(|at| &last_read[at]),
                 form: of_form[at].map(|at| &form[at]),
                 tentative: of_tentative[at].map(|at| &tentative[at]),
-                origins: of_known[at].map_or(&Origins::Foreign, |at| origins.part(&at.to_string())),
+                origins: of_last_read[at].map_or(&Origins::Foreign, |at| origins.part(&at.to_string())),
             };
             self.value(element, item, site.below(Shape::Items(element), positions[at].map(Segment::Index), versions));
-        }
-    }
-
-    fn push(&mut self, site: &Site<'_>, (are_tags, is_changed): (bool, bool), entries: Vec<Entry>) {
-        if !entries.is_empty() {
-            let is_edited = site.is_edited == Some(true);
-            self.found.push(Unlisted {
-                steps: site.steps.clone(),
-                cfn_steps: site.cfn_steps.clone(),
-                base_steps: site.base_steps.clone(),
-                is_changed,
-                path: site.path.to_string(),
-                are_tags,
-                is_edited,
-                entries,
-            });
         }
     }
 }
 
 impl Site<'_> {
+    /// The result for a list at this site that the program does not change.
+    fn unlisted(&self, entries: Vec<Entry>) -> Unlisted {
+        Unlisted {
+            steps: self.steps.clone(),
+            cfn_steps: self.cfn_steps.clone(),
+            base_steps: self.base_steps.clone(),
+            path: self.path.to_string(),
+            are_tags: false,
+            is_list_changed: false,
+            is_outer_list_changed: self.is_outer_list_changed == Some(true),
+            entries,
+        }
+    }
+
     fn below<'a>(&self, shape: Shape, [step, base_step]: [Segment; 2], versions: Versions<'a, Value>) -> Site<'a> {
-        let Self { is_secret, is_edited, is_extended, .. } = *self;
+        let Self { is_secret, is_outer_list_changed, is_extended, .. } = *self;
         let path = if is_secret { self.path.clone() } else { self.path.join(step.clone()) };
         let cfn_steps = self.cfn_steps.iter().cloned().chain([cfn_step(shape, &step)]).collect();
         let steps = self.steps.iter().cloned().chain([step]).collect();
         let base_steps = self.base_steps.iter().cloned().chain([base_step]).collect();
-        Site { versions, steps, cfn_steps, base_steps, path, is_secret, is_edited, is_extended }
+        Site { versions, steps, cfn_steps, base_steps, path, is_secret, is_outer_list_changed, is_extended }
     }
 }
 

@@ -198,7 +198,7 @@ impl Existing {
         Self(counts)
     }
 
-    /// Whether the old inputs have this finding. Each of theirs excuses only one, so that a copy is new.
+    /// Whether the old inputs have this finding. Each old finding matches only once, so a copy counts as new.
     fn take(&mut self, finding: &Finding) -> bool {
         let Some(values) = self.0.get_mut(&finding.identity) else { return false };
         let count = match finding.value {
@@ -206,7 +206,9 @@ impl Existing {
             // A value that is partly unknown may turn out to be unchanged.
             None => values.values_mut().find(|count| **count > 0),
         };
-        count.filter(|count| **count > 0).map(|count| *count -= 1).is_some()
+        let Some(count) = count.filter(|count| **count > 0) else { return false };
+        *count -= 1;
+        true
     }
 }
 
@@ -218,12 +220,15 @@ fn reported(findings: &[Finding]) -> Vec<CheckFailure> {
         if shown.contains(message) {
             continue;
         }
-        match shown.len() < MAX_REPORTED {
-            true => shown.push(message.clone()),
-            false => omitted += 1,
+        if shown.len() < MAX_REPORTED {
+            shown.push(message.clone());
+        } else {
+            omitted += 1;
         }
     }
-    if let Some(last) = shown.last_mut().filter(|_| omitted > 0) {
+    if let Some(last) = shown.last_mut()
+        && omitted > 0
+    {
         last.reason.push_str(&format!("; and {omitted} more in this resource"));
     }
     shown

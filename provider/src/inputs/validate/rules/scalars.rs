@@ -14,7 +14,7 @@ use super::super::messages::{Bound, DisplayValue, Range};
 use super::super::schema::Node;
 use crate::diagnostics::suggest::closest;
 
-/// What is wrong with a value, and what to do about it.
+/// A problem with a value, and its fix.
 pub(super) struct Problem {
     pub what: String,
     pub fix: String,
@@ -103,7 +103,7 @@ fn range(node: Node<'_>) -> Option<Range> {
     };
     let min = bound("minimum", "exclusiveMinimum");
     let max = bound("maximum", "exclusiveMaximum");
-    min.or(max).map(|_| Range::new(min, max))
+    if min.is_some() || max.is_some() { Some(Range::new(min, max)) } else { None }
 }
 
 /// Evaluates the bounds, the pattern and the format.
@@ -152,9 +152,10 @@ fn allowed(node: Node<'_>) -> Vec<String> {
         node.text("pattern").map(|pattern| format!("a value that matches {pattern}")),
     ];
     let own = Vec::from_iter(parts.into_iter().flatten()).join(", ");
-    match own.is_empty() {
-        true => node.nodes("anyOf").chain(node.nodes("oneOf")).filter_map(Node::resolved).flat_map(plain_arm).collect(),
-        false => vec![own],
+    if own.is_empty() {
+        node.nodes("anyOf").chain(node.nodes("oneOf")).filter_map(Node::resolved).flat_map(plain_arm).collect()
+    } else {
+        vec![own]
     }
 }
 
@@ -172,9 +173,9 @@ pub(super) fn unexpected(instance: &Instance<'_>, node: Node<'_>) -> Problem {
 
 /// The problem of a value that matches a `not` schema. For a secret, the schema would narrow down the value.
 pub(super) fn excluded(instance: &Instance<'_>, not: Node<'_>) -> Problem {
-    let fix = match range(not).filter(|_| !instance.secret) {
-        Some(range) => format!("use a value that is not {range}"),
-        None => "use another value".to_owned(),
+    let fix = match range(not) {
+        Some(range) if !instance.secret => format!("use a value that is not {range}"),
+        _ => "use another value".to_owned(),
     };
     Problem::new(format!("{} is not allowed", shown(instance)), fix)
 }

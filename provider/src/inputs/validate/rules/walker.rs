@@ -1,4 +1,4 @@
-//! Evaluates the schema of a rule, and words its findings.
+//! Evaluates the schema of a rule, and describes its findings.
 //!
 //! The evaluator of resource schemas does not fit: cfn-lint converts between scalar types, reports unknown keys of
 //! free-form documents, and has keywords of its own. Results are three-valued here too, and only `No` is reported.
@@ -24,7 +24,7 @@ const MAX_PART_CHARS: usize = 150;
 /// The most keys that a message names.
 const MAX_KEYS: usize = 4;
 
-/// What one application of a rule needs besides its value.
+/// The inputs of one application of a rule, apart from the value.
 pub(super) struct Context<'a> {
     pub rule: &'static str,
     pub budget: Evaluator,
@@ -43,6 +43,13 @@ pub(super) struct Finding {
     pub only_warns: bool,
 }
 
+/// The part of a value that a finding is about.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum About {
+    Value,
+    Keys,
+}
+
 /// The path of a value, as far as it may be shown.
 #[derive(Clone, Default)]
 pub(super) struct Position<'a> {
@@ -54,9 +61,10 @@ pub(super) struct Position<'a> {
 impl<'a> Position<'a> {
     pub(super) fn below(&self, parent: &Instance<'_>, step: Step<'a>) -> Self {
         let mut position = self.clone();
-        match parent.secret {
-            true => position.is_in_secret = true,
-            false => position.path.push(step),
+        if parent.secret {
+            position.is_in_secret = true;
+        } else {
+            position.path.push(step);
         }
         position
     }
@@ -131,7 +139,9 @@ impl<'a> Walker<'a> {
     fn scalar(&mut self, instance: &'a Instance<'a>, node: Node<'a>) -> Validity {
         if let Some(problem) = scalars::deprecation(node, instance, self.context.now) {
             self.report(instance, || problem);
-            self.found.last_mut().into_iter().for_each(|finding| finding.only_warns = true);
+            if let Some(finding) = self.found.last_mut() {
+                finding.only_warns = true;
+            }
         }
         match scalars::satisfies(node, instance) {
             Validity::No => self.report(instance, || scalars::unexpected(instance, node)),
@@ -226,7 +236,9 @@ impl<'a> Walker<'a> {
         for name in node.names("required") {
             let presence = members.presence(name, false);
             validity = validity.min(presence.into());
-            missing.extend((presence == Presence::Absent && self.position.is_some()).then(|| members.sdk_name(name)));
+            if presence == Presence::Absent && self.position.is_some() {
+                missing.push(members.sdk_name(name));
+            }
         }
         match missing[..] {
             [] => validity,
@@ -270,11 +282,11 @@ impl<'a> Walker<'a> {
         let mut validity = Validity::Yes;
         if let Some(wanted) = node.node("contains") {
             validity = items.iter().map(|item| self.test(item, wanted, depth)).max().unwrap_or(Validity::No);
-            match items.first().filter(|_| validity == Validity::No) {
+            if items.is_empty() {
+                self.report(instance, || Problem::new("is empty", "add an element"));
+            } else if validity == Validity::No {
                 // Any element can be changed to satisfy the rule.
-                Some(first) => _ = self.at(instance, Step::Index(0), |walker| walker.node(first, wanted, depth + 1)),
-                None if items.is_empty() => _ = self.report(instance, || Problem::new("is empty", "add an element")),
-                None => {}
+                self.at(instance, Step::Index(0), |walker| walker.node(&items[0], wanted, depth + 1));
             }
         }
         if let Some(below) = node.node("items") {
@@ -361,12 +373,14 @@ impl<'a> Walker<'a> {
 
     /// Reports a value that matches a `not` schema.
     fn forbidden(&mut self, instance: &'a Instance<'a>, not: Node<'_>) -> Validity {
-        match &instance.shape {
-            _ if is_empty(instance) => Validity::Unknown,
+        if is_empty(instance) {
+            return Validity::Unknown;
+        }
+        if not.keywords().next().is_none() {
             // The value is not quoted: it may be a password that the program has not marked.
-            _ if not.keywords().next().is_none() => {
-                self.report(instance, || Problem::new("is not allowed", "remove it"))
-            }
+            return self.report(instance, || Problem::new("is not allowed", "remove it"));
+        }
+        match &instance.shape {
             Shape::Members(members) => {
                 let tested = conditions::tested(not);
                 for (name, step, member) in
@@ -395,7 +409,7 @@ impl<'a> Walker<'a> {
     /// Reports a problem with a value.
     fn report(&mut self, instance: &Instance<'_>, problem: impl FnOnce() -> Problem) -> Validity {
         if self.position.is_some() {
-            self.record(instance, true, &problem());
+            self.record(instance, About::Value, &problem());
         }
         Validity::No
     }
@@ -403,28 +417,27 @@ impl<'a> Walker<'a> {
     /// Reports a problem with the keys of an object, which stays the same if the values change.
     fn report_keys(&mut self, instance: &Instance<'_>, problem: impl FnOnce() -> Problem) -> Validity {
         if self.position.is_some() {
-            self.record(instance, false, &problem());
+            self.record(instance, About::Keys, &problem());
         }
         Validity::No
     }
 
-    fn record(&mut self, instance: &Instance<'_>, is_about_value: bool, Problem { what, fix }: &Problem) {
+    fn record(&mut self, instance: &Instance<'_>, about: About, Problem { what, fix }: &Problem) {
         let Some(position) = &self.position else { return };
         let rule = self.context.rule;
         let property = position.path.property();
         let is_secret_document = instance.secret && matches!(instance.shape, Shape::Members(_) | Shape::Items(_));
-        let text = match position.is_in_secret || is_secret_document {
-            true => "the secret value breaks a rule; to see where, preview a copy that has no secret".to_owned(),
-            false => {
-                let when = conditions::describe(&self.conditions, &property);
-                let [what, when, fix] = [what, &when, fix].map(|part| truncate(part, MAX_PART_CHARS));
-                format!("{what}{when}; {fix}")
-            }
+        let text = if position.is_in_secret || is_secret_document {
+            "the secret value breaks a rule; to see where, preview a copy that has no secret".to_owned()
+        } else {
+            let when = conditions::describe(&self.conditions, &property);
+            let [what, when, fix] = [what, &when, fix].map(|part| truncate(part, MAX_PART_CHARS));
+            format!("{what}{when}; {fix}")
         };
         let place = if property.is_empty() { "inputs" } else { &property };
         let reason = format!("{place}: {text} (cfn-lint rule {rule}, which `ignoreRules` can silence)");
         let mut value = String::new();
-        let is_known = !is_about_value || serialize(instance, &mut value);
+        let is_known = about == About::Keys || serialize(instance, &mut value);
         let identity = format!("{rule} {} {what} {fix}", position.path.without_indexes());
         let message = CheckFailure { property, reason };
         self.found.push(Finding { message, identity, value: is_known.then_some(value), only_warns: false });
