@@ -32,7 +32,7 @@ pub(super) struct Reason {
     pub owner: Owner,
     /// The file, the stack, the account, the controller, or what AWS created.
     pub detail: String,
-    /// The owner has its parent. It may have been added by hand.
+    /// Only the parent is known to belong to this owner. The resource itself may have been added by hand.
     pub is_inherited: bool,
 }
 
@@ -40,9 +40,9 @@ pub(super) struct Reason {
 pub(super) struct Verdict {
     /// The filters select it. Otherwise it was read only for the sake of another resource.
     pub is_selected: bool,
-    /// The first owner that no flag includes.
+    /// The first of its owners that `--include` does not list.
     pub left_out: Option<Reason>,
-    /// Another party than AWS that manages it, although a flag includes it.
+    /// An owner other than AWS that `--include` lists, and that therefore also manages the resource.
     pub shared_with: Option<Reason>,
 }
 
@@ -59,7 +59,7 @@ pub(super) struct Judge<'a> {
     pub region: &'a str,
 }
 
-/// One resource while its parents are judged already.
+/// A resource whose parents already have their reasons.
 struct Case<'a> {
     found: &'a Found,
     model: Json,
@@ -100,7 +100,7 @@ impl Judge<'_> {
             reasons[position] = own;
         }
         let verdict = |(position, found): (usize, &Found)| {
-            // What has no model cannot be included.
+            // `--include` skips main route table associations, which cannot be read.
             let is_included = |it: &&Reason| selection.include.contains(&it.owner) && !self.is_main_association(found);
             let (included, excluded): (Vec<_>, Vec<_>) = reasons[position].iter().partition(is_included);
             Verdict {
@@ -128,7 +128,8 @@ impl Judge<'_> {
         self.evidence.main_associations.contains(&found.identifier)
     }
 
-    /// Returns the detail if the resource itself shows that `owner` has it. Only a stack or a state outranks `--resource`.
+    /// Returns the detail if the resource itself shows that it belongs to `owner`. `--resource` overrides every owner
+    /// except a stack, a state, and AWS as the owner of a main route table association.
     fn direct(&self, owner: Owner, case: &Case<'_>, recognizer: &Recognizer<'_>) -> Option<String> {
         let Case { found, model, .. } = case;
         let text = |text: &str| Some(text.to_owned());
@@ -192,7 +193,7 @@ impl Judge<'_> {
     }
 }
 
-/// Several types can show one resource, and deleting any would delete all.
+/// Keeps one of the types that list the same resource, because deleting it as one type would delete it for all.
 fn keep_one_type(all: &[Found], mut same: Vec<usize>, verdicts: &mut [Verdict]) {
     same.retain(|it| verdicts[*it].is_selected || verdicts[*it].left_out.is_some());
     let ranked = same.iter().copied().zip(twins::ranks(all, &same));

@@ -107,7 +107,7 @@ mod tests {
     use super::*;
     use crate::model::existence::StampCall;
 
-    /// CT08. The hosts are those of botocore's endpoint rules.
+    /// The hosts are those of botocore's endpoint rules.
     #[test]
     fn default_urls_follow_partition_and_variant() {
         for (service, region, fips, dual_stack, host) in [

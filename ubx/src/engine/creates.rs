@@ -16,7 +16,7 @@ use crate::stack::Stack;
 pub(super) const UNLOCK_NAME: &str = "interrupted-creates";
 /// Exists from the start of a deployment until this store has seen the stack without pending creates.
 const MARK_FILE: &str = "deploying";
-/// The file that release 10d351b3 left after a kill.
+/// The file that the second 1.85.1000 left after a kill.
 const FORMER_MARK_FILE: &str = "engines.jsonl";
 
 impl Engine<'_> {

@@ -235,7 +235,6 @@ mod tests {
         (error.and_then(|error| error.code().map(str::to_owned)), sizes)
     }
 
-    /// CT07.
     #[tokio::test(start_paused = true)]
     async fn single_versions_get_the_retries_of_a_request() {
         for code in ["SlowDown", "InternalError"] {

@@ -226,7 +226,6 @@ mod tests {
         assert_eq!(parse(&deep).code(), None);
     }
 
-    /// CT07.
     #[test]
     fn success_that_breaks_off_is_a_late_failure() {
         const DECLARATION: &str = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n";

@@ -74,7 +74,6 @@ mod tests {
         }
     }
 
-    /// CT08.
     #[test]
     fn variables_are_named_after_the_sdk_id() {
         for (service, variables, expected) in [
