@@ -1,15 +1,12 @@
 //! `shared-lists.yaml`.
 
-#[path = "../../lowering/src/docs/notes/shared_list.rs"]
-mod format;
-
+use cfn::shared_list::SharedList;
 use proc_macro2::TokenStream;
 use quote::quote;
 use serde::Deserialize;
 
 use super::tokens::{array, option, strings};
 use crate::Evidence;
-use format::SharedList;
 
 #[derive(Deserialize)]
 pub struct Table(Vec<SharedList<Evidence>>);

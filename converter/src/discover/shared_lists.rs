@@ -3,15 +3,12 @@
 //! An entry that is also a resource is declared as that resource, which keeps rules and policies out of cycles. The parent
 //! lists the rest, except what a service fills in or another owner manages. The provider leaves those entries alone.
 
-#[path = "../../../lowering/src/docs/notes/shared_list.rs"]
-mod format;
-
 use std::sync::LazyLock;
 
+use cfn::shared_list::SharedList;
 use serde_json::Value as Json;
 
 use super::found::{scalar, service, values_at};
-use format::SharedList;
 
 const TABLE: &str = include_str!("../../../cf-schemas/semantics/shared-lists.yaml");
 /// The keys of an entry that have another name in the separate resource.
@@ -25,28 +22,25 @@ static LISTS: LazyLock<Vec<SharedList>> = LazyLock::new(|| {
     lists
 });
 
-impl SharedList {
-    /// Whether each resource of a type is one entry.
-    fn has_entries_of(&self, type_name: &str) -> bool {
-        let properties = generated::resource_by_cfn(type_name).map(|it| it.properties());
-        let has_key = |path: &String| {
-            let name = path.split('/').next().unwrap_or(path);
-            properties.is_some_and(|it| [name, renamed(name)].iter().any(|name| it.get_cfn(name).is_some()))
-        };
-        let is_filler = self.filled_by.iter().any(|it| it == type_name) && service(type_name) == service(&self.r#type);
-        is_filler && !self.key.is_empty() && self.key.iter().all(has_key)
-    }
+/// Whether each resource of a type is one entry.
+fn has_entries_of(list: &SharedList, type_name: &str) -> bool {
+    let properties = generated::resource_by_cfn(type_name).map(|it| it.properties());
+    let has_key = |path: &String| {
+        let name = path.split('/').next().unwrap_or(path);
+        properties.is_some_and(|it| [name, renamed(name)].iter().any(|name| it.get_cfn(name).is_some()))
+    };
+    let is_filler = list.filled_by.iter().any(|it| it == type_name) && service(type_name) == service(&list.r#type);
+    is_filler && !list.key.is_empty() && list.key.iter().all(has_key)
+}
 
-    /// EC2 returns -1 or nothing for the ports of a rule that has none.
-    fn key_of(&self, entry: &Json) -> Vec<Vec<String>> {
-        let values = |path: &String| {
-            let values =
-                [values_at(entry, path), values_at(entry, renamed(path))].into_iter().find(|it| !it.is_empty());
-            let values = values.into_iter().flatten().filter_map(scalar).map(|value| value.to_lowercase());
-            values.filter(|value| !value.is_empty() && value != "-1").collect()
-        };
-        if self.key.is_empty() { vec![Vec::from_iter(scalar(entry))] } else { self.key.iter().map(values).collect() }
-    }
+/// EC2 returns -1 or nothing for the ports of a rule that has none.
+fn key_of(list: &SharedList, entry: &Json) -> Vec<Vec<String>> {
+    let values = |path: &String| {
+        let values = [values_at(entry, path), values_at(entry, renamed(path))].into_iter().find(|it| !it.is_empty());
+        let values = values.into_iter().flatten().filter_map(scalar).map(|value| value.to_lowercase());
+        values.filter(|value| !value.is_empty() && value != "-1").collect()
+    };
+    if list.key.is_empty() { vec![Vec::from_iter(scalar(entry))] } else { list.key.iter().map(values).collect() }
 }
 
 fn renamed(name: &str) -> &str {
@@ -56,15 +50,15 @@ fn renamed(name: &str) -> &str {
 /// Returns the types that show the same entries as a type: a parent's separate entries, or the parent of those.
 pub(super) fn partners(type_name: &str) -> Vec<&'static str> {
     let children = LISTS.iter().filter(|list| list.r#type == type_name);
-    let children = children.flat_map(|list| list.filled_by.iter().filter(|it| list.has_entries_of(it)));
+    let children = children.flat_map(|list| list.filled_by.iter().filter(|it| has_entries_of(list, it)));
     let parents = LISTS.iter().filter(|list| list.filled_by.iter().any(|it| it == type_name));
-    let parents = parents.filter(|list| list.has_entries_of(type_name)).map(|list| &list.r#type);
+    let parents = parents.filter(|list| has_entries_of(list, type_name)).map(|list| &list.r#type);
     children.chain(parents).map(String::as_str).collect()
 }
 
 /// Whether a resource is an entry in the resource of type `parent` that its property refers to.
 pub(super) fn is_entry(type_name: &str, property: &str, parent: &str) -> bool {
-    let mut lists = LISTS.iter().filter(|list| list.r#type == parent && list.has_entries_of(type_name));
+    let mut lists = LISTS.iter().filter(|list| list.r#type == parent && has_entries_of(list, type_name));
     // A rule belongs to its `GroupId`, not to its `SourceSecurityGroupId` or `SourceSecurityGroupName`.
     lists.any(|list| !list.key.iter().any(|key| super::found::stem(key).0 == super::found::stem(property).0))
 }
@@ -94,8 +88,8 @@ pub(super) fn remove_entries(
         let Some(Json::Array(entries)) = model.pointer_mut(&format!("/{}", list.path)) else { continue };
         let (mut taken, mut is_filled_by_a_service) = (std::collections::HashSet::new(), false);
         for filler in fillers.iter().filter(|filler| list.filled_by.iter().any(|it| it == filler.type_name)) {
-            if list.has_entries_of(filler.type_name) {
-                taken.extend(filler.is_entry.then(|| list.key_of(&filler.model)));
+            if has_entries_of(list, filler.type_name) {
+                taken.extend(filler.is_entry.then(|| key_of(list, &filler.model)));
             } else if service(filler.type_name) != service(type_name) {
                 is_filled_by_a_service = true;
             } else if type_name == "AWS::IAM::ManagedPolicy" {
@@ -103,7 +97,7 @@ pub(super) fn remove_entries(
                 taken.insert(vec![vec![filler.identifier.clone()]]);
             } else {
                 taken.extend(
-                    values_at(&filler.model, &format!("{}/*", list.path)).into_iter().map(|it| list.key_of(it)),
+                    values_at(&filler.model, &format!("{}/*", list.path)).into_iter().map(|it| key_of(list, it)),
                 );
             }
         }
@@ -112,7 +106,7 @@ pub(super) fn remove_entries(
             let values = list.key.iter().flat_map(|path| values_at(entry, path)).chain([entry]);
             !is_filled_by_a_service || values.filter_map(Json::as_str).any(is_declared)
         };
-        entries.retain(|entry| !taken.contains(&list.key_of(entry)) && is_own(entry));
+        entries.retain(|entry| !taken.contains(&key_of(list, entry)) && is_own(entry));
     }
 }
 

@@ -9,7 +9,6 @@ mod facts;
 mod features;
 mod nested;
 mod scope;
-mod shared_list;
 mod tables;
 mod uploads;
 

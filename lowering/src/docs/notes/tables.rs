@@ -5,9 +5,9 @@
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
+pub(super) use cfn::shared_list::SharedList;
 use serde::Deserialize;
 
-pub(super) use super::shared_list::SharedList;
 use crate::source::yaml::{self, YamlError};
 
 /// Lines of a type, a path and a source, between tabs.

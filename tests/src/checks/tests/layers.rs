@@ -46,8 +46,6 @@ impl Imports {
                     ([.., "mod", name], TokenTree::Group(body)) => {
                         self.scan(body.stream(), &module.join(name), depth + 1)
                     }
-                    // A file that crates share cannot import from any of them.
-                    ([.., attribute, "mod", _], _) if attribute.starts_with("[path") => {}
                     ([.., "mod", name], _) if words[index] == ";" => self.scan_file(&module.join(name), depth + 1),
                     // Quoted code belongs to the generated crate.
                     ([.., "quote" | "parse_quote", "!"], _) => {}

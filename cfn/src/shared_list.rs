@@ -1,14 +1,15 @@
 //! The format of `cf-schemas/semantics/shared-lists.yaml`, which explains each field.
 //!
-//! The provider's build script and the converter include this file, so it may import only `std` and `serde`.
-#![allow(dead_code, reason = "each reader uses some of the fields")]
+//! The lowering, the converter and the provider's build script all read that file.
 
 use std::collections::BTreeMap;
 
-/// A row. Only the build script checks the value of `evidence`.
+/// A list that other resources also fill. Only the provider's build script checks the value of `evidence`.
 #[derive(serde::Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
-pub(crate) struct SharedList<Evidence = String> {
+#[non_exhaustive]
+#[allow(missing_docs, reason = "the table explains its fields")]
+pub struct SharedList<Evidence = String> {
     pub r#type: String,
     pub path: String,
     /// Empty for a list of strings.
@@ -25,6 +26,6 @@ pub(crate) struct SharedList<Evidence = String> {
     #[serde(default)]
     pub secret: Vec<String>,
     pub filled_by: Vec<String>,
-    source: String,
-    evidence: Evidence,
+    pub source: String,
+    pub evidence: Evidence,
 }
