@@ -9,8 +9,8 @@ use serde_json::Value as Json;
 
 use super::found::{self, values_at};
 
-/// Derived from recordings of AWS; see docs/emulator/realistic-models.md.
-const TABLE: &str = include_str!("../../../emulator/data/recorded-facts.tsv");
+/// The emulator has a table of its own, so a test against it can reveal a wrong edit of this one.
+const TABLE: &str = include_str!("../../data/defaults.tsv");
 
 /// A row of the table. A value with a placeholder never equals a real one.
 struct Fact {
@@ -88,10 +88,10 @@ impl Defaults {
             (Type::Object(object), value) => self.members(value, (object.properties(), &[]), path),
             (Type::Array(element), Json::Array(items)) => {
                 // Each attribute of a load balancer, for example, has its own default.
-                let added = self.recorded(path, &["entries"]).filter(|it| it.get("key").is_some());
+                let added = self.recorded(path, &["entries"]);
                 let attributes =
                     default.into_iter().flat_map(|it| values_at(it, "*")).filter(|it| it["Key"].is_string());
-                let known = Vec::from_iter(added.iter().flat_map(|it| values_at(it, "add/*")).chain(attributes));
+                let known = Vec::from_iter(added.iter().flat_map(|it| values_at(it, "*")).chain(attributes));
                 items.retain(|item| !known.contains(&item));
                 items.iter_mut().for_each(|item| self.within(item, element.get(), &format!("{path}/*"), None));
             }
