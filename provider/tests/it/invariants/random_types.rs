@@ -3,12 +3,11 @@
 
 use std::collections::BTreeMap;
 
-use provider::model::convert::{from_cfn, to_cfn};
-use provider::model::place::Object;
 use serde_json::Value as Json;
 use value::{Map, Value};
 
-use crate::invariants::driver::{Driver, hidden, same, with_secrets};
+use crate::invariants::driver::{Driver, same, with_secrets};
+use crate::invariants::holds;
 use crate::invariants::random::{Case, NAME};
 use crate::support::rng::Random;
 
@@ -50,87 +49,48 @@ fn for_random_types(verify: impl Fn(&Case, u64) -> Result<(), String>) {
     assert!(problems.is_empty(), "{} times:\n{}", problems.len(), problems[..problems.len().min(5)].join("\n"));
 }
 
-fn desired(case: &Case, inputs: &Map) -> Json {
-    to_cfn(inputs, Object::of(case.resource)).unwrap()
-}
-
 #[test]
-fn invariant_1_check_is_idempotent() {
+fn check_is_idempotent() {
     for_random_types(|case, number| {
-        let driver = Driver::of(case.resource);
-        let once = driver.checked(secret_inputs(case, number))?;
-        same("checked again", driver.checked(once.clone())?, once)
+        holds::check_is_idempotent(&Driver::of(case.resource), secret_inputs(case, number))
     });
 }
 
 #[test]
-fn invariants_2_3_4_unchanged_resource_has_no_diff() {
+fn unchanged_resource_has_no_diff() {
     for_random_types(|case, number| {
-        let driver = Driver::of(case.resource);
-        let inputs = secret_inputs(case, number);
-        let state = driver.created(&inputs);
-        same("after create", driver.changes(&state, &inputs), Vec::new())?;
-        let (first, read) = driver.refreshed(&state);
-        same("inputs read", &read, &inputs)?;
-        same("after refresh", driver.changes(&first, &inputs), Vec::new())?;
-        same("refreshed again", &driver.refreshed(&first).0, &first)
+        holds::unchanged_resource_has_no_diff(&Driver::of(case.resource), &secret_inputs(case, number))
     });
 }
 
 #[test]
-fn invariant_4_refresh_is_idempotent_after_drift() {
+fn refresh_is_idempotent_after_drift() {
     for_random_types(|case, number| {
-        let driver = Driver::of(case.resource);
-        let state = driver.created(&secret_inputs(case, number));
-        driver.cloud.set(desired(case, &props(&case.inputs(number + VALUES))));
-        let (first, _) = driver.refreshed(&state);
-        let (mut last, _) = driver.refreshed(&first);
-        same("the second refresh", &last, &first)?;
-        for _ in 2..10 {
-            last = driver.refreshed(&last).0;
-        }
-        same("the tenth refresh", &last, &first)
+        let drifted = props(&case.inputs(number + VALUES));
+        holds::refresh_is_idempotent_after_drift(&Driver::of(case.resource), &secret_inputs(case, number), &drifted)
     });
 }
 
 #[test]
-fn invariant_5_conversion_round_trips() {
+fn conversion_round_trips() {
+    for_random_types(|case, number| holds::conversion_round_trips(case.resource, props(&case.inputs(number))));
+}
+
+#[test]
+fn secrets_never_appear_in_plaintext() {
     for_random_types(|case, number| {
-        let inputs = props(&case.inputs(number));
-        let model = desired(case, &inputs);
-        same("there and back", from_cfn(&model, case.resource.properties()).unwrap(), inputs)
+        let news = Some(secret_inputs(case, number + VALUES));
+        holds::secrets_never_appear_in_plaintext(&Driver::of(case.resource), &secret_inputs(case, number), news)
     });
 }
 
 #[test]
-fn invariant_6_secrets_never_appear_in_plaintext() {
+fn patch_produces_the_desired_model() {
     for_random_types(|case, number| {
         let driver = Driver::of(case.resource);
-        let (inputs, news) = (secret_inputs(case, number), secret_inputs(case, number + VALUES));
-        let state = driver.created(&inputs);
-        hidden(&state, &inputs)?;
-        let (state, read) = driver.refreshed(&state);
-        hidden(&state, &inputs)?;
-        hidden(&read, &inputs)?;
-        let news = driver.without_replacement(&state, &inputs, news);
-        let state = driver.updated(&state, &news);
-        hidden(&state, &news)?;
-        let (state, read) = driver.refreshed(&state);
-        hidden(&state, &news)?;
-        hidden(&read, &news)
-    });
-}
-
-#[test]
-fn invariant_7_patch_produces_the_desired_model() {
-    for_random_types(|case, number| {
-        let driver = Driver::of(case.resource);
-        let (old, new) = (props(&case.inputs(number)), props(&case.inputs(number + VALUES)));
-        let state = driver.created(&old);
-        let new = driver.without_replacement(&state, &old, new);
-        let state = driver.updated(&state, &new);
-        same("after the update", driver.changes(&state, &new), Vec::new())?;
-        same("the model", driver.normalized(&driver.cloud.model()), driver.normalized(&desired(case, &new)))?;
+        let old = props(&case.inputs(number));
+        let (state, new) =
+            holds::patch_produces_the_desired_model(&driver, &old, props(&case.inputs(number + VALUES)))?;
         // A second update sends nothing.
         let before = driver.cloud.patches().len();
         driver.updated(&state, &new);
@@ -139,18 +99,11 @@ fn invariant_7_patch_produces_the_desired_model() {
 }
 
 #[test]
-fn invariant_8_order_of_sets_never_matters() {
+fn order_of_sets_never_matters() {
     for_random_types(|case, number| {
         let driver = Driver::of(case.resource);
         let inputs = secret_inputs(case, number);
-        let state = driver.created(&inputs);
-        let reversed = driver.permuted(&inputs);
-        same("another order", driver.changes(&state, &reversed), Vec::new())?;
-        driver.cloud.set(desired(case, &reversed));
-        let (state, read) = driver.refreshed(&state);
-        same("inputs read", &read, &inputs)?;
-        driver.updated(&state, &reversed);
-        same("patches", driver.cloud.patches(), Vec::new())
+        holds::order_of_sets_never_matters(&driver, &inputs, &driver.permuted(&inputs)).map(drop)
     });
 }
 

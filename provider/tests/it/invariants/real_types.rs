@@ -1,12 +1,12 @@
 //! Invariants over every real type, using a full sample, one with every leaf changed, and one with reversed lists.
 
 use metadata::view::{Operation, Properties, Property, Resource, Type};
-use provider::model::convert::{from_cfn, to_cfn};
 use provider::model::marks::Mark;
 use provider::model::place::Object;
 use value::{Map, Value};
 
-use crate::invariants::driver::{Driver, hidden, same, with_secrets};
+use crate::invariants::driver::{Driver, same, with_secrets};
+use crate::invariants::holds;
 use crate::invariants::samples::samples_of;
 use crate::support::rng::Random;
 
@@ -98,27 +98,17 @@ fn for_every_type(verify: impl Fn(Resource) -> Result<(), String>) {
 }
 
 #[test]
-fn invariant_1_check_is_idempotent_for_every_type() {
+fn check_is_idempotent() {
     for_every_type(|resource| {
-        let driver = Driver::of(resource);
-        let once = driver.checked(secret_sample(resource, &sample(resource)))?;
-        same("checked again", driver.checked(once.clone())?, once)
+        holds::check_is_idempotent(&Driver::of(resource), secret_sample(resource, &sample(resource)))
     });
 }
 
 #[test]
-fn invariants_2_3_4_unchanged_resource_has_no_diff_for_every_type() {
+fn unchanged_resource_has_no_diff() {
     for_every_type(|resource| {
-        for inputs in [sample(resource), secret_sample(resource, &sample(resource))] {
-            let driver = Driver::of(resource);
-            let state = driver.created(&inputs);
-            same("after create", driver.changes(&state, &inputs), Vec::new())?;
-            let (first, read) = driver.refreshed(&state);
-            same("inputs read", &read, &inputs)?;
-            same("after refresh", driver.changes(&first, &inputs), Vec::new())?;
-            same("refreshed again", &driver.refreshed(&first).0, &first)?;
-        }
-        Ok(())
+        holds::unchanged_resource_has_no_diff(&Driver::of(resource), &sample(resource))?;
+        holds::unchanged_resource_has_no_diff(&Driver::of(resource), &secret_sample(resource, &sample(resource)))
     });
 }
 
@@ -129,7 +119,7 @@ fn no_import_plans_a_replacement_of_any_type() {
         let one = sample(resource);
         let inputs = joined(&one, &changed(&one, resource.properties()));
         let driver = Driver::of(resource);
-        driver.cloud.set(to_cfn(&inputs, Object::of(resource)).map_err(|error| error.to_string())?);
+        driver.cloud.set(holds::model_of(resource, &inputs)?);
         let state = driver.imported();
         for program in [inputs.clone(), driver.permuted(&inputs)] {
             let response = driver.diff(&state, &program);
@@ -153,80 +143,47 @@ fn no_import_plans_a_replacement_of_any_type() {
 }
 
 #[test]
-fn invariant_5_changed_samples_round_trip_for_every_type() {
+fn conversion_round_trips() {
     for_every_type(|resource| {
-        for inputs in samples_of(resource, Property::input) {
-            let model = to_cfn(&inputs, Object::of(resource)).map_err(|error| error.to_string())?;
-            same(
-                "there and back",
-                from_cfn(&model, resource.properties()).map_err(|error| error.to_string())?,
-                inputs,
-            )?;
-        }
-        Ok(())
+        samples_of(resource, Property::input).try_for_each(|inputs| holds::conversion_round_trips(resource, inputs))
     });
 }
 
 #[test]
-fn invariant_6_secrets_never_appear_in_plaintext_for_every_type() {
+fn secrets_never_appear_in_plaintext() {
     for_every_type(|resource| {
-        let driver = Driver::of(resource);
-        let inputs = secret_sample(resource, &sample(resource));
-        let state = driver.created(&inputs);
-        hidden(&state, &inputs)?;
-        let (state, read) = driver.refreshed(&state);
-        hidden(&state, &inputs)?;
-        hidden(&read, &inputs)
+        holds::secrets_never_appear_in_plaintext(
+            &Driver::of(resource),
+            &secret_sample(resource, &sample(resource)),
+            None,
+        )
     });
 }
 
 #[test]
-fn invariant_7_patch_produces_the_desired_model_for_every_type() {
+fn patch_produces_the_desired_model() {
     for_every_type(|resource| {
         if resource.handler(Operation::Update).is_none() {
             return Ok(());
         }
-        let (full, mut number) = (sample(resource), 0);
-        let thin = thinned(&full, resource.properties(), &mut number);
+        let full = sample(resource);
+        let thin = thinned(&full, resource.properties(), &mut 0);
         for (old, new) in [(&full, changed(&full, resource.properties())), (&full, thin.clone()), (&thin, full.clone())]
         {
-            let driver = Driver::of(resource);
-            let state = driver.created(old);
-            let new = driver.without_replacement(&state, old, new);
-            let state = driver.updated(&state, &new);
-            same("after the update", driver.changes(&state, &new), Vec::new())?;
-            let mut wanted = to_cfn(&new, Object::of(resource)).map_err(|error| error.to_string())?;
-            // AWS reads every document as JSON, so the read's format is not the program's to remove.
-            if resource.cfn_type() == "AWS::SSM::Document"
-                && wanted.get("DocumentFormat").is_none()
-                && let Some(format) = driver.cloud.model().get("DocumentFormat")
-            {
-                wanted["DocumentFormat"] = format.clone();
-            }
-            same("the model", driver.normalized(&driver.cloud.model()), driver.normalized(&wanted))?;
+            holds::patch_produces_the_desired_model(&Driver::of(resource), old, new)?;
         }
         Ok(())
     });
 }
 
 #[test]
-fn invariant_8_order_of_sets_never_matters_for_every_type() {
+fn order_of_sets_never_matters() {
     for_every_type(|resource| {
         let driver = Driver::of(resource);
         // Give every list two different elements.
-        let (one, two) = (sample(resource), changed(&sample(resource), resource.properties()));
-        let inputs = joined(&one, &two);
-        let state = driver.created(&inputs);
-        let reversed = driver.permuted(&inputs);
-        same("another order", driver.changes(&state, &reversed), Vec::new())?;
-        driver.cloud.set(to_cfn(&reversed, Object::of(resource)).map_err(|error| error.to_string())?);
-        let (state, read) = driver.refreshed(&state);
-        same("inputs read", &read, &inputs)?;
-        if resource.handler(Operation::Update).is_some() {
-            driver.updated(&state, &reversed);
-            same("patches", driver.cloud.patches(), Vec::new())?;
-        }
-        Ok(())
+        let one = sample(resource);
+        let inputs = joined(&one, &changed(&one, resource.properties()));
+        holds::order_of_sets_never_matters(&driver, &inputs, &driver.permuted(&inputs)).map(drop)
     });
 }
 

@@ -17,7 +17,6 @@ mod equivalence;
 mod failed_create;
 mod ignored_tags;
 mod import;
-mod invariants;
 mod marks;
 mod next_steps;
 mod patch;

@@ -8,8 +8,8 @@ use proptest::prelude::*;
 use serde_json::{Value as Json, json};
 use value::{Map, Value};
 
-use crate::lifecycle::models::*;
-use crate::lifecycle::values::props;
+use crate::support::models::*;
+use crate::support::values::props;
 
 pub(super) fn thing() -> Resource {
     use std::sync::OnceLock;
