@@ -25,10 +25,15 @@ find_elsewhere() {
   done < <(type -aP "$1" || true)
 }
 
+# pinned_version MODULE_DIR MODULE
+pinned_version() {
+  awk -v m="$2" '$1 == m {print $2} $2 == m {print $3}' "tools/$1/go.mod" | head -n 1
+}
+
 # provide NAME MODULE_DIR PACKAGE PINNED_MODULE VERSION_VARIABLE
 provide() {
   local name=$1 dir=$2 package=$3 module=$4 variable=$5 version found
-  version=$(awk -v m="$module" '$1 == m {print $2} $2 == m {print $3}' "tools/$dir/go.mod" | head -n 1)
+  version=$(pinned_version "$dir" "$module")
   found=$(find_elsewhere "$name")
   # Our own YAML host has the same name as the reference host, but only ours accepts --version.
   if [ "$name" = pulumi-language-yaml ] && [ -n "$found" ] && "$found" --version >/dev/null 2>&1; then
@@ -68,7 +73,9 @@ for tool; do
         github.com/pulumi/pulumi/sdk/v3/go/common/version.Version ;;
     pulumi-session)
       command -v go >/dev/null || { echo "tools: no Go found; install Go 1.26" >&2; exit 1; }
-      scripts/go.sh -C tools/pulumi-cli build -ldflags "-s -w" -o "$out/pulumi-session" ./session ;;
+      version=$(pinned_version pulumi-cli github.com/pulumi/pulumi/pkg/v3)
+      scripts/go.sh -C tools/pulumi-cli build -ldflags "-s -w -X github.com/pulumi/pulumi/sdk/v3/go/common/version.Version=$version" \
+        -o "$out/pulumi-session" ./session ;;
     gen-sdk)
       command -v go >/dev/null || { echo "tools: no Go found; install Go 1.26, or use \`pulumi package gen-sdk\` (docs/user/sdks.md)" >&2; exit 1; }
       # Go builds nothing when nothing has changed; only the first build deserves a word.

@@ -2,18 +2,24 @@
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::sync::Mutex;
 
 use anyhow::{Context, Result, ensure};
 use serde_json::Value as Json;
 
+use self::session::Outcome;
 use crate::harness::binaries;
 use crate::harness::plan::Plan;
 
 pub(crate) mod keys;
 mod plugin;
+pub(crate) mod session;
 
 /// A temporary environment for the Pulumi CLI, removed on drop.
 pub struct Sandbox {
+    /// The idle process of `pulumi-session`. It is declared first, so that it ends before its folder is removed.
+    session: Mutex<Option<session::Process>>,
+    uses_session: bool,
     folder: tempfile::TempDir,
     environment: Vec<(String, String)>,
 }
@@ -39,9 +45,9 @@ impl CliOutput {
 
 impl Sandbox {
     /// Copies `examples/{example}`, installs the plugin from its archive and creates the stack `dev`. AWS calls go to
-    /// `endpoint` with fake credentials.
+    /// `endpoint` with fake credentials. Every command starts the real CLI, as a user's does.
     pub fn new(example: &str, endpoint: &str) -> Result<Self> {
-        let sandbox = Self::empty(endpoint)?;
+        let sandbox = Self { uses_session: false, ..Self::empty(endpoint)? };
         copy_folder(&binaries::repository().join("examples").join(example), &sandbox.program())?;
         sandbox.install_plugin()?;
         sandbox.succeed(&["stack", "init", "dev"])?;
@@ -100,7 +106,7 @@ impl Sandbox {
             ("AWS_SHARED_CREDENTIALS_FILE", "/dev/null".to_owned()),
         ];
         let environment = environment.into_iter().map(|(name, value)| (name.to_owned(), value)).collect();
-        Ok(Self { folder, environment })
+        Ok(Self { session: Mutex::default(), uses_session: session::is_selected()?, folder, environment })
     }
 
     /// Replaces a string that must occur exactly once in the program.
@@ -162,12 +168,8 @@ impl Sandbox {
 
     /// Runs the CLI, whatever its exit code.
     pub fn run(&self, arguments: &[&str]) -> Result<CliOutput> {
-        let output = self.command(arguments)?.output().context("starting pulumi")?;
-        Ok(CliOutput {
-            ok: output.status.success(),
-            out: String::from_utf8_lossy(&output.stdout).into_owned(),
-            err: String::from_utf8_lossy(&output.stderr).into_owned(),
-        })
+        let (Outcome::Finished(output) | Outcome::Died(output)) = self.run_watched(arguments, |_| Ok(()))?;
+        Ok(output)
     }
 
     /// Runs the CLI and fails with its output on a nonzero exit code.

@@ -1,74 +1,86 @@
-// Command pulumi-session runs several commands of the Pulumi CLI in one process. Starting the CLI takes four times as
-// long as deploying a small stack, and the search of stack histories runs tens of thousands of commands.
+// Command pulumi-session runs several commands of the Pulumi CLI in one process, because starting the CLI takes longer
+// than deploying a small stack.
 //
-// Each input line is a JSON array of arguments, such as ["up", "--yes", "--json"]. The command's output is followed
-// by the line {"exit": {"error": MESSAGE}}, where the message is null after a success. Leading arguments of the form
-// NAME=VALUE set environment variables for this and later commands, and an empty value removes one.
+// Each input line is a JSON request. A command prints what the CLI would print. Then a NUL byte follows on both
+// streams, and on standard output the exit code and another NUL.
 package main
 
 import (
 	"encoding/json"
 	"errors"
+	"fmt"
 	"io"
 	"log"
 	"os"
 	"os/signal"
-	"strings"
 
+	"github.com/pulumi/pulumi/pkg/v3/cmd/pulumi/cmd"
+	"github.com/pulumi/pulumi/pkg/v3/cmd/pulumi/config"
 	"github.com/pulumi/pulumi/pkg/v3/cmd/pulumi/operations"
 	"github.com/pulumi/pulumi/pkg/v3/cmd/pulumi/stack"
+	"github.com/pulumi/pulumi/pkg/v3/cmd/pulumi/state"
+	"github.com/pulumi/pulumi/pkg/v3/workspace"
 	"github.com/pulumi/pulumi/sdk/v3/go/common/util/cmdutil"
+	"github.com/pulumi/pulumi/sdk/v3/go/common/util/logging"
 	"github.com/spf13/cobra"
 )
 
+type request struct {
+	// Arguments are those after `pulumi`, such as ["up", "--yes"].
+	Arguments []string
+	// Environment has variables to set for this and later commands.
+	Environment map[string]string
+}
+
 func main() {
 	cmdutil.DisableInteractive = true
-	if err := cmdutil.SetGlobalColorization("never"); err != nil {
-		log.Fatal(err)
-	}
+	must(cmdutil.SetGlobalColorization("never"))
+	logging.InitLogging(false, 0, false)
 	// A Ctrl-C that arrives just after its command has ended must not end the process.
 	signal.Notify(make(chan os.Signal, 1), os.Interrupt)
-	input, output := json.NewDecoder(os.Stdin), json.NewEncoder(os.Stdout)
+	requests := json.NewDecoder(os.Stdin)
+	// A command that reads its input must not get the next request.
+	var err error
+	os.Stdin, err = os.Open(os.DevNull)
+	must(err)
 	for {
-		var arguments []string
-		if err := input.Decode(&arguments); errors.Is(err, io.EOF) {
+		var next request
+		err := requests.Decode(&next)
+		if errors.Is(err, io.EOF) {
 			return
-		} else if err != nil {
-			log.Fatal(err)
 		}
-		exit := map[string]any{"error": nil}
-		if err := run(arguments); err != nil {
-			exit["error"] = err.Error()
+		must(err)
+		for name, value := range next.Environment {
+			must(os.Setenv(name, value))
 		}
-		if err := output.Encode(map[string]any{"exit": exit}); err != nil {
-			log.Fatal(err)
-		}
+		code := run(next.Arguments)
+		fmt.Fprint(os.Stderr, "\x00")
+		fmt.Printf("\x00%d\x00", code)
 	}
 }
 
-// run builds the commands anew, because they keep the values of their flags.
-func run(arguments []string) error {
-	for ; len(arguments) > 0 && strings.Contains(arguments[0], "="); arguments = arguments[1:] {
-		if err := assign(arguments[0]); err != nil {
-			return err
-		}
-	}
+// run builds the commands anew, because they keep the values of their flags. It returns the exit code.
+func run(arguments []string) int {
 	root := &cobra.Command{Use: "pulumi", SilenceErrors: true, SilenceUsage: true}
 	root.AddCommand(
+		config.NewConfigCmd(workspace.Instance),
 		stack.NewStackCmd(),
+		state.NewStateCmd(),
 		operations.NewPreviewCmd(),
 		operations.NewUpCmd(),
 		operations.NewRefreshCmd(),
 		operations.NewDestroyCmd(),
 	)
 	root.SetArgs(arguments)
-	return root.Execute()
+	if err := root.Execute(); err != nil {
+		cmd.DisplayErrorMessage(root.Context(), err, os.Stderr)
+		return cmd.ExitCodeFor(err)
+	}
+	return 0
 }
 
-func assign(assignment string) error {
-	name, value, _ := strings.Cut(assignment, "=")
-	if value == "" {
-		return os.Unsetenv(name)
+func must(err error) {
+	if err != nil {
+		log.New(os.Stderr, "pulumi-session: ", 0).Fatal(err)
 	}
-	return os.Setenv(name, value)
 }

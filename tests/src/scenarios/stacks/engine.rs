@@ -1,18 +1,14 @@
-//! The process that runs all commands of a history; see `tools/pulumi-cli/session`.
+//! Runs one command of a history, and interrupts it.
 
-use std::io::{BufRead as _, BufReader, Write as _};
-use std::process::{Child, ChildStdin, Stdio};
-use std::sync::mpsc::{Receiver, RecvTimeoutError, channel};
+use std::process::Child;
 use std::time::{Duration, Instant};
 
-use anyhow::{Context, Result, bail, ensure};
-use serde_json::{Value as Json, json};
+use anyhow::{Result, bail, ensure};
 
-use crate::harness::binaries;
 use crate::harness::engine::{plugins, signal};
-use crate::harness::sandbox::Sandbox;
+use crate::harness::sandbox::session::Outcome;
+use crate::harness::sandbox::{CliOutput, Sandbox};
 
-const TICK: Duration = Duration::from_millis(20);
 const HANG: Duration = Duration::from_secs(120);
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -23,96 +19,53 @@ pub(super) enum Interruption {
     KillAll,
 }
 
-/// Dropping it kills the process.
-pub(super) struct Engine {
-    child: Child,
-    commands: ChildStdin,
-    lines: Receiver<String>,
-}
-
-impl Engine {
-    pub(super) fn start(sandbox: &Sandbox) -> Result<Self> {
-        let (reader, writer) = std::io::pipe()?;
-        let mut child = sandbox
-            .process(&binaries::tools()?.join("pulumi-session"))?
-            .stdin(Stdio::piped())
-            .stdout(writer.try_clone()?)
-            .stderr(writer)
-            .spawn()
-            .context("starting pulumi-session; build it with `scripts/tools.sh pulumi-session`")?;
-        let (sender, lines) = channel();
-        std::thread::spawn(move || {
-            BufReader::new(reader).lines().map_while(Result::ok).try_for_each(|it| sender.send(it))
-        });
-        Ok(Self { commands: child.stdin.take().context("pulumi-session has no input")?, child, lines })
-    }
-
-    /// Returns a command's events, and its error if it fails. It gets the first interruption that `interrupts` returns.
-    pub(super) fn run(
-        &mut self,
-        arguments: &[&str],
-        mut interrupts: impl FnMut() -> Result<Option<Interruption>>,
-    ) -> Result<(Vec<Json>, Option<String>)> {
-        writeln!(&self.commands, "{}", json!(arguments))?;
-        let started = Instant::now();
-        let mut events = Vec::new();
-        let mut text = String::new();
-        let mut interruption = None;
-        loop {
-            ensure!(started.elapsed() < HANG, "pulumi {} hangs:\n{}\n{text}", arguments.join(" "), json!(events));
-            match self.lines.recv_timeout(TICK) {
-                Ok(line) => match line.parse::<Json>() {
-                    Ok(end) if end["exit"].is_object() => {
-                        return Ok((events, end["exit"]["error"].as_str().map(|error| text + error)));
-                    }
-                    Ok(event) => events.push(event),
-                    Err(_) => text.extend([&line, "\n"]),
-                },
-                Err(RecvTimeoutError::Timeout) if interruption.is_none() => {
-                    interruption = interrupts()?;
-                    interruption.map(|interruption| self.interrupt(interruption)).transpose()?;
-                }
-                Err(RecvTimeoutError::Timeout) => {}
-                Err(RecvTimeoutError::Disconnected) if interruption == Some(Interruption::KillAll) => {
-                    return Ok((events, Some("the engine was killed".to_owned())));
-                }
-                Err(RecvTimeoutError::Disconnected) => bail!("pulumi {} crashed:\n{text}", arguments.join(" ")),
-            }
-        }
-    }
-
-    pub(super) fn has_exited(&mut self) -> Result<bool> {
-        Ok(self.child.try_wait()?.is_some())
-    }
-
-    fn interrupt(&mut self, interruption: Interruption) -> Result<()> {
-        let engine = self.child.id().to_string();
-        match interruption {
-            Interruption::CtrlC => signal("INT", &engine)?,
-            Interruption::KillProviders => self.kill_providers(),
-            Interruption::KillAll => {
-                // Neither process may react to the death of the other.
-                signal("STOP", &engine)?;
-                self.kill_providers();
-                self.child.kill()?;
-                self.child.wait()?;
-            }
+/// The command gets the first interruption that `interrupts` returns. After a kill of the engine, this unlocks the
+/// stack and repairs its checkpoint.
+pub(super) fn run(
+    sandbox: &Sandbox,
+    arguments: &[&str],
+    mut interrupts: impl FnMut() -> Result<Option<Interruption>>,
+) -> Result<CliOutput> {
+    let started = Instant::now();
+    let mut sent = None;
+    let outcome = sandbox.run_watched(arguments, |engine| {
+        ensure!(started.elapsed() < HANG, "pulumi {} hangs:", arguments.join(" "));
+        if sent.is_none()
+            && let Some(interruption) = interrupts()?
+        {
+            sent = Some(interruption);
+            interrupt(engine, interruption)?;
         }
         Ok(())
-    }
-
-    fn kill_providers(&self) {
-        for provider in plugins(self.child.id()) {
-            // The engine stops the others when the first one dies.
-            let _ = signal("KILL", &provider.to_string());
+    })?;
+    match outcome {
+        Outcome::Finished(output) => Ok(output),
+        Outcome::Died(output) if sent == Some(Interruption::KillAll) => {
+            std::fs::remove_dir_all(sandbox.backend().join("locks"))?;
+            sandbox.repair_checkpoint()?;
+            Ok(CliOutput { err: "the engine was killed".to_owned(), ..output })
         }
+        Outcome::Died(output) => bail!("pulumi {} crashed:\n{}", arguments.join(" "), output.err),
     }
 }
 
-impl Drop for Engine {
-    fn drop(&mut self) {
-        // The process may have exited already.
-        let _ = self.child.kill();
-        let _ = self.child.wait();
+fn interrupt(engine: &mut Child, interruption: Interruption) -> Result<()> {
+    match interruption {
+        Interruption::CtrlC => signal("INT", &engine.id().to_string())?,
+        Interruption::KillProviders => kill_providers(engine),
+        Interruption::KillAll => {
+            // Neither process may react to the death of the other.
+            signal("STOP", &engine.id().to_string())?;
+            kill_providers(engine);
+            engine.kill()?;
+        }
+    }
+    Ok(())
+}
+
+fn kill_providers(engine: &Child) {
+    for provider in plugins(engine.id()) {
+        // The engine stops the others when the first one dies.
+        let _ = signal("KILL", &provider.to_string());
     }
 }

@@ -2,14 +2,13 @@
 
 use std::path::{Path, PathBuf};
 
-use anyhow::{Result, ensure};
+use anyhow::Result;
 use serde_json::Value as Json;
 
-use super::engine::{Engine, Interruption};
+use super::engine::{self, Interruption};
 use super::kind::Kind;
 use super::program::{PROJECT, Program, VERSIONS, slot_of};
 use super::snapshot::Entry;
-use crate::harness::binaries::repository;
 use crate::harness::cloud::ACCOUNT;
 use crate::harness::inline::InlineHost;
 use crate::harness::sandbox::{Sandbox, keys};
@@ -18,7 +17,6 @@ use crate::harness::sandbox::{Sandbox, keys};
 pub(super) const STACK: &str = "dev";
 
 pub(super) struct Pulumi {
-    engine: Engine,
     sandbox: Sandbox,
     host: InlineHost<Program>,
 }
@@ -61,25 +59,16 @@ impl Pulumi {
         sandbox.set_env("GOGC", "400");
         // Killed processes leave their temporary files behind.
         sandbox.set_env("TMPDIR", &sandbox.home().to_string_lossy());
-        // The emulator has no TLS, and parsing the system's certificates is a third of the provider's time.
-        for name in ["SSL_CERT_FILE", "SSL_CERT_DIR", "AWS_CA_BUNDLE"] {
-            sandbox.set_env(
-                name,
-                &repository().join("provider/tests/fixtures/resolution/authority.pem").to_string_lossy(),
-            );
-        }
         sandbox.write_program(&host.project(PROJECT))?;
-        let mut pulumi = Self { engine: Engine::start(&sandbox)?, sandbox, host };
+        let pulumi = Self { sandbox, host };
         pulumi.create_stack(STACK)?;
         pulumi.use_provider(provider)?;
         Ok(pulumi)
     }
 
-    pub(super) fn create_stack(&mut self, stack: &str) -> Result<()> {
+    pub(super) fn create_stack(&self, stack: &str) -> Result<()> {
         let arguments = keys::INIT.map(|argument| if argument == STACK { stack } else { argument });
-        let (_, error) = self.engine.run(&arguments, || Ok(None))?;
-        ensure!(error.is_none(), "creating the stack {stack}: {error:?}");
-        Ok(())
+        self.sandbox.succeed(&arguments).map(drop)
     }
 
     pub(super) fn use_provider(&self, provider: &Path) -> Result<()> {
@@ -97,22 +86,15 @@ impl Pulumi {
     ) -> Result<Output> {
         *self.host.program() = program.clone();
         self.configure(shell.stack, program.configured_region())?;
-        let variables = [
-            format!("AWS_REGION={}", program.shell_region()),
-            // The emulator takes a key of twelve digits for the account.
-            format!("AWS_ACCESS_KEY_ID={}", shell.account),
-            format!("PULUMI_AWS_NATIVE_JOURNAL={}", if shell.is_journal_off { "off" } else { "" }),
-            format!("PULUMI_SKIP_CHECKPOINTS={}", !shell.writes_checkpoints),
-        ];
-        let line = [&variables.each_ref().map(String::as_str), arguments, &["--json", "--stack", shell.stack]].concat();
-        let (events, error) = self.engine.run(&line, interrupts)?;
-        if self.engine.has_exited()? {
-            std::fs::remove_dir_all(self.sandbox.backend().join("locks"))?;
-            self.sandbox.repair_checkpoint()?;
-            self.engine = Engine::start(&self.sandbox)?;
-        }
-        let mut output = Output { has_succeeded: error.is_none(), ..Output::default() };
-        for event in events {
+        self.sandbox.set_env("AWS_REGION", program.shell_region());
+        // The emulator takes a key of twelve digits for the account.
+        self.sandbox.set_env("AWS_ACCESS_KEY_ID", shell.account);
+        self.sandbox.set_env("PULUMI_AWS_NATIVE_JOURNAL", if shell.is_journal_off { "off" } else { "" });
+        self.sandbox.set_env("PULUMI_SKIP_CHECKPOINTS", &(!shell.writes_checkpoints).to_string());
+        let printed =
+            engine::run(&self.sandbox, &[arguments, &["--json", "--stack", shell.stack]].concat(), interrupts)?;
+        let mut output = Output { has_succeeded: printed.ok, ..Output::default() };
+        for event in printed.out.lines().filter_map(|line| line.parse::<Json>().ok()) {
             let step = &event["resourcePreEvent"]["metadata"];
             let diagnostic = &event["diagnosticEvent"];
             let message = (text(&diagnostic["urn"]), text(&diagnostic["message"]));
@@ -125,7 +107,9 @@ impl Pulumi {
                 _ => {}
             }
         }
-        output.errors.extend(error.map(|error| (String::new(), error)));
+        if !printed.ok {
+            output.errors.push((String::new(), printed.err));
+        }
         Ok(output)
     }
 
