@@ -5,8 +5,10 @@ use tests::harness::binaries::built;
 use tests::scenarios::load::phases::Load;
 use tests::scenarios::load::{EmulatorProcess, Latencies};
 
+#[track_caller]
 fn calls(latencies: &Latencies, count: usize) {
-    assert!(latencies.rate() > 0.0 && latencies.within(1.0) >= latencies.within(0.5), "{count} calls were timed");
+    assert_eq!(latencies.count(), count);
+    assert!(latencies.rate() > 0.0 && latencies.within(1.0) > 0.0, "the calls were not timed");
 }
 
 #[tokio::test]
