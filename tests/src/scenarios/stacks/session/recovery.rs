@@ -72,7 +72,7 @@ impl Session<'_> {
             // The errors before a revert are those of another program.
             if let Some(failed) = self.failed.as_ref().filter(|_| is_retry || attempt > 0) {
                 let snapshot = self.snapshot()?;
-                if self.needs_foreign_name(&failed.output, &snapshot) {
+                if self.needs_taken_name(&failed.output, &snapshot, is_retry) {
                     self.allow(Exception::NameTaken);
                     return Ok(user);
                 }
@@ -105,12 +105,17 @@ impl Session<'_> {
         Ok(user)
     }
 
-    /// Whether a create has failed because of a resource that the user must not import.
-    fn needs_foreign_name(&self, output: &Output, snapshot: &Snapshot) -> bool {
+    /// Whether a create has failed because of a resource that the user must not or cannot import.
+    fn needs_taken_name(&self, output: &Output, snapshot: &Snapshot, may_rename: bool) -> bool {
         output.errors.iter().filter(|(_, error)| error.contains("already exists")).any(|(urn, error)| {
             let Some(node) = slot_of(urn).and_then(|slot| self.program.nodes.get(&slot)) else { return false };
             match snapshot.namesake(node, &self.program) {
-                Some(namesake) => self.past.foreign.contains(&namesake.identity),
+                Some(Physical { identity, .. }) => {
+                    // A retained bucket keeps its name in every region, but only its own region can import it.
+                    let is_retained_elsewhere =
+                        self.past.released.contains(identity) && identity.is_outside(self.program.region_of(node));
+                    self.past.foreign.contains(identity) || (is_retained_elsewhere && !may_rename)
+                }
                 None => node.name == 0 && self.past.foreign.iter().any(|it| error.contains(&it.id)),
             }
         })
