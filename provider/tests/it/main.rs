@@ -14,6 +14,7 @@ mod resolution;
 mod rules;
 mod settings;
 mod shared_lists;
+mod stack;
 mod support;
 mod suppressed;
 mod transcripts;

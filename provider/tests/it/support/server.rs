@@ -35,8 +35,8 @@ impl Reply {
     }
 }
 
-/// Chooses a response by operation (from `X-Amz-Target` or `Action`) and by its number of earlier calls.
-type Rule = Arc<dyn Fn(&str, usize) -> Reply + Send + Sync>;
+/// Chooses a response by the request and by the number of earlier calls of its operation.
+type Rule = Arc<dyn Fn(&ReceivedRequest, usize) -> Reply + Send + Sync>;
 
 pub struct Server {
     pub url: String,
@@ -44,15 +44,25 @@ pub struct Server {
 }
 
 impl Server {
+    /// `rule` gets the operation (from `X-Amz-Target` or `Action`) and its number of earlier calls.
     pub async fn start(rule: impl Fn(&str, usize) -> Reply + Send + Sync + 'static) -> Self {
         Self::on(TcpListener::bind("127.0.0.1:0").await.unwrap(), rule)
     }
 
     /// Like [`Self::start`], on an existing listener.
     pub fn on(listener: TcpListener, rule: impl Fn(&str, usize) -> Reply + Send + Sync + 'static) -> Self {
+        Self::with_rule(listener, Arc::new(move |request, before| rule(&request.target, before)))
+    }
+
+    /// Starts a server whose responses depend on the whole request.
+    pub async fn handling(handler: impl Fn(&ReceivedRequest) -> Reply + Send + Sync + 'static) -> Self {
+        Self::with_rule(TcpListener::bind("127.0.0.1:0").await.unwrap(), Arc::new(move |request, _| handler(request)))
+    }
+
+    fn with_rule(listener: TcpListener, rule: Rule) -> Self {
         let url = format!("http://{}", listener.local_addr().unwrap());
         let seen: Arc<Mutex<Vec<ReceivedRequest>>> = Arc::default();
-        let (rule, log): (Rule, _) = (Arc::new(rule), seen.clone());
+        let log = seen.clone();
         tokio::spawn(async move {
             while let Ok((stream, _)) = listener.accept().await {
                 // Headers and body are separate writes, so avoid delayed-ACK stalls.
@@ -79,7 +89,7 @@ async fn serve(stream: TcpStream, rule: Rule, log: Arc<Mutex<Vec<ReceivedRequest
         let response = {
             let mut log = log.lock().unwrap();
             let before = log.iter().filter(|other| other.target == seen.target).count();
-            let response = rule(&seen.target, before);
+            let response = rule(&seen, before);
             log.push(seen);
             response
         };

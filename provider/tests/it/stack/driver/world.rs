@@ -1,0 +1,204 @@
+//! Implements Cloud Control, STS and the calls that prove an identity. Every request ends with its first response.
+
+use std::collections::{BTreeMap, HashMap, HashSet};
+
+use serde_json::{Value as Json, json};
+use tokio_util::sync::CancellationToken;
+
+use super::{ACCOUNT, Fault, REGION};
+use crate::support::handler::without;
+use crate::support::server::{ReceivedRequest, Reply};
+
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Key {
+    pub(super) id: String,
+    pub(super) account: String,
+    /// Empty for a global type.
+    pub(super) region: String,
+    pub(super) type_name: String,
+}
+
+pub(super) struct Stored {
+    pub(super) model: Json,
+    /// Distinguishes it from every other resource that has had its identifier.
+    serial: u32,
+}
+
+#[derive(Default)]
+pub(super) struct World {
+    pub(super) resources: BTreeMap<Key, Stored>,
+    serial: u32,
+    /// By the operation, such as `create`.
+    pub(super) faults: HashMap<&'static str, Fault>,
+    /// Identifiers, and operations in lower case.
+    pub(super) denied: HashSet<String>,
+    /// The response to each client token.
+    responses: HashMap<String, Reply>,
+    pub(super) writes: Vec<String>,
+    pub(super) kill: CancellationToken,
+}
+
+impl World {
+    pub(super) fn key(&self, id: &str) -> Key {
+        let keys = Vec::from_iter(self.resources.keys().filter(|key| key.id == id));
+        assert_eq!(keys.len(), 1, "the number of resources with the id {id}");
+        keys[0].clone()
+    }
+
+    pub(super) fn respond(&mut self, request: &ReceivedRequest) -> Reply {
+        // The signature's scope is `ACCESS_KEY/DATE/REGION/...`, and the access key has the account.
+        let scope = Vec::from_iter(request.head.split_once("credential=key").unwrap().1.split('/'));
+        let body: Json = serde_json::from_str(&request.body).unwrap_or_default();
+        let text = |field: &str| body[field].as_str().unwrap_or_default();
+        let key = |type_name: &str, id: &str| Key {
+            id: id.to_owned(),
+            account: scope[0].to_owned(),
+            region: if type_name.starts_with("AWS::IAM::") { "" } else { scope[2] }.to_owned(),
+            type_name: type_name.to_owned(),
+        };
+        let serial = |key| self.resources.get(&key).map(|stored| stored.serial);
+        match request.target.as_str() {
+            operation if self.denied.contains(operation) => error("AccessDeniedException"),
+            "getcalleridentity" => Reply::json(
+                200,
+                format!(
+                    "<GetCallerIdentityResponse><GetCallerIdentityResult><Account>{}</Account>\
+                     </GetCallerIdentityResult></GetCallerIdentityResponse>",
+                    scope[0]
+                ),
+            ),
+            "describetable" => {
+                ok(json!({"Table": {"TableId": serial(key("AWS::DynamoDB::Table", text("TableName")))}}))
+            }
+            "describeloggroups" => {
+                let time = serial(key("AWS::Logs::LogGroup", text("logGroupNamePrefix")));
+                ok(json!({"logGroups": [{"creationTime": time}]}))
+            }
+            "getresource" => self.read(&key(text("TypeName"), identifier(text("Identifier")).as_str())),
+            operation @ ("createresource" | "updateresource" | "deleteresource") => {
+                if let Some(response) = self.responses.get(text("ClientToken")) {
+                    return response.clone();
+                }
+                let operation = operation.trim_end_matches("resource");
+                let fault = self.faults.remove(operation);
+                let response = self.write(operation, key(text("TypeName"), text("Identifier")), &body, fault);
+                self.responses.insert(text("ClientToken").to_owned(), response.clone());
+                if fault == Some(Fault::Killed) {
+                    self.kill.cancel();
+                    return Reply::hang();
+                }
+                response
+            }
+            _ => error("UnsupportedActionException"),
+        }
+    }
+
+    fn read(&self, key: &Key) -> Reply {
+        if self.denied.contains(&key.id) {
+            return error("AccessDeniedException");
+        }
+        let Some(stored) = self.resources.get(key) else { return error("ResourceNotFoundException") };
+        let resource = generated::resource_by_cfn(&key.type_name).unwrap();
+        let model = without(&stored.model, resource, resource.write_only());
+        ok(json!({"ResourceDescription": {"Identifier": key.id, "Properties": model.to_string()}}))
+    }
+
+    fn write(&mut self, operation: &str, mut key: Key, body: &Json, fault: Option<Fault>) -> Reply {
+        let document = |field: &str| serde_json::from_str::<Json>(body[field].as_str().unwrap()).unwrap();
+        if operation == "create" {
+            key.id = match document("DesiredState")[key.id_property()].as_str() {
+                Some(name) => name.to_owned(),
+                None => format!("id-{:08}", self.serial + 1),
+            };
+        }
+        self.writes.push(format!("{operation} {key}"));
+        let mut event =
+            json!({"OperationStatus": "SUCCESS", "RequestToken": body["ClientToken"], "Identifier": key.id});
+        let failure = match (operation, self.resources.get_mut(&key)) {
+            _ if fault == Some(Fault::Denied) => Some(("AccessDenied", "the request is denied")),
+            ("create", Some(_)) => Some(("AlreadyExists", "the resource already exists")),
+            ("create", None) => {
+                self.insert(key, document("DesiredState"));
+                None
+            }
+            (_, None) => Some(("NotFound", "the resource was not found")),
+            ("update", Some(stored)) => {
+                let patch: json_patch::Patch = serde_json::from_value(document("PatchDocument")).unwrap();
+                json_patch::patch(&mut stored.model, &patch).unwrap();
+                None
+            }
+            (_, Some(_)) => {
+                self.resources.remove(&key);
+                None
+            }
+        };
+        let halfway = (fault == Some(Fault::Halfway)).then_some(("AccessDenied", "a later call is denied"));
+        if let Some((code, message)) = failure.or(halfway) {
+            json_patch::merge(
+                &mut event,
+                &json!({"OperationStatus": "FAILED", "ErrorCode": code, "StatusMessage": message}),
+            );
+        }
+        ok(json!({"ProgressEvent": event}))
+    }
+
+    /// Stores a new resource with the values that its service adds.
+    pub(super) fn insert(&mut self, key: Key, mut model: Json) {
+        self.serial += 1;
+        let Key { id, account, region, type_name } = &key;
+        let arn = |service: &str, kind: &str| format!("arn:aws:{service}:{region}:{account}:{kind}{id}");
+        let serial = self.serial;
+        let added = match type_name.as_str() {
+            "AWS::DynamoDB::Table" => json!({"Arn": arn("dynamodb", "table/")}),
+            "AWS::EFS::FileSystem" => json!({"PerformanceMode": "generalPurpose"}),
+            "AWS::IAM::Role" => json!({"Arn": arn("iam", "role/"), "RoleId": format!("AROA{serial:017}")}),
+            "AWS::Lambda::Function" => json!({"Arn": arn("lambda", "function:")}),
+            "AWS::Location::Tracker" => json!({"CreateTime": format!("2030-01-01T00:00:{serial:02}Z")}),
+            "AWS::Logs::LogGroup" => json!({"Arn": arn("logs", "log-group:")}),
+            "AWS::RDS::DBInstance" => json!({"DbiResourceId": format!("db-{serial:026}")}),
+            "AWS::S3::Bucket" => {
+                json!({"Arn": format!("arn:aws:s3:::{id}"), "DomainName": format!("{id}.s3.amazonaws.com")})
+            }
+            _ => json!({}),
+        };
+        json_patch::merge(&mut model, &added);
+        model[key.id_property()] = json!(id);
+        self.resources.insert(key, Stored { model, serial });
+    }
+}
+
+impl Key {
+    /// Only types with a single identifier property are supported.
+    fn id_property(&self) -> &'static str {
+        let resource = generated::resource_by_cfn(&self.type_name).unwrap();
+        resource.properties().get(resource.primary_identifier().get(0).unwrap()).unwrap().cfn_name()
+    }
+}
+
+impl std::fmt::Display for Key {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str(&self.id)?;
+        for part in [&self.account, &self.region] {
+            if ![ACCOUNT, REGION, ""].contains(&part.as_str()) {
+                write!(f, " in {part}")?;
+            }
+        }
+        Ok(())
+    }
+}
+
+/// An identifier may also be spelled as a JSON object.
+fn identifier(spelled: &str) -> String {
+    match serde_json::from_str::<BTreeMap<String, String>>(spelled) {
+        Ok(parts) => parts.into_values().collect(),
+        Err(_) => spelled.to_owned(),
+    }
+}
+
+fn ok(body: Json) -> Reply {
+    Reply::json(200, body.to_string())
+}
+
+fn error(code: &str) -> Reply {
+    Reply::json(400, json!({"__type": code, "Message": code}).to_string())
+}

@@ -1,0 +1,23 @@
+//! The rules of `docs/dev/engine-steps.md`, through the provider's RPCs.
+//!
+//! `driver` sends the engine's calls. That the engine sends them in this order is tested in `tests/tests/e2e`.
+#![cfg(feature = "embedded")]
+
+mod accounts;
+mod candidates;
+mod claims;
+mod delete_table;
+mod driver;
+mod regions;
+mod take_back_table;
+mod wanted_again;
+
+use driver::{Stack, table};
+
+/// A stack in which both the current entry and an old one list the table `orders`.
+fn after_failed_revert() -> Stack {
+    let mut stack = Stack::after_failed_replacement(&table("orders"), &table("orders-v2"));
+    stack.up_until_deletions(&table("orders")).succeeds().warns(&["orders is taken back"]);
+    assert_eq!(stack.ids(), ["orders", "orders-v2", "orders"]);
+    stack
+}
