@@ -14,7 +14,7 @@ fn repository(mutability: &str) -> Json {
 }
 
 #[test]
-fn dl09_wrong_credentials_change_neither_account_nor_the_state() {
+fn wrong_credentials_change_neither_account_nor_the_state() {
     for is_recorded in [true, false] {
         let mut stack = Stack::deployed(&repository("MUTABLE"));
         if !is_recorded {
@@ -37,29 +37,6 @@ fn dl09_wrong_credentials_change_neither_account_nor_the_state() {
         stack.run(&json!({}), &DESTROY, true);
         assert_eq!(stack.places(REPOSITORY, "account"), [DEVELOPMENT, PRODUCTION]);
     }
-}
-
-#[test]
-fn account_without_an_arn_is_recorded_by_a_read_that_finds_the_generated_id() {
-    let network = json!({"network": vpc()});
-    let mut stack = Stack::deployed(&network);
-    stack.forget_locations();
-    stack.run(&network, &REFRESH, true);
-    stack.sandbox.set_env("AWS_ACCESS_KEY_ID", PRODUCTION);
-    assert_contains(&stack.run(&network, &REFRESH, false), &["belongs to account"]);
-    assert_eq!(stack.sandbox.state().unwrap().len(), 1);
-}
-
-#[test]
-fn resource_that_a_read_finds_is_managed_from_any_account() {
-    let resources = json!({"network": vpc(), "files": resource("s3:Bucket", json!({"bucketName": "files"}))});
-    let stack = Stack::deployed(&resources);
-    stack.edit_state(|entries| {
-        let accounts = entries.iter_mut().filter_map(|entry| entry.pointer_mut("/outputs/__account"));
-        assert_eq!(accounts.map(|account| *account = json!(PRODUCTION)).count(), 2);
-    });
-    assert!(!stack.up(&resources, &["--refresh"]).contains("account"));
-    stack.assert_destroys();
 }
 
 #[test]

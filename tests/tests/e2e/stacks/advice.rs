@@ -63,7 +63,7 @@ fn bucket(name: &str) -> Json {
 }
 
 #[test]
-fn tw11_one_denied_action_is_named_and_explain_lists_the_others() {
+fn one_denied_action_is_named_and_explain_lists_the_others() {
     let stack = Stack::new();
     let message = "User: arn:aws:iam::123456789012:user/ci is not authorized to perform: s3:CreateBucket";
     stack.reject("create", BUCKET, json!({"code": "AccessDenied", "message": message}));
@@ -75,7 +75,7 @@ fn tw11_one_denied_action_is_named_and_explain_lists_the_others() {
 }
 
 #[test]
-fn fb07_name_of_another_account_needs_another_name() {
+fn name_of_another_account_needs_another_name() {
     let stack = Stack::new();
     let message = "The requested bucket name is not available. Please select a different name and try again.";
     stack.reject("create", BUCKET, json!({"code": "AlreadyExists", "message": message, "identifier": "ghost"}));
@@ -85,7 +85,7 @@ fn fb07_name_of_another_account_needs_another_name() {
 }
 
 #[test]
-fn fb08_rejected_token_of_a_handler_is_not_blamed_on_permissions() {
+fn rejected_token_of_a_handler_is_not_blamed_on_permissions() {
     let stack = Stack::deployed(&json!({"worker": function(json!({}))}));
     let message = "The security token included in the request is invalid";
     stack.reject("update", FUNCTION, json!({"code": "AccessDenied", "message": message}));
@@ -95,7 +95,7 @@ fn fb08_rejected_token_of_a_handler_is_not_blamed_on_permissions() {
 }
 
 #[test]
-fn ra10_each_way_out_of_a_delete_that_never_succeeds_unblocks_destroy() {
+fn each_way_out_of_a_delete_that_never_succeeds_unblocks_destroy() {
     for way in ["pulumi refresh", "pulumi state delete", "deletedWith"] {
         let program = |options| json!({"owner": role(json!({})), "logs": with_options(log_group("app"), options)});
         let resources = program(json!({"dependsOn": ["${owner}"]}));

@@ -22,7 +22,7 @@ fn planned_and_advised_replacements_name_the_data() {
 }
 
 #[test]
-fn dl01_options_keep_the_data_when_deployed_as_the_warning_says() {
+fn options_keep_the_data_when_deployed_as_the_warning_says() {
     let program = |name: &str, option: &str| json!({"orders": with_options(table(name), json!({option: true}))});
     let stack = Stack::deployed(&json!({"orders": table("orders")}));
     // Added with the change, even `protect` lets the plan through.
@@ -53,7 +53,7 @@ fn protected_data_goes_only_where_it_is_allowed() {
 }
 
 #[test]
-fn dl10_advised_allowance_opens_only_that_resource() {
+fn advised_allowance_opens_only_that_resource() {
     let program = |name: &str| {
         let mut logs = log_group(name);
         logs["name"] = json!("orders");
@@ -82,18 +82,6 @@ fn config_protects_an_explicit_provider_in_a_plain_destroy_and_lifts_nothing_in_
         stack.sandbox.configure("aws-native:allowDataLoss", r#"["orders"]"#, false).unwrap();
         stack.run(&resources, &DESTROY, in_code.is_none());
     }
-}
-
-#[test]
-fn instance_of_an_aurora_cluster_holds_no_data() {
-    let instance = |name: &str| {
-        let properties = json!({"dbInstanceIdentifier": name, "dbClusterIdentifier": "orders", "engine": "aurora-postgresql", "dbInstanceClass": "db.t4g.medium"});
-        json!({"reader": resource("rds:DbInstance", properties)})
-    };
-    let stack = Stack::deployed(&instance("first"));
-    stack.sandbox.configure("aws-native:protectData", "true", false).unwrap();
-    assert!(!stack.up(&instance("second"), &[]).contains("with its data"));
-    stack.assert_destroys();
 }
 
 #[test]

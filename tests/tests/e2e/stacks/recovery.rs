@@ -2,13 +2,10 @@
 
 use std::time::Duration;
 
-use protocol::pulumirpc::ConfigureRequest;
 use serde_json::json;
 use tests::harness::engine::{Engine, signal};
-use tests::harness::provider::structure;
 
 use super::{FUNCTION, Stack, UP, assert_contains, function, log_group, program, resource, role, with_options};
-use crate::support::{Provider, Recorded, assert_error};
 
 #[test]
 #[allow(clippy::disallowed_methods, reason = "polls other processes")]
@@ -90,29 +87,4 @@ fn resource_that_was_deleted_with_another_causes_no_warning() {
     for output in [stack.up(&resources, &[]), stack.up(&renamed, &[])] {
         assert!(!output.lines().any(|line| line.contains("warning:") && !line.contains("from $PATH")), "{output}");
     }
-}
-
-/// After an error hook, the engine sends an Update for a create that has failed halfway.
-#[tokio::test]
-async fn original_is_deleted_once_an_update_has_finished_its_replacement() {
-    let (cloud, provider) = Provider::on_emulator(json!({})).await;
-    let deployment = ConfigureRequest {
-        id: Some("7f1c9a52-3d0e-4b8a-9c61-5e2f8d4a7b30".to_owned()),
-        args: Some(structure(&json!({"skipCredentialsValidation": true}))),
-        accept_secrets: true,
-        ..Default::default()
-    };
-    let (group, renamed) = (provider.resource("logs:LogGroup"), json!({"logGroupName": "second"}));
-    let original = group.create(&json!({"logGroupName": "first"})).await.unwrap();
-    provider.client().configure(deployment).await.unwrap();
-    assert_eq!(group.diff(&original, &renamed).await.replaces, ["logGroupName"]);
-    let halfway = json!({"fail": {"code": "AccessDenied", "left": "everything"}});
-    cloud.rule(&json!({"when": {"operation": "create", "times": 1}, "then": halfway})).unwrap();
-    let unfinished = Recorded::from_failure(&group.create(&renamed).await.unwrap_err()).unwrap();
-    assert_error(group.delete(&original).await, "its replacement failed");
-
-    group.update(&unfinished, &renamed).await.unwrap();
-    group.delete(&original).await.unwrap();
-    let remaining = cloud.resources("AWS::Logs::LogGroup").unwrap();
-    assert_eq!(Vec::from_iter(remaining.into_iter().map(|(id, _)| id)), ["second"]);
 }

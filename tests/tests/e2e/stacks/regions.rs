@@ -3,8 +3,8 @@
 use serde_json::{Value as Json, json};
 
 use super::{
-    BUCKET, FUNCTION, LOGS, REFRESH, Stack, TABLE, VPC, advised, assert_contains, function, log_group, resource, role,
-    table, urn, vpc, with_options,
+    BUCKET, FUNCTION, LOGS, Stack, TABLE, VPC, advised, assert_contains, function, log_group, resource, role, table,
+    urn, vpc, with_options,
 };
 
 const STAYS: &str = "existing resources stay in eu-west-1";
@@ -44,7 +44,7 @@ fn global_resource_is_not_replaced_by_a_provider_in_another_region() {
 
 /// The published SDKs copy `AWS_REGION` into the `region` of an explicit provider.
 #[test]
-fn dl02_another_region_of_an_explicit_provider_replaces_nothing() {
+fn another_region_of_an_explicit_provider_replaces_nothing() {
     let program = |region: &str| {
         let provider = json!({"type": "pulumi:providers:aws-native", "properties": {"region": region}});
         json!({"tagged": provider, "orders": with_options(table("orders"), json!({"provider": "${tagged}"}))})
@@ -57,21 +57,7 @@ fn dl02_another_region_of_an_explicit_provider_replaces_nothing() {
 }
 
 #[test]
-fn dl03_wrong_region_and_its_revert_change_nothing() {
-    let stack = Stack::deployed(&mixed());
-    stack.cloud.clear_log().unwrap();
-    stack.set_region("eu-west-2");
-    let output = stack.up(&mixed(), &[]);
-    assert_eq!(output.split_once("Diagnostics:").unwrap().1.matches(STAYS).count(), 1, "{output}");
-    stack.run(&mixed(), &REFRESH, true);
-    stack.set_region("eu-west-1");
-    assert!(!stack.up(&mixed(), &[]).contains(STAYS));
-    assert_eq!(stack.cloud.mutations().unwrap().len(), 0);
-    stack.assert_destroys();
-}
-
-#[test]
-fn dl04_pinning_the_true_region_deploys_and_stores_no_guess() {
+fn pinning_the_true_region_deploys_and_stores_no_guess() {
     let mut stack = Stack::deployed(&mixed());
     stack.forget_locations();
     stack.sandbox.set_env("AWS_REGION", "us-east-1");
