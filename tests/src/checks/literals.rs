@@ -1,8 +1,10 @@
-//! Extracts string literals from Rust sources. Skips line comments, and all code after a file's first `#[cfg(test)]`.
+//! Extracts string literals from Rust sources. Skips comments, and all code after a file's first `#[cfg(test)]`.
 
+use std::ops::ControlFlow;
 use std::path::Path;
 
 use anyhow::{Context as _, Result};
+use proc_macro2::{Delimiter, TokenStream, TokenTree};
 
 /// The literals in all sources under `path`, in file order. Skips files named `tests.rs`.
 pub fn below(path: &Path) -> Result<Vec<String>> {
@@ -21,70 +23,54 @@ pub fn below(path: &Path) -> Result<Vec<String>> {
     Ok(of(&text))
 }
 
-/// The unescaped literals before the first `#[cfg(test)]`, excluding `#[allow]` reasons.
+/// The unescaped literals before the first `#[cfg(test)]`, excluding `#[allow]` reasons. Invalid Rust has none.
 pub fn of(text: &str) -> Vec<String> {
-    let code = text.split("#[cfg(test)]").next().unwrap_or_default();
     let mut found = Vec::new();
-    let mut rest = code;
-    while let Some(at) = rest.find(['"', '\'', '/', '#']) {
-        let (before, start) = rest.split_at(at);
-        rest = match start.as_bytes() {
-            [b'/', b'/', ..] => after(start, "\n"),
-            [b'#', ..] if start.starts_with("#[allow(") || start.starts_with("#![allow(") => after(start, ")]"),
-            // A character literal or a lifetime.
-            [b'\'', b'\\', ..] => start.get(2..).and_then(|start| start.split_once('\'')).map_or("", |(_, rest)| rest),
-            [b'\'', ..] => match start.char_indices().nth(2) {
-                Some((end, '\'')) => &start[end + 1..],
-                _ => &start[1..],
-            },
-            [b'"', ..] if before.ends_with('r') => {
-                let (literal, rest) = start[1..].split_once('"').unwrap_or((&start[1..], ""));
-                found.push(literal.to_owned());
-                rest
-            }
-            [b'"', ..] => {
-                let (literal, rest) = literal(&start[1..]);
-                found.push(literal);
-                rest
-            }
-            [b'#', b'"', ..] if before.ends_with('r') => {
-                let (literal, rest) = start[2..].split_once("\"#").unwrap_or((&start[2..], ""));
-                found.push(literal.to_owned());
-                rest
-            }
-            _ => &start[1..],
-        };
-    }
+    _ = collect(text.parse().unwrap_or_default(), &mut found);
     found
 }
 
-fn after<'t>(text: &'t str, end: &str) -> &'t str {
-    text.split_once(end).map_or("", |(_, rest)| rest)
+/// Breaks at `#[cfg(test)]`.
+fn collect(stream: TokenStream, found: &mut Vec<String>) -> ControlFlow<()> {
+    for token in stream {
+        match token {
+            TokenTree::Literal(literal) => found.extend(string_value(&literal.to_string())),
+            TokenTree::Group(group) if group.delimiter() == Delimiter::Bracket => {
+                let text = group.stream().to_string();
+                if text == "cfg (test)" {
+                    return ControlFlow::Break(());
+                }
+                if !text.starts_with("doc =") && !text.starts_with("allow (") {
+                    collect(group.stream(), found)?;
+                }
+            }
+            TokenTree::Group(group) => collect(group.stream(), found)?,
+            TokenTree::Ident(_) | TokenTree::Punct(_) => {}
+        }
+    }
+    ControlFlow::Continue(())
 }
 
-/// Parses a literal after its opening quote. Returns it and the remaining input.
-fn literal(text: &str) -> (String, &str) {
-    let mut found = String::new();
-    let mut rest = text;
-    while let Some(at) = rest.find(['"', '\\']) {
-        found.push_str(&rest[..at]);
-        let mut characters = rest[at + 1..].chars();
-        if rest[at..].starts_with('"') {
-            return (found, characters.as_str());
-        }
-        rest = match characters.next() {
-            Some('\n') => characters.as_str().trim_start(),
-            Some('n') => {
-                found.push('\n');
-                characters.as_str()
-            }
-            escaped => {
-                found.extend(escaped);
-                characters.as_str()
-            }
-        };
+/// Returns `None` for a number or a character. Of the escapes that name a character, only `\n` is decoded.
+fn string_value(literal: &str) -> Option<String> {
+    let (prefix, rest) = literal.split_once('"')?;
+    let (mut rest, _) = rest.rsplit_once('"')?;
+    if prefix.contains('r') {
+        return Some(rest.to_owned());
     }
-    (found + rest, "")
+    let mut value = String::new();
+    while let Some((before, after)) = rest.split_once('\\') {
+        value.push_str(before);
+        let mut characters = after.chars();
+        let escaped = characters.next()?;
+        rest = characters.as_str();
+        match escaped {
+            '\n' => rest = rest.trim_start(),
+            'n' => value.push('\n'),
+            other => value.push(other),
+        }
+    }
+    Some(value + rest)
 }
 
 #[cfg(test)]
