@@ -2,6 +2,8 @@
 
 mod architecture;
 mod errors;
+mod includes;
 mod index;
 mod layers;
 mod manual;
+mod turns;
