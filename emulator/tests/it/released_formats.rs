@@ -11,8 +11,8 @@
 //! | `*-responses.jsonl` | requests, and the release's responses after it started from the state or configuration |
 
 use super::support::{self, Client};
-use emulator::{Clock, Options, Switches};
-use serde_json::Value;
+use emulator::{Clock, Emulator, Options, Profile, Switches};
+use serde_json::{Value, json};
 use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -46,10 +46,22 @@ fn state_of_1_85_1001_has_the_tags_of_its_object() {
 }
 
 #[test]
+fn state_and_profile_of_1_85_1002_reject_a_taken_group_name_and_a_missing_vpc() {
+    const FOLDER: &str = "../../../../tests/states/release-1.85.1002/emulator";
+    let folder = extract(&format!("{FOLDER}/state.zip"));
+    let profile = Profile::read(&fixture(&format!("{FOLDER}/profile.yaml"))).unwrap();
+    let emulator = Emulator::builder().profile(profile).state(folder.path()).start_blocking().unwrap();
+    let client = Client { emulator, account: "123456789012", region: "eu-west-1" };
+    let create = |group: Value| client.create("AWS::EC2::SecurityGroup", &group)["ErrorCode"].clone();
+    assert_eq!(create(json!({"GroupName": "web", "GroupDescription": "second"})), "AlreadyExists");
+    assert_eq!(create(json!({"GroupDescription": "second", "VpcId": "vpc-0123456789abcdef0"})), "InvalidRequest");
+}
+
+#[test]
 fn snapshot_format_1_imports_completely() {
     let client = start(None);
     let (admin, snapshot) = (client.emulator.admin(), read_json("snapshot-1.json"));
-    admin.configure_type(WIDGET, Some(&serde_json::json!({}))).unwrap();
+    admin.configure_type(WIDGET, Some(&json!({}))).unwrap();
     admin.import(&snapshot, None).unwrap();
     assert_contains(&admin.export(None), &snapshot, "snapshot");
     assert_requests_resume(&client);
@@ -80,7 +92,7 @@ fn assert_requests_resume(client: &Client) {
     }
     assert_eq!(client.read(WIDGET, r#"{"Name":"creating"}"#)["Size"], 1);
     assert_eq!(client.read(WIDGET, r#"{"Name":"updating"}"#)["Size"], 2);
-    let deleted = serde_json::json!({"TypeName": WIDGET, "Identifier": r#"{"Name":"deleting"}"#});
+    let deleted = json!({"TypeName": WIDGET, "Identifier": r#"{"Name":"deleting"}"#});
     assert!(client.rejected("GetResource", &deleted).starts_with("ResourceNotFoundException"));
 }
 

@@ -3,10 +3,15 @@
 
 mod bucket;
 mod function;
+mod histories;
 mod journal;
+mod release;
 mod release_1_85_1000_second;
 mod release_1_85_1001;
+mod release_1_85_1002;
+mod run;
 mod stack;
+mod state;
 mod tools;
 
 use std::time::Duration;

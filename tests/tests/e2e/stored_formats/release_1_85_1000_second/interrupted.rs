@@ -8,7 +8,7 @@ use tests::harness::cloud::Cloud;
 use tests::harness::sandbox::Sandbox;
 
 use super::super::journal::{identifiers, restore};
-use super::{Bucket, complete_requests, fixture, fixture_json, serve_function};
+use super::{Bucket, RELEASE, complete_requests, serve_function};
 
 /// The endpoint during the recording, which is part of the names of the upload records.
 const RECORDED_ENDPOINT: &str = "http://127.0.0.1:40171";
@@ -51,15 +51,15 @@ fn changed_program_removes_what_the_killed_run_wrote() {
 }
 
 fn load() -> (Cloud, Sandbox) {
-    let (cloud, sandbox) = restore(&fixture("interrupted"));
-    Bucket(&cloud).restore(&fixture_json("interrupted/objects.json"));
+    let (cloud, sandbox) = restore(&RELEASE.path("interrupted"));
+    Bucket(&cloud).restore(&RELEASE.json("interrupted/objects.json"));
     complete_requests(&cloud);
     serve_function(&cloud);
     fs::write(sandbox.program().join("large.bin"), "small").unwrap();
 
     let folder = sandbox.home().join("aws-native/requests/uploads");
     fs::create_dir(&folder).unwrap();
-    for file in fs::read_dir(fixture("interrupted/uploads")).unwrap().map(Result::unwrap) {
+    for file in fs::read_dir(RELEASE.path("interrupted/uploads")).unwrap().map(Result::unwrap) {
         let (name, mut lines) = (file.file_name().into_string().unwrap(), fs::read_to_string(file.path()).unwrap());
         let entry: Json = lines.lines().last().unwrap().parse().unwrap();
         // S3 chooses the ID of an upload, so that of the restored one takes the place of the recorded one.

@@ -7,8 +7,8 @@ use serde_json::{Value as Json, json};
 use tests::harness::cloud::Cloud;
 use tests::harness::sandbox::Sandbox;
 
-use super::super::journal::{age, identifiers, shift_times};
-use super::{Bucket, complete_requests, fixture, fixture_json, serve_function};
+use super::super::journal::identifiers;
+use super::{Bucket, RELEASE, complete_requests, serve_function};
 
 const LOG_GROUP: &str = "AWS::Logs::LogGroup";
 const KEY: &str = "arn:aws:kms:eu-west-1:123456789012:key/fake-key";
@@ -84,7 +84,7 @@ fn refresh_preserves_what_was_left_and_finds_the_expected_value_missing() {
 #[test]
 fn removed_objects_go_whole_and_a_separate_policy_stays() {
     let stack = Stack::load();
-    let program = std::fs::read_to_string(fixture("stack/Pulumi.yaml")).unwrap();
+    let program = std::fs::read_to_string(RELEASE.path("stack/Pulumi.yaml")).unwrap();
     let lifecycle_policy = program.lines().find_map(|line| line.get(line.find(", \"lifecyclePolicy\"")?..));
     for (from, to) in [
         (lifecycle_policy.unwrap(), "}"),
@@ -120,16 +120,9 @@ fn destroy_deletes_everything_that_the_stack_owns() {
 }
 
 impl Stack {
-    /// Loads the stack as if the release had just stopped, because AWS forgets requests.
     fn load() -> Self {
-        let (cloud, mut snapshot) = (Cloud::start().unwrap(), fixture_json("stack/cloud.json"));
-        let times =
-            snapshot["requests"].as_array().unwrap().iter().map(|request| request["accepted"].as_i64().unwrap());
-        let age = age(times.max().unwrap());
-        shift_times(&mut snapshot, age);
-        cloud.restore(&snapshot).unwrap();
-        Bucket(&cloud).restore(&fixture_json("stack/objects.json"));
-        let sandbox = Sandbox::of_folder(&fixture("stack"), cloud.url()).unwrap();
+        let cloud = RELEASE.recent_cloud("stack");
+        let sandbox = Sandbox::of_folder(&RELEASE.path("stack"), cloud.url()).unwrap();
         sandbox.succeed(&["stack", "import", "--file", "state.json"]).unwrap();
         Self { events: serve_function(&cloud), open_requests: complete_requests(&cloud), cloud, sandbox }
     }
@@ -225,7 +218,7 @@ impl Stack {
 
 /// The name and ID of each resource in the fixture's state.
 fn stored() -> impl Iterator<Item = (String, String)> {
-    let resources = fixture_json("stack/state.json")["deployment"]["resources"].as_array().unwrap().clone();
+    let resources = RELEASE.json("stack/state.json")["deployment"]["resources"].as_array().unwrap().clone();
     resources.into_iter().filter_map(|resource| {
         Some((resource["urn"].as_str()?.rsplit("::").next()?.to_owned(), resource["id"].as_str()?.to_owned()))
     })

@@ -11,13 +11,13 @@ use tests::harness::ubx::{IR_FILE, Ubx};
 use tests::scenarios::package::monitor;
 
 use super::super::tools::copy_folder;
-use super::{fixture, fixture_json};
+use super::RELEASE;
 use crate::support::{Provider, Recorded, assert_destroys, load_recorded_stack};
 
 #[test]
 fn extension_works_from_its_stored_parameter() {
     let cloud = Cloud::with_schemas(&repository().join("examples/package/schemas")).unwrap();
-    let sandbox = Sandbox::of_folder(&fixture("extension"), cloud.url()).unwrap();
+    let sandbox = Sandbox::of_folder(&RELEASE.path("extension"), cloud.url()).unwrap();
     sandbox.use_plugin("1.85.1000", &built("pulumi-resource-aws-native").unwrap()).unwrap();
     load_recorded_stack("release-1.85.1000-second/extension", &cloud, &sandbox);
     let (identifier, _) = monitor(&cloud).unwrap();
@@ -30,17 +30,17 @@ fn extension_works_from_its_stored_parameter() {
 
 #[test]
 fn ubx_stack_tags_guard_the_folder_and_the_location() {
-    let mut ir = fixture_json("ubx/ir.json");
+    let mut ir = RELEASE.json("ubx/ir.json");
     let mut ubx = Ubx::start(&ir).unwrap();
     let store = ubx.sandbox.program().join(".ubx");
-    copy_folder(&fixture("ubx/store"), &store);
-    ubx.cloud.restore(&fixture_json("ubx/cloud.json")).unwrap();
+    copy_folder(&RELEASE.path("ubx/store"), &store);
+    ubx.cloud.restore(&RELEASE.json("ubx/cloud.json")).unwrap();
     let error = format!("{:#}", ubx.run(&["apply", IR_FILE]).unwrap_err());
     assert!(error.contains("was deployed from \"/tmp/shop\""), "{error}");
 
     // The stored artifact names the folder that the tag has.
     let artifact = std::fs::read_dir(store.join("artifacts")).unwrap().map(|entry| entry.unwrap().file_name());
-    let artifact = artifact.into_iter().find(|name| fixture("ubx/store/artifacts").join(name).exists()).unwrap();
+    let artifact = artifact.into_iter().find(|name| RELEASE.path("ubx/store/artifacts").join(name).exists()).unwrap();
     let artifact = format!("file://{}", store.canonicalize().unwrap().join("artifacts").join(artifact).display());
     ubx.restart("AWS_REGION", "us-east-1").unwrap();
     let error = format!("{:#}", ubx.run(&["destroy", &artifact]).unwrap_err());
@@ -65,7 +65,7 @@ async fn every_recorded_version_of_an_object_is_deleted() {
         Reply::Says(if head.starts_with("DELETE") { 204 } else { 404 }, "application/xml", String::new())
     })
     .unwrap();
-    let state = fixture_json("versioned/state.json");
+    let state = RELEASE.json("versioned/state.json");
     let object = state["deployment"]["resources"].as_array().unwrap().last().unwrap();
     let (id, state) = (object["id"].as_str().unwrap().to_owned(), object["outputs"].clone());
     let provider = Provider::start_with(s3.url(), json!({}), &[]).await;

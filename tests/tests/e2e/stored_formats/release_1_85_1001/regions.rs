@@ -1,30 +1,13 @@
-//! Finds each resource in the region that the release recorded for it or for its provider.
+//! Finds resources without a recorded region in the former region of their provider.
 
-use serde_json::json;
 use tests::harness::cloud::Cloud;
 use tests::harness::sandbox::Sandbox;
 
-use super::run::Run;
-use super::state::State;
-use super::{assert_contains, fixture, model, restore_cloud};
+use super::super::release::model;
+use super::super::run::Run;
+use super::super::state::State;
+use super::RELEASE;
 use crate::support::{assert_destroys, load_recorded_stack};
-
-#[tokio::test]
-async fn provider_in_another_region_leaves_resources_and_deletes_them_where_they_are() {
-    let cloud = restore_cloud("stack");
-    let state = State::load("stack/state.json");
-    let run = Run::start_with(&cloud, &state.entry("default"), &json!({"region": "eu-west-2"})).await;
-    for name in ["network", "secret-network", "extension", "custom"] {
-        let entry = state.entry(name);
-        assert_eq!(run.diff(&entry, &entry.program()).await.unwrap().replaces, [""; 0], "{name}");
-    }
-    assert_contains(&run.warnings(), "existing resources stay in eu-west-1");
-    for entry in ["network", "secret-network", "extension"].map(|name| state.entry(name)) {
-        assert!(model(&cloud, &entry.id).is_some());
-        run.delete(&entry).await.unwrap();
-        assert_eq!(model(&cloud, &entry.id), None);
-    }
-}
 
 #[test]
 fn up_after_half_a_move_deletes_the_replaced_resources_and_moves_no_other() {
@@ -49,8 +32,8 @@ fn destroy_after_half_a_move_empties_both_regions() {
 
 #[tokio::test]
 async fn guessed_region_counts_if_a_read_finds_the_generated_id_there() {
-    let cloud = restore_cloud("guessed-region");
-    let state = State::load("guessed-region/state.json");
+    let cloud = RELEASE.cloud("guessed-region");
+    let state = State::load(RELEASE, "guessed-region/state.json");
     let run = Run::start(&cloud, &state.entry("default")).await;
     let network = state.entry("network");
     assert_eq!(run.changed_paths(&network, &network.program()).await, [""; 0]);
@@ -60,7 +43,7 @@ async fn guessed_region_counts_if_a_read_finds_the_generated_id_there() {
 
 fn load_half_a_move() -> (Cloud, Sandbox) {
     let cloud = Cloud::start().unwrap();
-    let sandbox = Sandbox::of_folder(&fixture("moving"), cloud.url()).unwrap();
+    let sandbox = Sandbox::of_folder(&RELEASE.path("moving"), cloud.url()).unwrap();
     load_recorded_stack("release-1.85.1001/moving", &cloud, &sandbox);
     (cloud, sandbox)
 }

@@ -7,13 +7,14 @@ use serde_json::{Value as Json, json};
 use tests::harness::binaries::built;
 use tests::scenarios::convert;
 
+use super::super::release::assert_contains;
 use super::super::tools::copy_folder;
-use super::{assert_contains, fixture, fixture_json, restore_cloud};
+use super::RELEASE;
 
 #[test]
 fn accepted_constraints_show_changes_that_only_a_deployment_notices() {
     let checkout = tempfile::tempdir().unwrap();
-    copy_folder(&fixture("accepted"), &checkout.path().join("cf-schemas"));
+    copy_folder(&RELEASE.path("accepted"), &checkout.path().join("cf-schemas"));
     fs::create_dir(checkout.path().join("cf-schemas/overlays")).unwrap();
     fs::write(checkout.path().join("cf-schemas/lock.json"), "{}").unwrap();
     let report = |schema: &Json| {
@@ -23,7 +24,7 @@ fn accepted_constraints_show_changes_that_only_a_deployment_notices() {
         let output = command.current_dir(checkout.path()).output().unwrap();
         (output.status.success(), String::from_utf8(output.stderr).unwrap())
     };
-    let mut schema = fixture_json("accepted/schema.json");
+    let mut schema = RELEASE.json("accepted/schema.json");
     let (is_unchanged, error) = report(&schema);
     assert!(is_unchanged, "{error}");
 
@@ -48,11 +49,11 @@ fn accepted_constraints_show_changes_that_only_a_deployment_notices() {
 #[test]
 fn import_adds_exactly_the_discovered_resources_and_names_one_that_has_changed() {
     const LOG_GROUP: &str = "AWS::Logs::LogGroup";
-    let cloud = restore_cloud("discovered");
+    let cloud = RELEASE.cloud("discovered");
     cloud.create_resource("eu-west-1", LOG_GROUP, &json!({"LogGroupName": "later"})).unwrap();
     let mut sandbox = convert::sandbox(&cloud).unwrap();
     sandbox.write_program("name: shop\nruntime: yaml\n").unwrap();
-    fs::copy(fixture("discovered/discovery.json"), sandbox.program().join("discovery.json")).unwrap();
+    fs::copy(RELEASE.path("discovered/discovery.json"), sandbox.program().join("discovery.json")).unwrap();
     sandbox.init_stack().unwrap();
     // The search takes its region from the manifest.
     sandbox.set_env("AWS_REGION", "us-east-1");

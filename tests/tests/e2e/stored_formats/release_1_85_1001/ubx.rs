@@ -6,27 +6,28 @@ use std::path::Path;
 use sha2::{Digest as _, Sha256};
 use tests::harness::ubx::{IR_FILE, Ubx};
 
+use super::super::release::assert_contains;
 use super::super::tools::copy_folder;
-use super::{assert_contains, fixture, fixture_json};
+use super::RELEASE;
 
 const RECORDED_BACKEND: &str = "file:///tmp/shop/backend";
 
 #[test]
 fn lock_excludes_other_stores_and_the_store_that_took_it_recovers() {
-    let ubx = Ubx::start(&fixture_json("ubx/ir.json")).unwrap();
+    let ubx = Ubx::start(&RELEASE.json("ubx/ir.json")).unwrap();
     let folder = ubx.sandbox.program().canonicalize().unwrap();
     let store = folder.join(".ubx");
     let backend = format!("file://{}/backend", folder.display());
-    copy_folder(&fixture("ubx/backend"), &folder.join("backend"));
-    copy_folder(&fixture("ubx/store"), &store);
+    copy_folder(&RELEASE.path("ubx/backend"), &folder.join("backend"));
+    copy_folder(&RELEASE.path("ubx/store"), &store);
     let record = store.join("backends/dev.url");
     fs::write(&record, fs::read_to_string(&record).unwrap().replace(RECORDED_BACKEND, &backend)).unwrap();
 
     // The server has no PULUMI_BACKEND_URL, so only the artifact and that record lead it to the backend.
     // The recorded workspace belongs to another URL until it is renamed.
-    let artifact = store.join("artifacts").join(only_name(&fixture("ubx/store/artifacts")));
+    let artifact = store.join("artifacts").join(RELEASE.only_name("ubx/store/artifacts"));
     let error = format!("{:#}", ubx.run(&["apply", &format!("file://{}", artifact.display())]).unwrap_err());
-    let lock = only_name(&fixture("ubx/backend/.pulumi/ubx-locks"));
+    let lock = RELEASE.only_name("ubx/backend/.pulumi/ubx-locks");
     assert_contains(&error, &format!("{lock}: created by a server on vm at 2026-"));
 
     copy_folder(&store.join(workspace(RECORDED_BACKEND)), &store.join(workspace(&backend)));
@@ -45,10 +46,6 @@ fn lock_excludes_other_stores_and_the_store_that_took_it_recovers() {
     ] {
         assert_contains(&output, expected);
     }
-}
-
-fn only_name(folder: &Path) -> String {
-    fs::read_dir(folder).unwrap().next().unwrap().unwrap().file_name().into_string().unwrap()
 }
 
 /// The release's folder for the stack `dev` in a backend. It is part of the format.

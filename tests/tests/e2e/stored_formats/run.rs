@@ -26,7 +26,8 @@ pub(super) struct Run {
     /// The address of the engine, which only receives messages.
     pub(super) engine: String,
     process: Process,
-    journal: TempDir,
+    /// The journal's folder, and the process's temporary one.
+    folder: TempDir,
     warnings: Receiver<String>,
 }
 
@@ -45,8 +46,16 @@ impl Run {
         run
     }
 
-    pub(super) fn journal(&self) -> &Path {
-        self.journal.path()
+    /// Like [`Self::start`], with the credentials of another account.
+    pub(super) async fn start_in_account(cloud: &Cloud, provider: &Entry, account: &str) -> Self {
+        let mut settings = provider.program();
+        settings["accessKey"] = account.into();
+        settings["secretKey"] = "test".into();
+        Self::start_with(cloud, provider, &settings).await
+    }
+
+    pub(super) fn folder(&self) -> &Path {
+        self.folder.path()
     }
 
     /// The warnings since the last call.
@@ -120,11 +129,12 @@ impl Run {
     }
 
     async fn unconfigured(cloud: &Cloud) -> Self {
-        let journal = tempfile::tempdir().unwrap();
+        let folder = tempfile::tempdir().unwrap();
         let environment = [
             ("AWS_ENDPOINT_URL", cloud.url()),
             ("AWS_REGION", "eu-west-1"),
-            ("PULUMI_AWS_NATIVE_JOURNAL", journal.path().to_str().unwrap()),
+            ("PULUMI_AWS_NATIVE_JOURNAL", folder.path().to_str().unwrap()),
+            ("TMPDIR", folder.path().to_str().unwrap()),
         ];
         let process = Process::start(&built("pulumi-resource-aws-native").unwrap(), &[], &environment).await.unwrap();
 
@@ -135,7 +145,7 @@ impl Run {
         tokio::spawn(plugin::serve(listener, service, CancellationToken::new()));
         let handshake = rpc::ProviderHandshakeRequest { engine_address: engine.clone(), ..Default::default() };
         process.client.clone().handshake(handshake).await.unwrap();
-        Self { engine, process, journal, warnings }
+        Self { engine, process, folder, warnings }
     }
 
     async fn configure(&self, provider: &Entry, settings: Bytes) {

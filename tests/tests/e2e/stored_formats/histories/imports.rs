@@ -3,16 +3,16 @@
 use serde_json::json;
 
 use super::super::function::serve_function;
-use super::run::Run;
-use super::state::State;
-use super::{model, restore_cloud, stack};
+use super::super::release::{Release, model};
+use super::super::run::Run;
+use super::super::state::State;
+use super::stack;
 use crate::support::secret;
 
 const PASSWORDS: [(&str, &str); 2] = [("Login", "/secretString"), ("User", "/customResourceProperties/Password")];
 
-#[tokio::test]
-async fn omitted_input_is_removed_only_once_a_program_has_repeated_it() {
-    let (cloud, state, run) = stack::load().await;
+pub(in crate::stored_formats) async fn omitted_input_is_removed_only_once_a_program_has_repeated_it(release: Release) {
+    let (cloud, state, run) = stack::load(release).await;
     for (name, expected) in [("imported", json!(7)), ("repeated", json!(null))] {
         let logs = state.entry(name);
         run.update(&logs, &logs.program_without("retentionInDays")).await;
@@ -20,11 +20,10 @@ async fn omitted_input_is_removed_only_once_a_program_has_repeated_it() {
     }
 }
 
-#[tokio::test]
-async fn values_of_the_first_program_count_as_applied() {
-    let cloud = restore_cloud("adopted");
-    let imported = State::load("adopted/imported.json");
-    let deployed = State::load("adopted/state.json");
+pub(in crate::stored_formats) async fn values_of_the_first_program_count_as_applied(release: Release) {
+    let cloud = release.cloud("adopted");
+    let imported = State::load(release, "adopted/imported.json");
+    let deployed = State::load(release, "adopted/state.json");
     let run = Run::start(&cloud, &deployed.entry("default")).await;
     for (name, password) in PASSWORDS {
         let program = deployed.entry(name).program_with(&[(password, secret("any-password"))]);
@@ -33,11 +32,10 @@ async fn values_of_the_first_program_count_as_applied() {
     }
 }
 
-#[tokio::test]
-async fn later_programs_are_compared_with_the_first() {
-    let cloud = restore_cloud("adopted");
+pub(in crate::stored_formats) async fn later_programs_are_compared_with_the_first(release: Release) {
+    let cloud = release.cloud("adopted");
     let events = serve_function(&cloud);
-    let state = State::load("adopted/state.json");
+    let state = State::load(release, "adopted/state.json");
     let run = Run::start(&cloud, &state.entry("default")).await;
     for (name, password) in PASSWORDS {
         let entry = state.entry(name);

@@ -4,8 +4,8 @@ use bytes::Bytes;
 use serde_json::{Value as Json, json};
 use tests::harness::provider::structure;
 
-use super::super::journal::{age, shift_times};
-use super::fixture_json;
+use super::journal::shift_times;
+use super::release::Release;
 use crate::support::secret;
 
 pub(super) struct State(Vec<Json>);
@@ -22,16 +22,14 @@ pub(super) struct Entry {
 }
 
 impl State {
-    pub(super) fn load(file: &str) -> Self {
-        Self(decode_secrets(&fixture_json(file)["deployment"]["resources"]).as_array().unwrap().clone())
+    pub(super) fn load(release: Release, file: &str) -> Self {
+        Self(decode_secrets(&release.json(file)["deployment"]["resources"]).as_array().unwrap().clone())
     }
 
-    /// Loads a state as if the release had just written it, because the record of a replacement expires.
-    pub(super) fn load_as_recent(file: &str) -> Self {
-        let mut state = Self::load(file);
-        let snapshot = fixture_json(&file.replace("state.json", "cloud.json"));
-        let times = snapshot["requests"].as_array().unwrap().iter().map(|it| it["accepted"].as_i64().unwrap());
-        let age = age(times.max().unwrap());
+    /// Loads the state of a folder as if the release had just written it, because the record of a replacement expires.
+    pub(super) fn load_as_recent(release: Release, folder: &str) -> Self {
+        let mut state = Self::load(release, &format!("{folder}/state.json"));
+        let age = release.age(folder);
         state.0.iter_mut().for_each(|resource| shift_times(resource, age));
         state
     }

@@ -4,17 +4,17 @@ use serde_json::{Value as Json, json};
 use tests::harness::cloud::Cloud;
 
 use super::super::bucket::Bucket;
+use super::super::release::{Release, assert_contains, model};
+use super::super::run::Run;
+use super::super::state::State;
 use super::super::tools::copy_folder;
-use super::run::Run;
-use super::state::State;
-use super::{assert_contains, fixture, model, restore_cloud};
 use crate::support::assert_error;
 
 const RECOVERY: &str = "pointInTimeRecoverySpecification/pointInTimeRecoveryEnabled";
 
-pub(super) async fn load() -> (Cloud, State, Run) {
-    let cloud = restore_cloud("stack");
-    let state = State::load_as_recent("stack/state.json");
+pub(in crate::stored_formats) async fn load(release: Release) -> (Cloud, State, Run) {
+    let cloud = release.cloud("stack");
+    let state = State::load_as_recent(release, "stack");
     let run = Run::start(&cloud, &state.entry("default")).await;
     (cloud, state, run)
 }
@@ -27,9 +27,10 @@ fn column(cloud: &Cloud, identifier: &str, list: &str, property: &str) -> Vec<St
     values.into_iter().map(str::to_owned).collect()
 }
 
-#[tokio::test]
-async fn value_that_aws_filled_in_goes_beside_a_change_and_a_foreign_one_stays() {
-    let (cloud, state, run) = load().await;
+pub(in crate::stored_formats) async fn value_that_aws_filled_in_goes_beside_a_change_and_a_foreign_one_stays(
+    release: Release,
+) {
+    let (cloud, state, run) = load(release).await;
     let table = state.entry("replicas");
     let [first, second] = [0, 1].map(|index| format!("/replicas/{index}/{RECOVERY}"));
     run.update(&table, &table.program_with(&[(&first, json!(false)), (&second, json!(false))])).await;
@@ -45,9 +46,8 @@ async fn value_that_aws_filled_in_goes_beside_a_change_and_a_foreign_one_stays()
     assert_eq!(model(&cloud, &table.id).unwrap()["PointInTimeRecoverySpecification"], expected[0]);
 }
 
-#[tokio::test]
-async fn verified_entry_is_removed_without_a_warning() {
-    let (cloud, state, run) = load().await;
+pub(in crate::stored_formats) async fn verified_entry_is_removed_without_a_warning(release: Release) {
+    let (cloud, state, run) = load(release).await;
     // The record of `held` has digests too.
     for (name, remaining) in [("verified", &[][..]), ("held", &["data"])] {
         let role = state.entry(name);
@@ -58,9 +58,8 @@ async fn verified_entry_is_removed_without_a_warning() {
     }
 }
 
-#[tokio::test]
-async fn entry_that_a_failed_update_added_is_removed_after_a_revert() {
-    let (cloud, state, run) = load().await;
+pub(in crate::stored_formats) async fn entry_that_a_failed_update_added_is_removed_after_a_revert(release: Release) {
+    let (cloud, state, run) = load(release).await;
     let role = state.entry("held");
     let program = role.program_with(&[("/policies", json!([role.program()["policies"][0]]))]);
     let refreshed = run.refresh(&role).await;
@@ -69,35 +68,33 @@ async fn entry_that_a_failed_update_added_is_removed_after_a_revert() {
     assert_eq!(column(&cloud, "held", "Policies", "PolicyName"), ["data", "logs"]);
 }
 
-#[tokio::test]
-async fn removing_a_rule_that_names_its_source_keeps_a_foreign_one_with_the_same_ports() {
-    let (cloud, state, run) = load().await;
+pub(in crate::stored_formats) async fn removing_a_rule_that_names_its_source_keeps_a_foreign_one_with_the_same_ports(
+    release: Release,
+) {
+    let (cloud, state, run) = load(release).await;
     let group = state.entry("resolved");
     run.update(&group, &group.program_with(&[("/securityGroupIngress", json!([]))])).await;
     assert_eq!(column(&cloud, &group.id, "SecurityGroupIngress", "SourceSecurityGroupId"), ["sg-0000000000000000b"]);
 }
 
-#[tokio::test]
-async fn refresh_still_warns_about_a_widened_rule() {
-    let (_cloud, state, run) = load().await;
+pub(in crate::stored_formats) async fn refresh_still_warns_about_a_widened_rule(release: Release) {
+    let (_cloud, state, run) = load(release).await;
     run.refresh(&state.entry("suspects")).await;
     let warnings = run.warnings();
     assert_contains(&warnings, "securityGroupIngress lost an entry");
     assert_contains(&warnings, "0.0.0.0/0");
 }
 
-#[tokio::test]
-async fn resource_that_no_read_has_found_is_replaced_by_creating_first() {
-    let (_cloud, state, run) = load().await;
+pub(in crate::stored_formats) async fn resource_that_no_read_has_found_is_replaced_by_creating_first(release: Release) {
+    let (_cloud, state, run) = load(release).await;
     let logs = state.entry("missing");
     let diff = run.diff(&logs, &logs.program()).await.unwrap();
     assert_eq!(diff.replaces, ["id"]);
     assert!(!diff.delete_before_replace);
 }
 
-#[tokio::test]
-async fn reverted_rename_takes_the_table_back() {
-    let (cloud, state, run) = load().await;
+pub(in crate::stored_formats) async fn reverted_rename_takes_the_table_back(release: Release) {
+    let (cloud, state, run) = load(release).await;
     let table = state.entry("renamed-table");
     let program = table.program_with(&[("/tableName", json!("orders"))]);
     assert_eq!(run.diff(&table, &program).await.unwrap().replaces, ["tableName"]);
@@ -107,9 +104,8 @@ async fn reverted_rename_takes_the_table_back() {
     assert_eq!(cloud.mutations().unwrap().len(), 0);
 }
 
-#[tokio::test]
-async fn bucket_is_emptied_when_it_is_deleted() {
-    let (cloud, state, run) = load().await;
+pub(in crate::stored_formats) async fn bucket_is_emptied_when_it_is_deleted(release: Release) {
+    let (cloud, state, run) = load(release).await;
     for name in ["emptied", "secret-emptied"] {
         let bucket = state.entry(name);
         let url = format!("{}/{name}/file.txt", cloud.url());
@@ -120,26 +116,42 @@ async fn bucket_is_emptied_when_it_is_deleted() {
     }
 }
 
-#[tokio::test]
-async fn object_keeps_its_settings_and_its_owner() {
-    let (_cloud, state, run) = load().await;
+pub(in crate::stored_formats) async fn object_keeps_its_settings_and_its_owner(release: Release) {
+    let (_cloud, state, run) = load(release).await;
     let object = state.entry("object");
     assert_eq!(run.changed_paths(&object, &object.program()).await, [""; 0]);
     for name in ["cacheControl", "metadata", "tags"] {
         assert_eq!(run.changed_paths(&object, &object.program_without(name)).await, [name]);
     }
     // Only an object with another owner mark needs a record in the journal.
-    assert!(!run.journal().join("objects").exists());
+    assert!(!run.folder().join("objects").exists());
 }
 
-#[tokio::test]
-async fn forced_replacement_of_a_renamed_object_overwrites_it() {
-    let (cloud, state, run) = load().await;
+pub(in crate::stored_formats) async fn forced_replacement_of_a_renamed_object_overwrites_it(release: Release) {
+    let (cloud, state, run) = load(release).await;
     let object = state.entry("renamed-object");
     let source = json!({value::json::SIGNATURE_KEY: "c44067f5952c0a294b673a41bacd8c17", "text": "second"});
     let program = object.program_with(&[("/source", source)]);
     assert_error(run.create(&object.urn, &program).await, "was not created by this resource");
-    copy_folder(&fixture("stack/journal"), run.journal());
+    copy_folder(&release.path("stack/journal"), run.folder());
     run.create(&object.urn, &program).await.unwrap();
     assert_eq!(Bucket(&cloud).objects()["renamed.txt"], "second");
+}
+
+pub(in crate::stored_formats) async fn provider_in_another_region_leaves_resources_and_deletes_them_where_they_are(
+    release: Release,
+) {
+    let cloud = release.cloud("stack");
+    let state = State::load(release, "stack/state.json");
+    let run = Run::start_with(&cloud, &state.entry("default"), &json!({"region": "eu-west-2"})).await;
+    for name in ["network", "secret-network", "extension", "custom"] {
+        let entry = state.entry(name);
+        assert_eq!(run.diff(&entry, &entry.program()).await.unwrap().replaces, [""; 0], "{name}");
+    }
+    assert_contains(&run.warnings(), "existing resources stay in eu-west-1");
+    for entry in ["network", "secret-network", "extension"].map(|name| state.entry(name)) {
+        assert!(model(&cloud, &entry.id).is_some());
+        run.delete(&entry).await.unwrap();
+        assert_eq!(model(&cloud, &entry.id), None);
+    }
 }

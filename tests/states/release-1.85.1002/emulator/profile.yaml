@@ -1,0 +1,2 @@
+extends: test
+switches: { refs: strict }
