@@ -10,7 +10,7 @@ venv=${CARGO_TARGET_DIR:-target}/lint
 [ -x "$venv/bin/pip" ] || python3 -m venv "$venv"
 "$venv/bin/pip" install --quiet --disable-pip-version-check --no-compile --requirement scripts/lint.txt
 
-files '*.sh' .ci/run | xargs shellcheck
+files '*.sh' .ci/run .ci/turns | xargs shellcheck
 files '*.c' | xargs cc -fsyntax-only -Wall -Wextra -Werror
 files '*.py' | xargs "$venv/bin/ruff" check --no-cache
 # `make check-extras` type-checks tools/extras, which needs the published SDK and the generated modules.

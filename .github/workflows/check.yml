@@ -34,6 +34,9 @@ jobs:
       - name: Allow the user namespace of `make check-static`
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: .ci/run
+        env:
+          # Adds the slow checks of the changed paths.
+          BASE: ${{ github.event.pull_request.base.sha }}
 
   # The same with the recordings, which only this repository can read. Fails if they are missing.
   recordings:
@@ -62,6 +65,9 @@ jobs:
       - name: Allow the user namespace of `make check-static`
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: .ci/run
+        env:
+          # Adds the slow checks of the changed paths.
+          BASE: ${{ github.event.pull_request.base.sha }}
 
   # Not part of .ci/run, because the result depends on the day's RustSec database.
   advisories:

@@ -12,7 +12,10 @@ jobs:
   all:
     if: vars.FACTS_REPOSITORY || !github.event.repository.fork
     runs-on: ubuntu-24.04
-    timeout-minutes: 180
+    timeout-minutes: 240
+    env:
+      # Every command starts the real CLI, which shows any result that depends on pulumi-session.
+      TEST_ENGINE: cli
     steps:
       - uses: actions/checkout@v5
         with:
