@@ -16,11 +16,14 @@ RUST_TEST_THREADS ?= $(shell expr `getconf _NPROCESSORS_ONLN` + 2)
 # Python keep its bytecode.
 TEST = RUST_TEST_THREADS=$(RUST_TEST_THREADS) GOGC=400 PYTHONDONTWRITEBYTECODE= \
 	OUTER_RUSTC_WRAPPER="$(RUSTC_WRAPPER)" RUSTC_WRAPPER="$(CURDIR)/scripts/test-rustc.sh" $(CARGO) test
-# The slowest tests that need only Cargo, which `make check` leaves to `make test`: sweeps, and inputs at the size limits.
-SLOW_TESTS := every_type::every_type_completes forms::normalized_models_survive forms::realistic::filled_in_models \
-	maximal::maximal_states references::generated_ids list_inputs::lists_report refreshes::report_names explain::explains_every \
-	http_responses::operation_survives_one_malformed interruption::killed_run breaking_gate::damaged_baseline \
-	limits::work_and_memory bad_schemas::oversized bad_input::large_schema
+# The tests of the slow tier are those in a module of this name.
+SLOW := slow::
+# Both tiers select the same targets, so that they share one build. The test filters follow.
+TIER = $(if $(FACTS),FACTS="$(abspath $(FACTS))" )$(TEST) --workspace --no-fail-fast \
+	$(if $(TIMES),--config 'target."cfg(all())".runner="$(CURDIR)/scripts/timed-test.sh"') -- $(if $(FACTS),--include-ignored)
+CARGO_ONLY := --workspace --no-fail-fast --lib --bin pulumi-gen-aws-native --bin cloudcontrol-emulator --test it --test depth
+# Runs each stack's commands in one process of the engine, unless TEST_ENGINE is `cli`.
+SESSION = TEST_ENGINE=$(or $(TEST_ENGINE),session)
 # For programs that run only briefly, so that optimizing them takes longer than it saves.
 UNOPTIMIZED := $(foreach crate,emulator provider,--config profile.dev.package.$(crate).opt-level=0)
 # A Python environment with Pulumi's gRPC stubs, for the tools that drive the provider from outside.
@@ -41,7 +44,7 @@ SHIPPED_BUILD = $(STATIC_BUILD) --profile dist
 STATIC_TARGET = $(TARGET)/$(shell rustc --print host-tuple)
 GENERATE_FLAGS = $(if $(SCHEMAS),--schemas "$(SCHEMAS)") $(if $(SOURCE),--source "$(SOURCE)") $(if $(ADD),--add "$(ADD)") $(if $(REGIONS),--region "$(REGIONS)") $(if $(STRICT),--strict)
 # The targets that `make help` lists.
-EVERYDAY := help help-all demo build install sdk reference live check test lint generate accept
+EVERYDAY := help help-all demo build install sdk reference live check test test-slow lint generate accept
 
 ##@ Users
 
@@ -137,18 +140,25 @@ tools: ## Do the same for the CLI and the reference YAML host
 ##@ Contributors
 
 .PHONY: check
-check: generate ## Run the tests that need only Cargo [ONLY=NAME]
+check: generate ## Run the unit and in-process tests, which need only Cargo [ONLY=NAME]
 	@$(BUILD) --example tiny_plugin
-	$(TEST) $(QUIET) --workspace --no-fail-fast --lib --bin pulumi-gen-aws-native --bin cloudcontrol-emulator --test it --test depth \
-		-- $(or $(ONLY),$(addprefix --skip ,$(SLOW_TESTS)))
+ifdef ONLY
+	@tests=$$($(TEST) $(QUIET) $(CARGO_ONLY) -- --list $(ONLY)) && { grep -q ': test$$' <<<"$$tests" || \
+		{ echo "check: no unit or in-process test has '$(ONLY)' in its name; for the others, see docs/dev/testing.md" >&2; exit 1; }; }
+endif
+	$(TEST) $(QUIET) $(CARGO_ONLY) -- $(or $(ONLY),--skip $(SLOW))
 
 .PHONY: test
-test: pulumi generate $(GRPC_PYTHON) $(SAM_PYTHON) $(SDK_PYTHON) ## Run all tests, also those with the Pulumi engine [FACTS=DIR adds the tests of recordings]
-	@scripts/tools.sh gen-sdk pulumi-session
-	$(if $(FACTS),FACTS="$(abspath $(FACTS))" )$(TEST) --workspace --no-fail-fast$(if $(FACTS), -- --include-ignored)
+test: pulumi generate $(GRPC_PYTHON) ## Run those and the main end-to-end tests [FACTS=DIR adds the tests of recordings] [TIMES=1]
+	$(TIER) --skip $(SLOW)
 	$(TEST) $(TYPED)
 	$(TARGET)/replay/bin/python -B -m unittest discover --quiet -s scripts/compat
 	@test -n "$(FACTS)" || echo "skipped: the tests against recordings of the Go provider need FACTS=DIR, see docs/dev/testing.md"
+
+.PHONY: test-slow
+test-slow: pulumi generate $(GRPC_PYTHON) $(SAM_PYTHON) $(SDK_PYTHON) ## Run the other tests: sweeps, and most with the Pulumi engine [FACTS=DIR] [TEST_ENGINE=cli] [TIMES=1]
+	@scripts/tools.sh gen-sdk pulumi-session
+	$(SESSION) $(TIER) $(SLOW)
 
 .PHONY: lint
 lint: generate ## Check formatting and run the linters
@@ -228,7 +238,7 @@ check-extras: pulumi generate $(SDK_PYTHON) ## Install, type-check and deploy th
 	@$(foreach sdk,$(or $(SDK),python nodejs),scripts/check-extras.sh "$(sdk)" $(ONLY) &&) true
 
 .PHONY: check-examples
-check-examples: pulumi generate ## Deploy, edit and destroy the examples of the package schema, as `make test` also does
+check-examples: pulumi generate ## Deploy, edit and destroy the examples of the package schema, as `make test-slow` also does
 	$(TEST) $(QUIET) --workspace --test e2e -- resource_examples::
 
 .PHONY: check-reference
@@ -372,7 +382,7 @@ histories: pulumi generate ## Check random sequences of commands and faults, the
 stack-histories: pulumi generate ## Check random histories of whole stacks [COUNT=100] [SEED=N] [PEER=DIR] [PEER_COUNT=N] [SAVE=DIR] [SHRINK=N] [REPLAY=FILE] [PROVIDER=FILE]
 	@scripts/tools.sh pulumi-session
 	@$(BUILD) --bins
-	@$(TARGET)/debug/stacks --count $(or $(COUNT),100) --seed $(or $(SEED),1) --shrink $(or $(SHRINK),0) \
+	@$(SESSION) $(TARGET)/debug/stacks --count $(or $(COUNT),100) --seed $(or $(SEED),1) --shrink $(or $(SHRINK),0) \
 		$(if $(PEER),--peer "$(PEER)") $(if $(PEER_COUNT),--peer-count $(PEER_COUNT)) $(if $(SAVE),--save "$(SAVE)") \
 		$(if $(PROVIDER),--provider "$(PROVIDER)") $(if $(REPLAY),"$(REPLAY)")
 

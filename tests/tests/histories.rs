@@ -11,45 +11,54 @@ fn run(stacks: &[Vec<History>]) -> Report {
     Runner { providers, jobs: 2, progress: &|_| {} }.run(stacks).unwrap()
 }
 
-#[test]
-fn saved_histories_keep_the_invariants() {
-    let (names, histories): (Vec<String>, Vec<History>) =
-        load(&repository().join("tests/histories")).unwrap().into_iter().unzip();
-    assert!(!names.is_empty());
-    let report = run(&[histories]);
-    let describe = |at: usize| format!("{} {}\n{}", names[at], report.verdict(at), report.transcript(at));
-    let failures = Vec::from_iter(report.failed().into_iter().map(describe));
-    assert!(failures.is_empty(), "{}", failures.join("\n\n"));
-}
-
-#[test]
-fn random_histories_keep_the_invariants() {
-    let report = run(&generate(200, 1, false));
-    assert!(report.failed().is_empty(), "{report}\n{}", report.transcript(report.failed()[0]));
-    assert!(report.kinds_of_faults() >= 12, "{report}");
-}
-
 fn stack_runner() -> stacks::Runner<'static> {
     stacks::Runner { provider: built("pulumi-resource-aws-native").unwrap(), peer: None, jobs: 3, progress: &|| {} }
 }
 
-#[test]
-fn saved_stack_histories_need_exactly_the_exceptions_that_they_list() {
-    let files = std::fs::read_dir(repository().join("tests/stacks")).unwrap();
-    let paths = Vec::from_iter(files.map(|file| file.unwrap().path()));
-    let histories = Vec::from_iter(paths.iter().map(|path| std::fs::read_to_string(path).unwrap().parse().unwrap()));
-    let outcomes = stack_runner().run(&histories).unwrap();
-    let failures =
-        Vec::from_iter(paths.iter().zip(&histories).zip(&outcomes).filter_map(|((path, history), outcome)| {
-            Some(format!("{}: {}\n{}", path.display(), outcome.mismatch(history)?, outcome.transcript.join("\n")))
-        }));
-    assert!(failures.is_empty(), "{}", failures.join("\n\n"));
-}
+mod slow {
+    use super::*;
 
-#[test]
-fn random_stack_histories_keep_the_invariants() {
-    let (_, outcomes) = stack_runner().search(1, 20, 0).unwrap();
-    let failed = outcomes.iter().find(|outcome| outcome.violation.is_some());
-    let summary = stacks::Summary(&outcomes);
-    assert!(summary.has_passed(), "{summary}{}", failed.map(|failed| failed.transcript.join("\n")).unwrap_or_default());
+    #[test]
+    fn saved_histories_keep_the_invariants() {
+        let (names, histories): (Vec<String>, Vec<History>) =
+            load(&repository().join("tests/histories")).unwrap().into_iter().unzip();
+        assert!(!names.is_empty());
+        let report = run(&[histories]);
+        let describe = |at: usize| format!("{} {}\n{}", names[at], report.verdict(at), report.transcript(at));
+        let failures = Vec::from_iter(report.failed().into_iter().map(describe));
+        assert!(failures.is_empty(), "{}", failures.join("\n\n"));
+    }
+
+    #[test]
+    fn random_histories_keep_the_invariants() {
+        let report = run(&generate(200, 1, false));
+        assert!(report.failed().is_empty(), "{report}\n{}", report.transcript(report.failed()[0]));
+        assert!(report.kinds_of_faults() >= 12, "{report}");
+    }
+
+    #[test]
+    fn saved_stack_histories_need_exactly_the_exceptions_that_they_list() {
+        let files = std::fs::read_dir(repository().join("tests/stacks")).unwrap();
+        let paths = Vec::from_iter(files.map(|file| file.unwrap().path()));
+        let histories =
+            Vec::from_iter(paths.iter().map(|path| std::fs::read_to_string(path).unwrap().parse().unwrap()));
+        let outcomes = stack_runner().run(&histories).unwrap();
+        let failures =
+            Vec::from_iter(paths.iter().zip(&histories).zip(&outcomes).filter_map(|((path, history), outcome)| {
+                Some(format!("{}: {}\n{}", path.display(), outcome.mismatch(history)?, outcome.transcript.join("\n")))
+            }));
+        assert!(failures.is_empty(), "{}", failures.join("\n\n"));
+    }
+
+    #[test]
+    fn random_stack_histories_keep_the_invariants() {
+        let (_, outcomes) = stack_runner().search(1, 20, 0).unwrap();
+        let failed = outcomes.iter().find(|outcome| outcome.violation.is_some());
+        let summary = stacks::Summary(&outcomes);
+        assert!(
+            summary.has_passed(),
+            "{summary}{}",
+            failed.map(|failed| failed.transcript.join("\n")).unwrap_or_default()
+        );
+    }
 }

@@ -117,23 +117,6 @@ fn explains_every_golden_property() {
     assert!(properties > 200, "{properties}");
 }
 
-/// Needs the downloaded schemas, unless `WITHOUT_DOWNLOAD` is set.
-#[test]
-#[allow(clippy::disallowed_methods, reason = "reads an explicit opt-out")]
-fn explains_every_pinned_property() {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../cf-schemas/download");
-    if std::env::var_os("WITHOUT_DOWNLOAD").is_some() {
-        return;
-    }
-    assert!(folder.is_dir(), "the pinned schemas are not there; run make generate, or set WITHOUT_DOWNLOAD=1");
-    let files = schema_files(&folder).unwrap();
-    let read = |bytes: Vec<u8>| serde_json::from_slice(&bytes).unwrap();
-    let documents = files.iter().map(|file| (file.name.clone(), read(file.read().unwrap()))).collect();
-    let (output, documents) = traced(documents);
-    let properties = check_all(&output, &documents);
-    assert!(properties > 40_000, "{properties}");
-}
-
 /// A resource that uses every explainable feature.
 fn zoo() -> Output {
     let mut document = cage(
@@ -370,4 +353,25 @@ fn tracing_is_off_by_default() {
     let source = Source::from_document("cage.json", with_handlers(cage(json!({"A": {"type": "string"}}), json!({}))));
     let output = generate(Input::new(vec![source]));
     assert!(output.traces.is_empty() && output.resources.len() == 1);
+}
+
+mod slow {
+    use super::*;
+
+    /// Needs the downloaded schemas, unless `WITHOUT_DOWNLOAD` is set.
+    #[test]
+    #[allow(clippy::disallowed_methods, reason = "reads an explicit opt-out")]
+    fn explains_every_pinned_property() {
+        let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../cf-schemas/download");
+        if std::env::var_os("WITHOUT_DOWNLOAD").is_some() {
+            return;
+        }
+        assert!(folder.is_dir(), "the pinned schemas are not there; run make generate, or set WITHOUT_DOWNLOAD=1");
+        let files = schema_files(&folder).unwrap();
+        let read = |bytes: Vec<u8>| serde_json::from_slice(&bytes).unwrap();
+        let documents = files.iter().map(|file| (file.name.clone(), read(file.read().unwrap()))).collect();
+        let (output, documents) = traced(documents);
+        let properties = check_all(&output, &documents);
+        assert!(properties > 40_000, "{properties}");
+    }
 }

@@ -36,62 +36,6 @@ fn schemas(checkout: &Path, property: &str) {
 }
 
 #[test]
-fn killed_run_is_recoverable() {
-    let checkout = checkout();
-    let folder = checkout.path().join("generated");
-    let generate = || run(checkout.path(), &["generate", SOURCE[0], SOURCE[1]]);
-    let mut sets = Vec::new();
-    for property in ["One", "Two"] {
-        schemas(checkout.path(), property);
-        assert!(generate().0);
-        sets.push(outputs(&folder));
-    }
-    // A seeded generator keeps the kill points as reproducible as possible.
-    let mut state: u32 = 7;
-    let mut random = || {
-        state = state.wrapping_mul(1_664_525).wrapping_add(1_013_904_223);
-        state >> 16
-    };
-    for kill in 0..KILLS {
-        let (new, old) = (kill % 2, (kill + 1) % 2);
-        schemas(checkout.path(), ["One", "Two"][new]);
-        let mut process = Command::new(PROGRAM)
-            .args(["generate", SOURCE[0], SOURCE[1]])
-            .current_dir(checkout.path())
-            .stderr(Stdio::null())
-            .spawn()
-            .unwrap();
-        // Wait for staging to start, then spin for a random time.
-        let staging = folder.join("report/.next");
-        while !staging.exists() && process.try_wait().unwrap().is_none() {
-            std::thread::yield_now();
-        }
-        for _ in 0..random() % 600 {
-            let _ = fs::metadata(&staging);
-        }
-        process.kill().unwrap();
-        process.wait().unwrap();
-
-        if folder.join("report/.journal").exists() {
-            let (success, _, error) = run(checkout.path(), &["check", SOURCE[0], SOURCE[1]]);
-            assert!(!success, "{error}");
-            assert!(error.starts_with("error: generated: an interrupted run left "), "{error}");
-            assert!(
-                error.ends_with("; run `pulumi-gen-aws-native generate --source schemas` to finish it\n"),
-                "{error}"
-            );
-        } else {
-            let left = outputs(&folder);
-            assert!(left == sets[old] || left == sets[new], "kill {kill}: neither the old set nor the new one");
-        }
-        let (success, _, error) = generate();
-        assert!(success, "{error}");
-        assert!(outputs(&folder) == sets[new], "kill {kill}: not healed");
-        assert!(!staging.exists() && !folder.join("report/.journal").exists());
-    }
-}
-
-#[test]
 fn leftover_temporary_files_are_ignored() {
     let checkout = checkout();
     let folder = checkout.path().join("generated");
@@ -126,4 +70,64 @@ fn pending_journal_is_replayed_first() {
     assert!(success && error.starts_with("generated: completed an interrupted run\n"), "{error}");
     assert!(outputs(&folder) == wanted);
     assert!(run(checkout.path(), &["check", SOURCE[0], SOURCE[1]]).0);
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn killed_run_is_recoverable() {
+        let checkout = checkout();
+        let folder = checkout.path().join("generated");
+        let generate = || run(checkout.path(), &["generate", SOURCE[0], SOURCE[1]]);
+        let mut sets = Vec::new();
+        for property in ["One", "Two"] {
+            schemas(checkout.path(), property);
+            assert!(generate().0);
+            sets.push(outputs(&folder));
+        }
+        // A seeded generator keeps the kill points as reproducible as possible.
+        let mut state: u32 = 7;
+        let mut random = || {
+            state = state.wrapping_mul(1_664_525).wrapping_add(1_013_904_223);
+            state >> 16
+        };
+        for kill in 0..KILLS {
+            let (new, old) = (kill % 2, (kill + 1) % 2);
+            schemas(checkout.path(), ["One", "Two"][new]);
+            let mut process = Command::new(PROGRAM)
+                .args(["generate", SOURCE[0], SOURCE[1]])
+                .current_dir(checkout.path())
+                .stderr(Stdio::null())
+                .spawn()
+                .unwrap();
+            // Wait for staging to start, then spin for a random time.
+            let staging = folder.join("report/.next");
+            while !staging.exists() && process.try_wait().unwrap().is_none() {
+                std::thread::yield_now();
+            }
+            for _ in 0..random() % 600 {
+                let _ = fs::metadata(&staging);
+            }
+            process.kill().unwrap();
+            process.wait().unwrap();
+
+            if folder.join("report/.journal").exists() {
+                let (success, _, error) = run(checkout.path(), &["check", SOURCE[0], SOURCE[1]]);
+                assert!(!success, "{error}");
+                assert!(error.starts_with("error: generated: an interrupted run left "), "{error}");
+                assert!(
+                    error.ends_with("; run `pulumi-gen-aws-native generate --source schemas` to finish it\n"),
+                    "{error}"
+                );
+            } else {
+                let left = outputs(&folder);
+                assert!(left == sets[old] || left == sets[new], "kill {kill}: neither the old set nor the new one");
+            }
+            let (success, _, error) = generate();
+            assert!(success, "{error}");
+            assert!(outputs(&folder) == sets[new], "kill {kill}: not healed");
+            assert!(!staging.exists() && !folder.join("report/.journal").exists());
+        }
+    }
 }

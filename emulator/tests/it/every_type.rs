@@ -13,50 +13,6 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
 use support::Client;
 
-#[test]
-#[allow(clippy::disallowed_methods, reason = "the environment configures this test")]
-fn every_type_completes_its_lifecycle() {
-    // Disable normalization. The workspace's end-to-end tests cover it for every type.
-    let emulator = Emulator::builder().options(support::bare()).start_blocking();
-    let emulator = emulator.expect("run `make generate` first");
-    let client = Client { emulator, account: "123456789012", region: "eu-west-1" };
-    let admin = client.emulator.admin();
-    let types = client.send("GET", "/_emu/schemas", "", "").json()["types"].clone();
-    let types: Vec<&str> = types.as_array().unwrap().iter().filter_map(Value::as_str).collect();
-    let (problems, seen) = (Mutex::new(Vec::new()), Seen::default());
-    let next = AtomicUsize::new(0);
-    std::thread::scope(|scope| {
-        for _ in 0..2 {
-            scope.spawn(|| {
-                while let Some(type_name) = types.get(next.fetch_add(1, Ordering::Relaxed)) {
-                    let start = Instant::now();
-                    if let Err(problem) = run_lifecycle(&client, &admin, type_name, &seen) {
-                        problems.lock().unwrap().push(format!("{type_name}: {problem}"));
-                    }
-                    seen.times.lock().unwrap().push((start.elapsed(), (*type_name).to_owned()));
-                }
-            });
-        }
-    });
-    let problems = problems.into_inner().unwrap();
-    assert!(problems.is_empty(), "{} of {}:\n{}", problems.len(), types.len(), problems.join("\n"));
-    let count = |counter: &AtomicUsize| counter.load(Ordering::Relaxed);
-    let (created, listed, updated) = (count(&seen.created), count(&seen.listed), count(&seen.updated));
-    eprintln!("{} types: {created} created, {listed} listed, {updated} changed", types.len());
-    if std::env::var_os("EMULATOR_FIGURES").is_some() {
-        let mut times = seen.times.into_inner().unwrap();
-        times.sort_by(|left, right| right.cmp(left));
-        let all: Duration = times.iter().map(|(time, _)| *time).sum();
-        eprintln!(
-            "total lifecycle time: {:.1} s; median {:.1} ms",
-            all.as_secs_f64(),
-            millis(times[times.len() / 2].0)
-        );
-        times.iter().take(10).for_each(|(time, type_name)| eprintln!("{:8.1} ms  {type_name}", millis(*time)));
-    }
-    assert!(updated * 10 > types.len() * 8, "only {updated} types were updated");
-}
-
 fn millis(time: Duration) -> f64 {
     time.as_secs_f64() * 1_000.0
 }
@@ -252,4 +208,52 @@ fn delete(client: &Client, type_name: &str, identifier: &str) -> Result<(), Stri
 
 fn expect(value: &Value, expected: &str, whole: &Value) -> Result<(), String> {
     if value == expected { Ok(()) } else { Err(format!("expected {expected}: {whole}")) }
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    #[allow(clippy::disallowed_methods, reason = "the environment configures this test")]
+    fn every_type_completes_its_lifecycle() {
+        // Disable normalization. The workspace's end-to-end tests cover it for every type.
+        let emulator = Emulator::builder().options(support::bare()).start_blocking();
+        let emulator = emulator.expect("run `make generate` first");
+        let client = Client { emulator, account: "123456789012", region: "eu-west-1" };
+        let admin = client.emulator.admin();
+        let types = client.send("GET", "/_emu/schemas", "", "").json()["types"].clone();
+        let types: Vec<&str> = types.as_array().unwrap().iter().filter_map(Value::as_str).collect();
+        let (problems, seen) = (Mutex::new(Vec::new()), Seen::default());
+        let next = AtomicUsize::new(0);
+        std::thread::scope(|scope| {
+            for _ in 0..2 {
+                scope.spawn(|| {
+                    while let Some(type_name) = types.get(next.fetch_add(1, Ordering::Relaxed)) {
+                        let start = Instant::now();
+                        if let Err(problem) = run_lifecycle(&client, &admin, type_name, &seen) {
+                            problems.lock().unwrap().push(format!("{type_name}: {problem}"));
+                        }
+                        seen.times.lock().unwrap().push((start.elapsed(), (*type_name).to_owned()));
+                    }
+                });
+            }
+        });
+        let problems = problems.into_inner().unwrap();
+        assert!(problems.is_empty(), "{} of {}:\n{}", problems.len(), types.len(), problems.join("\n"));
+        let count = |counter: &AtomicUsize| counter.load(Ordering::Relaxed);
+        let (created, listed, updated) = (count(&seen.created), count(&seen.listed), count(&seen.updated));
+        eprintln!("{} types: {created} created, {listed} listed, {updated} changed", types.len());
+        if std::env::var_os("EMULATOR_FIGURES").is_some() {
+            let mut times = seen.times.into_inner().unwrap();
+            times.sort_by(|left, right| right.cmp(left));
+            let all: Duration = times.iter().map(|(time, _)| *time).sum();
+            eprintln!(
+                "total lifecycle time: {:.1} s; median {:.1} ms",
+                all.as_secs_f64(),
+                millis(times[times.len() / 2].0)
+            );
+            times.iter().take(10).for_each(|(time, type_name)| eprintln!("{:8.1} ms  {type_name}", millis(*time)));
+        }
+        assert!(updated * 10 > types.len() * 8, "only {updated} types were updated");
+    }
 }

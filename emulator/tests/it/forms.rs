@@ -109,54 +109,58 @@ fn reads_include_defaults() {
     assert_eq!(created(&off, "AWS::Logs::LogGroup", &json!({"LogGroupName": "g"})).1.get("LogGroupClass"), None);
 }
 
-/// Covers every type that has normalization data.
-#[test]
-fn normalized_models_survive_an_update_unchanged() {
-    let client = start(&[("reorder", "on")]);
-    let admin = client.emulator.admin();
-    let types: Vec<String> =
-        serde_json::from_value(client.send("GET", "/_emu/schemas", "", "").json()["types"].clone()).unwrap();
-    let known: String = ["services", "forms"].iter().map(|folder| known(folder)).collect();
-    let mut seen = 0;
-    for type_name in types {
-        let kind = type_name.rsplit("::").next().unwrap();
-        let is_known =
-            admin.type_report(&type_name).unwrap().transforms > 0 || known.contains(&format!("\n  {kind}:\n"));
-        let handlers = admin.handlers(&type_name);
-        if !is_known || !["CREATE", "READ", "UPDATE"].iter().all(|handler| handlers.contains(handler)) {
-            continue;
-        }
-        let desired = admin.generate(&type_name, Size::Maximal).unwrap();
-        let (identifier, read) = created(&client, &type_name, &desired);
-        let response = client.update(&type_name, &identifier, &json!([]));
-        // A patch fails unless it resends required write-only values.
-        if response.status != 200 {
-            assert!(
-                ["required key", "subschema"].iter().any(|text| response.text.contains(text)),
-                "{type_name}: {}",
-                response.text
-            );
-            continue;
-        }
-        assert_eq!(client.finish(&response)["OperationStatus"], "SUCCESS", "{type_name}");
-        let mut after = client.read(&type_name, &identifier);
-        let mut read = read;
-        // Generated values may change.
-        let schema = admin.schema(&type_name).unwrap();
-        for pointer in schema["readOnlyProperties"].as_array().into_iter().flatten().filter_map(Value::as_str) {
-            let name = pointer.split('/').nth(2).unwrap();
-            for model in [&mut after, &mut read] {
-                model.as_object_mut().unwrap().remove(name);
-            }
-        }
-        assert_eq!(after, read, "{type_name}");
-        seen += 1;
-    }
-    assert!(seen * 20 > client.emulator.type_count(), "only {seen} types were tested");
-}
-
 fn known(folder: &str) -> String {
     let folder = format!("{}/data/{folder}", env!("CARGO_MANIFEST_DIR"));
     let files = std::fs::read_dir(folder).unwrap();
     files.map(|file| std::fs::read_to_string(file.unwrap().path()).unwrap()).collect()
+}
+
+mod slow {
+    use super::*;
+
+    /// Covers every type that has normalization data.
+    #[test]
+    fn normalized_models_survive_an_update_unchanged() {
+        let client = start(&[("reorder", "on")]);
+        let admin = client.emulator.admin();
+        let types: Vec<String> =
+            serde_json::from_value(client.send("GET", "/_emu/schemas", "", "").json()["types"].clone()).unwrap();
+        let known: String = ["services", "forms"].iter().map(|folder| known(folder)).collect();
+        let mut seen = 0;
+        for type_name in types {
+            let kind = type_name.rsplit("::").next().unwrap();
+            let is_known =
+                admin.type_report(&type_name).unwrap().transforms > 0 || known.contains(&format!("\n  {kind}:\n"));
+            let handlers = admin.handlers(&type_name);
+            if !is_known || !["CREATE", "READ", "UPDATE"].iter().all(|handler| handlers.contains(handler)) {
+                continue;
+            }
+            let desired = admin.generate(&type_name, Size::Maximal).unwrap();
+            let (identifier, read) = created(&client, &type_name, &desired);
+            let response = client.update(&type_name, &identifier, &json!([]));
+            // A patch fails unless it resends required write-only values.
+            if response.status != 200 {
+                assert!(
+                    ["required key", "subschema"].iter().any(|text| response.text.contains(text)),
+                    "{type_name}: {}",
+                    response.text
+                );
+                continue;
+            }
+            assert_eq!(client.finish(&response)["OperationStatus"], "SUCCESS", "{type_name}");
+            let mut after = client.read(&type_name, &identifier);
+            let mut read = read;
+            // Generated values may change.
+            let schema = admin.schema(&type_name).unwrap();
+            for pointer in schema["readOnlyProperties"].as_array().into_iter().flatten().filter_map(Value::as_str) {
+                let name = pointer.split('/').nth(2).unwrap();
+                for model in [&mut after, &mut read] {
+                    model.as_object_mut().unwrap().remove(name);
+                }
+            }
+            assert_eq!(after, read, "{type_name}");
+            seen += 1;
+        }
+        assert!(seen * 20 > client.emulator.type_count(), "only {seen} types were tested");
+    }
 }

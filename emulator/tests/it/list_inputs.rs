@@ -51,74 +51,6 @@ fn listed_values(schema: &Value, name: &str, value: &Value) -> Vec<Value> {
 }
 
 #[test]
-fn lists_report_missing_inputs_and_filter_by_given_ones() {
-    let (client, schemas) = published();
-    let admin = client.emulator.admin();
-    let (mut requested, mut filtered) = (0, 0);
-    // Types whose filtering cannot be tested, by reason.
-    let (mut no_property, mut only_value, mut stricter) = (Vec::new(), Vec::new(), Vec::new());
-    for schema in &schemas {
-        let type_name = schema["typeName"].as_str().unwrap();
-        let Some(required) = schema["handlers"]["list"]["handlerSchema"]["required"].as_array() else { continue };
-        let names: Vec<&str> = required.iter().filter_map(Value::as_str).collect();
-        if names.is_empty() {
-            continue;
-        }
-        requested += 1;
-        let lines: Vec<String> = names.iter().map(|name| format!("#: required key [{name}] not found")).collect();
-        let expected = rejection(type_name, &lines.join("\n"));
-        for body in [json!({"TypeName": type_name}), json!({"TypeName": type_name, "ResourceModel": "{}"})] {
-            assert_eq!(client.rejected("ListResources", &body), expected);
-        }
-
-        let sample = admin.generate(type_name, Size::Maximal).unwrap();
-        let event = client.create(type_name, &sample);
-        assert_eq!(event["OperationStatus"], "SUCCESS", "{type_name}: {event}");
-        let identifier = event["Identifier"].as_str().unwrap();
-        let model = admin.resources(&ResourceFilter::one(type_name, identifier))[0].model.clone();
-        let is_listed = |desired: &Map<String, Value>| {
-            let body = json!({"TypeName": type_name, "ResourceModel": Value::Object(desired.clone()).to_string()});
-            let response = client.call("ListResources", &body);
-            let found = |all: Value| {
-                all["ResourceDescriptions"].as_array().unwrap().iter().any(|one| one["Identifier"] == identifier)
-            };
-            (response.status == 200).then(|| found(response.json()))
-        };
-        let own: Option<Map<String, Value>> =
-            names.iter().map(|name| Some(((*name).to_owned(), model.get(*name)?.clone()))).collect();
-        let Some(own) = own else {
-            no_property.push(type_name);
-            continue;
-        };
-        let Some(is_found) = is_listed(&own) else {
-            stricter.push(type_name);
-            continue;
-        };
-        assert!(is_found, "{type_name}: {own:?}");
-        let mut is_narrowed = true;
-        for (name, value) in &own {
-            // Find a different valid input.
-            let seen = others(value).into_iter().chain(listed_values(schema, name, value)).find_map(|other| {
-                let mut changed = own.clone();
-                changed.insert(name.clone(), other);
-                is_listed(&changed)
-            });
-            match seen {
-                Some(is_listed) => assert!(!is_listed, "{type_name}: another {name} than {value} finds the same"),
-                None => is_narrowed = false,
-            }
-        }
-        if is_narrowed { filtered += 1 } else { only_value.push(type_name) }
-    }
-    eprintln!("{filtered} of {requested} lists narrowed by each of their inputs");
-    eprintln!("inputs that the resource does not have: {no_property:?}");
-    eprintln!("inputs of a stricter form than the property: {stricter:?}");
-    eprintln!("no other value has the form of the input: {only_value:?}");
-    assert_eq!(filtered + no_property.len() + only_value.len() + stricter.len(), requested);
-    assert!(filtered * 100 > requested * 95, "only {filtered} lists were narrowed: {no_property:?} {only_value:?}");
-}
-
-#[test]
 fn lists_can_require_one_of_several_inputs() {
     let client = Client::start(
         &[json!({
@@ -239,3 +171,75 @@ const MAPPED: [(&str, &str, &str); 7] = [
         "ManagedNotificationConfigurationArn",
     ),
 ];
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn lists_report_missing_inputs_and_filter_by_given_ones() {
+        let (client, schemas) = published();
+        let admin = client.emulator.admin();
+        let (mut requested, mut filtered) = (0, 0);
+        // Types whose filtering cannot be tested, by reason.
+        let (mut no_property, mut only_value, mut stricter) = (Vec::new(), Vec::new(), Vec::new());
+        for schema in &schemas {
+            let type_name = schema["typeName"].as_str().unwrap();
+            let Some(required) = schema["handlers"]["list"]["handlerSchema"]["required"].as_array() else { continue };
+            let names: Vec<&str> = required.iter().filter_map(Value::as_str).collect();
+            if names.is_empty() {
+                continue;
+            }
+            requested += 1;
+            let lines: Vec<String> = names.iter().map(|name| format!("#: required key [{name}] not found")).collect();
+            let expected = rejection(type_name, &lines.join("\n"));
+            for body in [json!({"TypeName": type_name}), json!({"TypeName": type_name, "ResourceModel": "{}"})] {
+                assert_eq!(client.rejected("ListResources", &body), expected);
+            }
+
+            let sample = admin.generate(type_name, Size::Maximal).unwrap();
+            let event = client.create(type_name, &sample);
+            assert_eq!(event["OperationStatus"], "SUCCESS", "{type_name}: {event}");
+            let identifier = event["Identifier"].as_str().unwrap();
+            let model = admin.resources(&ResourceFilter::one(type_name, identifier))[0].model.clone();
+            let is_listed = |desired: &Map<String, Value>| {
+                let body = json!({"TypeName": type_name, "ResourceModel": Value::Object(desired.clone()).to_string()});
+                let response = client.call("ListResources", &body);
+                let found = |all: Value| {
+                    all["ResourceDescriptions"].as_array().unwrap().iter().any(|one| one["Identifier"] == identifier)
+                };
+                (response.status == 200).then(|| found(response.json()))
+            };
+            let own: Option<Map<String, Value>> =
+                names.iter().map(|name| Some(((*name).to_owned(), model.get(*name)?.clone()))).collect();
+            let Some(own) = own else {
+                no_property.push(type_name);
+                continue;
+            };
+            let Some(is_found) = is_listed(&own) else {
+                stricter.push(type_name);
+                continue;
+            };
+            assert!(is_found, "{type_name}: {own:?}");
+            let mut is_narrowed = true;
+            for (name, value) in &own {
+                // Find a different valid input.
+                let seen = others(value).into_iter().chain(listed_values(schema, name, value)).find_map(|other| {
+                    let mut changed = own.clone();
+                    changed.insert(name.clone(), other);
+                    is_listed(&changed)
+                });
+                match seen {
+                    Some(is_listed) => assert!(!is_listed, "{type_name}: another {name} than {value} finds the same"),
+                    None => is_narrowed = false,
+                }
+            }
+            if is_narrowed { filtered += 1 } else { only_value.push(type_name) }
+        }
+        eprintln!("{filtered} of {requested} lists narrowed by each of their inputs");
+        eprintln!("inputs that the resource does not have: {no_property:?}");
+        eprintln!("inputs of a stricter form than the property: {stricter:?}");
+        eprintln!("no other value has the form of the input: {only_value:?}");
+        assert_eq!(filtered + no_property.len() + only_value.len() + stricter.len(), requested);
+        assert!(filtered * 100 > requested * 95, "only {filtered} lists were narrowed: {no_property:?} {only_value:?}");
+    }
+}

@@ -12,36 +12,6 @@ use std::sync::Mutex;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use support::{Client, published};
 
-#[test]
-fn maximal_states_round_trip() {
-    let (client, schemas) = published();
-    let admin = client.emulator.admin();
-    let recursive = schemas.iter().filter(|schema| is_recursive(schema)).count();
-    let schemas: Vec<&Value> = schemas.iter().filter(|schema| support::is_provisionable(schema)).collect();
-    let (next, values) = (AtomicUsize::new(0), AtomicUsize::new(0));
-    let problems = Mutex::new(Vec::new());
-    std::thread::scope(|scope| {
-        for _ in 0..2 {
-            scope.spawn(|| {
-                while let Some(schema) = schemas.get(next.fetch_add(1, Ordering::Relaxed)) {
-                    match run_lifecycle(&client, &admin, schema) {
-                        Ok(count) => {
-                            values.fetch_add(count, Ordering::Relaxed);
-                        }
-                        Err(problem) => problems.lock().unwrap().push(format!("{}: {problem}", schema["typeName"])),
-                    }
-                }
-            });
-        }
-    });
-    let problems = problems.into_inner().unwrap();
-    assert!(problems.is_empty(), "{} of {}:\n{}", problems.len(), schemas.len(), problems.join("\n"));
-    let values = values.into_inner();
-    eprintln!("{} types, {values} values sent, {recursive} recursive types", schemas.len());
-    assert!(values > schemas.len() * 11, "the states are too small: {values} values");
-    assert!(recursive * 1000 >= schemas.len() * 12, "only {recursive} recursive types were tested");
-}
-
 /// Returns the number of values that round-tripped.
 fn run_lifecycle(client: &Client, admin: &Admin, schema: &Value) -> Result<usize, String> {
     let type_name = schema["typeName"].as_str().unwrap();
@@ -133,5 +103,39 @@ fn check_subset(desired: &Value, read: &Value, location: &str) -> Result<usize, 
         }
         _ if desired == read => Ok(1),
         _ => Err(format!("{location} differs")),
+    }
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn maximal_states_round_trip() {
+        let (client, schemas) = published();
+        let admin = client.emulator.admin();
+        let recursive = schemas.iter().filter(|schema| is_recursive(schema)).count();
+        let schemas: Vec<&Value> = schemas.iter().filter(|schema| support::is_provisionable(schema)).collect();
+        let (next, values) = (AtomicUsize::new(0), AtomicUsize::new(0));
+        let problems = Mutex::new(Vec::new());
+        std::thread::scope(|scope| {
+            for _ in 0..2 {
+                scope.spawn(|| {
+                    while let Some(schema) = schemas.get(next.fetch_add(1, Ordering::Relaxed)) {
+                        match run_lifecycle(&client, &admin, schema) {
+                            Ok(count) => {
+                                values.fetch_add(count, Ordering::Relaxed);
+                            }
+                            Err(problem) => problems.lock().unwrap().push(format!("{}: {problem}", schema["typeName"])),
+                        }
+                    }
+                });
+            }
+        });
+        let problems = problems.into_inner().unwrap();
+        assert!(problems.is_empty(), "{} of {}:\n{}", problems.len(), schemas.len(), problems.join("\n"));
+        let values = values.into_inner();
+        eprintln!("{} types, {values} values sent, {recursive} recursive types", schemas.len());
+        assert!(values > schemas.len() * 11, "the states are too small: {values} values");
+        assert!(recursive * 1000 >= schemas.len() * 12, "only {recursive} recursive types were tested");
     }
 }

@@ -13,36 +13,6 @@ use std::collections::BTreeMap;
 /// Each region yields other random values.
 const REGIONS: [&str; 3] = ["us-east-1", "eu-west-1", "ap-southeast-2"];
 
-#[test]
-fn generated_ids_and_arns_are_accepted_by_referring_properties() {
-    let (client, mut schemas) = published();
-    schemas.retain(|schema| schema["handlers"]["create"].is_object());
-    let outputs: Vec<Output> = schemas.iter().flat_map(|schema| outputs(&client, schema)).collect();
-    let (mut references, mut rejected) = (0, BTreeMap::new());
-    for input in schemas.iter().flat_map(inputs) {
-        let (arns, ids): (Vec<&Output>, _) =
-            outputs.iter().filter(|output| input.refers_to(output)).partition(|output| output.arn.is_some());
-        for candidates in [arns, ids].iter().filter(|candidates| !candidates.is_empty()) {
-            references += 1;
-            let pattern = java_pattern::compile(input.pattern()).unwrap();
-            if !candidates.iter().any(|output| output.values.iter().all(|value| input.accepts(&pattern, value))) {
-                let Output { type_name, values, .. } = candidates[0];
-                let value = values.iter().find(|value| !input.accepts(&pattern, value)).unwrap();
-                rejected
-                    .insert(input.label.clone(), format!("{type_name} generates {value}; pattern {}", input.pattern()));
-            }
-        }
-    }
-    let exceptions =
-        include_str!("../fixtures/references/exceptions.tsv").lines().filter_map(|line| Some(line.split_once('\t')?.0));
-    let unused: Vec<&str> = exceptions.filter(|label| rejected.remove(*label).is_none()).collect();
-    let missing = rejected.iter().map(|(input, cause)| format!("add a template to data/services for {input}: {cause}"));
-    let stale: Vec<String> =
-        missing.chain(unused.iter().map(|input| format!("remove {input} from exceptions.tsv"))).collect();
-    assert_few_stale(&stale, references);
-    assert!(references * 10 > schemas.len() * 8, "found only {references} references");
-}
-
 /// A read-only property that holds the id or ARN of its own resource.
 struct Output<'s> {
     type_name: &'s str,
@@ -189,4 +159,42 @@ fn split_suffix(name: &str) -> Option<(String, &'static str)> {
 fn lowercase_parts(type_name: &str) -> (String, String) {
     let mut parts = type_name.split("::").skip(1).map(str::to_lowercase);
     (parts.next().unwrap(), parts.next().unwrap())
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn generated_ids_and_arns_are_accepted_by_referring_properties() {
+        let (client, mut schemas) = published();
+        schemas.retain(|schema| schema["handlers"]["create"].is_object());
+        let outputs: Vec<Output> = schemas.iter().flat_map(|schema| outputs(&client, schema)).collect();
+        let (mut references, mut rejected) = (0, BTreeMap::new());
+        for input in schemas.iter().flat_map(inputs) {
+            let (arns, ids): (Vec<&Output>, _) =
+                outputs.iter().filter(|output| input.refers_to(output)).partition(|output| output.arn.is_some());
+            for candidates in [arns, ids].iter().filter(|candidates| !candidates.is_empty()) {
+                references += 1;
+                let pattern = java_pattern::compile(input.pattern()).unwrap();
+                if !candidates.iter().any(|output| output.values.iter().all(|value| input.accepts(&pattern, value))) {
+                    let Output { type_name, values, .. } = candidates[0];
+                    let value = values.iter().find(|value| !input.accepts(&pattern, value)).unwrap();
+                    rejected.insert(
+                        input.label.clone(),
+                        format!("{type_name} generates {value}; pattern {}", input.pattern()),
+                    );
+                }
+            }
+        }
+        let exceptions = include_str!("../fixtures/references/exceptions.tsv")
+            .lines()
+            .filter_map(|line| Some(line.split_once('\t')?.0));
+        let unused: Vec<&str> = exceptions.filter(|label| rejected.remove(*label).is_none()).collect();
+        let missing =
+            rejected.iter().map(|(input, cause)| format!("add a template to data/services for {input}: {cause}"));
+        let stale: Vec<String> =
+            missing.chain(unused.iter().map(|input| format!("remove {input} from exceptions.tsv"))).collect();
+        assert_few_stale(&stale, references);
+        assert!(references * 10 > schemas.len() * 8, "found only {references} references");
+    }
 }

@@ -16,7 +16,7 @@ use crate::support::samples;
 use samples::samples_of;
 
 #[test]
-fn invariant_5_conversion_round_trips_for_every_type() {
+fn conversion_round_trips_for_every_type() {
     let mut samples = 0;
     for resource in generated::resources() {
         for sample in samples_of(resource, |_| true) {

@@ -219,7 +219,7 @@ fn present(value: &Value, path: &PropertyPath) -> bool {
 /// A mutated request may fail only as a caller error.
 #[test]
 #[ignore = "needs FACTS=DIR"]
-fn invariant_11_mutated_requests_cause_no_internal_error() {
+fn mutated_requests_cause_no_internal_error() {
     const ODD: [&str; 12] = [
         "null",
         "true",

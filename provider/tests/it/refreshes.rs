@@ -276,39 +276,43 @@ fn mutate(document: &mut Json, rng: &mut Random) {
     }
 }
 
-#[test]
-fn report_names_every_resource_that_behaves_differently() {
-    let lock = |code: &str, depth: f64, mode: &str| json!({"code": code, "depth": depth, "mode": mode});
-    let inputs = [
-        json!({"size": 1}),
-        json!({"name": "a", "size": 3, "note": "a", "lock": {"code": "a"}, "animals": ["owl", "wolf"], "policy": {"A": 1}}),
-        json!({"name": "Den", "size": 4, "note": "A", "lock": lock("bcd", 1.5, "SHUT"), "animals": ["wolf", "owl", "owl"]}),
-        json!({"size": 20, "spares": [lock("a", 3.0, "AJAR")], "tags": [{"key": "a"}], "extra": "a"}),
-        json!({"size": 2, "spares": [lock("a", 1.0, "OPEN")], "tags": [{"key": "a", "value": "bcd"}]}),
-    ];
-    let (mut different, mut harmful) = (0, 0);
-    for seed in 0..300 {
-        let (rng, mut document) = (&mut Random::new(seed), cage());
-        // The second refresh starts from a state that already preserves something.
-        let mut old = Version::release(&document);
-        for _ in 0..2 {
-            (0..=rng.below(2)).for_each(|_| mutate(&mut document, rng));
-            let new = old.refresh(Some(&document));
-            let (review, before, after) = (old.review(&new), old.observe(&inputs), new.observe(&inputs));
-            let risks = [review.lines(Impact::Breaking), review.deployment_lines()].concat();
-            let context = || format!("seed {seed}:\n{}\n{document}\n{}", old.document, review.markdown());
-            if before != after {
-                let names_cage =
-                    |line: &String| line.strip_prefix(CAGE).is_some_and(|rest| rest.starts_with(['.', ':']));
-                assert!(risks.iter().chain(&review.lines(Impact::Compatible)).any(names_cage), "{}", context());
-                different += 1;
+mod slow {
+    use super::*;
+
+    #[test]
+    fn report_names_every_resource_that_behaves_differently() {
+        let lock = |code: &str, depth: f64, mode: &str| json!({"code": code, "depth": depth, "mode": mode});
+        let inputs = [
+            json!({"size": 1}),
+            json!({"name": "a", "size": 3, "note": "a", "lock": {"code": "a"}, "animals": ["owl", "wolf"], "policy": {"A": 1}}),
+            json!({"name": "Den", "size": 4, "note": "A", "lock": lock("bcd", 1.5, "SHUT"), "animals": ["wolf", "owl", "owl"]}),
+            json!({"size": 20, "spares": [lock("a", 3.0, "AJAR")], "tags": [{"key": "a"}], "extra": "a"}),
+            json!({"size": 2, "spares": [lock("a", 1.0, "OPEN")], "tags": [{"key": "a", "value": "bcd"}]}),
+        ];
+        let (mut different, mut harmful) = (0, 0);
+        for seed in 0..300 {
+            let (rng, mut document) = (&mut Random::new(seed), cage());
+            // The second refresh starts from a state that already preserves something.
+            let mut old = Version::release(&document);
+            for _ in 0..2 {
+                (0..=rng.below(2)).for_each(|_| mutate(&mut document, rng));
+                let new = old.refresh(Some(&document));
+                let (review, before, after) = (old.review(&new), old.observe(&inputs), new.observe(&inputs));
+                let risks = [review.lines(Impact::Breaking), review.deployment_lines()].concat();
+                let context = || format!("seed {seed}:\n{}\n{document}\n{}", old.document, review.markdown());
+                if before != after {
+                    let names_cage =
+                        |line: &String| line.strip_prefix(CAGE).is_some_and(|rest| rest.starts_with(['.', ':']));
+                    assert!(risks.iter().chain(&review.lines(Impact::Compatible)).any(names_cage), "{}", context());
+                    different += 1;
+                }
+                if let Some(pair) = before.iter().zip(&after).find(|(old, new)| old.is_harmless && !new.is_harmless) {
+                    assert!(!risks.is_empty(), "{pair:?} is listed as compatible; {}", context());
+                    harmful += 1;
+                }
+                old = new;
             }
-            if let Some(pair) = before.iter().zip(&after).find(|(old, new)| old.is_harmless && !new.is_harmless) {
-                assert!(!risks.is_empty(), "{pair:?} is listed as compatible; {}", context());
-                harmful += 1;
-            }
-            old = new;
         }
+        assert!(different > 300 && harmful > 150, "{different} refreshes changed something, {harmful} for the worse");
     }
-    assert!(different > 300 && harmful > 150, "{different} refreshes changed something, {harmful} for the worse");
 }

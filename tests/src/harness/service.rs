@@ -46,7 +46,7 @@ pub fn grpc_python() -> PathBuf {
     python_of("replay")
 }
 
-/// The interpreter with the requirements of `examples/python`, the published SDK among them, that `make test` installs.
+/// The interpreter with the requirements of `examples/python`, the published SDK among them, that `make test-slow` installs.
 pub fn published_sdk_python() -> PathBuf {
     python_of("published-sdk")
 }

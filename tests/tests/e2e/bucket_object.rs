@@ -12,12 +12,12 @@ use value::json::{ASSET_SIGNATURE, SIGNATURE_KEY};
 
 use crate::support::{ARCHIVE_SIGNATURE, Lifecycle, Provider, REGION, Recorded};
 
-mod engine;
 mod interruptions;
 mod lifecycle;
 pub mod relay;
 mod retries;
 mod sites;
+mod slow;
 mod sources;
 
 const TOKEN: &str = "s3:BucketObject";

@@ -225,20 +225,24 @@ fn doctor_fails_on_a_missing_stack_or_an_unreachable_endpoint() {
     assert!(!report.contains("hidden"), "{report}");
 }
 
-#[test]
-fn release_archives_deploy_the_published_sdk_and_serve_a_download_url() {
-    let dist = tempfile::tempdir().unwrap();
-    let script = |name: &str| Command::new(repository().join("scripts").join(name));
-    // Compressing the development binaries would take a third of this test's time.
-    let mut pack = script("dist.py");
-    pack.arg("--level=0").arg(built(PLUGIN).unwrap().parent().unwrap()).arg(dist.path());
-    // Development binaries are linked as those of a build with RUSTFLAGS are.
-    if cfg!(target_os = "linux") {
-        assert_contains(&output(&mut pack, 1), &["is linked dynamically", "unset RUSTFLAGS"]);
-        assert_eq!(fs::read_dir(&dist).unwrap().count(), 0);
+mod slow {
+    use super::*;
+
+    #[test]
+    fn release_archives_deploy_the_published_sdk_and_serve_a_download_url() {
+        let dist = tempfile::tempdir().unwrap();
+        let script = |name: &str| Command::new(repository().join("scripts").join(name));
+        // Compressing the development binaries would take a third of this test's time.
+        let mut pack = script("dist.py");
+        pack.arg("--level=0").arg(built(PLUGIN).unwrap().parent().unwrap()).arg(dist.path());
+        // Development binaries are linked as those of a build with RUSTFLAGS are.
+        if cfg!(target_os = "linux") {
+            assert_contains(&output(&mut pack, 1), &["is linked dynamically", "unset RUSTFLAGS"]);
+            assert_eq!(fs::read_dir(&dist).unwrap().count(), 0);
+        }
+        output(pack.arg("--allow-dynamic"), 0);
+        let mut check = script("check-install.sh");
+        check.arg("archive").arg(dist.path()).env("SDK_PYTHON", tests::harness::service::published_sdk_python());
+        assert_contains(&output(&mut check, 0), &["check-install: passed"]);
     }
-    output(pack.arg("--allow-dynamic"), 0);
-    let mut check = script("check-install.sh");
-    check.arg("archive").arg(dist.path()).env("SDK_PYTHON", tests::harness::service::published_sdk_python());
-    assert_contains(&output(&mut check, 0), &["check-install: passed"]);
 }

@@ -10,7 +10,7 @@ use tests::harness::endpoint::{Endpoint, Reply};
 use crate::support::{Lifecycle, Provider, Recorded, assert_error, secret};
 
 mod recovery;
-mod sequences;
+mod slow;
 
 const TOKEN: &str = "cloudformation:CustomResourceEmulator";
 

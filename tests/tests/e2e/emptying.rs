@@ -149,33 +149,6 @@ async fn bucket_of_another_account_or_endpoint_is_not_emptied() {
 }
 
 #[tokio::test]
-async fn versions_markers_and_uploads_go_on_ministack_but_locked_versions_stay() {
-    let Some(mock) = Ministack::start().unwrap() else { return };
-    let bucket = Bucket { endpoint: mock.url().to_owned() };
-    bucket.send("PUT", "", &[("x-amz-bucket-object-lock-enabled", "true")], b"").unwrap();
-    for key in ["a%20b%2B%26%3C", "many", "z/%C3%BC"] {
-        (0..if key == "many" { 1_010 } else { 2 }).for_each(|_| bucket.put(key, "x"));
-        bucket.delete(key);
-        bucket.send("POST", &format!("{key}?uploads"), &[], b"").unwrap();
-    }
-    let it = Deployed::with_settings(true, json!({"endpoints": {"s3": mock.url()}})).await;
-    it.fail_once("GeneralServiceException", NOT_EMPTY);
-    it.lifecycle.delete(&it.recorded).await.unwrap();
-    assert_eq!((bucket.list("versions"), bucket.list("uploads")), (vec![], vec![]));
-
-    let lock = [
-        ("x-amz-object-lock-mode", "GOVERNANCE"),
-        ("x-amz-object-lock-retain-until-date", "2099-01-01T00:00:00Z"),
-        ("content-md5", "1B2M2Y8AsgTpgAmY7PhCfg=="),
-    ];
-    bucket.send("PUT", "locked", &lock, b"").unwrap();
-    let recorded = it.lifecycle.create(&inputs(true)).await.unwrap();
-    it.fail_once("GeneralServiceException", NOT_EMPTY);
-    assert_error(it.lifecycle.delete(&recorded).await, "Object Lock protects this version");
-    assert_eq!(bucket.list("versions"), ["locked"]);
-}
-
-#[tokio::test]
 async fn repository_with_images_is_deleted_only_with_empty_on_delete() {
     let flags = ["--profile", "realistic", "--time-scale", "0", "--throttle", "off", "--seed", "1"];
     let cloud = Cloud::start_binary(&built("cloudcontrol-emulator").unwrap(), &flags).unwrap();
@@ -193,21 +166,57 @@ async fn repository_with_images_is_deleted_only_with_empty_on_delete() {
     assert_eq!(cloud.all_resources().unwrap(), []);
 }
 
-#[tokio::test]
-async fn repository_with_images_is_deleted_on_ministack() {
-    let Some(mock) = Ministack::start().unwrap() else { return };
-    let call = |action: &str, request: Json| {
-        let post =
-            ureq::post(mock.url()).header("x-amz-target", format!("AmazonEC2ContainerRegistry_V20150921.{action}"));
-        let authorization = format!("AWS4-HMAC-SHA256 Credential=test/20300101/{REGION}/ecr/aws4_request");
-        post.header("authorization", authorization).send_json(request).unwrap().body_mut().read_json::<Json>().unwrap()
-    };
-    call("CreateRepository", json!({"repositoryName": "app"}));
-    call("PutImage", json!({"repositoryName": "app", "imageManifest": "{}", "imageTag": "v1"}));
-    let it = Deployed::with_settings(false, json!({"endpoints": {"ecr": mock.url()}})).await;
-    let repository = it.provider.resource("ecr:Repository");
-    let created = repository.create(&json!({"repositoryName": "app", "emptyOnDelete": true})).await.unwrap();
-    it.fail_once("GeneralServiceException", "The repository cannot be deleted because it still contains images");
-    repository.delete(&created).await.unwrap();
-    assert_eq!(call("DescribeRepositories", json!({}))["repositories"], json!([]));
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    async fn versions_markers_and_uploads_go_on_ministack_but_locked_versions_stay() {
+        let Some(mock) = Ministack::start().unwrap() else { return };
+        let bucket = Bucket { endpoint: mock.url().to_owned() };
+        bucket.send("PUT", "", &[("x-amz-bucket-object-lock-enabled", "true")], b"").unwrap();
+        for key in ["a%20b%2B%26%3C", "many", "z/%C3%BC"] {
+            (0..if key == "many" { 1_010 } else { 2 }).for_each(|_| bucket.put(key, "x"));
+            bucket.delete(key);
+            bucket.send("POST", &format!("{key}?uploads"), &[], b"").unwrap();
+        }
+        let it = Deployed::with_settings(true, json!({"endpoints": {"s3": mock.url()}})).await;
+        it.fail_once("GeneralServiceException", NOT_EMPTY);
+        it.lifecycle.delete(&it.recorded).await.unwrap();
+        assert_eq!((bucket.list("versions"), bucket.list("uploads")), (vec![], vec![]));
+
+        let lock = [
+            ("x-amz-object-lock-mode", "GOVERNANCE"),
+            ("x-amz-object-lock-retain-until-date", "2099-01-01T00:00:00Z"),
+            ("content-md5", "1B2M2Y8AsgTpgAmY7PhCfg=="),
+        ];
+        bucket.send("PUT", "locked", &lock, b"").unwrap();
+        let recorded = it.lifecycle.create(&inputs(true)).await.unwrap();
+        it.fail_once("GeneralServiceException", NOT_EMPTY);
+        assert_error(it.lifecycle.delete(&recorded).await, "Object Lock protects this version");
+        assert_eq!(bucket.list("versions"), ["locked"]);
+    }
+
+    #[tokio::test]
+    async fn repository_with_images_is_deleted_on_ministack() {
+        let Some(mock) = Ministack::start().unwrap() else { return };
+        let call = |action: &str, request: Json| {
+            let post =
+                ureq::post(mock.url()).header("x-amz-target", format!("AmazonEC2ContainerRegistry_V20150921.{action}"));
+            let authorization = format!("AWS4-HMAC-SHA256 Credential=test/20300101/{REGION}/ecr/aws4_request");
+            post.header("authorization", authorization)
+                .send_json(request)
+                .unwrap()
+                .body_mut()
+                .read_json::<Json>()
+                .unwrap()
+        };
+        call("CreateRepository", json!({"repositoryName": "app"}));
+        call("PutImage", json!({"repositoryName": "app", "imageManifest": "{}", "imageTag": "v1"}));
+        let it = Deployed::with_settings(false, json!({"endpoints": {"ecr": mock.url()}})).await;
+        let repository = it.provider.resource("ecr:Repository");
+        let created = repository.create(&json!({"repositoryName": "app", "emptyOnDelete": true})).await.unwrap();
+        it.fail_once("GeneralServiceException", "The repository cannot be deleted because it still contains images");
+        repository.delete(&created).await.unwrap();
+        assert_eq!(call("DescribeRepositories", json!({}))["repositories"], json!([]));
+    }
 }

@@ -115,16 +115,24 @@ fn serverless_api_example_builds_its_url() {
     assert!(run_yaml("serverless-api")["url"].as_str().unwrap().ends_with(".execute-api.eu-west-1.amazonaws.com"));
 }
 
-#[test]
-fn python_example_runs_on_the_published_sdk() {
-    let outputs = run_inline("python", &["main.py"], "", r#""$PYTHON" main.py"#);
-    assert_eq!((&outputs["location"], &outputs["visibilityTimeout"]), (&json!("123456789012/eu-west-1"), &json!(60)));
-    assert!(outputs["queueUrl"].as_str().unwrap().contains("/orders-"));
-}
+mod slow {
+    use super::*;
 
-#[test]
-fn typescript_example_runs_on_the_published_sdk() {
-    let files = ["main.ts", "package.json", "package-lock.json", "tsconfig.json"];
-    let outputs = run_inline("typescript", &files, "npm ci --ignore-scripts --no-audit; npm run build", "npm start --");
-    assert_eq!(outputs["blocks"], json!(["10.30.0.0/24", "10.30.1.0/24", "10.30.2.0/24"]));
+    #[test]
+    fn python_example_runs_on_the_published_sdk() {
+        let outputs = run_inline("python", &["main.py"], "", r#""$PYTHON" main.py"#);
+        assert_eq!(
+            (&outputs["location"], &outputs["visibilityTimeout"]),
+            (&json!("123456789012/eu-west-1"), &json!(60))
+        );
+        assert!(outputs["queueUrl"].as_str().unwrap().contains("/orders-"));
+    }
+
+    #[test]
+    fn typescript_example_runs_on_the_published_sdk() {
+        let files = ["main.ts", "package.json", "package-lock.json", "tsconfig.json"];
+        let outputs =
+            run_inline("typescript", &files, "npm ci --ignore-scripts --no-audit; npm run build", "npm start --");
+        assert_eq!(outputs["blocks"], json!(["10.30.0.0/24", "10.30.1.0/24", "10.30.2.0/24"]));
+    }
 }

@@ -33,81 +33,6 @@ fn required_arguments(inputs: &Json) -> Json {
 }
 
 #[tokio::test]
-async fn every_function_and_resource_of_the_package_has_a_working_handler() {
-    let package: Json = serde_json::from_slice(&zstd::decode_all(generated::PACKAGE_SCHEMA_ZST).unwrap()).unwrap();
-    // Responds with a model that has every property of the requested type.
-    let cloud_control = Endpoint::scripted(|_, body| {
-        let request: Json = serde_json::from_str(body).unwrap();
-        let resource = generated::resource_by_cfn(request["TypeName"].as_str().unwrap()).unwrap();
-        let model: Json = resource.properties().iter().map(|property| (property.cfn_name(), "a")).collect();
-        let description = json!({"Identifier": "a", "Properties": model.to_string()});
-        json_response(200, &json!({"ResourceDescription": description, "ResourceDescriptions": [description]}))
-    })
-    .unwrap();
-    let (cloud, provider) = Provider::on_emulator(json!({"endpoints": {"cloudcontrol": cloud_control.url()}})).await;
-    put_parameter(&cloud, "a", "String", "value");
-    put_parameter(&cloud, "list", "StringList", "a,b");
-    ureq::put(format!("{}/_emu/exports?account={ACCOUNT}&region={REGION}", cloud.url()))
-        .send_json(json!({"a": "value"}))
-        .unwrap();
-
-    cloud.create_resource(REGION, "AWS::SecretsManager::Secret", &json!({"Name": "a", "SecretString": "a"})).unwrap();
-
-    for (token, function) in package["functions"].as_object().unwrap() {
-        let name = token.strip_prefix("aws-native:").unwrap();
-        let arguments = match name {
-            "index:cidr" => json!({"ipBlock": "10.0.0.0/8", "count": 1, "cidrBits": 8}),
-            "index:getSsmParameterList" => json!({"name": "list"}),
-            "index:listFiles" => json!({"path": "src"}),
-            "ec2:getAmi" => json!({"owners": ["amazon"], "mostRecent": true}),
-            "cloudcontrol:findResources" => json!({"type": "AWS::S3::Bucket"}),
-            "cloudcontrol:getPermissions" => json!({"types": ["AWS::S3::Bucket"]}),
-            _ => required_arguments(&function["inputs"]),
-        };
-        let result = provider.invoke(name, arguments).await.unwrap_or_else(|error| panic!("{token}: {error}"));
-        for output in function["outputs"]["properties"].as_object().unwrap().keys() {
-            assert!(!result[output].is_null(), "{token} did not return {output}");
-        }
-    }
-    for (token, resource) in package["resources"].as_object().unwrap() {
-        // These only keep classes in the SDKs.
-        if ["aws-native:cloudformation:UntypedUnionArms", "aws-native:dynamodb:UntypedUnionArms"]
-            .contains(&token.as_str())
-        {
-            continue;
-        }
-        let required = resource["requiredInputs"].as_array().into_iter().flatten();
-        let mut inputs: Json = required.map(|name| (name.as_str().unwrap(), unknown())).collect();
-        if token == "aws-native:s3:BucketObject" {
-            // The schema cannot require it, because an import does not return it.
-            inputs["source"] = unknown();
-        }
-        // These names are optional in the SDKs, but no generated one is valid.
-        match token.as_str() {
-            "aws-native:amplify:Domain" => inputs["domainName"] = unknown(),
-            "aws-native:cognito:Terms" => inputs["termsName"] = unknown(),
-            "aws-native:servicediscovery:PublicDnsNamespace" => inputs["name"] = unknown(),
-            _ => {}
-        }
-        let checked = provider.resource(token.strip_prefix("aws-native:").unwrap()).check(&json!({}), &inputs).await;
-        let preview = protocol::pulumirpc::CreateRequest {
-            urn: format!("urn:pulumi:dev::shop::{token}::thing"),
-            properties: Some(tests::harness::provider::structure(
-                &checked.unwrap_or_else(|error| panic!("{token}: {error}")),
-            )),
-            preview: true,
-            ..Default::default()
-        };
-        provider.client().create(preview).await.unwrap_or_else(|error| panic!("{token}: {error}"));
-        if let Some(list_inputs) = resource.get("listInputs") {
-            let page =
-                crate::list::page(&provider, crate::list::request(token, &required_arguments(list_inputs))).await;
-            assert_eq!(page.unwrap_or_else(|error| panic!("{token}: {error}")).0, ["a"]);
-        }
-    }
-}
-
-#[tokio::test]
 async fn location_functions_follow_the_region() {
     let (_cloud, provider) = Provider::on_emulator(json!({"region": "cn-north-1"})).await;
     for (function, expected) in [
@@ -277,4 +202,87 @@ async fn get_permissions_knows_hand_written_resources_functions_and_force_destro
     }
     let search = provider.invoke("cloudcontrol:findResources", json!({"type": "aws-native:s3:BucketObject"})).await;
     assert_error(search, "is not a Cloud Control type");
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    async fn every_function_and_resource_of_the_package_has_a_working_handler() {
+        let package: Json = serde_json::from_slice(&zstd::decode_all(generated::PACKAGE_SCHEMA_ZST).unwrap()).unwrap();
+        // Responds with a model that has every property of the requested type.
+        let cloud_control = Endpoint::scripted(|_, body| {
+            let request: Json = serde_json::from_str(body).unwrap();
+            let resource = generated::resource_by_cfn(request["TypeName"].as_str().unwrap()).unwrap();
+            let model: Json = resource.properties().iter().map(|property| (property.cfn_name(), "a")).collect();
+            let description = json!({"Identifier": "a", "Properties": model.to_string()});
+            json_response(200, &json!({"ResourceDescription": description, "ResourceDescriptions": [description]}))
+        })
+        .unwrap();
+        let (cloud, provider) =
+            Provider::on_emulator(json!({"endpoints": {"cloudcontrol": cloud_control.url()}})).await;
+        put_parameter(&cloud, "a", "String", "value");
+        put_parameter(&cloud, "list", "StringList", "a,b");
+        ureq::put(format!("{}/_emu/exports?account={ACCOUNT}&region={REGION}", cloud.url()))
+            .send_json(json!({"a": "value"}))
+            .unwrap();
+
+        cloud
+            .create_resource(REGION, "AWS::SecretsManager::Secret", &json!({"Name": "a", "SecretString": "a"}))
+            .unwrap();
+
+        for (token, function) in package["functions"].as_object().unwrap() {
+            let name = token.strip_prefix("aws-native:").unwrap();
+            let arguments = match name {
+                "index:cidr" => json!({"ipBlock": "10.0.0.0/8", "count": 1, "cidrBits": 8}),
+                "index:getSsmParameterList" => json!({"name": "list"}),
+                "index:listFiles" => json!({"path": "src"}),
+                "ec2:getAmi" => json!({"owners": ["amazon"], "mostRecent": true}),
+                "cloudcontrol:findResources" => json!({"type": "AWS::S3::Bucket"}),
+                "cloudcontrol:getPermissions" => json!({"types": ["AWS::S3::Bucket"]}),
+                _ => required_arguments(&function["inputs"]),
+            };
+            let result = provider.invoke(name, arguments).await.unwrap_or_else(|error| panic!("{token}: {error}"));
+            for output in function["outputs"]["properties"].as_object().unwrap().keys() {
+                assert!(!result[output].is_null(), "{token} did not return {output}");
+            }
+        }
+        for (token, resource) in package["resources"].as_object().unwrap() {
+            // These only keep classes in the SDKs.
+            if ["aws-native:cloudformation:UntypedUnionArms", "aws-native:dynamodb:UntypedUnionArms"]
+                .contains(&token.as_str())
+            {
+                continue;
+            }
+            let required = resource["requiredInputs"].as_array().into_iter().flatten();
+            let mut inputs: Json = required.map(|name| (name.as_str().unwrap(), unknown())).collect();
+            if token == "aws-native:s3:BucketObject" {
+                // The schema cannot require it, because an import does not return it.
+                inputs["source"] = unknown();
+            }
+            // These names are optional in the SDKs, but no generated one is valid.
+            match token.as_str() {
+                "aws-native:amplify:Domain" => inputs["domainName"] = unknown(),
+                "aws-native:cognito:Terms" => inputs["termsName"] = unknown(),
+                "aws-native:servicediscovery:PublicDnsNamespace" => inputs["name"] = unknown(),
+                _ => {}
+            }
+            let checked =
+                provider.resource(token.strip_prefix("aws-native:").unwrap()).check(&json!({}), &inputs).await;
+            let preview = protocol::pulumirpc::CreateRequest {
+                urn: format!("urn:pulumi:dev::shop::{token}::thing"),
+                properties: Some(tests::harness::provider::structure(
+                    &checked.unwrap_or_else(|error| panic!("{token}: {error}")),
+                )),
+                preview: true,
+                ..Default::default()
+            };
+            provider.client().create(preview).await.unwrap_or_else(|error| panic!("{token}: {error}"));
+            if let Some(list_inputs) = resource.get("listInputs") {
+                let page =
+                    crate::list::page(&provider, crate::list::request(token, &required_arguments(list_inputs))).await;
+                assert_eq!(page.unwrap_or_else(|error| panic!("{token}: {error}")).0, ["a"]);
+            }
+        }
+    }
 }

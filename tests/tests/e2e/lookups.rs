@@ -72,30 +72,6 @@ async fn lookups_on_the_emulator_keep_secrets_out_of_the_log() {
     assert!(log.contains("getSecretVersion") && !log.contains("hunter22"), "{log}");
 }
 
-#[tokio::test]
-async fn lookups_on_ministack() {
-    let Some(mock) = Ministack::start().unwrap() else { return };
-    let provider = Provider::start_with(mock.url(), json!({}), &[]).await;
-    let call = |action: &str, request: Json| {
-        let authorization = format!("AWS4-HMAC-SHA256 Credential=test/20300101/{REGION}/secretsmanager/aws4_request");
-        let post = ureq::post(mock.url()).header("authorization", authorization);
-        post.header("x-amz-target", format!("secretsmanager.{action}")).send_json(request).unwrap();
-    };
-    call("CreateSecret", json!({"Name": "db", "SecretString": "first"}));
-    call("PutSecretValue", json!({"SecretId": "db", "SecretString": DOCUMENT}));
-    call("CreateSecret", json!({"Name": "binary", "SecretBinary": "AAH/"}));
-    check_images(&provider).await;
-    check_default_vpc(&provider).await;
-    check_secret(&provider).await;
-    check_login(&provider).await;
-    for (arguments, result, value) in [
-        (json!({"secretId": "db", "versionStage": "AWSPREVIOUS"}), "secretString", "first"),
-        (json!({"secretId": "binary"}), "secretBinary", "AAH/"),
-    ] {
-        assert_eq!(provider.invoke("secretsmanager:getSecretVersion", arguments).await.unwrap()[result], secret(value));
-    }
-}
-
 fn xml(status: u16, body: &str) -> Reply {
     Reply::Says(status, "text/xml", format!("<Response>{body}</Response>"))
 }
@@ -169,5 +145,37 @@ async fn folder_listing_is_sorted_and_a_missing_folder_is_an_error() {
     assert_eq!(list(json!(folder.path())).await.unwrap()["files"], json!([".well-known/id", "b.html", "b/ü x.css"]));
     for path in [json!(folder.path().join("none")), json!(folder.path().join("b.html")), json!("")] {
         assert_error(list(path).await, "is not a folder");
+    }
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    async fn lookups_on_ministack() {
+        let Some(mock) = Ministack::start().unwrap() else { return };
+        let provider = Provider::start_with(mock.url(), json!({}), &[]).await;
+        let call = |action: &str, request: Json| {
+            let authorization =
+                format!("AWS4-HMAC-SHA256 Credential=test/20300101/{REGION}/secretsmanager/aws4_request");
+            let post = ureq::post(mock.url()).header("authorization", authorization);
+            post.header("x-amz-target", format!("secretsmanager.{action}")).send_json(request).unwrap();
+        };
+        call("CreateSecret", json!({"Name": "db", "SecretString": "first"}));
+        call("PutSecretValue", json!({"SecretId": "db", "SecretString": DOCUMENT}));
+        call("CreateSecret", json!({"Name": "binary", "SecretBinary": "AAH/"}));
+        check_images(&provider).await;
+        check_default_vpc(&provider).await;
+        check_secret(&provider).await;
+        check_login(&provider).await;
+        for (arguments, result, value) in [
+            (json!({"secretId": "db", "versionStage": "AWSPREVIOUS"}), "secretString", "first"),
+            (json!({"secretId": "binary"}), "secretBinary", "AAH/"),
+        ] {
+            assert_eq!(
+                provider.invoke("secretsmanager:getSecretVersion", arguments).await.unwrap()[result],
+                secret(value)
+            );
+        }
     }
 }

@@ -6,22 +6,6 @@ use tests::harness::binaries::{built, tools};
 use tests::harness::sandbox::Sandbox;
 
 #[test]
-fn the_cli_binds_every_resource_type_and_function() {
-    let folder = tempfile::tempdir().unwrap();
-    let schema = folder.path().join("schema.json");
-    let export = Command::new(built("pulumi-gen-aws-native").unwrap()).args(["export", "schema"]).output().unwrap();
-    assert!(export.status.success(), "{}", String::from_utf8_lossy(&export.stderr));
-    std::fs::write(&schema, &export.stdout).unwrap();
-    let check = Command::new(tools().unwrap().join("pulumi"))
-        .args(["schema", "check", "--allow-dangling-references"])
-        .arg(&schema)
-        .env("PULUMI_HOME", folder.path())
-        .output()
-        .unwrap();
-    assert!(check.status.success(), "{}", String::from_utf8_lossy(&check.stderr));
-}
-
-#[test]
 fn misspelled_property_fails_type_checking() {
     let sandbox = Sandbox::new("first-steps", &tests::harness::endpoint::closed_url().unwrap()).unwrap();
     let program = sandbox.program().join("Pulumi.yaml");
@@ -32,4 +16,24 @@ fn misspelled_property_fails_type_checking() {
     let output = sandbox.run(&["preview"]).unwrap();
     assert!(!output.ok);
     assert!(format!("{}{}", output.out, output.err).contains("visibilityTimeoot"), "{}\n{}", output.out, output.err);
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn the_cli_binds_every_resource_type_and_function() {
+        let folder = tempfile::tempdir().unwrap();
+        let schema = folder.path().join("schema.json");
+        let export = Command::new(built("pulumi-gen-aws-native").unwrap()).args(["export", "schema"]).output().unwrap();
+        assert!(export.status.success(), "{}", String::from_utf8_lossy(&export.stderr));
+        std::fs::write(&schema, &export.stdout).unwrap();
+        let check = Command::new(tools().unwrap().join("pulumi"))
+            .args(["schema", "check", "--allow-dangling-references"])
+            .arg(&schema)
+            .env("PULUMI_HOME", folder.path())
+            .output()
+            .unwrap();
+        assert!(check.status.success(), "{}", String::from_utf8_lossy(&check.stderr));
+    }
 }

@@ -11,25 +11,6 @@ use tests::scenarios::scale::{Side, measure, table};
 
 use crate::support;
 
-#[test]
-fn a_hundred_resources_at_once_are_created_changed_and_destroyed() {
-    let binary = built("pulumi-resource-aws-native").unwrap();
-    let side = Side { version: env!("CARGO_PKG_VERSION").to_owned(), binary };
-    let costs = measure(&side, 100, "test", 1).unwrap();
-    assert!(costs.iter().all(|(_, cost)| cost.cpu > 0.0 && cost.peak > 0.0));
-    eprintln!("{}", table(100, &[costs]));
-}
-
-#[test]
-fn rate_limited_refresh_reads_each_resource_once() {
-    let providers = [built("pulumi-resource-aws-native").unwrap()];
-    let rows = Scenario::RateLimit(200).compare(&built("null-provider").unwrap(), &providers).unwrap();
-    let (run, table) = (&rows[0].providers[0], report::table(&rows));
-    assert_eq!(run.requests - run.throttled, 200, "{table}");
-    let chart = report::chart(&rows);
-    assert!(chart.contains(">refresh, 200 under a rate limit<") && !chart.contains("Go provider"), "{chart}");
-}
-
 /// The share of throttled requests depends on the machine, so the provider's unit tests check it on a virtual clock.
 /// This shows that the limiter sees AWS's responses and delays reads, by a bound that a slow machine cannot break.
 #[tokio::test]
@@ -66,4 +47,27 @@ async fn call_benchmark_measures_each_provider() {
     }
     let costs = Provider::check_and_diff_in_turns(&mut providers, 260).await.unwrap();
     assert_eq!(costs.concat().into_iter().filter(|cost| *cost > 0.0).count(), 4, "{costs:?}");
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn a_hundred_resources_at_once_are_created_changed_and_destroyed() {
+        let binary = built("pulumi-resource-aws-native").unwrap();
+        let side = Side { version: env!("CARGO_PKG_VERSION").to_owned(), binary };
+        let costs = measure(&side, 100, "test", 1).unwrap();
+        assert!(costs.iter().all(|(_, cost)| cost.cpu > 0.0 && cost.peak > 0.0));
+        eprintln!("{}", table(100, &[costs]));
+    }
+
+    #[test]
+    fn rate_limited_refresh_reads_each_resource_once() {
+        let providers = [built("pulumi-resource-aws-native").unwrap()];
+        let rows = Scenario::RateLimit(200).compare(&built("null-provider").unwrap(), &providers).unwrap();
+        let (run, table) = (&rows[0].providers[0], report::table(&rows));
+        assert_eq!(run.requests - run.throttled, 200, "{table}");
+        let chart = report::chart(&rows);
+        assert!(chart.contains(">refresh, 200 under a rate limit<") && !chart.contains("Go provider"), "{chart}");
+    }
 }

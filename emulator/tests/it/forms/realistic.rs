@@ -185,39 +185,6 @@ fn snapshots_with_duplicate_names_import_and_stay_updatable() {
 }
 
 #[test]
-fn filled_in_models_of_every_type_survive_an_update_unchanged() {
-    let client = realistic();
-    let (admin, mut updated, mut problems) = (client.emulator.admin(), 0, Vec::new());
-    let types = client.send("GET", "/_emu/schemas", "", "").json()["types"].take();
-    for type_name in types.as_array().unwrap().iter().filter_map(Value::as_str) {
-        if !["CREATE", "READ", "UPDATE"].iter().all(|handler| admin.handlers(type_name).contains(handler)) {
-            continue;
-        }
-        let (id, before) = created(&client, type_name, &desired(&client, type_name, &json!({})));
-        let response = client.update(type_name, &id, &json!([]));
-        let schema = client.send("GET", &format!("/_emu/schemas/{type_name}"), "", "").json()["schema"].take();
-        if response.status != 200 {
-            // Required write-only values must be sent again, in every profile.
-            let is_expected = schema["writeOnlyProperties"].is_array() || READ_AS_INVALID.contains(&type_name);
-            assert!(is_expected, "{type_name}: {}", response.text);
-            continue;
-        }
-        client.finish(&response);
-        updated += 1;
-        let read_only = schema["readOnlyProperties"].to_string();
-        for (property, value) in client.read(type_name, &id).as_object().unwrap() {
-            if before[property] != *value && !read_only.contains(&format!("/properties/{property}")) {
-                problems.push(format!("{type_name}.{property}: {} became {value}", before[property]));
-            }
-        }
-    }
-    assert!(
-        problems.is_empty() && updated * 4 > types.as_array().unwrap().len() * 3,
-        "{updated} updated: {problems:#?}"
-    );
-}
-
-#[test]
 fn facts_and_unique_keys_name_existing_properties() {
     let client = realistic();
     let (mut stale, mut total) = (Vec::new(), 0);
@@ -263,5 +230,42 @@ fn a_profile_reads_its_own_facts_and_reports_bad_lines() {
     ] {
         let error = read(table).unwrap_err().to_string();
         assert!(error.starts_with(expected), "{error}");
+    }
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn filled_in_models_of_every_type_survive_an_update_unchanged() {
+        let client = realistic();
+        let (admin, mut updated, mut problems) = (client.emulator.admin(), 0, Vec::new());
+        let types = client.send("GET", "/_emu/schemas", "", "").json()["types"].take();
+        for type_name in types.as_array().unwrap().iter().filter_map(Value::as_str) {
+            if !["CREATE", "READ", "UPDATE"].iter().all(|handler| admin.handlers(type_name).contains(handler)) {
+                continue;
+            }
+            let (id, before) = created(&client, type_name, &desired(&client, type_name, &json!({})));
+            let response = client.update(type_name, &id, &json!([]));
+            let schema = client.send("GET", &format!("/_emu/schemas/{type_name}"), "", "").json()["schema"].take();
+            if response.status != 200 {
+                // Required write-only values must be sent again, in every profile.
+                let is_expected = schema["writeOnlyProperties"].is_array() || READ_AS_INVALID.contains(&type_name);
+                assert!(is_expected, "{type_name}: {}", response.text);
+                continue;
+            }
+            client.finish(&response);
+            updated += 1;
+            let read_only = schema["readOnlyProperties"].to_string();
+            for (property, value) in client.read(type_name, &id).as_object().unwrap() {
+                if before[property] != *value && !read_only.contains(&format!("/properties/{property}")) {
+                    problems.push(format!("{type_name}.{property}: {} became {value}", before[property]));
+                }
+            }
+        }
+        assert!(
+            problems.is_empty() && updated * 4 > types.as_array().unwrap().len() * 3,
+            "{updated} updated: {problems:#?}"
+        );
     }
 }

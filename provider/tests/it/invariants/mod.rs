@@ -8,8 +8,5 @@ use crate::support::samples;
 mod all_features;
 mod driver;
 mod holds;
-mod plan_matches_patch;
 mod random_tags;
-mod random_types;
-#[cfg(feature = "embedded")]
-mod real_types;
+mod slow;

@@ -189,7 +189,7 @@ fn owned((key, value): (&String, &Value)) -> (String, Value) {
 }
 
 #[test]
-fn invariant_1_check_is_idempotent_with_default_and_ignored_tags() {
+fn check_is_idempotent_with_default_and_ignored_tags() {
     let defaults =
         BTreeMap::from([("env", "dev"), ("owner", "us"), ("zone", "")].map(|(key, value)| (key.into(), value.into())));
     let rules: &'static TagRules = TagRules::new(vec!["owner".into()], vec!["cost:".into()]).leaked();

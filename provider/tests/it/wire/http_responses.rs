@@ -215,50 +215,54 @@ async fn created(first: Reply, polled: Reply) -> Result<String, String> {
     created.map(|created| created.identifier).map_err(|failure| format!("{failure}"))
 }
 
-#[tokio::test]
-async fn operation_survives_one_malformed_poll() {
-    let html = |status| Reply { content_type: "text/html", ..Reply::json(status, "<html>") };
-    for polled in [
-        Reply::json(429, ""),
-        html(429),
-        html(200),
-        Reply::json(200, "null"),
-        Reply::json(200, ""),
-        Reply::json(404, ""),
-        Reply::json(503, "upstream"),
-        Reply { length: Some(1000), ..Reply::json(200, r#"{"ProgressEvent":{"Op"#) },
-        Reply::json(400, r#"{"__type":"ThrottledException"}"#),
-        Reply::json(200, r#"{"ProgressEvent":{"RequestToken":"t"}}"#),
-    ] {
-        let what = format!("{polled:?}");
-        assert_eq!(created(Reply::json(200, RUNNING), polled).await, Ok("q-1".to_owned()), "{what}");
-    }
-}
+mod slow {
+    use super::*;
 
-#[tokio::test]
-async fn operation_survives_one_malformed_field() {
-    for odd in [
-        r#""RetryAfter":"2020-01-01T00:00:00Z""#,
-        r#""RetryAfter":"soon""#,
-        r#""RetryAfter":{}"#,
-        r#""RetryAfter":-1e300"#,
-        r#""EventTime":"2020-01-01T00:00:00Z""#,
-        r#""ErrorCode":7"#,
-        r#""StatusMessage":["words"]"#,
-        r#""OperationStatus":7"#,
-        r#""OperationStatus":null"#,
-    ] {
-        let body = match odd.contains("OperationStatus") {
-            true => format!(r#"{{"ProgressEvent":{{"RequestToken":"t","Identifier":"q-1",{odd}}}}}"#),
-            false => RUNNING.replace(r#""Identifier""#, &format!(r#"{odd},"Identifier""#)),
-        };
-        let done = Reply::json(200, DONE);
-        assert_eq!(created(Reply::json(200, body), done).await, Ok("q-1".to_owned()), "{odd}");
-    }
-    let failed = r#"{"ProgressEvent":{"OperationStatus":"FAILED","RequestToken":"t","Identifier":"q-1",
+    #[tokio::test]
+    async fn operation_survives_one_malformed_field() {
+        for odd in [
+            r#""RetryAfter":"2020-01-01T00:00:00Z""#,
+            r#""RetryAfter":"soon""#,
+            r#""RetryAfter":{}"#,
+            r#""RetryAfter":-1e300"#,
+            r#""EventTime":"2020-01-01T00:00:00Z""#,
+            r#""ErrorCode":7"#,
+            r#""StatusMessage":["words"]"#,
+            r#""OperationStatus":7"#,
+            r#""OperationStatus":null"#,
+        ] {
+            let body = match odd.contains("OperationStatus") {
+                true => format!(r#"{{"ProgressEvent":{{"RequestToken":"t","Identifier":"q-1",{odd}}}}}"#),
+                false => RUNNING.replace(r#""Identifier""#, &format!(r#"{odd},"Identifier""#)),
+            };
+            let done = Reply::json(200, DONE);
+            assert_eq!(created(Reply::json(200, body), done).await, Ok("q-1".to_owned()), "{odd}");
+        }
+        let failed = r#"{"ProgressEvent":{"OperationStatus":"FAILED","RequestToken":"t","Identifier":"q-1",
         "ErrorCode":"AccessDenied","StatusMessage":"no"},"HooksProgressEvent":[{"HookStatus":7},null]}"#;
-    let error = created(Reply::json(200, RUNNING), Reply::json(200, failed)).await.unwrap_err();
-    assert!(error.starts_with("operation CREATE failed with \"AccessDenied\": no"), "{error}");
-    // A failure in a progress event includes the poll's request ID.
-    assert!(error.contains("request token: t, request id: id-1"), "{error}");
+        let error = created(Reply::json(200, RUNNING), Reply::json(200, failed)).await.unwrap_err();
+        assert!(error.starts_with("operation CREATE failed with \"AccessDenied\": no"), "{error}");
+        // A failure in a progress event includes the poll's request ID.
+        assert!(error.contains("request token: t, request id: id-1"), "{error}");
+    }
+
+    #[tokio::test]
+    async fn operation_survives_one_malformed_poll() {
+        let html = |status| Reply { content_type: "text/html", ..Reply::json(status, "<html>") };
+        for polled in [
+            Reply::json(429, ""),
+            html(429),
+            html(200),
+            Reply::json(200, "null"),
+            Reply::json(200, ""),
+            Reply::json(404, ""),
+            Reply::json(503, "upstream"),
+            Reply { length: Some(1000), ..Reply::json(200, r#"{"ProgressEvent":{"Op"#) },
+            Reply::json(400, r#"{"__type":"ThrottledException"}"#),
+            Reply::json(200, r#"{"ProgressEvent":{"RequestToken":"t"}}"#),
+        ] {
+            let what = format!("{polled:?}");
+            assert_eq!(created(Reply::json(200, RUNNING), polled).await, Ok("q-1".to_owned()), "{what}");
+        }
+    }
 }

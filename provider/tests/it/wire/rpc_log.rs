@@ -149,7 +149,7 @@ async fn line_records_request_and_response() {
 }
 
 #[tokio::test]
-async fn invariant_6_no_secret_reaches_the_log() {
+async fn no_secret_reaches_the_log() {
     // The service echoes the secrets in a message, a model and a hook.
     let server = Server::start(|target, before| match (target, before) {
         ("createresource", _) => Reply::json(

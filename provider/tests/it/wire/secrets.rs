@@ -132,7 +132,7 @@ fn leaks(captured: &BTreeMap<String, String>) -> Vec<String> {
 }
 
 #[tokio::test]
-async fn invariant_6_no_output_leaks_a_secret() {
+async fn no_output_leaks_a_secret() {
     let (mut count, mut found, mut everything) = (0, Vec::new(), BTreeMap::<String, String>::new());
     for case in cases().values() {
         let mut harness = Harness::new().await;

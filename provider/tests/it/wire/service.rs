@@ -205,7 +205,7 @@ async fn partial_create_is_in_the_error_detail() {
 }
 
 #[tokio::test]
-async fn invariant_9_cancel_stops_running_operations() {
+async fn cancel_stops_running_operations() {
     let server = Server::start(|_, _| {
         Reply::json(200, r#"{"ProgressEvent":{"OperationStatus":"IN_PROGRESS","RequestToken":"t","Identifier":"q-1"}}"#)
     })

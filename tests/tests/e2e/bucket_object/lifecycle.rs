@@ -35,16 +35,6 @@ async fn lifecycle_on_a_server_that_rejects_conditions() {
     check_replacements(&strict).await;
 }
 
-#[tokio::test]
-async fn lifecycle_on_ministack() {
-    let Some(mock) = Ministack::start().unwrap() else { return };
-    let bucket = Bucket { endpoint: mock.url().to_owned() };
-    bucket.send("PUT", "", &[], b"").unwrap();
-    check_everything(&bucket).await;
-    check_versions(&bucket).await;
-    check_everything(&bucket).await;
-}
-
 /// Each check leaves the bucket without objects.
 async fn check_everything(bucket: &Bucket) {
     check_generated_keys(bucket).await;
@@ -266,4 +256,18 @@ async fn bucket_problems_name_the_next_step() {
         assert_error(object.create(&at("k", file(&large))).await, advice);
     }
     assert_eq!((bucket.keys(), bucket.list("uploads")), (vec![], vec![]));
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    async fn lifecycle_on_ministack() {
+        let Some(mock) = Ministack::start().unwrap() else { return };
+        let bucket = Bucket { endpoint: mock.url().to_owned() };
+        bucket.send("PUT", "", &[], b"").unwrap();
+        check_everything(&bucket).await;
+        check_versions(&bucket).await;
+        check_everything(&bucket).await;
+    }
 }

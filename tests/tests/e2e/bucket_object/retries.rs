@@ -35,28 +35,6 @@ async fn temporary_failures_of_an_upload_are_retried() {
 }
 
 #[tokio::test]
-async fn version_that_a_lost_response_duplicated_is_deleted() {
-    let Some(mock) = Ministack::start().unwrap() else { return };
-    let bucket = Bucket { endpoint: mock.url().to_owned() };
-    bucket.send("PUT", "", &[], b"").unwrap();
-    bucket.send(
-        "PUT",
-        "?versioning",
-        &[],
-        b"<VersioningConfiguration><Status>Enabled</Status></VersioningConfiguration>",
-    );
-    let (_provider, object) = bucket.object().await;
-    let mut inputs = at("k", text("same"));
-    let created = object.create(&inputs).await.unwrap();
-    inputs["contentType"] = "text/css".into();
-    let (_lossy, retrying) = once(&bucket, |line| line.starts_with("PUT"), || Action::LoseResponse).object().await;
-    let updated = retrying.update(&created, &inputs).await.unwrap();
-    assert_eq!(bucket.list("versions").len(), 3);
-    object.delete(&updated).await.unwrap();
-    assert_eq!(bucket.list("versions"), [""; 0]);
-}
-
-#[tokio::test]
 async fn locked_version_stays_with_a_warning_and_other_denials_name_their_cause() {
     let (_cloud, bucket) = Bucket::on_emulator();
     let (_creator, object) = bucket.object().await;
@@ -78,4 +56,30 @@ async fn locked_version_stays_with_a_warning_and_other_denials_name_their_cause(
     );
     let (_provider, object) = denying.object().await;
     assert_error(object.create(&at("other", text("x"))).await, "grant the caller the IAM action kms:GenerateDataKey");
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    async fn version_that_a_lost_response_duplicated_is_deleted() {
+        let Some(mock) = Ministack::start().unwrap() else { return };
+        let bucket = Bucket { endpoint: mock.url().to_owned() };
+        bucket.send("PUT", "", &[], b"").unwrap();
+        bucket.send(
+            "PUT",
+            "?versioning",
+            &[],
+            b"<VersioningConfiguration><Status>Enabled</Status></VersioningConfiguration>",
+        );
+        let (_provider, object) = bucket.object().await;
+        let mut inputs = at("k", text("same"));
+        let created = object.create(&inputs).await.unwrap();
+        inputs["contentType"] = "text/css".into();
+        let (_lossy, retrying) = once(&bucket, |line| line.starts_with("PUT"), || Action::LoseResponse).object().await;
+        let updated = retrying.update(&created, &inputs).await.unwrap();
+        assert_eq!(bucket.list("versions").len(), 3);
+        object.delete(&updated).await.unwrap();
+        assert_eq!(bucket.list("versions"), [""; 0]);
+    }
 }

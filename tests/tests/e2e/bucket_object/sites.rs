@@ -65,14 +65,6 @@ async fn settings_on_the_emulator() {
 }
 
 #[tokio::test]
-async fn settings_on_ministack() {
-    let Some(mock) = Ministack::start().unwrap() else { return };
-    let bucket = Bucket { endpoint: mock.url().to_owned() };
-    bucket.send("PUT", "", &[], b"").unwrap();
-    check_settings(&bucket).await;
-}
-
-#[tokio::test]
 async fn content_type_follows_the_key_and_then_the_file() {
     let ((_cloud, bucket), folder) = (Bucket::on_emulator(), tempfile::tempdir().unwrap());
     let (_provider, object) = bucket.object().await;
@@ -157,4 +149,16 @@ fn site_example_deploys_updates_and_destroys_beside_foreign_objects() {
     assert!(kind("css/site.css").is_none() && kind("about%20us.html").is_some() && kind("uploads/foreign").is_some());
     assert_settled(&sandbox);
     assert_destroys(&sandbox, &cloud);
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    async fn settings_on_ministack() {
+        let Some(mock) = Ministack::start().unwrap() else { return };
+        let bucket = Bucket { endpoint: mock.url().to_owned() };
+        bucket.send("PUT", "", &[], b"").unwrap();
+        check_settings(&bucket).await;
+    }
 }

@@ -8,28 +8,6 @@ use super::nested::parent_of;
 use super::{CONVERTER, QUEUE, Templates, assert_contains, assert_fails};
 
 #[test]
-fn link_prints_only_the_program_in_each_language() {
-    let templates = Templates::new(&[("jobs.yaml", QUEUE)]);
-    let on_path = templates.sandbox.home().with_file_name("host");
-    symlink(built(CONVERTER).unwrap(), on_path.join("cf2pulumi")).unwrap();
-    for language in ["go", "nodejs", "python"] {
-        symlink(tools().unwrap().join("gen-sdk"), on_path.join(format!("pulumi-language-{language}"))).unwrap();
-    }
-    for (language, start, queue) in [
-        ("go", "package main", "sqs.NewQueue(ctx, \"Jobs\""),
-        ("nodejs", "import ", "sqs.Queue(\"Jobs\", {delaySeconds: 5}"),
-        ("python", "import ", "sqs.Queue(\"Jobs\", delay_seconds=5"),
-        ("yaml", "resources:", "type: aws-native:sqs:Queue"),
-        ("pulumi", "resource ", "\"aws-native:sqs:Queue\""),
-    ] {
-        let output = templates.execute(&on_path.join("cf2pulumi"), &[language, "jobs.yaml"]);
-        assert!(output.ok && output.out.starts_with(start) && output.out.contains(queue), "{}", output.all());
-        assert!(!output.err.contains("Converting"), "{}", output.err);
-    }
-    assert_eq!(std::fs::read_dir(templates.sandbox.program()).unwrap().count(), 1);
-}
-
-#[test]
 fn files_of_components_are_printed_with_their_names() {
     let templates = Templates::new(&[("app.yaml", &parent_of(&["jobs.yaml"])), ("jobs.yaml", QUEUE)]);
     let output = templates.command(&["cf2pulumi", "pcl", "app.yaml"]);
@@ -53,4 +31,30 @@ fn missing_tools_are_named() {
     let output = templates.command(&["cf2pulumi", "python", "jobs.yaml"]);
     assert_fails(&output, &["failed to run `pulumi`", "install the Pulumi CLI"]);
     assert_eq!(output.out, "");
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn link_prints_only_the_program_in_each_language() {
+        let templates = Templates::new(&[("jobs.yaml", QUEUE)]);
+        let on_path = templates.sandbox.home().with_file_name("host");
+        symlink(built(CONVERTER).unwrap(), on_path.join("cf2pulumi")).unwrap();
+        for language in ["go", "nodejs", "python"] {
+            symlink(tools().unwrap().join("gen-sdk"), on_path.join(format!("pulumi-language-{language}"))).unwrap();
+        }
+        for (language, start, queue) in [
+            ("go", "package main", "sqs.NewQueue(ctx, \"Jobs\""),
+            ("nodejs", "import ", "sqs.Queue(\"Jobs\", {delaySeconds: 5}"),
+            ("python", "import ", "sqs.Queue(\"Jobs\", delay_seconds=5"),
+            ("yaml", "resources:", "type: aws-native:sqs:Queue"),
+            ("pulumi", "resource ", "\"aws-native:sqs:Queue\""),
+        ] {
+            let output = templates.execute(&on_path.join("cf2pulumi"), &[language, "jobs.yaml"]);
+            assert!(output.ok && output.out.starts_with(start) && output.out.contains(queue), "{}", output.all());
+            assert!(!output.err.contains("Converting"), "{}", output.err);
+        }
+        assert_eq!(std::fs::read_dir(templates.sandbox.program()).unwrap().count(), 1);
+    }
 }

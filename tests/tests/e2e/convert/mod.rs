@@ -1,11 +1,10 @@
 //! The CloudFormation converter, as a plugin of the real CLI and as a command.
 
-mod adopt;
 mod cf2pulumi;
 mod discover;
 mod nested;
 mod plugin;
-mod sam;
+mod slow;
 
 use std::fs;
 use std::path::Path;
@@ -17,6 +16,7 @@ use tests::harness::sandbox::{CliOutput, Sandbox};
 use tests::scenarios::convert;
 
 const CONVERTER: &str = "pulumi-converter-cloudformation";
+const REGION: &str = "eu-west-1";
 const QUEUE: &str = "Resources:\n  Jobs:\n    Type: AWS::SQS::Queue\n    Properties: {DelaySeconds: '5'}\n";
 
 /// A directory of templates, with an emulator and the plugins.
@@ -31,6 +31,10 @@ impl Templates {
         let templates = Self { sandbox: convert::sandbox(&cloud).unwrap(), cloud };
         files.iter().for_each(|(file, text)| templates.write(file, text));
         templates
+    }
+
+    fn create(&self, type_name: &str, model: &Json) -> String {
+        self.cloud.create_resource(REGION, type_name, model).unwrap()
     }
 
     fn write(&self, file: &str, text: &str) {

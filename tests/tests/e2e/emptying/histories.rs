@@ -110,13 +110,18 @@ fn run(random: &mut Random) -> (usize, usize) {
     counts
 }
 
-#[test]
-#[allow(clippy::disallowed_methods, reason = "the test's own settings")]
-fn bucket_without_the_input_is_never_emptied() {
-    let setting = |name, default| std::env::var(name).map_or(default, |value: String| value.parse().unwrap());
-    let mut random = Random::new(setting("EMPTYING_SEED", 1));
-    let counts = Vec::from_iter((0..setting("EMPTYING_HISTORIES", 4)).map(|_| run(&mut random)));
-    let (emptied, spared): (usize, usize) = (counts.iter().map(|it| it.0).sum(), counts.iter().map(|it| it.1).sum());
-    println!("{} histories: {emptied} buckets were emptied, and {spared} commands spared one", counts.len());
-    assert!(emptied > 0 && spared > 0);
+mod slow {
+    use super::*;
+
+    #[test]
+    #[allow(clippy::disallowed_methods, reason = "the test's own settings")]
+    fn bucket_without_the_input_is_never_emptied() {
+        let setting = |name, default| std::env::var(name).map_or(default, |value: String| value.parse().unwrap());
+        let mut random = Random::new(setting("EMPTYING_SEED", 1));
+        let counts = Vec::from_iter((0..setting("EMPTYING_HISTORIES", 4)).map(|_| run(&mut random)));
+        let (emptied, spared): (usize, usize) =
+            (counts.iter().map(|it| it.0).sum(), counts.iter().map(|it| it.1).sum());
+        println!("{} histories: {emptied} buckets were emptied, and {spared} commands spared one", counts.len());
+        assert!(emptied > 0 && spared > 0);
+    }
 }

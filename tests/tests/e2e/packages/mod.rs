@@ -1,6 +1,5 @@
 //! Packages that Parameterize builds from a user's schemas, and slim SDKs.
 
-mod engine;
 mod formats;
 mod parameterize;
-mod sdks;
+mod slow;

@@ -9,26 +9,6 @@ use tests::harness::ubx::{IR_FILE, Ubx, example};
 use super::{Events, assert_contains, assert_fails, deploy};
 
 #[test]
-fn example_runs_in_both_runtimes() {
-    let all = |operation| ["private", "public", "vpc", "web"].map(|name| format!("{name} {operation} complete"));
-    for runtime in ["yaml", "python"] {
-        let mut ir = example().unwrap();
-        ir["runtime"] = json!(runtime);
-        let ubx = Ubx::start(&ir).unwrap();
-        let plan = || ubx.run(&["plan", IR_FILE]).unwrap();
-        assert_contains(&plan(), &["Plan: 4 to create", "+ create vpc (aws-native:ec2:Vpc)", "vpcId: [unknown]"]);
-        let events = deploy(&ubx, &["apply"]);
-        assert_eq!(events.operations, all("create"));
-        assert_contains(&events.diagnostics.join("\n"), &["output vpc_id = \"vpc-", "output team = \"platform\""]);
-        let (_, group) = &ubx.cloud.resources("AWS::EC2::SecurityGroup").unwrap()[0];
-        assert_contains(&group.to_string(), &["\"Port 443\"", "\"10.0.1.0/24\""]);
-        assert!(plan().starts_with("No changes: 4 unchanged."));
-        assert_eq!(deploy(&ubx, &["destroy"]).operations, all("delete"));
-        assert_eq!(ubx.cloud.all_resources().unwrap(), []);
-    }
-}
-
-#[test]
 fn changes_are_explained_targeted_and_applied() {
     let mut ir = example().unwrap();
     let ubx = Ubx::start(&ir).unwrap();
@@ -81,33 +61,57 @@ fn plan_reports_errors_that_compile_cannot_see() {
     assert_fails(&Ubx::start(&json!({"stack_name": "s", "resources": resources})).unwrap(), &["plan"], "misspelled");
 }
 
-#[test]
-fn s3_state_is_shared_between_stores() {
-    let s3 = Ministack::start().unwrap().expect("ministack could not be installed");
-    let mut ir = example().unwrap();
-    ir["backend"] =
-        json!({"type": "s3", "bucket": "state", "key": "team", "region": "us-east-1", "endpoint": s3.url()});
-    let mut ubx = Ubx::start(&ir).unwrap();
-    assert_fails(&ubx, &["plan"], "cannot open the backend s3://state/team");
-    ureq::put(format!("{}/state", s3.url())).send_empty().unwrap();
-    deploy(&ubx, &["apply"]);
-    let state = ureq::get(format!("{}/state/team/.pulumi/stacks/ubx/network.json", s3.url())).call().unwrap();
-    assert_contains(&state.into_body().read_to_string().unwrap(), &["aws-native:ec2:Vpc::vpc"]);
-    ubx.restart("UBX_STORE", "another store").unwrap();
-    assert_eq!(deploy(&ubx, &["destroy", "--backend=s3://state/team"]).operations.len(), 4);
-}
+mod slow {
+    use super::*;
 
-#[test]
-fn python_client_finds_a_packaged_service_by_reflection() {
-    let mut ir = example().unwrap();
-    let mut ubx = Ubx::start(&ir).unwrap();
-    ir["backend"] = json!({"type": "file", "path": ubx.sandbox.home()});
-    ubx.write(&ir).unwrap();
-    ubx.restart("UBX_PROTO_PACKAGE", "ubx.v1").unwrap();
-    ubx.run(&["compile", IR_FILE]).unwrap();
-    assert_fails(&ubx, &["compile", "--proto-package="], "use the same --proto-package");
-    let mut python = ubx.sandbox.process(&grpc_python()).unwrap();
-    python.arg(repository().join("tests/python/grpc_clients.py"));
-    stdout_of(python.args(["ubx", &ubx.server.address, "ubx.v1.UbxPlugin", IR_FILE])).unwrap();
-    assert!(ubx.sandbox.home().join(".pulumi/stacks/ubx/network.json").exists());
+    #[test]
+    fn example_runs_in_both_runtimes() {
+        let all = |operation| ["private", "public", "vpc", "web"].map(|name| format!("{name} {operation} complete"));
+        for runtime in ["yaml", "python"] {
+            let mut ir = example().unwrap();
+            ir["runtime"] = json!(runtime);
+            let ubx = Ubx::start(&ir).unwrap();
+            let plan = || ubx.run(&["plan", IR_FILE]).unwrap();
+            assert_contains(&plan(), &["Plan: 4 to create", "+ create vpc (aws-native:ec2:Vpc)", "vpcId: [unknown]"]);
+            let events = deploy(&ubx, &["apply"]);
+            assert_eq!(events.operations, all("create"));
+            assert_contains(&events.diagnostics.join("\n"), &["output vpc_id = \"vpc-", "output team = \"platform\""]);
+            let (_, group) = &ubx.cloud.resources("AWS::EC2::SecurityGroup").unwrap()[0];
+            assert_contains(&group.to_string(), &["\"Port 443\"", "\"10.0.1.0/24\""]);
+            assert!(plan().starts_with("No changes: 4 unchanged."));
+            assert_eq!(deploy(&ubx, &["destroy"]).operations, all("delete"));
+            assert_eq!(ubx.cloud.all_resources().unwrap(), []);
+        }
+    }
+
+    #[test]
+    fn s3_state_is_shared_between_stores() {
+        let s3 = Ministack::start().unwrap().expect("ministack could not be installed");
+        let mut ir = example().unwrap();
+        ir["backend"] =
+            json!({"type": "s3", "bucket": "state", "key": "team", "region": "us-east-1", "endpoint": s3.url()});
+        let mut ubx = Ubx::start(&ir).unwrap();
+        assert_fails(&ubx, &["plan"], "cannot open the backend s3://state/team");
+        ureq::put(format!("{}/state", s3.url())).send_empty().unwrap();
+        deploy(&ubx, &["apply"]);
+        let state = ureq::get(format!("{}/state/team/.pulumi/stacks/ubx/network.json", s3.url())).call().unwrap();
+        assert_contains(&state.into_body().read_to_string().unwrap(), &["aws-native:ec2:Vpc::vpc"]);
+        ubx.restart("UBX_STORE", "another store").unwrap();
+        assert_eq!(deploy(&ubx, &["destroy", "--backend=s3://state/team"]).operations.len(), 4);
+    }
+
+    #[test]
+    fn python_client_finds_a_packaged_service_by_reflection() {
+        let mut ir = example().unwrap();
+        let mut ubx = Ubx::start(&ir).unwrap();
+        ir["backend"] = json!({"type": "file", "path": ubx.sandbox.home()});
+        ubx.write(&ir).unwrap();
+        ubx.restart("UBX_PROTO_PACKAGE", "ubx.v1").unwrap();
+        ubx.run(&["compile", IR_FILE]).unwrap();
+        assert_fails(&ubx, &["compile", "--proto-package="], "use the same --proto-package");
+        let mut python = ubx.sandbox.process(&grpc_python()).unwrap();
+        python.arg(repository().join("tests/python/grpc_clients.py"));
+        stdout_of(python.args(["ubx", &ubx.server.address, "ubx.v1.UbxPlugin", IR_FILE])).unwrap();
+        assert!(ubx.sandbox.home().join(".pulumi/stacks/ubx/network.json").exists());
+    }
 }

@@ -1,8 +1,7 @@
 //! The UbxPlugin server with the real engine and the emulator.
 
-mod interruption;
 mod lifecycle;
-mod python_client;
+mod slow;
 mod values;
 
 use std::collections::BTreeSet;

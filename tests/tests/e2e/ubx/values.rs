@@ -59,7 +59,11 @@ fn yaml_preserves_strings_and_hides_secrets() {
     check("yaml");
 }
 
-#[test]
-fn python_preserves_strings_and_hides_secrets() {
-    check("python");
+mod slow {
+    use super::*;
+
+    #[test]
+    fn python_preserves_strings_and_hides_secrets() {
+        check("python");
+    }
 }

@@ -13,7 +13,7 @@ use tests::scenarios::package::{ADD, MONITOR, monitor, start};
 use crate::support::{assert_destroys, assert_settled, stack_outputs};
 
 fn stdout(command: &mut Command) -> String {
-    let output = command.output().unwrap_or_else(|error| panic!("{command:?}: {error}; `make test` provides it"));
+    let output = command.output().unwrap_or_else(|error| panic!("{command:?}: {error}; `make test-slow` provides it"));
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     String::from_utf8(output.stdout).unwrap()
 }

@@ -26,14 +26,14 @@ Resources:
         Job: {Type: SQS, Properties: {Queue: !GetAtt Jobs.Arn}}
 "#;
 
-/// Returns templates whose `python3` is that of `make test`'s environment with the translator.
+/// Returns templates whose `python3` is that of `make test-slow`'s environment with the translator.
 fn with_translator(files: &[(&str, &str)]) -> Templates {
     let target = built(CONVERTER).unwrap().ancestors().nth(2).unwrap().to_owned();
     let mut environments = [target, repository().join("target")].map(|it| it.join("sam")).into_iter();
     let environment = environments.rfind(|it| it.join("installed.txt").exists());
     let mut templates = Templates::new(files);
     let folders = [
-        environment.unwrap_or_else(|| panic!("the SAM translator is not installed; run `make test`")).join("bin"),
+        environment.unwrap_or_else(|| panic!("the SAM translator is not installed; run `make test-slow`")).join("bin"),
         templates.sandbox.home().with_file_name("host"),
         tools().unwrap(),
     ];

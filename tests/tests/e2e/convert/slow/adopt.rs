@@ -9,9 +9,8 @@ use serde_json::{Value as Json, json};
 use tests::harness::cloud::ACCOUNT;
 use tests::harness::sandbox::CliOutput;
 
-use super::{Templates, assert_contains, assert_fails};
+use super::{REGION, Templates, assert_contains, assert_fails};
 
-const REGION: &str = "eu-west-1";
 const PASSWORD: &str = "correct-horse-battery";
 
 const SHOP: &str = "
@@ -70,10 +69,6 @@ Resources:
 const LOGS: &str = "Resources: {Logs: {Type: AWS::Logs::LogGroup, Properties: {LogGroupName: orders}}}";
 
 impl Templates {
-    pub(super) fn create(&self, type_name: &str, model: &Json) -> String {
-        self.cloud.create_resource(REGION, type_name, model).unwrap()
-    }
-
     fn model(&self, type_name: &str, identifier: &str) -> Json {
         self.cloud.resources(type_name).unwrap().into_iter().find(|(id, _)| id == identifier).unwrap().1
     }

@@ -1,0 +1,5 @@
+//! The slow tier, which `make test-slow` runs.
+
+mod engine;
+
+use super::*;

@@ -1,0 +1,6 @@
+//! The slow tier, which `make test-slow` runs.
+
+mod ministack;
+mod program;
+
+use super::*;

@@ -1,0 +1,6 @@
+//! The slow tier, which `make test-slow` runs.
+
+mod adopt;
+mod sam;
+
+use super::*;

@@ -1,0 +1,4 @@
+//! The slow tier, which `make test-slow` runs.
+
+mod engine;
+mod sdks;
