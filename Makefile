@@ -315,6 +315,7 @@ check-adoption: pulumi generate $(GRPC_PYTHON) ## Adopt public templates and rec
 check-discovery: pulumi generate $(GRPC_PYTHON) ## Discover and import public templates and recorded resources: FACTS=DIR [COUNT=50] [SEED=N] [ONLY=REGEX] [COMPILE=1]
 	@test -n "$(FACTS)" || { echo "check-discovery: set FACTS=DIR, see docs/dev/testing.md" >&2; exit 1; }
 	@$(BUILD) --bins
+	@python3 -B scripts/converter/check_defaults.py "$(FACTS)/reference/live-models.jsonl.gz"
 	@scripts/converter/run.sh discovery.py $(TARGET)/debug "$(FACTS)" $(if $(COMPILE),--types) --count $(or $(COUNT),50) --seed $(or $(SEED),1) --only '$(value ONLY)'
 
 .PHONY: check-shared-lists
