@@ -77,10 +77,10 @@ fn full_bucket_with_a_generated_name_is_taken_back() {
 
 #[test]
 fn original_with_a_generated_id_is_taken_back() {
-    let files = |is_encrypted| resource("efs:FileSystem", json!({"encrypted": is_encrypted}));
-    let mut stack = Stack::after_failed_replacement(&files(false), &files(true));
+    let secret = |name: &str| resource("secretsmanager:Secret", json!({"name": name}));
+    let mut stack = failed_rename(secret);
     let original = stack.first_id();
-    stack.up(&files(false)).succeeds().warns(&[&original, TAKEN_BACK]);
+    stack.up(&secret("first")).succeeds().warns(&[&original, TAKEN_BACK]);
     assert_eq!(stack.cloud.resources(), [original]);
 }
 
@@ -114,9 +114,12 @@ fn unprovable_original_without_data_is_taken_back() {
 
 #[test]
 fn changed_original_without_data_is_not_taken_back() {
-    let mut stack = failed_rename(function);
-    stack.cloud.change("first", json!({"Timeout": 9}));
-    assert_collides(&mut stack, &function("first"));
+    // A role is proven, and has shared lists beside the changed property.
+    for named in [function, role] {
+        let mut stack = failed_rename(named);
+        stack.cloud.change("first", json!({"Description": "edited"}));
+        assert_collides(&mut stack, &named("first"));
+    }
 }
 
 #[test]
