@@ -197,8 +197,12 @@ impl Provider {
         let urn = decode::urn(&request.urn)?;
         let (run, configured) = (self.run(), self.configured()?);
         let kind = self.kind(urn.type_token(), "Resource")?;
-        let Sides { olds, old_inputs, news, annotations, force_destroy } =
-            Sides::decode(kind, &request.olds, &request.old_inputs, &request.news)?;
+        // The Update of a skipped dependent must claim its entry, although no Check has inlined the assets in its inputs.
+        let sides = |news| Sides::decode(kind, &request.olds, &request.old_inputs, news);
+        let (Sides { olds, old_inputs, news, annotations, force_destroy }, decoded) = match sides(&request.news) {
+            Ok(sides) => (sides, Ok(())),
+            Err(error) => (sides(&None)?, Err(error)),
+        };
         let failed = |failure| {
             self.failed(failure, kind, &request.old_inputs, &[&request.news, &request.old_inputs, &request.olds])
         };
@@ -208,6 +212,8 @@ impl Provider {
         let is_toggled = force_destroy.change(&annotations).is_some();
         let entry = stack.entry(kind, &urn, &request.id, &olds, annotations).await.map_err(failed)?;
         stack.check_account(&entry).map_err(failed)?;
+        stack.claim(&entry, &olds, true);
+        decoded?;
         let update = UpdateRequest {
             id: request.id,
             urn,

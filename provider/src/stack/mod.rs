@@ -172,7 +172,11 @@ impl Stack<'_> {
             ));
             return if has_changes(result) || result.record_only { self.check_account(&entry) } else { Ok(()) };
         }
-        self.claim(&entry, request, kind);
+        self.journal.claims.expect_create(entry.urn.as_str(), &entry.id);
+        self.claim(&entry, &request.olds, kind == DiffKind::Program);
+        if let Kind::Object = entry.kind {
+            object::vouch_for(&self.journal.uploads, &entry.urn, &entry.id, &request.olds, &request.news);
+        }
         let mut plan = Planned {
             id: entry.id.clone(),
             earlier: std::mem::take(&mut entry.annotations.previous),
@@ -208,19 +212,15 @@ impl Stack<'_> {
         Ok(())
     }
 
-    fn claim(self, entry: &Entry, request: &DiffRequest, kind: DiffKind) {
+    /// Claims the entry's identifier. Only the program's Diff and an Update are known to carry the current entry.
+    pub(crate) fn claim(self, entry: &Entry, outputs: &Map, is_current: bool) {
         let claims = &self.journal.claims;
-        claims.expect_create(entry.urn.as_str(), &entry.id);
-        let is_current = kind == DiffKind::Program;
-        _ = match entry.identity(&request.olds) {
+        _ = match entry.identity(outputs) {
             Some((key, token @ Instance::Token(_))) if is_current => claims.add(key, Claim::Current(token)),
             Some((key, time)) if is_current && self.is_deployment() => claims.add(key, Claim::Current(time)),
             Some((key, Instance::Time(Some(time)))) => claims.add(key, Claim::Listed(time)),
             _ => false,
         };
-        if let Kind::Object = entry.kind {
-            object::vouch_for(&self.journal.uploads, &entry.urn, &entry.id, &request.olds, &request.news);
-        }
     }
 
     /// Annotates the result of a Create, and claims its identifier. `previous` are the resources that it replaces.

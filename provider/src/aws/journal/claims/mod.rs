@@ -3,12 +3,12 @@
 //! Two entries can have one identifier: a create handler overwrites (`Put…` APIs), a revert takes a replaced resource back, or
 //! a program imports what an old entry still lists. The engine deletes the old entry at the end of this run or of a later
 //! one, and Delete receives only that entry. But before any deletion, the engine obtains the current entry from Create or
-//! passes it to Diff. Those calls claim the identifier, so the claims are rebuilt from the state in every run.
+//! passes it to Diff or Update. They claim the identifier, so the claims are rebuilt from the state in every run.
 //!
 //! | claim | made by | outranks |
 //! |---|---|---|
 //! | `Created` | the Create of a Cloud Control resource | every entry |
-//! | `Current` | a Diff after a Check; a write of an object or a custom resource | an entry with another [`Instance`] |
+//! | `Current` | a Diff after a Check; any Update; the Create of an object or a custom resource | an entry with another [`Instance`] |
 //! | `Listed` | any other Diff, as after a refresh | an entry with an earlier time or none |
 //! | `Wanted` | a Diff after a Check, for an original that the program fits | nothing, but its Delete may be refused |
 //!
