@@ -36,6 +36,17 @@ global:
   - AWS::S3::MultiRegionAccessPoint
   - AWS::S3::MultiRegionAccessPointPolicy
 
+# Services and types that the management account and a delegated administrator both manage. Their ids are unique across
+# accounts, so the provider neither records nor checks an account.
+# An Organization and its ResourcePolicy are omitted: DeleteOrganization and DeleteResourcePolicy take no id, so with
+# other credentials they would delete another organization's.
+organization-wide:
+  - AWS::IdentityStore
+  - AWS::SSO
+  - AWS::Organizations::Account
+  - AWS::Organizations::OrganizationalUnit
+  - AWS::Organizations::Policy
+
 # Types that hold data which a replacement does not get.
 stateful:
   # From cfn-lint's StatefulResources.json.

@@ -12,6 +12,7 @@ use super::tokens::{array, list};
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct Table {
     global: Vec<String>,
+    organization_wide: Vec<String>,
     stateful: Vec<String>,
     stateless_with: BTreeMap<String, String>,
     derived_identifiers: BTreeMap<String, String>,
@@ -42,6 +43,7 @@ pub fn emit(table: &Table) -> TokenStream {
     });
     TokenStream::from_iter([
         list("GLOBAL", &table.global),
+        list("ORGANIZATION_WIDE", &table.organization_wide),
         list("STATEFUL", &table.stateful),
         array("STATELESS_WITH", &quote!((&str, &str)), members),
         array("DERIVED_IDENTIFIERS", &quote!((&str, &str)), identifiers),

@@ -31,8 +31,17 @@ impl StampCall {
 
 /// Whether resources of the type belong to no region.
 pub(crate) fn is_global(cfn_type: &str) -> bool {
+    lists_type_or_service(GLOBAL, cfn_type)
+}
+
+/// Whether several accounts of an organization can manage a resource of the type.
+pub(crate) fn is_organization_wide(cfn_type: &str) -> bool {
+    lists_type_or_service(ORGANIZATION_WIDE, cfn_type)
+}
+
+fn lists_type_or_service(entries: &[&str], cfn_type: &str) -> bool {
     let service = cfn_type.rsplit_once("::").map(|(service, _)| service);
-    GLOBAL.iter().any(|entry| *entry == cfn_type || Some(*entry) == service)
+    entries.iter().any(|entry| *entry == cfn_type || Some(*entry) == service)
 }
 
 /// Whether resources of the type hold data that a replacement does not get.
@@ -99,7 +108,7 @@ mod tests {
         for (name, property) in STATELESS_WITH {
             assert!(generated::resource_by_cfn(name).unwrap().properties().get_cfn(property).is_some(), "{name}");
         }
-        for entry in GLOBAL {
+        for entry in [GLOBAL, ORGANIZATION_WIDE].concat() {
             assert!(generated::resources().any(|resource| resource.cfn_type().starts_with(entry)), "{entry}");
         }
     }

@@ -131,8 +131,7 @@ impl Provider {
         let mut entry = None;
         if reads_entry && let Some(outputs) = &mut read.properties {
             let annotations = imports::take_annotations(kind, outputs, read.inputs.as_mut());
-            let stored = stack.entry(kind, &urn, &request.id, outputs, annotations).await.map_err(failed)?;
-            stack.check_account(entry.insert(stored)).map_err(failed)?;
+            entry = Some(stack.entry(kind, &urn, &request.id, outputs, annotations).await.map_err(failed)?);
         }
         let region = entry.as_ref().map_or(stack.region, stack::Entry::region);
         let clients = self.clients(&configured, region);
@@ -211,7 +210,6 @@ impl Provider {
         let stack = configured.stack(&run, &clients);
         let is_toggled = force_destroy.change(&annotations).is_some();
         let entry = stack.entry(kind, &urn, &request.id, &olds, annotations).await.map_err(failed)?;
-        stack.check_account(&entry).map_err(failed)?;
         stack.claim(&entry, &olds, true);
         decoded?;
         let update = UpdateRequest {
@@ -274,6 +272,7 @@ impl Provider {
             configured.journal.settle(&request.urn, &request.id);
             return Ok(());
         }
+        self.warn(&request.urn, stack.deletion_elsewhere(&entry).as_slice()).await;
         let delete = DeleteRequest {
             id: request.id.clone(),
             urn,

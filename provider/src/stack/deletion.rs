@@ -35,7 +35,6 @@ impl Stack<'_> {
             plan.wanted.contains(id) || self.journal.claims.is_wanted_by_another_process(urn.as_str(), id);
         let reverts_region = is_here && plan.is_elsewhere;
         let facts = DeleteFacts {
-            is_in_other_account: entry.other_account.is_some(),
             has_failed_unseen: has_failed_unseen && self.is_deployment(),
             is_claimed: claim.is_some(),
             is_half_replaced: self.journal.steps.is_half_replaced(urn, id),
@@ -50,7 +49,6 @@ impl Stack<'_> {
                 return Ok(Some(kept("the resource that this run created has the same identifier")));
             }
             Deletion::Spare => return Ok(Some(kept("its replacement in the state has the same identifier"))),
-            Deletion::OtherAccount => return self.check_account(entry).map(|()| None),
             Deletion::Protected => return Err(self.protected(entry, "this run would delete")),
             Deletion::FailedUnseen => kept(
                 "the replacement failed, and the current resource may have the same identifier; run `pulumi up` without \

@@ -34,22 +34,41 @@ impl Stack<'_> {
         // The ARN in a composite identifier may be that of a parent which another account shares.
         let arn = arn.filter(|arn| !arn.contains('|'));
         let owner = entry.annotations.account.as_deref().or(arn.and(in_arn)).map(str::to_owned);
-        let Some((owner, caller)) = owner.zip(self.account) else { return Ok(()) };
+        let Some((owner, caller)) = owner.zip(self.account).filter(|_| entry.is_pinned()) else { return Ok(()) };
         if owner != caller {
-            let found = self.cancelable(self.look(entry, &entry.region)).await?.ok().flatten();
-            // An equal ARN proves identity. A bucket's has no account, but bucket names are globally unique.
-            let is_found = found.as_ref().and_then(Model::as_object).is_some_and(|model| match arn {
-                Some(arn) => model.values().any(|value| value == arn),
-                None => has_generated_id(&entry.id, outputs, &entry.region),
-            });
-            if !is_found {
-                entry.other_account = Some(owner);
-            }
+            self.check_access(entry, outputs, arn, [&owner, caller]).await?;
         }
-        if entry.other_account.is_none() {
-            self.record_account(entry);
-        }
+        self.record_account(entry);
         Ok(())
+    }
+
+    /// Fails unless a read with the caller's credentials finds the same resource, as when its account shares it.
+    async fn check_access(
+        self,
+        entry: &Entry,
+        outputs: &Map,
+        arn: Option<&str>,
+        [owner, caller]: [&str; 2],
+    ) -> Result<(), Failure> {
+        let mismatch = format!("{} belongs to account {owner}, but the credentials are for account {caller}", entry.id);
+        let step = format!("if the stack is meant for {owner}, use credentials of that account");
+        let found = self.cancelable(self.look(entry, &entry.region)).await?.map_err(|error| {
+            let advice = Topic::OTHER_LOCATION.step(format!("{step}; otherwise fix the error of the read"));
+            advice::to_failure(&error, format!("{mismatch}, and its read failed: {error}{advice}"))
+        })?;
+        // An equal ARN proves identity. A bucket's has no account, but bucket names are globally unique.
+        let is_found = found.as_ref().and_then(Model::as_object).is_some_and(|model| match arn {
+            Some(arn) => model.values().any(|value| value == arn),
+            None => has_generated_id(&entry.id, outputs, &entry.region),
+        });
+        if is_found {
+            return Ok(());
+        }
+        Err(refused(format!(
+            "{mismatch}; {step}; if it is meant for {caller}, remove this entry with {}, which leaves the resource in AWS{}",
+            state_delete(Some(&entry.urn)),
+            Topic::OTHER_LOCATION
+        )))
     }
 
     /// Searches the provider's former regions for a resource whose state has no region.
@@ -97,7 +116,7 @@ impl Stack<'_> {
     }
 
     fn record_account(self, entry: &mut Entry) {
-        if self.is_deployment() && entry.type_name.is_some() && entry.annotations.account.is_none() {
+        if self.is_deployment() && entry.is_pinned() && entry.annotations.account.is_none() {
             entry.annotations.account = self.account.map(str::to_owned);
         }
     }
@@ -126,7 +145,8 @@ impl Stack<'_> {
         let (old, new) = self.regions(entry);
         let warning = format!(
             "existing resources stay in {old}, although new ones are created in {new}; to move one, run \
-             `pulumi up --replace` with its URN"
+             `pulumi up --replace` with its URN; if this stack is a copy of another, neither replace nor destroy it, \
+             because that deletes the other stack's resources: first empty its state with `pulumi state delete --all`"
         );
         let error = format!(
             "{} stays in {old}, but its replacement would be created in {new}; set the provider's region to {old}, or \
@@ -139,22 +159,27 @@ impl Stack<'_> {
         (warning, error)
     }
 
-    /// The error for a call that would read or change the resource with the credentials of another account.
-    pub(crate) fn check_account(self, entry: &Entry) -> Result<(), Failure> {
-        let Some((owner, caller)) = entry.other_account.as_ref().zip(self.account) else { return Ok(()) };
-        Err(refused(format!(
-            "{} belongs to account {owner}, but the credentials are for account {caller}; use credentials of {owner}, or \
-             remove the entry with {}, which leaves the resource in AWS{}",
-            entry.id,
-            state_delete(Some(&entry.urn)),
-            Topic::OTHER_LOCATION
-        )))
+    /// The warning for the Delete of an entry in another region.
+    pub(crate) fn deletion_elsewhere(self, entry: &Entry) -> Option<String> {
+        self.is_elsewhere(entry).then(|| {
+            let (old, new) = self.regions(entry);
+            format!(
+                "this run deletes {} in {old}, although new resources are created in {new}; if this stack is a copy of \
+                 another, cancel the run, because that stack loses the resource",
+                entry.id
+            )
+        })
     }
 }
 
 impl Entry {
     pub(super) fn is_global(&self) -> bool {
         self.type_name.as_deref().is_some_and(existence::is_global)
+    }
+
+    /// Whether only one account manages the resource.
+    fn is_pinned(&self) -> bool {
+        self.type_name.as_deref().is_some_and(|type_name| !existence::is_organization_wide(type_name))
     }
 }
 

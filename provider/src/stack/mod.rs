@@ -72,8 +72,6 @@ pub(crate) struct Entry {
     region: String,
     /// Whether only a read in this call has shown the region.
     pub(crate) has_new_region: bool,
-    /// The resource's account, if the caller's credentials do not reach it.
-    other_account: Option<String>,
 }
 
 impl Entry {
@@ -113,7 +111,7 @@ fn refused(message: String) -> Failure {
 }
 
 impl Stack<'_> {
-    /// Locates a stored resource.
+    /// Locates a stored resource. Fails if it is in another account.
     pub(crate) async fn entry(
         self,
         kind: Kind,
@@ -136,7 +134,6 @@ impl Stack<'_> {
             annotations: Annotations::default(),
             region: self.region.to_owned(),
             has_new_region: false,
-            other_account: None,
         }
     }
 
@@ -166,12 +163,6 @@ impl Stack<'_> {
     ) -> Result<(), Failure> {
         let kind = self.step(&entry.urn, |step| step.diffed(&request.news));
         let has_changes = |result: &DiffResult| !(result.detailed.is_empty() && result.replaces.is_empty());
-        if let Some((owner, caller)) = entry.other_account.as_ref().zip(self.account) {
-            result.warnings_once.push(format!(
-                "existing resources belong to account {owner}, although new ones are created in {caller}; check the credentials"
-            ));
-            return if has_changes(result) || result.record_only { self.check_account(&entry) } else { Ok(()) };
-        }
         self.journal.claims.expect_create(entry.urn.as_str(), &entry.id);
         self.claim(&entry, &request.olds, kind == DiffKind::Program);
         if let Kind::Object = entry.kind {

@@ -4,7 +4,6 @@
 /// The facts about an entry that the engine deletes. `deletion` gathers them.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct DeleteFacts {
-    pub(super) is_in_other_account: bool,
     pub(super) has_failed_unseen: bool,
     pub(super) is_claimed: bool,
     pub(super) is_half_replaced: bool,
@@ -15,7 +14,6 @@ pub(super) struct DeleteFacts {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Deletion {
-    OtherAccount,
     FailedUnseen,
     Spare,
     HalfReplaced,
@@ -26,8 +24,6 @@ pub(super) enum Deletion {
 
 pub(super) fn deletion(facts: DeleteFacts) -> Deletion {
     match facts {
-        // Claims apply only to the caller's account, so this row precedes `is_claimed`.
-        DeleteFacts { is_in_other_account: true, .. } => Deletion::OtherAccount,
         DeleteFacts { has_failed_unseen: true, .. } => Deletion::FailedUnseen,
         DeleteFacts { is_claimed: true, .. } => Deletion::Spare,
         DeleteFacts { is_half_replaced: true, .. } => Deletion::HalfReplaced,
@@ -113,10 +109,8 @@ mod tests {
     #[test]
     fn every_delete_follows_the_page_and_only_one_without_an_objection_runs() {
         for flags in combinations() {
-            let [is_in_other_account, has_failed_unseen, is_claimed, is_half_replaced, holds_data, wanted, protected] =
-                flags;
+            let [has_failed_unseen, is_claimed, is_half_replaced, holds_data, wanted, protected] = flags;
             let facts = DeleteFacts {
-                is_in_other_account,
                 has_failed_unseen,
                 is_claimed,
                 is_half_replaced,
@@ -126,7 +120,7 @@ mod tests {
             };
             let verdict = deletion(facts);
             assert_eq!(format!("{verdict:?}"), documented("## The Delete table", &flags.map(cell)), "{facts:?}");
-            let has_objection = flags[..4].contains(&true) || (holds_data && (wanted || protected));
+            let has_objection = flags[..3].contains(&true) || (holds_data && (wanted || protected));
             assert_eq!(verdict == Deletion::Delete, !has_objection, "{facts:?}");
         }
     }
