@@ -189,6 +189,30 @@ stateless-with:
   AWS::Neptune::DBInstance: DBClusterIdentifier
   AWS::RDS::DBInstance: DBClusterIdentifier
 
+# Types that AWS deletes only when they are empty.
+must-be-empty:
+  - AWS::Backup::BackupVault
+  - AWS::Backup::LogicallyAirGappedBackupVault
+  - AWS::ECR::PublicRepository
+  - AWS::ECR::Repository
+  - AWS::S3::Bucket
+  - AWS::S3Express::DirectoryBucket
+  - AWS::S3Outposts::Bucket
+
+# Outputs of any type, and the JSON values with which AWS rejects a delete. An object matches one with more properties,
+# and a list matches if one of its elements does.
+deletion-protections:
+  deleteProtection: ['true']
+  deletionProtected: ['true']
+  deletionProtection: ['true', '"ACTIVE"', '"ENABLED"', '"prevent-all-deletion"', '{"mode": "ENABLED"}']
+  deletionProtectionEnabled: ['true']
+  disableApiTermination: ['true']
+  enableTerminationProtection: ['true']
+  instances: ['{"terminationProtected": true}']
+  loadBalancerAttributes: ['{"key": "deletion_protection.enabled", "value": "true"}']
+  replicas: ['{"deletionProtectionEnabled": true}']
+  terminationProtectionEnabled: ['true']
+
 # Identifiers that AWS derives from a name, so that they can be read before a create. In braces are a property, with
 # its default after `=`, or one of `account`, `region`, `partition` and `domain`.
 derived-identifiers:

@@ -6,7 +6,7 @@ use proc_macro2::TokenStream;
 use quote::quote;
 use serde::Deserialize;
 
-use super::tokens::{array, list};
+use super::tokens::{array, list, map};
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
@@ -15,6 +15,8 @@ pub struct Table {
     organization_wide: Vec<String>,
     stateful: Vec<String>,
     stateless_with: BTreeMap<String, String>,
+    must_be_empty: Vec<String>,
+    deletion_protections: BTreeMap<String, Vec<String>>,
     derived_identifiers: BTreeMap<String, String>,
     creation_stamps: Vec<StampCall>,
 }
@@ -46,6 +48,8 @@ pub fn emit(table: &Table) -> TokenStream {
         list("ORGANIZATION_WIDE", &table.organization_wide),
         list("STATEFUL", &table.stateful),
         array("STATELESS_WITH", &quote!((&str, &str)), members),
+        list("MUST_BE_EMPTY", &table.must_be_empty),
+        map("DELETION_PROTECTIONS", &table.deletion_protections),
         array("DERIVED_IDENTIFIERS", &quote!((&str, &str)), identifiers),
         array("STAMP_CALLS", &quote!(StampCall), calls),
     ])

@@ -125,6 +125,15 @@ impl Step {
         if let Phase::Planned(plan) = &self.phase { Some(Planned::clone(plan)) } else { None }
     }
 
+    /// Whether this run has shown that the entry `id` is no longer the current one.
+    pub(crate) fn is_replaced(&self, id: &str) -> bool {
+        match &self.phase {
+            Phase::Planned(plan) => plan.id != id,
+            Phase::Written(_) => true,
+            Phase::Unseen | Phase::Seen | Phase::NotCreated => false,
+        }
+    }
+
     pub(crate) fn has_failed_unseen(&self) -> bool {
         matches!(self.phase, Phase::NotCreated)
     }

@@ -31,7 +31,9 @@ impl Lifecycle<'_> {
         let ineffective_inputs =
             state.inputs().map(|inputs| advice::unseen_inputs::of_delete(resource, inputs)).unwrap_or_default();
         if let Err(error) = cloud.delete_tracked(&call, &request.id, create).await {
-            let mut text = advice::failed_delete(resource, Some(&request.urn), &request.id, &error);
+            let journal = self.journal.filter(|journal| journal.claims.is_deployment());
+            let is_replaced = journal.is_some_and(|it| it.steps.with(call.urn, |step| step.is_replaced(&request.id)));
+            let mut text = advice::failed_delete(resource, Some(&request.urn), &request.id, is_replaced, &error);
             text.extend(ineffective_inputs.iter().map(|note| format!("\n  note: {note}")));
             return Err(advice::to_failure(&error, format!("deleting resource: {text}")));
         }

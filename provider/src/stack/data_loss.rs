@@ -1,10 +1,11 @@
-//! The warnings of a Diff whose replacement loses data, and the error of `protectData`.
+//! The warnings of a Diff whose replacement loses data or cannot finish, and the error of `protectData`.
 
 use value::Map;
 
 use super::{Entry, Stack, refused};
 use crate::diagnostics::manual::Topic;
 use crate::lifecycle::advice::data;
+use crate::model::existence;
 use crate::model::requests::{DiffResult, Failure};
 use crate::step::{DiffKind, Planned};
 
@@ -45,6 +46,24 @@ impl Stack<'_> {
             entry.id,
             self.settings.allowance(&entry.urn),
             Topic::PROTECTED_DATA
+        ))
+    }
+}
+
+impl Entry {
+    /// Announces that AWS rejects the delete at the end of a replacement that creates first.
+    pub(super) fn late_rejection(&self, outputs: &Map) -> Option<String> {
+        let (condition, step) = match existence::deletion_protection(outputs) {
+            Some(name) => (format!("because of the deletion protection in `{name}`"), "turn that off in the service"),
+            None if existence::must_be_empty(self.type_name.as_deref()?) && !self.is_to_be_emptied(outputs) => {
+                ("unless it is empty".to_owned(), "empty it")
+            }
+            None => return None,
+        };
+        Some(format!(
+            "AWS will refuse to delete {} {condition}, but only after its dependents have moved to the new resource; if it \
+             can go, first {step}",
+            self.id
         ))
     }
 }

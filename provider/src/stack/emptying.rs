@@ -56,7 +56,7 @@ impl Entry {
     }
 
     /// Whether the state requests the emptying, and the resource's create is known to have succeeded.
-    fn is_to_be_emptied(&self, outputs: &Map) -> bool {
+    pub(super) fn is_to_be_emptied(&self, outputs: &Map) -> bool {
         let (Some(container), Kind::Standard(resource_type)) = (self.container(), self.kind) else { return false };
         let is_requested = match container {
             Container::Bucket => self.annotations.force_destroy.is_some(),

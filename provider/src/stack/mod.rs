@@ -194,10 +194,13 @@ impl Stack<'_> {
             plan.is_elsewhere = true;
         }
         self.check_data_loss(&entry, &request.olds, kind, &plan, result)?;
+        let creates_first = !result.replaces.is_empty() && !result.delete_before_replace;
+        if creates_first && kind == DiffKind::Program {
+            result.warnings.extend(entry.late_rejection(&request.olds));
+        }
         if kind != DiffKind::Refresh && self.is_deployment() {
             plan.may_replace = has_changes(result);
             plan.may_revert = !result.replaces.is_empty();
-            let creates_first = plan.may_revert && !result.delete_before_replace;
             self.remember(&entry, creates_first.then_some(&request.olds), plan);
         }
         Ok(())

@@ -43,6 +43,21 @@ pub(crate) const THROTTLED: &[&str] = &[
     "status code: 429",
 ];
 
+/// A delete is rejected because of the resource's deletion protection.
+pub(crate) const DELETION_PROTECTED: &[&str] = &[
+    "deletion protection",
+    "deletionprotection",
+    "deletion_protection",
+    "delete protection",
+    "deleteprotection",
+    "termination protection",
+    "terminationprotection",
+    "disableapitermination",
+];
+
+/// A delete is rejected because of the resource's contents.
+pub(crate) const NOT_EMPTY: &[&str] = &["not empty", "non-empty", "still contains", "contains recovery points"];
+
 /// An outage that the handler reports under a generic code.
 pub(crate) const UNAVAILABLE: &[&str] = &[
     "status code: 500",

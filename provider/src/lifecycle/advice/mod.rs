@@ -8,13 +8,14 @@ use value::{Map, Urn, Value};
 
 use crate::aws::cloud_control::classify::ErrorClass;
 use crate::aws::cloud_control::error::CloudErrorKind;
+use crate::aws::cloud_control::message_patterns::{DELETION_PROTECTED, NOT_EMPTY, contains_any};
 use crate::aws::cloud_control::status::code;
 use crate::aws::cloud_control::tracking::Existence;
 use crate::aws::cloud_control::{CloudError, failure};
 use crate::change::plan::Plan;
 use crate::diagnostics::hints::{CHECK_NETWORK, shell_quote, state_delete};
 use crate::diagnostics::manual::{Advice, Topic};
-use crate::model::containers::Container;
+use crate::model::existence;
 use crate::model::marks::Mark;
 use crate::model::place::{Object, lookup};
 use crate::model::requests::{Code, Failure};
@@ -247,29 +248,56 @@ pub fn cannot_be_patched(unpatchable: &[&str]) -> String {
 
 /// Formats the error message of a failed Delete, for a caller without a URN.
 pub fn delete(resource: Resource, id: &str, error: &CloudError) -> String {
-    failed_delete(resource, None, id, error)
+    failed_delete(resource, None, id, false, error)
 }
 
 /// Formats the error message of a failed Delete. Some handlers fail every delete, so each rejection names a way out.
-pub(super) fn failed_delete(resource: Resource, urn: Option<&Urn>, id: &str, error: &CloudError) -> String {
+///
+/// No edit of the program reaches an entry that `is_replaced`, and `pulumi state delete` finds its URN ambiguous.
+pub(super) fn failed_delete(
+    resource: Resource,
+    urn: Option<&Urn>,
+    id: &str,
+    is_replaced: bool,
+    error: &CloudError,
+) -> String {
     let cause = wrong_id(resource, id, error).unwrap_or_else(|| general(resource, Operation::Delete, error));
     if class(error).is_none() || cause.topic == Topic::INTERRUPTED {
         return advised(error, &cause);
     }
-    let is_not_empty = |container: Container| container.is_not_empty(failure::aws_message(error));
-    if cause.step.is_none() && Container::of(resource).is_some_and(is_not_empty) {
-        return advised(error, &Topic::NOT_EMPTY.step("if its contents can go, empty it, then retry"));
+    if cause.step.is_none()
+        && let Some((topic, step)) = safeguard(resource, failure::aws_message(error))
+    {
+        let mut step = step.to_owned();
+        if is_replaced {
+            step += &format!(
+                "; it is already replaced, so the program cannot change it; to return to it, revert the program and {}, \
+                 which deletes its replacement",
+                collision::import(None, id, "")
+            );
+        }
+        return advised(error, &topic.step(step));
     }
-    let way_out = format!(
-        "if the delete keeps failing, delete it in the service before a `pulumi refresh`, or leave it in AWS with {} or \
-         a deployed `deletedWith`",
-        state_delete(urn)
-    );
+    let mut way_out = "if the delete keeps failing, delete it in the service before a `pulumi refresh`".to_owned();
+    if !is_replaced {
+        way_out += &format!(", or leave it in AWS with {} or a deployed `deletedWith`", state_delete(urn));
+    }
     let advice = match cause.step {
         Some(step) => cause.topic.step(format!("{step}; {way_out}")),
         None => Topic::FAILED_DELETE.step(way_out),
     };
     advised(error, &advice)
+}
+
+/// The step that lifts the safeguard which AWS's message names.
+fn safeguard(resource: Resource, message: &str) -> Option<(Topic, &'static str)> {
+    if contains_any(message, DELETION_PROTECTED) {
+        Some((Topic::FAILED_DELETE, "if it can go, turn off its deletion protection in the service, then retry"))
+    } else if existence::must_be_empty(resource.cfn_type()) && contains_any(message, NOT_EMPTY) {
+        Some((Topic::NOT_EMPTY, "if its contents can go, empty it, then retry"))
+    } else {
+        None
+    }
 }
 
 /// Returns the command that forces a replacement.

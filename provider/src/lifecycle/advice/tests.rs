@@ -42,7 +42,8 @@ fn check(resource: Resource, error: &CloudError) {
         list(resource, error),
         update(resource, &plan, &urn, error),
         unsettled_update(resource, &plan, &urn, error),
-        failed_delete(resource, Some(&urn), ID, error),
+        failed_delete(resource, Some(&urn), ID, false, error),
+        failed_delete(resource, Some(&urn), ID, true, error),
     ];
     messages.extend(all_facts(&urn).iter().map(|facts| failed_create(resource, &urn, &inputs, error, facts)));
     messages.extend(unfinished::collided_with_missing(error));
@@ -70,6 +71,7 @@ fn advice_is_short_for_every_code_and_message() {
         "Rate exceeded",
         "quota",
         "the bucket is not empty",
+        "deletion protection is enabled",
         "Engine cannot be changed",
         "Invalid engine",
         "Model validation failed (#/Arn: x)",
