@@ -29,6 +29,9 @@ pub(crate) struct Step {
     pub(crate) name: Option<CheckedName>,
     /// Whether the latest Diff carried a resource that no read has found.
     pub(crate) is_missing: bool,
+    /// Between a refresh's Read and its Diff, by id: the inputs with the drift of the stored outputs and of the new read.
+    /// That Diff gets only the new outputs.
+    pub(crate) drift: HashMap<String, [Map; 2]>,
     /// Between a Check and its Diff: whether an input is unknown as a whole.
     check: Option<bool>,
     phase: Phase,

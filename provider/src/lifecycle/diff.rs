@@ -22,8 +22,9 @@ impl Lifecycle<'_> {
     pub fn diff(self, request: &DiffRequest) -> DiffResult {
         let resource_type = self.resource_type;
         let resource = resource_type.resource;
+        let has_drifted = self.has_new_immutable_drift(request);
         if StoredState::is_current(&request.olds, &request.news) {
-            return DiffResult::default();
+            return DiffResult { record_only: has_drifted, ..DiffResult::default() };
         }
         let name_origin = self.name_origin(&request.urn, &request.news);
         let old_inputs = request.old_inputs.as_ref();
@@ -70,7 +71,7 @@ impl Lifecycle<'_> {
         let warnings_once = report::unreadable(resource, plan.unreadable);
         DiffResult {
             detailed: plan.detailed,
-            record_only: plan.record_only,
+            record_only: plan.record_only || has_drifted,
             replaces: plan.replaces.into_iter().collect(),
             delete_before_replace: deletes_first,
             stables,

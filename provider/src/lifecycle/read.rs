@@ -35,7 +35,7 @@ impl Lifecycle<'_> {
         }
         let call = operation(resource_type.resource, Operation::Read, &urn, timeout, None);
         let found = match state.inputs() {
-            Some(_) => refresh(resource_type, state, &call, id, cloud).await?,
+            Some(_) => refresh(self, state, &call, id, cloud).await?,
             None => import(resource_type, state, &call, &id, self.schema().as_deref(), cloud).await?,
         };
         let Some((id, state)) = found else { return Ok(None) };
@@ -73,12 +73,13 @@ async fn import(
 }
 
 async fn refresh(
-    resource_type: ResourceType,
+    lifecycle: Lifecycle<'_>,
     mut state: StoredState,
     call: &cloud_control::Operation<'_>,
     id: String,
     cloud: &impl CloudControl,
 ) -> Result<Option<(String, StoredState)>, Failure> {
+    let resource_type = lifecycle.resource_type;
     let resource = resource_type.resource;
     advice::check_recorded_id(resource, &id)?;
     let mut may_exist = false;
@@ -114,6 +115,7 @@ async fn refresh(
             }
         }
     };
+    lifecycle.note_immutable_drift(call.urn, &id, &state, &live);
     let earlier = state.shared_outputs();
     let (state, refreshed, kept) = state.refreshed(live);
     for warning in report::unreadable(resource, refreshed.unreadable) {

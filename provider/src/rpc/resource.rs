@@ -141,7 +141,8 @@ impl Provider {
                 self.lifecycle(resource_type, Some(&configured)).read(read, &clients.cloud).await
             }
             Kind::Extension(extension) => {
-                Box::pin(self.cancelable(extension.read(read, &clients.cloud, &clients.services))).await
+                Box::pin(self.cancelable(extension.read(read, &configured.journal, &clients.cloud, &clients.services)))
+                    .await
             }
             Kind::Custom => custom::read(read),
             Kind::Object => {

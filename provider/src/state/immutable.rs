@@ -25,7 +25,7 @@ pub(crate) fn can_drift(resource: Resource, name: &str) -> bool {
 }
 
 /// Restores the immutable parts of `inputs` in `refreshed`, and returns their paths.
-pub(super) fn keep(inputs: &Map, refreshed: &mut Map, resource_type: ResourceType) -> Vec<String> {
+pub(crate) fn keep(inputs: &Map, refreshed: &mut Map, resource_type: ResourceType) -> Vec<String> {
     let mut paths = follow(inputs, refreshed, inputs, Object::of(resource_type));
     // The change of a nested name replaces too, although no schema says so.
     if let Some(path) = NameRule::of(resource_type.resource).and_then(|rule| rule.nested)

@@ -29,7 +29,9 @@ impl Extension {
 
         // Only declared properties become inputs, so a first read finds out which ones the resource has.
         let probe = Definition::parse(&inputs)?.untyped_metadata(&Map::new())?;
-        let Some(found) = self.read_as(probe, &inputs, request.clone(), None, cloud).await? else { return Ok(None) };
+        let Some(found) = self.read_as(probe, &inputs, request.clone(), None, None, cloud).await? else {
+            return Ok(None);
+        };
         let live = found.properties.get(super::OUTPUTS).and_then(Value::as_object).cloned().unwrap_or_default();
 
         let (mut read_only, mut validator) = (Vec::new(), None);
@@ -63,7 +65,7 @@ impl Extension {
         let mut definition = Definition::parse(&inputs)?;
         definition.read_only = read_only;
         let resource = definition.untyped_metadata(&live)?;
-        let mut found = self.read_as(resource, &inputs, request, validator, cloud).await?;
+        let mut found = self.read_as(resource, &inputs, request, validator, None, cloud).await?;
         if let Some(found) = &mut found {
             let mut properties = flatten_inputs(&found.inputs);
             nulls::remove_unset_cfn(built_in, &mut properties);

@@ -147,6 +147,7 @@ impl Extension {
     pub(crate) async fn read(
         self,
         request: ReadRequest,
+        journal: &Journal,
         cloud: &AwsCloud,
         services: &Services,
     ) -> Result<ReadResult, Failure> {
@@ -159,7 +160,7 @@ impl Extension {
         let settings = request.inputs.as_ref().filter(|inputs| field(inputs, TYPE).is_some()).unwrap_or(inputs);
         let flat =
             ReadRequest { properties: Some(flatten_state(&state)), inputs: Some(flatten_inputs(settings)), ..request };
-        self.read_as(resource, settings, flat, None, cloud).await
+        self.read_as(resource, settings, flat, None, Some(journal), cloud).await
     }
 
     async fn read_as(
@@ -168,10 +169,11 @@ impl Extension {
         inputs: &Map,
         request: ReadRequest,
         schema: Option<Arc<Schema>>,
+        journal: Option<&Journal>,
         cloud: &AwsCloud,
     ) -> Result<ReadResult, Failure> {
         let found =
-            Lifecycle::new(ResourceType { resource, tags: self.tags }, &schema, None).read(request, cloud).await;
+            Lifecycle::new(ResourceType { resource, tags: self.tags }, &schema, journal).read(request, cloud).await;
         Ok(found.map_err(|failure| nest_failure(inputs, failure))?.map(|found| ReadFound {
             id: found.id,
             properties: nest_state(inputs, found.properties),

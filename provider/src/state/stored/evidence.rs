@@ -63,7 +63,7 @@ impl StoredState {
     }
 
     /// The inputs with all the drift in `live`, also that of immutable values.
-    pub(super) fn drifted(&self, live: &Map) -> Map {
+    pub(crate) fn drifted(&self, live: &Map) -> Map {
         let live = self.marked(live.clone());
         self.compare(&self.last_write(&live), &live).inputs
     }

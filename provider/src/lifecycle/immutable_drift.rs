@@ -1,0 +1,39 @@
+//! Makes a refresh report an immutable value that has changed since the stored outputs, so that a drift job fails.
+//!
+//! Such a value stays out of the inputs, and the refresh's Diff gets no old outputs, so Read passes it both versions.
+
+use value::Map;
+
+use super::{DiffRequest, Lifecycle};
+use crate::change::plan::ignore;
+use crate::state::immutable;
+use crate::state::stored::{Creation, StoredState};
+use crate::step::DiffKind;
+
+impl Lifecycle<'_> {
+    /// Called by a refresh that has read `live`. Only the engine follows that with a Diff that it merely displays.
+    pub(super) fn note_immutable_drift(self, urn: &str, id: &str, state: &StoredState, live: &Map) {
+        let may_differ = |name: &String| {
+            state.outputs().get(name) != live.get(name) && immutable::can_drift(self.resource_type.resource, name)
+        };
+        if let Some(journal) = self.journal.filter(|journal| journal.claims.is_deployment())
+            && state.creation() == Creation::Complete
+            && state.inputs().is_some_and(|inputs| inputs.keys().any(may_differ))
+        {
+            let versions = [state.drifted(state.outputs()), state.drifted(live)];
+            journal.steps.with(urn, |step| step.drift.insert(id.to_owned(), versions));
+        }
+    }
+
+    /// Whether this is the Diff of a refresh that has found such a change outside `ignoreChanges`.
+    pub(super) fn has_new_immutable_drift(self, request: &DiffRequest) -> bool {
+        let versions = self.journal.and_then(|journal| {
+            journal.steps.with(request.urn.as_str(), |step| {
+                step.drift.remove(&request.id).filter(|_| step.classify(&request.news) == DiffKind::Refresh)
+            })
+        });
+        let Some([before, now]) = versions else { return false };
+        let mut now = ignore::reset(&request.ignore_changes, &before, &now).unwrap_or(now);
+        !immutable::keep(&before, &mut now, self.resource_type).is_empty()
+    }
+}
