@@ -45,7 +45,7 @@ fn value_error(key: &str, value: &Value) -> Option<String> {
     let reader = Reader::new(&values);
     let result = match key {
         "accessKey" | "secretKey" | "token" => credentials::key(&reader, key).map(drop),
-        "allowDataLoss" | "ignoreRules" => reader.strings(key).map(drop),
+        "allowDataLoss" => reader.string_groups(key).map(drop),
         "allowedAccountIds" | "forbiddenAccountIds" => AccountGuard::read(&reader).map(drop),
         "assumeRole" | "assumeRoles" => AssumeRole::read(&reader).map(drop),
         "assumeRoleWithWebIdentity" => WebIdentity::read(&reader, &str::to_owned).map(drop),
@@ -53,6 +53,7 @@ fn value_error(key: &str, value: &Value) -> Option<String> {
         "defaultTags" => tags::defaults(&reader).map(drop),
         "endpoints" => Endpoints::read(&reader).map(drop),
         "exclusiveLists" => exclusive_lists::read(&reader).map(drop),
+        "ignoreRules" => reader.strings(key).map(drop),
         "ignoreTags" => tags::ignored(&reader).map(drop),
         "maxRetries" => attempts::read(&reader).map(drop),
         "maxRetryRateTokens" => reader.integer(key).map(drop),

@@ -180,20 +180,37 @@ impl<'a> Reader<'a> {
     pub(super) fn strings(&self, key: &str) -> Result<Option<Vec<String>>, ConfigError> {
         match self.compound(key, "a list of strings")? {
             None => Ok(None),
-            Some(Value::Array(items)) => items
-                .iter()
-                .filter(|item| !item.unsecret().is_null())
-                .map(|item| match item.unsecret() {
-                    Value::String(text) => Ok(text.clone()),
-                    Value::Number(number) => Ok(number.to_string()),
-                    Value::Bool(boolean) => Ok(boolean.to_string()),
-                    Value::Unknown(_) => Err(ConfigError::Unknown { key: self.path(key) }),
-                    other => Err(self.type_error(key, "a list of strings", other)),
-                })
-                .collect::<Result<_, _>>()
-                .map(Some),
+            Some(Value::Array(items)) => self.stringified(key, &items).map(Some),
             Some(other) => Err(self.type_error(key, "a list of strings", &other)),
         }
+    }
+
+    /// Like [`Self::strings`], but an element may also be an object of strings. Returns the strings of each element.
+    pub(super) fn string_groups(&self, key: &str) -> Result<Vec<Vec<String>>, ConfigError> {
+        let group = |item: &Value| match item.unsecret() {
+            Value::Object(object) => self.stringified(key, object.values()),
+            _ => self.stringified(key, [item]),
+        };
+        match self.compound(key, "a list of strings")? {
+            None => Ok(Vec::new()),
+            Some(Value::Array(items)) => items.iter().map(group).collect(),
+            Some(other) => Err(self.type_error(key, "a list of strings", &other)),
+        }
+    }
+
+    fn stringified<'v>(
+        &self,
+        key: &str,
+        items: impl IntoIterator<Item = &'v Value>,
+    ) -> Result<Vec<String>, ConfigError> {
+        let to_string = |item: &Value| match item {
+            Value::String(text) => Ok(text.clone()),
+            Value::Number(number) => Ok(number.to_string()),
+            Value::Bool(boolean) => Ok(boolean.to_string()),
+            Value::Unknown(_) => Err(ConfigError::Unknown { key: self.path(key) }),
+            other => Err(self.type_error(key, "a list of strings", other)),
+        };
+        items.into_iter().map(Value::unsecret).filter(|item| !item.is_null()).map(to_string).collect()
     }
 
     /// Reads a compound value, parsing a string as JSON. `expected` describes the type in errors.

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Mutex, PoisonError};
 
+use sha2::{Digest as _, Sha256};
 use value::{Map, Urn, Value};
 
 use super::{ConfigError, IgnoredRules, inherit, parse, region};
@@ -18,7 +19,7 @@ pub(crate) struct StackSettings {
     pub(crate) ignored_rules: IgnoredRules,
     protects_data: bool,
     allowed_losses: Vec<String>,
-    /// The length of `allowDataLoss` in the stack's config, or `None` if the program sets the protection.
+    /// The number of elements of `allowDataLoss` in the stack's config, or `None` if the program sets the protection.
     configured_losses: Option<usize>,
 }
 
@@ -45,7 +46,7 @@ impl StackSettings {
             ignored_rules: IgnoredRules::read(args, variables)?,
             protects_data: flag.filter(|_| !is_in_code).or(own_flag).unwrap_or(false),
             configured_losses: (!is_in_code).then_some(losses.len()),
-            allowed_losses: own_losses.chain(losses.into_iter().filter(|_| !is_in_code)).collect(),
+            allowed_losses: own_losses.chain(losses.into_iter().filter(|_| !is_in_code)).flatten().collect(),
         })
     }
 
@@ -55,10 +56,14 @@ impl StackSettings {
     }
 
     /// The step that exempts this resource. Other resources may have its logical name.
+    ///
+    /// The CLI cannot append to a list, and all errors of a run have the same index. So each command sets its own key of
+    /// an object there, and the commands work in any order.
     pub(crate) fn allowance(&self, urn: &Urn) -> String {
+        let key = hex::encode(&Sha256::digest(urn.as_str())[..4]);
         let urn = shell_quote(urn.as_str());
         match self.configured_losses {
-            Some(index) => format!("run `pulumi config set --path 'aws-native:allowDataLoss[{index}]' {urn}`"),
+            Some(index) => format!("run `pulumi config set --path 'aws-native:allowDataLoss[{index}].urn{key}' {urn}`"),
             None => format!(
                 "add {urn} to `allowDataLoss` of its provider in the program, which `pulumi destroy` reads only with \
                  `--run-program`"
@@ -67,9 +72,9 @@ impl StackSettings {
     }
 }
 
-fn protection(values: &Map) -> Result<(Option<bool>, Vec<String>), ConfigError> {
+fn protection(values: &Map) -> Result<(Option<bool>, Vec<Vec<String>>), ConfigError> {
     let reader = parse::Reader::new(values);
-    Ok((reader.boolean("protectData")?, reader.strings("allowDataLoss")?.unwrap_or_default()))
+    Ok((reader.boolean("protectData")?, reader.string_groups("allowDataLoss")?))
 }
 
 /// A region in which a resource may exist whose state shows none.
@@ -110,12 +115,14 @@ mod tests {
     fn config_covers_every_provider_and_lifts_no_protection_in_code() {
         let protects = json!({"protectData": "true"});
         let allows = json!({"protectData": "true", "allowDataLoss": r#"["orders"]"#});
+        let groups = json!({"protectData": "true", "allowDataLoss": r#"["a", null, {"x": "b", "y": "orders"}]"#});
         let lifts = json!({"protectData": "false"});
         for (provider, own, config, expected) in [
             ("east", &json!({}), &protects, true),
             ("east", &json!({}), &allows, false),
             ("east", &json!({"allowDataLoss": ["other"]}), &protects, true),
             ("east", &json!({"allowDataLoss": ["orders"]}), &protects, false),
+            ("east", &json!({}), &groups, false),
             ("east", &protects, &allows, true),
             ("east", &protects, &lifts, true),
             ("east", &lifts, &protects, false),
