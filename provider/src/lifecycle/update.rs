@@ -205,9 +205,9 @@ impl<T: CloudControl> Updater<'_, T> {
         let calls = Calls { read: self.calls.read.clone(), update, ..self.calls };
         let resend = if state.has_unsent_values() { Resend::Always } else { Resend::WithChanges };
         let ignore_changes = &self.request.ignore_changes;
-        // The property transforms that failed to parse, and the carried entries. Only this task uses the sets, but a
-        // `RefCell` would keep the future from being `Send`.
-        let findings = Mutex::new((BTreeSet::new(), BTreeSet::new()));
+        // The property transforms that failed to parse. Only this task uses the set, but a `RefCell` would keep the future
+        // from being `Send`.
+        let unreadable = Mutex::new(BTreeSet::new());
         let patch = |model: &Model, message: Option<&str>| {
             let names = |name: &str| message.is_some_and(|message| advice::refusal::names(message, resource, name));
             let refusal = message.map(|message| Refusal { message, names: &names });
@@ -217,12 +217,10 @@ impl<T: CloudControl> Updater<'_, T> {
             let patch =
                 patch::build(resource_type, update, options).map_err(|error| unconvertible(resource, &error))?;
             if !patch.blocking.is_empty() {
-                let message = advice::hidden::blocking(&patch.blocking);
+                let message = advice::hidden::blocking(&patch.blocking, &self.request.urn);
                 return Err(Failure::Refused { code: Code::FailedPrecondition, message });
             }
-            let mut findings = findings.lock().unwrap_or_else(PoisonError::into_inner);
-            findings.0.extend(patch.unreadable().iter().copied());
-            findings.1.extend(patch.carried.iter().cloned());
+            unreadable.lock().unwrap_or_else(PoisonError::into_inner).extend(patch.unreadable().iter().copied());
             if !patch.is_empty() && resource.handler(Operation::Update).is_none() {
                 // Without a planned change, values are only recorded, such as write-only ones after an import.
                 return match self.plan.detailed.is_empty() {
@@ -233,10 +231,7 @@ impl<T: CloudControl> Updater<'_, T> {
             carried.restore(patch, self.schema).map_err(|error| patch_failure(resource, &error))
         };
         let outcome = converge_or_omit(&self.cloud, (resource, &calls), model, patch).await?;
-        let (unreadable, carried) = findings.into_inner().unwrap_or_else(PoisonError::into_inner);
-        for entries in carried {
-            self.cloud.warn(self.calls.update.urn, &advice::hidden::carried(&entries)).await;
-        }
+        let unreadable = unreadable.into_inner().unwrap_or_else(PoisonError::into_inner);
         for warning in report::unreadable(resource, unreadable) {
             self.cloud.warn_once(self.calls.update.urn, &warning).await;
         }

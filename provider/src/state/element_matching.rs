@@ -9,7 +9,7 @@
 //! gives `[Some(1), Some(0)]`.
 
 use std::cmp::Reverse;
-use std::collections::{HashMap, HashSet};
+use std::collections::{BTreeSet, HashMap, HashSet};
 
 use metadata::view::{Property, Type};
 use value::Value;
@@ -25,6 +25,9 @@ const KEYS: [&str; 6] = ["key", "Key", "id", "name", "arn", "type"];
 
 /// Suffixes of properties that may identify an element, such as `indexName`.
 const KEY_SUFFIXES: [&str; 6] = ["name", "identifier", "id", "arn", "key", "region"];
+
+/// Suffixes of optional properties that tell elements apart. An optional key may be a credential, so it is not listed.
+const OPTIONAL_KEY_SUFFIXES: [&str; 6] = ["name", "identifier", "id", "arn", "region", "cidr"];
 
 /// Pairing by similarity or by create-only values is skipped if it would compare more pairs than this.
 const MAX_PAIRS: usize = 65_536;
@@ -131,6 +134,47 @@ pub(crate) fn across_edit(first: &[Value], second: &[Value], (place, element): (
     found
 }
 
+/// [`partners`] by name, and then by any string that is unique in both lists, such as an optional `targetGroupArn`.
+pub(super) fn by_identity(first: &[Value], second: &[Value], element: Place, at: InputPath<'_>) -> Vec<Option<usize>> {
+    let mut found = partners(first, second, element, Guess::ByName, at);
+    let (own, other) = unpaired(&found, second.len());
+    if other.is_empty() {
+        return found;
+    }
+    let names: BTreeSet<&str> = own.iter().flat_map(|index| string_properties(&first[*index], element)).collect();
+    let mut free: HashSet<usize> = other.into_iter().collect();
+    for name in names {
+        // Elements often share an optional value, so those that are already paired count too.
+        let [own, other] = [first, second].map(|items| by_key(items, &Vec::from_iter(0..items.len()), name));
+        for (key, indexes) in own {
+            if let ([own], Some([other])) = (indexes.as_slice(), other.get(key).map(Vec::as_slice))
+                && found[*own].is_none()
+                && !are_distinct(&first[*own], &second[*other], element)
+                && free.remove(other)
+            {
+                found[*own] = Some(*other);
+            }
+        }
+    }
+    found
+}
+
+/// [`by_identity`], and then by similarity, for lists of any length. Positions do not count.
+pub(crate) fn by_likeness(first: &[Value], second: &[Value], element: Place) -> Vec<Option<usize>> {
+    let mut found = by_identity(first, second, element, InputPath::NOWHERE);
+    pair_by_similarity(first, second, &mut found, |one, other| !are_distinct(one, other, element));
+    found
+}
+
+/// Whether an identifier or a create-only value shows two elements to be different ones.
+fn are_distinct(one: &Value, other: &Value, element: Place) -> bool {
+    let differs = |name: &str| {
+        let values = one.unsecret().get(name).zip(other.unsecret().get(name));
+        values.is_some_and(|(one, other)| !equal_ignoring_secrets(one, other))
+    };
+    key_properties(one, element).any(differs) || create_only_matches(one, other, element) == Some(false)
+}
+
 /// For each of the `length` elements of the second list, its partner in the first.
 pub(crate) fn inverse(pairs: &[Option<usize>], length: usize) -> Vec<Option<usize>> {
     let mut inverse = vec![None; length];
@@ -165,9 +209,25 @@ fn pair_rest(
 
 /// The value that tells an element from the others, if it has one. A `type` may only be a setting.
 pub(super) fn identifier_of(item: &Value, element: Place) -> Option<&Value> {
-    let keys = KEYS.into_iter().filter(|key| *key != "type");
-    let mut names = keys.chain(identifier_properties(std::slice::from_ref(item), element));
+    let mut names = key_properties(item, element).filter(|name| *name != "type");
     names.find_map(|name| item.unsecret().get(name).filter(|key| key.unsecret().as_str().is_some()))
+}
+
+/// The properties that are named like identifiers, in order of preference. The element may lack some.
+fn key_properties(item: &Value, element: Place) -> impl Iterator<Item = &str> {
+    let mut names: Vec<&str> = KEYS.to_vec();
+    names.extend(identifier_properties(std::slice::from_ref(item), element));
+    let is_key = |name: &&str| OPTIONAL_KEY_SUFFIXES.iter().any(|end| name.to_ascii_lowercase().ends_with(end));
+    names.into_iter().chain(string_properties(item, element).filter(is_key))
+}
+
+/// The properties of an element that have a string, other than an enum member.
+fn string_properties(item: &Value, element: Place) -> impl Iterator<Item = &str> {
+    let shape = element.shape(item.unsecret());
+    let is_free_text = move |name: &str| shape.part(name).is_some_and(|place| !matches!(place.ty, Type::Enum(_)));
+    let members = item.unsecret().as_object().into_iter().flatten();
+    let strings = members.filter(move |(name, value)| value.unsecret().as_str().is_some() && is_free_text(name));
+    strings.map(|(name, _)| name.as_str())
 }
 
 /// Returns the required string properties that are named like identifiers.

@@ -110,11 +110,10 @@ def expectation(schema: Schema, path: Steps, live: list[Any], is_removed: bool) 
         return "an entry of a shared list", (CARRIED, WARNED), False
     if not any("items" in rule for rule in schema.at(path)):
         return "an entry in free-form JSON", (DROPPED,), False
-    # No refresh could show a carried entry of a list that the program no longer sets.
     if is_removed:
         return "an entry of a removed list", (STOPPED,), True
     if semantics.is_unordered(schema, path, live):
-        return "an entry of an unordered list", (WARNED,), True
+        return "an entry of an unordered list", (STOPPED,), True
     return "an entry of an ordered list", (STOPPED,), True
 
 

@@ -25,9 +25,7 @@ pub struct Patch {
     pub(super) spares_read_only: bool,
     /// The pointers of the objects that stay for that reason.
     pub(crate) spared: Vec<String>,
-    /// The unlisted entries that the patch carries along, except tags.
-    pub(crate) carried: Vec<Entries>,
-    /// Those that it would remove. Such a patch must not be sent.
+    /// The unlisted entries that the patch would remove. Such a patch must not be sent.
     pub(crate) blocking: Vec<Entries>,
 }
 

@@ -9,8 +9,8 @@
 //! | AWS filled it in | removed if a property beside it in a nested object changes | `siblings` |
 //! | someone else set it, or unknown | kept, unless the program's inputs exclude it or it is empty and invalid | `derived`, `repair` |
 //!
-//! `unconfirmed` adds the program's values that the model lacks or masks, `unlisted` keeps the entries that others have
-//! added to a list, and `refused` makes the patch of a second attempt.
+//! `unconfirmed` adds the program's values that the model lacks or masks, `unlisted` protects the entries that others
+//! have added to a list, and `refused` makes the patch of a second attempt.
 //!
 //! Create-only values are never changed. Read-only values are changed only if the program sets them, because schemas mark
 //! some writable properties read-only. Write-only values are resent with every change, unless that does harm.
@@ -129,7 +129,8 @@ pub(crate) fn build(
     let base = walk::LiveObject { model: &model, live: &base };
     let (mut patch, changed) =
         merge(resource_type, (Update { model: &model, ..update }, visible.has_removal), (base, &read), options)?;
-    if !patch.is_empty() && !unlisted.is_empty() {
+    patch.blocking = unlisted::blocking(&patch, &unlisted, &model);
+    if !patch.is_empty() && unlisted.iter().any(|list| list.are_tags) {
         unlisted::restore(&mut patch, &unlisted, object, (base, update.model), update.new)?;
     }
     if !patch.is_empty() {
@@ -139,7 +140,7 @@ pub(crate) fn build(
     Ok(patch)
 }
 
-/// Applies the program to a model without unlisted entries. `read` is that model with its masks, under SDK names.
+/// Applies the program to a model without unlisted tags. `read` is that model with its masks, under SDK names.
 ///
 /// Also returns the pointers of the nested objects in which it changes a property.
 fn merge(

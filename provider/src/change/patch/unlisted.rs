@@ -1,7 +1,7 @@
-//! Carries the [unlisted entries](crate::state::unlisted) through a patch.
+//! Keeps a patch from removing [unlisted entries](crate::state::unlisted): it carries tags, and other entries block it.
 //!
-//! The patch is built on a model without them, so that no rule mistakes one for the program's. They are then put back as
-//! they were read.
+//! The patch is built on a model without those tags, so that no rule mistakes one for the program's. They are then put back
+//! as they were read.
 
 use std::borrow::Cow;
 use std::collections::BTreeSet;
@@ -15,10 +15,9 @@ use super::walk::{LiveObject, same_set};
 use crate::model::convert::{self, ConvertError};
 use crate::model::place::Object;
 use crate::state::masks;
-use crate::state::unlisted::{Entry, Fate, Unlisted};
+use crate::state::unlisted::{Entry, Unlisted};
 
 /// Some entries of one list, for a message.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Entries {
     pub(crate) path: String,
     pub(crate) labels: Vec<String>,
@@ -31,11 +30,29 @@ impl Entries {
     }
 }
 
-/// Returns the model without the list entries that must stay. Maps keep theirs, because they are patched by key.
+/// The entries that the patch would remove from `model` without a line in the plan.
+pub(super) fn blocking(patch: &Patch, found: &[Unlisted], model: &Json) -> Vec<Entries> {
+    let mut lists = found.iter().filter(|list| !list.are_tags).peekable();
+    // The caller reports a patch that does not apply.
+    let Some(Ok(result)) = lists.peek().map(|_| verify::applied(model, patch.operations())) else { return Vec::new() };
+    let removed = lists.filter_map(|list| {
+        let [read, sent] = [model, &result].map(|model| model.pointer(&pointer(&list.cfn_steps))?.as_array());
+        // A list that the program does not change may be sent too, for its write-only values.
+        let is_removed = |entry: &&Entry| match (&entry.at, read.zip(sent)) {
+            (Segment::Index(at), Some((read, sent))) if !list.is_outer_list_changed => {
+                read.get(*at).is_some_and(|entry| !sent.contains(entry))
+            }
+            _ => true,
+        };
+        Entries::of(list, list.staying().filter(is_removed))
+    });
+    removed.collect()
+}
+
+/// Returns the model without the unlisted tags of lists. Maps keep theirs, because they are patched by key.
 pub(super) fn set_aside<'m>(found: &[Unlisted], model: &'m Json) -> Cow<'m, Json> {
     let mut base = Cow::Borrowed(model);
-    // Inner lists come last. They go first, because a removal from an outer one shifts their positions.
-    for list in found.iter().rev() {
+    for list in found.iter().filter(|list| list.are_tags) {
         if let Some(Json::Array(items)) = base.to_mut().pointer_mut(&pointer(&list.cfn_steps)) {
             let staying: BTreeSet<_> = list.staying().map(|entry| &entry.at).collect();
             let mut index = 0..;
@@ -58,17 +75,12 @@ pub(super) fn restore(
     let patched = convert::from_cfn(&result, object.properties)?;
     let patched = masks::filled_plain(program, &patched, object);
     let mut sent = BTreeSet::new();
-    for list in found.iter().rev().filter(|list| list.staying().next().is_some()) {
-        let Some(steps) = list.follow(base.live, &patched, object) else {
-            // The program removes the object around the list. Tags describe that object, and go with it.
-            patch.blocking.extend(Entries::of(list, list.staying()).filter(|_| !list.are_tags));
-            continue;
-        };
+    for list in found.iter().filter(|list| list.are_tags) {
+        // Tags describe the object around them, and go with it.
+        let Some(steps) = list.follow(base.live, &patched, object) else { continue };
         let Some(read) = model.pointer(&pointer(&list.cfn_steps)) else { continue };
         let current = result.pointer(&pointer(&steps));
-        let is_changed = list.is_list_changed && patch.overlaps(&pointer(&steps));
-        let is_blocked = is_changed && list.staying().any(|entry| entry.fate == Fate::Blocks);
-        let Some(restored) = restored(current, read, list, is_changed).filter(|_| !is_blocked) else {
+        let Some(restored) = restored(current, read, list) else {
             patch.blocking.extend(Entries::of(list, list.staying()));
             continue;
         };
@@ -76,7 +88,6 @@ pub(super) fn restore(
         let is_list = |length: &usize| result.pointer(&pointer(&steps[..*length])).is_some_and(Json::is_array);
         let outermost = pointer(&steps[..(1..steps.len()).find(is_list).unwrap_or(steps.len())]);
         if current != Some(&restored) && patch.overlaps(&outermost) {
-            patch.carried.extend(Entries::of(list, list.staying()).filter(|_| is_changed && !list.are_tags));
             sent.insert(outermost);
         }
         if let Some((name, parent)) = steps.split_last() {
@@ -94,20 +105,18 @@ pub(super) fn restore(
     Ok(())
 }
 
-/// The patched list or map with the unlisted entries of the read. Returns `None` if the program has changed its type.
-fn restored(patched: Option<&Json>, read: &Json, list: &Unlisted, is_changed: bool) -> Option<Json> {
+/// The patched list or map with the unlisted tags of the read. Returns `None` if the program has changed its type.
+fn restored(patched: Option<&Json>, read: &Json, list: &Unlisted) -> Option<Json> {
     let empty = if read.is_array() { Json::Array(Vec::new()) } else { Json::Object(serde_json::Map::new()) };
     let mut restored = patched.cloned().unwrap_or(empty);
     for entry in list.staying() {
         match (&mut restored, &entry.at) {
-            (Json::Array(items), Segment::Index(at)) => {
-                items.insert(if is_changed { items.len() } else { items.len().min(*at) }, read.get(at)?.clone());
-            }
+            (Json::Array(items), Segment::Index(at)) => items.push(read.get(at)?.clone()),
             (Json::Object(members), Segment::Key(key)) => _ = members.insert(key.clone(), read.get(key)?.clone()),
             _ => return None,
         }
     }
-    // A changed list is unordered here, so the read's order makes an idle operation recognizable.
+    // Tags are unordered, so the read's order makes an idle operation recognizable.
     let is_reordered = restored.as_array().zip(read.as_array()).is_some_and(|(one, other)| same_set(one, other));
     Some(if is_reordered { read.clone() } else { restored })
 }

@@ -1,10 +1,11 @@
 //! Messages about live values that the plan of an update does not show.
 
 use metadata::view::Resource;
-use value::Map;
+use value::{Map, Urn};
 
 use crate::change::patch::Entries;
 use crate::change::plan::Plan;
+use crate::diagnostics::hints::shell_quote;
 use crate::lifecycle::sides::Sides;
 use crate::model::place::Object;
 use crate::model::resource_type::ResourceType;
@@ -51,22 +52,14 @@ fn masked(resource_type: ResourceType, state: &StoredState, olds: &Map, news: &M
     })
 }
 
-/// The warning for entries that a patch carries along.
-pub(in crate::lifecycle) fn carried(entries: &Entries) -> String {
-    format!(
-        "the update keeps entries that were added outside the program, {}; the next refresh reports them as drift, so \
-         add those that must stay to the program",
-        describe(entries)
-    )
-}
-
 /// The error of an update that would remove entries which no plan has shown.
-pub(in crate::lifecycle) fn blocking(lists: &[Entries]) -> String {
+pub(in crate::lifecycle) fn blocking(lists: &[Entries], urn: &Urn) -> String {
     format!(
         "updating resource: nothing was changed, because the update would remove entries that were added outside the \
-         program and that the plan did not show, {}; run `pulumi up --refresh` to see their removal, and add those that \
-         must stay to the program",
-        lists.iter().map(describe).collect::<Vec<_>>().join(" and ")
+         program and that the plan did not show, {}; add those that must stay to the program, then run `pulumi up \
+         --refresh --target {}`",
+        lists.iter().map(describe).collect::<Vec<_>>().join(" and "),
+        shell_quote(urn.as_str())
     )
 }
 

@@ -253,7 +253,7 @@ impl StoredState {
         });
         let ownership = self.observed(before).updated(self.resource_type, write, &after);
         let mut reads = (self.listed(applied, before), ownership.listed(self.resource_type, news, &after));
-        // An entry that the patch carried along is no part of AWS's form, so the next refresh reports it.
+        // An unlisted entry that has stayed is not part of AWS's form, so the next refresh reports it.
         let carried = self.unlisted(applied, news, before);
         if !carried.is_empty() {
             unlisted::remove(&carried, before, reads.0.to_mut(), self.object());

@@ -22,10 +22,10 @@ struct Located<'a> {
 }
 
 impl Unlisted {
-    /// The steps of the list's JSON pointer in `other`, unless that lacks its parent. `base` is the read without the
-    /// entries that stay.
+    /// The steps of the list's JSON pointer in `other`, unless that lacks its parent. `base` is the read without its
+    /// unlisted tags.
     pub(crate) fn follow(&self, base: &Map, other: &Map, object: Object) -> Option<Vec<String>> {
-        Some(locate(&self.base_steps, base, other, object)?.cfn_steps)
+        Some(locate(&self.steps, base, other, object)?.cfn_steps)
     }
 
     /// Removes the entries that the next refresh must report from `other`. `live` is the read that has them.

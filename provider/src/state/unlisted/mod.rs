@@ -8,7 +8,6 @@
 //! | is a tag | carried |
 //! | was filled in by AWS | removed, so that the handler chooses again |
 //! | is in the last read, and no refresh would have put it into the inputs | named in the preview, and removed |
-//! | is in an unordered list that the program still sets, and is no edited form of another | carried, with a warning |
 //! | otherwise | stops the update |
 //!
 //! Documents are replaced whole, and shared lists have [their own rules](super::shared_lists).
@@ -27,13 +26,9 @@ pub(crate) struct Unlisted {
     /// The position in the read, under SDK and CloudFormation names.
     steps: Vec<Segment>,
     pub(crate) cfn_steps: Vec<String>,
-    /// The position once the entries that stay are set aside.
-    base_steps: Vec<Segment>,
     /// The position for messages, as far as it is not secret.
     pub(crate) path: String,
     pub(crate) are_tags: bool,
-    /// Whether the program changes this list. Tags always count as changed.
-    pub(crate) is_list_changed: bool,
     /// Whether the program changes the outermost list on the path, which a patch then sends whole. Tags are not such a list.
     pub(crate) is_outer_list_changed: bool,
     pub(crate) entries: Vec<Entry>,
@@ -58,11 +53,11 @@ pub(crate) struct Entry {
 pub(crate) enum Fate {
     /// A tag that is part of AWS's form of the inputs.
     Kept,
-    /// It stays, and the next refresh reports it as drift.
+    /// A tag that stays, and that the next refresh reports as drift.
     Carried,
     /// The preview names it, and the update removes it.
     Named,
-    /// It stops the update.
+    /// It stops an update that would remove it.
     Blocks,
 }
 

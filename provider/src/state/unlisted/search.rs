@@ -1,7 +1,5 @@
 //! The traversal that finds unlisted entries and decides their fate.
 
-use std::collections::BTreeMap;
-
 use metadata::model::EqualityHint;
 use metadata::view::Type;
 use value::equality::equal_ignoring_secrets;
@@ -15,7 +13,7 @@ use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, present};
 use crate::model::resource_type::ResourceType;
 use crate::model::{shared_lists, tags, writes};
-use crate::state::element_matching::{Guess, align, identifier_of, inverse, partners};
+use crate::state::element_matching::{Guess, align, by_likeness, identifier_of, inverse, partners};
 use crate::state::import::is_placeholder;
 use crate::state::origins::Origins;
 
@@ -29,6 +27,8 @@ pub(crate) struct Versions<'a, T> {
     pub(crate) form: Option<&'a T>,
     /// A form that may contain drift.
     pub(crate) tentative: Option<&'a T>,
+    /// The inputs that a refresh would store.
+    pub(crate) refreshed: Option<&'a T>,
     /// The origins of the values in `last_read`.
     pub(crate) origins: &'a Origins,
 }
@@ -37,7 +37,6 @@ struct Site<'a> {
     versions: Versions<'a, Value>,
     steps: Vec<Segment>,
     cfn_steps: Vec<String>,
-    base_steps: Vec<Segment>,
     path: PropertyPath,
     is_secret: bool,
     /// `None` until the traversal has entered a list.
@@ -68,7 +67,6 @@ pub(crate) fn find(resource_type: ResourceType, versions: Versions<'_, Map>, liv
             versions,
             steps: vec![name.as_str().into()],
             cfn_steps: vec![property.cfn_name().to_owned()],
-            base_steps: vec![name.as_str().into()],
             path: PropertyPath::new().join(name.as_str()),
             is_secret: false,
             is_outer_list_changed: None,
@@ -81,9 +79,15 @@ pub(crate) fn find(resource_type: ResourceType, versions: Versions<'_, Map>, liv
 
 impl<'a, T> Versions<'a, T> {
     fn map(&self, origins: &'a Origins, part: impl Fn(&'a T) -> Option<&'a Value>) -> Versions<'a, Value> {
-        let Self { old, new, last_read, form, tentative, .. } = *self;
-        let [old, new, last_read, form, tentative] = [old, new, last_read, form, tentative].map(|side| part(side?));
-        Versions { old, new, last_read, form, tentative, origins }
+        Versions::of(self.sides().map(|side| part(side?)), origins)
+    }
+
+    fn sides(&self) -> [Option<&'a T>; 6] {
+        [self.old, self.new, self.last_read, self.form, self.tentative, self.refreshed]
+    }
+
+    fn of([old, new, last_read, form, tentative, refreshed]: [Option<&'a T>; 6], origins: &'a Origins) -> Self {
+        Self { old, new, last_read, form, tentative, refreshed, origins }
     }
 }
 
@@ -123,11 +127,7 @@ impl Search {
                     let Some(place) = shape.part(name) else { continue };
                     let origins = site.versions.origins.part(name);
                     let versions = site.versions.map(origins, |value| present(value.unsecret().get(name)));
-                    self.value(
-                        place,
-                        member,
-                        site.below(shape, [name.as_str().into(), name.as_str().into()], versions),
-                    );
+                    self.value(place, member, site.below(shape, name.as_str().into(), versions));
                 }
             }
             (Value::Array(items), Shape::Items(element))
@@ -151,116 +151,94 @@ impl Search {
         });
         let entries = Vec::from_iter(entries);
         if !entries.is_empty() {
-            self.found.push(Unlisted { are_tags: true, is_list_changed: true, ..site.unlisted(entries) });
+            self.found.push(Unlisted { are_tags: true, ..site.unlisted(entries) });
         }
     }
 
     fn list(&mut self, place: Place, element: Place, live: &[Value], mut site: Site<'_>) {
-        let Versions { old, new, last_read, form, tentative, origins } = site.versions;
+        let Versions { old, new, last_read, origins, .. } = site.versions;
         let is_first_set = old.is_none();
-        let is_removed = new.is_none();
-        let is_same =
-            old.zip(new).is_some_and(|(old, new)| Comparison::desired(Secrecy::Ignored).matches(old, new, place));
-        site.is_outer_list_changed.get_or_insert(!is_same);
+        let is_same = |(old, new)| Comparison::desired(Secrecy::Ignored).matches(old, new, place);
+        site.is_outer_list_changed.get_or_insert_with(|| !old.zip(new).is_some_and(is_same));
         let is_secret = site.is_secret || [old, new, last_read].into_iter().flatten().any(has_secret_item);
-        let [old, new, last_read, form, tentative] = [old, new, last_read, form, tentative].map(items);
+        let [old, new, last_read, form, tentative, refreshed] = site.versions.sides().map(items);
         // For each live entry, the index of its partner in each version.
         let owners = |side| inverse(&partners(side, live, element, Guess::ByName, InputPath::NOWHERE), live.len());
-        let [of_old, of_new, of_last_read, of_form, of_tentative] = [old, new, last_read, form, tentative].map(owners);
-        // If AWS has reformatted an input, only the last read connects it to its live entry.
+        let [of_old, of_new, of_form, of_tentative, of_refreshed] = [old, new, form, tentative, refreshed].map(owners);
+        // An entry that someone has edited is still the same entry, unless its identifier has changed.
+        let of_last_read = inverse(&by_likeness(last_read, live, element), live.len());
+        // If AWS has reformatted an input, only the last read connects it to its live entry. That read may also have a
+        // swapped entry in the input's position, which a refresh would report.
         let old_of_last_read = inverse(&align(old, last_read, element), last_read.len());
-        let is_own = |at: usize| of_old[at].or(of_new[at]).or_else(|| old_of_last_read[of_last_read[at]?]).is_some();
-        let unlisted: Vec<_> =
-            (0..live.len()).filter(|at| !is_own(*at) && !is_placeholder(&live[*at], element)).collect();
+        let key = |at: usize| identifier_of(&live[at], element).unwrap_or(&live[at]);
+        let is_swapped = |at: usize| {
+            of_refreshed[at].is_some() && of_tentative[at].is_none() && hints::as_text(key(at).unsecret()).is_some()
+        };
+        let is_own = |at: usize| {
+            of_old[at].or(of_new[at]).is_some()
+                || (of_last_read[at].is_some_and(|read| old_of_last_read[read].is_some()) && !is_swapped(at))
+        };
 
-        let appeared = unlisted.iter().filter(|at| of_last_read[**at].is_none()).count();
-        let vanished = last_read.len() - of_last_read.iter().flatten().count();
         // A refresh would not add these entries to the inputs, or the program sets this list for the first time.
         let is_named =
             |at: usize| is_first_set || of_tentative[at].is_some() || element.touches(&live[at], Mark::CreateOnly);
-        let fate = |at: usize| {
-            let is_scalar = hints::as_text(live[at].unsecret()).is_some();
-            let has_identity = identifier_of(&live[at], element).is_some() || is_scalar;
-            let was_filled = site.is_extended || (is_first_set && *origins == Origins::Filled);
-            match of_last_read[at] {
-                _ if of_form[at].is_some() => None,
-                Some(_) if was_filled => None,
-                Some(_) if is_named(at) => Some(Fate::Named),
-                // Someone has edited an entry, which the program overwrites.
-                None if !has_identity && appeared <= vanished => None,
-                None if !has_identity && vanished > 0 => Some(Fate::Blocks),
-                // No refresh would report an entry of a list that the program no longer sets.
-                _ if place.is_set() && !is_removed => Some(Fate::Carried),
-                _ => Some(Fate::Blocks),
-            }
+        let was_filled = site.is_extended || (is_first_set && *origins == Origins::Filled);
+        let fate = |at: usize| match of_last_read[at] {
+            _ if is_own(at) || is_placeholder(&live[at], element) || of_form[at].is_some() => None,
+            Some(_) if was_filled => None,
+            Some(_) if is_named(at) => Some(Fate::Named),
+            _ => Some(Fate::Blocks),
         };
-        let label = |at: usize| {
-            let key = identifier_of(&live[at], element).unwrap_or(&live[at]);
-            match hints::as_text(key) {
-                Some(text) if !is_secret && !key.is_secret() => format!("{text:?}"),
-                _ => format!("AWS's entry {at}"),
-            }
+        let label = |at: usize| match hints::as_text(key(at)) {
+            Some(text) if !is_secret && !key(at).is_secret() => format!("{text:?}"),
+            _ => format!("AWS's entry {at}"),
         };
-        let entry = |at: &usize| Some(Entry { at: (*at).into(), label: label(*at), fate: fate(*at)? });
-        let entries: Vec<_> = unlisted.iter().filter_map(entry).collect();
-        let fates: BTreeMap<_, _> = entries.iter().map(|entry| (entry.at.clone(), entry.fate)).collect();
+        let fates: Vec<_> = (0..live.len()).map(fate).collect();
+        let entry = |at: usize| fates[at].map(|fate| Entry { at: at.into(), label: label(at), fate });
+        let entries: Vec<_> = (0..live.len()).filter_map(entry).collect();
         if !entries.is_empty() {
-            self.found.push(Unlisted { is_list_changed: !is_same, ..site.unlisted(entries) });
+            self.found.push(site.unlisted(entries));
         }
         if live.iter().any(|item| hints::as_text(item.unsecret()).is_none()) {
-            self.elements(element, live, &fates, &site);
+            let positions: Vec<_> = (0..live.len()).filter(|at| fates[*at].is_none()).collect();
+            self.elements(element, live, &positions, &site);
         }
     }
 
-    /// Searches inside the program's elements of a list. `fates` has the list's unlisted entries.
-    fn elements(&mut self, element: Place, live: &[Value], fates: &BTreeMap<Segment, Fate>, site: &Site<'_>) {
-        let Versions { old, new, last_read, form, tentative, origins } = site.versions;
-        let [old, new, last_read, form, tentative] = [old, new, last_read, form, tentative].map(items);
-        // The program's elements, with their positions in the read and once the entries that stay are set aside.
-        let fate_of = |at: &usize| fates.get(&Segment::Index(*at)).copied();
-        let remaining = (0..live.len()).filter(|at| fate_of(at).is_none_or(|fate| fate == Fate::Named));
-        let positions: Vec<_> =
-            remaining.zip(0..).filter(|(at, _)| fate_of(at).is_none()).map(<[usize; 2]>::from).collect();
-        let base: Vec<_> = positions.iter().map(|[at, _]| live[*at].clone()).collect();
-        let [of_old, of_new, of_last_read, of_form, of_tentative] =
-            [old, new, last_read, form, tentative].map(|side| inverse(&align(side, &base, element), base.len()));
+    /// Searches inside the program's elements of a list, which are at `positions`.
+    fn elements(&mut self, element: Place, live: &[Value], positions: &[usize], site: &Site<'_>) {
+        let own: Vec<_> = positions.iter().map(|at| live[*at].clone()).collect();
+        let sides = site.versions.sides().map(items);
+        let owners = sides.map(|side| inverse(&align(side, &own, element), own.len()));
+        let [_, of_new, of_last_read, ..] = &owners;
         // Skip an element that the program removes, because its inner lists are removed with it.
-        for (at, item) in base.iter().enumerate().filter(|(at, _)| of_new[*at].is_some()) {
-            let versions = Versions {
-                old: of_old[at].map(|at| &old[at]),
-                new: of_new[at].map(|at| &new[at]),
-                last_read: of_last_read[at].map(|at| &last_read[at]),
-                form: of_form[at].map(|at| &form[at]),
-                tentative: of_tentative[at].map(|at| &tentative[at]),
-                origins: of_last_read[at].map_or(&Origins::Foreign, |at| origins.part(&at.to_string())),
-            };
-            self.value(element, item, site.below(Shape::Items(element), positions[at].map(Segment::Index), versions));
+        for (at, item) in own.iter().enumerate().filter(|(at, _)| of_new[*at].is_some()) {
+            let origins = site.versions.origins;
+            let origins = of_last_read[at].map_or(&Origins::Foreign, |at| origins.part(&at.to_string()));
+            let versions = Versions::of(std::array::from_fn(|side| sides[side].get(owners[side][at]?)), origins);
+            self.value(element, item, site.below(Shape::Items(element), positions[at].into(), versions));
         }
     }
 }
 
 impl Site<'_> {
-    /// The result for a list at this site that the program does not change.
     fn unlisted(&self, entries: Vec<Entry>) -> Unlisted {
         Unlisted {
             steps: self.steps.clone(),
             cfn_steps: self.cfn_steps.clone(),
-            base_steps: self.base_steps.clone(),
             path: self.path.to_string(),
             are_tags: false,
-            is_list_changed: false,
             is_outer_list_changed: self.is_outer_list_changed == Some(true),
             entries,
         }
     }
 
-    fn below<'a>(&self, shape: Shape, [step, base_step]: [Segment; 2], versions: Versions<'a, Value>) -> Site<'a> {
+    fn below<'a>(&self, shape: Shape, step: Segment, versions: Versions<'a, Value>) -> Site<'a> {
         let Self { is_secret, is_outer_list_changed, is_extended, .. } = *self;
         let path = if is_secret { self.path.clone() } else { self.path.join(step.clone()) };
         let cfn_steps = self.cfn_steps.iter().cloned().chain([cfn_step(shape, &step)]).collect();
         let steps = self.steps.iter().cloned().chain([step]).collect();
-        let base_steps = self.base_steps.iter().cloned().chain([base_step]).collect();
-        Site { versions, steps, cfn_steps, base_steps, path, is_secret, is_outer_list_changed, is_extended }
+        Site { versions, steps, cfn_steps, path, is_secret, is_outer_list_changed, is_extended }
     }
 }
 

@@ -8,7 +8,7 @@ use value::Value;
 use super::deployment::{Deployment, History, with};
 use super::stack::NOTHING;
 use crate::support::fake_cloud::Outcome;
-use crate::support::values::props;
+use crate::support::values::{props, urn};
 
 fn add(deployment: &Deployment, pointer: &str, entry: Json) {
     deployment.cloud.with(|script| {
@@ -98,41 +98,130 @@ async fn deployed_table() -> Deployment {
     Deployment::new(History::Created, "dynamodb:GlobalTable", &table(false), &live).await
 }
 
-#[tokio::test]
-async fn a_new_entry_of_an_unordered_list_is_carried_until_a_plan_shows_it() {
-    let subnets = |id: &str| json!({"subnetIds": ["a", id]});
-    let group =
-        Deployment::new(History::Created, "rds:DbSubnetGroup", &subnets("b"), &json!({"SubnetIds": ["a", "b"]})).await;
-    for (mut deployment, pointer, entry, edits, named) in [
-        (
-            deployed_table().await,
-            "/Replicas",
-            json!({"Region": "us-east-1"}),
-            [table(true), table(false)],
-            "replicas: \"us-east-1\"",
-        ),
-        (group, "/SubnetIds", json!("x"), [subnets("c"), subnets("d")], "subnetIds: \"x\""),
-    ] {
-        add(&deployment, pointer, entry.clone());
-        let has_entry = |model: Json| model.pointer(pointer).unwrap().as_array().unwrap().contains(&entry);
-        for edit in &edits {
-            assert!(has_entry(deployment.update(edit).await.unwrap()), "{pointer}");
-            let warnings = deployment.warnings();
-            assert!(warnings.contains(&format!("in {named};")) && warnings.lines().count() == 1, "{warnings}");
-        }
-        deployment.refresh().await;
-        assert!(deployment.plan(&edits[1]).concat().starts_with("Delete"), "{pointer}");
-        assert!(!has_entry(deployment.update(&edits[1]).await.unwrap()), "{pointer}");
-    }
+/// Expects an update to stop at the named entries, and returns its model after the advised refresh.
+async fn stopped_then_refreshed(deployment: &mut Deployment, program: &Json, named: &str) -> Json {
+    let sent = deployment.cloud.patches().len();
+    let Err(Failure::Refused { message, .. }) = deployment.update(program).await else { panic!("{program}") };
+    let step = "add those that must stay to the program, then run `pulumi up --refresh --target ";
+    assert!(message.contains(&format!("in {named}; {step}")) && message.contains(urn("thing").as_str()), "{message}");
+    assert_eq!(deployment.cloud.patches().len(), sent);
+    deployment.refresh().await;
+    deployment.update(program).await.unwrap()
 }
 
 #[tokio::test]
-async fn an_entry_that_appears_after_a_failed_update_is_carried() {
+async fn a_new_entry_of_an_unordered_list_stops_the_update() {
+    let mut deployment = deployed_table().await;
+    add(&deployment, "/Replicas", json!({"Region": "us-east-1"}));
+    let model = stopped_then_refreshed(&mut deployment, &table(true), "replicas: \"us-east-1\"").await;
+    assert_eq!(model, json!({"Replicas": [{"Region": "eu-west-1", "DeletionProtectionEnabled": true}]}));
+}
+
+#[tokio::test]
+async fn an_entry_that_appears_after_a_failed_update_stops_the_next_one() {
     let mut deployment = deployed_table().await;
     deployment.cloud.with(|script| script.outcome = Outcome::FailsAfterEffect);
     deployment.update(&table(true)).await.unwrap_err();
     add(&deployment, "/Replicas", json!({"Region": "us-east-1"}));
-    assert_eq!(deployment.update(&table(false)).await.unwrap()["Replicas"][1]["Region"], "us-east-1");
+    let model = stopped_then_refreshed(&mut deployment, &table(false), "replicas: \"us-east-1\"").await;
+    assert_eq!(model["Replicas"].as_array().unwrap().len(), 1);
+}
+
+/// A list of strings, of objects without a required identifier, or inside another list.
+struct List {
+    token: &'static str,
+    path: &'static str,
+    program: fn(&[&str]) -> Json,
+    live: fn(&[&str]) -> Json,
+}
+
+fn lists() -> [List; 4] {
+    fn entries(cidrs: &[&str], [cidr, description]: [&str; 2]) -> Json {
+        cidrs.iter().map(|it| json!({cidr: it, description: "access"})).collect()
+    }
+    [
+        List {
+            token: "wafv2:IpSet",
+            path: "addresses",
+            program: |it| json!({"addresses": it}),
+            live: |it| json!({"Addresses": it}),
+        },
+        List {
+            token: "elasticloadbalancingv2:LoadBalancer",
+            path: "securityGroups",
+            program: |it| json!({"securityGroups": it}),
+            live: |it| json!({"SecurityGroups": it}),
+        },
+        List {
+            token: "ec2:PrefixList",
+            path: "entries",
+            program: |it| json!({"entries": entries(it, ["cidr", "description"])}),
+            live: |it| json!({"Entries": entries(it, ["Cidr", "Description"])}),
+        },
+        List {
+            token: "s3:Bucket",
+            path: "corsConfiguration.corsRules[0].allowedOrigins",
+            program: |it| json!({"corsConfiguration": {"corsRules": [{"id": "r", "allowedOrigins": it}]}}),
+            live: |it| json!({"CorsConfiguration": {"CorsRules": [{"Id": "r", "AllowedOrigins": it}]}}),
+        },
+    ]
+}
+
+/// The program drops the entry that someone has swapped, which leaves nothing else to patch, or replaces it.
+#[tokio::test]
+async fn a_swapped_entry_neither_stays_nor_joins_its_successor() {
+    for List { token, path, program, live } in lists() {
+        for (edit, has_other_update) in [(&["a"][..], false), (&["a", "c"], false), (&["a", "c"], true)] {
+            let mut deployment =
+                Deployment::new(History::Created, token, &program(&["a", "b"]), &live(&["a", "b"])).await;
+            deployment.cloud.set(live(&["a", "x"]));
+            let other = if has_other_update { json!({"tags": tags(&[("k", "v")])}) } else { json!({}) };
+            if has_other_update {
+                deployment.update(&with(&program(&["a", "b"]), &other)).await.unwrap();
+            }
+            let named = format!("{path}: \"x\"");
+            let model = stopped_then_refreshed(&mut deployment, &with(&program(edit), &other), &named).await;
+            assert_eq!(with(&model, &json!({"Tags": null})), live(edit), "{token}");
+        }
+    }
+}
+
+#[tokio::test]
+async fn a_program_can_repeat_a_change_made_by_hand() {
+    for List { token, program, live, .. } in lists() {
+        for edit in [&["a", "x"][..], &["a", "x", "c"]] {
+            let mut deployment =
+                Deployment::new(History::Created, token, &program(&["a", "b"]), &live(&["a", "b"])).await;
+            deployment.cloud.set(live(&["a", "x"]));
+            assert_eq!(deployment.update(&program(edit)).await.unwrap(), live(edit), "{token}");
+            assert_eq!(deployment.warnings(), "", "{token}");
+        }
+    }
+}
+
+#[tokio::test]
+async fn an_entry_of_an_unchanged_inner_list_stops_an_update_of_the_outer_one() {
+    let program =
+        |age: u32| json!({"corsConfiguration": {"corsRules": [{"id": "r", "allowedOrigins": ["a"], "maxAge": age}]}});
+    let live =
+        |age: u32| json!({"CorsConfiguration": {"CorsRules": [{"Id": "r", "AllowedOrigins": ["a"], "MaxAge": age}]}});
+    let mut deployment = Deployment::new(History::Created, "s3:Bucket", &program(1), &live(1)).await;
+    deployment.set("/CorsConfiguration/CorsRules/0/AllowedOrigins", json!(["*"]));
+    let named = "corsConfiguration.corsRules[0].allowedOrigins: \"*\"";
+    assert_eq!(stopped_then_refreshed(&mut deployment, &program(2), named).await, live(2));
+}
+
+#[tokio::test]
+async fn an_entry_that_aws_filled_in_does_not_stop_the_update() {
+    let program = |value: &str| json!({"targetGroupAttributes": tags(&[("own", value)])});
+    let live = json!({"TargetGroupAttributes": read_tags(&[("own", "1"), ("filled", "1")])});
+    for history in [History::Created, History::Switched] {
+        let mut deployment = Deployment::new(history, "elasticloadbalancingv2:TargetGroup", &program("1"), &live).await;
+        assert_eq!(
+            deployment.update(&program("2")).await.unwrap()["TargetGroupAttributes"],
+            read_tags(&[("own", "2")])
+        );
+    }
 }
 
 #[tokio::test]
@@ -147,11 +236,8 @@ async fn a_new_entry_of_an_ordered_list_stops_the_update() {
         let unrelated = json!({"tags": tags(&[("a", "b")])});
         deployment.update(&with(&program(1), &unrelated)).await.unwrap();
         let edit = with(&edit, &unrelated);
-        let Err(Failure::Refused { message, .. }) = deployment.update(&edit).await else { panic!("{edit}") };
-        assert!(message.contains("lifecycleConfiguration.rules: \"theirs\"; run `pulumi up --refresh`"), "{message}");
-        assert_eq!(deployment.cloud.requests().len(), 1);
-        deployment.refresh().await;
-        assert!(!deployment.update(&edit).await.unwrap().to_string().contains("theirs"));
+        let model = stopped_then_refreshed(&mut deployment, &edit, "lifecycleConfiguration.rules: \"theirs\"").await;
+        assert!(!model.to_string().contains("theirs"));
     }
 }
 
@@ -202,10 +288,9 @@ async fn an_entry_that_no_later_refresh_would_show_stops_the_update() {
     ] {
         let mut deployment = Deployment::new(History::Created, token, &old, &live).await;
         deployment.set(pointer, now);
-        let Err(Failure::Refused { message, .. }) = deployment.update(&new).await else { panic!("{token}") };
-        assert!(message.contains(": \"x\"; run `pulumi up --refresh`"), "{message}");
-        deployment.refresh().await;
-        assert!(!deployment.update(&new).await.unwrap().to_string().contains("\"x\""), "{token}");
+        let name = old.as_object().unwrap().keys().next().unwrap();
+        let model = stopped_then_refreshed(&mut deployment, &new, &format!("{name}: \"x\"")).await;
+        assert!(!model.to_string().contains("\"x\""), "{token}");
     }
 }
 
@@ -224,8 +309,7 @@ async fn a_secret_list_is_reported_without_its_values() {
     let mut deployment =
         Deployment::new(History::Created, "rds:DbSubnetGroup", &program("a"), &json!({"SubnetIds": ["a"]})).await;
     add(&deployment, "/SubnetIds", json!("canary"));
-    deployment.update(&program("b")).await.unwrap();
-    assert!(deployment.warnings().contains("in subnetIds: AWS's entry 1;"));
+    stopped_then_refreshed(&mut deployment, &program("b"), "subnetIds: AWS's entry 1").await;
 }
 
 #[tokio::test]
