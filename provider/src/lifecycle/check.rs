@@ -1,5 +1,7 @@
 //! Check: removes unset values, adds a generated name and default tags, and validates the result. It does not call AWS.
 
+use value::Map;
+
 use super::{CheckRequest, CheckResult, Failure, Lifecycle, Settings, default_tags};
 use crate::aws::journal::names::NameTracker;
 use crate::diagnostics::regions;
@@ -31,10 +33,12 @@ impl Lifecycle<'_> {
         settings: &Settings,
         absent: Option<Absence<'_>>,
     ) -> Result<CheckResult, Failure> {
+        // The tracker may add the name of an interrupted Create to the old inputs.
+        let exists = is_deployed(&request.olds);
         let named = self.journal.zip(self.resource_type.auto_name());
         let tracker = named.map(|(journal, name)| NameTracker::begin(journal, name.property, &mut request));
         let urn = request.urn.clone();
-        let checked = check_inputs(self.resource_type, request, settings, self.schema().as_deref(), absent)?;
+        let checked = check_inputs(self.resource_type, request, exists, settings, self.schema().as_deref(), absent)?;
         if let Some(tracker) = tracker {
             tracker.end(&checked.inputs);
         }
@@ -45,9 +49,16 @@ impl Lifecycle<'_> {
     }
 }
 
+/// Whether old inputs are those of an existing resource. The converter passes an empty key to prevent a generated name.
+pub(super) fn is_deployed(olds: &Map) -> bool {
+    !olds.is_empty() && !olds.contains_key("")
+}
+
+/// If the resource `exists`, a finding that its old inputs also have is not reported.
 pub(super) fn check_inputs(
     resource_type: ResourceType,
     request: CheckRequest,
+    exists: bool,
     settings: &Settings,
     schema: Option<&Schema>,
     absent: Option<Absence<'_>>,
@@ -85,8 +96,11 @@ pub(super) fn check_inputs(
     let mut warnings = tags::ignored::warnings(*resource_type, resource_type.tags, &news);
     let tag_warning = default_tags::apply(resource_type.resource, schema, &settings.default_tags, &mut news);
     warnings.extend(tag_warning.map_err(|error| Failure::invalid_argument(error.to_string()))?);
-    let given = Given { schema, generated };
-    let mut validation = Validation::of(resource_type.resource, &news, given);
+    let nothing = Map::new();
+    let deployed = if exists { &olds } else { &nothing };
+    let validate =
+        |news: &Map, generated| Validation::since(resource_type.resource, deployed, news, Given { schema, generated });
+    let mut validation = validate(&news, generated);
     // A schema can forbid the name together with another input. Drop a newly generated name if that only removes
     // violations.
     if !validation.doubts.is_empty()
@@ -94,7 +108,7 @@ pub(super) fn check_inputs(
     {
         let mut unnamed = news.clone();
         unnamed.remove(property);
-        let unnamed_validation = Validation::of(resource_type.resource, &unnamed, given);
+        let unnamed_validation = validate(&unnamed, generated);
         if unnamed_validation.doubts.len() < validation.doubts.len()
             && unnamed_validation.doubts.iter().all(|doubt| validation.doubts.contains(doubt))
             && !schema.is_some_and(|schema| schema.requires(resource_type.resource, property))
@@ -102,18 +116,21 @@ pub(super) fn check_inputs(
             (news, validation) = (unnamed, unnamed_validation);
         }
     }
-    let Validation { mut failures, doubts } = validation.tolerating(resource_type.resource, &olds);
+    let Validation { mut failures, doubts } = validation;
     failures.extend(missing_name);
-    warnings.extend(size::warning(&news));
+    warnings.extend(size::warning(&news).filter(|_| size::warning(deployed).is_none()));
     // Not an error, because an existing resource must not block its stack.
     warnings.extend(schema.is_some_and(Schema::is_retired).then(|| {
         format!("{} has left Cloud Control's schemas, so AWS may reject requests for it", resource_type.cfn_type())
     }));
-    match settings.strict {
-        true => failures.extend(doubts),
-        false => warnings.extend(doubts.into_iter().map(|violation| violation.reason)),
+    if settings.strict {
+        failures.extend(doubts);
+    } else {
+        warnings.extend(doubts.into_iter().map(|violation| violation.reason));
     }
-    if let Some(Absence { region, offered_in }) = absent {
+    if let Some(Absence { region, offered_in }) = absent
+        && !exists
+    {
         warnings.insert(0, regions::not_offered(resource_type.cfn_type(), region, offered_in));
     }
     failures.sort_by(|one, other| (&one.property, &one.reason).cmp(&(&other.property, &other.reason)));

@@ -46,7 +46,8 @@ pub fn check_with(
     settings: &Settings,
     facts: Facts<'_>,
 ) -> Result<CheckResult, Failure> {
-    super::check::check_inputs(resource_type.into(), request, settings, facts.schema, facts.absent)
+    let exists = super::check::is_deployed(&request.olds);
+    super::check::check_inputs(resource_type.into(), request, exists, settings, facts.schema, facts.absent)
 }
 
 pub fn diff(resource_type: impl Into<ResourceType>, request: &DiffRequest) -> DiffResult {

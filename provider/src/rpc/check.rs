@@ -62,8 +62,10 @@ impl Provider {
         let replaced = stack.map(|stack| stack.check(&check)).transpose().map_err(failed)?.flatten();
         let urn = check.urn.clone();
         // A replacement's first Check has judged its changes, and a dependent may already be deleted.
-        let is_replacement = || check.olds.is_empty() && stack.is_some_and(|stack| stack.has_planned(&urn));
-        let strict_olds = (settings.strict && !is_replacement()).then(|| check.olds.clone());
+        let lenient = (settings.strict && check.olds.is_empty() && stack.is_some_and(|stack| stack.has_planned(&urn)))
+            .then(|| Settings { strict: false, ..settings.clone() });
+        let settings = lenient.as_ref().unwrap_or(settings);
+        let olds = check.olds.clone();
         let checked = match kind {
             _ if !failures.is_empty() => Ok(CheckResult { inputs: check.news, failures, warnings: Vec::new() }),
             Kind::Standard(resource_type) => {
@@ -92,7 +94,7 @@ impl Provider {
         // AWS has returned the inputs of an import, so it accepts them.
         if !is_import {
             let ignored = configured.map(|configured| &configured.stack_settings.ignored_rules);
-            self.check_rules(kind, &urn, strict_olds.as_ref(), ignored, &mut checked);
+            self.check_rules(kind, &urn, &olds, settings, ignored, &mut checked);
             if let Kind::Standard(resource_type) = kind
                 && !ignored.is_some_and(|ignored| ignored.ignores(composite_ids::RULE, &urn))
             {
@@ -111,7 +113,8 @@ impl Provider {
         &self,
         kind: Kind,
         urn: &Urn,
-        strict_olds: Option<&Map>,
+        olds: &Map,
+        settings: &Settings,
         ignored: Option<&IgnoredRules>,
         checked: &mut CheckResult,
     ) {
@@ -128,7 +131,8 @@ impl Provider {
             Kind::Custom | Kind::Object => return,
         };
         let is_ignored = &|rule: &str| ignored.is_some_and(|ignored| ignored.ignores(rule, urn));
-        self.rules.check(Subject { cfn_type, layout, strict_olds, is_ignored, now: clock::now() }, checked);
+        let subject = Subject { cfn_type, layout, olds, strict: settings.strict, is_ignored, now: clock::now() };
+        self.rules.check(subject, checked);
     }
 }
 

@@ -11,6 +11,8 @@ use value::{Map, Urn};
 use crate::support::lifecycle::{check, check_against};
 use crate::support::values;
 
+mod deployed;
+
 fn checked(token: &str, news: Map, settings: &Settings) -> CheckResult {
     let resource = generated::resource(token).unwrap_or_else(|| panic!("{token}"));
     let urn = Urn::new("dev", "test", None, token, "thing").unwrap();

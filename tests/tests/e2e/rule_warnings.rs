@@ -34,12 +34,12 @@ fn policy_with_a_lowercase_key_is_reported_until_it_is_fixed_or_silenced() {
     let output = sandbox.up().unwrap().all();
     assert!(!output.contains("cfn-lint") && output.contains("ignoreRules[1] has no effect"), "{output}");
 
-    // The value is deployed now, so it only warns.
+    // The value is deployed now, so it is not reported.
     sandbox.configure("aws-native:ignoreRules", r#"["E3530:jobs"]"#, false).unwrap();
     let output = sandbox.succeed(&["preview"]).unwrap().all();
-    assert!(output.contains(FINDING) && output.contains("cfn-lint rule E3530"), "{output}");
+    assert!(!output.contains("cfn-lint"), "{output}");
 
-    // So it does in a replacement for another reason.
+    // A replacement for another reason would send it again, so that only warns.
     sandbox.edit("      policies:", "      path: /jobs/\n      policies:").unwrap();
     let output = sandbox.succeed(&["preview"]).unwrap().all();
     assert!(output.contains(FINDING) && output.contains("to replace"), "{output}");

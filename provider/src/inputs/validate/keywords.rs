@@ -207,7 +207,7 @@ fn check_object<'v>(
                 Some(true) => {}
                 Some(false) => {
                     let patterns = node.entries("patternProperties").map(|(pattern, _)| pattern).collect();
-                    found.push(Violation::Key { key: (!instance.secret).then_some(key), patterns });
+                    found.push(Violation::Key { key, is_secret: instance.secret, patterns });
                 }
                 None => undecided = true,
             }

@@ -5,7 +5,8 @@
 use metadata::view::{Properties, Property, Resource, StrList, Type, TypeList};
 use value::{Map, Value};
 
-use super::Validation;
+use super::Findings;
+use super::findings::Finding;
 use super::messages::{self, DisplayValue};
 use super::path::{Path, Step};
 use crate::diagnostics::suggest::closest;
@@ -24,15 +25,15 @@ enum Strictness {
 /// They replace the schema's doubts about the value, which are less specific.
 pub(super) struct Mistyped {
     pub property: String,
-    pub failures: Vec<CheckFailure>,
+    pub failures: Vec<Finding>,
 }
 
 /// Validates `inputs`. Enum values are checked only if `check_enums` is set.
-pub(super) fn validate(resource: Resource, inputs: &Map, check_enums: bool) -> (Validation, Vec<Mistyped>) {
+pub(super) fn validate(resource: Resource, inputs: &Map, check_enums: bool) -> (Findings, Vec<Mistyped>) {
     let (found, mistyped, path) = Default::default();
     let mut validator = Validator { found, mistyped, path, secret: false, check_enums };
     validator.members(inputs, resource.properties(), Strictness::Full);
-    validator.found.failures.iter_mut().for_each(|failure| explain_delete_option(resource, failure));
+    validator.found.failures.iter_mut().for_each(|failure| explain_delete_option(resource, &mut failure.message));
     (validator.found, validator.mistyped)
 }
 
@@ -50,7 +51,7 @@ fn explain_delete_option(resource: Resource, failure: &mut CheckFailure) {
 }
 
 struct Validator<'a> {
-    found: Validation,
+    found: Findings,
     mistyped: Vec<Mistyped>,
     path: Path<'a>,
     /// Whether the current value is inside a secret and must not be quoted.
@@ -155,8 +156,8 @@ impl<'a> Validator<'a> {
         self.value(value, arm, Strictness::SkipRequired);
         let failures = std::mem::replace(&mut self.found, outer).failures;
         // That arm is meant for CloudFormation's own names.
-        let is_sdk_name = |failure: &CheckFailure| {
-            failure.property.rsplit('.').next().is_some_and(|name| name.starts_with(char::is_lowercase))
+        let is_sdk_name = |failure: &Finding| {
+            failure.message.property.rsplit('.').next().is_some_and(|name| name.starts_with(char::is_lowercase))
         };
         if !failures.is_empty() && failures.iter().all(is_sdk_name) {
             self.mistyped.push(Mistyped { property: self.path.property(), failures });
@@ -170,7 +171,7 @@ impl<'a> Validator<'a> {
         let value = if self.secret { DisplayValue::Secret } else { DisplayValue::String(text) };
         let allowed = allowed.iter().map(|value| format!("{value:?}"));
         let reason = messages::not_in_enum(&self.path.for_message(), value, allowed);
-        self.found.doubts.push(CheckFailure { property: self.path.property(), reason });
+        self.found.doubts.push(self.finding(reason, "enum", text));
     }
 
     fn at(&mut self, step: Step<'a>, visit: impl FnOnce(&mut Self)) {
@@ -179,9 +180,17 @@ impl<'a> Validator<'a> {
         self.path.pop();
     }
 
-    fn fail(&mut self, reason: impl FnOnce(&str) -> String) {
-        let reason = reason(&self.path.for_message());
-        self.found.failures.push(CheckFailure { property: self.path.property(), reason });
+    fn fail(&mut self, reason: impl Fn(&str) -> String) {
+        self.found.failures.push(self.finding(reason(&self.path.for_message()), &reason(""), ""));
+    }
+
+    fn finding(&self, reason: String, problem: &str, value: &str) -> Finding {
+        Finding {
+            message: CheckFailure { property: self.path.property(), reason },
+            identity: format!("{} {problem}", self.path.without_indexes()),
+            value: Some(value.to_owned()),
+            is_dated: false,
+        }
     }
 }
 

@@ -20,7 +20,6 @@ pub(super) enum DisplayValue<'v> {
 }
 
 /// A violated schema constraint.
-#[derive(Debug)]
 pub(super) enum Violation<'v> {
     Kind {
         found: &'static str,
@@ -59,9 +58,10 @@ pub(super) enum Violation<'v> {
         count: usize,
         range: Range,
     },
-    /// A key that matches no pattern. `None` if it is secret.
+    /// A key that matches no pattern.
     Key {
-        key: Option<&'v str>,
+        key: &'v str,
+        is_secret: bool,
         patterns: Vec<&'v str>,
     },
     ExactlyOne(Vec<String>),
@@ -169,6 +169,22 @@ pub(super) fn not_in_enum(
 }
 
 impl Violation<'_> {
+    /// Identifies the violation among those of one value, whatever its secretness and the order of its elements. The
+    /// result must not be printed.
+    pub(super) fn identity(&self) -> String {
+        match self {
+            Self::Key { key, .. } => format!("key {key}"),
+            Self::NotInEnum { .. }
+            | Self::Pattern { .. }
+            | Self::Length { .. }
+            | Self::Bounds { .. }
+            | Self::Multiple { .. }
+            | Self::Duplicate { .. }
+            | Self::ForbiddenValue { .. } => format!("{:?}", std::mem::discriminant(self)),
+            _ => self.text(""),
+        }
+    }
+
     /// Formats the message. `path` is empty for the inputs as a whole.
     pub(super) fn text(&self, path: &str) -> String {
         let mut text = String::new();
@@ -205,8 +221,9 @@ impl Violation<'_> {
             Self::Keys { count, range } => {
                 write!(text, "has {count} {}, but the schema allows {range}", plural(*count, "key", "keys"))
             }
-            Self::Key { key, patterns } => {
-                let key = key.map_or("a key".to_owned(), |key| format!("the key {:?}", truncate(key, MAX_VALUE_CHARS)));
+            Self::Key { key, is_secret, patterns } => {
+                let key =
+                    if *is_secret { "a key".to_owned() } else { format!("the key {}", DisplayValue::String(key)) };
                 let patterns = truncate(&patterns.join(" or "), MAX_PATTERN_CHARS);
                 write!(text, "{key} does not match the pattern {patterns}")
             }

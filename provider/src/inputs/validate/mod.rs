@@ -10,12 +10,16 @@ use std::collections::HashSet;
 use metadata::view::Resource;
 use value::Map;
 
+use crate::inputs::python_keys;
+use crate::model::place::revealed;
 use crate::model::requests::CheckFailure;
+use findings::{Existing, Finding};
 
 pub use schema::{NamePattern, Schema, Schemas};
 
 mod combinations;
 pub(crate) mod exclusive;
+mod findings;
 mod forbidden;
 mod instance;
 mod keywords;
@@ -37,7 +41,7 @@ mod tests;
 pub struct Validation {
     /// Failures, in no particular order.
     pub failures: Vec<CheckFailure>,
-    /// Schema violations, then tolerated failures. They are warnings unless `strictValidation` is set.
+    /// Schema violations. They are warnings unless `strictValidation` is set.
     pub doubts: Vec<CheckFailure>,
 }
 
@@ -51,37 +55,65 @@ pub struct Given<'a> {
 }
 
 impl Validation {
-    /// Validates the inputs of a resource.
+    /// Validates the inputs of a new resource.
     pub fn of(resource: Resource, inputs: &Map, given: Given<'_>) -> Self {
+        Self::since(resource, &Map::new(), inputs, given)
+    }
+
+    /// Validates `news`, and omits the violations that the deployed inputs `olds` also have.
+    ///
+    /// That includes a missing required property that is nested or write-only, because an import produces such inputs.
+    pub(crate) fn since(resource: Resource, olds: &Map, news: &Map, given: Given<'_>) -> Self {
+        let mut found = Findings::of(resource, news, given);
+        let has_findings = !found.failures.is_empty() || !found.doubts.is_empty();
+        if has_findings && !olds.is_empty() {
+            let mut olds = olds.clone();
+            olds.retain(|name, _| !name.starts_with("__"));
+            python_keys::translate(resource.properties(), &mut olds);
+            let is_tolerated = |Finding { message: CheckFailure { property, reason }, .. }: &Finding| {
+                reason.starts_with("missing required")
+                    && (property.contains('.') || resource.write_only().contains(property.as_str()))
+            };
+            let existing = |olds: &Map| {
+                let Findings { failures, doubts } = Findings::of(resource, olds, given);
+                Existing::of(failures.into_iter().filter(is_tolerated).chain(doubts))
+            };
+            // A secret leaves some keywords undecided, and the program may have removed the mark.
+            let mut marked = existing(&olds);
+            let mut unmarked = existing(&revealed(&olds));
+            for findings in [&mut found.failures, &mut found.doubts] {
+                findings.retain(|finding| ![marked.take(finding), unmarked.take(finding)].contains(&true));
+            }
+        }
+        let mut seen = HashSet::new();
+        found.doubts.retain(|doubt| seen.insert(doubt.message.reason.clone()));
+        let messages = |findings: Vec<Finding>| Vec::from_iter(findings.into_iter().map(|finding| finding.message));
+        Self { failures: messages(found.failures), doubts: messages(found.doubts) }
+    }
+}
+
+/// A [`Validation`] that can be compared with another.
+#[derive(Default)]
+struct Findings {
+    failures: Vec<Finding>,
+    doubts: Vec<Finding>,
+}
+
+impl Findings {
+    fn of(resource: Resource, inputs: &Map, given: Given<'_>) -> Self {
         let (mut found, mistyped) = kinds::validate(resource, inputs, given.schema.is_none());
         if let Some(schema) = given.schema {
             found.doubts.extend(walk::walk(resource, inputs, schema, given.generated));
         }
         for kinds::Mistyped { property, failures } in mistyped {
-            let is_inside = |doubt: &mut CheckFailure| {
-                doubt
-                    .property
-                    .strip_prefix(&property)
-                    .is_some_and(|rest| rest.is_empty() || rest.starts_with(['.', '[']))
+            let is_inside = |doubt: &mut Finding| {
+                let rest = doubt.message.property.strip_prefix(&property);
+                rest.is_some_and(|rest| rest.is_empty() || rest.starts_with(['.', '[']))
             };
             if found.doubts.extract_if(.., is_inside).count() > 0 {
                 found.doubts.extend(failures);
             }
         }
         found
-    }
-
-    /// Turns a missing nested property into a warning if the old inputs lack it too. Imports produce such inputs
-    /// when a read omits what the schema requires, and the Go provider accepts them.
-    pub(crate) fn tolerating(mut self, resource: Resource, olds: &Map) -> Self {
-        if self.failures.is_empty() {
-            return self;
-        }
-        let tolerated = kinds::validate(resource, olds, false).0.failures.into_iter();
-        let tolerated =
-            tolerated.filter(|old| old.property.contains('.') && old.reason.starts_with("missing required"));
-        let tolerated: HashSet<String> = tolerated.map(|old| old.reason).collect();
-        self.doubts.extend(self.failures.extract_if(.., |failure| tolerated.contains(&failure.reason)));
-        self
     }
 }

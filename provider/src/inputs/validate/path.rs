@@ -54,9 +54,13 @@ impl<'a> Path<'a> {
         path
     }
 
-    /// The path in Pulumi's syntax, without the positions in lists.
+    /// The names and keys, without the positions in lists. It includes secret keys, so it must not be printed.
     pub(super) fn without_indexes(&self) -> String {
-        Self(self.0.iter().copied().filter(|step| !matches!(step, Step::Index(_))).collect()).property()
+        let names = self.0.iter().filter_map(|step| match step {
+            Step::Member(name) | Step::Key(name) | Step::SecretKey(name) => Some(name),
+            Step::Index(_) => None,
+        });
+        format!("{:?}", Vec::from_iter(names))
     }
 
     /// The path in Pulumi's syntax.

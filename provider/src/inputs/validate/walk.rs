@@ -6,6 +6,7 @@ use metadata::view::Resource;
 use value::Map;
 
 use super::combinations::{Branch, Evaluator, Validity, combine, groups, required};
+use super::findings::Finding;
 use super::forbidden::forbidden;
 use super::instance::{Instance, Presence, Shape};
 use super::messages::Violation;
@@ -15,7 +16,7 @@ use super::{keywords, outdated};
 use crate::model::requests::CheckFailure;
 
 /// Returns the violations, skipping the value of the `generated` property.
-pub(super) fn walk(resource: Resource, inputs: &Map, schema: &Schema, generated: Option<&str>) -> Vec<CheckFailure> {
+pub(super) fn walk(resource: Resource, inputs: &Map, schema: &Schema, generated: Option<&str>) -> Vec<Finding> {
     let Some(root) = schema.root() else { return Vec::new() };
     let instance = Instance::root(inputs, resource.properties());
     let mut walker = Walker {
@@ -34,9 +35,9 @@ pub(super) fn walk(resource: Resource, inputs: &Map, schema: &Schema, generated:
 struct Walker<'a> {
     evaluator: Evaluator,
     path: Path<'a>,
-    found: Vec<CheckFailure>,
-    /// Deduplicates messages from different arms.
-    seen: HashSet<String>,
+    found: Vec<Finding>,
+    /// Deduplicates findings from different arms, by message and identity.
+    seen: HashSet<(String, String)>,
     /// A top-level property to skip.
     generated: Option<&'a str>,
     resource: Resource,
@@ -60,7 +61,7 @@ impl<'a> Walker<'a> {
         if !keywords::has_type(node, instance) {
             // `kinds` has already reported mismatches of declared types.
             if instance.is_free_form {
-                self.report(&[keywords::type_mismatch(node, instance)]);
+                self.report(instance, &[keywords::type_mismatch(node, instance)]);
             }
             return;
         }
@@ -72,7 +73,9 @@ impl<'a> Walker<'a> {
             } else if !self.is_conditional {
                 let root = (depth == 0).then_some(self.resource);
                 for (name, violation) in outdated::violations(node, members, instance.secret, root) {
-                    self.at(Step::Member(name), |walker| walker.report(&[violation]));
+                    let member = members.iter().find(|(other, ..)| members.sdk_name(other) == name);
+                    let subject = member.map_or(instance, |(.., member)| member);
+                    self.at(Step::Member(name), |walker| walker.report(subject, &[violation]));
                 }
             }
             groups(node, members, instance.secret, &mut violations);
@@ -85,7 +88,7 @@ impl<'a> Walker<'a> {
         // A specific violation of a scalar is more useful than "matches no alternative".
         let has_specific_error =
             !violations.is_empty() && !matches!(instance.shape, Shape::Members(_) | Shape::Items(_));
-        self.report(&violations);
+        self.report(instance, &violations);
         for keyword in ["anyOf", "oneOf"] {
             if !has_specific_error {
                 self.alternatives(instance, node, keyword, depth);
@@ -137,10 +140,10 @@ impl<'a> Walker<'a> {
         }
         if let Some(names) = groups_of_names(node, keyword, instance) {
             let violation = if exactly_one { Violation::ExactlyOne(names) } else { Violation::AtLeastOne(names) };
-            return self.report(&[violation]);
+            return self.report(instance, &[violation]);
         }
         if results.contains(&Validity::Yes) {
-            return self.report(&[Violation::ManyAlternatives(results.len())]);
+            return self.report(instance, &[Violation::ManyAlternatives(results.len())]);
         }
         // If only one arm is plausible, or else has the value's type, report its violations instead.
         let mut plausible = node.nodes(keyword).filter_map(Node::resolved).filter(|arm| is_plausible(*arm, instance));
@@ -157,11 +160,11 @@ impl<'a> Walker<'a> {
             (Some(arm), Some(_)) if arm.get("enum").is_some() => {
                 let mut violations = Vec::new();
                 keywords::check(arm, instance, &mut violations);
-                return self.report(&violations);
+                return self.report(instance, &violations);
             }
             _ => {}
         }
-        self.report(&[Violation::NoAlternative(results.len())]);
+        self.report(instance, &[Violation::NoAlternative(results.len())]);
     }
 
     fn at(&mut self, step: Step<'a>, visit: impl FnOnce(&mut Self)) {
@@ -170,12 +173,19 @@ impl<'a> Walker<'a> {
         self.path.pop();
     }
 
-    fn report(&mut self, violations: &[Violation<'_>]) {
+    fn report(&mut self, instance: &Instance<'_>, violations: &[Violation<'_>]) {
         for violation in violations {
             let reason = violation.text(&self.path.for_message());
-            if self.seen.insert(reason.clone()) {
-                self.found.push(CheckFailure { property: self.path.property(), reason });
+            let identity = format!("{} {}", self.path.without_indexes(), violation.identity());
+            if !self.seen.insert((reason.clone(), identity.clone())) {
+                continue;
             }
+            // An edit inside a container leaves the container's own violation as it is.
+            let mut value = String::new();
+            let is_known = matches!(instance.shape, Shape::Members(_) | Shape::Items(_))
+                || keywords::serialize(instance, &mut value);
+            let message = CheckFailure { property: self.path.property(), reason };
+            self.found.push(Finding { message, identity, value: is_known.then_some(value), is_dated: false });
         }
     }
 }

@@ -9,12 +9,13 @@ use metadata::view::Properties;
 use value::{Map, Value};
 
 use super::combinations::Evaluator;
+use super::findings::{Existing, Finding};
 use super::instance::{Instance, Shape};
 use super::path::Step;
 use super::schema::{Node, Schema};
 use crate::model::place::revealed;
 use crate::model::requests::{CheckFailure, CheckResult};
-use walker::{Context, Finding, Position, Walker};
+use walker::{Context, Position, Walker};
 
 mod conditions;
 mod scalars;
@@ -59,8 +60,10 @@ pub(crate) enum Layout {
 pub(crate) struct Subject<'a> {
     pub cfn_type: &'a str,
     pub layout: Layout,
-    /// The old inputs if `strictValidation` is set. A finding that they lack is a failure.
-    pub strict_olds: Option<&'a Map>,
+    /// The deployed inputs, whose findings are not reported. They are empty for a new resource.
+    pub olds: &'a Map,
+    /// Whether findings are failures.
+    pub strict: bool,
     pub is_ignored: &'a dyn Fn(&str) -> bool,
     /// The time since the Unix epoch.
     pub now: Duration,
@@ -76,23 +79,22 @@ impl RuleSet {
         self.text.lines().filter_map(|line| line.split('\t').next())
     }
 
-    /// Adds the findings in the checked inputs to the warnings or the failures.
+    /// Adds the new findings in the checked inputs to the warnings or the failures.
     pub(crate) fn check(&self, subject: Subject<'_>, checked: &mut CheckResult) {
-        let found = self.findings(subject, &checked.inputs);
-        if found.is_empty() {
-            return;
+        let mut found = self.findings(subject, &checked.inputs);
+        if !found.is_empty() && !subject.olds.is_empty() {
+            let mut is_new = self.which_are_new(subject, &checked.inputs).into_iter();
+            found.retain(|finding| is_new.next() != Some(false) || finding.is_dated);
         }
-        let is_new = subject.strict_olds.map(|olds| self.which_are_new(subject, olds, &checked.inputs));
-        let mut is_new = is_new.into_iter().flatten();
         let (failures, warnings): (Vec<_>, Vec<_>) =
-            found.into_iter().partition(|finding| is_new.next() == Some(true) && !finding.only_warns);
+            found.into_iter().partition(|finding| subject.strict && !finding.is_dated);
         checked.warnings.extend(reported(&warnings).into_iter().map(|warning| warning.reason));
         checked.failures.extend(reported(&failures));
     }
 
-    /// For each finding in `news`, whether `olds` lacks it. Marking a value as secret changes its message, but not the value.
-    fn which_are_new(&self, subject: Subject<'_>, olds: &Map, news: &Map) -> Vec<bool> {
-        let mut existing = Existing::of(self.findings(subject, &revealed(olds)));
+    /// For each finding in `news`, whether the old inputs lack it. Marking a value as secret changes only its message.
+    fn which_are_new(&self, subject: Subject<'_>, news: &Map) -> Vec<bool> {
+        let mut existing = Existing::of(self.findings(subject, &revealed(subject.olds)));
         self.findings(subject, &revealed(news)).iter().map(|finding| !existing.take(finding)).collect()
     }
 
@@ -184,32 +186,6 @@ fn apply(context: &Context<'_>, instance: &Instance<'_>, root: Node<'_>, positio
     let document = value::json::from_json(&json);
     let document = if instance.secret { Value::Secret(Box::new(document)) } else { document };
     Walker::findings(context, &Instance::free_form(&document), root, position)
-}
-
-/// The findings in the old inputs: the offending values of each [`Finding::identity`].
-struct Existing(HashMap<String, HashMap<Option<String>, usize>>);
-
-impl Existing {
-    fn of(findings: Vec<Finding>) -> Self {
-        let mut counts = HashMap::<_, HashMap<_, usize>>::new();
-        for finding in findings {
-            *counts.entry(finding.identity).or_default().entry(finding.value).or_default() += 1;
-        }
-        Self(counts)
-    }
-
-    /// Whether the old inputs have this finding. Each old finding matches only once, so a copy counts as new.
-    fn take(&mut self, finding: &Finding) -> bool {
-        let Some(values) = self.0.get_mut(&finding.identity) else { return false };
-        let count = match finding.value {
-            Some(_) => values.get_mut(&finding.value),
-            // A value that is partly unknown may turn out to be unchanged.
-            None => values.values_mut().find(|count| **count > 0),
-        };
-        let Some(count) = count.filter(|count| **count > 0) else { return false };
-        *count -= 1;
-        true
-    }
 }
 
 /// Returns the first distinct messages. The last one counts the rest.

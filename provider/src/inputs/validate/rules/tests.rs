@@ -32,8 +32,9 @@ fn check(name: &str, news: &Json, strict_olds: Option<&Json>, now: Duration) -> 
         Some(_) => Layout::Nested("properties"),
         None => Layout::Sdk(generated::resource_by_cfn(&cfn_type).unwrap().properties()),
     };
-    let olds = strict_olds.map(map);
-    let subject = Subject { cfn_type: &cfn_type, layout, strict_olds: olds.as_ref(), is_ignored: &|_| false, now };
+    let olds = strict_olds.map(map).unwrap_or_default();
+    let strict = strict_olds.is_some();
+    let subject = Subject { cfn_type: &cfn_type, layout, olds: &olds, strict, is_ignored: &|_| false, now };
     let mut checked = CheckResult { inputs: map(news), failures: Vec::new(), warnings: Vec::new() };
     RuleSet::new(generated::RULES).check(subject, &mut checked);
     let failures = checked.failures.into_iter().map(|failure| format!("!{}", failure.reason));
@@ -208,25 +209,28 @@ fn secrets_are_checked_but_not_shown() {
 }
 
 #[test]
-fn strict_validation_fails_only_new_or_changed_values() {
+fn only_new_or_changed_values_are_reported() {
     let statement = |resource: Json| json!({"Effect": "Allow", "Action": "s3:*", "Resource": resource});
     let bad = statement(json!("old"));
     let secret = |name: &str| json!({"$secret": policy(&json!([statement(json!(name))]))["policyDocument"]});
     let old = policy(&json!([bad]));
     let old_secret = json!({"policyDocument": secret("old")});
     for (olds, news, expected) in [
-        (&json!({}), old.clone(), &[true][..]),
-        (&old, old.clone(), &[false]),
-        (&old, policy(&json!([statement(json!("*")), bad])), &[false]),
-        (&old, policy(&json!([bad, bad])), &[false, true]),
-        (&old, policy(&json!([statement(json!("new"))])), &[true]),
-        (&old_secret, old_secret.clone(), &[false]),
-        (&old, old_secret.clone(), &[false]),
-        (&old_secret, json!({"policyDocument": secret("new")}), &[true]),
+        (&json!({}), old.clone(), 1),
+        (&old, old.clone(), 0),
+        (&old, policy(&json!([statement(json!("*")), bad])), 0),
+        (&old, policy(&json!([bad, bad])), 1),
+        (&old, policy(&json!([statement(json!("new"))])), 1),
+        (&old_secret, old_secret.clone(), 0),
+        (&old, old_secret.clone(), 0),
+        (&old_secret, old.clone(), 0),
+        (&old_secret, json!({"policyDocument": secret("new")}), 1),
     ] {
         let found = check("IAM::ManagedPolicy", &news, Some(olds), TODAY);
-        assert_eq!(Vec::from_iter(found.iter().map(|text| text.starts_with('!'))), expected, "{news}: {found:?}");
+        assert!(found.len() == expected && found.iter().all(|text| text.starts_with('!')), "{news}: {found:?}");
     }
+    // No old inputs do not count as a table that lacks its throughput.
+    assert_eq!(check("DynamoDB::Table", &json!({"tableName": "a"}), Some(&json!({})), TODAY).len(), 1);
 }
 
 #[test]
@@ -239,6 +243,7 @@ fn runtime_warns_from_its_date_and_never_fails() {
         "{found}"
     );
     assert!(found.contains(r#"; use "nodejs"#), "{found}");
+    assert_eq!(check("Lambda::Function", &function, Some(&function), TODAY), [found]);
     assert_eq!(warnings("Lambda::Function", &json!({"runtime": "nodejs99.x"})), [""; 0]);
 }
 

@@ -9,6 +9,7 @@ use std::time::Duration;
 use serde_json::Value as Json;
 
 use super::super::combinations::{Evaluator, Validity, combine, groups};
+use super::super::findings::Finding;
 use super::super::instance::{Instance, Members, Presence, Shape};
 use super::super::keywords::serialize;
 use super::super::messages::{DisplayValue, Range, Violation, truncate};
@@ -31,16 +32,6 @@ pub(super) struct Context<'a> {
     /// The map whose keys AWS replaces where a string has `${key}`.
     pub substitutions: Option<&'a Instance<'a>>,
     pub now: Duration,
-}
-
-/// A broken rule. Only the message may be printed; the rest can contain secrets.
-pub(super) struct Finding {
-    pub message: CheckFailure,
-    /// The rule, the problem and the path without indexes, which moving an element does not change.
-    pub identity: String,
-    /// The offending value, unless a part of it is unknown.
-    pub value: Option<String>,
-    pub only_warns: bool,
 }
 
 /// The part of a value that a finding is about.
@@ -140,7 +131,7 @@ impl<'a> Walker<'a> {
         if let Some(problem) = scalars::deprecation(node, instance, self.context.now) {
             self.report(instance, || problem);
             if let Some(finding) = self.found.last_mut() {
-                finding.only_warns = true;
+                finding.is_dated = true;
             }
         }
         match scalars::satisfies(node, instance) {
@@ -440,7 +431,7 @@ impl<'a> Walker<'a> {
         let is_known = about == About::Keys || serialize(instance, &mut value);
         let identity = format!("{rule} {} {what} {fix}", position.path.without_indexes());
         let message = CheckFailure { property, reason };
-        self.found.push(Finding { message, identity, value: is_known.then_some(value), only_warns: false });
+        self.found.push(Finding { message, identity, value: is_known.then_some(value), is_dated: false });
     }
 }
 
