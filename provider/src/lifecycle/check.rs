@@ -2,7 +2,7 @@
 
 use value::Map;
 
-use super::{CheckRequest, CheckResult, Failure, Lifecycle, Settings, default_tags};
+use super::{CheckRequest, CheckResult, EngineNamingMode, Failure, Lifecycle, Settings, default_tags};
 use crate::aws::journal::names::NameTracker;
 use crate::diagnostics::regions;
 use crate::inputs::autoname::{Naming, former, nested};
@@ -115,6 +115,10 @@ pub(super) fn check_inputs(
         {
             (news, validation) = (unnamed, unnamed_validation);
         }
+    }
+    // The provider fits the names that it generates, but not one that the engine dictates.
+    if generated.is_some() && naming.is_some_and(|naming| naming.mode == EngineNamingMode::Enforce) {
+        validation = validate(&news, None);
     }
     let Validation { mut failures, doubts } = validation;
     failures.extend(missing_name);

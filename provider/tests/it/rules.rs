@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use cfn::bundle::Bundle;
 use provider::inputs::validate::Schema;
-use provider::lifecycle::{CheckRequest, CheckResult, Settings};
+use provider::lifecycle::{CheckRequest, CheckResult, EngineNaming, EngineNamingMode, Settings};
 use value::{Map, Urn};
 
 use crate::support::lifecycle::{check, check_against};
@@ -49,6 +49,26 @@ fn generated_names_produce_no_warnings() {
     // The logical name has an uppercase letter. Check lowercases it if the schema requires that, and never warns.
     for token in ["aws-native:s3:Bucket", "aws-native:kinesis:Stream", "aws-native:sns:Topic"] {
         assert_eq!(checked(token, Map::new(), &Settings::default()).warnings, Vec::<String>::new(), "{token}");
+    }
+}
+
+#[test]
+fn name_that_the_engine_dictates_is_validated_like_an_explicit_one() {
+    let long = "s".repeat(129);
+    for (token, name) in [("aws-native:s3:Bucket", "Reports"), ("aws-native:kinesis:Stream", long.as_str())] {
+        let resource = generated::resource(token).unwrap();
+        let named = Map::from([(resource.auto_name().unwrap().property.to_owned(), name.into())]);
+        let dictated = |olds: Map| {
+            let naming = Some(EngineNaming { proposed: name.to_owned(), mode: EngineNamingMode::Enforce });
+            let request = CheckRequest { urn: values::urn(name), olds, news: Map::new(), random_seed: vec![1], naming };
+            let checked = check(resource, request, &Settings::default()).unwrap();
+            assert_eq!(checked.inputs, named);
+            checked.warnings
+        };
+        let explicit = checked(token, named.clone(), &Settings::default()).warnings;
+        assert_eq!(explicit.len(), 1, "{explicit:?}");
+        assert_eq!(dictated(Map::new()), explicit);
+        assert_eq!(dictated(named.clone()), [""; 0]);
     }
 }
 
