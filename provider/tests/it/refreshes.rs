@@ -162,8 +162,8 @@ fn preserved_inputs_that_aws_rejects_are_reported_and_checked() {
         "note: the current schema requires this property, although the SDK does not",
         "animals: this property is read-only in the current schema; remove it",
         "size: this property is no longer in the schema, so AWS may reject it; remove it",
-        "lock/mode: the current schema requires this property, although the SDK does not",
-        "lock/depth: this property is no longer in the schema, so AWS may reject it; remove it",
+        "lock.mode: the current schema requires this property, although the SDK does not",
+        "lock.depth: this property is no longer in the schema, so AWS may reject it; remove it",
     ];
     assert_eq!((lenient.failures.len(), lenient.warnings), (0, expected.map(str::to_owned).to_vec()));
     let strict = new.check(&inputs, &Settings { strict: true, ..Settings::default() });

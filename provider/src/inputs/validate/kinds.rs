@@ -31,7 +31,7 @@ pub(super) struct Mistyped {
 /// Validates `inputs`. Enum values are checked only if `check_enums` is set.
 pub(super) fn validate(resource: Resource, inputs: &Map, check_enums: bool) -> (Findings, Vec<Mistyped>) {
     let (found, mistyped, path) = Default::default();
-    let mut validator = Validator { found, mistyped, path, secret: false, check_enums };
+    let mut validator = Validator { found, mistyped, path, secret: false, is_untyped: false, check_enums };
     validator.members(inputs, resource.properties(), Strictness::Full);
     validator.found.failures.iter_mut().for_each(|failure| explain_delete_option(resource, &mut failure.message));
     (validator.found, validator.mistyped)
@@ -56,6 +56,8 @@ struct Validator<'a> {
     path: Path<'a>,
     /// Whether the current value is inside a secret and must not be quoted.
     secret: bool,
+    /// Whether the current value is inside the untyped arm of a union, where failures become warnings.
+    is_untyped: bool,
     check_enums: bool,
 }
 
@@ -153,7 +155,9 @@ impl<'a> Validator<'a> {
         };
         let [arm] = arms.iter().filter(fits).collect::<Vec<_>>()[..] else { return };
         let outer = std::mem::take(&mut self.found);
+        let was_untyped = std::mem::replace(&mut self.is_untyped, true);
         self.value(value, arm, Strictness::SkipRequired);
+        self.is_untyped = was_untyped;
         let failures = std::mem::replace(&mut self.found, outer).failures;
         // That arm is meant for CloudFormation's own names.
         let is_sdk_name = |failure: &Finding| {
@@ -170,7 +174,7 @@ impl<'a> Validator<'a> {
         }
         let value = if self.secret { DisplayValue::Secret } else { DisplayValue::String(text) };
         let allowed = allowed.iter().map(|value| format!("{value:?}"));
-        let reason = messages::not_in_enum(&self.path.for_message(), value, allowed);
+        let reason = messages::not_in_enum(&self.path.for_warning(), value, allowed);
         self.found.doubts.push(self.finding(reason, "enum", text));
     }
 
@@ -181,7 +185,8 @@ impl<'a> Validator<'a> {
     }
 
     fn fail(&mut self, reason: impl Fn(&str) -> String) {
-        self.found.failures.push(self.finding(reason(&self.path.for_message()), &reason(""), ""));
+        let path = if self.is_untyped { self.path.for_warning() } else { self.path.for_error() };
+        self.found.failures.push(self.finding(reason(&path), &reason(""), ""));
     }
 
     fn finding(&self, reason: String, problem: &str, value: &str) -> Finding {

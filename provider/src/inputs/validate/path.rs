@@ -34,13 +34,22 @@ impl<'a> Path<'a> {
         self.0.pop();
     }
 
-    /// Formats the path for a message: `/` before a declared property, `.` before a key.
-    pub(super) fn for_message(&self) -> String {
+    /// Formats the path for an error as the Go provider does: `/` before a declared property, `.` before a key.
+    pub(super) fn for_error(&self) -> String {
+        self.joined("/")
+    }
+
+    /// Formats the path for a warning.
+    pub(super) fn for_warning(&self) -> String {
+        self.joined(".")
+    }
+
+    fn joined(&self, before_member: &str) -> String {
         let mut path = String::new();
         for step in &self.0 {
             let separator = match step {
                 _ if path.is_empty() => "",
-                Step::Member(_) => "/",
+                Step::Member(_) => before_member,
                 Step::Key(_) | Step::SecretKey(_) => ".",
                 Step::Index(_) => "",
             };

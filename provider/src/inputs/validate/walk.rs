@@ -175,7 +175,7 @@ impl<'a> Walker<'a> {
 
     fn report(&mut self, instance: &Instance<'_>, violations: &[Violation<'_>]) {
         for violation in violations {
-            let reason = violation.text(&self.path.for_message());
+            let reason = violation.text(&self.path.for_warning());
             let identity = format!("{} {}", self.path.without_indexes(), violation.identity());
             if !self.seen.insert((reason.clone(), identity.clone())) {
                 continue;

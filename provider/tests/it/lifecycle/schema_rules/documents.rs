@@ -72,7 +72,7 @@ fn strict_validation_turns_warnings_into_failures() {
     assert!(response.warnings.is_empty());
     let [failure] = &response.failures[..] else { panic!("{response:?}") };
     assert_eq!(failure.property, "inner.one");
-    assert_eq!(failure.reason, "inner/one: has 2 characters, but the schema allows at most 1");
+    assert_eq!(failure.reason, "inner.one: has 2 characters, but the schema allows at most 1");
 }
 
 #[test]

@@ -68,7 +68,7 @@ fn alternatives() {
             (json!({ "one": "a" }), ""),
             (
                 json!({ "two": "ab" }),
-                "inner: one must be set | inner/two: has 2 characters, but the schema allows at most 1",
+                "inner: one must be set | inner.two: has 2 characters, but the schema allows at most 1",
             ),
         ],
     );
@@ -102,14 +102,14 @@ fn alternatives() {
         (
             json!({ "enum": ["admin", "root"] }),
             json!("root"),
-            r#"inner/one: "root" is one of the forbidden values: "admin", "root""#,
+            r#"inner.one: "root" is one of the forbidden values: "admin", "root""#,
         ),
-        (json!({ "pattern": "^aws" }), json!("aws-x"), r#"inner/one: "aws-x" matches the forbidden pattern ^aws"#),
-        (json!({ "maxLength": 2 }), json!("ab"), r#"inner/one: "ab" is forbidden by the schema"#),
+        (json!({ "pattern": "^aws" }), json!("aws-x"), r#"inner.one: "aws-x" matches the forbidden pattern ^aws"#),
+        (json!({ "maxLength": 2 }), json!("ab"), r#"inner.one: "ab" is forbidden by the schema"#),
         (
             json!({ "enum": ["hunter22"] }),
             json!({ "$secret": "hunter22" }),
-            "inner/one: the secret value is forbidden by the schema",
+            "inner.one: the secret value is forbidden by the schema",
         ),
     ] {
         inner(json!({ "properties": { "One": { "not": not } } }), &[(json!({ "one": value }), expected)]);
@@ -124,7 +124,7 @@ fn alternatives() {
         &[
             (json!({ "one": "a", "two": "b", "three": 0 }), ""),
             (json!({ "one": "a" }), "inner: two must be set"),
-            (json!({ "three": 0 }), "inner/three: 0 is out of range; the schema allows at least 1"),
+            (json!({ "three": 0 }), "inner.three: 0 is out of range; the schema allows at least 1"),
             (json!({ "one": "$unknown", "three": 0 }), ""),
         ],
     );
@@ -159,8 +159,8 @@ fn alternatives() {
         &[
             (json!({ "one": "a" }), ""),
             (json!({ "kind": "k" }), ""),
-            (json!({ "one": "ab" }), "either/one: has 2 characters, but the schema allows at most 1"),
-            (json!({ "kind": "x" }), "either/kind: \"x\" is not one of the allowed values: \"k\""),
+            (json!({ "one": "ab" }), "either.one: has 2 characters, but the schema allows at most 1"),
+            (json!({ "kind": "x" }), "either.kind: \"x\" is not one of the allowed values: \"k\""),
         ],
     );
 }
