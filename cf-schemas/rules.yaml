@@ -7,15 +7,28 @@ omitted:
   E3674: AWS returns the primary address in both properties (recordings EC2.Instance.HuntM5 and EC2.NetworkInterface.Eni)
   E3690: engine versions age
   E3691: engine versions age
+  E3692: >-
+    it demands AllocatedStorage of a restored cluster and forbids it for a replica, although AWS's description requires it
+    only to create a cluster
   E3695: engine versions age
-  I3013: it is advice, and AWS accepts a default retention period
-  W3673: AWS accepts the value and raises it, as the rule itself states
-  W3687: AWS returns ports with the protocol -1 (recording EC2.SecurityGroup.FilesEfsSecurityGroup332450AB), and AWS's samples set them
-  W3690: engine versions age
-  W3691: engine versions age
-  W3694: it only compares the types of referenced resources
-  W3702: it only states that a form of ARN may be unavailable
-reviewed: [E3046, E3048, E3501, E3512, E3601, E3663, E3671, E3681, E3682, E3683, E3684, E3692, E3693, E3704, E3719, W2531, W3693]
+  E3720: AWS's description of StorageEncrypted says to omit it beside DBSnapshotIdentifier or SourceDBInstanceAutomatedBackupsArn
+reviewed: [E3046, E3048, E3501, E3512, E3601, E3663, E3671, E3681, E3682, E3683, E3684, E3693, E3704, E3719, W2531]
+successors:
+  AWS::FSx::FileSystem: []
+  AWS::IAM::Policy: [AWS::IAM::GroupPolicy, AWS::IAM::RolePolicy, AWS::IAM::UserPolicy]
+  AWS::OpsWorks::Instance: []
+  # Its rules also name AWS::Route53::RecordSet, which has the properties at another path.
+  AWS::Route53::RecordSetGroup: []
+  AWS::SNS::TopicPolicy: [AWS::SNS::TopicInlinePolicy]
+  AWS::SQS::QueuePolicy: [AWS::SQS::QueueInlinePolicy]
+expected:
+  '^(nodejs.*|python.*)$': a Node.js or Python runtime
+  '^.*\.fifo$': a name that ends in ".fifo"
+  '^.{1,128}$': 1 to 128 characters
+  '^/.*$': a path that starts with "/"
+  '^[A-Za-z0-9]*\Z': only letters and digits
+  '^\$': a path that starts with "$"
+  '^ephemeral([0-9]|[1][0-9]|[2][0-3])$': '"ephemeral0" to "ephemeral23"'
 adjusted:
   - rules: [W2531]
     reason: The file lists the dates of each runtime.
@@ -49,7 +62,9 @@ adjusted:
         value:
           if: {required: [Condition]}
           then: {$ref: "#/definitions/choice/definitions/JSONataChoice"}
-          else: {$ref: "#/definitions/choice/definitions/Operator", required: [Next]}
+          else: {$ref: "#/definitions/choice/definitions/Operator"}
+          required: [Next]
+      - {op: replace, path: /definitions/choice/definitions/JSONataChoice/required, value: [Condition]}
       - {op: replace, path: /definitions/map/properties/ItemSelector/type, value: [object, string]}
       - {op: replace, path: /definitions/map/properties/MaxConcurrency/type, value: string}
       - {op: replace, path: /definitions/map/properties/ToleratedFailureCount/type, value: string}
@@ -107,6 +122,29 @@ adjusted:
     patch:
       - {op: test, path: /allOf/0/then, value: {properties: {BackupRetentionPeriod: false}}}
       - {op: remove, path: /allOf/0}
+
+  # Equivalent spellings.
+  - rules: [E3047]
+    reason: ECS converts sizes such as "0.5 vCPU" and "1 GB", of which the patterns know only some spellings.
+    patch:
+      - {op: add, path: /if/properties/Cpu/pattern, value: '^\d+$'}
+      - {op: add, path: /if/properties/Memory/pattern, value: '^\d+$'}
+  - rules: [E3048]
+    reason: As for E3047.
+    patch:
+      - {op: remove, path: /then/allOf/2/then/properties/Cpu/else}
+
+  # The same constraint, in the form that gives the usual message.
+  - rules: [E3048]
+    reason: A missing property is reported with the values that its own schema lists.
+    patch:
+      - {op: test, path: /then/allOf/0/then/properties/NetworkMode/enum, value: [awsvpc]}
+      - {op: replace, path: /then/allOf/0, value: {required: [NetworkMode], properties: {NetworkMode: {enum: [awsvpc]}}}}
+  - rules: [E3685]
+    reason: The finding is about the excluded property.
+    patch:
+      - {op: test, path: /then, value: {dependentExcluded: {PackageType: [Handler, Runtime, Layers]}}}
+      - {op: replace, path: /then, value: {properties: {Handler: false, Runtime: false, Layers: false}}}
 
   # Descriptions that messages show in place of a pattern.
   - rules: [E3510, E3512, E3513]

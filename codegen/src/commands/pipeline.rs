@@ -218,7 +218,12 @@ fn run_stages(
     let overlays = overlays.without_failed(&schemas.stale_overlays);
     let behavior =
         Behavior::new(version, &output.resources, &retired).with_getter_outputs(&output.resources, &output.package);
-    let mut rules = Rules::load(workspace, &selection)?;
+    let usable = output.resources.iter().filter(|resource| {
+        let handlers = &resource.handlers;
+        handlers.create.is_some() && handlers.read.is_some() && handlers.delete.is_some()
+    });
+    let usable = BTreeSet::from_iter(usable.map(|resource| resource.cfn_type.as_str()));
+    let mut rules = Rules::load(workspace, &selection, args.is_pinned_package().then_some(&usable))?;
     remarks.append(&mut rules.warnings);
     let failed_overlays = schemas.stale_overlays.len();
     let unreachable_inputs = unreachable.len();

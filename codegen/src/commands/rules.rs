@@ -1,6 +1,6 @@
 //! Derives `generated/rules.tsv` from cfn-lint's rules on single resources; see `docs/dev/cfn-lint-rules.md`.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 use std::path::Path;
 
@@ -36,7 +36,8 @@ pub struct Rules {
 }
 
 impl Rules {
-    pub fn load(workspace: &Workspace, selection: &Selection) -> Result<Self> {
+    /// `usable` has the types that Cloud Control supports, unless the run selects only some of them.
+    pub fn load(workspace: &Workspace, selection: &Selection, usable: Option<&BTreeSet<&str>>) -> Result<Self> {
         if !selection.is_pinned() {
             return Ok(Self::default());
         }
@@ -49,6 +50,9 @@ impl Rules {
         };
         let mut warnings = Vec::new();
         let by_name = select::select(&files, &corrections, &mut warnings);
+        if let Some(usable) = usable {
+            warnings.extend(select::unusable_locations(&by_name, &corrections, usable));
+        }
         let warnings = warnings.iter().map(|warning| format!("warning: {CORRECTIONS}: {warning}")).collect();
         Ok(Self { by_name: Some(by_name), warnings })
     }

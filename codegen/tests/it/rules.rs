@@ -33,6 +33,36 @@ fn succeed(checkout: &Path, arguments: &[&str]) -> String {
 }
 
 #[test]
+fn only_errors_are_embedded() {
+    let folder = TempDir::new().unwrap();
+    let checkout = folder.path();
+    fs::create_dir_all(checkout.join("cf-schemas/overlays")).unwrap();
+    write(&checkout.join("cf-schemas/rules.yaml"), b"adjusted: [{rules: [W2], reason: dates, lifecycle: true}]");
+    pin(checkout, &["E1", "I1", "W1", "W2"].map(|name| (name, json!({"pattern": "^a"}), "")));
+    succeed(checkout, &["generate"]);
+    let output = fs::read_to_string(checkout.join("generated/rules.tsv")).unwrap();
+    assert_eq!(Vec::from_iter(output.lines().map(|line| &line[..2])), ["E1", "W2"]);
+}
+
+#[test]
+fn location_at_an_unusable_type_is_reported_until_it_has_successors() {
+    let folder = TempDir::new().unwrap();
+    let checkout = folder.path();
+    fs::create_dir_all(checkout.join("cf-schemas/overlays")).unwrap();
+    let module = module("E1", "E1.json", "").replace("Some::Thing", "Some::Legacy");
+    let files = [("some/rules/resources/E1.py", module.as_str()), ("some/schemas/extensions/thing/E1.json", "{}")];
+    pin_with(checkout, &[("a.json", &schema("AWS::Some::Thing", "Name"))], &files);
+    let messages = succeed(checkout, &["generate"]);
+    assert!(messages.contains("E1 applies to AWS::Some::Legacy, which Cloud Control does not support"), "{messages}");
+
+    write(&checkout.join("cf-schemas/rules.yaml"), b"successors: {'AWS::Some::Legacy': ['AWS::Some::Thing']}");
+    let messages = succeed(checkout, &["generate"]);
+    assert!(!messages.contains("rules.yaml"), "{messages}");
+    let output = fs::read_to_string(checkout.join("generated/rules.tsv")).unwrap();
+    assert_eq!(output, "E1\tAWS::Some::Legacy/Name AWS::Some::Thing/Name\t{}\n");
+}
+
+#[test]
 fn refresh_finds_new_rules_and_lists_the_changes() {
     let folder = TempDir::new().unwrap();
     let checkout = folder.path();

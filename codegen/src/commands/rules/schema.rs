@@ -13,9 +13,8 @@ pub const SEVERAL_RESOURCES: &str = "it relates several resources";
 const ANNOTATIONS: [&str; 8] =
     ["$comment", "$id", "$schema", "cfnLint", "default", "definitions", "description", "title"];
 /// `expected` is ours: it describes the allowed values for a message.
-const ASSERTIONS: [&str; 20] = [
+const ASSERTIONS: [&str; 19] = [
     "const",
-    "dependentExcluded",
     "dependentRequired",
     "enum",
     "exclusiveMaximum",

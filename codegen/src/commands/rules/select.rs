@@ -1,6 +1,6 @@
 //! Selects the rules to embed and applies the corrections of `cf-schemas/rules.yaml`.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Deserialize;
 use serde_json::{Map, Value};
@@ -24,6 +24,10 @@ pub struct Corrections {
     omitted: BTreeMap<String, String>,
     /// The rules whose own code only rewords findings.
     reviewed: Vec<String>,
+    /// For each type that Cloud Control does not support, the types that take over its locations.
+    successors: BTreeMap<String, Vec<String>>,
+    /// For a pattern of any rule, the description that messages show in its place.
+    expected: BTreeMap<String, String>,
     adjusted: Vec<Adjustment>,
 }
 
@@ -58,6 +62,8 @@ pub struct Rule {
     pub lines: String,
     /// Its digest, or the reason to omit it.
     pub state: String,
+    /// The resource types that its lines name.
+    types: BTreeSet<String>,
 }
 
 /// Why a rule is not embedded.
@@ -70,9 +76,10 @@ enum Omission {
 pub fn select(files: &Files, corrections: &Corrections, warnings: &mut Vec<String>) -> BTreeMap<String, Rule> {
     let mut rules = BTreeMap::new();
     for (_, source) in files.iter().filter(|(path, _)| path.ends_with(".py")) {
-        let Some(declaration) = python::declaration(source) else { continue };
+        let Some(mut declaration) = python::declaration(source) else { continue };
+        add_successors(&mut declaration.locations, corrections);
         let result = lines(&declaration, source, files, corrections);
-        let Declaration { name, title, has_code, .. } = declaration;
+        let Declaration { name, title, has_code, locations, .. } = declaration;
         if let Err(Omission::NeedsReview(reason)) = &result {
             warnings.push(format!("{name} is omitted until it is reviewed: {reason}"));
         }
@@ -81,11 +88,12 @@ pub fn select(files: &Files, corrections: &Corrections, warnings: &mut Vec<Strin
                 // A change of the code can outdate its review.
                 let code = if has_code { source.as_str() } else { "" };
                 let digest = Sha256::digest(format!("{lines}{code}"));
-                Rule { title, lines, state: hex::encode(&digest[..6]) }
+                let types = locations.iter().map(|location| type_of(location).to_owned()).collect();
+                Rule { title, lines, state: hex::encode(&digest[..6]), types }
             }
             Err(Omission::Intended(reason) | Omission::NeedsReview(reason)) => {
                 let reason = Vec::from_iter(reason.split_whitespace()).join(" ");
-                Rule { title, lines: String::new(), state: format!("omitted: {reason}") }
+                Rule { title, lines: String::new(), state: format!("omitted: {reason}"), types: BTreeSet::new() }
             }
         };
         rules.insert(name, rule);
@@ -96,6 +104,40 @@ pub fn select(files: &Files, corrections: &Corrections, warnings: &mut Vec<Strin
     rules
 }
 
+/// Returns a warning for each location whose type no program can use, unless `successors` lists that type.
+pub fn unusable_locations(
+    rules: &BTreeMap<String, Rule>,
+    corrections: &Corrections,
+    usable: &BTreeSet<&str>,
+) -> Vec<String> {
+    let mut warnings = Vec::new();
+    for (name, rule) in rules {
+        for cfn_type in &rule.types {
+            if !usable.contains(cfn_type.as_str()) && !corrections.successors.contains_key(cfn_type) {
+                warnings.push(format!(
+                    "{name} applies to {cfn_type}, which Cloud Control does not support; list the types that replace \
+                     it under `successors`"
+                ));
+            }
+        }
+    }
+    warnings
+}
+
+fn type_of(location: &str) -> &str {
+    location.split('/').next().unwrap_or_default()
+}
+
+fn add_successors(locations: &mut Vec<String>, corrections: &Corrections) {
+    for location in locations.clone() {
+        let cfn_type = type_of(&location);
+        let successors = corrections.successors.get(cfn_type).into_iter().flatten();
+        locations.extend(successors.map(|successor| location.replacen(cfn_type, successor, 1)));
+    }
+    locations.sort();
+    locations.dedup();
+}
+
 /// Returns one line for each distinct schema of the rule.
 fn lines(rule: &Declaration, source: &str, files: &Files, corrections: &Corrections) -> Result<String, Omission> {
     if let Some(reason) = corrections.omitted.get(&rule.name) {
@@ -104,15 +146,22 @@ fn lines(rule: &Declaration, source: &str, files: &Files, corrections: &Correcti
     if rule.is_regional {
         return Err(Omission::Intended(AGES.to_owned()));
     }
+    // Check words a finding as a refusal, and `strictValidation` enforces it. A date only ever warns.
+    let has_dates = corrections.adjusted.iter().any(|row| row.lifecycle && row.rules.contains(&rule.name));
+    if !rule.name.starts_with('E') && !has_dates {
+        return Err(Omission::Intended("it is not an error in cfn-lint, so AWS may accept the request".to_owned()));
+    }
     let mut by_schema = BTreeMap::<String, Vec<String>>::new();
     for location in &rule.locations {
-        let cfn_type = location.split('/').next().unwrap_or_default();
+        let cfn_type = type_of(location);
         let applies = |row: &&Adjustment| {
             row.rules.contains(&rule.name) && (row.types.is_empty() || row.types.iter().any(|name| name == cfn_type))
         };
         let rows = Vec::from_iter(corrections.adjusted.iter().filter(applies));
         let path = data_file(rule, source, files, &rows).map_err(Omission::NeedsReview)?;
-        let locations = by_schema.entry(Value::from(convert(path, files, &rows)?).to_string()).or_default();
+        let mut schema = Value::from(convert(path, files, &rows)?);
+        describe_patterns(&mut schema, &corrections.expected);
+        let locations = by_schema.entry(schema.to_string()).or_default();
         let below = Vec::from_iter(rows.iter().flat_map(|row| &row.at).map(|name| format!("{location}/{name}")));
         locations.extend(if below.is_empty() { vec![location.clone()] } else { below });
     }
@@ -165,6 +214,20 @@ fn convert(path: &str, files: &Files, rows: &[&Adjustment]) -> Result<Map<String
     let substitutions = rows.iter().find_map(|row| row.substitutions.as_deref());
     schema.extend(substitutions.map(|name| ("substitutions".to_owned(), Value::from(name))));
     Ok(schema)
+}
+
+fn describe_patterns(value: &mut Value, expected: &BTreeMap<String, String>) {
+    match value {
+        Value::Object(members) => {
+            if let Some(text) = members.get("pattern").and_then(Value::as_str).and_then(|pattern| expected.get(pattern))
+            {
+                members.insert("expected".to_owned(), text.as_str().into());
+            }
+            members.values_mut().for_each(|member| describe_patterns(member, expected));
+        }
+        Value::Array(items) => items.iter_mut().for_each(|item| describe_patterns(item, expected)),
+        _ => {}
+    }
 }
 
 fn has_long_enum(value: &Value) -> bool {
