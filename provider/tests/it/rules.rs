@@ -45,6 +45,26 @@ fn schema_violations_match_the_vectors() {
 }
 
 #[test]
+fn condition_on_an_absent_property_offers_to_set_it() {
+    let log = serde_json::json!({"resourceId": "vpc-1", "resourceType": "VPC", "trafficType": "ALL", "logDestination": "arn:aws:s3:::logs"});
+    let mut explicit = log.clone();
+    explicit["logDestinationType"] = "cloud-watch-logs".into();
+    let group = serde_json::json!({"protocol": "TCP", "port": 80, "vpcId": "vpc-1", "healthCheckPath": "/"});
+    for (token, inputs, expected) in [
+        ("ec2:FlowLog", log, "deliverLogsPermissionArn must be set; alternatively, set logDestinationType"),
+        ("ec2:FlowLog", explicit, "deliverLogsPermissionArn must be set"),
+        (
+            "elasticloadbalancingv2:TargetGroup",
+            group,
+            "healthCheckPath must not be set here; alternatively, set healthCheckProtocol",
+        ),
+    ] {
+        let warnings = checked(&format!("aws-native:{token}"), values::props(inputs), &Settings::default()).warnings;
+        assert_eq!(warnings.first().map(String::as_str), Some(expected), "{warnings:?}");
+    }
+}
+
+#[test]
 fn generated_names_produce_no_warnings() {
     // The logical name has an uppercase letter. Check lowercases it if the schema requires that, and never warns.
     for token in ["aws-native:s3:Bucket", "aws-native:kinesis:Stream", "aws-native:sns:Topic"] {

@@ -155,6 +155,15 @@ impl<'a> Members<'a> {
         Self { entries: entries.cloned().collect(), properties: self.properties }
     }
 
+    /// Returns the object with an absent property set to the empty string, which no condition lists.
+    pub(super) fn with_placeholder(&self, name: &'a str) -> Self {
+        let placeholder = Instance { shape: Shape::String(""), secret: false, is_free_form: false };
+        let mut members = self.clone();
+        let at = members.entries.partition_point(|(other, _)| *other < name);
+        members.entries.insert(at, (name, (Step::Key(name), placeholder)));
+        members
+    }
+
     /// Whether a property is present. `secret` is the secretness of the object.
     pub(super) fn presence(&self, name: &str, secret: bool) -> Presence {
         match self.get(name) {

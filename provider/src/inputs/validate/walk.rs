@@ -11,6 +11,7 @@ use super::forbidden::forbidden;
 use super::instance::{Instance, Presence, Shape};
 use super::messages::Violation;
 use super::path::{Path, Step};
+use super::rules::conditions::tested;
 use super::schema::{Node, Schema};
 use super::{keywords, outdated};
 use crate::model::requests::CheckFailure;
@@ -27,6 +28,7 @@ pub(super) fn walk(resource: Resource, inputs: &Map, schema: &Schema, generated:
         generated,
         resource,
         is_conditional: false,
+        selectors: Vec::new(),
     };
     walker.node(&instance, root, Required::Elsewhere, 0);
     walker.found
@@ -43,6 +45,8 @@ struct Walker<'a> {
     resource: Resource,
     /// Whether the current node is below an arm or a condition, which describes only some of the properties.
     is_conditional: bool,
+    /// The absent properties that could select another branch than those which led here.
+    selectors: Vec<String>,
 }
 
 /// Whether missing required properties are reported here or left to `kinds`.
@@ -98,7 +102,10 @@ impl<'a> Walker<'a> {
             self.node(instance, arm, Required::Here, depth + 1);
         }
         if let Branch::Taken(branch) = self.evaluator.branch(instance, node, depth) {
+            let outer = self.selectors.len();
+            self.selectors.extend(missing_selectors(instance, node));
             self.node(instance, branch, Required::Here, depth + 1);
+            self.selectors.truncate(outer);
         }
         let outer = self.is_conditional;
         self.is_conditional |= reported == Required::Here;
@@ -175,7 +182,10 @@ impl<'a> Walker<'a> {
 
     fn report(&mut self, instance: &Instance<'_>, violations: &[Violation<'_>]) {
         for violation in violations {
-            let reason = violation.text(&self.path.for_warning());
+            let mut reason = violation.text(&self.path.for_warning());
+            if !self.selectors.is_empty() {
+                reason.push_str(&format!("; alternatively, set {}", self.selectors.join(" or ")));
+            }
             let identity = format!("{} {}", self.path.without_indexes(), violation.identity());
             if !self.seen.insert((reason.clone(), identity.clone())) {
                 continue;
@@ -188,6 +198,20 @@ impl<'a> Walker<'a> {
             self.found.push(Finding { message, identity, value: is_known.then_some(value), is_dated: false });
         }
     }
+}
+
+/// Returns the absent properties on which the condition of `node` depends. The user may have forgotten one.
+fn missing_selectors(instance: &Instance<'_>, node: Node<'_>) -> Vec<String> {
+    let (Shape::Members(members), Some(condition)) = (&instance.shape, node.node("if")) else { return Vec::new() };
+    let evaluate = |instance: &Instance<'_>| Evaluator::new().evaluate(instance, condition, 0);
+    let is_decisive = |name: &str| {
+        let shape = Shape::Members(members.with_placeholder(name));
+        let trial = Instance { shape, secret: instance.secret, is_free_form: instance.is_free_form };
+        evaluate(&trial) != evaluate(instance)
+    };
+    let names = tested(condition).into_iter().map(|test| test.name);
+    let names = names.filter(|name| members.get(name).is_none() && is_decisive(name));
+    names.map(|name| members.sdk_name(name).to_owned()).collect()
 }
 
 /// Returns the required names of each arm, if the arms contain only `required`.

@@ -17,7 +17,7 @@ use crate::model::place::revealed;
 use crate::model::requests::{CheckFailure, CheckResult};
 use walker::{Context, Position, Walker};
 
-mod conditions;
+pub(super) mod conditions;
 mod scalars;
 mod walker;
 

@@ -131,7 +131,7 @@ pub(super) fn satisfies(node: Node<'_>, instance: &Instance<'_>) -> Validity {
 }
 
 /// Describes the values that a schema allows. `expected` is a description that replaces a long pattern.
-fn allowed(node: Node<'_>) -> Vec<String> {
+pub(super) fn allowed(node: Node<'_>) -> Vec<String> {
     if let Some(expected) = node.text("expected") {
         return vec![expected.to_owned()];
     }
@@ -169,6 +169,15 @@ pub(super) fn unexpected(instance: &Instance<'_>, node: Node<'_>) -> Problem {
     let allowed = allowed(node);
     let fix = if allowed.is_empty() { "another value".to_owned() } else { alternatives(&allowed) };
     Problem::new(format!("{} is not allowed", shown(instance)), format!("use {fix}"))
+}
+
+/// The problem of a missing property, with the values that its schema lists.
+pub(super) fn missing(node: Option<Node<'_>>) -> Problem {
+    let fix = match node.filter(|node| listed(*node).is_some()) {
+        Some(node) => format!("set it to {}", alternatives(&allowed(node))),
+        None => "set it".to_owned(),
+    };
+    Problem::new("is required", fix)
 }
 
 /// The problem of a value that matches a `not` schema. For a secret, the schema would narrow down the value.
@@ -210,7 +219,7 @@ pub(super) fn deprecation(node: Node<'_>, instance: &Instance<'_>, now: Duration
 }
 
 /// Joins as in `a, b or c`.
-fn alternatives(items: &[String]) -> String {
+pub(super) fn alternatives(items: &[String]) -> String {
     match items.split_last() {
         Some((last, rest)) if !rest.is_empty() => format!("{} or {last}", rest.join(", ")),
         _ => items.concat(),

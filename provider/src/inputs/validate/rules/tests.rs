@@ -98,13 +98,12 @@ fn ordinary_mistakes_get_the_path_and_the_fix() {
         (
             "SQS::Queue",
             json!({"fifoQueue": true, "queueName": "jobs"}),
-            r#"queueName: "jobs" is not allowed when fifoQueue is true; use a value that matches ^.*\.fifo$ (E3501)"#,
+            r#"queueName: "jobs" is not allowed when fifoQueue is true; use a name that ends in ".fifo" (E3501)"#,
         ),
-        ("DynamoDB::Table", json!({}), "provisionedThroughput: is required when billingMode is not set; set it (E3639)"),
         (
             "ECS::TaskDefinition",
             fargate("256", "4096"),
-            r#"memory: "4096" is not allowed when cpu is set and requiresCompatibilities is ["FARGATE"]; use 512, 1024 or 2048 (E3047)"#,
+            r#"memory: "4096" is not allowed when cpu is "256" and requiresCompatibilities is ["FARGATE"]; use 512, 1024 or 2048 (E3047)"#,
         ),
         (
             "EC2::SecurityGroup",
@@ -132,6 +131,122 @@ fn ordinary_mistakes_get_the_path_and_the_fix() {
     assert!(wrong.is_empty(), "{wrong:#?}");
     assert!(warnings("ECS::TaskDefinition", &fargate("1024", "1024"))[0].starts_with("memory: "));
     assert_eq!(warnings("ECS::TaskDefinition", &fargate("1 vCPU", "2048")), [""; 0]);
+}
+
+#[track_caller]
+fn assert_warnings(cases: &[(&str, Json, &str)]) {
+    let found = cases.iter().map(|(name, inputs, expected)| (warnings(name, inputs).join(" | "), *expected));
+    let wrong = Vec::from_iter(found.filter(|(found, expected)| found != expected));
+    assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+#[test]
+fn missing_selector_is_offered_as_a_second_fix() {
+    assert_warnings(&[
+        (
+            "SQS::Queue",
+            json!({"queueName": "orders.fifo", "contentBasedDeduplication": true}),
+            "contentBasedDeduplication: is not allowed when fifoQueue is not set; remove it, or set fifoQueue to true (E3501)",
+        ),
+        (
+            "SQS::Queue",
+            json!({"fifoQueue": false, "contentBasedDeduplication": true}),
+            "contentBasedDeduplication: is not allowed when fifoQueue is false; remove it (E3501)",
+        ),
+        (
+            "DynamoDB::Table",
+            json!({}),
+            r#"provisionedThroughput: is required when billingMode is not set; set it, or set billingMode to "PAY_PER_REQUEST" (E3639)"#,
+        ),
+        (
+            "RDS::DBCluster",
+            json!({"scalingConfiguration": {"minCapacity": 1}}),
+            "scalingConfiguration: is not allowed when engineMode is not set; remove it, or set engineMode (E3686)",
+        ),
+        (
+            "ApiGateway::RestApi",
+            json!({}),
+            "name: is required when body is not set and bodyS3Location is not set; set it, or set body or bodyS3Location (E3660)",
+        ),
+        (
+            "StepFunctions::StateMachine",
+            machine(&json!({"Type": "Pass", "Output": 1, "End": true})),
+            "definition.States.A.Output: is not allowed when QueryLanguage is not set; remove it, or set QueryLanguage (E3601)",
+        ),
+        (
+            "StepFunctions::StateMachine",
+            machine(&json!({"Type": "Choice", "Choices": [{"Variable": "$.a", "IsNull": true}]})),
+            r#"definition.States.A.Choices[0].Next: is required when Type is "Choice"; set it (E3601)"#,
+        ),
+    ]);
+}
+
+#[test]
+fn advice_names_the_property_and_the_values() {
+    assert_warnings(&[
+        (
+            "Lambda::Function",
+            json!({"packageType": "Image", "handler": "main", "layers": []}),
+            r#"handler: is not allowed when packageType is "Image"; remove it (E3685)"#,
+        ),
+        (
+            "IAM::ManagedPolicy",
+            policy(&json!([{"Sid": "read-all", "Effect": "Allow", "Action": "s3:*", "Resource": "*"}])),
+            r#"policyDocument.Statement[0].Sid: "read-all" is not allowed; use only letters and digits (E3510)"#,
+        ),
+        (
+            "StepFunctions::StateMachine",
+            machine(&json!({"Type": "Pass", "ResultPath": "a", "End": true})),
+            r#"definition.States.A.ResultPath: "a" is not allowed when Type is "Pass"; use a path that starts with "$" (E3601)"#,
+        ),
+        (
+            "ECS::TaskDefinition",
+            json!({"requiresCompatibilities": ["FARGATE"], "cpu": "256", "memory": "512"}),
+            r#"networkMode: is required when requiresCompatibilities is ["FARGATE"]; set it to "awsvpc" (E3048)"#,
+        ),
+    ]);
+}
+
+#[test]
+fn inline_policies_of_queues_and_topics_are_checked() {
+    let document = policy(&json!([{"Effect": "Allow", "Principle": "*", "Action": "*", "Resource": "*"}]));
+    let expected = r#"policyDocument.Statement[0]: has an unknown key; rename "Principle" to "Principal" (E3512)"#;
+    assert_warnings(
+        &["SQS::QueueInlinePolicy", "SNS::TopicInlinePolicy"].map(|name| (name, document.clone(), expected)),
+    );
+}
+
+#[test]
+fn restored_databases_need_no_value_that_the_source_decides() {
+    let instance = |source: &str| json!({"engine": "postgres", source: "nightly", "kmsKeyId": "key"});
+    let cluster =
+        json!({"engine": "postgres", "snapshotIdentifier": "nightly", "dbClusterInstanceClass": "db.m6gd.large"});
+    assert_warnings(&[
+        ("RDS::DBInstance", instance("dbSnapshotIdentifier"), ""),
+        ("RDS::DBInstance", instance("sourceDbInstanceAutomatedBackupsArn"), ""),
+        ("RDS::DBCluster", cluster, ""),
+    ]);
+}
+
+#[test]
+fn values_that_aws_accepts_and_ignores_are_not_reported() {
+    let cluster = |source: &str| json!({"engine": "aurora-postgresql", source: "nightly", "masterUsername": "boss"});
+    let serverless = json!({"engine": "aurora-mysql", "engineMode": "serverless", "performanceInsightsEnabled": true});
+    assert_warnings(&[
+        ("RDS::DBCluster", cluster("snapshotIdentifier"), ""),
+        ("RDS::DBCluster", cluster("sourceDbClusterIdentifier"), ""),
+        ("RDS::DBCluster", serverless, ""),
+    ]);
+}
+
+#[test]
+fn task_sizes_with_units_are_not_reported() {
+    let sizes = [("0.5 vCPU", "1 GB"), ("0.25 vcpu", "512"), ("1.0 vCPU", "2GB"), ("1024", "2.0 GB")];
+    assert_warnings(&sizes.map(|(cpu, memory)| {
+        let task =
+            json!({"requiresCompatibilities": ["FARGATE"], "networkMode": "awsvpc", "cpu": cpu, "memory": memory});
+        ("ECS::TaskDefinition", task, "")
+    }));
 }
 
 #[test]
@@ -199,7 +314,7 @@ fn secrets_are_checked_but_not_shown() {
     assert_eq!(
         warnings("SQS::Queue", &json!({"fifoQueue": {"$secret": true}, "queueName": {"$secret": "hunter2"}})),
         [
-            r"queueName: the secret value is not allowed when fifoQueue is set; use a value that matches ^.*\.fifo$ (E3501)"
+            r#"queueName: the secret value is not allowed when fifoQueue is set; use a name that ends in ".fifo" (E3501)"#
         ]
     );
     assert_eq!(

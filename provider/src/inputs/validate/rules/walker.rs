@@ -15,7 +15,7 @@ use super::super::keywords::serialize;
 use super::super::messages::{DisplayValue, Range, Violation, truncate};
 use super::super::path::{Path, Step};
 use super::super::schema::Node;
-use super::conditions::{self, Condition};
+use super::conditions::{self, Condition, Description};
 use super::scalars::{self, Problem};
 use crate::diagnostics::suggest::closest;
 use crate::model::requests::CheckFailure;
@@ -217,9 +217,6 @@ impl<'a> Walker<'a> {
                     let what = if is_set { "has conflicting keys" } else { "lacks a key" };
                     Problem::new(what, format!("set exactly one of {}", names.join(", ")))
                 }
-                Violation::Excludes { name, excluded } => {
-                    Problem::new(format!("this {name} excludes {excluded}"), format!("remove {excluded}"))
-                }
                 other => Problem::new(other.text(""), "set it"),
             });
         }
@@ -228,15 +225,18 @@ impl<'a> Walker<'a> {
             let presence = members.presence(name, false);
             validity = validity.min(presence.into());
             if presence == Presence::Absent && self.position.is_some() {
-                missing.push(members.sdk_name(name));
+                missing.push(name);
             }
         }
         match missing[..] {
             [] => validity,
-            [name] => self.at(instance, Step::Key(name), |walker| {
-                walker.report_keys(instance, || Problem::new("is required", "set it"))
+            [name] => self.at(instance, Step::Key(members.sdk_name(name)), |walker| {
+                walker.report_keys(instance, || scalars::missing(node.below("properties", name)))
             }),
-            _ => self.report_keys(instance, || Problem::new(format!("needs {}", missing.join(" and ")), "set them")),
+            _ => {
+                let names = Vec::from_iter(missing.iter().map(|name| members.sdk_name(name))).join(" and ");
+                self.report_keys(instance, || Problem::new(format!("needs {names}"), "set them"))
+            }
         }
     }
 
@@ -327,13 +327,13 @@ impl<'a> Walker<'a> {
             });
         }
         let Some(condition) = node.node("if") else { return validity };
-        let branch = match self.test(instance, condition, depth) {
-            Validity::Yes => node.node("then"),
-            Validity::No => node.node("else"),
+        let holds = match self.test(instance, condition, depth) {
+            Validity::Yes => true,
+            Validity::No => false,
             Validity::Unknown => return validity.min(Validity::Unknown),
         };
-        let Some(branch) = branch else { return validity };
-        self.conditions.push(Condition { instance, node: condition });
+        let Some(branch) = node.node(if holds { "then" } else { "else" }) else { return validity };
+        self.conditions.push(Condition { instance, node: condition, holds });
         validity = validity.min(self.node(instance, branch, depth + 1));
         self.conditions.pop();
         validity
@@ -421,9 +421,9 @@ impl<'a> Walker<'a> {
         let text = if position.is_in_secret || is_secret_document {
             "the secret value breaks a rule; to see where, preview a copy that has no secret".to_owned()
         } else {
-            let when = conditions::describe(&self.conditions, &property);
+            let Description { when, alternative } = conditions::describe(&self.conditions, &property);
             let [what, when, fix] = [what, &when, fix].map(|part| truncate(part, MAX_PART_CHARS));
-            format!("{what}{when}; {fix}")
+            format!("{what}{when}; {fix}{alternative}")
         };
         let place = if property.is_empty() { "inputs" } else { &property };
         let reason = format!("{place}: {text} (cfn-lint rule {rule}, which `ignoreRules` can silence)");

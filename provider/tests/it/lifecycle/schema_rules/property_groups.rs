@@ -124,7 +124,10 @@ fn alternatives() {
         &[
             (json!({ "one": "a", "two": "b", "three": 0 }), ""),
             (json!({ "one": "a" }), "inner: two must be set"),
-            (json!({ "three": 0 }), "inner.three: 0 is out of range; the schema allows at least 1"),
+            (
+                json!({ "three": 0 }),
+                "inner.three: 0 is out of range; the schema allows at least 1; alternatively, set one",
+            ),
             (json!({ "one": "$unknown", "three": 0 }), ""),
         ],
     );
