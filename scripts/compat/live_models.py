@@ -22,7 +22,8 @@ The program is `declared` in SDK names and types. A stub on the loopback interfa
              In these four, a create-only value must instead get a warning and no diff, and no plan may replace.
   edit       one scalar is changed in the program: Diff shows it
   patch      the patch of that edit applies to `live` and changes nothing else, write-only values aside
-  import     Read without state gives inputs that keep the declared values, pass Check and give an empty Diff
+  import     Read without state gives inputs that keep the declared values and give an empty Diff
+  deployed   Check reports nothing about those inputs but a deprecated runtime, also under `strictValidation`
   adopt      Diff of the imported state against the program removes and replaces nothing
 An emulator gets two checks: `accepts` (it creates `declared`) and `keys` (it returns every top-level key of `live`).
 
@@ -47,7 +48,9 @@ Verdicts = dict[str, str]  # check -> "" when it passes, else "kind: detail"
 FACTS: dict = {}  # filled by load_facts
 TOKENS: dict[str, str] = {}
 REMOVALS = Path(__file__).resolve().parents[2] / "provider/compat/live-models.tsv"
+IMPORT_MARK = "__unclaimed"
 ACCOUNT, REGION = "111111111111", "us-east-1"
+STRICT = {"strictValidation": "true"}
 ORDERED = {
     "CacheBehaviors",
     "Columns",
@@ -58,7 +61,7 @@ ORDERED = {
     "Stages",
     "TerminationPolicies",
 }
-CHECKS = "check quiet create settled refresh drift live-edit live-add live-order edit patch import adopt accepts keys".split()
+CHECKS = "check quiet create settled refresh drift live-edit live-add live-order edit patch import deployed adopt accepts keys".split()
 
 
 def load_facts(folder: Path) -> None:
@@ -258,7 +261,10 @@ class Recording:
 class Trial:
     """One recording against a provider, with the calls that the engine would make."""
 
-    def __init__(self, session: wire.Session, recording: Recording, kind: resource_types.ResourceType) -> None:
+    def __init__(
+        self, session: wire.Session, strict: wire.Session, recording: Recording, kind: resource_types.ResourceType
+    ) -> None:
+        self.strict = strict
         self.session, self.r, self.kind, self.autonames = session, recording, kind, {}
         self.created: State | None = None
         self.verdicts: Verdicts = {}
@@ -369,25 +375,19 @@ class Trial:
             for here, _, v in echoed(self.r.declared, self.r.live)
             if v != "" and not below(here, self.r.write_only) and not any(below(p, [here[:1]]) for p in have)
         }
-        self.session.engine.logs.clear()
-        # No import can know a required write-only value.
-        failures = [
-            f
-            for f in self.check(state.inputs, state.inputs)[1]
-            if not (
-                "required" in f["reason"]
-                and any(
-                    f.get("property") and overlap(steps(f["property"]), p) or p[-1] in re.findall(r"\w+", f["reason"])
-                    for p in self.r.write_only
-                )
-            )
-        ]
-        return (
-            fault("refused", failures)
-            or fault("warning", rule_warnings.unproven(self.session.engine, self.r.recorded))
-            or fault("lost", sorted(lost))
-            or unwanted(self.plan(state, state.inputs))
-        )
+        return fault("lost", sorted(lost)) or unwanted(self.plan(state, state.inputs))
+
+    def unreported(self) -> str:
+        """The Check of the import itself, and those of a program that repeats its inputs, before and after the first `up`."""
+        imported = self.read(self.r.recorded).inputs
+        program = {name: value for name, value in imported.items() if name != IMPORT_MARK}
+        findings: list[str] = []
+        for session in (self.session, self.strict):
+            session.engine.logs.clear()
+            for news, olds in ((imported, imported), (program, imported), (program, program)):
+                findings += [reason for _, reason in session.check(self.r.token, news, olds)[1]]
+            findings += session.engine.warnings() + rule_warnings.unproven(session.engine, self.r.recorded)
+        return fault("finding", sorted(set(findings)))
 
     def adopted(self) -> str:
         plan = self.plan(self.read(self.r.recorded | self.r.before_drift), self.program())
@@ -434,6 +434,7 @@ class Trial:
             )
             self.judge("patch", lambda: self.patch(here, there, value))
         self.judge("import", self.imported, after_create=False)
+        self.judge("deployed", self.unreported, after_create=False)
         self.judge("adopt", self.adopted, after_create=False)
         return self.verdicts
 
@@ -442,15 +443,20 @@ def run_trials(binary: str, recordings: list[Recording], kinds: dict[str, resour
     cloud = wire.Cloud()
     cloud.account = ACCOUNT
     session = wire.Session(binary, cloud, wire.Engine())
+    strict = wire.Session(binary, cloud, session.engine, STRICT)
     results = {}
     try:
         for r in recordings:
+            if not strict.alive():
+                strict.close()
+                strict = wire.Session(binary, cloud, session.engine, STRICT)
             if not session.alive():
                 session.close()
                 session = wire.Session(binary, cloud, session.engine)
-            results[r.name] = Trial(session, r, kinds[r.token]).run()
+            results[r.name] = Trial(session, strict, r, kinds[r.token]).run()
     finally:
         session.close()
+        strict.close()
     return results
 
 
