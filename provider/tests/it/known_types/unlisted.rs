@@ -200,6 +200,17 @@ async fn a_program_can_repeat_a_change_made_by_hand() {
 }
 
 #[tokio::test]
+async fn an_edited_entry_with_an_optional_identifier_is_overwritten() {
+    let entry = |cidr: &str| json!({"cidr": cidr, "description": "own"});
+    let live = |cidr: &str| json!({"Cidr": cidr, "Description": "own"});
+    let (old, read) = (json!({"entries": [entry("a")]}), json!({"Entries": [live("a")]}));
+    let mut deployment = Deployment::new(History::Created, "ec2:PrefixList", &old, &read).await;
+    deployment.set("/Entries/0/Description", "edited".into());
+    let model = deployment.update(&json!({"entries": [entry("a"), entry("b")]})).await.unwrap();
+    assert_eq!(model, json!({"Entries": [live("a"), live("b")]}));
+}
+
+#[tokio::test]
 async fn an_entry_of_an_unchanged_inner_list_stops_an_update_of_the_outer_one() {
     let program =
         |age: u32| json!({"corsConfiguration": {"corsRules": [{"id": "r", "allowedOrigins": ["a"], "maxAge": age}]}});
