@@ -50,7 +50,8 @@ impl<'a> Sides<'a> {
         let is_edit = old_inputs != Some(news);
         let outputs = state.outputs();
         let applied = state.inputs().filter(|_| state.is_unsettled()).map(|_| state.applied(outputs));
-        let reset = ignore::reset(ignore_changes, applied.as_ref().or(state.inputs()).unwrap_or(outputs), news);
+        let before = applied.as_ref().or(state.inputs()).unwrap_or(outputs);
+        let reset = ignore::reset_checked(resource_type, ignore_changes, before, old_inputs, news);
         let mut news = reset.map_or(Cow::Borrowed(news), Cow::Owned);
         // Check cannot distinguish a new resource from an existing one without any inputs, and names both.
         if let Some(spec) = resource_type.auto_name()

@@ -24,7 +24,7 @@ use crate::aws::cloud_control::{self, CloudControl, CloudError, Model, UpdateFai
 use crate::change::patch::carried::Carried;
 use crate::change::patch::document::Patch;
 use crate::change::patch::verify::PatchError;
-use crate::change::patch::{self, Options, Refusal, Resend, Update};
+use crate::change::patch::{self, Options, Preserved, Refusal, Resend, Update};
 use crate::change::plan::{Plan, ignore};
 use crate::change::predict;
 use crate::compare::transforms::report;
@@ -142,9 +142,16 @@ impl<T: CloudControl> Updater<'_, T> {
         for warning in advice::shared_lists::unidentified(self.resource_type, &state, write) {
             self.cloud.warn(self.calls.update.urn, &warning).await;
         }
-        let (updated, failure) = match self.send(&state, write, model).await? {
-            UpdateOutcome::Nothing(model) => (state.updated(write, self.live(&model)?), None),
-            UpdateOutcome::Updated(model) => (self.verify(&state, write, self.live(&model)?).await, None),
+        let outcome = self.send(&state, write, model).await?;
+        let preserved = self.preserved(&state, write);
+        let sent = preserved.as_ref().map_or(write, |it| Write { applied: &it.applied, news: &it.news, ..write });
+        for warning in preserved.iter().flat_map(|preserved| advice::ignored::warnings(preserved, &self.plan)) {
+            self.cloud.warn(self.calls.update.urn, &warning).await;
+        }
+        let record = |updated: StoredState| if preserved.is_some() { updated.with_inputs(news) } else { updated };
+        let (updated, failure) = match outcome {
+            UpdateOutcome::Nothing(model) => (record(state.updated(sent, self.live(&model)?)), None),
+            UpdateOutcome::Updated(model) => (record(self.verify(&state, sent, self.live(&model)?).await), None),
             UpdateOutcome::Gone => return Err(not_found(resource, id)),
             UpdateOutcome::ReadFailed(error) => return Err(read_failure(resource, id, &error)),
             UpdateOutcome::PatchError(patch_error) => return Err(patch_failure(resource, &patch_error)),
@@ -188,11 +195,17 @@ impl<T: CloudControl> Updater<'_, T> {
         convert::from_cfn(model, resource.properties()).map_err(|error| unconvertible(resource, &error))
     }
 
+    fn preserved(&self, state: &StoredState, write: Write<'_>) -> Option<Preserved> {
+        Preserved::of(Object::of(self.resource_type), &self.request.ignore_changes, state, write)
+    }
+
     async fn send(&self, state: &StoredState, write: Write<'_>, model: Model) -> Result<UpdateOutcome, Failure> {
         let (resource_type, resource) = (self.resource_type, self.resource_type.resource);
         let Write { applied, news, before } = write;
-        // The patch may carry a credential, or the secret of another resource, which only this read has.
-        let has_secrets = shared_lists::of(resource.cfn_type()).any(|list| !list.secret.is_empty())
+        let ignore_changes = &self.request.ignore_changes;
+        // The patch may carry a credential, an ignored secret or that of another resource, which only this read has.
+        let has_secrets = !ignore_changes.is_empty()
+            || shared_lists::of(resource.cfn_type()).any(|list| !list.secret.is_empty())
             || credentials::paths(resource.cfn_type()).next().is_some();
         let secrets = has_secrets.then(|| {
             let known = [news, &self.request.olds].into_iter().chain(&self.request.old_inputs);
@@ -204,7 +217,6 @@ impl<T: CloudControl> Updater<'_, T> {
         };
         let calls = Calls { read: self.calls.read.clone(), update, ..self.calls };
         let resend = if state.has_unsent_values() { Resend::Always } else { Resend::WithChanges };
-        let ignore_changes = &self.request.ignore_changes;
         // The property transforms that failed to parse. Only this task uses the set, but a `RefCell` would keep the future
         // from being `Send`.
         let unreadable = Mutex::new(BTreeSet::new());
@@ -212,12 +224,19 @@ impl<T: CloudControl> Updater<'_, T> {
             let names = |name: &str| message.is_some_and(|message| advice::refusal::names(message, resource, name));
             let refusal = message.map(|message| Refusal { message, names: &names });
             let options = Options { resend, schema: self.schema, ignore_changes, state: Some(state), refusal };
+            let live = if ignore_changes.is_empty() { None } else { Some(self.live(model)?) };
+            let preserved = live.as_ref().and_then(|before| self.preserved(state, Write { before, ..write }));
+            let (applied, news) = preserved.as_ref().map_or((applied, news), |it| (&it.applied, &it.news));
             let carried = Carried::of(resource_type, state.ownership(), applied, news, model);
             let update = Update { old: Some(applied), new: news, model: &carried.model };
             let patch =
                 patch::build(resource_type, update, options).map_err(|error| unconvertible(resource, &error))?;
             if !patch.blocking.is_empty() {
                 let message = advice::hidden::blocking(&patch.blocking, &self.request.urn);
+                return Err(Failure::Refused { code: Code::FailedPrecondition, message });
+            }
+            if let Some(preserved) = preserved.as_ref().filter(|preserved| !preserved.blocking.is_empty()) {
+                let message = advice::ignored::blocking(&preserved.blocking, &self.request.urn);
                 return Err(Failure::Refused { code: Code::FailedPrecondition, message });
             }
             unreadable.lock().unwrap_or_else(PoisonError::into_inner).extend(patch.unreadable().iter().copied());

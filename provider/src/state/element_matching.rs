@@ -293,7 +293,7 @@ fn pair_by_similarity(
     }
 }
 
-fn pair_by_index(live_length: usize, found: &mut [Option<usize>]) {
+pub(super) fn pair_by_index(live_length: usize, found: &mut [Option<usize>]) {
     let (own, other) = unpaired(found, live_length);
     for index in own.into_iter().filter(|index| other.binary_search(index).is_ok()) {
         found[index] = Some(index);

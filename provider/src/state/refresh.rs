@@ -12,7 +12,7 @@
 use metadata::view::{Property, Type};
 use value::{Map, Value};
 
-use super::element_matching::{Guess, inverse, owned, partners};
+use super::element_matching::{Guess, by_identity, inverse, owned, pair_by_index, partners};
 use super::import::{is_placeholder, project_value, stand_in};
 use super::is_empty;
 use super::secrets::{loses_a_secret, mark_value, secret_if};
@@ -51,6 +51,11 @@ pub fn refresh(resource_type: impl Into<ResourceType>, inputs: &Map, live: &Map,
     let transforms = Transforms::of(resource_type, inputs, Constants::Allowed);
     let refreshed = members(inputs, Object::of(resource_type), InputPath::root(&transforms), observed);
     Refreshed { inputs: refreshed, unreadable: transforms.unreadable(), rules_ended: transforms.is_budget_exhausted() }
+}
+
+/// Refreshes one value inside the inputs. Returns `None` if it was removed in AWS.
+pub(crate) fn part(input: &Value, live: Option<&Value>, before: Option<&Value>, place: Place) -> Option<Value> {
+    value(input, Observed { live, before }, place, None, InputPath::NOWHERE)
 }
 
 fn members<'a>(inputs: &Map, object: Object, at: InputPath<'_>, observed: impl Fn(&str) -> Observed<'a>) -> Map {
@@ -186,8 +191,11 @@ fn replaced(input: &Value, live: &Value, place: Place) -> Option<Value> {
 fn list(items: &[Value], actual: &[Value], before: &[Value], place: Place, element: Place, at: InputPath<'_>) -> Value {
     let mut actual = owned(actual, place);
     actual.retain(|item| !is_placeholder(item, element) || items.contains(item));
-    let before_of_input = partners(items, before, element, Guess::ByIndex, at);
-    let live_of_input = partners(items, &actual, element, Guess::ByIndex, at);
+    let [before_of_input, live_of_input] = [before, &actual].map(|read| {
+        let mut found = by_identity(items, read, element, at);
+        pair_by_index(read.len(), &mut found);
+        found
+    });
     let input_of_live = inverse(&live_of_input, actual.len());
     let mut order: Vec<usize> = (0..actual.len()).collect();
     if place.is_set() {

@@ -11,6 +11,7 @@ use value::Map;
 mod deployment;
 mod formats;
 mod identifiers;
+mod ignored;
 mod immutable_drift;
 mod imports;
 mod last_write;

@@ -10,7 +10,7 @@
 //! | someone else set it, or unknown | kept, unless the program's inputs exclude it or it is empty and invalid | `derived`, `repair` |
 //!
 //! `unconfirmed` adds the program's values that the model lacks or masks, `unlisted` protects the entries that others
-//! have added to a list, and `refused` makes the patch of a second attempt.
+//! have added to a list, `ignored` keeps live values under `ignoreChanges`, and `refused` makes the patch of a second attempt.
 //!
 //! Create-only values are never changed. Read-only values are changed only if the program sets them, because schemas mark
 //! some writable properties read-only. Write-only values are resent with every change, unless that does harm.
@@ -23,6 +23,7 @@
 pub(crate) mod carried;
 mod derived;
 pub mod document;
+mod ignored;
 mod omit;
 mod refused;
 mod released;
@@ -54,6 +55,7 @@ use crate::state::masks;
 use crate::state::origins::Origins;
 use crate::state::stored::StoredState;
 
+pub(crate) use ignored::Preserved;
 pub(crate) use omit::is_ignored;
 pub(crate) use refused::Refusal;
 pub(crate) use unlisted::Entries;

@@ -56,11 +56,14 @@ fn masked(resource_type: ResourceType, state: &StoredState, olds: &Map, news: &M
 pub(in crate::lifecycle) fn blocking(lists: &[Entries], urn: &Urn) -> String {
     format!(
         "updating resource: nothing was changed, because the update would remove entries that were added outside the \
-         program and that the plan did not show, {}; add those that must stay to the program, then run `pulumi up \
-         --refresh --target {}`",
+         program and that the plan did not show, {}; add those that must stay to the program, then run {}",
         lists.iter().map(describe).collect::<Vec<_>>().join(" and "),
-        shell_quote(urn.as_str())
+        refresh_command(urn)
     )
+}
+
+pub(super) fn refresh_command(urn: &Urn) -> String {
+    format!("`pulumi up --refresh --target {}`", shell_quote(urn.as_str()))
 }
 
 /// The warning of a refresh that found another value in AWS for immutable inputs.

@@ -25,6 +25,7 @@ pub(super) mod beyond_update;
 pub(crate) mod collision;
 pub(crate) mod data;
 pub(super) mod hidden;
+pub(super) mod ignored;
 pub mod interrupted;
 mod mentions;
 pub(super) mod refusal;

@@ -284,6 +284,12 @@ impl StoredState {
         state
     }
 
+    /// Records the engine's inputs after an update that sent live values at ignored paths.
+    pub(crate) fn with_inputs(self, inputs: &Map) -> Self {
+        let live = self.outputs.clone();
+        self.with_read(inputs.clone(), live)
+    }
+
     /// An update failed or was interrupted, and any part of it may be applied. `request` is its token if it may still run.
     pub(crate) fn update_failed(&self, write: Write<'_>, mut after: Map, request: Option<String>) -> Self {
         let Write { applied, news, .. } = write;

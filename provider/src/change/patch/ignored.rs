@@ -1,0 +1,278 @@
+//! Keeps the live values of ignored paths in the lists that a patch sends whole.
+//!
+//! Outside lists, a patch does not touch an ignored value, because its input is unchanged. A list is sent with all of its
+//! inputs, which the engine has copied from the old ones by position. The patch is therefore built from inputs in which
+//! each element has the ignored values of its live partner. For example, auto scaling has raised an index's ignored
+//! capacity from 5 to 400. An update that adds another index sends 400.
+
+use value::equality::equal_ignoring_secrets;
+use value::{Map, PropertyPath, Segment, Value};
+
+use super::whole;
+use crate::compare::input_context::InputPath;
+use crate::compare::{Comparison, Secrecy};
+use crate::model::marks::Mark;
+use crate::model::place::{Object, Place, Shape, present, unsecret_mut};
+use crate::state::element_matching::{by_likeness, unmatched};
+use crate::state::import::project_value;
+use crate::state::secrets::secret_if;
+use crate::state::stored::{StoredState, Write};
+use crate::state::{masks, refresh};
+
+/// The inputs of an update, with live values at the ignored paths.
+#[derive(Default)]
+pub(crate) struct Preserved {
+    pub(crate) applied: Map,
+    pub(crate) news: Map,
+    /// The paths at which `news` differs from the engine's inputs, as far as they are not secret.
+    pub(crate) paths: Vec<PropertyPath>,
+    /// The lists in which a live element has no partner, and an ignored value that has changed since the last read.
+    pub(crate) blocking: Vec<String>,
+    /// Those in which it has changed earlier, and the update overwrites it.
+    pub(crate) overwritten: Vec<String>,
+}
+
+/// The rest of an ignored path.
+type Pattern<'p> = &'p [Segment];
+
+/// The other versions of the new input at one path.
+#[derive(Clone, Default)]
+struct Site<'a> {
+    old: Option<&'a Value>,
+    /// The old input at the same indexes, which the engine copies.
+    copied: Option<&'a Value>,
+    last_read: Option<&'a Value>,
+    live: Option<&'a Value>,
+    path: PropertyPath,
+    is_secret: bool,
+    /// Whether the program changes the outermost list on the path. `None` outside lists.
+    is_list_changed: Option<bool>,
+    /// Whether the patch would not keep a live value here that the inputs lack.
+    is_replaced: bool,
+}
+
+impl Preserved {
+    /// Returns `None` if the engine's inputs need no change.
+    pub(crate) fn of(object: Object, ignore_changes: &[String], state: &StoredState, write: Write<'_>) -> Option<Self> {
+        let paths: Vec<_> = ignore_changes.iter().filter_map(|path| PropertyPath::parse(path).ok()).collect();
+        if paths.is_empty() {
+            return None;
+        }
+        let listed = |read: &Map| Value::from(state.listed(write.applied, read).into_owned());
+        let old = Value::from(write.applied.clone());
+        let last_read = listed(state.outputs());
+        let live = listed(&state.marked(write.before.clone()));
+        let site = Site {
+            old: Some(&old),
+            copied: Some(&old),
+            last_read: Some(&last_read),
+            live: Some(&live),
+            ..Site::default()
+        };
+        let patterns: Vec<_> = paths.iter().map(PropertyPath::segments).collect();
+        let mut found = Self::default();
+        let mut news = write.news.clone();
+        found.members(&mut news, Shape::Declared(object), &patterns, &site);
+        if found.paths.is_empty() && found.blocking.is_empty() && found.overwritten.is_empty() {
+            return None;
+        }
+        // A property that the program leaves unchanged must not become a change.
+        let mut applied = write.applied.clone();
+        for (name, new) in news.iter().filter(|(name, _)| write.applied.get(*name) == write.news.get(*name)) {
+            applied.insert(name.clone(), new.clone());
+        }
+        Some(Self { applied, news, ..found })
+    }
+
+    fn members(&mut self, members: &mut Map, shape: Shape, patterns: &[Pattern<'_>], site: &Site<'_>) {
+        let live = site.live.and_then(|live| live.unsecret().as_object()).into_iter().flat_map(Map::keys);
+        let names: Vec<_> = members.keys().chain(live.filter(|name| !members.contains_key(*name))).cloned().collect();
+        for name in names {
+            let step = Segment::from(name.as_str());
+            let Some(place) = shape.part(&name) else { continue };
+            let mut below = site.below(step.clone(), |value| present(value.unsecret().get(&name)));
+            below.is_replaced |= matches!(shape, Shape::Entries(_));
+            let mut member = members.remove(&name);
+            self.value(&mut member, place, &rests(patterns, &step), below);
+            members.extend(member.map(|member| (name, member)));
+        }
+    }
+
+    fn value(&mut self, input: &mut Option<Value>, place: Place, patterns: &[Pattern<'_>], mut site: Site<'_>) {
+        if patterns.is_empty() || place.is_write_only() || place.is_immutable() || place.marks.covered(Mark::ReadOnly) {
+            return;
+        }
+        if patterns.iter().any(|pattern| pattern.is_empty()) {
+            let value = ignored_value(present(input.as_ref()), place, &site);
+            if !is_equal(value.as_ref(), present(input.as_ref())) {
+                let is_secret = input.as_ref().is_some_and(Value::contains_secret);
+                *input = value.map(|value| secret_if(is_secret && !value.contains_secret(), value));
+                self.paths.push(site.path);
+            }
+            return;
+        }
+        let Some(input) = input.as_mut().filter(|_| site.live.is_some()) else { return };
+        site.is_secret |= input.is_secret() || site.old.into_iter().chain(site.live).any(Value::is_secret);
+        if input.unsecret().as_array().is_some() {
+            let is_same = |old| Comparison::desired(Secrecy::Ignored).matches(old, input, place);
+            let is_changed = *site.is_list_changed.get_or_insert(!site.old.is_some_and(is_same));
+            if !is_changed && !place.touches(input, Mark::WriteOnly) {
+                return;
+            }
+        }
+        match (place.shape(input.unsecret()), unsecret_mut(input)) {
+            (shape, Value::Object(members)) => self.members(members, shape, patterns, &site),
+            (Shape::Items(element), Value::Array(items)) => self.items(items, (place, element), patterns, &site),
+            _ => {}
+        }
+    }
+
+    fn items(
+        &mut self,
+        new: &mut [Value],
+        (place, element): (Place, Place),
+        patterns: &[Pattern<'_>],
+        site: &Site<'_>,
+    ) {
+        let [old, copied, last_read, live] = [site.old, site.copied, site.last_read, site.live]
+            .map(|list| list.and_then(|list| list.unsecret().as_array()).unwrap_or_default());
+        let [news, olds, reads, lives] = [&*new, old, last_read, live].map(|list| Split::of(list, element, patterns));
+        let pair = |first: &Split, second: &Split| by_likeness(&first.rest, &second.rest, element);
+        let old_of_new = pair(&news, &olds);
+        let live_of_old = pair(&olds, &lives);
+        let read_of_live = pair(&lives, &reads);
+        // An edited element may no longer resemble the live one, and one that repeats a change in AWS has no old version.
+        let mut live_of_new: Vec<_> = old_of_new.iter().map(|old| live_of_old[(*old)?]).collect();
+        let free = unmatched(&live_of_new, live.len());
+        for (found, direct) in live_of_new.iter_mut().zip(pair(&news, &lives)) {
+            *found = found.or(direct.filter(|at| free.binary_search(at).is_ok()));
+        }
+        let merged = whole::partners_of((place, element), (old, &*new), live, InputPath::NOWHERE);
+
+        let mut has_unpaired = false;
+        for (index, item) in new.iter_mut().enumerate() {
+            let patterns = rests(patterns, &index.into());
+            let Some(at) = live_of_new[index] else {
+                has_unpaired |= !patterns.is_empty();
+                continue;
+            };
+            let below = Site {
+                old: old_of_new[index].map(|at| &old[at]),
+                copied: copied.get(index),
+                last_read: read_of_live[at].map(|at| &last_read[at]),
+                live: Some(&live[at]),
+                is_replaced: site.is_replaced || merged[index].is_none_or(|partner| partner.live != at),
+                ..site.below(index.into(), |_| None)
+            };
+            let mut value = Some(item.clone());
+            self.value(&mut value, element, &patterns, below);
+            *item = value.unwrap_or_else(|| item.clone());
+        }
+
+        // A live element without a partner may be one that the program has renamed. A tag with another key never is.
+        if has_unpaired && site.is_list_changed == Some(true) && !place.holds_tags() {
+            let has_ignored = |at: &usize| lives.ignored[*at].as_array().is_some_and(|values| !values.is_empty());
+            for at in unmatched(&live_of_new, live.len()).into_iter().filter(has_ignored) {
+                let is_as_in =
+                    |other: &Split, index: usize| equal_ignoring_secrets(&other.ignored[index], &lives.ignored[at]);
+                let is_version = |read: usize| {
+                    read_of_live[at] == Some(read) || equal_ignoring_secrets(&reads.rest[read], &lives.rest[at])
+                };
+                if !(0..last_read.len()).any(|read| is_version(read) && is_as_in(&reads, read)) {
+                    self.blocking.push(site.path.to_string());
+                } else if (0..old.len()).any(|index| live_of_old[index] == Some(at) && !is_as_in(&olds, index)) {
+                    self.overwritten.push(site.path.to_string());
+                }
+            }
+            self.blocking.dedup();
+            self.overwritten.dedup();
+        }
+    }
+}
+
+/// The value to send at an ignored path.
+fn ignored_value(input: Option<&Value>, place: Place, site: &Site<'_>) -> Option<Value> {
+    let is_resent_list = |input: &Value| {
+        site.old == Some(input) && place.touches(input, Mark::WriteOnly) && input.any(&|part| part.as_array().is_some())
+    };
+    // The engine passes the program's value if the old inputs lack its parent, and the plan shows it.
+    let is_new = site.old.is_none() && input.is_some() && !is_equal(input, site.copied);
+    let is_sent = site.is_list_changed.is_some() || input.is_some_and(is_resent_list);
+    match site.old {
+        _ if is_new || !is_sent || site.live.is_some_and(masks::is_mask) => input.cloned(),
+        Some(old) => refresh::part(old, site.live, site.last_read, place),
+        None if site.is_replaced => project_value(site.live?, place),
+        None => None,
+    }
+}
+
+impl<'a> Site<'a> {
+    fn below(&self, step: Segment, part: impl Fn(&'a Value) -> Option<&'a Value>) -> Self {
+        let [old, copied, last_read, live] = [self.old, self.copied, self.last_read, self.live].map(|side| part(side?));
+        let path = if self.is_secret { self.path.clone() } else { self.path.join(step) };
+        Self { old, copied, last_read, live, path, ..*self }
+    }
+}
+
+/// The readable values of each element of a list, divided into the ignored ones and the rest.
+struct Split {
+    rest: Vec<Value>,
+    /// One array for each element.
+    ignored: Vec<Value>,
+}
+
+impl Split {
+    fn of(items: &[Value], element: Place, patterns: &[Pattern<'_>]) -> Self {
+        let split = |item: &Value| {
+            let mut rest = project_value(item, element).unwrap_or_default();
+            let mut ignored = Vec::new();
+            for pattern in patterns {
+                match pattern.get(1..).unwrap_or_default() {
+                    // An element that is ignored as a whole still needs its values to be recognized.
+                    [] => ignored.push(rest.clone()),
+                    inside => take(&mut rest, inside, &mut ignored),
+                }
+            }
+            (rest, Value::Array(ignored))
+        };
+        let (rest, ignored) = items.iter().map(split).unzip();
+        Self { rest, ignored }
+    }
+}
+
+/// Moves the parts of `value` at a path to `taken`.
+fn take(value: &mut Value, pattern: Pattern<'_>, taken: &mut Vec<Value>) {
+    let Some((first, rest)) = pattern.split_first() else { return taken.push(std::mem::take(value)) };
+    match unsecret_mut(value) {
+        Value::Object(members) => members.retain(|name, member| {
+            let is_selected = selects(first, &name.as_str().into());
+            if is_selected {
+                take(member, rest, taken);
+            }
+            !(is_selected && rest.is_empty())
+        }),
+        Value::Array(items) => {
+            for (_, item) in items.iter_mut().enumerate().filter(|(index, _)| selects(first, &(*index).into())) {
+                take(item, rest, taken);
+            }
+        }
+        _ => {}
+    }
+}
+
+/// The patterns that lead through `step`, without it.
+fn rests<'p>(patterns: &[Pattern<'p>], step: &Segment) -> Vec<Pattern<'p>> {
+    let split = patterns.iter().filter_map(|pattern| pattern.split_first());
+    split.filter(|(first, _)| selects(first, step)).map(|(_, rest)| rest).collect()
+}
+
+fn selects(segment: &Segment, step: &Segment) -> bool {
+    segment == step || matches!(segment, Segment::Key(key) if key == "*")
+}
+
+fn is_equal(one: Option<&Value>, other: Option<&Value>) -> bool {
+    match one.zip(other) {
+        Some((one, other)) => equal_ignoring_secrets(one, other),
+        None => one.or(other).is_none(),
+    }
+}

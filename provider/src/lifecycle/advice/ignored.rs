@@ -1,0 +1,48 @@
+//! Messages about the ignored values in a list that an update sends.
+
+use value::{PropertyPath, Urn};
+
+use super::hidden::refresh_command;
+use crate::change::patch::Preserved;
+use crate::change::plan::Plan;
+use crate::model::requests::ChangeKind;
+
+/// The warnings for values that the plan showed and the update does not send, and for those that it cannot keep.
+pub(in crate::lifecycle) fn warnings(preserved: &Preserved, plan: &Plan) -> Vec<String> {
+    let parsed = plan.detailed.iter().filter_map(|(path, kind)| Some((PropertyPath::parse(path).ok()?, *kind)));
+    let changes: Vec<_> = parsed.collect();
+    // A deleted element has its old index, and so is another one.
+    let is_shown = |path: &&PropertyPath| {
+        changes
+            .iter()
+            .any(|(change, kind)| path.contains(change) || (*kind != ChangeKind::Delete && change.contains(path)))
+    };
+    let mut shown: Vec<_> = preserved.paths.iter().filter(is_shown).map(ToString::to_string).collect();
+    shown.dedup();
+    let mut warnings = Vec::new();
+    if !shown.is_empty() {
+        warnings.push(format!(
+            "the update keeps the value that AWS has for {}, although the plan showed another: `ignoreChanges` copies \
+             old values by position; to change such a value, remove its path from `ignoreChanges`",
+            shown.join(", ")
+        ));
+    }
+    if !preserved.overwritten.is_empty() {
+        warnings.push(format!(
+            "the update replaces an entry of {} whose ignored values had changed in AWS, and the new entry does not get \
+             them; check the new entry's values in AWS",
+            preserved.overwritten.join(", ")
+        ));
+    }
+    warnings
+}
+
+/// The error of an update that might reset an ignored value.
+pub(in crate::lifecycle) fn blocking(lists: &[String], urn: &Urn) -> String {
+    format!(
+        "updating resource: nothing was changed, because an ignored value in {} has changed in AWS, and its entry matches \
+         none in the program; run {} to plan with AWS's values",
+        lists.join(", "),
+        refresh_command(urn)
+    )
+}

@@ -1,0 +1,236 @@
+//! Updates under `ignoreChanges`. The provider applies the engine's rule again, so the tests pass the program as written.
+
+use provider::lifecycle::{DiffRequest, Failure};
+use provider::state::checkpoint;
+use serde_json::{Value as Json, json};
+
+use super::deployment::{Deployment, History, with};
+use super::resource;
+use super::stack::NOTHING;
+use crate::support::fake_cloud::Outcome;
+use crate::support::lifecycle::diff;
+use crate::support::values::{props, urn};
+
+type Entries<'a> = &'a [(&'a str, u32)];
+
+/// A list whose entries have an identifier and an ignored number.
+struct List {
+    token: &'static str,
+    ignored: &'static str,
+    program: fn(Entries<'_>) -> Json,
+    live: fn(Entries<'_>) -> Json,
+}
+
+fn each(entries: Entries<'_>, entry: fn(&str, u32) -> Json) -> Json {
+    entries.iter().map(|(name, number)| entry(name, *number)).collect()
+}
+
+const INDEXES: List = List {
+    token: "dynamodb:Table",
+    ignored: "globalSecondaryIndexes[*].provisionedThroughput.readCapacityUnits",
+    program: |it| {
+        let index =
+            |name: &str, units| json!({"indexName": name, "provisionedThroughput": {"readCapacityUnits": units}});
+        json!({"globalSecondaryIndexes": each(it, index)})
+    },
+    live: |it| {
+        let index =
+            |name: &str, units| json!({"IndexName": name, "ProvisionedThroughput": {"ReadCapacityUnits": units}});
+        json!({"GlobalSecondaryIndexes": each(it, index)})
+    },
+};
+
+/// Ignores an object instead of a leaf.
+const THROUGHPUT: List = List { ignored: "globalSecondaryIndexes[*].provisionedThroughput", ..INDEXES };
+
+/// An inner list with an optional identifier.
+const WEIGHTS: List = List {
+    token: "elasticloadbalancingv2:Listener",
+    ignored: "defaultActions[*].forwardConfig.targetGroups[*].weight",
+    program: |it| {
+        let groups = each(it, |name, weight| json!({"targetGroupArn": name, "weight": weight}));
+        json!({"defaultActions": [{"type": "forward", "forwardConfig": {"targetGroups": groups}}]})
+    },
+    live: |it| {
+        let groups = each(it, |name, weight| json!({"TargetGroupArn": name, "Weight": weight}));
+        json!({"DefaultActions": [{"Type": "forward", "ForwardConfig": {"TargetGroups": groups}}]})
+    },
+};
+
+/// An identifier that is not named like one.
+const STRATEGY: List = List {
+    token: "ecs:Service",
+    ignored: "capacityProviderStrategy[*].weight",
+    program: |it| json!({"capacityProviderStrategy": each(it, |name, weight| json!({"capacityProvider": name, "weight": weight}))}),
+    live: |it| json!({"CapacityProviderStrategy": each(it, |name, weight| json!({"CapacityProvider": name, "Weight": weight}))}),
+};
+
+const LISTS: [List; 4] = [INDEXES, THROUGHPUT, WEIGHTS, STRATEGY];
+
+impl List {
+    /// Creates the resource with `written`, which then changes to `live` in AWS.
+    async fn deployed(&self, written: Entries<'_>, live: Entries<'_>) -> Deployment {
+        let mut deployment =
+            Deployment::new(History::Created, self.token, &(self.program)(written), &(self.live)(written)).await;
+        deployment.ignore_changes = vec![self.ignored.to_owned()];
+        deployment.cloud.set((self.live)(live));
+        deployment
+    }
+}
+
+#[tokio::test]
+async fn a_new_entry_gets_its_value_and_the_others_keep_those_of_aws() {
+    for list in LISTS {
+        for number in [5, 400] {
+            let mut deployment = list.deployed(&[("a", 1), ("b", 5)], &[("a", 1), ("b", number)]).await;
+            let program = (list.program)(&[("a", 2), ("b", 5), ("c", 7)]);
+            let model = deployment.update(&program).await.unwrap();
+            assert_eq!(model, (list.live)(&[("a", 1), ("b", number), ("c", 7)]), "{}", list.ignored);
+            assert_eq!(deployment.warnings(), "", "{}", list.ignored);
+            let passed = props((list.program)(&[("a", 1), ("b", 5), ("c", 7)]));
+            assert_eq!(checkpoint::inputs(&deployment.state), Some(&passed));
+            assert_eq!(deployment.plan(&program), NOTHING);
+            deployment.refresh().await;
+            assert_eq!(deployment.plan(&program), NOTHING);
+        }
+    }
+}
+
+#[tokio::test]
+async fn a_value_that_the_engine_copies_to_another_entry_is_not_sent() {
+    let written = [("a", 1), ("b", 2)];
+    for list in LISTS {
+        for (edit, expected) in [
+            (&[("b", 2)][..], &[("b", 400)][..]),
+            (&[("b", 2), ("a", 1), ("c", 3)], &[("b", 400), ("a", 1), ("c", 3)]),
+            // The plan shows the new entry with the value of its position.
+            (&[("c", 3), ("a", 1), ("b", 2)], &[("c", 1), ("a", 1), ("b", 400)]),
+        ] {
+            let mut deployment = list.deployed(&written, &[("a", 1), ("b", 400)]).await;
+            let program = (list.program)(edit);
+            assert_eq!(deployment.update(&program).await.unwrap(), (list.live)(expected), "{}", list.ignored);
+            let warnings = deployment.warnings();
+            assert!(
+                warnings.contains("although the plan showed another") && warnings.lines().count() == 1,
+                "{warnings}"
+            );
+            assert_eq!(deployment.plan(&program), NOTHING);
+        }
+    }
+}
+
+#[tokio::test]
+async fn a_renamed_entry_stops_the_update_only_until_a_read_has_its_value() {
+    for list in [INDEXES, WEIGHTS] {
+        let program = (list.program)(&[("a", 1), ("c", 5)]);
+        let mut deployment = list.deployed(&[("a", 1), ("b", 5)], &[("a", 9), ("b", 5)]).await;
+        assert_eq!(deployment.update(&program).await.unwrap(), (list.live)(&[("a", 9), ("c", 5)]));
+        assert_eq!(deployment.warnings(), "");
+
+        let mut deployment = list.deployed(&[("a", 1), ("b", 5)], &[("a", 1), ("b", 400)]).await;
+        let Err(Failure::Refused { message, .. }) = deployment.update(&program).await else { panic!("{}", list.token) };
+        assert!(message.contains("an ignored value in") && message.contains("up --refresh --target"), "{message}");
+        assert!(deployment.cloud.patches().is_empty());
+        deployment.refresh().await;
+        assert_eq!(deployment.update(&program).await.unwrap(), (list.live)(&[("a", 1), ("c", 400)]));
+
+        // The read of another update stores the value in the outputs, but not in the inputs.
+        let mut deployment = list.deployed(&[("a", 1), ("b", 5)], &[("a", 1), ("b", 400)]).await;
+        let tags = json!({"tags": [{"key": "k", "value": "v"}]});
+        deployment.update(&with(&(list.program)(&[("a", 1), ("b", 5)]), &tags)).await.unwrap();
+        deployment.update(&with(&program, &tags)).await.unwrap();
+        assert!(deployment.warnings().contains("whose ignored values had changed in AWS"), "{}", list.token);
+    }
+}
+
+#[tokio::test]
+async fn the_retry_of_a_failed_update_keeps_the_value_of_aws() {
+    for list in LISTS {
+        let mut deployment = list.deployed(&[("a", 5)], &[("a", 400)]).await;
+        deployment.cloud.with(|script| script.outcome = Outcome::FailsAfterEffect);
+        deployment.update(&(list.program)(&[("a", 5), ("b", 1)])).await.unwrap_err();
+        deployment.cloud.set((list.live)(&[("a", 500), ("b", 1)]));
+        let model = deployment.update(&(list.program)(&[("a", 5), ("b", 1), ("c", 2)])).await.unwrap();
+        assert_eq!(model, (list.live)(&[("a", 500), ("b", 1), ("c", 2)]), "{}", list.ignored);
+    }
+}
+
+#[tokio::test]
+async fn a_refresh_keeps_the_order_of_entries_with_unique_identifiers() {
+    let endpoints = List {
+        token: "vpclattice:Listener",
+        ignored: "defaultAction.forward.targetGroups[*].weight",
+        program: |it| {
+            let groups = each(it, |name, weight| json!({"targetGroupIdentifier": name, "weight": weight}));
+            json!({"defaultAction": {"forward": {"targetGroups": groups}}})
+        },
+        live: |it| {
+            let groups = each(it, |name, weight| json!({"TargetGroupIdentifier": name, "Weight": weight}));
+            json!({"DefaultAction": {"Forward": {"TargetGroups": groups}}})
+        },
+    };
+    let written = [("blue", 100), ("green", 0)];
+    for list in [WEIGHTS, endpoints] {
+        for (green, blue) in [(90, 10), (100, 0)] {
+            let mut deployment = list.deployed(&written, &[("green", green), ("blue", blue)]).await;
+            deployment.refresh().await;
+            let refreshed = props((list.program)(&[("blue", blue), ("green", green)]));
+            assert_eq!(checkpoint::inputs(&deployment.state), Some(&refreshed));
+            assert_eq!(deployment.plan(&(list.program)(&written)), NOTHING);
+        }
+    }
+}
+
+#[tokio::test]
+async fn a_shared_identifier_pairs_no_entries_in_a_refresh() {
+    let mut deployment = WEIGHTS.deployed(&[("a", 1), ("b", 2), ("b", 3)], &[("b", 3), ("c", 4), ("b", 5)]).await;
+    deployment.refresh().await;
+    let refreshed = props((WEIGHTS.program)(&[("c", 4), ("b", 3), ("b", 5)]));
+    assert_eq!(checkpoint::inputs(&deployment.state), Some(&refreshed));
+}
+
+#[tokio::test]
+async fn a_value_below_a_new_object_is_sent() {
+    let mut deployment = Deployment::new(History::Created, "s3:Bucket", &json!({}), &json!({})).await;
+    deployment.ignore_changes = vec!["objectLockConfiguration.rule.defaultRetention.days".to_owned()];
+    let program = json!({"objectLockConfiguration": {"rule": {"defaultRetention": {"days": 5}}}});
+    let expected = json!({"ObjectLockConfiguration": {"Rule": {"DefaultRetention": {"Days": 5}}}});
+    assert_eq!(deployment.update(&program).await.unwrap(), expected);
+}
+
+/// The program had reordered the list, which caused no update, so the checkpoint has the earlier order.
+#[tokio::test]
+async fn values_are_not_copied_from_a_checkpoint_in_another_order() {
+    let written = [("a", 1), ("b", 2)];
+    let deployment = INDEXES.deployed(&written, &written).await;
+    let news = props((INDEXES.program)(&[("b", 2), ("a", 1)]));
+    let request = DiffRequest {
+        id: "a".to_owned(),
+        urn: urn("thing"),
+        olds: deployment.state.clone(),
+        old_inputs: Some(news.clone()),
+        news,
+        ignore_changes: deployment.ignore_changes.clone(),
+    };
+    assert!(diff(resource(INDEXES.token), &request).detailed.is_empty());
+}
+
+#[tokio::test]
+async fn an_ignored_secret_stays_marked_when_the_value_of_aws_is_sent() {
+    let program = |names: &[&str]| {
+        let entry = |name: &&str| json!({"key": name, "value": {"$secret": "first"}});
+        json!({"targetGroupAttributes": Json::from_iter(names.iter().map(entry))})
+    };
+    let live = json!({"TargetGroupAttributes": [{"Key": "a", "Value": "first"}]});
+    let mut deployment =
+        Deployment::new(History::Created, "elasticloadbalancingv2:TargetGroup", &program(&["a"]), &live).await;
+    deployment.ignore_changes = vec!["targetGroupAttributes[*].value".to_owned()];
+    deployment.set("/TargetGroupAttributes/0/Value", "canary".into());
+    let model = deployment.update(&program(&["a", "b"])).await.unwrap();
+    assert_eq!(
+        model["TargetGroupAttributes"],
+        json!([{"Key": "a", "Value": "canary"}, {"Key": "b", "Value": "first"}])
+    );
+    // `Debug` hides exactly the marked values.
+    assert!(!format!("{:?} {}", deployment.state, deployment.warnings()).contains("canary"));
+}
