@@ -216,6 +216,21 @@ actions:
 protective:
   [BlockPublic, ClusterVersion, Encrypt, EngineVersion, Kms, ObjectLock, Ownership, Protect, PublicAccess, PubliclyAccessible, Sse]
 
+# Values with such a name, or below one, whose presence only states that the protection is off. A second attempt may drop
+# them like any other value. No boolean belongs here: `PubliclyAccessible: false` is a protection.
+not-protective:
+  # The only value is `NoEncryption`, and AWS refuses it beside `KMSEncryptionConfig`. In the other destinations it is
+  # write-only.
+  - type: AWS::KinesisFirehose::DeliveryStream
+    paths:
+      - ExtendedS3DestinationConfiguration/EncryptionConfiguration/NoEncryptionConfig
+      - ExtendedS3DestinationConfiguration/S3BackupConfiguration/EncryptionConfiguration/NoEncryptionConfig
+      - HttpEndpointDestinationConfiguration/S3Configuration/EncryptionConfiguration/NoEncryptionConfig
+      - RedshiftDestinationConfiguration/S3BackupConfiguration/EncryptionConfiguration/NoEncryptionConfig
+      - RedshiftDestinationConfiguration/S3Configuration/EncryptionConfiguration/NoEncryptionConfig
+    source: the enum in the resource schema
+    evidence: inferred
+
 # Write-only inputs whose removal needs more than the general warning. The handler cannot see a removal, because its
 # previous model is a read.
 #   reset:    the value to send instead, as JSON with CloudFormation names. It makes the warning unnecessary.

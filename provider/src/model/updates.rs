@@ -117,6 +117,15 @@ mod tests {
     #[test]
     fn every_row_names_an_existing_type_and_path_on_which_it_has_an_effect() {
         let plain = [&NOT_RESENT[..], &RESENT, &REMOVED, &FORMATS, &UNCHANGEABLE, &CONDITIONAL, &ACCEPTED, &ACTIONS];
+        for (row, path) in NOT_PROTECTIVE.iter().flat_map(|row| row.paths.iter().map(move |path| (row, path))) {
+            let target = target(row, path);
+            assert!(target.path.split('/').any(protects) && !target.path.contains('*'), "{} {path}", row.cfn_type);
+            assert!(
+                !matches!(target.place.ty, Type::Boolean) && !target.place.is_write_only(),
+                "{} {path}",
+                row.cfn_type
+            );
+        }
         for row in plain.into_iter().flatten() {
             for path in row.paths.iter().chain(row.unless_changed).chain(&row.when).chain(&row.of) {
                 assert!(!target(row, path).path.contains('*'), "{} {path}", row.cfn_type);

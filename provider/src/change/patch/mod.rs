@@ -137,7 +137,7 @@ pub(crate) fn build(
     }
     if !patch.is_empty() {
         repair::remove_invalid_values(&mut patch, resource_type, update, options.schema)?;
-        refused::remove(&mut patch, object, (update, &live), options, &changed)?;
+        refused::remove(&mut patch, resource_type, (update, &live), options, &changed)?;
     }
     Ok(patch)
 }

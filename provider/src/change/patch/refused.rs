@@ -11,7 +11,8 @@
 //! | has a key that the refusal calls extraneous | always |
 //!
 //! Only the last row applies to a value that protects, unless the update turns its feature off. For example, the refusal of
-//! a public ACL names the bucket's public access block, which stays.
+//! a public ACL names the bucket's public access block, which stays. A value such as `NoEncryptionConfig` protects nothing,
+//! and is listed as `not-protective`.
 
 use std::collections::HashSet;
 
@@ -26,7 +27,8 @@ use crate::inputs::validate::model::Rules;
 use crate::model::convert::{self, ConvertError};
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, present};
-use crate::model::updates;
+use crate::model::resource_type::ResourceType;
+use crate::model::updates::{self, NOT_PROTECTIVE};
 use crate::state::element_matching::{across_edit, align, inverse};
 use crate::state::origins::Origins;
 
@@ -91,6 +93,8 @@ struct Search<'a> {
     patch: &'a mut Patch,
     refusal: Refusal<'a>,
     ignored: Vec<PropertyPath>,
+    /// The pointers of the values that state the absence of a protection, without the leading `/`.
+    not_protective: Vec<&'static str>,
     /// The pointers of the nested objects in which the program changes a property.
     changed: &'a HashSet<String>,
 }
@@ -98,12 +102,13 @@ struct Search<'a> {
 /// Adds the removals to a patch that is otherwise complete. `live` is the model under SDK names.
 pub(super) fn remove(
     patch: &mut Patch,
-    object: Object,
+    resource_type: ResourceType,
     (update, live): (Update<'_>, &Map),
     options: Options<'_>,
     changed: &HashSet<String>,
 ) -> Result<(), ConvertError> {
     let Some(refusal) = options.refusal else { return Ok(()) };
+    let object = Object::of(resource_type);
     let origins = &options.origins(update, live);
     // The caller reports a patch that does not apply.
     let Ok(json) = verify::applied(update.model, patch.operations()) else { return Ok(()) };
@@ -123,7 +128,9 @@ pub(super) fn remove(
         is_in_named_object: false,
         protects: false,
     };
-    Search { patch, refusal, ignored: options.ignored_paths(), changed }.members(object, &site);
+    let not_protective =
+        updates::rows(&NOT_PROTECTIVE, resource_type.resource).flat_map(|row| row.paths).copied().collect();
+    Search { patch, refusal, ignored: options.ignored_paths(), not_protective, changed }.members(object, &site);
     Ok(())
 }
 
@@ -146,7 +153,8 @@ impl Search<'_> {
             let is_switched_off = switches.iter().any(|stem| !stem.is_empty() && starts_with(name, stem));
             let is_feature_off =
                 is_switched_off || switches.iter().any(|stem| !site.name.is_empty() && starts_with(site.name, stem));
-            below.protects = !is_feature_off && (site.protects || updates::protects(name));
+            let is_exempt = is_feature_off || self.not_protective.contains(&below.pointer.trim_start_matches('/'));
+            below.protects = !is_exempt && (site.protects || updates::protects(name));
             below.is_in_named_object =
                 site.is_in_named_object || (!site.name.is_empty() && (self.refusal.names)(site.name));
             below.name = name;

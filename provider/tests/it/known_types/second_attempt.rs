@@ -228,3 +228,48 @@ async fn values_that_protect_stay_although_the_refusal_names_them() {
         assert_eq!(case.refused().await, None, "{token}");
     }
 }
+
+#[tokio::test]
+async fn a_value_that_states_the_absence_of_a_protection_goes() {
+    let kms = json!({"encryptionConfiguration": {"kmsEncryptionConfig": {"awskmsKeyArn": "k"}}});
+    let [plain, encrypted] =
+        [json!({"NoEncryptionConfig": "NoEncryption"}), json!({"KMSEncryptionConfig": {"AWSKMSKeyARN": "k"}})]
+            .map(|it| json!({"EncryptionConfiguration": it}));
+    type Nest = fn(&Json) -> Json;
+    let destinations: [(Nest, Nest); 2] = [
+        (
+            |it| json!({"extendedS3DestinationConfiguration": it}),
+            |it| json!({"ExtendedS3DestinationConfiguration": it}),
+        ),
+        (
+            |it| json!({"extendedS3DestinationConfiguration": {"s3BackupConfiguration": it}}),
+            |it| json!({"ExtendedS3DestinationConfiguration": {"S3BackupConfiguration": it}}),
+        ),
+    ];
+    for (program, live) in destinations {
+        for history in [History::Imported, History::Switched] {
+            let case = Case {
+                token: "kinesisfirehose:DeliveryStream",
+                history,
+                program: program(&json!({"bucketArn": "b"})),
+                live: live(&with(&plain, &json!({"BucketARN": "b"}))),
+                edit: program(&kms),
+                message: "Exactly one of NoEncryptionConfig and KMSEncryptionConfig must be specified",
+            };
+            assert_eq!(case.refused().await, Some(live(&with(&encrypted, &json!({"BucketARN": "b"})))));
+        }
+    }
+}
+
+#[tokio::test]
+async fn a_protection_that_is_false_stays() {
+    let case = Case {
+        token: "rds:DbInstance",
+        history: History::Created,
+        program: json!({}),
+        live: json!({"PubliclyAccessible": false}),
+        edit: json!({"dbInstanceClass": "db.x"}),
+        message: "PubliclyAccessible is not supported for db.x",
+    };
+    assert_eq!(case.refused().await, None);
+}
