@@ -28,27 +28,27 @@ use tower::service_fn;
 const TICK: Duration = Duration::from_millis(50);
 
 /// A running host. Dropping it stops it.
-pub(crate) struct InlineHost<P = InlineProgram> {
+pub struct InlineHost<P = InlineProgram> {
     address: String,
     program: Arc<Mutex<P>>,
     _runtime: Runtime,
 }
 
 /// The connection of a running program to the engine.
-pub(crate) struct Monitor {
+pub struct Monitor {
     client: ResourceMonitorClient<Channel>,
     stack: String,
 }
 
 /// What a host runs.
-pub(crate) trait Program: Default + Send + 'static {
+pub trait Program: Default + Send + 'static {
     /// Registers the resources, and returns whether the program succeeded.
     fn run(program: Arc<Mutex<Self>>, monitor: Monitor) -> impl Future<Output = Result<bool>> + Send;
 }
 
 /// Independent resources, and how the program ends.
 #[derive(Clone, Default)]
-pub(crate) struct InlineProgram {
+pub struct InlineProgram {
     pub(crate) resources: Vec<RegisterResourceRequest>,
     /// If set, the program waits for this after its last resource, and then fails.
     pub(crate) failure: Option<CancellationToken>,
@@ -58,7 +58,8 @@ pub(crate) struct InlineProgram {
 }
 
 impl<P: Program> InlineHost<P> {
-    pub(crate) fn start() -> Result<Self> {
+    /// Starts a host with an empty program.
+    pub fn start() -> Result<Self> {
         let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(1).enable_all().build()?;
         let listener = runtime.block_on(plugin::listen::bind(None))?;
         let address = listener.local_addr()?.to_string();
@@ -70,12 +71,13 @@ impl<P: Program> InlineHost<P> {
     }
 
     /// The project file that makes the engine use this host.
-    pub(crate) fn project(&self, name: &str) -> String {
+    #[must_use]
+    pub fn project(&self, name: &str) -> String {
         format!("name: {name}\nruntime: {{ name: client, options: {{ address: \"{}\" }} }}\n", self.address)
     }
 
     /// The program of the next or the current command.
-    pub(crate) fn program(&self) -> MutexGuard<'_, P> {
+    pub fn program(&self) -> MutexGuard<'_, P> {
         lock(&self.program)
     }
 }
@@ -115,7 +117,7 @@ impl Monitor {
     }
 
     /// Registers a child of the stack.
-    pub(crate) fn register(
+    pub fn register(
         &self,
         resource: RegisterResourceRequest,
     ) -> impl Future<Output = Result<RegisterResourceResponse>> + use<> {

@@ -5,7 +5,7 @@ pub mod cloud;
 pub mod endpoint;
 pub mod engine;
 pub mod http;
-pub(crate) mod inline;
+pub mod inline;
 pub mod lumi;
 pub mod ministack;
 pub mod plan;
