@@ -7,12 +7,12 @@ use super::driver::{ACCOUNT, OTHER_ACCOUNT, Stack, bucket, function, resource, v
 const MISMATCH: &str = "belongs to account 123456789012, but the credentials are for account 210987654321";
 
 #[test]
-fn only_a_diff_without_a_change_passes_with_other_credentials() {
+fn every_call_with_an_entry_fails_with_other_credentials() {
     let worker = function("worker");
     let mut stack = Stack::deployed(&worker);
     stack.cloud.create_namesake("worker", OTHER_ACCOUNT);
     stack.settings.account = OTHER_ACCOUNT;
-    stack.up(&worker).changes_nothing().warns(&["existing resources belong to account 123456789012"]);
+    stack.preview(&worker).fails_with(&[MISMATCH]);
     stack.preview(&worker.clone().with("timeout", json!(9))).fails_with(&[MISMATCH]);
     stack.up(&function("worker-v2")).fails_with(&[MISMATCH]).writes(&[]);
     stack.refresh().fails_with(&[MISMATCH]);
@@ -23,13 +23,68 @@ fn only_a_diff_without_a_change_passes_with_other_credentials() {
 }
 
 #[test]
-fn update_without_a_change_fails_with_other_credentials() {
-    let worker = function("worker");
-    let mut stack = Stack::deployed(&worker);
-    // The engine updates an entry with errors even if Diff reports no change.
-    stack.current().has_errors = true;
+fn entry_that_was_created_in_the_wrong_account_has_a_step_too() {
+    let mut stack = Stack::deployed(&vpc());
     stack.settings.account = OTHER_ACCOUNT;
-    stack.up(&worker).plans(&["update"]).fails_with(&[MISMATCH]).writes(&[]);
+    stack.up(&vpc()).writes(&[]).fails_with(&[
+        "if the stack is meant for 123456789012, use credentials of that account",
+        "if it is meant for 210987654321, remove this entry with `pulumi state delete",
+    ]);
+}
+
+#[test]
+fn error_of_a_failed_read_is_passed_on() {
+    let mut stack = Stack::deployed(&function("worker"));
+    stack.settings.account = OTHER_ACCOUNT;
+    stack.cloud.deny("worker");
+    for outcome in [stack.preview(&function("worker")), stack.refresh(), stack.destroy()] {
+        outcome.fails_with(&[MISMATCH, "AccessDeniedException"]).never_mentions("state delete").writes(&[]);
+    }
+}
+
+#[test]
+fn delegated_administrator_manages_what_the_management_account_has_created() {
+    let instance = "arn:aws:sso:::instance/ssoins-0123456789abcdef";
+    let assignment = json!({
+        "instanceArn": instance,
+        "permissionSetArn": "arn:aws:sso:::permissionSet/ssoins-0123456789abcdef/ps-0123456789abcdef",
+        "principalId": "f81d4fae-7dec-11d0-a765-00a0c91e6bf6",
+        "principalType": "GROUP",
+        "targetId": ACCOUNT,
+        "targetType": "AWS_ACCOUNT",
+    });
+    let attributes = resource("sso:InstanceAccessControlAttributeConfiguration", json!({"instanceArn": instance}));
+    for program in [resource("sso:Assignment", assignment), attributes] {
+        let mut stack = Stack::deployed(&program);
+        // Release 1.85.1002 has recorded the account.
+        assert!(stack.current().outputs.insert("__account".to_owned(), ACCOUNT.into()).is_none());
+        stack.cloud.create_namesake(instance, OTHER_ACCOUNT);
+        stack.settings.account = OTHER_ACCOUNT;
+        stack.run().refresh().register(&program).finish().changes_nothing();
+        stack.destroy().succeeds().writes(&[&format!("delete {instance} in {OTHER_ACCOUNT}")]);
+    }
+}
+
+#[test]
+fn arn_of_the_management_account_pins_only_a_type_whose_delete_takes_no_id() {
+    let deployed = |token, inputs| {
+        let mut stack = Stack::deployed(&resource(token, inputs));
+        stack.forget_locations();
+        let arn = format!("arn:aws:organizations::{OTHER_ACCOUNT}:policy/o-1/p-1");
+        stack.current().outputs.insert("arn".to_owned(), arn.as_str().into());
+        stack.cloud.delete(&stack.first_id());
+        stack
+    };
+    let mut stack = deployed("organizations:Policy", json!({"name": "p", "type": "TAG_POLICY", "content": {}}));
+    let id = stack.first_id();
+    stack.cloud.deny(&id);
+    stack.refresh().fails_with(&["AccessDeniedException"]).never_mentions("belongs to").never_mentions("state delete");
+    stack.cloud.allow(&id);
+    stack.refresh().succeeds();
+    assert_eq!(stack.ids(), [""; 0]);
+
+    let mut stack = deployed("organizations:ResourcePolicy", json!({"content": {}}));
+    stack.destroy().fails_with(&["belongs to account 210987654321"]).writes(&[]);
 }
 
 #[test]

@@ -1,9 +1,10 @@
 //! The calls that claim an identifier, and the Deletes that a claim reaches.
 
 use serde_json::json;
+use value::json::{ASSET_SIGNATURE, SIGNATURE_KEY};
 
 use super::after_failed_revert;
-use super::driver::{Fault, Journal, OTHER_REGION, Stack, function, role, table};
+use super::driver::{Fault, Journal, OTHER_REGION, Stack, function, resource, role, table};
 
 const CREATED: &str = "was not deleted: the resource that this run created has the same identifier";
 const LISTED: &str = "was not deleted: its replacement in the state has the same identifier";
@@ -55,14 +56,33 @@ fn destroy_claims_nothing() {
     ]);
 }
 
-/// This loses the table that the current entry lists.
 #[test]
-fn update_of_a_skipped_dependent_claims_nothing() {
-    let mut stack = after_failed_revert();
-    stack.cloud.fail_next("create", Fault::Denied);
-    let outcome = stack.run().continue_on_error().register(&function("worker")).skip(&table("orders")).finish();
-    outcome.writes(&["create worker", "delete orders-v2", "delete orders"]);
-    assert_eq!(stack.ids(), ["orders"]);
+fn update_of_a_skipped_dependent_claims_in_any_process() {
+    for has_new_provider in [false, true] {
+        let mut stack = after_failed_revert();
+        if has_new_provider {
+            stack.upgrade_sdk();
+        }
+        stack.cloud.fail_next("create", Fault::Denied);
+        let outcome = stack.run().continue_on_error().register(&function("worker")).skip(&table("orders")).finish();
+        outcome.warns(&[LISTED]).writes(&["create worker", "delete orders-v2"]);
+        assert_eq!((stack.ids(), stack.cloud.resources()), (vec!["orders"], vec!["orders".to_owned()]));
+    }
+}
+
+#[test]
+fn update_of_a_skipped_dependent_claims_whatever_its_inputs_and_kind() {
+    let asset = json!({SIGNATURE_KEY: ASSET_SIGNATURE, "text": "pass"});
+    let with_asset = function("app").with("code", json!({"zipFile": asset}));
+    let inputs = json!({"type": "AWS::Logs::LogGroup", "properties": {"LogGroupName": "app"}});
+    let extension = resource("index:ExtensionResource", inputs);
+    for (deployed, id, unchecked) in
+        [(function("app"), "app", with_asset), (extension.clone(), "AWS::Logs::LogGroup#app", extension)]
+    {
+        let mut stack = Stack::deployed(&deployed.clone().named("old"));
+        stack.up_until_deletions(&deployed.importing(id)).succeeds();
+        stack.run().skip(&unchecked).finish().succeeds().warns(&[LISTED]).writes(&[]);
+    }
 }
 
 #[test]

@@ -8,6 +8,8 @@ mod candidates;
 mod claims;
 mod delete_table;
 mod driver;
+mod immutable_drift;
+mod refused_deletes;
 mod regions;
 mod take_back_table;
 mod wanted_again;

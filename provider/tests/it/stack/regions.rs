@@ -37,6 +37,20 @@ fn update_and_delete_go_to_the_recorded_region() {
 }
 
 #[test]
+fn copy_of_a_stack_is_warned_before_and_during_a_delete() {
+    let mut stack = Stack::new();
+    up_mixed(&mut stack).succeeds();
+    stack.settings.region = OTHER_REGION;
+    up_mixed(&mut stack).warns(&[STAYS, "if this stack is a copy of another, neither replace nor destroy it"]);
+    let outcome = stack.destroy();
+    for id in ["app", "orders", "files"] {
+        outcome
+            .warns(&[&format!("this run deletes {id} in eu-west-1, although new resources are created in eu-west-2")]);
+    }
+    outcome.succeeds().never_mentions("deletes deploy");
+}
+
+#[test]
 fn only_a_forced_replacement_moves_a_resource() {
     let mut stack = Stack::deployed(&log_group("app"));
     stack.settings.region = OTHER_REGION;

@@ -18,6 +18,8 @@ pub const OTHER_REGION: &str = "eu-west-2";
 pub enum Fault {
     /// Without an effect.
     Denied,
+    /// Without an effect, and with this message of the service.
+    Rejected(&'static str),
     /// After its effect.
     Halfway,
     /// It succeeds, but the provider is killed before the response.

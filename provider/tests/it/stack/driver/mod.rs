@@ -42,6 +42,7 @@ pub struct Entry {
     /// The id of the provider resource that the entry names.
     provider: String,
     is_retained: bool,
+    ignore_changes: Vec<String>,
     /// Whether its last Create or Update has failed, so that the next run updates it.
     pub has_errors: bool,
     /// Whether the provider has requested a refresh before the next update.

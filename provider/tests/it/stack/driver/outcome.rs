@@ -5,6 +5,8 @@
 pub struct Outcome {
     /// The engine's step for each registered resource: `same`, `update`, `create`, `replace`, `import` or `skip`.
     pub(super) steps: Vec<&'static str>,
+    /// The ids of the entries for which a refresh has reported a change.
+    pub(super) drifted: Vec<String>,
     pub(super) errors: Vec<String>,
     pub(super) warnings: Vec<String>,
     pub(super) writes: Vec<String>,
@@ -42,6 +44,12 @@ impl Outcome {
     #[track_caller]
     pub fn plans(&self, steps: &[&str]) -> &Self {
         assert_eq!(self.steps, steps, "{self:#?}");
+        self
+    }
+
+    #[track_caller]
+    pub fn reports_drift(&self, ids: &[&str]) -> &Self {
+        assert_eq!(self.drifted, ids, "{self:#?}");
         self
     }
 

@@ -270,7 +270,9 @@ impl<'a> Run<'a> {
             needs_refresh: has_errors,
             ..old.clone()
         };
-        process.diff(&new.urn, &new, &old.inputs, &[])?;
+        if process.diff(&new.urn, &new, &old.inputs, &old.ignore_changes)?.changes() == DiffChanges::DiffSome {
+            self.outcome.drifted.push(old.id);
+        }
         self.stack.state[index] = new;
         Ok(())
     }
@@ -296,6 +298,7 @@ impl<'a> Run<'a> {
             status: Status::Current,
             provider: self.stack.settings.provider.clone(),
             is_retained: resource.is_retained,
+            ignore_changes: resource.ignore_changes.clone(),
             has_errors: false,
             needs_refresh: false,
         }

@@ -114,8 +114,13 @@ impl World {
         self.writes.push(format!("{operation} {key}"));
         let mut event =
             json!({"OperationStatus": "SUCCESS", "RequestToken": body["ClientToken"], "Identifier": key.id});
+        let rejection = match fault {
+            Some(Fault::Denied) => Some(("AccessDenied", "the request is denied")),
+            Some(Fault::Rejected(message)) => Some(("InvalidRequest", message)),
+            Some(Fault::Halfway | Fault::Killed) | None => None,
+        };
         let failure = match (operation, self.resources.get_mut(&key)) {
-            _ if fault == Some(Fault::Denied) => Some(("AccessDenied", "the request is denied")),
+            _ if rejection.is_some() => rejection,
             ("create", Some(_)) => Some(("AlreadyExists", "the resource already exists")),
             ("create", None) => {
                 self.insert(key, document("DesiredState"));
