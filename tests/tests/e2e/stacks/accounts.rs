@@ -27,7 +27,9 @@ fn wrong_credentials_change_neither_account_nor_the_state() {
         let accounts =
             [&*format!("belongs to account {DEVELOPMENT}, but the credentials are for account {PRODUCTION}")];
         assert_contains(&stack.run(&repository("IMMUTABLE"), &["preview"], false), &accounts);
-        assert_contains(&stack.up(&repository("MUTABLE"), &[]), &["existing resources belong to account"]);
+        let mut extended = repository("MUTABLE");
+        extended["jobs"] = resource("sqs:Queue", json!({}));
+        assert_contains(&stack.run(&extended, &["up", "--yes"], false), &accounts);
         assert_contains(&stack.run(&json!({}), &REFRESH, false), &accounts);
         let error = stack.run(&json!({}), &DESTROY, false);
         assert_contains(&error, &accounts);

@@ -237,6 +237,24 @@ fn create_only_drift_is_accepted_as_the_warning_says() {
 }
 
 #[test]
+fn drift_job_fails_on_a_create_only_value_until_a_refresh_has_stored_it() {
+    const JOB: [&str; 3] = ["refresh", "--preview-only", "--expect-no-changes"];
+    let properties = json!({"repositoryName": "app", "encryptionConfiguration": {"encryptionType": "KMS"}});
+    let resources = json!({"images": resource("ecr:Repository", properties)});
+    let stack = Stack::deployed(&resources);
+    stack.run(&resources, &JOB, true);
+    let patch = json!([{"op": "replace", "path": "/EncryptionConfiguration/EncryptionType", "value": "AES256"}]);
+    stack.cloud.drift("AWS::ECR::Repository", "app", &patch).unwrap();
+    let report = stack.run(&resources, &[&JOB[..], &["--diff"]].concat(), false);
+    assert_contains(&report, &["changed in AWS", r#""KMS" => "AES256""#]);
+    stack.up(&resources, &["--expect-no-changes"]);
+    stack.run(&resources, &JOB, false);
+    stack.up(&resources, &["--refresh"]);
+    stack.run(&resources, &JOB, true);
+    assert_eq!(stack.cloud.accepted().unwrap().len(), 1);
+}
+
+#[test]
 fn bucket_with_objects_is_deleted_once_the_advised_input_is_deployed() {
     let mut resources = json!({"files": bucket("files")});
     let stack = Stack::deployed(&resources);

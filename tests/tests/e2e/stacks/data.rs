@@ -70,6 +70,30 @@ fn advised_allowance_opens_only_that_resource() {
 }
 
 #[test]
+fn advised_allowances_of_several_providers_work_together_in_any_order() {
+    let provider = json!({"type": "pulumi:providers:aws-native", "properties": {"region": "eu-west-1"}});
+    let audit = with_options(log_group("audit"), json!({"provider": "${own}"}));
+    let resources = json!({"own": provider, "audit": audit, "logs": log_group("app"), "orders": table("orders")});
+    for earlier in [None, Some("other")] {
+        let stack = Stack::deployed(&resources);
+        stack.sandbox.configure("aws-native:protectData", "true", false).unwrap();
+        if let Some(name) = earlier {
+            stack.sandbox.succeed(&["config", "set", "--path", "aws-native:allowDataLoss[0]", name]).unwrap();
+        }
+        let errors = stack.run(&resources, &[&DESTROY[..], &["--continue-on-error"]].concat(), false);
+        let lines = errors.lines().filter(|line| line.contains("`pulumi config set"));
+        let mut commands = Vec::from_iter(lines.map(|line| advised(line, "config set")));
+        if earlier.is_some() {
+            commands.reverse();
+        }
+        commands.iter().for_each(|command| _ = stack.sandbox.succeed(command).unwrap());
+        // The default provider's inputs get the new value too.
+        stack.up(&resources, &[]);
+        stack.assert_destroys();
+    }
+}
+
+#[test]
 fn config_protects_an_explicit_provider_in_a_plain_destroy_and_lifts_nothing_in_code() {
     for (in_code, advice) in [(None, "pulumi config set"), (Some(true), "in the program")] {
         let settings = json!({"region": "eu-west-1", "protectData": in_code});

@@ -9,8 +9,10 @@ mod advice;
 mod claims;
 mod data;
 mod recovery;
+mod refused_deletes;
 mod regions;
 mod reverts;
+mod skipped;
 
 const UP: [&str; 3] = ["up", "--yes", "--skip-preview"];
 const REFRESH: [&str; 3] = ["refresh", "--yes", "--skip-preview"];
