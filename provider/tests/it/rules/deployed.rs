@@ -107,7 +107,10 @@ async fn strict_validation_blocks_neither_a_deployed_resource_nor_its_replacemen
     let provider = Provider::new(catalog, EngineClient::detached(), &CancellationToken::new(), |_| None)
         .with_knowledge(Knowledge { schema: embedded_schema, ..Knowledge::NONE })
         .with_rules(generated::RULES);
-    provider.configure(configure(&server.url, json!({"strictValidation": "true"}))).await.unwrap();
+    let mut settings = configure(&server.url, json!({"strictValidation": "true"}));
+    // Only a deployment records its plans, and its provider has a UUID.
+    settings.get_mut().id = Some("8c1f6a52-3b0e-4d7a-9f21-5e6c7d8a9b0c".to_owned());
+    provider.configure(settings).await.unwrap();
     let urn = "urn:pulumi:dev::p::aws-native:rds:DbCluster::db".to_owned();
     let wire = |json: &Json| Some(encode(&props(json.clone()), EncodeOptions::KEEP));
     let failed = async |olds: &Json, news: &Json| {
