@@ -172,12 +172,15 @@ impl Search {
         // swapped entry in the input's position, which a refresh would report.
         let old_of_last_read = inverse(&align(old, last_read, element), last_read.len());
         let key = |at: usize| identifier_of(&live[at], element).unwrap_or(&live[at]);
-        let is_swapped = |at: usize| {
-            of_refreshed[at].is_some() && of_tentative[at].is_none() && hints::as_text(key(at).unsecret()).is_some()
+        let is_swapped = |at: usize, input: &Value| {
+            let keys = hints::as_text(key(at)).zip(hints::as_text(identifier_of(input, element).unwrap_or(input)));
+            of_refreshed[at].is_some()
+                && of_tentative[at].is_none()
+                && keys.is_some_and(|(live, input)| !live.eq_ignore_ascii_case(&input))
         };
         let is_own = |at: usize| {
-            of_old[at].or(of_new[at]).is_some()
-                || (of_last_read[at].is_some_and(|read| old_of_last_read[read].is_some()) && !is_swapped(at))
+            let input = of_last_read[at].and_then(|read| old_of_last_read[read]);
+            of_old[at].or(of_new[at]).is_some() || input.is_some_and(|input| !is_swapped(at, &old[input]))
         };
 
         // A refresh would not add these entries to the inputs, or the program sets this list for the first time.
@@ -187,6 +190,8 @@ impl Search {
         let fate = |at: usize| match of_last_read[at] {
             _ if is_own(at) || is_placeholder(&live[at], element) || of_form[at].is_some() => None,
             Some(_) if was_filled => None,
+            // Only AWS can add a key to a list of attributes. A new entry of another list may be someone's volume.
+            None if site.is_extended && tags::key(&live[at]).is_some() => None,
             Some(_) if is_named(at) => Some(Fate::Named),
             _ => Some(Fate::Blocks),
         };

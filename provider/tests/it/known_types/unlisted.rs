@@ -228,6 +228,7 @@ async fn an_entry_that_aws_filled_in_does_not_stop_the_update() {
     let live = json!({"TargetGroupAttributes": read_tags(&[("own", "1"), ("filled", "1")])});
     for history in [History::Created, History::Switched] {
         let mut deployment = Deployment::new(history, "elasticloadbalancingv2:TargetGroup", &program("1"), &live).await;
+        add(&deployment, "/TargetGroupAttributes", json!({"Key": "launched later", "Value": "1"}));
         assert_eq!(
             deployment.update(&program("2")).await.unwrap()["TargetGroupAttributes"],
             read_tags(&[("own", "2")])
