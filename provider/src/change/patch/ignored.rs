@@ -10,7 +10,7 @@ use value::{Map, PropertyPath, Segment, Value};
 
 use super::whole;
 use crate::compare::input_context::InputPath;
-use crate::compare::{Comparison, Secrecy};
+use crate::compare::{Comparison, Secrecy, hints};
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, present, unsecret_mut};
 use crate::state::element_matching::{by_likeness, unmatched};
@@ -24,8 +24,9 @@ use crate::state::{masks, refresh};
 pub(crate) struct Preserved {
     pub(crate) applied: Map,
     pub(crate) news: Map,
-    /// The paths at which `news` differs from the engine's inputs, as far as they are not secret.
-    pub(crate) paths: Vec<PropertyPath>,
+    /// The paths at which `news` differs from the engine's inputs, as far as they are not secret, and whether the engine
+    /// had changed the element's value there.
+    pub(crate) paths: Vec<(PropertyPath, bool)>,
     /// The lists in which a live element has no partner, and an ignored value that has changed since the last read.
     pub(crate) blocking: Vec<String>,
     /// Those in which it has changed earlier, and the update overwrites it.
@@ -106,14 +107,15 @@ impl Preserved {
             let value = ignored_value(present(input.as_ref()), place, &site);
             if !is_equal(value.as_ref(), present(input.as_ref())) {
                 let is_secret = input.as_ref().is_some_and(Value::contains_secret);
+                self.paths.push((site.path, !is_equal(site.old, present(input.as_ref()))));
                 *input = value.map(|value| secret_if(is_secret && !value.contains_secret(), value));
-                self.paths.push(site.path);
             }
             return;
         }
         let Some(input) = input.as_mut().filter(|_| site.live.is_some()) else { return };
         site.is_secret |= input.is_secret() || site.old.into_iter().chain(site.live).any(Value::is_secret);
-        if input.unsecret().as_array().is_some() {
+        // A policy counts as a list, because the read after the update is compared with all of it.
+        if input.unsecret().as_array().is_some() || place.may_hold_policy() {
             let is_same = |old| Comparison::desired(Secrecy::Ignored).matches(old, input, place);
             let is_changed = *site.is_list_changed.get_or_insert(!site.old.is_some_and(is_same));
             if !is_changed && !place.touches(input, Mark::WriteOnly) {
@@ -137,7 +139,7 @@ impl Preserved {
         let [old, copied, last_read, live] = [site.old, site.copied, site.last_read, site.live]
             .map(|list| list.and_then(|list| list.unsecret().as_array()).unwrap_or_default());
         let [news, olds, reads, lives] = [&*new, old, last_read, live].map(|list| Split::of(list, element, patterns));
-        let pair = |first: &Split, second: &Split| by_likeness(&first.rest, &second.rest, element);
+        let pair = |first: &Split, second: &Split| pairs(&first.rest, &second.rest, element);
         let old_of_new = pair(&news, &olds);
         let live_of_old = pair(&olds, &lives);
         let read_of_live = pair(&lives, &reads);
@@ -188,6 +190,22 @@ impl Preserved {
             self.overwritten.dedup();
         }
     }
+}
+
+/// Pairs by content. An element that only wraps objects and lists has no identity, so its position counts too.
+fn pairs(first: &[Value], second: &[Value], element: Place) -> Vec<Option<usize>> {
+    let is_wrapper = |item: &Value| {
+        item.unsecret().as_object().is_some_and(|members| members.values().all(|it| hints::as_text(it).is_none()))
+    };
+    let mut found = by_likeness(first, second, element);
+    if let ([at], true) = (unmatched(&found, second.len()).as_slice(), first.len() == second.len())
+        && found[*at].is_none()
+        && is_wrapper(&first[*at])
+        && is_wrapper(&second[*at])
+    {
+        found[*at] = Some(*at);
+    }
+    found
 }
 
 /// The value to send at an ignored path.

@@ -12,12 +12,13 @@ pub(in crate::lifecycle) fn warnings(preserved: &Preserved, plan: &Plan) -> Vec<
     let parsed = plan.detailed.iter().filter_map(|(path, kind)| Some((PropertyPath::parse(path).ok()?, *kind)));
     let changes: Vec<_> = parsed.collect();
     // A deleted element has its old index, and so is another one.
-    let is_shown = |path: &&PropertyPath| {
+    let is_shown = |path: &PropertyPath| {
         changes
             .iter()
             .any(|(change, kind)| path.contains(change) || (*kind != ChangeKind::Delete && change.contains(path)))
     };
-    let mut shown: Vec<_> = preserved.paths.iter().filter(is_shown).map(ToString::to_string).collect();
+    let shown = preserved.paths.iter().filter(|(path, is_copied)| *is_copied || is_shown(path));
+    let mut shown: Vec<_> = shown.map(|(path, _)| path.to_string()).collect();
     shown.dedup();
     let mut warnings = Vec::new();
     if !shown.is_empty() {

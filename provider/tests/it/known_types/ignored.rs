@@ -234,3 +234,16 @@ async fn an_ignored_secret_stays_marked_when_the_value_of_aws_is_sent() {
     // `Debug` hides exactly the marked values.
     assert!(!format!("{:?} {}", deployment.state, deployment.warnings()).contains("canary"));
 }
+
+#[tokio::test]
+async fn an_ignored_value_in_a_policy_causes_no_warning() {
+    let policy =
+        |version: &str, action: &str| json!({"Version": version, "Statement": [{"Effect": "Allow", "Action": action}]});
+    let (old, live) =
+        (json!({"assumeRolePolicyDocument": policy("1", "a")}), json!({"AssumeRolePolicyDocument": policy("1", "a")}));
+    let mut deployment = Deployment::new(History::Created, "iam:Role", &old, &live).await;
+    deployment.ignore_changes = vec!["assumeRolePolicyDocument.Version".to_owned()];
+    deployment.set("/AssumeRolePolicyDocument/Version", "2".into());
+    let model = deployment.update(&json!({"assumeRolePolicyDocument": policy("1", "b")})).await.unwrap();
+    assert_eq!((model, deployment.warnings()), (json!({"AssumeRolePolicyDocument": policy("2", "b")}), String::new()));
+}
