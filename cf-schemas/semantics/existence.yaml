@@ -36,6 +36,17 @@ global:
   - AWS::S3::MultiRegionAccessPoint
   - AWS::S3::MultiRegionAccessPointPolicy
 
+# Services and types that the management account and a delegated administrator both manage. Their ids are unique across
+# accounts, so the provider neither records nor checks an account.
+# An Organization and its ResourcePolicy are omitted: DeleteOrganization and DeleteResourcePolicy take no id, so with
+# other credentials they would delete another organization's.
+organization-wide:
+  - AWS::IdentityStore
+  - AWS::SSO
+  - AWS::Organizations::Account
+  - AWS::Organizations::OrganizationalUnit
+  - AWS::Organizations::Policy
+
 # Types that hold data which a replacement does not get.
 stateful:
   # From cfn-lint's StatefulResources.json.
@@ -177,6 +188,30 @@ stateless-with:
   AWS::DocDB::DBInstance: DBClusterIdentifier
   AWS::Neptune::DBInstance: DBClusterIdentifier
   AWS::RDS::DBInstance: DBClusterIdentifier
+
+# Types that AWS deletes only when they are empty.
+must-be-empty:
+  - AWS::Backup::BackupVault
+  - AWS::Backup::LogicallyAirGappedBackupVault
+  - AWS::ECR::PublicRepository
+  - AWS::ECR::Repository
+  - AWS::S3::Bucket
+  - AWS::S3Express::DirectoryBucket
+  - AWS::S3Outposts::Bucket
+
+# Outputs of any type, and the JSON values with which AWS rejects a delete. An object matches one with more properties,
+# and a list matches if one of its elements does.
+deletion-protections:
+  deleteProtection: ['true']
+  deletionProtected: ['true']
+  deletionProtection: ['true', '"ACTIVE"', '"ENABLED"', '"prevent-all-deletion"', '{"mode": "ENABLED"}']
+  deletionProtectionEnabled: ['true']
+  disableApiTermination: ['true']
+  enableTerminationProtection: ['true']
+  instances: ['{"terminationProtected": true}']
+  loadBalancerAttributes: ['{"key": "deletion_protection.enabled", "value": "true"}']
+  replicas: ['{"deletionProtectionEnabled": true}']
+  terminationProtectionEnabled: ['true']
 
 # Identifiers that AWS derives from a name, so that they can be read before a create. In braces are a property, with
 # its default after `=`, or one of `account`, `region`, `partition` and `domain`.

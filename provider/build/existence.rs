@@ -6,14 +6,17 @@ use proc_macro2::TokenStream;
 use quote::quote;
 use serde::Deserialize;
 
-use super::tokens::{array, list};
+use super::tokens::{array, list, map};
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct Table {
     global: Vec<String>,
+    organization_wide: Vec<String>,
     stateful: Vec<String>,
     stateless_with: BTreeMap<String, String>,
+    must_be_empty: Vec<String>,
+    deletion_protections: BTreeMap<String, Vec<String>>,
     derived_identifiers: BTreeMap<String, String>,
     creation_stamps: Vec<StampCall>,
 }
@@ -42,8 +45,11 @@ pub fn emit(table: &Table) -> TokenStream {
     });
     TokenStream::from_iter([
         list("GLOBAL", &table.global),
+        list("ORGANIZATION_WIDE", &table.organization_wide),
         list("STATEFUL", &table.stateful),
         array("STATELESS_WITH", &quote!((&str, &str)), members),
+        list("MUST_BE_EMPTY", &table.must_be_empty),
+        map("DELETION_PROTECTIONS", &table.deletion_protections),
         array("DERIVED_IDENTIFIERS", &quote!((&str, &str)), identifiers),
         array("STAMP_CALLS", &quote!(StampCall), calls),
     ])

@@ -29,6 +29,9 @@ pub(crate) struct Step {
     pub(crate) name: Option<CheckedName>,
     /// Whether the latest Diff carried a resource that no read has found.
     pub(crate) is_missing: bool,
+    /// Between a refresh's Read and its Diff, by id: the inputs with the drift of the stored outputs and of the new read.
+    /// That Diff gets only the new outputs.
+    pub(crate) drift: HashMap<String, [Map; 2]>,
     /// Between a Check and its Diff: whether an input is unknown as a whole.
     check: Option<bool>,
     phase: Phase,
@@ -123,6 +126,15 @@ impl Step {
 
     pub(crate) fn plan(&self) -> Option<Planned> {
         if let Phase::Planned(plan) = &self.phase { Some(Planned::clone(plan)) } else { None }
+    }
+
+    /// Whether this run has shown that the entry `id` is no longer the current one.
+    pub(crate) fn is_replaced(&self, id: &str) -> bool {
+        match &self.phase {
+            Phase::Planned(plan) => plan.id != id,
+            Phase::Written(_) => true,
+            Phase::Unseen | Phase::Seen | Phase::NotCreated => false,
+        }
     }
 
     pub(crate) fn has_failed_unseen(&self) -> bool {

@@ -131,8 +131,7 @@ impl Provider {
         let mut entry = None;
         if reads_entry && let Some(outputs) = &mut read.properties {
             let annotations = imports::take_annotations(kind, outputs, read.inputs.as_mut());
-            let stored = stack.entry(kind, &urn, &request.id, outputs, annotations).await.map_err(failed)?;
-            stack.check_account(entry.insert(stored)).map_err(failed)?;
+            entry = Some(stack.entry(kind, &urn, &request.id, outputs, annotations).await.map_err(failed)?);
         }
         let region = entry.as_ref().map_or(stack.region, stack::Entry::region);
         let clients = self.clients(&configured, region);
@@ -142,7 +141,8 @@ impl Provider {
                 self.lifecycle(resource_type, Some(&configured)).read(read, &clients.cloud).await
             }
             Kind::Extension(extension) => {
-                Box::pin(self.cancelable(extension.read(read, &clients.cloud, &clients.services))).await
+                Box::pin(self.cancelable(extension.read(read, &configured.journal, &clients.cloud, &clients.services)))
+                    .await
             }
             Kind::Custom => custom::read(read),
             Kind::Object => {
@@ -197,8 +197,12 @@ impl Provider {
         let urn = decode::urn(&request.urn)?;
         let (run, configured) = (self.run(), self.configured()?);
         let kind = self.kind(urn.type_token(), "Resource")?;
-        let Sides { olds, old_inputs, news, annotations, force_destroy } =
-            Sides::decode(kind, &request.olds, &request.old_inputs, &request.news)?;
+        // The Update of a skipped dependent must claim its entry, although no Check has inlined the assets in its inputs.
+        let sides = |news| Sides::decode(kind, &request.olds, &request.old_inputs, news);
+        let (Sides { olds, old_inputs, news, annotations, force_destroy }, decoded) = match sides(&request.news) {
+            Ok(sides) => (sides, Ok(())),
+            Err(error) => (sides(&None)?, Err(error)),
+        };
         let failed = |failure| {
             self.failed(failure, kind, &request.old_inputs, &[&request.news, &request.old_inputs, &request.olds])
         };
@@ -207,7 +211,8 @@ impl Provider {
         let stack = configured.stack(&run, &clients);
         let is_toggled = force_destroy.change(&annotations).is_some();
         let entry = stack.entry(kind, &urn, &request.id, &olds, annotations).await.map_err(failed)?;
-        stack.check_account(&entry).map_err(failed)?;
+        stack.claim(&entry, &olds, true);
+        decoded?;
         let update = UpdateRequest {
             id: request.id,
             urn,
@@ -268,6 +273,7 @@ impl Provider {
             configured.journal.settle(&request.urn, &request.id);
             return Ok(());
         }
+        self.warn(&request.urn, stack.deletion_elsewhere(&entry).as_slice()).await;
         let delete = DeleteRequest {
             id: request.id.clone(),
             urn,

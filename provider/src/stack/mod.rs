@@ -72,8 +72,6 @@ pub(crate) struct Entry {
     region: String,
     /// Whether only a read in this call has shown the region.
     pub(crate) has_new_region: bool,
-    /// The resource's account, if the caller's credentials do not reach it.
-    other_account: Option<String>,
 }
 
 impl Entry {
@@ -113,7 +111,7 @@ fn refused(message: String) -> Failure {
 }
 
 impl Stack<'_> {
-    /// Locates a stored resource.
+    /// Locates a stored resource. Fails if it is in another account.
     pub(crate) async fn entry(
         self,
         kind: Kind,
@@ -136,7 +134,6 @@ impl Stack<'_> {
             annotations: Annotations::default(),
             region: self.region.to_owned(),
             has_new_region: false,
-            other_account: None,
         }
     }
 
@@ -166,13 +163,11 @@ impl Stack<'_> {
     ) -> Result<(), Failure> {
         let kind = self.step(&entry.urn, |step| step.diffed(&request.news));
         let has_changes = |result: &DiffResult| !(result.detailed.is_empty() && result.replaces.is_empty());
-        if let Some((owner, caller)) = entry.other_account.as_ref().zip(self.account) {
-            result.warnings_once.push(format!(
-                "existing resources belong to account {owner}, although new ones are created in {caller}; check the credentials"
-            ));
-            return if has_changes(result) || result.record_only { self.check_account(&entry) } else { Ok(()) };
+        self.journal.claims.expect_create(entry.urn.as_str(), &entry.id);
+        self.claim(&entry, &request.olds, kind == DiffKind::Program);
+        if let Kind::Object = entry.kind {
+            object::vouch_for(&self.journal.uploads, &entry.urn, &entry.id, &request.olds, &request.news);
         }
-        self.claim(&entry, request, kind);
         let mut plan = Planned {
             id: entry.id.clone(),
             earlier: std::mem::take(&mut entry.annotations.previous),
@@ -199,28 +194,27 @@ impl Stack<'_> {
             plan.is_elsewhere = true;
         }
         self.check_data_loss(&entry, &request.olds, kind, &plan, result)?;
+        let creates_first = !result.replaces.is_empty() && !result.delete_before_replace;
+        if creates_first && kind == DiffKind::Program {
+            result.warnings.extend(entry.late_rejection(&request.olds));
+        }
         if kind != DiffKind::Refresh && self.is_deployment() {
             plan.may_replace = has_changes(result);
             plan.may_revert = !result.replaces.is_empty();
-            let creates_first = plan.may_revert && !result.delete_before_replace;
             self.remember(&entry, creates_first.then_some(&request.olds), plan);
         }
         Ok(())
     }
 
-    fn claim(self, entry: &Entry, request: &DiffRequest, kind: DiffKind) {
+    /// Claims the entry's identifier. Only the program's Diff and an Update are known to carry the current entry.
+    pub(crate) fn claim(self, entry: &Entry, outputs: &Map, is_current: bool) {
         let claims = &self.journal.claims;
-        claims.expect_create(entry.urn.as_str(), &entry.id);
-        let is_current = kind == DiffKind::Program;
-        _ = match entry.identity(&request.olds) {
+        _ = match entry.identity(outputs) {
             Some((key, token @ Instance::Token(_))) if is_current => claims.add(key, Claim::Current(token)),
             Some((key, time)) if is_current && self.is_deployment() => claims.add(key, Claim::Current(time)),
             Some((key, Instance::Time(Some(time)))) => claims.add(key, Claim::Listed(time)),
             _ => false,
         };
-        if let Kind::Object = entry.kind {
-            object::vouch_for(&self.journal.uploads, &entry.urn, &entry.id, &request.olds, &request.news);
-        }
     }
 
     /// Annotates the result of a Create, and claims its identifier. `previous` are the resources that it replaces.

@@ -34,13 +34,22 @@ impl<'a> Path<'a> {
         self.0.pop();
     }
 
-    /// Formats the path for a message: `/` before a declared property, `.` before a key.
-    pub(super) fn for_message(&self) -> String {
+    /// Formats the path for an error as the Go provider does: `/` before a declared property, `.` before a key.
+    pub(super) fn for_error(&self) -> String {
+        self.joined("/")
+    }
+
+    /// Formats the path for a warning.
+    pub(super) fn for_warning(&self) -> String {
+        self.joined(".")
+    }
+
+    fn joined(&self, before_member: &str) -> String {
         let mut path = String::new();
         for step in &self.0 {
             let separator = match step {
                 _ if path.is_empty() => "",
-                Step::Member(_) => "/",
+                Step::Member(_) => before_member,
                 Step::Key(_) | Step::SecretKey(_) => ".",
                 Step::Index(_) => "",
             };
@@ -54,9 +63,13 @@ impl<'a> Path<'a> {
         path
     }
 
-    /// The path in Pulumi's syntax, without the positions in lists.
+    /// The names and keys, without the positions in lists. It includes secret keys, so it must not be printed.
     pub(super) fn without_indexes(&self) -> String {
-        Self(self.0.iter().copied().filter(|step| !matches!(step, Step::Index(_))).collect()).property()
+        let names = self.0.iter().filter_map(|step| match step {
+            Step::Member(name) | Step::Key(name) | Step::SecretKey(name) => Some(name),
+            Step::Index(_) => None,
+        });
+        format!("{:?}", Vec::from_iter(names))
     }
 
     /// The path in Pulumi's syntax.

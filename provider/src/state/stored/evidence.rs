@@ -35,12 +35,14 @@ impl StoredState {
             return Vec::new();
         }
         let (form, tentative) = self.last_write(live).into_forms();
+        let refreshed = self.drifted(live);
         let versions = Versions {
             old: Some(olds),
             new: Some(news),
             last_read: Some(&self.outputs),
             form: Some(&form),
             tentative: Some(&tentative),
+            refreshed: Some(&refreshed),
             origins: &self.unwritten,
         };
         unlisted::find(self.resource_type, versions, &masks::filled(olds, live, self.object()))
@@ -63,7 +65,7 @@ impl StoredState {
     }
 
     /// The inputs with all the drift in `live`, also that of immutable values.
-    pub(super) fn drifted(&self, live: &Map) -> Map {
+    pub(crate) fn drifted(&self, live: &Map) -> Map {
         let live = self.marked(live.clone());
         self.compare(&self.last_write(&live), &live).inputs
     }
