@@ -110,6 +110,8 @@ def expectation(schema: Schema, path: Steps, live: list[Any], is_removed: bool) 
         return "an entry of a shared list", (CARRIED, WARNED), False
     if not any("items" in rule for rule in schema.at(path)):
         return "an entry in free-form JSON", (DROPPED,), False
+    if semantics.are_attributes(schema, path, live):
+        return "an attribute that AWS has added", (DROPPED,), False
     if is_removed:
         return "an entry of a removed list", (STOPPED,), True
     if semantics.is_unordered(schema, path, live):

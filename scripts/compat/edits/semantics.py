@@ -18,6 +18,7 @@ SHARED_LISTS: dict[tuple[str, str], Json] = {(row["type"], row["path"]): row for
 SETS: set[str] = {name for rule in load("sets.yaml")["rules"] for name in rule["names"]}
 NAMES: dict[str, Json] = load("names.yaml")
 ADJUSTED: dict[str, list[str]] = load("writes.yaml")["adjusted"]
+EXTENDED: dict[str, list[str]] = load("writes.yaml")["extended"]
 
 
 def rows(schema: Schema, section: str, path: Steps) -> list[Json]:
@@ -48,6 +49,12 @@ def is_nested_name(schema: Schema, path: Steps) -> bool:
 def is_adjusted(schema: Schema, path: Steps) -> bool:
     """Whether AWS is known to store another number, boolean or enum member than it was given."""
     return str(path[-1]).lower() in (name.lower() for name in ADJUSTED.get(schema.name, []))
+
+
+def are_attributes(schema: Schema, path: Steps, entries: list[Any]) -> bool:
+    """Whether the list has keys and values, to which AWS adds its own."""
+    is_extended = str(path[0]).lower() in (name.lower() for name in EXTENDED.get(schema.name, []))
+    return is_extended and all(isinstance(entry, dict) and "Key" in entry for entry in entries)
 
 
 def is_unordered(schema: Schema, path: Steps, entries: list[Any]) -> bool:
