@@ -1,7 +1,8 @@
 """Edits every recorded resource of an updatable type, and judges the model that the handler would get.
 
 The model must be valid, have the program's values, and lose only what the rules of an update allow; see edits/oracle.py.
-Further scenarios alter the reads, add tags and list entries in AWS, and change create-only values before a refresh.
+Further scenarios alter the reads, add tags and list entries in AWS, edit under `ignoreChanges`, and change create-only
+values before a refresh.
 provider/compat/updated-models.tsv lists the exceptions. Any other fault fails the check, and so does an unused entry.
 """
 

@@ -612,7 +612,7 @@ class Session:
         )
         return r.id, unstruct(r.properties), unstruct(r.inputs)
 
-    def update(self, tok, id, olds, old_inputs, news, preview=False, name="res", timeout=0):
+    def update(self, tok, id, olds, old_inputs, news, preview=False, name="res", timeout=0, ignore=()):
         r = self.rpc(
             "Update",
             P.UpdateRequest(
@@ -623,6 +623,7 @@ class Session:
                 news=struct(news),
                 preview=preview,
                 timeout=timeout,
+                ignoreChanges=list(ignore),
             ),
             40,
         )

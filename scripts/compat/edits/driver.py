@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 import live_models
 import wire
 
-from .documents import Json, substitute
+from .documents import Json, Steps, get, nodes, substitute
 
 # The origins of the state that an edit starts from.
 ORIGINS = CREATED, CHANGED_OUTSIDE, GO_STATE, IMPORTED = "created", "changed outside", "of the Go provider", "imported"
@@ -44,6 +44,7 @@ class Resource:
         self.token, self.id = recording.token, recording.identifier
         self.checked: dict[str, Json] = {}
         self.secrets: tuple[str, ...] = ()
+        self.ignore_changes: list[str] = []
         self.read_back: Callable[[Json], Json] = lambda model: model
         # Where the provider generates a name, the program gets the recorded one, or else the resource gets the new one.
         inputs, _ = session.check(self.token, self.inputs(recording.declared))
@@ -70,6 +71,16 @@ class Resource:
         """The same resource after a change in AWS."""
         other = copy.copy(self)
         other.live = live
+        return other
+
+    def ignoring(self, path: Steps) -> "Resource":
+        """The same resource with a path of the program in `ignoreChanges`, with `*` for each index."""
+        only: Any = get(self.program, path)
+        for step in reversed(path):
+            only = [only] if isinstance(step, int) else {step: only}
+        *_, (steps, _) = nodes(self.inputs(only))
+        other = copy.copy(self)
+        other.ignore_changes = ["".join("[*]" if isinstance(step, int) else f"[{json.dumps(step)}]" for step in steps)]
         return other
 
     def inputs(self, program: Json) -> Json:
@@ -166,11 +177,12 @@ class Resource:
         self.cloud.script["UpdateResource"] = handler
         self.updated = None
         try:
-            plan = self.session.diff(self.token, self.id, state.outputs, state.inputs, inputs)
+            request = self.token, self.id, state.outputs, state.inputs, inputs
+            plan = self.session.diff(*request, ignore=self.ignore_changes)
             if wire.replaced(plan):
                 return Outcome(self.live, "the plan is a replacement")
             if not wire.nothing(plan):
-                self.updated = State(inputs, self.session.update(self.token, self.id, state.outputs, state.inputs, inputs))
+                self.updated = State(inputs, self.session.update(*request, ignore=self.ignore_changes))
         except wire.Failure as failure:
             return Outcome(self.live, self.cloud.patch_error or failure.text, patch=patch)
         return Outcome(model, warnings=self.warnings(), patch=patch)

@@ -5,7 +5,7 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from typing import Any
 
-from . import added_entries, altered_reads
+from . import added_entries, altered_reads, ignored_values
 from .documents import Json, differences, get, put
 from .driver import (
     CHANGED_OUTSIDE,
@@ -38,6 +38,7 @@ def trials(resource: Resource, schema: Schema, origins: Sequence[str] = ORIGINS)
     return [
         *results,
         *added_entries.trials(resource, schema, programs),
+        *ignored_values.trials(resource, schema, programs),
         *altered_reads.trials(resource, schema, programs, origins),
     ]
 
