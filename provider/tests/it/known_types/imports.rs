@@ -53,11 +53,11 @@ async fn an_import_omits_placeholders() {
 }
 
 #[tokio::test]
-async fn a_nested_property_that_the_existing_resource_lacks_is_only_a_warning() {
+async fn a_nested_property_that_the_existing_resource_lacks_is_not_reported() {
     let stack = Stack::imported("s3:Bucket", &json!({ "MetricsConfigurations": [{ "Prefix": "p" }] })).await;
     let program = json_of(stack.inputs());
     let checked = stack.check(&program);
-    assert_eq!((checked.failures.len(), checked.warnings.len()), (0, 1));
+    assert_eq!((checked.failures.len(), checked.warnings.len()), (0, 0));
     assert_eq!(Stack::new("s3:Bucket", Map::new()).check(&program).failures.len(), 1);
 }
 
