@@ -1,6 +1,5 @@
 //! Test doubles and sample data that the tests share.
 
-#[cfg(feature = "embedded")]
 pub mod engine;
 pub mod fake_cloud;
 pub mod handler;

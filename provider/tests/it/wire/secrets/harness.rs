@@ -8,19 +8,17 @@ use std::sync::{Arc, Mutex};
 use metadata::view::Resource;
 use protocol::codec::{DecodeOptions, decode};
 use protocol::engine::EngineClient;
-use protocol::plugin::{listen, serve};
-use protocol::pulumirpc as pb;
-use protocol::pulumirpc::engine_server::{Engine, EngineServer};
 use protocol::pulumirpc::resource_provider_server::ResourceProvider as _;
 use provider::model::convert::to_cfn;
 use provider::model::place::Object;
 use provider::rpc::{Catalog, Knowledge, Provider};
 use serde_json::{Value as Json, json};
 use tokio_util::sync::CancellationToken;
-use tonic::{Request, Response, Status};
+use tonic::{Response, Status};
 use value::{Map, Value};
 
 use super::values::{collect_plaintext, find, quoted, schema};
+use crate::support::engine::RecordingEngine;
 use crate::wire::server::{Reply, Server};
 use crate::wire::service::configure;
 
@@ -76,44 +74,6 @@ impl Script {
 
 /// Operations never end, and cannot be stopped.
 pub(super) const CANCELED: u64 = 5;
-
-/// An engine that records log messages.
-#[derive(Clone, Default)]
-struct RecordingEngine(Arc<Mutex<String>>);
-
-#[tonic::async_trait]
-impl Engine for RecordingEngine {
-    async fn log(&self, request: Request<pb::LogRequest>) -> Result<Response<()>, Status> {
-        let message = request.into_inner().message;
-        self.0.lock().unwrap().push_str(&format!("{message}\n"));
-        Ok(Response::new(()))
-    }
-
-    async fn get_root_resource(
-        &self,
-        _: Request<pb::GetRootResourceRequest>,
-    ) -> Result<Response<pb::GetRootResourceResponse>, Status> {
-        Err(Status::unimplemented(""))
-    }
-
-    async fn set_root_resource(
-        &self,
-        _: Request<pb::SetRootResourceRequest>,
-    ) -> Result<Response<pb::SetRootResourceResponse>, Status> {
-        Err(Status::unimplemented(""))
-    }
-
-    async fn start_debugging(&self, _: Request<pb::StartDebuggingRequest>) -> Result<Response<()>, Status> {
-        Err(Status::unimplemented(""))
-    }
-
-    async fn require_pulumi_version(
-        &self,
-        _: Request<pb::RequirePulumiVersionRequest>,
-    ) -> Result<Response<pb::RequirePulumiVersionResponse>, Status> {
-        Err(Status::unimplemented(""))
-    }
-}
 
 /// Captured stderr.
 #[derive(Clone, Default)]
@@ -182,7 +142,6 @@ pub(super) struct Harness {
     /// The plaintext of all responses so far.
     pub(super) responses: String,
     pub(super) server: Server,
-    _engine: CancellationToken,
     _log: tracing::subscriber::DefaultGuard,
 }
 
@@ -195,15 +154,13 @@ impl Harness {
         let script: Arc<Mutex<Script>> = Arc::default();
         let shared = Arc::clone(&script);
         let server = Server::start(move |target, _| shared.lock().unwrap().response(target)).await;
-        let (engine, stop) = (RecordingEngine::default(), CancellationToken::new());
-        let listener = listen::bind(None).await.unwrap();
-        let client = EngineClient::attached(&listener.local_addr().unwrap().to_string());
-        tokio::spawn(serve(listener, EngineServer::new(engine.clone()), stop.clone()));
+        let engine = RecordingEngine::default();
+        let client = EngineClient::attached(&engine.listen().await);
         let catalog = Catalog { resource: find, package_schema: b"" };
         let provider = Provider::new(catalog, client, &CancellationToken::new(), variable);
         let provider = provider.with_knowledge(Knowledge { schema, ..Knowledge::NONE });
         provider.configure(configure(&server.url, json!({}))).await.unwrap();
-        Self { provider, script, engine, lines, folder, responses: String::new(), server, _engine: stop, _log: log }
+        Self { provider, script, engine, lines, folder, responses: String::new(), server, _log: log }
     }
 
     /// Scripts the cloud to return the first value, or the last after an update, and to quote the secrets of all.
@@ -249,7 +206,7 @@ impl Harness {
     pub(super) fn captured(&self) -> BTreeMap<String, String> {
         let mut captured = files(self.folder.path());
         captured.insert("stderr".to_owned(), self.lines.text());
-        captured.insert("engine".to_owned(), self.engine.0.lock().unwrap().clone());
+        captured.insert("engine".to_owned(), self.engine.take().into_iter().map(|log| log.message + "\n").collect());
         captured.insert("answers".to_owned(), self.responses.clone());
         captured
     }
