@@ -13,7 +13,9 @@ use tokio::time::Instant;
 use super::Operation;
 use super::api::Mutation;
 use super::classify::ErrorClass;
-use super::message_patterns::{DENIALS, INVALID_MODEL, NOT_SEEN_YET, STILL_IN_USE, STILL_TAKEN, contains_any};
+use super::message_patterns::{
+    DELETION_PROTECTED, DENIALS, INVALID_MODEL, NOT_SEEN_YET, STILL_IN_USE, STILL_TAKEN, contains_any,
+};
 use super::retry::{PROPAGATION_WINDOW, Retry, SHORT_WINDOW};
 
 /// How long before a call a change counts as recent.
@@ -94,7 +96,7 @@ impl Neighbors {
 impl Changes {
     /// For a resource that a deleted or changed one still seems to use.
     fn delete_window(&self, failed: FailedRequest<'_>, class: ErrorClass) -> Option<Duration> {
-        if class == ErrorClass::NotFound {
+        if class == ErrorClass::NotFound || contains_any(failed.message, DELETION_PROTECTED) {
             return None;
         }
         if failed.mentions(&self.deleted, failed.message) {

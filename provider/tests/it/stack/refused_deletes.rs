@@ -2,7 +2,10 @@
 
 use serde_json::json;
 
-use super::driver::{Fault, Stack, bucket, database, resource, role, table};
+use super::driver::{Fault, Resource, Stack, bucket, database, resource, role, table};
+
+/// Returns a resource with this name.
+type Named<'a> = &'a dyn Fn(&str) -> Resource;
 
 const ANNOUNCED: &str = "AWS will refuse to delete";
 const RETURN: &str = "to return to it, revert the program and set the resource option `import: first` for one run";
@@ -13,7 +16,7 @@ fn preview_announces_the_protection_that_the_state_shows() {
     let attributes =
         |value| json!([{"key": "other", "value": "true"}, {"key": "deletion_protection.enabled", "value": value}]);
     let balancer = |name: &str| resource("elasticloadbalancingv2:LoadBalancer", json!({"name": name}));
-    let cases: [(&dyn Fn(&str) -> _, _, _, _); 3] = [
+    let cases: [(Named, _, _, _); 3] = [
         (&database, "deletionProtection", json!(true), json!(false)),
         (&table, "deletionProtectionEnabled", json!({"$secret": true}), json!(false)),
         (&balancer, "loadBalancerAttributes", attributes("true"), attributes("false")),
@@ -31,7 +34,7 @@ fn preview_announces_the_protection_that_the_state_shows() {
 fn preview_announces_contents_unless_the_delete_removes_them() {
     let bucket = |name: &str| bucket(name);
     let repository = |name: &str| resource("ecr:Repository", json!({"repositoryName": name}));
-    let cases: [(&dyn Fn(&str) -> _, _); 2] = [(&bucket, "forceDestroy"), (&repository, "emptyOnDelete")];
+    let cases: [(Named, _); 2] = [(&bucket, "forceDestroy"), (&repository, "emptyOnDelete")];
     for (named, input) in cases {
         let mut stack = Stack::deployed(&named("first"));
         let renamed = named("second").with(input, json!(true));
@@ -54,7 +57,7 @@ fn replacement_that_deletes_first_moves_nothing_before_the_refusal() {
 #[test]
 fn error_of_a_replaced_entry_names_no_edit_of_that_entry() {
     let vault = |name: &str| resource("backup:BackupVault", json!({"backupVaultName": name}));
-    let cases: [(&dyn Fn(&str) -> _, _, _); 3] = [
+    let cases: [(Named, _, _); 3] = [
         (&database, PROTECTED, ["turn off its deletion protection in the service, then retry", RETURN]),
         (
             &vault,
@@ -71,4 +74,14 @@ fn error_of_a_replaced_entry_names_no_edit_of_that_entry() {
             stack.up(&named("second")).fails_with(&steps).never_mentions("state delete").never_mentions("deletedWith");
         }
     }
+}
+
+#[test]
+fn protection_is_not_retried_like_a_dependent_that_has_just_moved() {
+    let user = |id: &str| role("user").named("user").with("description", json!(id));
+    let mut stack = Stack::new();
+    stack.run().register(&table("first")).register(&user("first")).finish().succeeds();
+    stack.cloud.fail_next("delete", Fault::Rejected("first cannot be deleted while DeletionProtection is true"));
+    let outcome = stack.run().register(&table("second")).register(&user("second")).finish();
+    outcome.fails_with(&[RETURN]).writes(&["create second", "update user", "delete first"]);
 }
