@@ -20,8 +20,11 @@ TEST = RUST_TEST_THREADS=$(RUST_TEST_THREADS) GOGC=400 PYTHONDONTWRITEBYTECODE= 
 SLOW := slow::
 # Both tiers select the same targets, so that they share one build. The test filters follow.
 TIER = $(if $(FACTS),FACTS="$(abspath $(FACTS))" )$(TEST) --workspace --no-fail-fast \
-	$(if $(TIMES),--config 'target."cfg(all())".runner="$(CURDIR)/scripts/timed-test.sh"') -- $(if $(FACTS),--include-ignored)
+	$(if $(filter 1,$(TIMES)),--config 'target."cfg(all())".runner="$(CURDIR)/scripts/timed-test.sh"') -- $(if $(FACTS),--include-ignored)
 CARGO_ONLY := --workspace --no-fail-fast --lib --bin pulumi-gen-aws-native --bin cloudcontrol-emulator --test it --test depth
+# Fails if ONLY is set and matches none of the tests that the given arguments of Cargo select.
+require_match = $(if $(ONLY),tests=$$($(TEST) $(QUIET) $(1) --list $(ONLY)) && { grep -q ': test$$' <<<"$$tests" || \
+	{ echo "$@: none of its tests has '$(ONLY)' in its name; see Tiers in docs/dev/testing.md" >&2; exit 1; }; },:)
 # Runs each stack's commands in one process of the engine, unless TEST_ENGINE is `cli`.
 SESSION = TEST_ENGINE=$(or $(TEST_ENGINE),session)
 # For programs that run only briefly, so that optimizing them takes longer than it saves.
@@ -142,23 +145,24 @@ tools: ## Do the same for the CLI and the reference YAML host
 .PHONY: check
 check: generate ## Run the unit and in-process tests, which need only Cargo [ONLY=NAME]
 	@$(BUILD) --example tiny_plugin
-ifdef ONLY
-	@tests=$$($(TEST) $(QUIET) $(CARGO_ONLY) -- --list $(ONLY)) && { grep -q ': test$$' <<<"$$tests" || \
-		{ echo "check: no unit or in-process test has '$(ONLY)' in its name; for the others, see docs/dev/testing.md" >&2; exit 1; }; }
-endif
+	@$(call require_match,$(CARGO_ONLY) --)
 	$(TEST) $(QUIET) $(CARGO_ONLY) -- $(or $(ONLY),--skip $(SLOW))
 
 .PHONY: test
-test: pulumi generate $(GRPC_PYTHON) ## Run those and the main end-to-end tests [FACTS=DIR adds the tests of recordings] [TIMES=1]
-	$(TIER) --skip $(SLOW)
+test: pulumi generate $(GRPC_PYTHON) ## Run those and the main end-to-end tests [FACTS=DIR adds the tests of recordings] [ONLY=NAME] [TIMES=1]
+	@$(call require_match,--workspace -- --skip $(SLOW))
+	$(TIER) --skip $(SLOW) $(ONLY)
+ifndef ONLY
 	$(TEST) $(TYPED)
 	$(TARGET)/replay/bin/python -B -m unittest discover --quiet -s scripts/compat
+endif
 	@test -n "$(FACTS)" || echo "skipped: the tests against recordings of the Go provider need FACTS=DIR, see docs/dev/testing.md"
 
 .PHONY: test-slow
-test-slow: pulumi generate $(GRPC_PYTHON) $(SAM_PYTHON) $(SDK_PYTHON) ## Run the other tests: sweeps, and most with the Pulumi engine [FACTS=DIR] [TEST_ENGINE=cli] [TIMES=1]
+test-slow: pulumi generate $(GRPC_PYTHON) $(SAM_PYTHON) $(SDK_PYTHON) ## Run the other tests: sweeps, and most with the Pulumi engine [FACTS=DIR] [ONLY=NAME] [TEST_ENGINE=cli] [TIMES=1]
 	@scripts/tools.sh gen-sdk pulumi-session
-	$(SESSION) $(TIER) $(SLOW)
+	@$(call require_match,--workspace --)
+	$(SESSION) $(TIER) $(or $(ONLY),$(SLOW))
 
 .PHONY: lint
 lint: generate ## Check formatting and run the linters

@@ -59,6 +59,11 @@ fn changed_paths_add_their_turns() {
     assert_eq!(selected("yaml/src/lib.rs", "yaml"), "yaml");
     assert_eq!(selected("converter/src/lib.rs", "go"), "go templates discovery");
     assert_eq!(selected("README.md", ""), "python");
+
+    let checkout = checkout("README.md");
+    fs::create_dir(checkout.path().join("lowering")).unwrap();
+    fs::write(checkout.path().join("lowering/untracked.rs"), "").unwrap();
+    assert_eq!(turns(&checkout, 0, &[("BASE", "HEAD")]).unwrap(), "python parity");
 }
 
 #[test]
@@ -77,6 +82,7 @@ fn bad_settings_are_rejected() {
     let checkout = checkout("README.md");
     let error = |variable| turns(&checkout, 0, &[variable]).unwrap_err();
     assert!(error(("TURN", "go,jawa")).contains("unknown TURN 'jawa'"));
+    assert!(error(("TURN", " ")).contains("unknown TURN ''"));
     assert!(error(("FULL", "yes")).contains("expected 1 or 0"));
     assert!(error(("BASE", "nowhere")).contains("BASE 'nowhere'"));
 }
