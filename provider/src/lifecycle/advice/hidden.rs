@@ -56,7 +56,8 @@ fn masked(resource_type: ResourceType, state: &StoredState, olds: &Map, news: &M
 pub(in crate::lifecycle) fn blocking(lists: &[Entries], urn: &Urn) -> String {
     format!(
         "updating resource: nothing was changed, because the update would remove entries that were added outside the \
-         program and that the plan did not show, {}; add those that must stay to the program, then run {}",
+         program and that the plan did not show, {}; add those that must stay to the program, then run {}; its \
+         plan also reverts the resource's other manual changes, so if every entry stays, omit `--refresh`",
         lists.iter().map(describe).collect::<Vec<_>>().join(" and "),
         refresh_command(urn)
     )

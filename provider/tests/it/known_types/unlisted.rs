@@ -104,6 +104,7 @@ async fn stopped_then_refreshed(deployment: &mut Deployment, program: &Json, nam
     let Err(Failure::Refused { message, .. }) = deployment.update(program).await else { panic!("{program}") };
     let step = "add those that must stay to the program, then run `pulumi up --refresh --target ";
     assert!(message.contains(&format!("in {named}; {step}")) && message.contains(urn("thing").as_str()), "{message}");
+    assert!(message.ends_with("so if every entry stays, omit `--refresh`"), "{message}");
     assert_eq!(deployment.cloud.patches().len(), sent);
     deployment.refresh().await;
     deployment.update(program).await.unwrap()
