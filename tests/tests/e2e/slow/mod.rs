@@ -1,9 +1,7 @@
 //! The slow tier, which `make test-slow` runs: sweeps, and most tests that need the Pulumi engine or Python.
 
 mod chaos;
-mod clients;
 mod composite_ids;
-mod credential_outputs;
 mod default_tags;
 mod generated_model;
 mod hand_written_in_engine;
@@ -12,8 +10,6 @@ mod matrix;
 pub(crate) mod ministack;
 mod options;
 mod printed_code;
-mod published_sdk;
-mod resource_examples;
 mod rule_warnings;
 mod secrets;
 mod shared_lists;

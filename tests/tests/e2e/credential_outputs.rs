@@ -32,33 +32,6 @@ fn store_in_clear(sandbox: &Sandbox, client_secret: &str, is_go: bool) {
     sandbox.succeed(&["stack", "import", "--file", file.to_str().unwrap()]).unwrap();
 }
 
-#[test]
-fn client_secret_is_encrypted_and_old_state_shows_no_diff() {
-    let cloud = Cloud::start().unwrap();
-    let sandbox = Sandbox::of_text(PROGRAM, cloud.url()).unwrap();
-    let output = sandbox.succeed(&["up", "--yes", "--skip-preview", "--diff"]).unwrap().all();
-    let (id, model) = cloud.resources(CLIENT).unwrap().remove(0);
-    let client_secret = model["ClientSecret"].as_str().unwrap();
-    let is_in_clear = || sandbox.export().unwrap().to_string().contains(client_secret);
-    assert!(!output.contains(client_secret) && !is_in_clear(), "{output}");
-    let client = sandbox.state().unwrap().into_iter().find(|resource| resource["id"] == id.as_str()).unwrap();
-    assert_eq!(client["outputs"]["clientId"], model["ClientId"]);
-
-    for is_go in [false, true] {
-        store_in_clear(&sandbox, client_secret, is_go);
-        sandbox.succeed(&["up", "--yes", "--skip-preview", "--expect-no-changes"]).unwrap();
-        assert!(is_in_clear());
-        let refresh = sandbox.succeed(&["refresh", "--yes", "--skip-preview", "--expect-no-changes"]).unwrap().all();
-        assert!(!refresh.contains(client_secret) && !is_in_clear(), "{refresh}");
-        assert_eq!(sandbox.preview().unwrap().steps, []);
-    }
-
-    store_in_clear(&sandbox, client_secret, true);
-    sandbox.edit("authSessionValidity: 3", "authSessionValidity: 5").unwrap();
-    sandbox.up().unwrap();
-    assert!(!is_in_clear());
-}
-
 /// Whether the canary is in `json`, and nowhere outside a secret.
 fn is_marked(json: &Json) -> bool {
     fn is_exposed(json: &Json) -> bool {
@@ -148,4 +121,36 @@ async fn state_in_clear_stays_out_of_the_log_and_of_a_preview() {
     assert_eq!(key.preview_update(&old, &edited).await["value"], secret(CANARY));
     let text = std::fs::read_to_string(&log).unwrap();
     assert!(text.contains("\"Diff\"") && !text.contains(CANARY), "{text}");
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn client_secret_is_encrypted_and_old_state_shows_no_diff() {
+        let cloud = Cloud::start().unwrap();
+        let sandbox = Sandbox::of_text(PROGRAM, cloud.url()).unwrap();
+        let output = sandbox.succeed(&["up", "--yes", "--skip-preview", "--diff"]).unwrap().all();
+        let (id, model) = cloud.resources(CLIENT).unwrap().remove(0);
+        let client_secret = model["ClientSecret"].as_str().unwrap();
+        let is_in_clear = || sandbox.export().unwrap().to_string().contains(client_secret);
+        assert!(!output.contains(client_secret) && !is_in_clear(), "{output}");
+        let client = sandbox.state().unwrap().into_iter().find(|resource| resource["id"] == id.as_str()).unwrap();
+        assert_eq!(client["outputs"]["clientId"], model["ClientId"]);
+
+        for is_go in [false, true] {
+            store_in_clear(&sandbox, client_secret, is_go);
+            sandbox.succeed(&["up", "--yes", "--skip-preview", "--expect-no-changes"]).unwrap();
+            assert!(is_in_clear());
+            let refresh =
+                sandbox.succeed(&["refresh", "--yes", "--skip-preview", "--expect-no-changes"]).unwrap().all();
+            assert!(!refresh.contains(client_secret) && !is_in_clear(), "{refresh}");
+            assert_eq!(sandbox.preview().unwrap().steps, []);
+        }
+
+        store_in_clear(&sandbox, client_secret, true);
+        sandbox.edit("authSessionValidity: 3", "authSessionValidity: 5").unwrap();
+        sandbox.up().unwrap();
+        assert!(!is_in_clear());
+    }
 }

@@ -198,14 +198,18 @@ async fn rust_sdk_paginators_return_each_item_once() {
     assert_eq!(seen, identifiers, "newest first, without the delete");
 }
 
-#[test]
-fn boto3_the_aws_cli_and_the_documented_examples_work() {
-    let emulator = built("cloudcontrol-emulator").unwrap();
-    let output = Command::new(repository().join("scripts/python-clients.sh")).arg(&emulator).output().unwrap();
-    let stdout = String::from_utf8_lossy(&output.stdout);
-    assert!(output.status.success(), "{stdout}\n{}", String::from_utf8_lossy(&output.stderr));
-    // Cargo hides `eprintln!` in a passing test.
-    if stdout.starts_with("python-clients: skipped") {
-        std::io::stderr().write_all(&output.stdout).unwrap();
+mod slow {
+    use super::*;
+
+    #[test]
+    fn boto3_the_aws_cli_and_the_documented_examples_work() {
+        let emulator = built("cloudcontrol-emulator").unwrap();
+        let output = Command::new(repository().join("scripts/python-clients.sh")).arg(&emulator).output().unwrap();
+        let stdout = String::from_utf8_lossy(&output.stdout);
+        assert!(output.status.success(), "{stdout}\n{}", String::from_utf8_lossy(&output.stderr));
+        // Cargo hides `eprintln!` in a passing test.
+        if stdout.starts_with("python-clients: skipped") {
+            std::io::stderr().write_all(&output.stdout).unwrap();
+        }
     }
 }

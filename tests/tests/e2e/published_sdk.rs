@@ -139,32 +139,6 @@ fn existing(id: &str) -> Recorded {
     Recorded { id: id.to_owned(), inputs: json!({}), state: json!({"__inputs": {}}) }
 }
 
-/// `make check-published` ensures that the generated resources include all published ones.
-#[tokio::test]
-async fn every_resource_is_read_and_deleted() {
-    let (sender, calls) = mpsc::channel();
-    let endpoint = Endpoint::scripted(move |head, body| {
-        let request: Json = serde_json::from_str(body).unwrap();
-        let id = &request["Identifier"];
-        let (operation, response) = if head.contains(".DeleteResource") {
-            ("delete", json!({"ProgressEvent": {"Identifier": id, "RequestToken": "r", "OperationStatus": "SUCCESS"}}))
-        } else {
-            ("read", json!({"ResourceDescription": {"Identifier": id, "Properties": "{}"}}))
-        };
-        sender.send((operation, request["TypeName"].clone())).unwrap();
-        Reply::Says(200, JSON, response.to_string())
-    });
-    let provider = Provider::start_with(endpoint.unwrap().url(), json!({"verifyDeletes": false}), &[]).await;
-    for metadata in generated::resources() {
-        let resource = provider.resource(metadata.token().trim_start_matches("aws-native:"));
-        let old = existing(&vec!["id"; metadata.primary_identifier().len()].join("|"));
-        assert_eq!(resource.refresh(&old).await.unwrap().id, old.id, "{}", metadata.token());
-        resource.delete(&old).await.unwrap();
-        let expected = ["read", "delete"].map(|operation| (operation, json!(metadata.cfn_type())));
-        assert_eq!(calls.try_iter().collect::<Vec<_>>(), expected);
-    }
-}
-
 #[tokio::test]
 async fn type_unknown_to_aws_suggests_state_delete() {
     for code in ["TypeNotFoundException", "UnsupportedActionException"] {
@@ -200,6 +174,39 @@ async fn request_parameters_need_distinct_map_keys() {
             created.unwrap();
         } else {
             assert_error(created, "a distinct mapKey in every element");
+        }
+    }
+}
+
+mod slow {
+    use super::*;
+
+    /// `make check-published` ensures that the generated resources include all published ones.
+    #[tokio::test]
+    async fn every_resource_is_read_and_deleted() {
+        let (sender, calls) = mpsc::channel();
+        let endpoint = Endpoint::scripted(move |head, body| {
+            let request: Json = serde_json::from_str(body).unwrap();
+            let id = &request["Identifier"];
+            let (operation, response) = if head.contains(".DeleteResource") {
+                (
+                    "delete",
+                    json!({"ProgressEvent": {"Identifier": id, "RequestToken": "r", "OperationStatus": "SUCCESS"}}),
+                )
+            } else {
+                ("read", json!({"ResourceDescription": {"Identifier": id, "Properties": "{}"}}))
+            };
+            sender.send((operation, request["TypeName"].clone())).unwrap();
+            Reply::Says(200, JSON, response.to_string())
+        });
+        let provider = Provider::start_with(endpoint.unwrap().url(), json!({"verifyDeletes": false}), &[]).await;
+        for metadata in generated::resources() {
+            let resource = provider.resource(metadata.token().trim_start_matches("aws-native:"));
+            let old = existing(&vec!["id"; metadata.primary_identifier().len()].join("|"));
+            assert_eq!(resource.refresh(&old).await.unwrap().id, old.id, "{}", metadata.token());
+            resource.delete(&old).await.unwrap();
+            let expected = ["read", "delete"].map(|operation| (operation, json!(metadata.cfn_type())));
+            assert_eq!(calls.try_iter().collect::<Vec<_>>(), expected);
         }
     }
 }

@@ -155,36 +155,6 @@ fn package_schema_has_exactly_the_tested_programs() {
     assert_eq!(published.into_keys().collect::<Vec<_>>(), [""; 0]);
 }
 
-/// One stack has all programs, because starting the engine takes longer than deploying one.
-#[test]
-fn examples_deploy_and_accept_their_edits_without_warnings() {
-    let mut examples = examples();
-    let cloud = Cloud::start().unwrap();
-    let mut sandbox = Sandbox::of_text(&merge(&examples).to_string(), cloud.url()).unwrap();
-    for project in examples.iter().filter_map(|example| example.project.as_ref()) {
-        let mut copy = Command::new("cp");
-        copy.arg("-R").arg(repository().join(project).join(".")).arg(sandbox.program());
-        assert!(copy.status().unwrap().success());
-    }
-    // Enables `--event-log`.
-    sandbox.set_env("PULUMI_DEBUG_COMMANDS", "true");
-    deploy(&examples, &sandbox);
-    assert_eq!(sandbox.state().unwrap().len(), merge(&examples)["resources"].as_object().unwrap().len());
-    assert_settled(&sandbox);
-
-    let mut expected = BTreeMap::new();
-    for example in &mut examples {
-        assert!(!example.steps.is_empty(), "{}: the edits must update or replace a resource", example.name);
-        example.edit(&sandbox);
-        expected.extend(example.steps.iter().map(|(name, step)| (format!("{}-{name}", example.name), step.clone())));
-    }
-    cloud.clear_log().unwrap();
-    assert_eq!(deploy(&examples, &sandbox), expected);
-    assert_rest_api_was_published(&cloud);
-    assert_settled(&sandbox);
-    assert_destroys(&sandbox, &cloud);
-}
-
 /// Only the edit of `rest-api` changes resources of these types.
 fn assert_rest_api_was_published(cloud: &Cloud) {
     let calls = cloud.mutations().unwrap().into_iter().filter_map(|call| {
@@ -224,5 +194,40 @@ fn assert_safe(example: &str, name: &str, value: &Json) {
             assert!(!name.to_lowercase().ends_with("password"), "{example}: {name} is in the program");
         }
         Json::Null | Json::Bool(_) | Json::Number(_) => {}
+    }
+}
+
+mod slow {
+    use super::*;
+
+    /// One stack has all programs, because starting the engine takes longer than deploying one.
+    #[test]
+    fn examples_deploy_and_accept_their_edits_without_warnings() {
+        let mut examples = examples();
+        let cloud = Cloud::start().unwrap();
+        let mut sandbox = Sandbox::of_text(&merge(&examples).to_string(), cloud.url()).unwrap();
+        for project in examples.iter().filter_map(|example| example.project.as_ref()) {
+            let mut copy = Command::new("cp");
+            copy.arg("-R").arg(repository().join(project).join(".")).arg(sandbox.program());
+            assert!(copy.status().unwrap().success());
+        }
+        // Enables `--event-log`.
+        sandbox.set_env("PULUMI_DEBUG_COMMANDS", "true");
+        deploy(&examples, &sandbox);
+        assert_eq!(sandbox.state().unwrap().len(), merge(&examples)["resources"].as_object().unwrap().len());
+        assert_settled(&sandbox);
+
+        let mut expected = BTreeMap::new();
+        for example in &mut examples {
+            assert!(!example.steps.is_empty(), "{}: the edits must update or replace a resource", example.name);
+            example.edit(&sandbox);
+            expected
+                .extend(example.steps.iter().map(|(name, step)| (format!("{}-{name}", example.name), step.clone())));
+        }
+        cloud.clear_log().unwrap();
+        assert_eq!(deploy(&examples, &sandbox), expected);
+        assert_rest_api_was_published(&cloud);
+        assert_settled(&sandbox);
+        assert_destroys(&sandbox, &cloud);
     }
 }
