@@ -18,7 +18,7 @@ fn object(value: &Value) -> impl Iterator<Item = (&String, &Value)> {
 }
 
 #[test]
-fn docs_every_property_has_text_without_typographic_quotes() {
+fn docs_every_property_has_text_without_curly_quotes() {
     let package = package();
     let tokens: Vec<&str> = resources().map(|resource| resource.token()).collect();
     let mut descriptions: Vec<(String, &str)> = Vec::new();

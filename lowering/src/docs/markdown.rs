@@ -129,7 +129,7 @@ mod tests {
     }
 
     #[test]
-    fn docs_have_no_typographic_quotes() {
+    fn docs_have_no_curly_quotes() {
         check("\u{201c}Not Before\" don\u{2019}t", "\"Not Before\" don't");
         check("If you do\u{2028} not", "If you do\n\nnot");
         check("Route\u{a0}53\u{200b}", "Route 53");

@@ -49,7 +49,7 @@ fn short_spellings_resolve_to_canonical_tokens() {
 }
 
 #[test]
-fn suggestions_cover_typos_and_wrong_modules() {
+fn suggestions_cover_misspellings_and_wrong_modules() {
     let resources = package().resources;
     assert_eq!(resources.suggest("aws:s3:Bukcet"), Some("aws:s3:Bucket"));
     assert_eq!(resources.suggest("aws:storage:Bucket"), Some("aws:s3/bucket:Bucket"));

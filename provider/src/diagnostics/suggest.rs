@@ -22,7 +22,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn typos_get_suggestions() {
+    fn misspellings_get_suggestions() {
         check("BucketName", Some("bucketName"));
         check("bucket_name", Some("bucketName"));
         check("bucketNme", Some("bucketName"));
