@@ -13,6 +13,7 @@
 //! | `pcl` | the syntax tree of PCL, and its printer |
 //! | `translate` | a template and its nested stacks to a project |
 //! | `load` | template files, local nested stacks and the SAM translator |
+//! | `pulumi_cli` | calls to the Pulumi CLI |
 //! | `adopt` | running stacks: their templates, the resources to import, and the release from CloudFormation |
 //! | `discover` | the resources of a region: their search, their owners, their program and their imports |
 //! | `conversion` | the arguments of a conversion, its thread and its output |
@@ -31,6 +32,7 @@ mod document;
 mod load;
 mod pcl;
 mod physical_id;
+mod pulumi_cli;
 mod rpc;
 mod secrets;
 mod template;
