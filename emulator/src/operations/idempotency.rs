@@ -8,7 +8,7 @@ use super::Call;
 use crate::api::error::{ApiError, Code};
 use crate::api::members::Members;
 use crate::codec::json;
-use crate::engine::lifecycle::event::event;
+use crate::engine::lifecycle::event::submission_event;
 use crate::engine::store::{ClientToken, Operation, Token, Txn};
 use crate::entropy::{Digest, digest};
 
@@ -54,7 +54,7 @@ impl IdempotencyKey {
         }
         let Some(request) = txn.request_at(known.request) else { return Ok(None) };
         call.trace.mark_retry();
-        Ok(Some(json!({"ProgressEvent": event(request, txn.now(), &call.core.options.switches)})))
+        Ok(Some(json!({"ProgressEvent": submission_event(request, txn.now(), &call.core.options.switches)})))
     }
 
     /// Associates the token with an accepted request.

@@ -8,7 +8,7 @@ use crate::api::error::{ApiError, Code};
 use crate::api::scope::Scope;
 use crate::codec::json;
 use crate::engine::injection;
-use crate::engine::lifecycle::event::event;
+use crate::engine::lifecycle::event::submission_event;
 use crate::engine::lifecycle::plan::{Submission, apply_timeout, plan};
 use crate::engine::lifecycle::{latency, queue};
 use crate::engine::persist::MAX_BACKLOG;
@@ -102,7 +102,7 @@ pub(super) fn submit(
         sequence: 0,
         version: 0,
     };
-    let first = event(&request, txn.now(), &core.options.switches);
+    let first = submission_event(&request, txn.now(), &core.options.switches);
     txn.accept(request)?;
     txn.count_occurrence(submission.digest);
     idempotency_key.store(call, &mut txn, token);

@@ -211,12 +211,13 @@ fn operations_take_time_and_lock_their_resource() {
         .json()["ProgressEvent"]
         .clone();
     assert_eq!((&first["OperationStatus"], &first["EventTime"]), (&json!("IN_PROGRESS"), &json!(1_700_000_000.0)));
-    assert!(first["RetryAfter"].as_f64().unwrap() > 1_700_000_000.0);
     let poll = || {
         client.call("GetResourceRequestStatus", &json!({"RequestToken": first["RequestToken"]})).json()["ProgressEvent"]
             .clone()
     };
-    assert_eq!(poll()["OperationStatus"], "IN_PROGRESS");
+    let running = poll();
+    assert_eq!(running["OperationStatus"], "IN_PROGRESS");
+    assert!(running["RetryAfter"].as_f64().unwrap() > 1_700_000_000.0);
     let busy = client.rejected("DeleteResource", &json!({"TypeName": BUCKET, "Identifier": "first"}));
     assert!(busy.starts_with("ConcurrentOperationException"), "{busy}");
     clock.advance(Duration::from_secs(10));

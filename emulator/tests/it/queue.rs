@@ -38,7 +38,7 @@ fn requests_over_the_limit_wait_for_a_worker() {
     let events: Vec<Value> = ["a", "b", "c", "d"].map(begin).to_vec();
     let first: Vec<&str> = events.iter().map(status).collect();
     assert_eq!(first, ["IN_PROGRESS", "IN_PROGRESS", "PENDING", "PENDING"]);
-    assert_eq!(events[2]["RetryAfter"], json!(START + 2.0), "a waiting request says when to ask again");
+    assert_eq!(client.poll(&events[2])["RetryAfter"], json!(START + 2.0), "a waiting request says when to ask again");
     let elsewhere = Client { region: "us-east-1", ..client };
     assert_eq!(
         status(&elsewhere.begin("Test::Pace::Usual", &json!({"Name": "x"}))),
@@ -90,7 +90,7 @@ fn durations_and_retry_delays_follow_the_handler_timeout() {
         let type_name = format!("Test::Pace::{name}");
         let start = clock.now().duration_since(SystemTime::UNIX_EPOCH).unwrap().as_secs_f64();
         let event = client.begin(&type_name, &json!({"Name": "a"}));
-        let retry = event["RetryAfter"].as_f64().unwrap() - start;
+        let retry = client.poll(&event)["RetryAfter"].as_f64().unwrap() - start;
         assert!(retry > 0.0 && retry <= pause + 0.001, "{name}: {retry}");
         clock.advance(Duration::from_secs_f64(max));
         let last = client.poll(&event);
@@ -131,7 +131,26 @@ fn retry_after_is_configurable() {
     for (switch, expected) in [(RetryAfter::Off, None), (RetryAfter::Past, Some(json!(START - 1.0)))] {
         let (client, _) = client(Switches { retry_after: switch, ..Switches::default() });
         let event = client.begin("Test::Pace::Usual", &json!({"Name": "a"}));
-        assert_eq!(event.get("RetryAfter").cloned(), expected, "{switch:?}");
+        assert_eq!(client.poll(&event).get("RetryAfter").cloned(), expected, "{switch:?}");
+    }
+}
+
+#[test]
+fn response_to_a_submission_has_no_retry_after() {
+    let type_name = "Test::Pace::Usual";
+    let create = json!({"TypeName": type_name, "DesiredState": r#"{"Name":"a"}"#, "ClientToken": "first"});
+    let delete = json!({"TypeName": type_name, "Identifier": "a", "ClientToken": "second"});
+    for switch in [RetryAfter::On, RetryAfter::Past] {
+        let (client, clock) = client(Switches { retry_after: switch, ..Switches::default() });
+        for (call, input) in [("CreateResource", &create), ("DeleteResource", &delete)] {
+            // The second call repeats the client token.
+            for _ in 0..2 {
+                let event = client.call(call, input).json()["ProgressEvent"].clone();
+                assert_eq!((status(&event), event.get("RetryAfter")), ("IN_PROGRESS", None), "{switch:?} {call}");
+                assert!(client.poll(&event)["RetryAfter"].is_number(), "{switch:?} {call}");
+            }
+            clock.advance(Duration::from_secs(5));
+        }
     }
 }
 

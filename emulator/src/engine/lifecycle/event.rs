@@ -13,6 +13,15 @@ use crate::engine::store::{Request, Status};
 /// The minimum `RetryAfter` delay.
 const MIN_RETRY_DELAY_MS: u64 = 10;
 
+/// Formats the response to a create, update or delete. In recordings of AWS, only a later status has a `RetryAfter`.
+pub(crate) fn submission_event(request: &Request, now: SystemTime, switches: &Switches) -> Value {
+    let mut event = event(request, now, switches);
+    if let Some(fields) = event.as_object_mut() {
+        fields.retain(|name, _| name != "RetryAfter");
+    }
+    event
+}
+
 pub(crate) fn event(request: &Request, now: SystemTime, switches: &Switches) -> Value {
     let now = unix_millis(now);
     let mut event = Map::new();

@@ -96,6 +96,7 @@ impl<A: Api> Client<A> {
         {
             self.journal_create(operation, desired, submission);
         }
+        let sent = Instant::now();
         let mut submit = std::pin::pin!(async {
             match &submission.adopted {
                 Some(request_token) => Ok(Event::in_progress(request_token)),
@@ -124,9 +125,12 @@ impl<A: Api> Client<A> {
             request_token: error.request_token.clone(),
             ..OperationFailure::without_event(context.request(&error))
         })?;
+        let mut awaiter = match submission.adopted {
+            Some(_) => Awaiter::new(first),
+            None => Awaiter::of_submission(first, sent.elapsed()),
+        };
         let watch = Watch { operation, mutation, started };
-        self.record_event(&watch, &first);
-        let mut awaiter = Awaiter::new(first);
+        self.record_event(&watch, awaiter.last());
         let end = match interrupt {
             Some(interrupt) => Err(interrupt),
             None => self.wait(&mut awaiter, deadline, Some(&watch)).await,

@@ -66,6 +66,8 @@ pub struct Awaiter {
     last: Event,
     /// The number of successful polls.
     polls: u32,
+    /// The limit of the delay before the first poll, unless there is a RetryAfter.
+    max_first_delay: Duration,
     /// The number of consecutive failed polls.
     failures: u32,
     /// How many of those count toward [`MAX_INVALID_POLLS`].
@@ -89,6 +91,7 @@ impl Awaiter {
         Self {
             last: first,
             polls: 0,
+            max_first_delay: Duration::MAX,
             failures: 0,
             invalid_polls: 0,
             failing_for: Duration::ZERO,
@@ -97,6 +100,11 @@ impl Awaiter {
             superseded: Vec::new(),
             lost: None,
         }
+    }
+
+    /// Starts from the response to a submission that took `round_trip`.
+    pub(super) fn of_submission(first: Event, round_trip: Duration) -> Self {
+        Self { max_first_delay: backoff::max_first_poll_delay(round_trip), ..Self::new(first) }
     }
 
     /// The latest event, with a missing identifier or request token filled in from earlier ones.
@@ -135,6 +143,7 @@ impl Awaiter {
         if let Some(error) = self.lost.take() {
             return Step::Done(End::Lost(error));
         }
+        let max_delay = if self.polls == 0 { max_delay.min(self.max_first_delay) } else { max_delay };
         let after = match (self.failures, is_running) {
             (0, false) => Duration::ZERO,
             (0, true) if self.last.retry_after.is_none_or(|delay| delay.is_zero()) => {

@@ -34,6 +34,18 @@ pub(super) fn max_poll_delay(waited: Duration, waits: usize) -> Duration {
     (waited / 8).max(load_floor).max(MIN_POLL_DELAY)
 }
 
+/// Returns the limit of the first [`poll_delay`] without RetryAfter, given the `round_trip` of the submission.
+///
+/// AWS takes tenths of a second to accept a request, so this changes little there. A local emulator, whose operations
+/// end at once, is not kept waiting for half a second.
+pub(super) fn max_first_poll_delay(round_trip: Duration) -> Duration {
+    if round_trip.is_zero() {
+        // The clock has measured nothing.
+        return MIN_POLL_DELAY;
+    }
+    round_trip.saturating_mul(2).clamp(MIN_FIRST_POLL_DELAY, MIN_POLL_DELAY)
+}
+
 /// Returns the delay after the one-based failure `attempt`: RetryAfter (clamped), or `jitter` (in 0..1) times 2, 4, 8
 /// and 16 s, then 20 s.
 pub fn retry_delay(attempt: u32, jitter: f64, retry_after: Option<Duration>) -> Duration {
@@ -72,6 +84,12 @@ mod tests {
     fn poll_limit_grows_with_the_wait_and_the_load() {
         let limit = |seconds, waits| max_poll_delay(Duration::from_secs(seconds), waits).as_millis();
         assert_eq!([limit(0, 1), limit(4, 5), limit(24, 1), limit(0, 50)], [500, 500, 3000, 5000]);
+    }
+
+    #[test]
+    fn first_poll_is_early_only_after_a_quick_submission() {
+        let limits = [0, 1, 30, 250, 9_000].map(|took| max_first_poll_delay(Duration::from_millis(took)).as_millis());
+        assert_eq!(limits, [500, 10, 60, 500, 500]);
     }
 
     #[test]
