@@ -59,8 +59,10 @@ class Life(Base):
         self.assertEqual(len(first["ResponseMetadata"]["RequestId"]), 36)
         event = first["ProgressEvent"]
         self.assertEqual((event["Operation"], event["OperationStatus"]), ("CREATE", "IN_PROGRESS"))
-        for time in ("EventTime", "RetryAfter"):
-            self.assertIsInstance(event[time], datetime.datetime)
+        self.assertIsInstance(event["EventTime"], datetime.datetime)
+        self.assertNotIn("RetryAfter", event)
+        status = cloud.get_resource_request_status(RequestToken=event["RequestToken"])["ProgressEvent"]
+        self.assertIsInstance(status["RetryAfter"], datetime.datetime)
         end = self.wait(cloud, first)
         self.assertEqual((end["OperationStatus"], end["TypeName"]), ("SUCCESS", QUEUE))
         identifier = end["Identifier"]

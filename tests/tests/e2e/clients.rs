@@ -67,7 +67,9 @@ async fn rust_sdk_completes_a_resource_lifecycle() {
     let cloud = client(&emulator, "eu-west-1");
     let first = begin(&cloud, "orders").await;
     assert_eq!(first.operation_status, Some(OperationStatus::InProgress));
-    assert!(first.event_time.is_some() && first.retry_after.is_some());
+    assert!(first.event_time.is_some() && first.retry_after.is_none());
+    let status = cloud.get_resource_request_status().request_token(first.request_token().unwrap()).send();
+    assert!(status.await.unwrap().progress_event.unwrap().retry_after.is_some());
     let end = wait(&cloud, &first).await;
     assert_eq!(
         (end.operation.clone(), end.operation_status.clone()),
