@@ -4,7 +4,7 @@
 //!
 //! | module | purpose |
 //! |---|---|
-//! | `found`, `selection`, `conditions` | a resource with its model; the filters; the conditions in the tables |
+//! | `found`, `record`, `selection`, `conditions` | a resource with its model; all that is known about it; the filters; the conditions in the tables |
 //! | `sources`, `plan` | how each type is listed; the types and permissions of a run |
 //! | `problem`, `queue`, `walk` | failed requests; their pace; the search |
 //! | `relations`, `index`, `links` | the types that a property refers to; the keys of resources; the references |
@@ -42,6 +42,7 @@ mod plan;
 mod problem;
 mod program;
 mod queue;
+mod record;
 mod relations;
 mod report;
 mod selection;
@@ -64,17 +65,16 @@ use provider::aws::{CloudFormation, Inventory};
 pub(crate) use selection::Filters;
 
 use self::evidence::{Evidence, Gatherer};
-use self::family::Family;
-use self::found::Found;
 use self::manifest::{Entry, Manifest};
 use self::own_stacks::{OwnStacks, Scope};
 use self::plan::Plan;
-use self::problem::Problem;
+use self::problem::{Problem, Subject};
 use self::program::Builder;
+use self::record::Record;
 use self::relations::Relations;
 use self::selection::Selection;
 use self::states::States;
-use self::verdicts::{Judge, Verdict};
+use self::verdicts::Judge;
 use self::walk::{Walk, Walked};
 use crate::adopt;
 use crate::adopt::cloudformation::provider_error;
@@ -95,7 +95,7 @@ pub(crate) struct Request {
     pub profile: Option<String>,
 }
 
-/// The result of a search. `families`, `verdicts` and `names` have an item for each of `found`.
+/// The result of a search.
 pub(crate) struct Discovery {
     account: String,
     region: String,
@@ -103,10 +103,7 @@ pub(crate) struct Discovery {
     plan: Plan,
     relations: Relations,
     own: OwnStacks,
-    found: Vec<Found>,
-    families: Vec<Family>,
-    verdicts: Vec<Verdict>,
-    names: Vec<String>,
+    records: Vec<Record>,
     problems: Vec<Problem>,
     /// The reason for an early end.
     stopped: Option<String>,
@@ -123,7 +120,7 @@ impl Discovery {
     }
 
     fn kept(&self) -> impl Iterator<Item = usize> {
-        (0..self.found.len()).filter(|position| self.verdicts[*position].is_kept())
+        (0..self.records.len()).filter(|position| self.records[*position].verdict.is_kept())
     }
 
     fn scope(&self) -> Scope<'_> {
@@ -132,8 +129,8 @@ impl Discovery {
 
     /// Gives each resource the name that it has in the project's stack, or else in `earlier`. Returns the entries of both.
     fn keep_names(&mut self, earlier: &[Entry]) -> Vec<Entry> {
-        let entries = self.own.update(earlier, self.kept().map(|it| &self.found[it]), self.scope());
-        names::keep(&mut self.names, &self.found, &entries);
+        let entries = self.own.update(earlier, self.kept().map(|it| &self.records[it].found), self.scope());
+        names::keep(&mut self.records, &entries);
         entries
     }
 
@@ -190,30 +187,15 @@ async fn search_for(own: OwnStacks, request: &Request, directory: &Path) -> Resu
     progress.finish_and_clear();
     let Walked { found, problems, stopped } = walked?;
     let relations = Relations::default();
-    let families = family::of(&found, &relations);
-    let verdicts =
-        Judge { selection: &selection, evidence: &evidence, account: &account, region: &region }.run(&found, &families);
-    let names = names::of(&found, &families, &verdicts);
-    let own = evidence.own;
-    Ok(Discovery {
-        account,
-        region,
-        selection,
-        plan,
-        relations,
-        own,
-        found,
-        families,
-        verdicts,
-        names,
-        problems,
-        stopped,
-    })
+    let mut records = record::of(found, &relations);
+    Judge { selection: &selection, evidence: &evidence, account: &account, region: &region }.run(&mut records);
+    names::assign(&mut records);
+    Ok(Discovery { account, region, selection, plan, relations, own: evidence.own, records, problems, stopped })
 }
 
 /// Without the stacks' lists, a program could take a resource that a stack owns, and either could then delete it.
 fn require_owners(discovery: &Discovery) -> Result<(), Diagnostic> {
-    let problem = discovery.problems.iter().find(|problem| problem.subject == evidence::STACKS);
+    let problem = discovery.problems.iter().find(|problem| problem.subject == Subject::Stacks);
     let Some(problem) = problem.filter(|_| !discovery.selection.include.contains(&selection::Owner::Cloudformation))
     else {
         return Ok(());
@@ -241,7 +223,7 @@ pub(crate) async fn convert(
     }
     let listed = earlier.as_ref().map_or(&[][..], |it| &it.resources);
     let known = discovery.keep_names(listed);
-    let names: HashSet<_> = discovery.names.iter().collect();
+    let names: HashSet<_> = discovery.records.iter().map(|it| &it.name).collect();
     let dropped: Vec<_> = known.iter().filter(|it| !names.contains(&it.name)).map(|it| it.name.as_str()).collect();
     if !dropped.is_empty() {
         let message = format!("the program no longer declares {}", report::examples(&dropped));

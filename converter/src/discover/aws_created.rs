@@ -9,19 +9,57 @@ use serde_json::Value as Json;
 use super::conditions::{self, matches};
 use super::family::Family;
 use super::found::{self, Found, scalar, values_at};
+use super::record::Record;
 
 const TABLE: &str = include_str!("../../data/aws-created.tsv");
 
-const DEFAULT_VPC: &str = "the default VPC or a part of it";
-pub(super) const VPC_PART: &str = "a part of a VPC";
-const INSTANCE_PART: &str = "created with an instance";
-const DEFAULT_RULE: &str = "a default rule of a security group";
-
-/// The reasons for resources to which users add parts of their own, as they add rules to the default security group.
-const OPEN_REASONS: [&str; 3] = [DEFAULT_VPC, VPC_PART, "a default of its service"];
-/// The types to which they add none, whatever the reason.
+/// The types to which users add no parts, whatever their kind.
 const CLOSED: [&str; 2] = ["EC2::NetworkAcl", "EC2::DHCPOptions"];
-pub(super) const MANAGED: &str = "managed by AWS";
+
+/// The way in which a resource is AWS's.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub(super) enum Kind {
+    Default,
+    DefaultRule,
+    DefaultVpc,
+    InstancePart,
+    Launched,
+    LinkedRole,
+    Managed,
+    OtherService,
+    VpcPart,
+    ZonePart,
+}
+
+impl Kind {
+    pub fn description(self) -> &'static str {
+        match self {
+            Self::Default => "a default of its service",
+            Self::DefaultRule => "a default rule of a security group",
+            Self::DefaultVpc => "the default VPC or a part of it",
+            Self::InstancePart => "created with an instance",
+            Self::Launched => "launched by a group or fleet",
+            Self::LinkedRole => "a service-linked role",
+            Self::Managed => "managed by AWS",
+            Self::OtherService => "created by another service",
+            Self::VpcPart => "a part of a VPC",
+            Self::ZonePart => "a part of a hosted zone",
+        }
+    }
+
+    /// Whether the parts of such a resource are AWS's too.
+    pub fn includes_parts(self, type_name: &str, is_listed_under: bool) -> bool {
+        match self {
+            _ if CLOSED.contains(&short(type_name)) => true,
+            // Users add parts of their own, as they add rules to the default security group.
+            Self::Default | Self::DefaultVpc | Self::VpcPart => false,
+            // A user's resource may refer to a managed one, such as a document, but is not listed under it.
+            Self::Managed => is_listed_under,
+            _ => true,
+        }
+    }
+}
 
 /// For a type, the type that reveals whether AWS created it.
 const WITNESSES: [(&str, &str); 10] = [
@@ -37,11 +75,12 @@ const WITNESSES: [(&str, &str); 10] = [
     ("AWS::EC2::VolumeAttachment", "AWS::EC2::Volume"),
 ];
 
-/// The conditions and the reason of each row, by type.
-static RULES: LazyLock<HashMap<&str, Vec<(&str, &str)>>> = LazyLock::new(|| {
+/// The conditions and the kind of each row, by type.
+static RULES: LazyLock<HashMap<&str, Vec<(&str, Kind)>>> = LazyLock::new(|| {
     let mut rules = HashMap::<_, Vec<_>>::new();
-    for [types, conditions, reason] in found::rows(TABLE) {
-        types.split(' ').for_each(|name| rules.entry(name).or_default().push((conditions, reason)));
+    for [types, conditions, kind] in found::rows(TABLE) {
+        let Ok(kind) = serde_json::from_value::<Kind>(kind.into()) else { continue };
+        types.split(' ').for_each(|name| rules.entry(name).or_default().push((conditions, kind)));
     }
     rules
 });
@@ -54,47 +93,41 @@ pub(super) fn witnesses(type_name: &str) -> impl Iterator<Item = &'static str> {
     WITNESSES.iter().filter(move |(name, _)| *name == type_name).map(|(_, witness)| *witness)
 }
 
-/// Whether the parts of a resource that AWS has created are AWS's too. A user's resource may refer to a managed one, such as
-/// a document, but is not listed under it.
-pub(super) fn includes_parts(type_name: &str, reason: &str, is_listed_under: bool) -> bool {
-    CLOSED.contains(&short(type_name)) || (!OPEN_REASONS.contains(&reason) && (reason != MANAGED || is_listed_under))
-}
-
-/// Returns the reason if the identifier alone gives one.
-pub(super) fn by_identifier(type_name: &str, identifier: &str) -> Option<&'static str> {
+/// Returns the kind if the identifier alone gives one.
+pub(super) fn by_identifier(type_name: &str, identifier: &str) -> Option<Kind> {
     if identifier.starts_with("arn:") && identifier.split(':').nth(4) == Some("aws") {
-        return Some(MANAGED);
+        return Some(Kind::Managed);
     }
     let mut rules = RULES.get(short(type_name))?.iter();
     rules.find(|(condition, _)| condition.strip_prefix("id=").is_some_and(|it| matches(it, identifier))).map(|it| it.1)
 }
 
-fn by_model(found: &Found, model: &Json) -> Option<&'static str> {
+fn by_model(found: &Found, model: &Json) -> Option<Kind> {
     let tags = found.tags(model);
     let mut rules = [short(found.type_name()), "*"].into_iter().filter_map(|name| RULES.get(name)).flatten();
-    rules.find(|(conditions, _)| conditions::hold(conditions, model, &tags)).map(|(_, reason)| *reason)
+    rules.find(|(conditions, _)| conditions::hold(conditions, model, &tags)).map(|(_, kind)| *kind)
 }
 
 /// Knows the ids that other resources reveal as AWS's.
 pub(super) struct Recognizer<'a> {
-    all: &'a [Found],
+    all: &'a [Record],
     default_vpc: Option<&'a str>,
-    ids: HashMap<String, &'static str>,
+    ids: HashMap<String, Kind>,
 }
 
 impl<'a> Recognizer<'a> {
-    pub fn new(all: &'a [Found], network: &'a DefaultNetwork) -> Self {
-        let mut ids: HashMap<_, _> = network.main_route_tables.iter().map(|id| (id.clone(), VPC_PART)).collect();
-        ids.extend(network.vpc.iter().chain(&network.subnets).map(|id| (id.clone(), DEFAULT_VPC)));
-        for found in all {
+    pub fn new(all: &'a [Record], network: &'a DefaultNetwork) -> Self {
+        let mut ids: HashMap<_, _> = network.main_route_tables.iter().map(|id| (id.clone(), Kind::VpcPart)).collect();
+        ids.extend(network.vpc.iter().chain(&network.subnets).map(|id| (id.clone(), Kind::DefaultVpc)));
+        for Record { found, .. } in all {
             let mut add =
-                |values: Vec<&Json>, reason| ids.extend(values.into_iter().filter_map(scalar).map(|id| (id, reason)));
+                |values: Vec<&Json>, kind| ids.extend(values.into_iter().filter_map(scalar).map(|id| (id, kind)));
             match short(found.type_name()) {
-                "EC2::VPC" => add(values_at(&found.model(), "DefaultNetworkAcl"), VPC_PART),
+                "EC2::VPC" => add(values_at(&found.model(), "DefaultNetworkAcl"), Kind::VpcPart),
                 "EC2::VPCGatewayAttachment" => {
                     let model = found.model();
                     if network.vpc.as_deref().is_some_and(|vpc| model["VpcId"] == vpc) {
-                        add(values_at(&model, "InternetGatewayId"), DEFAULT_VPC);
+                        add(values_at(&model, "InternetGatewayId"), Kind::DefaultVpc);
                     }
                 }
                 "EC2::Instance" => {
@@ -111,7 +144,7 @@ impl<'a> Recognizer<'a> {
                     let volumes = volumes.filter(|it| it["Device"].as_str().is_some_and(|it| devices.contains(it)));
                     let interfaces =
                         with("NetworkInterfaces/*", "/DeleteOnTermination").map(|it| &it["NetworkInterfaceId"]);
-                    add(volumes.map(|it| &it["VolumeId"]).chain(interfaces).collect(), INSTANCE_PART);
+                    add(volumes.map(|it| &it["VolumeId"]).chain(interfaces).collect(), Kind::InstancePart);
                 }
                 _ => {}
             }
@@ -119,42 +152,42 @@ impl<'a> Recognizer<'a> {
         Self { all, default_vpc: network.vpc.as_deref(), ids }
     }
 
-    pub fn reason(&self, found: &Found, model: &Json, family: &Family) -> Option<&'static str> {
+    pub fn kind(&self, found: &Found, model: &Json, family: &Family) -> Option<Kind> {
         let name = short(found.type_name());
         let by_id = |id: &str| self.ids.get(id).copied().filter(|_| name.starts_with("EC2::"));
         let known = by_identifier(name, &found.identifier).or_else(|| by_id(&found.identifier));
         known.or_else(|| by_model(found, model)).or_else(|| {
-            let parent = || family.parents.first().map(|parent| self.all[*parent].model()).unwrap_or_default();
+            let parent = || family.parents.first().map(|parent| self.all[*parent].found.model()).unwrap_or_default();
             let property = |name: &str| model[name].as_str().unwrap_or_default();
             let is_plain_rule = || property("IpProtocol") == "-1" && property("Description").is_empty();
-            let (reason, holds) = match name {
+            let (kind, holds) = match name {
                 "EC2::VPCGatewayAttachment" => (
-                    DEFAULT_VPC,
+                    Kind::DefaultVpc,
                     self.default_vpc == Some(property("VpcId")) && !property("InternetGatewayId").is_empty(),
                 ),
                 "EC2::Route" => {
                     let is_default =
                         by_id(property("GatewayId")).is_some() && by_id(property("RouteTableId")).is_some();
-                    (DEFAULT_VPC, is_default && property("DestinationCidrBlock") == "0.0.0.0/0")
+                    (Kind::DefaultVpc, is_default && property("DestinationCidrBlock") == "0.0.0.0/0")
                 }
-                "EC2::VPCCidrBlock" => (VPC_PART, parent()["CidrBlock"] == property("CidrBlock")),
+                "EC2::VPCCidrBlock" => (Kind::VpcPart, parent()["CidrBlock"] == property("CidrBlock")),
                 // Beside other rules, it must be declared, or a new group would lack it.
                 "EC2::SecurityGroupEgress" if is_plain_rule() && property("CidrIp") == "0.0.0.0/0" => {
-                    (DEFAULT_RULE, values_at(&parent(), "SecurityGroupEgress/*").len() == 1)
+                    (Kind::DefaultRule, values_at(&parent(), "SecurityGroupEgress/*").len() == 1)
                 }
                 "EC2::SecurityGroupIngress"
                     if is_plain_rule() && property("SourceSecurityGroupId") == property("GroupId") =>
                 {
-                    (DEFAULT_RULE, parent()["GroupName"] == "default")
+                    (Kind::DefaultRule, parent()["GroupName"] == "default")
                 }
                 "Route53::RecordSet" if property("Type") == "NS" => {
                     let zone = parent();
                     let apex = zone["Name"].as_str().map(|it| it.trim_end_matches('.'));
-                    ("a part of a hosted zone", apex == Some(property("Name").trim_end_matches('.')))
+                    (Kind::ZonePart, apex == Some(property("Name").trim_end_matches('.')))
                 }
                 _ => return None,
             };
-            holds.then_some(reason)
+            holds.then_some(kind)
         })
     }
 }
@@ -165,6 +198,9 @@ mod tests {
 
     #[test]
     fn every_row_names_known_types_and_properties() {
+        for [.., kind] in found::rows::<3>(TABLE) {
+            serde_json::from_value::<Kind>(kind.into()).unwrap();
+        }
         let mut unknown = Vec::new();
         for (name, rules) in RULES.iter().filter(|(name, _)| **name != "*") {
             let properties = generated::resource_by_cfn(&format!("AWS::{name}")).map(|it| it.properties());

@@ -6,7 +6,7 @@ use serde::Serialize;
 
 use super::Discovery;
 use super::found;
-use super::problem::Cause;
+use super::problem::{Cause, Subject};
 
 const BLIND_SPOTS: &str = include_str!("../../data/blind-spots.tsv");
 /// The longest chain of parents that is followed.
@@ -34,7 +34,7 @@ pub(super) struct Coverage {
 
 impl Discovery {
     pub(super) fn coverage(&self) -> Vec<Coverage> {
-        let seen: HashSet<_> = self.found.iter().map(|it| it.type_name()).collect();
+        let seen: HashSet<_> = self.records.iter().map(|it| it.found.type_name()).collect();
         self.selection.types.iter().map(|name| self.coverage_of(name, &seen, 0)).collect()
     }
 
@@ -54,7 +54,7 @@ impl Discovery {
             return gap(Status::Skipped, reason, self.selection.named_types.contains(name));
         };
         let status = if seen.contains(name) { Status::Partly } else { Status::Skipped };
-        let problems = self.problems.iter().filter(|it| it.subject == name);
+        let problems = self.problems.iter().filter(|it| it.subject == Subject::Type(name));
         if let Some(problem) = problems.max_by_key(|it| it.cause.is_permanent()) {
             let needs_a_line = problem.cause.is_permanent() && problem.cause != Cause::Unavailable;
             return gap(status, &problem.reason(), needs_a_line);

@@ -8,16 +8,12 @@ use tokio::time::timeout;
 
 use super::own_stacks::OwnStacks;
 use super::plan::{self, Plan};
-use super::problem::{Cause, Problem};
+use super::problem::{Cause, Problem, Subject};
 use super::stacks::Stacks;
 use super::states::States;
 use crate::adopt::cloudformation::{all_stacks, provider_error};
 use crate::diagnostic::Diagnostic;
 
-/// The subject of a failure to list the stacks of the searched region.
-pub(super) const STACKS: &str = "CloudFormation stacks";
-const OTHER_STACKS: &str = "The stacks of other regions, which may own global resources";
-const NETWORK: &str = "The default VPC and main route tables";
 const MAX_CONCURRENT_REGIONS: usize = 8;
 
 #[derive(Default)]
@@ -45,7 +41,7 @@ impl Gatherer<'_> {
         let mut problems = Vec::new();
         match all_stacks(&(self.client)(self.region)).await {
             Ok(stacks) => evidence.stacks.add_own_region(stacks, self.region),
-            Err(failure) => problems.push(problem(STACKS, &failure, &plan::STACK_ACTIONS)),
+            Err(failure) => problems.push(problem(Subject::Stacks, &failure, &plan::STACK_ACTIONS)),
         }
         if plan.has_global_types() {
             problems.extend(self.other_regions(&mut evidence.stacks).await);
@@ -53,7 +49,7 @@ impl Gatherer<'_> {
         if plan.needs_default_network() {
             match self.within_limit(self.inventory.default_network()).await {
                 Ok(network) => evidence.network = network,
-                Err(failure) => problems.push(problem(NETWORK, &failure, &plan::NETWORK_ACTIONS)),
+                Err(failure) => problems.push(problem(Subject::Network, &failure, &plan::NETWORK_ACTIONS)),
             }
         }
         if plan.sources.contains_key("AWS::EC2::SubnetRouteTableAssociation") {
@@ -67,7 +63,7 @@ impl Gatherer<'_> {
     async fn other_regions(&self, stacks: &mut Stacks) -> Vec<Problem> {
         let regions = match self.within_limit(self.inventory.enabled_regions()).await {
             Ok(regions) => regions,
-            Err(failure) => return vec![problem(OTHER_STACKS, &failure, &[plan::REGIONS_ACTION])],
+            Err(failure) => return vec![problem(Subject::OtherStacks, &failure, &[plan::REGIONS_ACTION])],
         };
         let others = futures_util::stream::iter(regions.iter().filter(|it| *it != self.region));
         let read = async |region: &String| (region.clone(), all_stacks(&(self.client)(region)).await);
@@ -83,7 +79,7 @@ impl Gatherer<'_> {
             }
         }
         let named = first.map(|it| Diagnostic { message: format!("in {}: {}", failed.join(", "), it.message), ..it });
-        let problem = named.map(|it| problem(OTHER_STACKS, &it, &plan::STACK_ACTIONS));
+        let problem = named.map(|it| problem(Subject::OtherStacks, &it, &plan::STACK_ACTIONS));
         Vec::from_iter(problem.map(|it| Problem { requests: failed.len(), ..it }))
     }
 
@@ -95,7 +91,7 @@ impl Gatherer<'_> {
     }
 }
 
-fn problem(subject: &'static str, failure: &Diagnostic, actions: &[&str]) -> Problem {
+fn problem(subject: Subject, failure: &Diagnostic, actions: &[&str]) -> Problem {
     let actions = actions.iter().map(|action| (*action).to_owned()).collect();
     Problem::new(subject, Cause::of_message(&failure.message), &failure.message, actions)
 }

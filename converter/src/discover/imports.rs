@@ -66,13 +66,13 @@ fn guards(manifest: &Manifest, skipped: &[&Entry]) -> Vec<Import> {
 }
 
 fn is_imported(discovery: &Discovery, position: usize) -> bool {
-    discovery.own.entry_of(&discovery.found[position], discovery.scope()).is_some()
+    discovery.own.entry_of(&discovery.records[position].found, discovery.scope()).is_some()
 }
 
 /// Also returns the checksum. The engine accepts a resource that it has already only with the id as the state spells it.
 fn import(discovery: &Discovery, builder: &Builder<'_>, position: usize, name: &str) -> (Import, String) {
     let (mut import, checksum) = builder.import(position, name);
-    if let Some(listed) = discovery.own.entry_of(&discovery.found[position], discovery.scope()) {
+    if let Some(listed) = discovery.own.entry_of(&discovery.records[position].found, discovery.scope()) {
         import.id = Some(listed.id.clone());
     }
     (import, checksum)
@@ -81,7 +81,7 @@ fn import(discovery: &Discovery, builder: &Builder<'_>, position: usize, name: &
 /// Returns the imports for a project that no conversion has written.
 fn all_imports(discovery: &Discovery, diagnostics: &mut Diagnostics) -> Vec<Import> {
     let new = discovery.kept().filter(|it| !is_imported(discovery, *it));
-    let new: Vec<_> = new.map(|it| discovery.names[it].as_str()).collect();
+    let new: Vec<_> = new.map(|it| discovery.records[it].name.as_str()).collect();
     if !new.is_empty() {
         let number = count(new.len(), "resource");
         let message =
@@ -91,7 +91,7 @@ fn all_imports(discovery: &Discovery, diagnostics: &mut Diagnostics) -> Vec<Impo
         diagnostics.report(warning(None, message, help));
     }
     let builder = Builder::new(discovery);
-    discovery.kept().map(|it| import(discovery, &builder, it, &discovery.names[it]).0).collect()
+    discovery.kept().map(|it| import(discovery, &builder, it, &discovery.records[it].name).0).collect()
 }
 
 /// The names of the resources that the import does not simply add.
@@ -113,14 +113,16 @@ fn declared_imports(
 ) -> Option<Vec<Import>> {
     diagnostics.check(manifest.require_place(&discovery.account, &discovery.region))?;
     let builder = Builder::new(discovery);
-    let key = |position: usize| (discovery.found[position].type_name(), discovery.found[position].identifier.as_str());
+    let key = |position: usize| {
+        (discovery.records[position].found.type_name(), discovery.records[position].found.identifier.as_str())
+    };
     let mut remaining: HashMap<_, _> = discovery.kept().map(|position| (key(position), position)).collect();
     let declared = manifest.declared_in(&load::project_directory().unwrap_or_default());
     let mut imports = Vec::new();
     let mut findings = Findings::default();
     for entry @ Entry { name, r#type, id, checksum, .. } in &manifest.resources {
         let position = remaining.remove(&(r#type.as_str(), id.as_str()));
-        let stored = position.and_then(|it| discovery.own.entry_of(&discovery.found[it], discovery.scope()));
+        let stored = position.and_then(|it| discovery.own.entry_of(&discovery.records[it].found, discovery.scope()));
         let has_name = discovery.own.has_name_of(entry);
         match (position, stored) {
             _ if !declared.contains(name.as_str()) => findings.removed.extend(stored.is_none().then_some(&**name)),
@@ -136,7 +138,7 @@ fn declared_imports(
         }
     }
     let added = remaining.into_values().filter(|it| !is_imported(discovery, *it));
-    findings.added = added.map(|it| discovery.names[it].as_str()).collect();
+    findings.added = added.map(|it| discovery.records[it].name.as_str()).collect();
     findings.added.sort_unstable();
     let retry = if request.filters.flags() != manifest.filters {
         Some(format!("run `{}`, which has the filters of the conversion", manifest.import_command()))

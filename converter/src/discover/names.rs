@@ -8,10 +8,9 @@ use heck::{ToLowerCamelCase, ToSnakeCase};
 use serde_json::Value as Json;
 use sha2::{Digest as _, Sha256};
 
-use super::family::Family;
 use super::found::{Found, is_own, noun, scalar, service, stem};
 use super::manifest::Entry;
-use super::verdicts::{Verdict, parents_first};
+use super::record::{Record, parents_first};
 
 const MAX_WORDS: usize = 8;
 const MAX_WORD_LENGTH: usize = 24;
@@ -19,12 +18,13 @@ const MAX_WORD_LENGTH: usize = 24;
 const DETAILS: [&str; 9] =
     ["PathPart", "HttpMethod", "RouteKey", "IpProtocol", "Protocol", "FromPort", "Port", "Priority", "Principal"];
 
-/// Returns a name for each resource that is kept, and an empty one for the others.
-pub(super) fn of(all: &[Found], families: &[Family], verdicts: &[Verdict]) -> Vec<String> {
-    let (mut labels, mut names) = (vec![Vec::new(); all.len()], vec![String::new(); all.len()]);
+/// Names each resource that is kept.
+pub(super) fn assign(records: &mut [Record]) {
+    let mut labels = vec![Vec::new(); records.len()];
     let mut counts = HashMap::<_, usize>::new();
-    for position in parents_first(families) {
-        let (found, parents) = (&all[position], &families[position].parents);
+    for position in parents_first(records) {
+        let Record { found, family, verdict, name } = &mut records[position];
+        let parents = &family.parents;
         let model = found.model();
         let inherited = parents.iter().flat_map(|parent| &labels[*parent]).cloned();
         let mut label: Vec<String> = match own_label(found, &model) {
@@ -39,26 +39,25 @@ pub(super) fn of(all: &[Found], families: &[Family], verdicts: &[Verdict]) -> Ve
         let mut seen = HashSet::new();
         label.retain(|word| seen.insert(word.clone()) || word.starts_with(|it: char| it.is_ascii_digit()));
         label.drain(..label.len().saturating_sub(MAX_WORDS));
-        if verdicts[position].is_kept() {
-            names[position] = with_noun(&label, found.type_name());
-            *counts.entry(names[position].to_lowercase()).or_default() += 1;
+        if verdict.is_kept() {
+            *name = with_noun(&label, found.type_name());
+            *counts.entry(name.to_lowercase()).or_default() += 1;
         }
         labels[position] = label;
     }
-    for (name, found) in names.iter_mut().zip(all).filter(|(name, _)| !name.is_empty()) {
+    for Record { name, found, .. } in records.iter_mut().filter(|it| !it.name.is_empty()) {
         if counts[&name.to_lowercase()] > 1 {
             add_hash(name, found);
         }
     }
-    names
 }
 
 /// Restores the names of an earlier conversion, because a new name would make Pulumi replace an imported resource.
-pub(super) fn keep(names: &mut [String], all: &[Found], earlier: &[Entry]) {
+pub(super) fn keep(records: &mut [Record], earlier: &[Entry]) {
     let earlier = earlier.iter().filter(|entry| is_plain(&entry.name));
     let taken: HashSet<_> = earlier.clone().map(|entry| entry.name.to_lowercase()).collect();
     let by_key: HashMap<_, _> = earlier.map(|entry| ((&*entry.r#type, &*entry.id), &entry.name)).collect();
-    for (name, found) in names.iter_mut().zip(all).filter(|(name, _)| !name.is_empty()) {
+    for Record { name, found, .. } in records.iter_mut().filter(|it| !it.name.is_empty()) {
         match by_key.get(&(found.type_name(), &*found.identifier)) {
             Some(earlier) => name.clone_from(earlier),
             None if taken.contains(&name.to_lowercase()) => add_hash(name, found),
@@ -132,9 +131,11 @@ mod tests {
     use super::super::found::example;
     use super::*;
 
-    fn names(all: &[Found]) -> Vec<String> {
-        let verdicts = vec![Verdict { is_selected: true, ..Verdict::default() }; all.len()];
-        of(all, &super::super::family::of(all, &Default::default()), &verdicts)
+    fn names(all: impl Into<Vec<Found>>) -> Vec<String> {
+        let mut records = super::super::record::of(all.into(), &Default::default());
+        records.iter_mut().for_each(|it| it.verdict.is_selected = true);
+        assign(&mut records);
+        records.into_iter().map(|it| it.name).collect()
     }
 
     #[test]
@@ -150,7 +151,7 @@ mod tests {
             example("S3::BucketPolicy", "photos", &json!({"Bucket": "photos"})),
         ];
         assert_eq!(
-            names(&all),
+            names(all),
             [
                 "mainVpc",
                 "vpc0a1b",
@@ -166,9 +167,9 @@ mod tests {
     #[test]
     fn namesakes_keep_their_names_in_any_order() {
         let group = |name: &str| example("Logs::LogGroup", name, &json!({"LogGroupName": name}));
-        let mut first = names(&[group("/a/b"), group("a-b")]);
+        let mut first = names([group("/a/b"), group("a-b")]);
         first.reverse();
-        assert_eq!(first, names(&[group("a-b"), group("/a/b"), group("a.b")])[..2]);
+        assert_eq!(first, names([group("a-b"), group("/a/b"), group("a.b")])[..2]);
         assert!(first[0] != first[1] && first[0].starts_with("aBLogGroup_"), "{first:?}");
     }
 }

@@ -1,5 +1,7 @@
 //! A failed request, and whether more permissions or another run could help.
 
+use std::fmt;
+
 use metadata::view::{Operation, Resource};
 use provider::aws::cloud_control::api::RequestError;
 use provider::aws::cloud_control::classify::ErrorClass;
@@ -43,8 +45,7 @@ const REDIRECTS: [&str; 3] =
 
 #[derive(Debug, Clone, Serialize)]
 pub(super) struct Problem {
-    /// A type, or what else was looked up.
-    pub subject: &'static str,
+    pub subject: Subject,
     pub cause: Cause,
     /// The first error.
     pub message: String,
@@ -52,6 +53,39 @@ pub(super) struct Problem {
     pub requests: usize,
     /// The IAM actions that these requests need.
     pub actions: Vec<String>,
+}
+
+/// The thing that was looked up.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Subject {
+    Type(&'static str),
+    /// The stacks of the searched region.
+    Stacks,
+    OtherStacks,
+    Network,
+}
+
+impl Subject {
+    pub fn type_name(self) -> Option<&'static str> {
+        if let Self::Type(name) = self { Some(name) } else { None }
+    }
+}
+
+impl fmt::Display for Subject {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str(match self {
+            Self::Type(name) => name,
+            Self::Stacks => "CloudFormation stacks",
+            Self::OtherStacks => "The stacks of other regions, which may own global resources",
+            Self::Network => "The default VPC and main route tables",
+        })
+    }
+}
+
+impl Serialize for Subject {
+    fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_str(self)
+    }
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -69,7 +103,7 @@ pub(super) enum Cause {
 }
 
 impl Problem {
-    pub fn new(subject: &'static str, cause: Cause, message: &str, actions: Vec<String>) -> Self {
+    pub fn new(subject: Subject, cause: Cause, message: &str, actions: Vec<String>) -> Self {
         let mut message = message.split_whitespace().collect::<Vec<_>>().join(" ");
         if let Some((end, _)) = message.char_indices().nth(MAX_MESSAGE_LENGTH) {
             message.replace_range(end.., "…");
@@ -78,7 +112,7 @@ impl Problem {
     }
 
     pub fn of_type(resource: Resource, operation: Operation, cause: Cause, message: &str) -> Self {
-        Self::new(resource.cfn_type(), cause, message, plan::actions(resource, operation))
+        Self::new(Subject::Type(resource.cfn_type()), cause, message, plan::actions(resource, operation))
     }
 
     pub fn summary(&self) -> String {

@@ -11,6 +11,7 @@ use super::cycles::{self, Edge};
 use super::index::Index;
 use super::inputs::{self, Inputs};
 use super::links::{Linker, Reference};
+use super::record::Record;
 use super::selection::Owner;
 use super::shared_lists::{self, Filler};
 use super::{Discovery, guard, manifest};
@@ -36,12 +37,12 @@ impl<'a> Builder<'a> {
     pub fn new(discovery: &'a Discovery) -> Self {
         let mut index = Index::default();
         for position in discovery.kept() {
-            let found = &discovery.found[position];
+            let found = &discovery.records[position].found;
             let mut live = found.live();
             inputs::mark_secrets(found.resource, &mut live, &|_| true);
             index.add(position, found.resource, &live);
         }
-        let identifiers = discovery.kept().map(|it| discovery.found[it].identifier.as_str()).collect();
+        let identifiers = discovery.kept().map(|it| discovery.records[it].found.identifier.as_str()).collect();
         Self { discovery, index, identifiers }
     }
 
@@ -50,17 +51,15 @@ impl<'a> Builder<'a> {
     }
 
     fn inputs(&self, position: usize) -> Inputs {
-        let Discovery { found: all, families, verdicts, .. } = self.discovery;
-        let (found, mut model) = (&all[position], all[position].model());
-        let fillers = families[position]
-            .fillers
-            .iter()
-            .filter(|(it, _)| verdicts[*it].is_selected || verdicts[*it].left_out.is_some());
+        let records = &self.discovery.records;
+        let Record { found, family, .. } = &records[position];
+        let mut model = found.model();
+        let fillers = family.fillers.iter().filter(|(it, _)| records[*it].verdict.is_accounted_for());
         let fillers: Vec<_> = fillers
             .map(|&(it, is_entry)| Filler {
-                type_name: all[it].type_name(),
-                identifier: all[it].identifier.clone(),
-                model: all[it].model(),
+                type_name: records[it].found.type_name(),
+                identifier: records[it].found.identifier.clone(),
+                model: records[it].found.model(),
                 is_entry,
             })
             .collect();
@@ -73,7 +72,7 @@ impl<'a> Builder<'a> {
 
     /// Returns the import of a resource, and the checksum of its inputs.
     pub fn import(&self, position: usize, name: &str) -> (Import, String) {
-        let (found, checked) = (&self.discovery.found[position], self.inputs(position).checked);
+        let (found, checked) = (&self.discovery.records[position].found, self.inputs(position).checked);
         let (checksum, mut live) = (manifest::checksum(&checked), found.live());
         inputs::mark_secrets(found.resource, &mut live, &|text| self.is_reference(text));
         let Adopted { inputs, outputs } = Adopted::resource(found.resource, checked, live, &self.discovery.region);
@@ -87,13 +86,13 @@ impl<'a> Builder<'a> {
         guard_of: &dyn Fn(&str) -> u32,
         diagnostics: &mut Diagnostics,
     ) -> (Template, Vec<manifest::Entry>) {
-        let Discovery { found: all, names, relations, .. } = self.discovery;
+        let Discovery { records, relations, .. } = self.discovery;
         let linker = Linker { index: &self.index, relations };
         let (mut drafts, mut entries) = (HashMap::new(), Vec::new());
-        let mut edges: Vec<Vec<Edge>> = all.iter().map(|_| Vec::new()).collect();
+        let mut edges: Vec<Vec<Edge>> = records.iter().map(|_| Vec::new()).collect();
         let mut users = HashSet::new();
         for position in self.discovery.kept() {
-            let (found, name) = (&all[position], &names[position]);
+            let Record { found, name, .. } = &records[position];
             let Inputs { program, checked, failures, rejected, passwords, lacks_keys } = self.inputs(position);
             entries.push(manifest::Entry::new(name, found, &checked, guard_of(name)));
             for failure in failures {
@@ -137,7 +136,7 @@ impl<'a> Builder<'a> {
             let mut resource = self.declaration(position, &program, &references);
             let cycles = dropped
                 .iter()
-                .map(|it| format!("Names {} by value, because a reference would form a cycle.", names[*it]));
+                .map(|it| format!("Names {} by value, because a reference would form a cycle.", records[*it].name));
             resource.comments.extend(comments.into_iter().chain(cycles));
             resource.depends_on.push(guard::name(guard_of(&resource.name)));
             let is_used_by = |type_name: &str| users.contains(&(position, type_name));
@@ -154,7 +153,7 @@ impl<'a> Builder<'a> {
     }
 
     fn declaration(&self, position: usize, program: &Map, references: &[Reference]) -> Resource {
-        let (found, name) = (&self.discovery.found[position], &self.discovery.names[position]);
+        let Record { found, name, .. } = &self.discovery.records[position];
         let at = location();
         let mut by_path = HashMap::<_, Vec<_>>::new();
         references.iter().for_each(|reference| by_path.entry(reference.path.to_string()).or_default().push(reference));
@@ -192,7 +191,10 @@ impl<'a> Builder<'a> {
         let (mut parts, mut start) = (Vec::new(), 0);
         for Reference { range, link, .. } in references {
             parts.extend((range.start > start).then(|| literal::string(&text[start..range.start], at)));
-            parts.push(ExprKind::Attribute(self.discovery.names[link.target].clone(), link.attribute.to_string()));
+            parts.push(ExprKind::Attribute(
+                self.discovery.records[link.target].name.clone(),
+                link.attribute.to_string(),
+            ));
             start = range.end;
         }
         parts.extend((start < text.len()).then(|| literal::string(&text[start..], at)));

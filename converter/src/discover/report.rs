@@ -6,8 +6,9 @@ use serde_json::{Value as Json, json};
 
 use super::Discovery;
 use super::coverage::Status;
-use super::found::service;
+use super::found::{Found, service};
 use super::problem::Cause;
+use super::record::Record;
 use super::selection::Owner;
 use super::verdicts::Reason;
 use crate::diagnostic::{Diagnostics, warning};
@@ -18,18 +19,17 @@ const MAX_EXAMPLES_LENGTH: usize = 60;
 const MAX_WARNINGS: usize = 20;
 
 impl Discovery {
-    fn left_out(&self) -> impl Iterator<Item = (usize, &Reason)> {
-        let selected = self.verdicts.iter().enumerate().filter(|(_, verdict)| verdict.is_selected);
-        selected.filter_map(|(position, verdict)| Some((position, verdict.left_out.as_ref()?)))
+    fn left_out(&self) -> impl Iterator<Item = (&Found, &Reason)> {
+        let selected = self.records.iter().filter(|it| it.verdict.is_selected);
+        selected.filter_map(|it| Some((&it.found, it.verdict.left_out.as_ref()?)))
     }
 
     pub(crate) fn json(&self) -> Json {
         let kept = self.kept().map(|position| {
-            let (found, name) = (&self.found[position], &self.names[position]);
+            let Record { found, name, .. } = &self.records[position];
             json!({"type": found.type_name(), "token": found.resource.token(), "id": found.identifier, "name": name})
         });
-        let left_out = self.left_out().map(|(position, Reason { owner, detail, is_inherited })| {
-            let found = &self.found[position];
+        let left_out = self.left_out().map(|(found, Reason { owner, detail, is_inherited, .. })| {
             json!({"type": found.type_name(), "id": found.identifier, "owner": owner, "detail": detail, "throughParent": is_inherited})
         });
         json!({
@@ -47,7 +47,9 @@ impl Discovery {
 
     pub(crate) fn table(&self) -> String {
         let mut types = BTreeMap::<_, Vec<_>>::new();
-        self.kept().for_each(|it| types.entry(self.found[it].type_name()).or_default().push(self.names[it].as_str()));
+        self.kept().for_each(|it| {
+            types.entry(self.records[it].found.type_name()).or_default().push(self.records[it].name.as_str())
+        });
         let width = types.keys().map(|name| name.len()).max().unwrap_or_default();
         let mut lines = Vec::from_iter((!types.is_empty()).then(|| format!("{:width$}  Count  Names", "Type")));
         lines
@@ -68,7 +70,8 @@ impl Discovery {
             lines.push(format!("\nNot searched: {}. `--json` lists them.", skipped.join(", and ")));
         }
         let unused = self.problems.iter().filter(|it| it.cause == Cause::Unavailable);
-        let unused = Vec::from_iter(unused.map(|it| service(it.subject)).collect::<BTreeSet<_>>());
+        let unused =
+            Vec::from_iter(unused.filter_map(|it| it.subject.type_name()).map(service).collect::<BTreeSet<_>>());
         if !unused.is_empty() {
             lines.push(format!("\nNot enabled in this account: {}. `--json` has their errors.", unused.join(", ")));
         }
@@ -133,8 +136,8 @@ impl Discovery {
                 "to manage them here, use the flag or the command on their line",
             ));
         }
-        let shared = self.kept().filter(|it| self.verdicts[*it].shared_with.is_some());
-        let shared: Vec<_> = shared.map(|it| self.names[it].as_str()).collect();
+        let shared = self.kept().filter(|it| self.records[*it].verdict.shared_with.is_some());
+        let shared: Vec<_> = shared.map(|it| self.records[it].name.as_str()).collect();
         if !shared.is_empty() {
             let message = format!(
                 "another stack or owner also manages {}: {}",

@@ -50,7 +50,7 @@ pub(super) fn of(type_name: &'static str) -> Vec<&'static str> {
 
 /// Rates the types under which one resource was found. The lowest wins: the service of its engine, or else of the resources
 /// that use it, or else the service that lists it.
-pub(super) fn ranks(all: &[Found], same: &[usize]) -> Vec<u8> {
+pub(super) fn ranks(all: &[&Found], same: &[usize]) -> Vec<u8> {
     let services: Vec<_> = same.iter().map(|it| service(all[*it].type_name())).collect();
     let quoted = same.first().map(|it| format!("\"{}\"", all[*it].identifier)).unwrap_or_default();
     let mut engines = Vec::new();
@@ -74,7 +74,7 @@ pub(super) fn ranks(all: &[Found], same: &[usize]) -> Vec<u8> {
             () => 2,
         }
     };
-    same.iter().map(|it| rank(&all[*it])).collect()
+    same.iter().map(|it| rank(all[*it])).collect()
 }
 
 #[cfg(test)]
@@ -117,7 +117,7 @@ mod tests {
     fn the_engine_chooses_the_type() {
         let group = |service: &str| example(&format!("{service}::DBSubnetGroup"), "db", &json!({}));
         let cluster = |engine| example("RDS::DBCluster", "c", &json!({"DBSubnetGroupName": "db", "Engine": engine}));
-        assert_eq!(ranks(&[group("Neptune"), group("RDS"), cluster("neptune")], &[0, 1]), [0, 1]);
-        assert_eq!(ranks(&[group("Neptune"), group("RDS"), cluster("aurora-mysql")], &[0, 1]), [2, 1]);
+        assert_eq!(ranks(&[&group("Neptune"), &group("RDS"), &cluster("neptune")], &[0, 1]), [0, 1]);
+        assert_eq!(ranks(&[&group("Neptune"), &group("RDS"), &cluster("aurora-mysql")], &[0, 1]), [2, 1]);
     }
 }

@@ -4,17 +4,15 @@ use std::collections::HashMap;
 
 use serde_json::Value as Json;
 
-use super::aws_created::{self, Recognizer};
+use super::aws_created::{Kind, Recognizer};
 use super::evidence::Evidence;
 use super::family::Family;
 use super::found::Found;
 use super::own_stacks::Scope;
 use super::place::{self, Holder};
+use super::record::{Record, parents_first};
 use super::selection::{Owner, Selection};
 use super::{inputs, managed, twins};
-
-/// The longest chain of parents that is followed, such as API, resource, method.
-const MAX_DEPTH: usize = 6;
 
 /// The order in which the reasons for one resource are reported.
 const OWNERS: [Owner; 7] = [
@@ -27,13 +25,25 @@ const OWNERS: [Owner; 7] = [
     Owner::Excluded,
 ];
 
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Debug, Clone)]
 pub(super) struct Reason {
     pub owner: Owner,
     /// The file, the stack, the account, the controller, or what AWS created.
     pub detail: String,
     /// Only the parent is known to belong to this owner. The resource itself may have been added by hand.
     pub is_inherited: bool,
+    /// It is set if the owner is AWS.
+    kind: Option<Kind>,
+}
+
+impl Reason {
+    fn new(owner: Owner, detail: impl Into<String>) -> Self {
+        Self { owner, detail: detail.into(), is_inherited: false, kind: None }
+    }
+
+    fn of_aws(kind: Kind) -> Self {
+        Self { kind: Some(kind), ..Self::new(Owner::Aws, kind.description()) }
+    }
 }
 
 #[derive(Debug, Clone, Default)]
@@ -49,6 +59,11 @@ pub(super) struct Verdict {
 impl Verdict {
     pub fn is_kept(&self) -> bool {
         self.is_selected && self.left_out.is_none()
+    }
+
+    /// Whether the program or another owner declares it.
+    pub fn is_accounted_for(&self) -> bool {
+        self.is_selected || self.left_out.is_some()
     }
 }
 
@@ -68,56 +83,74 @@ struct Case<'a> {
     parents: Vec<(&'a Found, &'a [Reason])>,
 }
 
+/// The facts from which a verdict follows.
+#[derive(Clone, Default)]
+struct Finding {
+    /// In the order of [`OWNERS`].
+    reasons: Vec<Reason>,
+    /// The tag filters accept it or its parent.
+    has_tags: bool,
+    arn: Option<String>,
+}
+
 impl Judge<'_> {
-    pub fn run(&self, all: &[Found], families: &[Family]) -> Vec<Verdict> {
-        let selection = self.selection;
-        let recognizer = Recognizer::new(all, &self.evidence.network);
-        let mut reasons = vec![Vec::<Reason>::new(); all.len()];
-        let mut has_tags = vec![false; all.len()];
+    /// Sets the verdict of each record.
+    pub fn run(&self, records: &mut [Record]) {
         let mut by_arn = HashMap::<_, Vec<_>>::new();
         let mut by_id = HashMap::<_, Vec<_>>::new();
-        for position in parents_first(families) {
-            let found = &all[position];
-            let family = &families[position];
-            let parents = family.parents.iter().map(|it| (&all[*it], &reasons[*it][..])).collect();
-            let case = Case { found, model: found.model(), family, parents };
-            let own = OWNERS.iter().filter_map(|&owner| match self.direct(owner, &case, &recognizer) {
-                Some(detail) => Some(Reason { owner, detail, is_inherited: false }),
-                None => {
-                    self.inherited(owner, &case).map(|it| Reason { is_inherited: owner != Owner::Aws, ..it.clone() })
-                }
-            });
-            let own = own.collect();
-            has_tags[position] = !selection.has_tags()
-                || selection.accepts(&found.tags(&case.model))
-                || (family.is_part && family.parents.iter().any(|parent| has_tags[*parent]));
-            if let Some(arn) = found.arn(&case.model).filter(|_| !family.is_part) {
-                by_arn.entry(arn.to_owned()).or_default().push(position);
+        let findings = self.findings(records);
+        for (position, (record, finding)) in records.iter_mut().zip(findings).enumerate() {
+            let found = &record.found;
+            // `--include` skips main route table associations, which cannot be read.
+            let is_included =
+                |it: &Reason| self.selection.include.contains(&it.owner) && !self.is_main_association(found);
+            let (included, excluded): (Vec<_>, Vec<_>) = finding.reasons.into_iter().partition(is_included);
+            record.verdict = Verdict {
+                is_selected: found.origin.is_named
+                    || (self.selection.types.contains(found.type_name()) && finding.has_tags),
+                left_out: excluded.into_iter().next(),
+                shared_with: included.into_iter().find(|it| it.owner != Owner::Aws),
+            };
+            if let Some(arn) = finding.arn
+                && !record.family.is_part
+            {
+                by_arn.entry(arn).or_default().push(position);
             }
             if let [first, _, ..] = twins::of(found.type_name())[..] {
-                by_id.entry((first, &found.identifier)).or_default().push(position);
+                by_id.entry((first, found.identifier.clone())).or_default().push(position);
             }
-            reasons[position] = own;
         }
-        let verdict = |(position, found): (usize, &Found)| {
-            // `--include` skips main route table associations, which cannot be read.
-            let is_included = |it: &&Reason| selection.include.contains(&it.owner) && !self.is_main_association(found);
-            let (included, excluded): (Vec<_>, Vec<_>) = reasons[position].iter().partition(is_included);
-            Verdict {
-                is_selected: found.origin.is_named
-                    || (selection.types.contains(found.type_name()) && has_tags[position]),
-                left_out: excluded.first().copied().cloned(),
-                shared_with: included.into_iter().find(|it| it.owner != Owner::Aws).cloned(),
-            }
-        };
-        let mut verdicts: Vec<_> = all.iter().enumerate().map(verdict).collect();
-        by_id.into_values().chain(by_arn.into_values()).for_each(|same| keep_one_type(all, same, &mut verdicts));
-        for (verdict, found) in verdicts.iter_mut().zip(all).filter(|(verdict, _)| verdict.is_kept()) {
+        keep_one_type(records, by_id.into_values().chain(by_arn.into_values()));
+        for Record { found, verdict, .. } in records.iter_mut().filter(|it| it.verdict.is_kept()) {
             let obstacle = inputs::obstacle(found).map(|cause| format!("{}: {cause}", found.type_name()));
             let obstacle = obstacle.or_else(|| self.evidence.own.obstacle(found, self.scope()));
-            verdict.left_out = obstacle.map(|detail| Reason { owner: Owner::Unsupported, detail, is_inherited: false });
+            verdict.left_out = obstacle.map(|detail| Reason::new(Owner::Unsupported, detail));
         }
-        verdicts
+    }
+
+    /// Returns a finding for each record.
+    fn findings(&self, records: &[Record]) -> Vec<Finding> {
+        let recognizer = Recognizer::new(records, &self.evidence.network);
+        let mut findings = vec![Finding::default(); records.len()];
+        for position in parents_first(records) {
+            let Record { found, family, .. } = &records[position];
+            let parents = family.parents.iter().map(|it| (&records[*it].found, &findings[*it].reasons[..])).collect();
+            let case = Case { found, model: found.model(), family, parents };
+            let reasons = OWNERS.iter().filter_map(|&owner| {
+                let inherited =
+                    || Some(Reason { is_inherited: owner != Owner::Aws, ..self.inherited(owner, &case)?.clone() });
+                self.direct(owner, &case, &recognizer).or_else(inherited)
+            });
+            let finding = Finding {
+                reasons: reasons.collect(),
+                has_tags: !self.selection.has_tags()
+                    || self.selection.accepts(&found.tags(&case.model))
+                    || (family.is_part && family.parents.iter().any(|parent| findings[*parent].has_tags)),
+                arn: found.arn(&case.model).map(str::to_owned),
+            };
+            findings[position] = finding;
+        }
+        findings
     }
 
     fn scope(&self) -> Scope<'_> {
@@ -128,11 +161,11 @@ impl Judge<'_> {
         self.evidence.main_associations.contains(&found.identifier)
     }
 
-    /// Returns the detail if the resource itself shows that it belongs to `owner`. `--resource` overrides every owner
+    /// Returns a reason if the resource itself shows that it belongs to `owner`. `--resource` overrides every owner
     /// except a stack, a state, and AWS as the owner of a main route table association.
-    fn direct(&self, owner: Owner, case: &Case<'_>, recognizer: &Recognizer<'_>) -> Option<String> {
+    fn direct(&self, owner: Owner, case: &Case<'_>, recognizer: &Recognizer<'_>) -> Option<Reason> {
         let Case { found, model, .. } = case;
-        let text = |text: &str| Some(text.to_owned());
+        let text = |detail: &str| Some(Reason::new(owner, detail));
         match owner {
             Owner::Pulumi => {
                 let file = self.evidence.states.file_of(found, model, self.account, self.region);
@@ -141,23 +174,23 @@ impl Judge<'_> {
             Owner::Cloudformation => {
                 let reasons = case.parents.iter().flat_map(|(_, reasons)| *reasons);
                 let stacks: Vec<_> = reasons.filter(|it| it.owner == owner).map(|it| &*it.detail).collect();
-                self.evidence.stacks.owner(found, model, &stacks)
+                text(&self.evidence.stacks.owner(found, model, &stacks)?)
             }
-            Owner::Aws if self.is_main_association(found) => text(aws_created::VPC_PART),
+            Owner::Aws if self.is_main_association(found) => Some(Reason::of_aws(Kind::VpcPart)),
             _ if found.origin.is_named => None,
             Owner::Aws => {
-                let by_arn = || (place::holder(found, model) == Holder::Aws).then_some(aws_created::MANAGED);
-                text(recognizer.reason(found, model, case.family).or_else(by_arn)?)
+                let by_arn = || (place::holder(found, model) == Holder::Aws).then_some(Kind::Managed);
+                recognizer.kind(found, model, case.family).or_else(by_arn).map(Reason::of_aws)
             }
             Owner::Account => match place::holder(found, model) {
                 _ if found.arn(model) == Some(&self.evidence.caller) => text("the user who runs this search"),
-                Holder::Account(other) if other != self.account => Some(format!("the account {other}")),
+                Holder::Account(other) if other != self.account => text(&format!("the account {other}")),
                 _ => text(managed::reason(found, model, owner)?),
             },
             Owner::Controller => text(managed::reason(found, model, owner)?),
-            Owner::Region => place::is_elsewhere(found, model, self.region).then(|| "another region".to_owned()),
-            Owner::Excluded => self.selection.excluded_key(&found.tags(model)),
-            Owner::Unsupported => None,
+            Owner::Region if place::is_elsewhere(found, model, self.region) => text("another region"),
+            Owner::Excluded => text(&self.selection.excluded_key(&found.tags(model))?),
+            Owner::Region | Owner::Unsupported => None,
         }
     }
 
@@ -178,7 +211,7 @@ impl Judge<'_> {
                 Some(
                     reasons
                         .find(|(it, reason)| {
-                            aws_created::includes_parts(it.type_name(), &reason.detail, is_listed_under)
+                            reason.kind.is_some_and(|kind| kind.includes_parts(it.type_name(), is_listed_under))
                         })?
                         .1,
                 )
@@ -194,27 +227,18 @@ impl Judge<'_> {
 }
 
 /// Keeps one of the types that list the same resource, because deleting it as one type would delete it for all.
-fn keep_one_type(all: &[Found], mut same: Vec<usize>, verdicts: &mut [Verdict]) {
-    same.retain(|it| verdicts[*it].is_selected || verdicts[*it].left_out.is_some());
-    let ranked = same.iter().copied().zip(twins::ranks(all, &same));
-    let first =
-        ranked.min_by_key(|(it, rank)| (verdicts[*it].left_out.is_none(), !all[*it].origin.is_named, *rank, *it));
-    let Some((first, _)) = first else { return };
-    for other in same.into_iter().filter(|it| all[*it].type_name() != all[first].type_name()) {
-        let owner = verdicts[first].left_out.clone();
-        verdicts[other].is_selected &= owner.is_some();
-        verdicts[other].left_out = verdicts[other].left_out.take().or(owner);
+fn keep_one_type(records: &mut [Record], groups: impl Iterator<Item = Vec<usize>>) {
+    let (all, mut verdicts): (Vec<_>, Vec<_>) = records.iter_mut().map(|it| (&it.found, &mut it.verdict)).unzip();
+    for mut same in groups {
+        same.retain(|it| verdicts[*it].is_accounted_for());
+        let ranked = same.iter().copied().zip(twins::ranks(&all, &same));
+        let first =
+            ranked.min_by_key(|(it, rank)| (verdicts[*it].left_out.is_none(), !all[*it].origin.is_named, *rank, *it));
+        let Some((first, _)) = first else { continue };
+        for other in same.into_iter().filter(|it| all[*it].type_name() != all[first].type_name()) {
+            let owner = verdicts[first].left_out.clone();
+            verdicts[other].is_selected &= owner.is_some();
+            verdicts[other].left_out = verdicts[other].left_out.take().or(owner);
+        }
     }
-}
-
-/// Returns all positions, with parents before their parts unless they form a cycle.
-pub(super) fn parents_first(families: &[Family]) -> Vec<usize> {
-    let mut depths = vec![0; families.len()];
-    for _ in 0..MAX_DEPTH {
-        depths =
-            families.iter().map(|it| it.parents.iter().map(|parent| depths[*parent] + 1).max().unwrap_or(0)).collect();
-    }
-    let mut order: Vec<_> = (0..families.len()).collect();
-    order.sort_by_key(|position| depths[*position]);
-    order
 }

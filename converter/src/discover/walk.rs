@@ -21,7 +21,7 @@ use tokio::time::{Instant, sleep_until, timeout};
 use super::aws_created;
 use super::found::{Found, Key, Origin, service};
 use super::plan::Plan;
-use super::problem::{self, Cause, Problem};
+use super::problem::{self, Cause, Problem, Subject};
 use super::queue::Queue;
 use super::selection::{Owner, Selection};
 use super::sources::Source;
@@ -58,7 +58,7 @@ pub(super) struct Walk<'a> {
     stalls: HashMap<&'static str, usize>,
     unreachable: usize,
     found: Vec<Found>,
-    problems: BTreeMap<(&'static str, Cause), Problem>,
+    problems: BTreeMap<(Subject, Cause), Problem>,
     stopped: Option<String>,
 }
 
@@ -273,7 +273,7 @@ impl<'a> Walk<'a> {
     fn admits(&mut self, resource: Resource) -> bool {
         let name = resource.cfn_type();
         let is_given_up = self.stalls.get(name).is_some_and(|stalls| *stalls >= MAX_STALLS);
-        if let Some(problem) = self.problems.get_mut(&(name, Cause::Slow)).filter(|_| is_given_up) {
+        if let Some(problem) = self.problems.get_mut(&(Subject::Type(name), Cause::Slow)).filter(|_| is_given_up) {
             problem.requests += 1;
         }
         !is_given_up
