@@ -9,7 +9,7 @@ use crate::{error::EncodeError, layout, model, view::Record};
 pub struct Encoded {
     /// The pool of deduplicated strings.
     pub strings: String,
-    /// The structure; see `layout.rs`.
+    /// The structure as it is stored, which is usually packed; see `layout.rs`.
     pub words: Vec<u32>,
 }
 
@@ -105,7 +105,7 @@ impl<'m> Encoder<'m> {
         self.words.append(&mut self.starts);
         let fits = self.words.len() < 1 << (u32::BITS - layout::TAG_BITS) && u32::try_from(self.strings.len()).is_ok();
         match fits {
-            true => Ok(Encoded { strings: self.strings, words: self.words }),
+            true => Ok(Encoded { strings: self.strings, words: pack(self.words) }),
             false => Err(self.too_large()),
         }
     }
@@ -298,6 +298,15 @@ impl<'m> Encoder<'m> {
     fn too_large(&self) -> EncodeError {
         EncodeError::TooLarge { cfn_type: self.resource.cfn_type.clone() }
     }
+}
+
+/// Stores two words per element if all of them fit into 16 bits.
+fn pack(words: Vec<u32>) -> Vec<u32> {
+    if words.iter().any(|word| *word > u32::from(u16::MAX)) {
+        return words;
+    }
+    let pairs = words.chunks(2).map(|pair| pair[0] | pair.get(1).map_or(0, |high| high << u16::BITS));
+    std::iter::once(layout::PACKED).chain(pairs).collect()
 }
 
 /// Casts to a word. [`Encoder::finish`] rejects any record large enough for this to truncate.

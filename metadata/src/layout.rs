@@ -4,6 +4,9 @@
 //! index of a string, so a record contains no pointers for the loader to relocate. Offset 0 is the header and therefore
 //! means "none" everywhere.
 //!
+//! If every word fits into 16 bits, as in nearly all records, the stored list is [`PACKED`] followed by two words per
+//! `u32`, the first in the low half. Offsets always count unpacked words.
+//!
 //! | structure | words |
 //! |---|---|
 //! | header | see the constants below |
@@ -22,7 +25,10 @@
 //! | getter | token, offset of the list of identifier names |
 
 /// Layout version. Generated code asserts it at compile time, so stale output is never misread.
-pub const FORMAT: u32 = 2;
+pub const FORMAT: u32 = 3;
+
+/// The first element of a packed record. An unpacked one starts with an offset, which is below 2^28.
+pub(crate) const PACKED: u32 = u32::MAX;
 
 /// Offset of the string table, which extends to the end of the record.
 pub(crate) const STRING_TABLE: usize = 0;

@@ -9,7 +9,7 @@ use syn::{Item, parse_quote};
 use super::names::Entry;
 use super::{EmitError, MARKER, OutputFile};
 
-const WORDS_PER_LINE: usize = 20;
+const WORDS_PER_LINE: usize = 10;
 
 /// `src/services/<service>.rs` for every service of `entries`, and the `mod.rs` that declares them.
 ///
@@ -48,7 +48,7 @@ fn emit_service(entries: &[Entry<'_>]) -> Result<OutputFile, EmitError> {
 
 /// Appends `pub static NAME: Record = Record::new("…", &[…]);`.
 ///
-/// The words are inserted after formatting, because a syntax tree of half a million numbers is slow to build and print.
+/// The words are inserted after formatting, because a syntax tree of 300,000 numbers is slow to build and print.
 #[allow(clippy::expect_used, reason = "the text was printed by this function")]
 fn add_record(text: &mut String, entry: &Entry<'_>, Encoded { strings, words, .. }: &Encoded) {
     let doc = format!(" CloudFormation type `{}`, Pulumi token `{}`.", entry.resource.cfn_type, entry.resource.token);
@@ -120,8 +120,8 @@ mod tests {
              pub static QUEUE: Record = Record::new(\n    \
                  \"aws-native:sqs:QueueAWS::SQS::QueuequeueNameQueueName\",\n    \
                  &[\n        \
-                     27, 0, 1, 22, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,\n        \
-                     0, 0, 3, 2, 3, 4, 1, 0, 20, 35, 44, 53,\n    \
+                     4294967295, 27, 1441793, 0, 0, 0, 0, 0, 0, 0,\n        \
+                     0, 0, 131075, 262147, 1, 2293780, 3473452,\n    \
                  ],\n\
              );\n"
         );

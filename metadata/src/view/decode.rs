@@ -8,7 +8,7 @@ impl Resource {
     #[must_use]
     pub fn to_model(self) -> model::Resource {
         // A valid record has fewer types than words. The budget stops cycles in a corrupt one.
-        let mut budget = self.record.words().len();
+        let mut budget = self.record.word_count();
         model::Resource {
             token: self.token().to_owned(),
             cfn_type: self.cfn_type().to_owned(),

@@ -24,7 +24,7 @@ impl Record {
         self.strings
     }
 
-    /// The encoded words.
+    /// The words as they are stored, which is usually packed.
     #[must_use]
     pub const fn words(&self) -> &'static [u32] {
         self.words
@@ -33,7 +33,21 @@ impl Record {
     /// The word at `offset`, or 0 if out of bounds.
     #[inline]
     pub(super) fn word(&self, offset: usize) -> u32 {
-        self.words.get(offset).copied().unwrap_or(0)
+        match self.words {
+            [layout::PACKED, pairs @ ..] => {
+                pairs.get(offset / 2).map_or(0, |pair| (pair >> (offset % 2 * 16)) & 0xffff)
+            }
+            words => words.get(offset).copied().unwrap_or(0),
+        }
+    }
+
+    /// The number of unpacked words.
+    #[inline]
+    pub(super) fn word_count(&self) -> usize {
+        match self.words {
+            [layout::PACKED, pairs @ ..] => pairs.len() * 2,
+            words => words.len(),
+        }
     }
 
     /// The word at `offset` as an offset or index.
@@ -59,7 +73,7 @@ impl Record {
     /// Clamps `count` to the number of `stride`-word items that fit after `offset`.
     #[inline]
     pub(super) fn clamp_count(&self, count: u32, offset: usize, stride: usize) -> u32 {
-        let room = self.words.len().saturating_sub(offset) / stride;
+        let room = self.word_count().saturating_sub(offset) / stride;
         count.min(u32::try_from(room).unwrap_or(u32::MAX))
     }
 

@@ -13,6 +13,12 @@ proptest! {
     }
 
     #[test]
+    fn arbitrary_packed_records(strings in "\\PC{0,20}", pairs in vec((word(), word()), 0..40)) {
+        let pairs = pairs.into_iter().map(|(low, high)| (low & 0xffff) | (high << 16));
+        walk(&strings, std::iter::once(u32::MAX).chain(pairs).collect());
+    }
+
+    #[test]
     fn damaged_records(offset in any::<prop::sample::Index>(), word in word(), cut in any::<prop::sample::Index>()) {
         let encoded = encode(&sample()).unwrap();
         let mut words = encoded.words;

@@ -31,6 +31,32 @@ proptest! {
     }
 }
 
+#[test]
+fn records_are_packed_only_if_every_word_fits_into_16_bits() {
+    let stored_words = |max_length, create_only: &[&str]| {
+        let form = NameForm::default();
+        let model = Resource {
+            token: "aws-native:sqs:Queue".to_owned(),
+            auto_name: Some(AutoName {
+                property: "name".to_owned(),
+                min_length: 1,
+                max_length,
+                suffix_rule: None,
+                form,
+            }),
+            create_only: create_only.iter().map(|path| (*path).to_owned()).collect(),
+            ..Resource::default()
+        };
+        let record = encode(&model).unwrap().leak();
+        assert_eq!(view::Resource::from(record).to_model(), model);
+        record.words().len()
+    };
+    // The lists make the number of words odd and even.
+    for create_only in [&[][..], &["a"]] {
+        assert_eq!(stored_words(65_535, create_only), 1 + stored_words(65_536, create_only).div_ceil(2));
+    }
+}
+
 /// Checks lookups of exact names and near misses.
 fn check_lookups(properties: &[Property], view: Properties) {
     assert_eq!(view.len(), properties.len());
