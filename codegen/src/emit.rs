@@ -30,6 +30,10 @@ pub const LIST: &str = "report/files.json";
 /// On the package schema, level 9 takes twice as long to save 4%. Decompression speed is the same.
 const ZSTD_LEVEL: i32 = 6;
 
+/// The package schema repeats descriptions megabytes apart, and a window of 8 MiB makes it an eighth smaller. Every
+/// reader allocates the window, so twice that is not worth another 0.25 MiB.
+const PACKAGE_WINDOW_LOG: u32 = 23;
+
 /// The data to render.
 #[derive(Debug, Clone, Copy)]
 pub struct Input<'a> {
@@ -235,6 +239,8 @@ fn package_schema(package: &PublishedPackage<'_>) -> Result<OutputFile, EmitErro
     let mut counter = Counter(0);
     serde_json::to_writer(&mut counter, package)?;
     let mut encoder = zstd::stream::Encoder::new(Vec::new(), ZSTD_LEVEL).map_err(compression)?;
+    encoder.long_distance_matching(true).map_err(compression)?;
+    encoder.window_log(PACKAGE_WINDOW_LOG).map_err(compression)?;
     encoder.include_contentsize(true).map_err(compression)?;
     encoder.set_pledged_src_size(Some(counter.0)).map_err(compression)?;
     let mut buffered = BufWriter::with_capacity(1 << 17, encoder);
