@@ -1,14 +1,14 @@
 //! Records a run's inputs and outputs, so that an identical run can be skipped.
 //!
 //! Files are compared by hash. Hashing is skipped if size, timestamps and inode are unchanged and the file was older
-//! than [`MIN_AGE`] when it was hashed; a younger file could have changed again within one clock tick.
+//! than `MIN_AGE` when it was hashed; a younger file could have changed again within one clock tick.
 #![allow(clippy::disallowed_methods, reason = "file age needs the system clock")]
 
 use std::collections::BTreeMap;
 use std::fs::{self, File, Metadata};
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
-use std::time::{Duration, SystemTime};
+use std::time::SystemTime;
 
 use anyhow::{Context, Result};
 use serde::{Deserialize, Serialize};
@@ -19,8 +19,6 @@ use super::summary::Summary;
 /// Path of the stamp in an output folder.
 pub const STAMP: &str = "report/.stamp";
 pub const STAMP_TEMP: &str = "report/.stamp.next";
-/// The timestamp resolution of the coarsest file systems.
-const MIN_AGE: Duration = Duration::from_secs(2);
 /// Stamps of other versions are ignored.
 const FORMAT: u32 = 1;
 
@@ -118,6 +116,10 @@ fn hash(path: &Path) -> io::Result<String> {
 #[cfg(unix)]
 fn state(metadata: &Metadata, now: SystemTime) -> Option<String> {
     use std::os::unix::fs::MetadataExt;
+    use std::time::Duration;
+
+    /// The timestamp resolution of the coarsest file systems.
+    const MIN_AGE: Duration = Duration::from_secs(2);
 
     let seconds = |time: i64| u64::try_from(time).ok().map(Duration::from_secs);
     let last = seconds(metadata.mtime().max(metadata.ctime()))?;
@@ -141,13 +143,6 @@ mod tests {
 
     fn paths(folder: &Path) -> Paths {
         [("a".to_owned(), folder.join("a"))].into()
-    }
-
-    /// Fingerprints a file as if it were old.
-    fn aged(path: &Path, hash: &str) -> Files {
-        let later = SystemTime::now() + Duration::from_secs(60);
-        let state = state(&fs::metadata(path).unwrap(), later);
-        [("a".to_owned(), Fingerprint { hash: hash.to_owned(), state })].into()
     }
 
     #[test]
@@ -185,16 +180,17 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("a");
         fs::write(&path, "one").unwrap();
-        let known = aged(&path, "what was recorded");
-        let later = SystemTime::now() + Duration::from_secs(60);
-        assert_eq!(known["a"].state, state(&fs::metadata(&path).unwrap(), later), "a state that is relied on");
+        let later = SystemTime::now() + std::time::Duration::from_secs(60);
+        let known = state(&fs::metadata(&path).unwrap(), later);
+        assert!(known.is_some(), "an old file has a state");
+        assert_eq!(known, state(&fs::metadata(&path).unwrap(), later), "a state that is relied on");
         // Replaced by another file of the same size and the same time of modification.
         let time = fs::metadata(&path).unwrap().modified().unwrap();
         let other = folder.path().join("b");
         fs::write(&other, "two").unwrap();
         File::options().write(true).open(&other).unwrap().set_modified(time).unwrap();
         fs::rename(&other, &path).unwrap();
-        assert_ne!(known["a"].state, state(&fs::metadata(&path).unwrap(), later), "another file");
+        assert_ne!(known, state(&fs::metadata(&path).unwrap(), later), "another file");
     }
 
     #[test]

@@ -1,11 +1,8 @@
 //! Unpacking of the pinned package and reading of other sources.
 
-use crate::checkout;
-
 use std::fs;
 use std::io::Write;
 use std::path::Path;
-use std::process::Command;
 
 use codegen::fetch::{FetchError, contents::Need, download, lock::Lock, source::schema_files};
 use sha2::{Digest, Sha256};
@@ -124,6 +121,10 @@ fn fake_pip(folder: &Path, file: &str) {
 #[cfg(unix)]
 #[test]
 fn edited_lock_does_not_reuse_cached_package() {
+    use std::process::Command;
+
+    use crate::checkout;
+
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("checkout");
     fs::create_dir_all(path.join("cf-schemas/overlays")).unwrap();
