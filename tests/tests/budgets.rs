@@ -140,9 +140,9 @@ fn embedded_data_stays_within_its_budget() {
     let records = generated::resources().map(|resource| resource.record());
     let metadata = records.map(|record| record.strings().len() + size_of_val(record.words())).sum();
     for (data, bytes, budget) in [
-        ("package schema", generated::PACKAGE_SCHEMA_ZST.len(), 1900),
+        ("package schema", generated::PACKAGE_SCHEMA_ZST.len(), 1600),
         ("resource schemas", generated::RESOURCE_SCHEMAS_ZST.len(), 610),
-        ("metadata", metadata, 3000),
+        ("metadata", metadata, 2300),
     ] {
         let per_type = bytes / generated::resources().len();
         assert!(per_type <= budget, "{data}: {per_type} bytes per type exceed the budget of {budget}");
