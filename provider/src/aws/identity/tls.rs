@@ -1,5 +1,6 @@
-//! Verification of server certificates: system roots, a CA bundle, or none.
+//! Verification of server certificates: by the system, with its roots, with a CA bundle, or not at all.
 
+use std::ffi::OsString;
 use std::sync::{Arc, LazyLock};
 
 use rustls::client::danger::{HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier};
@@ -15,6 +16,28 @@ use super::resolve::decode;
 
 /// Read during the first handshake. `SSL_CERT_FILE` and `SSL_CERT_DIR` override the location.
 static SYSTEM_ROOTS: LazyLock<Roots> = LazyLock::new(|| Roots::new(rustls_native_certs::load_native_certs().certs));
+
+/// The system's own verifier, where it takes the place of [`SYSTEM_ROOTS`].
+#[allow(clippy::disallowed_methods, reason = "rustls-native-certs reads the same variables from the process")]
+static SYSTEM_VERIFIER: LazyLock<Option<Box<dyn ServerCertVerifier>>> = LazyLock::new(|| {
+    if uses_system_verifier(std::env::consts::OS, |name| std::env::var_os(name)) { system_verifier() } else { None }
+});
+
+/// Windows installs most roots only when its own verifier needs them, and macOS is slow to list them.
+fn uses_system_verifier(os: &str, variable: impl Fn(&str) -> Option<OsString>) -> bool {
+    let is_set = |name: &str| variable(name).is_some_and(|value| !value.is_empty());
+    matches!(os, "windows" | "macos") && !is_set("SSL_CERT_FILE") && !is_set("SSL_CERT_DIR")
+}
+
+#[cfg(any(windows, target_os = "macos"))]
+fn system_verifier() -> Option<Box<dyn ServerCertVerifier>> {
+    Some(Box::new(rustls_platform_verifier::Verifier::new(Arc::new(ring::default_provider())).ok()?))
+}
+
+#[cfg(not(any(windows, target_os = "macos")))]
+fn system_verifier() -> Option<Box<dyn ServerCertVerifier>> {
+    None
+}
 
 /// The certificates that are accepted.
 #[derive(Debug)]
@@ -78,11 +101,16 @@ impl ServerCertVerifier for Verifier {
         end_entity: &CertificateDer<'_>,
         intermediates: &[CertificateDer<'_>],
         server_name: &ServerName<'_>,
-        _ocsp_response: &[u8],
+        ocsp_response: &[u8],
         now: UnixTime,
     ) -> Result<ServerCertVerified, Error> {
         let roots = match &self.trust {
-            Trust::System => &*SYSTEM_ROOTS,
+            Trust::System => match &*SYSTEM_VERIFIER {
+                Some(system) => {
+                    return system.verify_server_cert(end_entity, intermediates, server_name, ocsp_response, now);
+                }
+                None => &*SYSTEM_ROOTS,
+            },
             Trust::Bundle(roots) => roots,
             Trust::Any => return Ok(ServerCertVerified::assertion()),
         };
@@ -119,5 +147,27 @@ impl ServerCertVerifier for Verifier {
 
     fn supported_verify_schemes(&self) -> Vec<SignatureScheme> {
         self.algorithms.supported_schemes()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::uses_system_verifier;
+
+    #[test]
+    fn windows_and_macos_verify_unless_a_variable_names_the_roots() {
+        for (name, value, is_overridden) in [
+            ("PATH", "bin", false),
+            ("SSL_CERT_FILE", "roots.pem", true),
+            ("SSL_CERT_DIR", "roots", true),
+            ("SSL_CERT_FILE", "", false),
+        ] {
+            let uses = |os| uses_system_verifier(os, |requested| (requested == name).then(|| value.into()));
+            assert_eq!(
+                ["windows", "macos", "linux"].map(uses),
+                [!is_overridden, !is_overridden, false],
+                "{name}={value}"
+            );
+        }
     }
 }
