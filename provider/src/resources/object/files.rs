@@ -11,6 +11,8 @@ use std::path::{Path, PathBuf};
 
 use value::{Archive, ArchiveMember, ArchiveSource, Asset, AssetSource, Value};
 
+use super::host::{self, Host};
+
 /// Bounds the recursion through folders.
 const MAX_FOLDER_DEPTH: usize = 128;
 const REMOTE: &str = "remote assets and archives are not supported; download the file and refer to its path";
@@ -67,7 +69,7 @@ pub(super) fn open(path: &Path) -> Result<File<'static>, String> {
     let (file, metadata) = open_regular(path)?;
     Ok(File {
         name: path.display().to_string(),
-        mode: Mode::of(is_executable(&metadata)),
+        mode: Mode::of(host::has_executable_bit(&metadata)),
         size: metadata.len(),
         content: Box::new(file),
     })
@@ -75,7 +77,16 @@ pub(super) fn open(path: &Path) -> Result<File<'static>, String> {
 
 /// Returns whether the other layout would have given other files.
 pub(super) fn visit(archive: &Archive, layout: Layout, visitor: &mut Visitor<'_>) -> Result<bool, String> {
-    let mut walk = Walk { visitor, layout, seen: BTreeSet::new(), links: Vec::new(), has_script: false };
+    visit_on(Host::NATIVE, archive, layout, visitor)
+}
+
+pub(super) fn visit_on(
+    host: Host,
+    archive: &Archive,
+    layout: Layout,
+    visitor: &mut Visitor<'_>,
+) -> Result<bool, String> {
+    let mut walk = Walk { visitor, host, layout, seen: BTreeSet::new(), links: Vec::new(), has_script: false };
     walk.archive("", archive)?;
     for link in &walk.links {
         let folder = format!("{link}/");
@@ -114,6 +125,7 @@ pub(super) fn unreadable(path: impl AsRef<Path>, error: impl Display) -> String 
 
 struct Walk<'a, 'v> {
     visitor: &'a mut Visitor<'v>,
+    host: Host,
     layout: Layout,
     seen: BTreeSet<String>,
     links: Vec<String>,
@@ -132,12 +144,15 @@ impl Walk<'_, '_> {
             return self.zip(prefix, path);
         }
         match &archive.source {
-            ArchiveSource::Members(members) => members.iter().try_for_each(|(name, member)| {
+            ArchiveSource::Members(members) => self.host.members(members).into_iter().try_for_each(|(name, member)| {
                 let name = format!("{prefix}/{name}");
                 match member {
                     ArchiveMember::Asset(asset) if self.layout == Layout::Linked && is_script(&name, asset) => {
                         self.has_script = true;
                         self.file(&name, File { mode: Mode::Executable, ..open_asset(asset)? })
+                    }
+                    ArchiveMember::Asset(Asset { source: AssetSource::Path(path), .. }) => {
+                        self.disk_file(&name, Path::new(path))
                     }
                     ArchiveMember::Asset(asset) => self.file(&name, open_asset(asset)?),
                     ArchiveMember::Archive(archive) => self.archive(&name, archive),
@@ -194,7 +209,7 @@ impl Walk<'_, '_> {
             if path.is_dir() {
                 self.folder(&name, &path, ancestors)?;
             } else {
-                self.file(&name, open(&path)?)?;
+                self.disk_file(&name, &path)?;
             }
         }
         ancestors.pop();
@@ -219,6 +234,17 @@ impl Walk<'_, '_> {
         Ok(())
     }
 
+    fn disk_file(&mut self, name: &str, path: &Path) -> Result<(), String> {
+        let mut file = open(path)?;
+        if self.host == Host::Windows {
+            let (is_executable, content) =
+                host::infer_executable(name, file.content).map_err(|error| unreadable(path, error))?;
+            file.mode = Mode::of(is_executable);
+            file.content = Box::new(content);
+        }
+        self.file(name, file)
+    }
+
     fn file(&mut self, path: &str, file: File<'_>) -> Result<(), String> {
         let segments: Vec<&str> = path.split('/').filter(|segment| !matches!(*segment, "" | ".")).collect();
         let name = segments.join("/");
@@ -233,9 +259,9 @@ impl Walk<'_, '_> {
     }
 }
 
-/// Whether a string asset, which has no mode, is meant to run. `bootstrap` is the entry point of a custom Lambda runtime.
+/// Whether a string asset, which has no mode, is meant to run.
 fn is_script(name: &str, asset: &Asset) -> bool {
-    matches!(&asset.source, AssetSource::Text(text) if text.starts_with("#!") || name.ends_with("/bootstrap"))
+    matches!(&asset.source, AssetSource::Text(text) if host::is_script(name, text.as_bytes()))
 }
 
 /// Returns the path from a folder to a target, both canonical, unless the zip file cannot contain that target.
@@ -268,16 +294,4 @@ fn open_regular(path: &Path) -> Result<(fs::File, Metadata), String> {
 
 fn no_content() -> String {
     "the engine sent only the hash of the content; run the program again with `pulumi up`".to_owned()
-}
-
-/// Like Git, this looks only at the owner's bit, so that the umask of a checkout does not matter.
-#[cfg(unix)]
-fn is_executable(metadata: &Metadata) -> bool {
-    std::os::unix::fs::PermissionsExt::mode(&metadata.permissions()) & 0o100 != 0
-}
-
-/// Windows has no such bit, and a Lambda's `bootstrap` needs it.
-#[cfg(not(unix))]
-fn is_executable(_: &Metadata) -> bool {
-    true
 }

@@ -6,7 +6,7 @@
 //! | module | purpose |
 //! |---|---|
 //! | `inputs`, `settings`, `state`, `plan` | pure rules: validation, headers, ownership, Diff and generated keys |
-//! | `files`, `content` | reads a source, and turns it into a digest or a stream of parts |
+//! | `files`, `host`, `content` | reads a source, and turns it into a digest or a stream of parts |
 //! | `call`, `upload`, `leftovers` | deadlines and errors; one upload; clean-up after a killed one |
 //! | `write`, `read`, `delete` | the operations |
 
@@ -28,6 +28,7 @@ mod call;
 mod content;
 mod delete;
 mod files;
+mod host;
 mod inputs;
 mod leftovers;
 mod plan;
