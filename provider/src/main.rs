@@ -14,6 +14,10 @@ use provider::rpc::{Catalog, InFlight, Knowledge, Provider, install_panic_hook};
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
+/// Each upload holds a file and a connection, and a macOS shell allows only 256. The value is finite because a
+/// `credential_process` inherits it, and some programs close every descriptor up to the limit.
+const OPEN_FILE_LIMIT: u64 = 65_536;
+
 /// The operations of this process and the engine's address, for [`finish_run`].
 static RUN: OnceLock<(InFlight, Option<String>)> = OnceLock::new();
 
@@ -26,6 +30,8 @@ fn main() -> ExitCode {
         return cli::run(embedded, Some(generated::resource));
     }
     install_panic_hook();
+    // A failure leaves the inherited limit, which suffices for most runs.
+    let _ = rlimit::increase_nofile_limit(OPEN_FILE_LIMIT);
     let code = match provider::rpc::lumi::arguments(std::env::args_os()) {
         Some(arguments) => plugin::main_restricted(PROGRAM, arguments, "LUMI_AWS_NATIVE_TOKEN", |plugin| {
             new_provider(plugin).into_lumi_service()

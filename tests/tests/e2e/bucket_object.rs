@@ -14,6 +14,8 @@ use crate::support::{ARCHIVE_SIGNATURE, Lifecycle, Provider, REGION, Recorded};
 
 mod interruptions;
 mod lifecycle;
+#[cfg(unix)]
+mod open_files;
 pub mod relay;
 mod retries;
 mod sites;
