@@ -1,8 +1,9 @@
 //! The `install` and `uninstall` commands.
 
-use std::io::Write;
+use std::env::consts::OS;
+use std::io::{self, Write};
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, anyhow};
 use semver::Version;
 
 use super::plugin_cache::{PluginCache, Uninstalled, is_this_provider};
@@ -16,8 +17,10 @@ pub(super) fn install(mut versions: Vec<Version>, out: &mut impl Write) -> Resul
     }
     for version in &versions {
         let binary = cache.binary(version);
-        let backup =
-            cache.install(version, &source).with_context(|| format!("failed to install {}", binary.display()))?;
+        let backup = cache
+            .install(version, &source)
+            .map_err(|error| explain_denial(error, OS))
+            .with_context(|| format!("failed to install {}", binary.display()))?;
         writeln!(out, "Installed as aws-native {version}: {}", binary.display())?;
         if let Some(backup) = backup {
             writeln!(out, "Kept the previous plugin: {}", backup.display())?;
@@ -40,7 +43,8 @@ pub(super) fn uninstall(mut versions: Vec<Version>, out: &mut impl Write) -> Res
         writeln!(out, "This provider is not in the plugin cache.")?;
     }
     for version in &versions {
-        match cache.uninstall(version).with_context(|| format!("failed to uninstall aws-native {version}"))? {
+        let result = cache.uninstall(version).map_err(|error| explain_denial(error, OS));
+        match result.with_context(|| format!("failed to uninstall aws-native {version}"))? {
             Uninstalled::Restored => writeln!(out, "Restored the previous plugin for aws-native {version}.")?,
             Uninstalled::Removed => writeln!(out, "Removed aws-native {version}.")?,
         }
@@ -48,9 +52,45 @@ pub(super) fn uninstall(mut versions: Vec<Version>, out: &mut impl Write) -> Res
     warn(&versions, false, out)
 }
 
+/// Adds the next step to the errors with which Windows protects the file of a running program.
+fn explain_denial(error: anyhow::Error, os: &str) -> anyhow::Error {
+    const SHARING_VIOLATION: i32 = 32;
+    let is_denied = error.downcast_ref::<io::Error>().is_some_and(|error| {
+        error.kind() == io::ErrorKind::PermissionDenied || error.raw_os_error() == Some(SHARING_VIOLATION)
+    });
+    if os == "windows" && is_denied {
+        anyhow!(
+            "{error:#}; Windows cannot replace or remove a running program, so run a copy from outside the plugin \
+             cache, while no deployment is running"
+        )
+    } else {
+        error
+    }
+}
+
 fn warn(versions: &[Version], is_installed: bool, out: &mut impl Write) -> Result<()> {
     for warning in plugin_report::warnings(versions, is_installed) {
         writeln!(out, "warning: {warning}")?;
     }
     Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_denial_on_windows_advises_another_copy() {
+        for (error, os, is_advised) in [
+            (io::Error::from(io::ErrorKind::PermissionDenied), "windows", true),
+            (io::Error::from_raw_os_error(32), "windows", true),
+            (io::ErrorKind::StorageFull.into(), "windows", false),
+            (io::ErrorKind::PermissionDenied.into(), "linux", false),
+        ] {
+            let cause = error.to_string();
+            let message = explain_denial(error.into(), os).to_string();
+            assert!(message.starts_with(&cause), "{message}");
+            assert_eq!(message.contains("run a copy from outside"), is_advised, "{message}");
+        }
+    }
 }

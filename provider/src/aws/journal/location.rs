@@ -4,6 +4,8 @@ use std::path::PathBuf;
 
 use sha2::{Digest as _, Sha256};
 
+use crate::config::home_directory;
+
 /// The environment variable that sets the directory, or disables the journal with `off`.
 pub const VARIABLE: &str = "PULUMI_AWS_NATIVE_JOURNAL";
 
@@ -46,7 +48,7 @@ pub fn folder(variable: &dyn Fn(&str) -> Option<String>) -> Option<PathBuf> {
         Some(path) => return Some(PathBuf::from(path)),
         None => {}
     }
-    let home = || variable("HOME").or_else(|| variable("USERPROFILE"));
+    let home = || home_directory(&variable);
     let pulumi = variable("PULUMI_HOME").map(PathBuf::from).or_else(|| Some(PathBuf::from(home()?).join(".pulumi")))?;
     Some(pulumi.join("aws-native").join("requests"))
 }
@@ -57,10 +59,13 @@ mod tests {
 
     #[test]
     fn the_folder_follows_the_environment() {
+        let native_home =
+            if cfg!(windows) { "/u/.pulumi/aws-native/requests" } else { "/h/.pulumi/aws-native/requests" };
         for (variables, expected) in [
             (&[][..], None),
             (&[("HOME", "/h")], Some("/h/.pulumi/aws-native/requests")),
             (&[("USERPROFILE", "/u")], Some("/u/.pulumi/aws-native/requests")),
+            (&[("HOME", "/h"), ("USERPROFILE", "/u")], Some(native_home)),
             (&[("HOME", "/h"), ("PULUMI_HOME", "/p")], Some("/p/aws-native/requests")),
             (&[("HOME", "/h"), ("PULUMI_HOME", "")], Some("/h/.pulumi/aws-native/requests")),
             (&[("HOME", "/h"), (VARIABLE, "off")], None),
