@@ -7,7 +7,7 @@ cd "$(dirname "$0")/.."
 out=$PWD/bin/tools
 mkdir -p "$out"
 
-MIN_PULUMI=v3.172.0
+MIN_PULUMI=v3.175.0
 is_supported_cli() {
   local version
   version=$(PULUMI_SKIP_UPDATE_CHECK=true "$1" version 2>/dev/null) &&

@@ -13,6 +13,7 @@ use super::{plugin_report, variable};
 use crate::aws::identity::{self, Resolver, Session};
 use crate::config::{self, Configuration, Connection, redaction};
 use crate::diagnostics::redact::Secrets;
+use crate::process::engine::{self, OLDEST_VERSION};
 
 /// Prints each check as it finishes and remembers whether any failed.
 struct Report<W> {
@@ -43,6 +44,7 @@ impl<W: Write> Report<W> {
 pub(super) fn run(stack: Option<&str>, out: &mut impl Write) -> Result<()> {
     let mut report = Report { out, has_errors: false, secrets: Secrets::NONE };
     report.line("version", &super::version());
+    check_engine(&mut report);
     let project = report.require("project", Project::find()).flatten();
     if let Some(lookup) = report.require("plugin", Lookup::new(project.as_ref())) {
         plugin_report::requests(&lookup).into_iter().for_each(|line| report.check("plugin", line));
@@ -61,6 +63,18 @@ pub(super) fn run(stack: Option<&str>, out: &mut impl Write) -> Result<()> {
     report.require("settings", result);
     ensure!(!report.has_errors, "some checks failed");
     Ok(())
+}
+
+/// Fails no check, because the provider also serves engines that it does not support.
+fn check_engine(report: &mut Report<impl Write>) {
+    let version = super::engine::version();
+    match &version {
+        Ok(version) => report.line("engine", &format!("Pulumi {version}")),
+        Err(error) => report.line("engine", &format!("unknown ({error:#}); it must be {OLDEST_VERSION} or later")),
+    }
+    for warning in engine::warnings(version.is_ok_and(|version| version < OLDEST_VERSION), &variable) {
+        report.line("warning", &warning);
+    }
 }
 
 async fn check_aws(settings: &value::Map, report: &mut Report<impl Write>) -> Result<()> {

@@ -11,6 +11,7 @@ use semver::Version;
 use crate::rpc::VERSION;
 
 mod doctor;
+mod engine;
 mod explain;
 mod install;
 mod plugin_cache;
@@ -55,7 +56,7 @@ enum Command {
         #[arg(long = "as", value_name = "VERSION", value_parser = parse_version)]
         versions: Vec<Version>,
     },
-    /// Show which plugin the engine would load, and check credentials, account, region and endpoint
+    /// Show which plugin the engine would load, and check the CLI's version, credentials, account, region and endpoint
     Doctor {
         /// The stack whose aws-native settings apply [default: the current project's selected stack]
         #[arg(long, short)]

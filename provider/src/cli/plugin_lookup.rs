@@ -99,7 +99,7 @@ impl Origin {
 
 /// Reads a boolean variable as the engine does.
 pub(super) fn is_enabled(name: &str) -> bool {
-    variable(name).is_some_and(|value| value == "1" || value.eq_ignore_ascii_case("true"))
+    crate::process::engine::is_enabled(name, &variable)
 }
 
 fn attached() -> Result<Option<Plugin>> {

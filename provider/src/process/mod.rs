@@ -1,5 +1,6 @@
-//! Process-wide facilities: the wall clock, logging and panic handling.
+//! Process-wide facilities: the wall clock, the supported engines, logging and panic handling.
 
 pub(crate) mod clock;
+pub(crate) mod engine;
 pub mod log;
 pub(crate) mod panics;

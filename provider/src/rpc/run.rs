@@ -1,6 +1,6 @@
 //! The in-memory state of one engine run. A provider that engines attach to serves one run after another.
 
-use std::sync::atomic::AtomicBool;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, PoisonError, RwLock};
 use std::time::Duration;
 
@@ -10,10 +10,12 @@ use value::Urn;
 
 use super::{Provider, configured};
 use crate::aws::cloud_control::notices::Once;
+use crate::aws::journal::{location, warned};
 use crate::config::FormerRegions;
 use crate::inputs::composite_ids::KnownIds;
 use crate::lifecycle::list::Sessions;
 use crate::packages::Packages;
+use crate::process::engine::{self, Features};
 use crate::resources::Kind;
 use crate::resources::custom::guard::Unimported;
 
@@ -34,6 +36,8 @@ pub(super) struct Run {
     pub(super) unimported: Unimported,
     /// Set by Attach: this process then stands for every plugin instance that the engine needs.
     pub(super) is_attached: AtomicBool,
+    /// See [`crate::process::engine::Features`].
+    pub(super) has_recent_handshake: AtomicBool,
 }
 
 /// A shared handle to the latest run.
@@ -99,6 +103,24 @@ impl Provider {
         }
         if !address.is_empty() {
             self.engine.attach(address);
+        }
+    }
+
+    /// Warns once per run if the engine turns the protections off. Without a journal, each process of the run warns.
+    pub(super) async fn warn_about_engine(&self, sends_provider_id: bool) {
+        let Some(address) = self.engine.address() else { return };
+        let run = self.run();
+        let features =
+            Features { sends_provider_id, has_recent_handshake: run.has_recent_handshake.load(Ordering::Relaxed) };
+        let mut warnings = engine::warnings(features.is_too_old(&self.variables), &self.variables);
+        warnings.retain(|warning| run.once.is_new(warning));
+        if warnings.is_empty() {
+            return;
+        }
+        let folder = location::folder(&self.variables);
+        let is_first = move || folder.is_none_or(|folder| warned::is_first(&folder, &address));
+        if tokio::task::spawn_blocking(is_first).await.unwrap_or(true) {
+            self.warn("", &warnings).await;
         }
     }
 }

@@ -30,6 +30,12 @@ impl Provider {
     }
 }
 
+/// The messages of an old engine are those of any simple client, but every engine calls through Go's gRPC library.
+fn is_from_engine<T>(request: &Request<T>) -> bool {
+    let user_agent = request.metadata().get("user-agent").and_then(|value| value.to_str().ok());
+    user_agent.is_some_and(|user_agent| user_agent.contains("grpc-go/"))
+}
+
 /// How long Cancel may read before it reports the resources that the state may lack.
 const LAST_READS_TIMEOUT: std::time::Duration = std::time::Duration::from_secs(2);
 
@@ -41,6 +47,8 @@ impl ResourceProvider for Provider {
     ) -> Result<Response<pb::ProviderHandshakeResponse>, Status> {
         let handler = async |request: pb::ProviderHandshakeRequest| {
             self.connect_engine(&request.engine_address).await;
+            let is_recent = request.supports_refresh_before_update || request.supports_views;
+            self.run().has_recent_handshake.store(is_recent, Ordering::Relaxed);
             Ok(pb::ProviderHandshakeResponse {
                 accept_secrets: true,
                 accept_resources: true,
@@ -98,9 +106,16 @@ impl ResourceProvider for Provider {
         &self,
         request: Request<pb::ConfigureRequest>,
     ) -> Result<Response<pb::ConfigureResponse>, Status> {
+        let is_engine = is_from_engine(&request);
         let request = request.into_inner();
         let urn = request.urn.clone().unwrap_or_default();
-        self.handle("Configure", &urn, request, |request| self.set_configuration(request)).await
+        let handler = async |request: pb::ConfigureRequest| {
+            if is_engine {
+                self.warn_about_engine(request.id.is_some()).await;
+            }
+            self.set_configuration(request).await
+        };
+        self.handle("Configure", &urn, request, handler).await
     }
 
     async fn check(&self, request: Request<pb::CheckRequest>) -> Result<Response<pb::CheckResponse>, Status> {

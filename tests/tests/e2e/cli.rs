@@ -12,6 +12,8 @@ use tests::harness::sandbox::Sandbox;
 #[cfg(unix)]
 mod earlier_versions;
 #[cfg(unix)]
+mod engines;
+#[cfg(unix)]
 mod lookup;
 
 const PLUGIN: &str = "pulumi-resource-aws-native";

@@ -45,6 +45,7 @@ mod lock;
 pub mod names;
 mod unconfirmed;
 pub(crate) mod uploads;
+pub(crate) mod warned;
 
 /// The result of a create, for its journal entry.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -1,0 +1,72 @@
+//! The warnings about an engine that turns the protections off.
+
+use std::fs;
+use std::os::unix::fs::PermissionsExt as _;
+
+use tests::harness::cloud::Cloud;
+use tests::harness::sandbox::Sandbox;
+
+use super::{assert_contains, output, provider};
+
+const LEGACY_DIFF: &str = "PULUMI_ENABLE_LEGACY_DIFF";
+const TOO_OLD: &str = "this Pulumi CLI is older than";
+
+#[test]
+fn doctor_shows_the_version_and_warns_without_failing() {
+    let cloud = Cloud::start().unwrap();
+    let sandbox = Sandbox::empty(cloud.url()).unwrap();
+    let path = tempfile::tempdir().unwrap();
+    let doctor = |legacy_diff: &str| {
+        let template = sandbox.command(&[]).unwrap();
+        let variables = template.get_envs().filter_map(|(name, value)| Some((name, value?)));
+        let mut command = provider(&["doctor"]);
+        command.env_clear().envs(variables).env("PATH", path.path()).env(LEGACY_DIFF, legacy_diff);
+        output(command.current_dir(sandbox.program()), 0)
+    };
+    assert_contains(&doctor(""), &["engine       unknown (failed to run `pulumi`"]);
+    assert_contains(&doctor("true"), &[&format!("warning      {LEGACY_DIFF}")]);
+
+    let cli = path.path().join("pulumi");
+    for (printed, shown, is_too_old) in [
+        ("v3.99.0", "Pulumi 3.99.0", true),
+        ("3.174.0\r", "Pulumi 3.174.0", true),
+        ("v3.175.0", "Pulumi 3.175.0", false),
+        ("v4.0.0-alpha.1", "Pulumi 4.0.0-alpha.1", false),
+        ("", "printed no version", false),
+    ] {
+        fs::write(&cli, format!("#!/bin/sh\necho '{printed}'\n")).unwrap();
+        fs::set_permissions(&cli, fs::Permissions::from_mode(0o755)).unwrap();
+        let report = doctor("");
+        assert_contains(&report, &[shown]);
+        assert_eq!(report.contains(TOO_OLD), is_too_old, "{report}");
+    }
+}
+
+mod slow {
+    use super::*;
+
+    const TWO_PROVIDERS: &str = "name: engines
+runtime: yaml
+resources:
+  other: {type: 'pulumi:providers:aws-native', properties: {region: us-west-2}}
+  one: {type: 'aws-native:sqs:Queue'}
+  two: {type: 'aws-native:sqs:Queue', options: {provider: '${other}'}}
+";
+
+    #[test]
+    fn legacy_diff_warns_once_per_run_and_disabled_refresh_before_update_never() {
+        let cloud = Cloud::start().unwrap();
+        let mut sandbox = Sandbox::of_text(TWO_PROVIDERS, cloud.url()).unwrap();
+        // Only a new process of the CLI reads this variable.
+        sandbox.set_env("PULUMI_DISABLE_REFRESH_BEFORE_UPDATE", "true");
+        let preview = output(&mut sandbox.command(&["preview"]).unwrap(), 0);
+        assert!(!preview.contains(TOO_OLD) && !preview.contains(LEGACY_DIFF), "{preview}");
+
+        sandbox.set_env(LEGACY_DIFF, "true");
+        for _ in 0..2 {
+            let printed = output(&mut sandbox.command(&["up", "--yes", "--skip-preview", "--diff"]).unwrap(), 0);
+            assert_eq!(printed.matches(LEGACY_DIFF).count(), 1, "{printed}");
+            assert!(!printed.contains(TOO_OLD), "{printed}");
+        }
+    }
+}
