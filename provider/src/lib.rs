@@ -4,7 +4,7 @@
 //!
 //! | modules | purpose |
 //! |---|---|
-//! | `process`, `state_keys` | clock, logging and panic handling; reserved keys in stored outputs |
+//! | `process`, `state_keys` | clock, supported engines, logging and panic handling; reserved keys in stored outputs |
 //! | `diagnostics` | secret redaction, suggestions and shared hints for error messages |
 //! | `model` | resource types, name conversion, tags, lifecycle requests and responses |
 //! | `compare` | semantic equality of property values |

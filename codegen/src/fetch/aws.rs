@@ -154,12 +154,22 @@ fn hint(region: &str, cached: Option<&str>) -> String {
     }
 }
 
-fn agent(site: &Site) -> Agent {
+/// Windows installs most roots only when its own verifier needs them, and macOS is slow to list them.
+#[allow(clippy::disallowed_methods, reason = "rustls-native-certs reads the same variables from the process")]
+fn root_certificates() -> RootCerts {
+    let is_set = |name: &str| std::env::var_os(name).is_some_and(|value| !value.is_empty());
+    if cfg!(any(windows, target_os = "macos")) && !is_set("SSL_CERT_FILE") && !is_set("SSL_CERT_DIR") {
+        return RootCerts::PlatformVerifier;
+    }
     let found = rustls_native_certs::load_native_certs();
     let certificates: Vec<Certificate<'static>> =
         found.certs.iter().map(|certificate| Certificate::from_der(certificate).to_owned()).collect();
+    RootCerts::Specific(Arc::new(certificates))
+}
+
+fn agent(site: &Site) -> Agent {
     let tls = TlsConfig::builder()
-        .root_certs(RootCerts::Specific(Arc::new(certificates)))
+        .root_certs(root_certificates())
         .unversioned_rustls_crypto_provider(Arc::new(rustls::crypto::ring::default_provider()))
         .build();
     Agent::config_builder()

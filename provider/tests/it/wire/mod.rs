@@ -8,6 +8,7 @@ mod configuration;
 mod deletion;
 #[cfg(feature = "embedded")]
 mod emptying;
+mod engines;
 mod failures;
 mod http_responses;
 mod identifiers;
