@@ -31,6 +31,16 @@ pub(crate) fn named_action(message: &str) -> Option<&str> {
     name.starts_with(|it: char| it.is_ascii_uppercase()).then_some(word)
 }
 
+/// The user or session that IAM has denied, as in `User: ARN is not authorized`. A service is not one.
+pub(crate) fn named_principal(message: &str) -> Option<&str> {
+    let (before, _) = message.split_once(" is not authorized")?;
+    let mut words = before.split_whitespace().rev();
+    let principal = words.next()?.trim_matches(['\'', '"', '`']);
+    let is_user = words.next()?.trim_end_matches(':').to_lowercase().ends_with("user");
+    let is_service = !principal.starts_with("arn:") && principal.ends_with(".amazonaws.com");
+    if is_user && !is_service { Some(principal) } else { None }
+}
+
 /// The step that lets `identity` perform `action`.
 pub(crate) fn next_step(identity: &str, action: &str, message: &str) -> String {
     if contains_any(message, EXPLICIT_DENIALS) {

@@ -1,14 +1,38 @@
-//! Forwards the Cloud Control client's messages to the engine.
+//! Forwards the messages of the AWS clients to the engine.
 
 use std::pin::Pin;
 
 use protocol::engine::EngineClient;
+use value::Map;
 
-use super::InFlight;
+use super::{Field, InFlight, Provider, decode};
 use crate::aws::cloud_control::event::Event;
 use crate::aws::cloud_control::notices::{NoticeKind, Notices};
-use crate::aws::cloud_control::tap;
+use crate::aws::cloud_control::{retry_status, tap};
 use crate::diagnostics::redact::Secrets;
+use crate::model::place::Object;
+use crate::resources::Kind;
+use crate::state::secrets::map_keys;
+
+impl Provider {
+    /// Runs an RPC on the resource `urn`, and shows the API calls that it retries. The messages of all its retries get
+    /// the redaction of an error, with the secrets in `fields`.
+    pub(super) async fn showing_retries<T>(&self, urn: &str, fields: Vec<Field>, rpc: impl Future<Output = T>) -> T {
+        let kind = decode::urn(urn).and_then(|urn| self.kind(urn.type_token(), "Resource"));
+        let resource_type = if let Ok(Kind::Standard(resource_type)) = kind { Some(resource_type) } else { None };
+        let run = self.run();
+        let redact = move |message: String| {
+            let decoded = fields.iter().map(|field| decode::optional(field, decode::RECORDED, "malformed request"));
+            let maps: Vec<Map> = decoded.filter_map(Result::transpose).collect::<Result<_, _>>().ok()?;
+            let keys = resource_type.iter().flat_map(|it| maps.iter().map(|map| map_keys(map, Object::of(*it))));
+            let keys: Vec<Map> = keys.collect();
+            Some(run.configured.secrets().hide(Secrets::of(maps.iter().chain(&keys)).hide(message)))
+        };
+        // These lines are not for the RPC log, whose replay has no retries of the SDK.
+        let show = |line: String| Box::pin(async move { self.engine.status(urn, &line).await });
+        retry_status::reporting(rpc, Box::new(redact), show).await
+    }
+}
 
 pub(super) struct EngineNotices {
     pub(super) engine: EngineClient,

@@ -1,28 +1,24 @@
 //! Runs one attempt of an operation: journals, submits and polls a single request.
 
-use std::sync::Arc;
 use std::time::Duration;
 
 use serde_json::Value as Json;
-use tokio::time::{Instant, sleep, sleep_until, timeout};
+use tokio::time::{Instant, sleep_until, timeout};
 use uuid::Uuid;
 
 use super::api::{Api, Mutation};
-use super::awaiter::{Awaiter, End, Step};
+use super::awaiter::{Awaiter, End};
 use super::client::Client;
 use super::ending::Ending;
 use super::error::CloudErrorKind;
 use super::event::{Event, Status};
 use super::failure::Context;
 use super::name_check::NameCheck;
-use super::notices::NoticeKind;
 use super::outcome::{Interrupt, OperationFailure, interrupted};
 use super::ownership::{ReportedResource, is_same_resource};
-use super::progress::Progress;
-use super::{CloudControl as _, Operation, backoff};
+use super::{CloudControl as _, Operation};
 use crate::aws::journal::Entry;
 use crate::aws::journal::entry::next_token;
-use crate::aws::rate_limit;
 
 /// How long to wait for a pending submission after an interruption, so that its resource is not orphaned.
 const SUBMIT_GRACE: Duration = Duration::from_millis(400);
@@ -39,13 +35,16 @@ pub(super) struct Submission {
     sent: Option<Json>,
     /// The result of the read before a create.
     pub(super) name: NameCheck,
+    /// The failure that led to the latest retry, which every status repeats.
+    pub(super) cause: Option<String>,
 }
 
 /// The operation whose progress is reported and, for a create, journaled.
 pub(super) struct Watch<'a> {
     pub(super) operation: &'a Operation<'a>,
     pub(super) mutation: Mutation<'a>,
-    started: Instant,
+    pub(super) started: Instant,
+    pub(super) cause: Option<&'a str>,
 }
 
 impl Submission {
@@ -60,7 +59,7 @@ impl Submission {
             Some(entry) => entry.client_token.clone(),
             None => Uuid::new_v4().to_string(),
         };
-        Self { client_token, adopted: None, resumed, sent, name }
+        Self { client_token, adopted: None, resumed, sent, name, cause: None }
     }
 
     /// Returns a retry with a new client token.
@@ -129,7 +128,7 @@ impl<A: Api> Client<A> {
             Some(_) => Awaiter::new(first),
             None => Awaiter::of_submission(first, sent.elapsed()),
         };
-        let watch = Watch { operation, mutation, started };
+        let watch = Watch { operation, mutation, started, cause: submission.cause.as_deref() };
         self.record_event(&watch, awaiter.last());
         let end = match interrupt {
             Some(interrupt) => Err(interrupt),
@@ -230,54 +229,6 @@ impl<A: Api> Client<A> {
         if let Mutation::Create { .. } = watch.mutation {
             let (token, identifier) = (event.request_token.as_deref(), event.identifier.as_deref());
             self.journal.note(watch.operation.urn, token, identifier);
-        }
-    }
-
-    /// Polls until the request ends. `watch` is `None` when waiting for another operation's request.
-    pub(super) async fn wait(
-        &self,
-        awaiter: &mut Awaiter,
-        deadline: Instant,
-        watch: Option<&Watch<'_>>,
-    ) -> Result<End, Interrupt> {
-        let mut progress = Progress::default();
-        let (waits, started) = (self.waits.clone(), Instant::now());
-        loop {
-            // Every wait holds a clone of `waits`; the client's own reference is not one of them.
-            let max_delay = backoff::max_poll_delay(started.elapsed(), Arc::strong_count(&waits) - 1);
-            let after = match awaiter.next_within((self.jitter)(), max_delay) {
-                Step::Done(end) => return Ok(end),
-                Step::Poll { after } => after,
-            };
-            let line = watch.and_then(|watch| {
-                let Operation { secrets, .. } = watch.operation;
-                progress.line(watch.started.elapsed(), watch.mutation.name(), awaiter.last(), *secrets)
-            });
-            let pause = async {
-                let mut pause = std::pin::pin!(sleep(after));
-                if let (Some(watch), Some(line)) = (watch, &line) {
-                    // A slow engine must not delay polling.
-                    tokio::select! {
-                        biased;
-                        () = pause.as_mut() => {}
-                        () = self.notices.show(NoticeKind::Status, watch.operation.urn, line) => {}
-                    }
-                }
-                pause.await;
-                self.rate_limiter.acquire(rate_limit::POLL).await;
-            };
-            self.interruptible(deadline, pause).await?;
-            let Some(token) = awaiter.last().request_token.clone() else { return Ok(End::NoToken) };
-            let polled_at = Instant::now();
-            match self.interruptible(deadline, self.api.status(&token)).await? {
-                Ok(event) => {
-                    if let Some(watch) = watch {
-                        self.record_event(watch, &event);
-                    }
-                    awaiter.observe(event);
-                }
-                Err(error) => awaiter.poll_failed(error, polled_at.elapsed()),
-            }
         }
     }
 

@@ -7,6 +7,9 @@ const MAX_RETRY_AFTER: Duration = Duration::from_secs(60);
 /// Stands for a RetryAfter that passed in transit. It calls for an early poll, but does not shorten a retry's backoff.
 pub(super) const JUST_PASSED: Duration = Duration::from_nanos(1);
 
+/// The number of retries whose delay is random and doubles. Later ones have a fixed delay.
+pub(super) const JITTERED_RETRIES: u32 = 4;
+
 /// The shortest delay before a retry whose RetryAfter is imminent.
 const MIN_RETRY_AFTER: Duration = Duration::from_millis(50);
 /// The same for the first poll. It doubles with each poll up to [`MIN_POLL_DELAY`], so that a quick operation is not kept
@@ -52,7 +55,11 @@ pub fn retry_delay(attempt: u32, jitter: f64, retry_after: Option<Duration>) -> 
     if let Some(requested) = retry_after.filter(|requested| *requested > JUST_PASSED) {
         return requested.clamp(MIN_RETRY_AFTER, MAX_RETRY_AFTER);
     }
-    if attempt > 4 { Duration::from_secs(20) } else { Duration::from_secs_f64(jitter * f64::from(1 << attempt)) }
+    if attempt > JITTERED_RETRIES {
+        Duration::from_secs(20)
+    } else {
+        Duration::from_secs_f64(jitter * f64::from(1 << attempt))
+    }
 }
 
 /// The delays between reads of a resource that is not yet visible after a write. They cover the Go provider's 12 s.

@@ -1,7 +1,7 @@
 //! Implements [`CloudControl`] over an [`Api`], adding polling, retries and read-after-write.
 //!
-//! Pure decision logic is in [`super::awaiter`], [`super::backoff`], [`super::retry`], `adopt`, `ownership` and
-//! `verdict`.
+//! Pure decision logic is in [`super::awaiter`], [`super::backoff`], [`super::retry`], `retry_clock`, `adopt`,
+//! `ownership` and `verdict`.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -25,11 +25,13 @@ use super::notices::{NoticeKind, Notices, Once};
 use super::outcome::{Finished, read_interrupted};
 use super::ownership::{Origin, Provenance, ReportedResource, claim};
 use super::read_back::{ReadBackError, malformed};
+use super::retry_clock::Attempts;
 use super::siblings::Siblings;
 use super::tracking::{Receipt, RecordedCreate};
 use super::{CloudControl, Created, Model, Operation};
 use crate::aws::journal::Journal;
 use crate::aws::rate_limit::{self, RateLimiter};
+use crate::config::DEFAULT_MAX_ATTEMPTS;
 use crate::state::outline::Outline;
 
 /// The timeout of optional calls, such as a read after a failure or a cancellation after the deadline.
@@ -48,7 +50,7 @@ pub struct Client<A> {
     pub(super) cancellation: CancellationToken,
     /// Unlike `cancellation`, which includes it, this also ends the wait for a create that the state cannot carry yet.
     pub(super) shutdown: CancellationToken,
-    pub(super) max_attempts: u32,
+    pub(super) attempts: Attempts,
     pub(super) jitter: fn() -> f64,
     pub(super) journal: Arc<Journal>,
     pub(super) verify_deletes: bool,
@@ -65,7 +67,8 @@ pub struct Client<A> {
 
 impl<A: Api> Client<A> {
     /// A client that works in `location` and tries every operation at most `max_attempts` times (at least once).
-    /// Following or waiting for a conflicting request does not use up an attempt.
+    /// Following or waiting for a conflicting request does not use up an attempt. [`DEFAULT_MAX_ATTEMPTS`] stands for an
+    /// unset `maxRetries`, which lets retry windows run to their end.
     pub fn new(
         api: A,
         location: Location,
@@ -79,7 +82,7 @@ impl<A: Api> Client<A> {
             notices,
             shutdown: cancellation.clone(),
             cancellation,
-            max_attempts: max_attempts.max(1),
+            attempts: Attempts { max: max_attempts.max(1), is_explicit: max_attempts != DEFAULT_MAX_ATTEMPTS },
             jitter: random_jitter,
             journal: Arc::new(Journal::off()),
             verify_deletes: false,
@@ -129,6 +132,11 @@ impl<A: Api> Client<A> {
     /// Distinguishes the end of the process from the engine's Cancel, after which the engine still accepts results.
     pub(crate) fn with_shutdown(self, shutdown: CancellationToken) -> Self {
         Self { shutdown, ..self }
+    }
+
+    /// Sets whether the user chose the number of attempts, even if it equals the default.
+    pub(crate) fn with_explicit_attempts(self, is_explicit: bool) -> Self {
+        Self { attempts: Attempts { is_explicit, ..self.attempts }, ..self }
     }
 
     /// Shares the run's set of warnings that were already shown.

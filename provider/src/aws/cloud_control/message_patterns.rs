@@ -34,7 +34,10 @@ pub(super) const ASSUME_ROLE_DENIED: &[&str] = &[
 pub(crate) const THROTTLED: &[&str] = &[
     "rate exceeded",
     "requestlimitexceeded",
+    "request limit exceeded",
     "requestthrottled",
+    "was throttled",
+    "error code: throttling",
     "too many requests",
     "toomanyrequests",
     "throttlingexception",
@@ -117,10 +120,6 @@ pub(super) const POLICY_NOT_PROPAGATED: &[&str] = &[
 
 /// The subjects of a rejection that a recent write to IAM can explain.
 pub(super) const IAM_SUBJECTS: &[&str] = &["role", "principal", "permission", "instance profile", "instanceprofile"];
-
-/// IAM actions that the caller needs, as opposed to the role.
-pub(super) const CALLER_IAM_ACTIONS: &[&str] =
-    &["iam:passrole", "iam:create", "iam:attach", "iam:put", "iam:get", "iam:list", "iam:tag", "iam:update"];
 
 /// The SQS and ECR messages for a policy with an unknown principal.
 pub(super) const UNKNOWN_PRINCIPALS: &[&str] = &["invalid value for the parameter policy", "invalid repository policy"];

@@ -7,33 +7,50 @@ use std::time::Duration;
 use serde_json::Value as Json;
 use tokio::time::Instant;
 
-/// How long a principal counts as new.
+/// How long before an operation a change counts as recent. It then stays so, or it would end a retry window early.
 const MAX_AGE: Duration = Duration::from_secs(120);
 
-/// The time of the last change, by the principal's name.
 #[derive(Debug, Default)]
-pub(super) struct NewRoles(Mutex<HashMap<String, Instant>>);
+pub(super) struct NewRoles(Mutex<Changes>);
+
+#[derive(Debug, Default)]
+struct Changes {
+    /// The time of the last change, by the principal's name.
+    names: HashMap<String, Instant>,
+    /// The time of the last change of a policy or a group, which can grant permissions to any principal.
+    policy: Option<Instant>,
+}
 
 impl NewRoles {
     /// Records a write of any IAM resource. Each part of its identifier and each of its `Roles` counts as a principal.
     pub(super) fn record(&self, type_name: &str, identifier: &str, desired: &Json) {
-        if !type_name.starts_with("AWS::IAM::") {
+        let Some(kind) = type_name.strip_prefix("AWS::IAM::") else {
             return;
-        }
+        };
         let attached = desired.get("Roles").and_then(Json::as_array).into_iter().flatten().filter_map(Json::as_str);
         let names = identifier.split('|').chain(attached).filter_map(|name| name.rsplit('/').next());
-        self.names().extend(names.filter(|name| !name.is_empty()).map(|name| (name.to_owned(), Instant::now())));
+        let now = Instant::now();
+        let mut changes = self.changes();
+        changes.names.extend(names.filter(|name| !name.is_empty()).map(|name| (name.to_owned(), now)));
+        if kind.contains("Policy") || kind.contains("Group") {
+            changes.policy = Some(now);
+        }
     }
 
-    /// Whether any principal is new.
-    pub(super) fn any(&self) -> bool {
-        self.names().values().any(|changed| changed.elapsed() < MAX_AGE)
+    /// Whether any principal is new to an operation that began at `started`.
+    pub(super) fn any(&self, started: Instant) -> bool {
+        self.changes().names.values().any(|changed| is_recent(*changed, started))
+    }
+
+    /// Whether a policy or a group is new to such an operation.
+    pub(super) fn has_policy(&self, started: Instant) -> bool {
+        self.changes().policy.is_some_and(|changed| is_recent(changed, started))
     }
 
     /// Whether a message or JSON document refers to a new principal, by name or by ARN.
-    pub(super) fn named_in(&self, text: &str) -> bool {
-        let names = self.names();
-        let is_new = |name: &str| names.get(name).is_some_and(|changed| changed.elapsed() < MAX_AGE);
+    pub(super) fn named_in(&self, text: &str, started: Instant) -> bool {
+        let changes = self.changes();
+        let is_new = |name: &str| changes.names.get(name).is_some_and(|changed| is_recent(*changed, started));
         let words = text.split(|c: char| !c.is_ascii_alphanumeric() && !"_+=,.@-:/".contains(c));
         words.map(|word| word.trim_end_matches(['.', ',', ':'])).any(|word| {
             let is_principal_arn = word.contains(":iam::") || word.contains(":sts::");
@@ -41,7 +58,11 @@ impl NewRoles {
         })
     }
 
-    fn names(&self) -> MutexGuard<'_, HashMap<String, Instant>> {
+    fn changes(&self) -> MutexGuard<'_, Changes> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
+}
+
+fn is_recent(changed: Instant, started: Instant) -> bool {
+    changed + MAX_AGE > started
 }

@@ -24,6 +24,11 @@ pub(super) struct Progress {
 }
 
 impl Progress {
+    /// Starts after a line that was shown at `elapsed`.
+    pub(super) fn after_line(elapsed: Duration) -> Self {
+        Self { last: Some(elapsed), status_message: None }
+    }
+
     /// Returns the line to show after `elapsed`, if one is due. AWS messages are quoted only if `secrets` is known.
     pub(super) fn line(
         &mut self,
@@ -59,7 +64,7 @@ impl Progress {
 }
 
 /// Collapses whitespace and truncates.
-fn one_line(text: String) -> String {
+pub(super) fn one_line(text: String) -> String {
     let mut text = text.split_whitespace().collect::<Vec<_>>().join(" ");
     if text.len() > MAX_LINE_BYTES {
         text.truncate(text.floor_char_boundary(MAX_LINE_BYTES));

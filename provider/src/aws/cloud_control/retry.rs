@@ -6,20 +6,20 @@ use super::api::Mutation;
 use super::classify::ErrorClass;
 use super::codes::{Conflict, handler_code};
 use super::message_patterns::{
-    ASSUME_ROLE_DENIED, CALLER_IAM_ACTIONS, CONNECTION_FAILED, DENIALS, IAM_SUBJECTS, INVALID_MODEL,
-    POLICY_NOT_PROPAGATED, RECENTLY_DELETED, ROLE_NOT_PROPAGATED, TEMPORARY, THROTTLED, UNAVAILABLE,
-    UNKNOWN_PRINCIPALS, contains_any,
+    ASSUME_ROLE_DENIED, CONNECTION_FAILED, DENIALS, IAM_SUBJECTS, INVALID_MODEL, POLICY_NOT_PROPAGATED,
+    RECENTLY_DELETED, ROLE_NOT_PROPAGATED, TEMPORARY, THROTTLED, UNAVAILABLE, UNKNOWN_PRINCIPALS, contains_any,
 };
-use crate::aws::identity::retry::MAX_HANDLER_CRASHES;
+use crate::aws::denial;
 
 /// The retry policy for a failure.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Retry {
     /// Do not retry: the failure is permanent, or a retry is unsafe.
     No,
-    /// Up to `maxRetries` attempts, or fewer if the handler keeps crashing.
+    /// Up to `maxRetries` attempts. Unless the failure is throttling or a concurrent operation, the default is also
+    /// limited in time, and a handler that keeps crashing gets fewer.
     Attempts,
-    /// Retry for this long after the first such failure, up to `maxRetries` attempts.
+    /// Retry for this long after the first request. Only an explicit `maxRetries` ends it earlier.
     Within(Duration),
 }
 
@@ -76,13 +76,15 @@ fn may_reject_a_role(mutation: Mutation<'_>, code: &str, message: &str) -> bool 
         "NotFound" => is_create(mutation),
         code => !is_delete(mutation) && is_role_error_code(code),
     };
-    // Creating or passing a role needs the caller's permissions, not the new role's.
-    has_role_code && !contains_any(message, CALLER_IAM_ACTIONS) && !contains_any(message, INVALID_MODEL)
+    has_role_code && !contains_any(message, INVALID_MODEL)
 }
 
 /// Returns the policy for a failure shortly after a write to IAM, when any rejection that mentions a role, a principal or
-/// permissions may only be a propagation delay.
+/// permissions may only be a propagation delay. A denial of a named identity is excluded: it depends on what was written.
 pub fn blames_a_new_role(mutation: Mutation<'_>, code: &str, message: &str) -> Retry {
+    if denial::named_principal(message).is_some() {
+        return Retry::No;
+    }
     // Ignore the caller's own assumed role, and the names of types such as AWS::Lambda::Permission.
     let words = message.split_whitespace().filter(|word| !contains_any(word, &["assumed-role", "aws::"]));
     let rest = words.collect::<Vec<_>>().join(" ");
@@ -172,27 +174,6 @@ pub(super) fn passing_condition(code: &str, message: &str) -> Retry {
         Retry::Within(SHORT_WINDOW)
     } else {
         Retry::No
-    }
-}
-
-/// The failures of one call so far.
-#[derive(Debug, Default)]
-pub(super) struct History {
-    /// The time of the first failure with a [`Retry::Within`] verdict, since the start of the call.
-    window_start: Option<Duration>,
-    /// Consecutive handler crashes.
-    crashes: u32,
-}
-
-impl History {
-    /// Records a failure that occurred `elapsed` after the start of the call, and returns whether to retry it.
-    pub(super) fn allows(&mut self, retry: Retry, code: &str, elapsed: Duration) -> bool {
-        self.crashes = if is_handler_crash(code) { self.crashes + 1 } else { 0 };
-        match retry {
-            Retry::No => false,
-            Retry::Within(window) => elapsed.saturating_sub(*self.window_start.get_or_insert(elapsed)) < window,
-            Retry::Attempts => self.crashes < MAX_HANDLER_CRASHES,
-        }
     }
 }
 

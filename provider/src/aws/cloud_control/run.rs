@@ -1,7 +1,10 @@
 //! Runs an operation to completion, retrying and adopting conflicting requests.
 
+use std::pin::pin;
+use std::time::Duration;
+
 use metadata::view::Operation as Handler;
-use tokio::time::{Instant, sleep};
+use tokio::time::{Instant, sleep_until};
 
 use super::adopt::{self, RejectedRequest, Rejection, Resolution};
 use super::api::{Api, Mutation};
@@ -11,26 +14,37 @@ use super::client::{Client, MAX_DEADLINE};
 use super::codes::handler_code;
 use super::ending::Ending;
 use super::event::Event;
-use super::failure::seconds;
-use super::message_patterns::{ROLE_NOT_PROPAGATED, contains_any};
 use super::neighbors::FailedRequest;
 use super::notices::NoticeKind;
 use super::outcome::{Finished, OperationFailure, join_identifiers};
-use super::ownership::{Provenance, ReportedResource, is_explicit};
-use super::retry::{self, History, PROPAGATION_WINDOW, Retry, RoleMention};
+use super::ownership::ReportedResource;
+use super::retry_clock::{Policy, Remaining, RetryClock};
 use super::siblings::Sibling;
-use super::{CloudControl as _, Operation, backoff, model};
+use super::{CloudControl as _, Operation, retry_status};
+use crate::aws::rate_limit::throttled_time;
 
 /// The facts of one call that decide about its retries.
 struct Retries<'a> {
     started: Instant,
-    history: History,
+    deadline: Instant,
+    clock: RetryClock,
+    /// The time that counts toward retry windows, up to the start of the current attempt.
+    counted: Duration,
+    /// The start of the current attempt, moved forward by the time for which that was throttled.
+    counted_from: Instant,
     /// `None` unless the call is a create.
     sibling: Option<Sibling<'a>>,
 }
 
+impl Retries<'_> {
+    /// The time that counts toward retry windows, including the current attempt.
+    fn elapsed(&self) -> Duration {
+        self.counted + self.counted_from.elapsed()
+    }
+}
+
 impl<A: Api> Client<A> {
-    /// Runs a mutation, adopting conflicting requests and retrying as [`Self::may_retry`] allows.
+    /// Runs a mutation, adopting conflicting requests and retrying as [`Self::announce_retry`] allows.
     pub(super) async fn run(
         &self,
         operation: &Operation<'_>,
@@ -39,21 +53,26 @@ impl<A: Api> Client<A> {
     ) -> Result<Finished, OperationFailure> {
         let started = Instant::now();
         let deadline = started + operation.deadline.min(MAX_DEADLINE);
-        let mut attempt = 1;
         // Resources that earlier attempts reported and may have created.
         let mut earlier: Vec<ReportedResource> = Vec::new();
         let mut accepted = false;
         let journaled_token = submission.resumed.as_ref().and_then(|entry| entry.request_token.clone());
         let mut waited_for: Option<String> = None;
         let sibling = matches!(mutation, Mutation::Create { .. }).then(|| self.siblings.join());
-        let mut retries = Retries { started, history: History::default(), sibling };
+        let clock = RetryClock::new(self.attempts);
+        let mut retries = Retries { started, deadline, clock, counted: Duration::ZERO, counted_from: started, sibling };
         loop {
+            retries.counted_from = Instant::now();
             if let Some(sibling) = &mut retries.sibling {
                 sibling.start_attempt();
             }
             let request_deadline = self.request_deadline(operation, mutation.handler(), deadline);
-            let request = self.attempt(operation, mutation, &submission, started, request_deadline, &mut earlier);
-            let mut failure = match request.await {
+            let (result, throttled) = {
+                let request = self.attempt(operation, mutation, &submission, started, request_deadline, &mut earlier);
+                throttled_time::measure(pin!(request)).await
+            };
+            retries.counted_from += throttled;
+            let mut failure = match result {
                 Ok(event) => {
                     if let Some(sibling) = retries.sibling.take() {
                         sibling.succeed();
@@ -78,6 +97,7 @@ impl<A: Api> Client<A> {
             match adoption.filter(|adoption| !is_interrupted && adoption.is_new(followed, awaited)) {
                 Some(Resolution::Follow { request_token }) => {
                     let text = format!("following a request already in progress (request token {request_token})");
+                    let text = retry_status::with_cause(text, submission.cause.as_deref());
                     self.show_status(operation, deadline, &text).await;
                     submission.adopted = Some(request_token);
                     continue;
@@ -86,6 +106,7 @@ impl<A: Api> Client<A> {
                     waited_for.clone_from(&event.request_token);
                     let token = event.request_token.as_deref().unwrap_or_default();
                     let text = format!("waiting for another operation on the resource (request token {token})");
+                    let text = retry_status::with_cause(text, submission.cause.as_deref());
                     self.show_status(operation, deadline, &text).await;
                     let handler = match event.operation.as_deref() {
                         Some("CREATE") => Handler::Create,
@@ -103,42 +124,67 @@ impl<A: Api> Client<A> {
             }
             // A followed request that has expired is finished. Do not retry a create, which may have succeeded.
             let expired = submission.adopted.is_some() && failure.error.kind.is_unknown_request();
-            if expired && mutation.identifier().is_some() && !is_interrupted && attempt < self.max_attempts {
-                attempt += 1;
+            if expired
+                && mutation.identifier().is_some()
+                && !is_interrupted
+                && retries.clock.fail(Policy::Wait, retries.elapsed()).is_some()
+            {
                 submission = submission.next();
                 continue;
             }
-            let is_retried = !is_interrupted
-                && attempt < self.max_attempts
-                && self.may_retry(operation, mutation, &submission, &failure, &mut retries).await;
-            if !is_retried {
+            let retry = if is_interrupted {
+                None
+            } else {
+                self.announce_retry(operation, mutation, &mut submission, &failure, &mut retries).await
+            };
+            let Some((policy, next_attempt)) = retry else {
                 let random_name =
                     self.journal.steps.with(operation.urn, |step| step.name.as_ref()?.random(operation.urn));
                 return Err(failure
                     .with_own_collision(&mut earlier, random_name.as_deref())
                     .with_earlier_attempts(earlier));
-            }
-            let delay = backoff::retry_delay(attempt, (self.jitter)(), failure.retry_after);
-            let code = failure.code.as_deref().unwrap_or_default();
-            let text = format!(
-                "Retrying after {code:?} error (attempt {attempt}/{}, waiting {})",
-                self.max_attempts,
-                seconds(delay)
-            );
-            let pause = async {
-                self.notices.show(NoticeKind::Status, operation.urn, &text).await;
-                sleep(delay).await;
             };
-            if self.interruptible(deadline, pause).await.is_err() {
+            if self.interruptible(deadline, sleep_until(next_attempt)).await.is_err() || Instant::now() >= deadline {
                 // The original failure is more informative than the interruption.
                 return Err(failure.with_earlier_attempts(earlier));
             }
             if !failure.is_collision() {
                 earlier.extend(failure.reported.take());
             }
-            attempt += 1;
+            if policy != Policy::Wait {
+                retries.counted = retries.elapsed();
+            }
             submission = submission.next();
         }
+    }
+
+    /// Decides whether to retry a failure, and shows its cause if so. Returns the time of the next attempt.
+    async fn announce_retry(
+        &self,
+        operation: &Operation<'_>,
+        mutation: Mutation<'_>,
+        submission: &mut Submission,
+        failure: &OperationFailure,
+        retries: &mut Retries<'_>,
+    ) -> Option<(Policy, Instant)> {
+        let code = match failure.ending {
+            Ending::Failed(_) => handler_code(failure.code.as_deref().unwrap_or_default()),
+            _ => failure.code.as_deref()?,
+        };
+        let failed = FailedRequest { operation, mutation, code, message: &failure.message, started: retries.started };
+        let free_identifier = submission.name.free_identifier();
+        let (policy, precondition) = self.resubmission(failed, failure, free_identifier, retries.sibling.as_mut())?;
+        let remaining = retries.clock.fail(policy, retries.elapsed())?;
+        let now = Instant::now();
+        let next_attempt = now + retries.clock.pause(policy, remaining, (self.jitter)(), failure.retry_after);
+        let time = remaining.time.map(|time| time.min(retries.deadline.saturating_duration_since(now)));
+        let cause = retry_status::note_cause(code, &failure.message, operation.secrets);
+        let line = retry_status::retrying(Remaining { time, ..remaining }, &cause);
+        submission.cause = Some(cause);
+        // The cause does not wait for the read, which rarely forbids the retry.
+        let ((), is_safe) =
+            tokio::join!(self.show_status(operation, retries.deadline, &line), self.is_met(operation, &precondition));
+        if is_safe { Some((policy, next_attempt)) } else { None }
     }
 
     /// Identifies the conflicting request, listing the requests in progress if necessary.
@@ -187,83 +233,5 @@ impl<A: Api> Client<A> {
             );
             self.warn(operation.urn, &text).await;
         }
-    }
-
-    /// Whether a failure calls for a new request. For a create, that depends on what the failed one may have created.
-    async fn may_retry(
-        &self,
-        operation: &Operation<'_>,
-        mutation: Mutation<'_>,
-        submission: &Submission,
-        failure: &OperationFailure,
-        retries: &mut Retries<'_>,
-    ) -> bool {
-        let code = match (failure.code.as_deref(), failure.ending) {
-            (code, Ending::Failed(_)) => handler_code(code.unwrap_or_default()),
-            (Some(code), _) => code,
-            (None, _) => return false,
-        };
-        let message = &failure.message;
-        let failed = FailedRequest { operation, mutation, code, message, started: retries.started };
-        let (by_role, mention) = self.role_verdict(mutation, code, message);
-        let by_neighbor = self.neighbors.verdict(failed);
-        let by_message = retry::passing_condition(code, message);
-        let mut retry = match retry::verdict(mutation, code, message, false) {
-            Retry::No => by_role,
-            retry => retry,
-        };
-        retry = retry.or_longer(by_neighbor).or_longer(by_message);
-        if retry == Retry::No
-            && self.neighbors.blames_a_new_resource(failed)
-            && retries.sibling.as_mut().is_some_and(Sibling::wait_for_others)
-        {
-            retry = Retry::Within(PROPAGATION_WINDOW);
-        }
-        if !retries.history.allows(retry, code, retries.started.elapsed()) {
-            return false;
-        }
-        // A collision has created nothing, and a read may still find the resource that this run deleted.
-        if failure.is_collision() && by_neighbor != Retry::No {
-            return true;
-        }
-        let free_identifier = submission.name.free_identifier();
-        let (Mutation::Create { desired }, Some(reported)) = (mutation, failure.resource(free_identifier)) else {
-            return true;
-        };
-        let Ok(desired) = model::parse(desired) else { return false };
-        // The first verdict assumed that nothing was created. This one allows for a resource that may exist.
-        if retry::verdict(mutation, code, message, true) != Retry::No {
-            // A handler can be throttled after it has created the resource.
-            return self.claim(operation, &reported, &desired, free_identifier) != Provenance::Ours
-                || !matches!(self.read_once(operation, &reported.identifier).await, Ok(Some(_)));
-        }
-        // An unusable role or a busy parent fails before anything is created, and an explicit name cannot be duplicated.
-        // In other cases, including a mere mention of permissions, a resource that a read does not find may only be not
-        // visible yet.
-        let is_safe = (by_role != Retry::No && mention.is_some())
-            || by_message != Retry::No
-            || contains_any(message, ROLE_NOT_PROPAGATED)
-            || is_explicit(&reported.identifier, &desired);
-        is_safe && self.read_once(operation, &reported.identifier).await == Ok(None)
-    }
-
-    /// Decides whether a recent write of this process to IAM can explain the failure, and finds where its role is named.
-    fn role_verdict(&self, mutation: Mutation<'_>, code: &str, message: &str) -> (Retry, Option<RoleMention>) {
-        let document = match mutation {
-            Mutation::Create { desired: document } | Mutation::Update { patch: document, .. }
-                if self.new_roles.any() =>
-            {
-                document
-            }
-            _ => return (Retry::No, None),
-        };
-        let mention = [(message, RoleMention::Error), (document, RoleMention::Request)]
-            .into_iter()
-            .find_map(|(text, mention)| self.new_roles.named_in(text).then_some(mention));
-        let retry = match (retry::blames_a_new_role(mutation, code, message), mention) {
-            (Retry::No, Some(mention)) => retry::involves_new_role(mutation, code, message, mention),
-            (retry, _) => retry,
-        };
-        (retry, mention)
     }
 }

@@ -14,7 +14,7 @@ use aws_smithy_runtime_api::client::orchestrator::Metadata;
 use aws_smithy_runtime_api::client::retries::RequestAttempts;
 use aws_smithy_runtime_api::client::retries::classifiers::{RetryAction, RetryReason};
 use aws_smithy_runtime_api::client::runtime_components::RuntimeComponents;
-use aws_smithy_types::config_bag::ConfigBag;
+use aws_smithy_types::config_bag::{ConfigBag, Storable, StoreReplace};
 use aws_smithy_types::retry::ErrorKind;
 use tokio::time::{Instant, sleep_until};
 
@@ -23,6 +23,7 @@ use pacer::Pacer;
 mod pacer;
 #[cfg(test)]
 mod tests;
+pub(crate) mod throttled_time;
 
 pub(crate) const READ: &str = "GetResource";
 pub(crate) const LIST: &str = "ListResources";
@@ -41,15 +42,29 @@ struct Limit {
     pacer: Mutex<Pacer>,
 }
 
+/// The time at which a call's latest attempt was throttled.
+#[derive(Debug)]
+struct ThrottledAt(Instant);
+
+impl Storable for ThrottledAt {
+    type Storer = StoreReplace<Self>;
+}
+
 impl RateLimiter {
     /// Waits until the API call `call` may be sent.
     pub(crate) async fn acquire(&self, call: &str) {
-        let Some(limit) = self.limit(call) else { return };
+        let Some(limit) = self.limit(call) else {
+            return;
+        };
+        let started = Instant::now();
         let _turn = limit.queue.lock().await;
         loop {
-            let Err(ready_at) = limit.pacer().try_acquire(Instant::now()) else { return };
+            let Err(ready_at) = limit.pacer().try_acquire(Instant::now()) else {
+                break;
+            };
             sleep_until(ready_at).await;
         }
+        throttled_time::add(started.elapsed());
     }
 
     /// Records the response to a call's one-based `attempt`.
@@ -92,6 +107,10 @@ impl Intercept for RateLimiter {
         components: &RuntimeComponents,
         config: &mut ConfigBag,
     ) -> Result<(), BoxError> {
+        if let Some(ThrottledAt(since)) = config.load::<ThrottledAt>() {
+            throttled_time::add(since.elapsed());
+            config.interceptor_state().unset::<ThrottledAt>();
+        }
         if let (Some(response), Some(call)) = (context.response(), config.load::<Metadata>()) {
             let is_throttled = !response.status().is_success()
                 && matches!(
@@ -103,6 +122,9 @@ impl Intercept for RateLimiter {
                 config.load::<RequestAttempts>().map_or(1, RequestAttempts::attempts),
                 is_throttled,
             );
+            if is_throttled {
+                config.interceptor_state().store_put(ThrottledAt(Instant::now()));
+            }
         }
         Ok(())
     }

@@ -1,7 +1,9 @@
 //! Resubmission of failed operations and its limits, on a virtual clock.
 
+mod clock;
 mod own_changes;
 mod passing_conditions;
+mod status;
 
 use std::time::Duration;
 
@@ -50,8 +52,7 @@ async fn the_handler_timeout_bounds_each_request_and_a_custom_timeout_the_call()
 
 #[tokio::test(start_paused = true)]
 async fn resource_conflicts_are_retried_for_a_short_time() {
-    // The window starts at the first conflict, however long that request took.
-    for conflict in ["IN_PROGRESS+60\nstatus FAILED/ResourceConflict", "!ResourceConflictException"] {
+    for conflict in ["IN_PROGRESS+20\nstatus FAILED/ResourceConflict", "!ResourceConflictException"] {
         let harness = Harness::new(
             &format!("update {conflict}\nupdate SUCCESS\nget {{}}\ndelete {conflict}\ndelete SUCCESS"),
             25,
@@ -61,7 +62,7 @@ async fn resource_conflicts_are_retried_for_a_short_time() {
         assert_eq!(harness.distinct_tokens(), 4);
     }
     let harness =
-        Harness::new(&("delete IN_PROGRESS\nstatus FAILED/ResourceConflict+10#busy\n".repeat(4) + "get {}"), 25);
+        Harness::new(&("delete IN_PROGRESS\nstatus FAILED/ResourceConflict+10#busy\n".repeat(7) + "get {}"), 25);
     assert!(harness.client.delete(&operation(HOUR), "q-1").await.unwrap_err().message.contains("busy"));
     harness.calls();
 }
@@ -127,7 +128,7 @@ async fn a_delete_is_retried_while_aws_still_sees_a_deleted_neighbor() {
             delete_after_a_neighbor(&format!("delete IN_PROGRESS\nstatus FAILED/{failure}\n{next}"), age).await;
         assert_eq!(is_deleted, retried, "{failure}");
     }
-    for (message, attempts, seconds) in [("it is in use", 6, 103.0), ("tgw-attach-1 is attached", 10, 185.0)] {
+    for (message, attempts, seconds) in [("it is in use", 18, 91.0), ("tgw-attach-1 is attached", 34, 181.0)] {
         let script =
             format!("delete IN_PROGRESS\nstatus FAILED/InvalidRequest+20#{message}\n").repeat(attempts) + "get {}";
         assert_eq!(delete_after_a_neighbor(&script, 0).await, (false, seconds));

@@ -52,7 +52,12 @@ pub struct Script {
 
 impl Harness {
     pub fn new(script: &str, max_attempts: u32) -> Self {
-        Self::with_engine(script, max_attempts, true)
+        Self::with_engine(script, max_attempts, true, None)
+    }
+
+    /// Sets the caller's ARN, which is unknown under `skipCredentialsValidation`.
+    pub fn of_caller(script: &str, caller: Option<&str>) -> Self {
+        Self::with_engine(script, 25, true, caller)
     }
 
     /// Uses a journal in `folder`.
@@ -92,17 +97,18 @@ impl Harness {
 
     /// Uses an engine that never acknowledges log messages.
     pub fn with_unresponsive_engine(script: &str) -> Self {
-        Self::with_engine(script, 25, false)
+        Self::with_engine(script, 25, false, None)
     }
 
-    fn with_engine(script: &str, max_attempts: u32, responses: bool) -> Self {
+    fn with_engine(script: &str, max_attempts: u32, responses: bool, caller: Option<&str>) -> Self {
         let log = Arc::new(Log::default());
         log.left
             .lock()
             .unwrap()
             .extend(script.lines().map(str::trim).filter(|line| !line.is_empty()).map(str::to_owned));
         let cancellation = CancellationToken::new();
-        let location = Location { region: Some("eu-west-1".to_owned()), ..Location::default() };
+        let location =
+            Location { region: Some("eu-west-1".to_owned()), account: None, caller: caller.map(str::to_owned) };
         let client = Client::new(
             Script { log: log.clone() },
             location,

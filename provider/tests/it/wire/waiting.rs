@@ -143,7 +143,7 @@ async fn throttled_operations_are_submitted_again_with_new_tokens() {
     assert_eq!(create(&harness, HOUR).await, "created q-1 {}");
     assert_eq!(harness.calls(), "create status create status create status create get");
     assert_eq!(harness.distinct_tokens(), 4);
-    assert_eq!(harness.notices()[0], "Retrying after \"Throttling\" error (attempt 1/25, waiting 1 s)");
+    assert_eq!(harness.notices()[0], "Retrying for up to 24 more attempts: Rate exceeded (Throttling)");
     assert_eq!(harness.notices().len(), 3);
 }
 
@@ -322,9 +322,9 @@ async fn retries_while_a_new_role_propagates() {
     harness.client.update(&operation(HOUR), "q-1", &json!([])).await.unwrap();
     harness.calls();
     // Retries are bounded.
-    let harness = Harness::new(&unknown.repeat(4), 25);
+    let harness = Harness::new(&unknown.repeat(18), 25);
     assert!(create(&harness, HOUR).await.contains("cannot be assumed"));
-    assert!(harness.seconds() < 150.0, "took {} s", harness.seconds());
+    assert!(harness.seconds() < 91.0, "took {} s", harness.seconds());
 }
 
 #[tokio::test(start_paused = true)]

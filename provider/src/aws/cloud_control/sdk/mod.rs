@@ -30,10 +30,12 @@ use crate::aws::identity::is_transient_status;
 use crate::diagnostics::hints::{CHECK_SIGNATURE, RENEW_CREDENTIALS};
 use event::{event_of, request_id_of, with_default_status};
 use prepared::Prepared;
+pub(crate) use retry_reporter::RetryReporter;
 
 pub(super) mod event;
 mod list;
 mod prepared;
+mod retry_reporter;
 
 /// The number of ListResourceRequests pages, of 100 each, to search for a conflicting request.
 const MAX_REQUEST_PAGES: usize = 3;

@@ -44,9 +44,9 @@ fn failed(status: &str) -> String {
     format!("create FAILED\nstatus {status}\n")
 }
 
-/// A rejection that asks for the next attempt in ten seconds.
+/// A rejection that asks for the next attempt in five seconds.
 fn rejection(message: &str) -> String {
-    failed(&format!("FAILED/InvalidRequest+10#{message}"))
+    failed(&format!("FAILED/InvalidRequest+5#{message}"))
 }
 
 #[tokio::test(start_paused = true)]
@@ -54,7 +54,7 @@ async fn create_that_overtakes_a_sibling_is_retried_until_once_after_it() {
     for message in [ROUTE, ADDRESS] {
         let rejected = rejection(message);
         for (last, is_created) in [("create SUCCESS@r-1\nget {}", true), (rejected.as_str(), false)] {
-            let script = format!("create ~15000 SUCCESS@attachment\n{rejected}{rejected}get {{}}\n{last}");
+            let script = format!("create ~15000 SUCCESS@attachment\n{rejected}{rejected}{rejected}get {{}}\n{last}");
             let harness = with_network(&script).await;
             let (attachment, route) = tokio::join!(create(&harness, 0), create(&harness, 1));
             assert_eq!((attachment.is_ok(), route.is_ok()), (true, is_created), "{message}");
@@ -77,9 +77,9 @@ async fn sibling_that_ends_during_the_attempt_earns_a_retry_only_by_succeeding()
 }
 
 #[tokio::test(start_paused = true)]
-async fn mistake_fails_within_two_minutes_beside_a_slow_create() {
+async fn mistake_fails_within_its_window_beside_a_slow_create() {
     for (failures, seconds) in [
-        (rejection(ROUTE).repeat(10), 91.0),
+        (rejection(ROUTE).repeat(19), 91.0),
         (rejection("route table rtb-2 and network gateway igw-2 belong to different networks"), 1.0),
         (rejection("User u is not authorized to perform: ec2:CreateRoute on igw-1"), 1.0),
         (failed("FAILED/AlreadyExists#igw-1 already has it"), 1.0),
@@ -137,7 +137,7 @@ async fn rejection_that_mentions_iam_is_retried_shortly_after_a_write_to_iam() {
         assert_eq!(create(&harness, 0).await.is_ok(), is_retried, "{message}");
         harness.calls();
     }
-    let harness = with_role(&rejection(STREAM).repeat(10), 0).await;
+    let harness = with_role(&rejection(STREAM).repeat(19), 0).await;
     assert!(create(&harness, 0).await.is_err());
     assert_eq!(harness.seconds().round(), 90.0);
     harness.calls();

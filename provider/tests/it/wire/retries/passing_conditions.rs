@@ -39,7 +39,7 @@ async fn create_whose_resource_exists_is_recorded_instead() {
 
 #[tokio::test(start_paused = true)]
 async fn updates_and_deletes_outlast_a_long_conflict() {
-    let failures = |call: &str| format!("{call} IN_PROGRESS\nstatus FAILED/InvalidRequest+60#{BUSY}\n").repeat(4);
+    let failures = |call: &str| format!("{call} IN_PROGRESS\nstatus FAILED/InvalidRequest+60#{BUSY}\n").repeat(50);
     let script = format!("{}update SUCCESS\nget {{}}\n{}delete SUCCESS", failures("update"), failures("delete"));
     let harness = Harness::new(&script, 25);
     harness.client.update(&operation(HOUR), "q-1", &json!([])).await.unwrap();
@@ -50,10 +50,10 @@ async fn updates_and_deletes_outlast_a_long_conflict() {
 #[tokio::test(start_paused = true)]
 async fn retries_end_with_the_window_or_the_deadline() {
     for (message, deadline, attempts, seconds) in [
-        (BUSY, HOUR, 16, 300.0),
-        (BUSY, Duration::from_secs(50), 3, 50.0),
-        ("wait 60 seconds after deleting a queue", HOUR, 6, 100.0),
-        (WRONG_POLICY, HOUR, 3, 40.0),
+        (BUSY, HOUR, 56, 300.0),
+        (BUSY, Duration::from_secs(48), 9, 48.0),
+        ("wait 60 seconds after deleting a queue", HOUR, 18, 90.0),
+        (WRONG_POLICY, HOUR, 7, 30.0),
     ] {
         let harness = Harness::new(
             &format!("create IN_PROGRESS\nstatus FAILED/InvalidRequest+20#{message}\n").repeat(attempts),
@@ -61,8 +61,8 @@ async fn retries_end_with_the_window_or_the_deadline() {
         );
         let error = harness.client.create(&operation(deadline), &json!({})).await.unwrap_err().to_string();
         assert!(error.contains(message), "{error}");
-        // Each attempt adds the delay before its poll.
-        assert!((seconds..seconds + 10.0).contains(&harness.seconds()), "{message}: {}", harness.seconds());
+        // The last attempt adds the delay before its poll.
+        assert!((seconds..seconds + 1.0).contains(&harness.seconds()), "{message}: {}", harness.seconds());
         harness.calls();
     }
 }
