@@ -50,6 +50,7 @@ impl Provider {
         let api = Tapped(SdkApi::new(session.cloud_control.clone(), configuration.role_arn.clone()));
         let services = Services::new(&session, configuration, connection.s3_use_path_style);
         let cloud = Cloud::new(api, location, notices, run.operations.clone(), configuration.attempts())
+            .with_explicit_attempts(configuration.max_attempts.is_some())
             .with_journal(journal)
             .with_warning_filter(run.once.clone())
             .verifying_deletes(configuration.settings.verify_deletes)

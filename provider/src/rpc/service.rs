@@ -133,25 +133,33 @@ impl ResourceProvider for Provider {
     async fn create(&self, request: Request<pb::CreateRequest>) -> Result<Response<pb::CreateResponse>, Status> {
         let request = request.into_inner();
         let urn = request.urn.clone();
-        self.handle("Create", &urn, request, |request| self.create_resource(request)).await
+        let fields = vec![request.properties.clone()];
+        let handler = |request| self.showing_retries(&urn, fields, Box::pin(self.create_resource(request)));
+        self.handle("Create", &urn, request, handler).await
     }
 
     async fn read(&self, request: Request<pb::ReadRequest>) -> Result<Response<pb::ReadResponse>, Status> {
         let request = request.into_inner();
         let urn = request.urn.clone();
-        self.handle("Read", &urn, request, |request| self.read_resource(request)).await
+        let fields = vec![request.inputs.clone(), request.properties.clone()];
+        let handler = |request| self.showing_retries(&urn, fields, Box::pin(self.read_resource(request)));
+        self.handle("Read", &urn, request, handler).await
     }
 
     async fn update(&self, request: Request<pb::UpdateRequest>) -> Result<Response<pb::UpdateResponse>, Status> {
         let request = request.into_inner();
         let urn = request.urn.clone();
-        self.handle("Update", &urn, request, |request| self.update_resource(request)).await
+        let fields = vec![request.news.clone(), request.old_inputs.clone(), request.olds.clone()];
+        let handler = |request| self.showing_retries(&urn, fields, Box::pin(self.update_resource(request)));
+        self.handle("Update", &urn, request, handler).await
     }
 
     async fn delete(&self, request: Request<pb::DeleteRequest>) -> Result<Response<()>, Status> {
         let request = request.into_inner();
         let urn = request.urn.clone();
-        self.handle("Delete", &urn, request, |request| self.delete_resource(request)).await
+        let fields = vec![request.old_inputs.clone(), request.properties.clone()];
+        let handler = |request| self.showing_retries(&urn, fields, Box::pin(self.delete_resource(request)));
+        self.handle("Delete", &urn, request, handler).await
     }
 
     async fn cancel(&self, request: Request<()>) -> Result<Response<()>, Status> {

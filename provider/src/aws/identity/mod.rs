@@ -194,6 +194,7 @@ fn cloud_control_client(
         .interceptor(user_agent::UserAgent)
         .interceptor(rate_limiter)
         .interceptor(retries.clone())
+        .interceptor(crate::aws::cloud_control::sdk::RetryReporter)
         .retry_classifier(retries)
         .retry_partition(
             RetryPartition::custom("aws-native-cloudcontrol").token_bucket(token_bucket(configuration)).build(),

@@ -170,6 +170,7 @@ impl Services {
             .retry_classifier(S3Failures { action })
             .retry_classifier(self.retry_policy.clone())
             .interceptor(self.retry_policy.clone())
+            .interceptor(crate::aws::cloud_control::sdk::RetryReporter)
             .time_source(self.clock.clone())
             .interceptor(self.clock.clone())
             .retry_classifier(self.clock.clone())
