@@ -107,13 +107,25 @@ fn is_address(text: &str) -> bool {
     let (scheme, rest) = text.split_once("://").unwrap_or(("", text));
     let (authority, path) = rest.split_once('/').unwrap_or((rest, ""));
     let (host, port) = authority.split_once(':').unwrap_or((authority, ""));
-    let is_aws = AWS_DOMAINS.iter().any(|it| host.ends_with(it))
-        && host.bytes().all(|it| it.is_ascii_alphanumeric() || b".-".contains(&it));
     let is_host = !scheme.is_empty() || DOMAINS.iter().any(|it| host.ends_with(it));
-    (is_aws || (is_host && has_only_words(host)))
+    (is_aws_host(host) || (is_host && has_only_words(host)))
         && has_only_words(scheme)
         && is_number(port)
         && path.split('/').all(|segment| is_number(segment) || has_only_words(segment))
+}
+
+pub(super) fn is_aws_host(host: &str) -> bool {
+    AWS_DOMAINS.iter().any(|it| host.ends_with(it))
+        && host.bytes().all(|it| it.is_ascii_alphanumeric() || b".-".contains(&it))
+}
+
+/// Whether text is a URL with a generated part or a query. Its host may be a reference, and `{proxy}` counts as a word.
+pub(super) fn is_doubtful_url(text: &str, is_public: &dyn Fn(&str) -> bool) -> bool {
+    let Some((scheme, rest)) = text.split_once("://") else { return false };
+    let (host, path) = rest.split_at(rest.find(['/', ':']).unwrap_or(rest.len()));
+    let host = if is_public(host) { "host" } else { host };
+    let is_web = ["http", "https"].iter().any(|it| scheme.eq_ignore_ascii_case(it));
+    is_web && !is_address(&format!("{scheme}://{host}{path}").replace(['{', '}', '+'], ""))
 }
 
 fn has_only_words(text: &str) -> bool {

@@ -31,6 +31,10 @@ const FREE_DOCUMENTS: &str =
 const PROSE: &str = "comment condition description notes";
 /// The condition keys of a policy whose value the caller chooses, so that it serves as a shared secret.
 const CHOSEN_CONDITIONS: &str = "aws:referer aws:useragent sts:externalid";
+/// The last words of the names of addresses.
+const ADDRESSES: &str = "address endpoint uri url";
+/// The words before those, if AWS sends requests to the address. Others, such as `issuer` or `logo`, name public ones.
+const DELIVERIES: &str = "channel confirmation contact destination hec integration invocation notification report reporting target webhook write";
 
 fn has(list: &str, word: &str) -> bool {
     list.split(' ').any(|it| it == word)
@@ -40,10 +44,29 @@ fn has_word(list: &str, name: &str) -> bool {
     name.to_snake_case().split('_').any(|word| has(list, word))
 }
 
-pub(crate) fn is_credential(name: &str) -> bool {
+fn has_ending(list: &str, name: &str) -> bool {
     let name = name.to_ascii_lowercase().replace(['_', '-'], "");
-    let ends_with = |list: &str| list.split(' ').any(|end| name.ends_with(end));
-    ends_with(CREDENTIALS) && !ends_with(PUBLIC_TOKENS)
+    list.split(' ').any(|end| name.ends_with(end))
+}
+
+pub(crate) fn is_credential(name: &str) -> bool {
+    has_ending(CREDENTIALS, name) && !is_public_token(name)
+}
+
+pub(super) fn is_public_token(name: &str) -> bool {
+    has_ending(PUBLIC_TOKENS, name)
+}
+
+/// Whether a property is an address to which AWS delivers, such as `endpoint` or `invocationEndpoint`.
+pub(super) fn is_destination(key: &str) -> bool {
+    let words = key.to_snake_case();
+    let mut words = words.rsplit('_');
+    words.next().is_some_and(|last| has(ADDRESSES, last)) && words.next().is_none_or(|word| has(DELIVERIES, word))
+}
+
+/// Whether the `url` of a type is that of an identity provider, which is public.
+pub(super) fn is_issuer(type_name: &str) -> bool {
+    type_name.ends_with("OIDCProvider")
 }
 
 /// Whether the name of a free value suggests a credential.
@@ -78,11 +101,11 @@ pub(super) fn has_inner_hint(text: &str) -> bool {
 }
 
 /// Whether a member is the second half of a pair such as `{headerName, headerValue}`.
-pub(super) fn is_value(key: &str) -> bool {
+pub(crate) fn is_value(key: &str) -> bool {
     ["value", "values"].contains(&key) || key.ends_with("Value") || key.ends_with("Values")
 }
 
-pub(super) fn is_label(key: &str) -> bool {
+pub(crate) fn is_label(key: &str) -> bool {
     ["name", "key"].contains(&key) || key.ends_with("Name") || key.ends_with("Key")
 }
 

@@ -7,6 +7,7 @@ use super::program::Translator;
 use super::shape::{Shape, find_property};
 use crate::diagnostic::{Location, suggest, warning};
 use crate::pcl::{Body, Declaration, Term};
+use crate::secrets;
 use crate::template::{Condition, Expr, ExprKind};
 
 impl<'a> Translator<'a> {
@@ -173,7 +174,8 @@ impl<'a> Translator<'a> {
 
     /// Warns about a credential that the template has as text.
     fn check_literal(&mut self, key: &str, value: &Expr) {
-        if matches!(&value.kind, ExprKind::String(text) if crate::secrets::is_credential(key, text)) {
+        let is_credential = |text| secrets::is_credential(key, text) || secrets::has_labeled(text, &|_| false);
+        if matches!(&value.kind, ExprKind::String(text) if is_credential(text)) {
             let message = format!("the template's `{key}` looks like a credential, and the program repeats it");
             self.diagnostics.report(warning(
                 &value.at,
