@@ -1,23 +1,28 @@
 //! Discovers the resources of a region, and turns them into a program and its imports. It only reads.
 //!
-//! Only `evidence`, `walk` and this module call AWS.
+//! Only `calls`, `claims`, `evidence`, `walk` and this module call AWS.
 //!
 //! | module | purpose |
 //! |---|---|
 //! | `found`, `record`, `selection`, `conditions` | a resource with its model; all that is known about it; the filters; the conditions in the tables |
-//! | `sources`, `plan` | how each type is listed; the types and permissions of a run |
-//! | `problem`, `queue`, `walk` | failed requests; their pace; the search |
+//! | `sources`, `plan`, `policy` | how each type is listed; the types and permissions of a run; the actions that only read |
+//! | `cause`, `problem`, `queue`, `walk` | the kinds of errors; failed requests; their pace; the search |
+//! | `xml`, `calls` | the lists of other services than Cloud Control |
 //! | `relations`, `index`, `links` | the types that a property refers to; the keys of resources; the references |
 //! | `shared_lists`, `family`, `twins` | entries that are also resources; parents and parts; one resource under several types |
 //! | `aws_created`, `managed`, `place`, `stacks`, `states` | the owners of resources |
-//! | `evidence`, `verdicts` | the calls that reveal owners; what is left out |
+//! | `evidence`, `claims` | the calls that reveal owners, before and after the search |
+//! | `reasons`, `verdicts` | the owners of one resource; what is left out |
 //! | `names`, `defaults`, `derived`, `expressible`, `inputs` | the name and the inputs of a declaration |
-//! | `cycles`, `guard`, `program` | the program |
+//! | `cycles`, `guard`, `scalers`, `program` | the program |
 //! | `manifest`, `declared`, `own_stacks` | `discovery.json`; what the program still declares; what its stacks manage |
 //! | `imports` | the imports |
 //! | `coverage`, `report` | how far each type was searched; the table, the JSON and the warnings |
 
 mod aws_created;
+mod calls;
+mod cause;
+mod claims;
 mod conditions;
 mod coverage;
 mod cycles;
@@ -39,12 +44,15 @@ mod names;
 mod own_stacks;
 mod place;
 mod plan;
+mod policy;
 mod problem;
 mod program;
 mod queue;
+mod reasons;
 mod record;
 mod relations;
 mod report;
+mod scalers;
 mod selection;
 mod shared_lists;
 mod sources;
@@ -53,6 +61,7 @@ mod states;
 mod twins;
 mod verdicts;
 mod walk;
+mod xml;
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::path::Path;
@@ -61,20 +70,21 @@ use std::time::Duration;
 
 pub(crate) use imports::{guards_only, imports};
 use indicatif::ProgressBar;
-use provider::aws::{CloudFormation, Inventory};
+use provider::aws::Inventory;
 pub(crate) use selection::Filters;
 
-use self::evidence::{Evidence, Gatherer};
+use self::calls::Client;
+use self::evidence::Evidence;
 use self::manifest::{Entry, Manifest};
 use self::own_stacks::{OwnStacks, Scope};
 use self::plan::Plan;
 use self::problem::{Problem, Subject};
 use self::program::Builder;
+use self::reasons::Judge;
 use self::record::Record;
 use self::relations::Relations;
 use self::selection::Selection;
 use self::states::States;
-use self::verdicts::Judge;
 use self::walk::{Walk, Walked};
 use crate::adopt;
 use crate::adopt::cloudformation::provider_error;
@@ -105,6 +115,8 @@ pub(crate) struct Discovery {
     own: OwnStacks,
     records: Vec<Record>,
     problems: Vec<Problem>,
+    /// The other regions whose stacks the organization hides.
+    denied_regions: Vec<String>,
     /// The reason for an early end.
     stopped: Option<String>,
 }
@@ -132,6 +144,17 @@ impl Discovery {
         let entries = self.own.update(earlier, self.kept().map(|it| &self.records[it].found), self.scope());
         names::keep(&mut self.records, &entries);
         entries
+    }
+
+    /// Returns the flags of the filters, without a `--resource` whose id contains a credential.
+    fn flags(&self, filters: &Filters) -> Vec<String> {
+        let hidden: Vec<_> =
+            self.records.iter().filter(|it| it.verdict.has_secret_id).map(|it| it.found.key()).collect();
+        let mut filters = filters.clone();
+        filters.resources.retain(|text| {
+            selection::parse_resource(text).is_ok_and(|key| !hidden.contains(&key) && !found::is_secret(key.0, &key.1))
+        });
+        filters.flags()
     }
 
     /// Warns, and fails if there is nothing to write.
@@ -163,34 +186,55 @@ async fn search_for(own: OwnStacks, request: &Request, directory: &Path) -> Resu
     let (account, region) = (session.account().await.map_err(provider_error)?.to_owned(), session.region.clone());
     evidence.caller = session.known_caller().unwrap_or_default().to_owned();
     let inventory = Inventory::new(&session, &configuration);
-    let client = |region: &str| CloudFormation::new(&session, &configuration).in_region(region);
     let limit = Duration::from_secs(request.filters.timeout.unwrap_or(DEFAULT_TIMEOUT_SECONDS).into());
     let plan = Plan::new(&selection, Some(&region));
 
     let progress = ProgressBar::new_spinner().with_message("Reading the CloudFormation stacks");
     progress.enable_steady_tick(Duration::from_millis(100));
-    let mut interrupt = pin!(async {
-        if tokio::signal::ctrl_c().await.is_err() {
-            std::future::pending::<()>().await;
-        }
-    });
-    // The owners come first, so that an interrupted search still leaves out what it should.
-    let gatherer = Gatherer { inventory: &inventory, client: &client, region: &region, limit };
-    let walked = tokio::select! {
-        problems = gatherer.run(&plan, &mut evidence) => {
-            let walk = Walk::new(&plan, &selection, &account, &evidence.main_associations, limit);
-            let walked = walk.run(&inventory, &progress, interrupt).await;
-            walked.map(|walked| Walked { problems: [problems, walked.problems].concat(), ..walked })
-        }
-        () = &mut interrupt => Ok(Walked { found: Vec::new(), problems: Vec::new(), stopped: Some(INTERRUPTED.to_owned()) }),
-    };
+    let client = Client { inventory: &inventory, region: &region, limit };
+    let walked = walk(client, (&plan, &selection), &account, &mut evidence, &progress).await;
     progress.finish_and_clear();
     let Walked { found, problems, stopped } = walked?;
     let relations = Relations::default();
     let mut records = record::of(found, &relations);
-    Judge { selection: &selection, evidence: &evidence, account: &account, region: &region }.run(&mut records);
+    let judge = Judge { selection: &selection, evidence: &evidence, account: &account, region: &region };
+    verdicts::assign(&judge, &mut records);
     names::assign(&mut records);
-    Ok(Discovery { account, region, selection, plan, relations, own: evidence.own, records, problems, stopped })
+    let Evidence { own, denied_regions, .. } = evidence;
+    Ok(Discovery { account, region, selection, plan, relations, own, records, problems, denied_regions, stopped })
+}
+
+/// Finds the resources, and the evidence of their owners. An interrupt while that is missing leaves no resource.
+async fn walk(
+    client: Client<'_>,
+    (plan, selection): (&Plan, &Selection),
+    account: &str,
+    evidence: &mut Evidence,
+    progress: &ProgressBar,
+) -> Result<Walked, Diagnostic> {
+    let nothing = || Walked { found: Vec::new(), problems: Vec::new(), stopped: Some(INTERRUPTED.to_owned()) };
+    let mut first_interrupt = pin!(interrupt());
+    let mut problems = tokio::select! {
+        problems = evidence.gather(client, plan) => problems,
+        () = &mut first_interrupt => return Ok(nothing()),
+    };
+    let walk = Walk::new(plan, selection, account, &evidence.main_associations, client.limit);
+    let mut walked = walk.run(client.inventory, progress, first_interrupt).await?;
+    progress.set_message("Reading the owners of the resources");
+    let (claims, failures) = tokio::select! {
+        result = claims::gather(client, &walked.found) => result,
+        () = interrupt() => return Ok(nothing()),
+    };
+    evidence.claims = claims;
+    problems.append(&mut walked.problems);
+    problems.extend(failures);
+    Ok(Walked { problems, ..walked })
+}
+
+async fn interrupt() {
+    if tokio::signal::ctrl_c().await.is_err() {
+        std::future::pending::<()>().await;
+    }
 }
 
 /// Without the stacks' lists, a program could take a resource that a stack owns, and either could then delete it.
@@ -200,7 +244,7 @@ fn require_owners(discovery: &Discovery) -> Result<(), Diagnostic> {
     else {
         return Ok(());
     };
-    let help = format!("grant {}, or pass `--include cloudformation` to take them too", problem.actions.join(", "));
+    let help = format!("{}, or pass `--include cloudformation` to take them too", problem.help());
     Err(error(None, format!("the resources that stacks own are unknown: {}", problem.message), help))
 }
 
@@ -239,7 +283,7 @@ pub(crate) async fn convert(
     let next_guard = last_guard.unwrap_or(0).saturating_add(1);
     let guard_of = |name: &str| guards.get(name).copied().unwrap_or(next_guard);
     let (template, entries) = Builder::new(&discovery).template(&guard_of, diagnostics);
-    let manifest = Manifest::new(&discovery.account, &discovery.region, request.filters.flags(), entries);
+    let manifest = Manifest::new(&discovery.account, &discovery.region, discovery.flags(&request.filters), entries);
     let help = format!("run `pulumi stack init` if there is no stack, and then `{}`", manifest.import_command());
     diagnostics.report(warning(None, "`pulumi up` fails until these resources are imported", help));
     let running = RunningStack { region: discovery.region.clone(), ..RunningStack::default() };

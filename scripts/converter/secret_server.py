@@ -23,6 +23,9 @@ class SecretServer(ThreadingHTTPServer):
 class _Handler(BaseHTTPRequestHandler):
     def do_POST(self) -> None:
         request = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
+        if self.headers["X-Amz-Target"] == "secretsmanager.ListSecrets":
+            self._respond({"SecretList": []})
+            return
         value = cast(SecretServer, self.server).value
         self._respond({"ARN": request["SecretId"], "VersionId": "1", "SecretString": value})
 

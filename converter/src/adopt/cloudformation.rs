@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 
-use futures_util::{StreamExt as _, TryStreamExt as _};
 use provider::aws::CloudFormation;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
@@ -15,8 +14,6 @@ use crate::document;
 const MAX_STACKS: usize = 2500;
 const MAX_NESTING: usize = 16;
 const MAX_PAGES: usize = 1000;
-/// CloudFormation throttles reads at about ten per second.
-const MAX_CONCURRENT_LISTS: usize = 3;
 
 /// Reads a root stack with all nested ones.
 pub(super) async fn read_stack(client: &CloudFormation, name: &str, region: &str) -> Result<Deployed, Diagnostic> {
@@ -47,33 +44,6 @@ pub(super) async fn read_stack(client: &CloudFormation, name: &str, region: &str
         return Err(error(None, format!("the stack `{}` was updated while it was read", now.name), "run again"));
     }
     Ok(stack)
-}
-
-/// The resources of one stack.
-pub(crate) struct Owned {
-    pub id: String,
-    /// The ARN of the stack's root.
-    pub root: String,
-    pub members: Vec<Member>,
-}
-
-/// Returns the resources of every stack in the region.
-pub(crate) async fn all_stacks(client: &CloudFormation) -> Result<Vec<Owned>, Diagnostic> {
-    let stacks: Vec<Stack> = list(client, "DescribeStacks", &[], "failed to list the stacks").await?;
-    let owned = async |stack: Stack| {
-        let context = format!("failed to read the stack `{}`", stack.stack_name);
-        let summaries =
-            match list::<Summary>(client, "ListStackResources", &[("StackName", &stack.stack_id)], &context).await {
-                Err(failure) if failure.message.contains("does not exist") => Vec::new(),
-                result => result?,
-            };
-        let existing =
-            summaries.into_iter().filter(|it| !matches!(&*it.resource_status, "DELETE_COMPLETE" | "DELETE_SKIPPED"));
-        let members = existing.map(|it| Member { type_name: it.resource_type, physical_id: it.physical_resource_id });
-        let root = stack.root_id.unwrap_or_else(|| stack.stack_id.clone());
-        Ok(Owned { id: stack.stack_id, root, members: members.collect() })
-    };
-    futures_util::stream::iter(stacks).map(owned).buffered(MAX_CONCURRENT_LISTS).try_collect().await
 }
 
 /// Returns the values of all exports in the region by name.

@@ -61,16 +61,20 @@ impl Kind {
     }
 }
 
-/// For a type, the type that reveals whether AWS created it.
-const WITNESSES: [(&str, &str); 10] = [
+/// For a type, a type that reveals whether AWS or another account has created it.
+const WITNESSES: [(&str, &str); 14] = [
     ("AWS::EC2::InternetGateway", "AWS::EC2::VPCGatewayAttachment"),
     ("AWS::EC2::NetworkAcl", "AWS::EC2::VPC"),
     ("AWS::EC2::NetworkInterface", "AWS::EC2::Instance"),
     ("AWS::EC2::NetworkInterfaceAttachment", "AWS::EC2::NetworkInterface"),
     ("AWS::EC2::Route", "AWS::EC2::VPCGatewayAttachment"),
+    ("AWS::EC2::SubnetCidrBlock", "AWS::EC2::Subnet"),
     ("AWS::EC2::SubnetNetworkAclAssociation", "AWS::EC2::NetworkAcl"),
     ("AWS::EC2::SubnetNetworkAclAssociation", "AWS::EC2::VPC"),
+    ("AWS::EC2::SubnetRouteTableAssociation", "AWS::EC2::Subnet"),
     ("AWS::EC2::VPCDHCPOptionsAssociation", "AWS::EC2::DHCPOptions"),
+    ("AWS::EC2::VPCDHCPOptionsAssociation", "AWS::EC2::VPC"),
+    ("AWS::EC2::VPCGatewayAttachment", "AWS::EC2::VPC"),
     ("AWS::EC2::Volume", "AWS::EC2::Instance"),
     ("AWS::EC2::VolumeAttachment", "AWS::EC2::Volume"),
 ];
@@ -98,8 +102,9 @@ pub(super) fn by_identifier(type_name: &str, identifier: &str) -> Option<Kind> {
     if identifier.starts_with("arn:") && identifier.split(':').nth(4) == Some("aws") {
         return Some(Kind::Managed);
     }
+    let has_id = |patterns: &str| patterns.split(',').any(|pattern| matches(pattern, identifier));
     let mut rules = RULES.get(short(type_name))?.iter();
-    rules.find(|(condition, _)| condition.strip_prefix("id=").is_some_and(|it| matches(it, identifier))).map(|it| it.1)
+    rules.find(|(condition, _)| condition.strip_prefix("id=").is_some_and(has_id)).map(|it| it.1)
 }
 
 fn by_model(found: &Found, model: &Json) -> Option<Kind> {
@@ -195,6 +200,26 @@ impl<'a> Recognizer<'a> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn built_in_items_are_recognized_and_namesakes_are_not() {
+        let observability = "arn:aws:apprunner:eu-west-1:1:observabilityconfiguration/DefaultConfiguration/1/0";
+        for (name, identifier, model, expected) in [
+            ("CodePipeline::CustomActionType", "Source|S3|1", "{}", true),
+            ("CodePipeline::CustomActionType", "Build|Jenkins|1", "{}", false),
+            ("AppRunner::ObservabilityConfiguration", observability, "{}", true),
+            ("SSM::Document", "AwsPacker", "{}", true),
+            ("SSM::Document", "SSM-SessionManagerRunShell", "{}", false),
+            ("CloudTrail::Dashboard", "a", r#"{"Type": "MANAGED"}"#, true),
+            ("CloudTrail::Dashboard", "a", r#"{"Type": "CUSTOM"}"#, false),
+            ("EC2::SnapshotBlockPublicAccess", "1", r#"{"State": "unblocked"}"#, true),
+            ("EC2::SnapshotBlockPublicAccess", "1", r#"{"State": "block-all-sharing"}"#, false),
+        ] {
+            let found = found::example(name, identifier, &model.parse().unwrap());
+            let kind = by_identifier(name, identifier).or(by_model(&found, &found.model()));
+            assert_eq!(kind.is_some(), expected, "{name} {identifier} {model}");
+        }
+    }
 
     #[test]
     fn every_row_names_known_types_and_properties() {

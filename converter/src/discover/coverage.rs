@@ -5,8 +5,9 @@ use std::collections::HashSet;
 use serde::Serialize;
 
 use super::Discovery;
+use super::cause::Cause;
 use super::found;
-use super::problem::{Cause, Subject};
+use super::problem::Subject;
 
 const BLIND_SPOTS: &str = include_str!("../../data/blind-spots.tsv");
 /// The longest chain of parents that is followed.
@@ -35,7 +36,7 @@ pub(super) struct Coverage {
 impl Discovery {
     pub(super) fn coverage(&self) -> Vec<Coverage> {
         let seen: HashSet<_> = self.records.iter().map(|it| it.found.type_name()).collect();
-        self.selection.types.iter().map(|name| self.coverage_of(name, &seen, 0)).collect()
+        self.selection.types.union(&self.selection.unsupported).map(|name| self.coverage_of(name, &seen, 0)).collect()
     }
 
     fn coverage_of(&self, name: &'static str, seen: &HashSet<&str>, depth: usize) -> Coverage {
@@ -47,6 +48,7 @@ impl Discovery {
         };
         let Some(sources) = self.plan.sources.get(name) else {
             let reason = match () {
+                () if self.selection.unsupported.contains(name) => "Cloud Control does not manage it",
                 () if self.plan.on_request.contains(&name) => "it is searched only if `--type` names it",
                 () if self.plan.unlisted.contains(&name) => "it cannot be listed",
                 () => "the region does not offer it",

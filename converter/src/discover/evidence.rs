@@ -1,97 +1,112 @@
 //! Asks AWS about the owners of resources: the stacks of each region, and the parts of networks that EC2 creates.
 
-use std::time::Duration;
+use std::collections::BTreeMap;
 
-use futures_util::StreamExt as _;
-use provider::aws::{CloudFormation, DefaultNetwork, Inventory};
-use tokio::time::timeout;
+use futures_util::{StreamExt as _, TryStreamExt as _};
+use provider::aws::DefaultNetwork;
+use serde_json::{Map, Value as Json};
 
+use super::calls::{Call, CallError, Client, text_at};
+use super::claims::Claims;
 use super::own_stacks::OwnStacks;
-use super::plan::{self, Plan};
-use super::problem::{Cause, Problem, Subject};
-use super::stacks::Stacks;
+use super::plan::{self, Plan, STACK_ACTIONS};
+use super::problem::{Problem, Subject};
+use super::stacks::{Owned, Stacks};
 use super::states::States;
-use crate::adopt::cloudformation::{all_stacks, provider_error};
-use crate::diagnostic::Diagnostic;
 
 const MAX_CONCURRENT_REGIONS: usize = 8;
+/// CloudFormation throttles reads at about ten per second.
+const MAX_CONCURRENT_STACKS: usize = 3;
 
 #[derive(Default)]
 pub(super) struct Evidence {
     pub states: States,
     pub own: OwnStacks,
     pub stacks: Stacks,
+    /// The other regions in which the organization denies the list of stacks.
+    pub denied_regions: Vec<String>,
     pub network: DefaultNetwork,
     /// The associations of the main route tables, which are listed but cannot be read.
     pub main_associations: Vec<String>,
+    pub claims: Claims,
     /// The ARN of the caller.
     pub caller: String,
 }
 
-pub(super) struct Gatherer<'a> {
-    pub inventory: &'a Inventory,
-    /// Creates a client for a region.
-    pub client: &'a dyn Fn(&str) -> CloudFormation,
-    pub region: &'a str,
-    pub limit: Duration,
-}
-
-impl Gatherer<'_> {
-    pub async fn run(&self, plan: &Plan, evidence: &mut Evidence) -> Vec<Problem> {
+impl Evidence {
+    /// Adds what does not depend on the resources that a search finds.
+    pub async fn gather(&mut self, client: Client<'_>, plan: &Plan) -> Vec<Problem> {
         let mut problems = Vec::new();
-        match all_stacks(&(self.client)(self.region)).await {
-            Ok(stacks) => evidence.stacks.add_own_region(stacks, self.region),
-            Err(failure) => problems.push(problem(Subject::Stacks, &failure, &plan::STACK_ACTIONS)),
+        match stacks(client).await {
+            Ok(stacks) => self.stacks.add_own_region(stacks, client.region),
+            Err(error) => problems.push(error.problem(Subject::Stacks, &STACK_ACTIONS)),
         }
         if plan.has_global_types() {
-            problems.extend(self.other_regions(&mut evidence.stacks).await);
+            problems.extend(self.gather_other_regions(client).await);
         }
         if plan.needs_default_network() {
-            match self.within_limit(self.inventory.default_network()).await {
-                Ok(network) => evidence.network = network,
-                Err(failure) => problems.push(problem(Subject::Network, &failure, &plan::NETWORK_ACTIONS)),
+            match client.ec2(client.inventory.default_network()).await {
+                Ok(network) => self.network = network,
+                Err(error) => problems.push(error.problem(Subject::Network, &plan::NETWORK_ACTIONS)),
             }
         }
         if plan.sources.contains_key("AWS::EC2::SubnetRouteTableAssociation") {
             // Without them, their reads are reported as refused.
-            evidence.main_associations =
-                self.within_limit(self.inventory.main_associations()).await.unwrap_or_default();
+            self.main_associations = client.ec2(client.inventory.main_associations()).await.unwrap_or_default();
         }
         problems
     }
 
-    async fn other_regions(&self, stacks: &mut Stacks) -> Vec<Problem> {
-        let regions = match self.within_limit(self.inventory.enabled_regions()).await {
+    /// Returns a problem for each cause.
+    async fn gather_other_regions(&mut self, client: Client<'_>) -> Vec<Problem> {
+        let regions = match client.ec2(client.inventory.enabled_regions()).await {
             Ok(regions) => regions,
-            Err(failure) => return vec![problem(Subject::OtherStacks, &failure, &[plan::REGIONS_ACTION])],
+            Err(error) => return vec![error.problem(Subject::OtherStacks, &[plan::REGIONS_ACTION])],
         };
-        let others = futures_util::stream::iter(regions.iter().filter(|it| *it != self.region));
-        let read = async |region: &String| (region.clone(), all_stacks(&(self.client)(region)).await);
-        let mut failed = Vec::new();
-        let mut first = None;
-        for (region, result) in others.map(read).buffered(MAX_CONCURRENT_REGIONS).collect::<Vec<_>>().await {
+        let others: Vec<_> = regions.iter().map(String::as_str).filter(|it| *it != client.region).collect();
+        let reads: Vec<_> = others.iter().copied().map(|region| stacks(Client { region, ..client })).collect();
+        let results: Vec<_> = futures_util::stream::iter(reads).buffered(MAX_CONCURRENT_REGIONS).collect().await;
+        let mut failures = BTreeMap::<_, (CallError, Vec<_>)>::new();
+        for (region, result) in others.into_iter().zip(results) {
             match result {
-                Ok(found) => stacks.add_other_region(found, &region),
-                Err(failure) => {
-                    failed.push(region);
-                    first.get_or_insert(failure);
-                }
+                Ok(found) => self.stacks.add_other_region(found, region),
+                Err(error) if error.is_by_organization => self.denied_regions.push(region.to_owned()),
+                Err(error) => failures.entry(error.cause).or_insert((error, Vec::new())).1.push(region),
             }
         }
-        let named = first.map(|it| Diagnostic { message: format!("in {}: {}", failed.join(", "), it.message), ..it });
-        let problem = named.map(|it| problem(Subject::OtherStacks, &it, &plan::STACK_ACTIONS));
-        Vec::from_iter(problem.map(|it| Problem { requests: failed.len(), ..it }))
-    }
-
-    async fn within_limit<T>(
-        &self,
-        call: impl Future<Output = Result<T, impl std::fmt::Display>>,
-    ) -> Result<T, Diagnostic> {
-        timeout(self.limit, call).await.map_err(provider_error)?.map_err(provider_error)
+        let problem = |(first, regions): (CallError, Vec<&str>)| {
+            let error = CallError { message: format!("in {}: {}", regions.join(", "), first.message), ..first };
+            Problem { requests: regions.len(), ..error.problem(Subject::OtherStacks, &STACK_ACTIONS) }
+        };
+        failures.into_values().map(problem).collect()
     }
 }
 
-fn problem(subject: Subject, failure: &Diagnostic, actions: &[&str]) -> Problem {
-    let actions = actions.iter().map(|action| (*action).to_owned()).collect();
-    Problem::new(subject, Cause::of_message(&failure.message), &failure.message, actions)
+/// Returns the resources of every stack in the client's region.
+async fn stacks(client: Client<'_>) -> Result<Vec<Owned>, CallError> {
+    let mut stacks = Vec::new();
+    let add = |stack: &Json| {
+        let id = text_at(stack, "StackId").unwrap_or_default();
+        let root = text_at(stack, "RootId").unwrap_or(id);
+        stacks.push(Owned { id: id.to_owned(), root: root.to_owned(), members: Vec::new() });
+    };
+    client.list(&Call { action: STACK_ACTIONS[0], items: "Stacks/member", ..Call::default() }, add).await?;
+    let reads: Vec<_> = stacks.into_iter().map(|stack| with_members(client, stack)).collect();
+    futures_util::stream::iter(reads).buffered(MAX_CONCURRENT_STACKS).try_collect().await
+}
+
+async fn with_members(client: Client<'_>, mut stack: Owned) -> Result<Owned, CallError> {
+    let parameters = Map::from_iter([("StackName".to_owned(), stack.id.as_str().into())]);
+    let call = Call { action: STACK_ACTIONS[1], parameters, items: "StackResourceSummaries/member", path: "" };
+    let add = |summary: &Json| {
+        let text = |name: &str| text_at(summary, name).unwrap_or_default().to_owned();
+        if !matches!(text_at(summary, "ResourceStatus"), Some("DELETE_COMPLETE" | "DELETE_SKIPPED")) {
+            stack.members.push((text("ResourceType"), text("PhysicalResourceId")));
+        }
+    };
+    match client.list(&call, add).await {
+        // The region has a stack, so it is in use, whichever policy denies this call.
+        Err(error) if !error.is_gone => Err(CallError { is_by_organization: false, ..error }),
+        _ => Ok(stack),
+    }
 }

@@ -5,6 +5,11 @@ use provider::model::convert;
 use serde_json::Value as Json;
 use value::Map;
 
+use crate::secrets;
+
+/// It stands for an identifier that contains a credential.
+pub(super) const SECRET_ID: &str = "[secret]";
+
 /// The CloudFormation type and the identifier.
 pub(super) type Key = (&'static str, String);
 
@@ -81,11 +86,20 @@ impl Found {
         }
     }
 
+    pub fn has_secret_id(&self) -> bool {
+        secrets::is_in_identifier(self.resource, &self.identifier, &self.live())
+    }
+
     /// Returns the resource's own ARN.
     pub fn arn<'m>(&'m self, model: &'m Json) -> Option<&'m str> {
         let own = self.resource.properties().iter().filter(|it| !it.input() && is_own(self.resource, it.name()));
         own.filter_map(|it| model.get(it.cfn_name())?.as_str()).find(|value| value.starts_with("arn:"))
     }
+}
+
+/// Whether the type and the identifier alone show that the identifier contains a credential.
+pub(super) fn is_secret(type_name: &str, identifier: &str) -> bool {
+    generated::resource_by_cfn(type_name).is_some_and(|it| secrets::is_in_identifier(it, identifier, &Map::new()))
 }
 
 pub(super) fn tags_property(resource: Resource) -> Option<Property> {

@@ -5,7 +5,6 @@
 
 use std::collections::{HashMap, HashSet};
 use std::path::Path;
-use std::process::{Command, Stdio};
 
 use serde::Deserialize;
 use serde_json::Value as Json;
@@ -15,6 +14,7 @@ use super::manifest::{Entry, Manifest};
 use super::states::{Listed, States};
 use super::{guard, names};
 use crate::diagnostic::{Diagnostics, warning};
+use crate::pulumi_cli;
 
 #[derive(Default)]
 pub(super) struct OwnStacks {
@@ -156,23 +156,9 @@ impl OwnStacks {
     }
 }
 
-/// Returns the output, or the last line of the errors. Without `--show-secrets`, neither has a secret.
+/// Without `--show-secrets`, neither the output nor an error has a secret.
 fn pulumi(directory: &Path, arguments: &[&str]) -> Result<Vec<u8>, String> {
-    let output = Command::new("pulumi")
-        .args(arguments)
-        .arg("--non-interactive")
-        .env("PULUMI_SKIP_UPDATE_CHECK", "true")
-        // The CLI could otherwise create a Pulumi Cloud account, and the user would not see its notice.
-        .env("PULUMI_ENABLE_AUTOMATIC_AGENT_SIGNUP", "false")
-        .current_dir(directory)
-        .stdin(Stdio::null())
-        .output()
-        .map_err(|cause| format!("failed to run pulumi: {cause}"))?;
-    if output.status.success() {
-        return Ok(output.stdout);
-    }
-    let errors = String::from_utf8_lossy(&output.stderr);
-    Err(errors.trim().lines().last().map_or_else(|| output.status.to_string(), str::to_owned))
+    pulumi_cli::run(directory, arguments, None, pulumi_cli::DEFAULT_TIMEOUT)
 }
 
 #[cfg(test)]

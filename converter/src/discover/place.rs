@@ -19,10 +19,14 @@ pub(super) enum Holder {
     Account(String),
 }
 
+pub(super) fn is_account(text: &str) -> bool {
+    text.len() == 12 && text.bytes().all(|it| it.is_ascii_digit())
+}
+
 pub(super) fn holder(found: &Found, model: &Json) -> Holder {
-    let is_account = |text: &&str| text.len() == 12 && text.bytes().all(|it| it.is_ascii_digit());
     let properties = OWNERS.iter().filter_map(|name| found.resource.properties().get_cfn(name));
-    let owner = properties.filter(|it| !it.input()).filter_map(|it| model[it.cfn_name()].as_str()).find(is_account);
+    let owner =
+        properties.filter(|it| !it.input()).filter_map(|it| model[it.cfn_name()].as_str()).find(|it| is_account(it));
     // The ARN of a subscription extends that of its topic, which may be another account's.
     let arn = found.arn(model).filter(|_| found.type_name() != "AWS::SNS::Subscription").unwrap_or_default();
     match (owner, &arn.splitn(6, ':').collect::<Vec<_>>()[..]) {

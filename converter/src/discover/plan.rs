@@ -6,11 +6,7 @@ use metadata::view::{Operation, Resource};
 
 use super::selection::Selection;
 use super::sources::{self, Source};
-use super::{aws_created, shared_lists, stacks};
-
-/// The beginnings of the IAM actions that change nothing. Some schemas list others for a read, such as `iam:PassRole`.
-const READ_VERBS: [&str; 10] =
-    ["BatchDescribe", "BatchGet", "Describe", "Get", "Head", "List", "Lookup", "Read", "Search", "View"];
+use super::{aws_created, claims, policy, scalers, shared_lists, stacks};
 
 /// The beginnings of the actions that read the contents of buckets and tables, in lower case. Some schemas list them for the
 /// files and items that a resource is created from.
@@ -27,7 +23,7 @@ const CONTENTS: [&str; 9] = [
 ];
 
 pub(super) struct Plan {
-    /// The selected types, and those that lead to them or reveal their owner.
+    /// The selected types, and those that lead to them or reveal their owner or their scaling.
     pub sources: BTreeMap<&'static str, Vec<Source>>,
     /// The selected types that cannot be listed.
     pub unlisted: Vec<&'static str>,
@@ -47,6 +43,8 @@ impl Plan {
             offered.partition(|name| sources::is_on_request(name) && !is_named(name));
         let (mut open, mut all) = (selected.clone(), BTreeMap::<_, Vec<Source>>::new());
         open.extend(selected.iter().flat_map(|name| shared_lists::partners(name)));
+        let named: Vec<_> = selection.resources.iter().map(|(name, _)| *name).collect();
+        open.extend(selected.iter().chain(&named).flat_map(|name| scalers::of_type(name)));
         while let Some(name) = open.pop() {
             let resource = generated::resource_by_cfn(name).filter(|it| is_named(name) || is_offered(*it));
             let Some(resource) = resource.filter(|_| !all.contains_key(name)) else { continue };
@@ -62,7 +60,6 @@ impl Plan {
             let reached: Vec<_> = all.extract_if(.., |_, sources| sources.iter().any(is_reached)).collect();
             if reached.is_empty() {
                 let unlisted = selected.into_iter().filter(|name| !sources.contains_key(name)).collect();
-                let named = selection.resources.iter().map(|(name, _)| *name).collect();
                 return Self { sources, unlisted, on_request, named };
             }
             sources.extend(reached);
@@ -88,11 +85,9 @@ impl Plan {
         let mut own = STACK_ACTIONS.to_vec();
         own.extend(NETWORK_ACTIONS.iter().filter(|_| self.needs_default_network()));
         own.extend(self.has_global_types().then_some(REGIONS_ACTION));
-        handlers.flatten().chain(own.into_iter().map(str::to_owned)).partition(|action| {
-            action.split_once(':').is_some_and(|(_, name)| {
-                READ_VERBS.iter().any(|verb| name.get(..verb.len()).is_some_and(|it| it.eq_ignore_ascii_case(verb)))
-            })
-        })
+        own.extend(self.sources.keys().filter_map(|name| claims::action(name)));
+        let all: BTreeSet<_> = handlers.flatten().chain(own.into_iter().map(str::to_owned)).collect();
+        all.into_iter().partition(|action| policy::only_reads(action))
     }
 }
 
@@ -149,7 +144,12 @@ mod tests {
             reads.iter().filter(is_content).find(|it| it.starts_with("s3:") || it.starts_with("dynamodb:")),
             None
         );
-        assert!(["s3:ListAllMyBuckets", "apigateway:GET", "ec2:DescribeVpcs"].iter().all(|it| reads.contains(*it)));
+        assert!(
+            ["s3:ListAllMyBuckets", "apigateway:GET", "ec2:DescribeVpcs", "kms:ListAliases"]
+                .iter()
+                .all(|it| reads.contains(*it))
+        );
+        assert!(others.contains("sts:GetWebIdentityToken"));
         assert!(
             others.contains("iam:PassRole") && !reads.iter().any(|it| it.contains(":Create") || it.ends_with(":*"))
         );

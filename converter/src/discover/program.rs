@@ -90,7 +90,7 @@ impl<'a> Builder<'a> {
         let linker = Linker { index: &self.index, relations };
         let (mut drafts, mut entries) = (HashMap::new(), Vec::new());
         let mut edges: Vec<Vec<Edge>> = records.iter().map(|_| Vec::new()).collect();
-        let mut users = HashSet::new();
+        let mut users = super::scalers::of_records(records);
         for position in self.discovery.kept() {
             let Record { found, name, .. } = &records[position];
             let Inputs { program, checked, failures, rejected, passwords, lacks_keys } = self.inputs(position);

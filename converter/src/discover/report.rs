@@ -2,15 +2,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use provider::aws::Inventory;
 use serde_json::{Value as Json, json};
 
 use super::Discovery;
+use super::cause::Cause;
 use super::coverage::Status;
-use super::found::{Found, service};
-use super::problem::Cause;
+use super::found::{SECRET_ID, service};
+use super::reasons::Reason;
 use super::record::Record;
 use super::selection::Owner;
-use super::verdicts::Reason;
 use crate::diagnostic::{Diagnostics, warning};
 use crate::template::stack_name;
 
@@ -19,9 +20,9 @@ const MAX_EXAMPLES_LENGTH: usize = 60;
 const MAX_WARNINGS: usize = 20;
 
 impl Discovery {
-    fn left_out(&self) -> impl Iterator<Item = (&Found, &Reason)> {
+    fn left_out(&self) -> impl Iterator<Item = (&Record, &Reason)> {
         let selected = self.records.iter().filter(|it| it.verdict.is_selected);
-        selected.filter_map(|it| Some((&it.found, it.verdict.left_out.as_ref()?)))
+        selected.filter_map(|it| Some((it, it.verdict.left_out.as_ref()?)))
     }
 
     pub(crate) fn json(&self) -> Json {
@@ -29,8 +30,9 @@ impl Discovery {
             let Record { found, name, .. } = &self.records[position];
             json!({"type": found.type_name(), "token": found.resource.token(), "id": found.identifier, "name": name})
         });
-        let left_out = self.left_out().map(|(found, Reason { owner, detail, is_inherited, .. })| {
-            json!({"type": found.type_name(), "id": found.identifier, "owner": owner, "detail": detail, "throughParent": is_inherited})
+        let left_out = self.left_out().map(|(Record { found, verdict, .. }, Reason { owner, detail, is_inherited, .. })| {
+            let id = if verdict.has_secret_id { SECRET_ID } else { &found.identifier };
+            json!({"type": found.type_name(), "id": id, "owner": owner, "detail": detail, "throughParent": is_inherited})
         });
         json!({
             "account": self.account,
@@ -41,7 +43,8 @@ impl Discovery {
             "leftOut": left_out.collect::<Json>(),
             "problems": Vec::from_iter(self.open_problems()),
             "types": self.coverage(),
-            "notSearched": {"unlisted": self.plan.unlisted, "onRequest": self.plan.on_request},
+            "notSearched": {"unlisted": self.plan.unlisted, "onRequest": self.plan.on_request, "unsupported": self.selection.unsupported},
+            "deniedRegions": self.denied_regions,
         })
     }
 
@@ -62,12 +65,10 @@ impl Discovery {
             lines.push("\nLeft out:".to_owned());
             lines.extend(reasons.iter().map(|line| format!("  {line}")));
         }
-        let skipped = [(&self.plan.unlisted, "cannot be listed"), (&self.plan.on_request, "`--type` must name")];
-        let skipped = skipped.into_iter().filter(|(types, _)| !types.is_empty());
-        let skipped =
-            Vec::from_iter(skipped.map(|(types, cause)| format!("{} that {cause}", count(types.len(), "type"))));
-        if !skipped.is_empty() {
-            lines.push(format!("\nNot searched: {}. `--json` lists them.", skipped.join(", and ")));
+        let unsearched = self.unsearched(true);
+        if !unsearched.is_empty() {
+            lines.push("\nNot searched:".to_owned());
+            lines.extend(unsearched.iter().map(|line| format!("  {line}")));
         }
         let unused = self.problems.iter().filter(|it| it.cause == Cause::Unavailable);
         let unused =
@@ -75,6 +76,7 @@ impl Discovery {
         if !unused.is_empty() {
             lines.push(format!("\nNot enabled in this account: {}. `--json` has their errors.", unused.join(", ")));
         }
+        lines.extend(self.denied_regions().map(|line| format!("\nNot in use: {line}.")));
         let gaps = self.gaps();
         if !gaps.is_empty() {
             lines.push("\nNo search finds more of these; add what is missing with `--resource TYPE=ID`:".to_owned());
@@ -86,6 +88,33 @@ impl Discovery {
             lines.extend(self.open_problems().map(|it| format!("  {}\n    next step: {}", it.summary(), it.help())));
         }
         lines.join("\n") + "\n"
+    }
+
+    /// Returns a line for each cause that keeps types from being searched. A type of `--type` is among the gaps instead.
+    fn unsearched(&self, with_requests: bool) -> Vec<String> {
+        let unsupported = Vec::from_iter(self.selection.unsupported.iter().copied());
+        let mut groups =
+            vec![(&self.plan.unlisted, "cannot be listed"), (&unsupported, "Cloud Control does not manage")];
+        if with_requests {
+            groups.push((&self.plan.on_request, "`--type` must name"));
+        }
+        let mut lines = Vec::new();
+        for (types, cause) in groups {
+            let types = Vec::from_iter(types.iter().copied().filter(|it| !self.selection.named_types.contains(it)));
+            if !types.is_empty() {
+                let names =
+                    if self.selection.is_whole { "`discover --json` lists them".to_owned() } else { types.join(", ") };
+                lines.push(format!("{} that {cause}: {names}", count(types.len(), "type")));
+            }
+        }
+        lines
+    }
+
+    fn denied_regions(&self) -> Option<String> {
+        if self.denied_regions.is_empty() {
+            return None;
+        }
+        Some(format!("a service control policy denies the list of stacks in {}", self.denied_regions.join(", ")))
     }
 
     /// Returns a line for each type with a gap that neither permissions nor another run can close.
@@ -151,6 +180,21 @@ impl Discovery {
         if !gaps.is_empty() {
             let message = format!("the search may have missed resources:\n  {}", gaps.join("\n  "));
             diagnostics.report(warning(None, message, "add each with `--resource TYPE=ID`"));
+        }
+        let unsearched = self.unsearched(false);
+        if !unsearched.is_empty() {
+            let message = format!("some types were not searched:\n  {}", unsearched.join("\n  "));
+            diagnostics.report(warning(
+                None,
+                message,
+                "add a resource that cannot be listed with `--resource TYPE=ID`",
+            ));
+        }
+        if let Some(message) = self.denied_regions()
+            && self.kept().any(|it| Inventory::is_global(self.records[it].found.type_name()))
+        {
+            let help = "if a stack there is older than the policy, remove its global resources, such as roles, from the program";
+            diagnostics.report(warning(None, message, help));
         }
         for problem in self.open_problems().take(MAX_WARNINGS) {
             diagnostics.report(warning(None, problem.summary(), problem.help()));

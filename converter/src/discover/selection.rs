@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 
 use metadata::view::Resource;
+use provider::diagnostics::unsupported_types;
 
 use super::found::{Key, service};
 use crate::diagnostic::{Diagnostic, error, suggest};
@@ -110,6 +111,10 @@ pub(super) struct Selection {
     pub types: BTreeSet<&'static str>,
     /// Those of them that `--type` names.
     pub named_types: BTreeSet<&'static str>,
+    /// The types of the selected services that Cloud Control does not manage.
+    pub unsupported: BTreeSet<&'static str>,
+    /// No filter names a type, a service or a resource to search.
+    pub is_whole: bool,
     pub resources: BTreeSet<Key>,
     /// The accepted values of each key, where `None` is any value.
     tags: BTreeMap<String, Vec<Option<String>>>,
@@ -124,34 +129,42 @@ impl Selection {
             selection.named_types.insert(find_type(name)?.cfn_type());
         }
         for name in &filters.services {
-            selection.types.extend(find_service(name)?);
+            selection.add(find_service(name)?);
         }
         for text in &filters.resources {
-            let Some((name, id)) = text.split_once('=').filter(|(_, id)| !id.is_empty()) else {
-                let help = "write TYPE=ID, such as `--resource s3:Bucket=photos`";
-                return Err(error(None, format!("`--resource {text}` has no id"), help));
-            };
-            selection.resources.insert((find_type(name)?.cfn_type(), id.to_owned()));
+            selection.resources.insert(parse_resource(text)?);
         }
         for text in &filters.tags {
             let (key, value) = parse_tag(text)?;
             selection.tags.entry(key.to_owned()).or_default().push(value.map(str::to_owned));
         }
-        if filters.types.is_empty() && filters.services.is_empty() && filters.resources.is_empty() {
-            selection.types.extend(generated::resources().map(Resource::cfn_type));
+        selection.is_whole = filters.types.is_empty() && filters.services.is_empty() && filters.resources.is_empty();
+        if selection.is_whole {
+            selection.add(all_types().map(|(name, _)| name));
         }
         selection.types.extend(&selection.named_types);
         for name in &filters.excluded_types {
             selection.types.remove(find_type(name)?.cfn_type());
         }
         for name in &filters.excluded_services {
-            find_service(name)?.iter().for_each(|name| _ = selection.types.remove(name));
+            for name in find_service(name)? {
+                selection.types.remove(name);
+                selection.unsupported.remove(name);
+            }
         }
         for text in &filters.excluded_tags {
             let (key, value) = parse_tag(text)?;
             selection.excluded_tags.push((key.to_owned(), value.map(str::to_owned)));
         }
         Ok(selection)
+    }
+
+    fn add(&mut self, types: impl IntoIterator<Item = &'static str>) {
+        for name in types {
+            let is_supported = generated::resource_by_cfn(name).is_some();
+            let set = if is_supported { &mut self.types } else { &mut self.unsupported };
+            set.insert(name);
+        }
     }
 
     pub fn has_tags(&self) -> bool {
@@ -175,6 +188,14 @@ impl Selection {
     }
 }
 
+pub(super) fn parse_resource(text: &str) -> Result<Key, Diagnostic> {
+    let Some((name, id)) = text.split_once('=').filter(|(_, id)| !id.is_empty()) else {
+        let help = "write TYPE=ID, such as `--resource s3:Bucket=photos`";
+        return Err(error(None, format!("`--resource {text}` has no id"), help));
+    };
+    Ok((find_type(name)?.cfn_type(), id.to_owned()))
+}
+
 fn parse_tag(text: &str) -> Result<(&str, Option<&str>), Diagnostic> {
     let (key, value) = text.split_once('=').map_or((text, None), |(key, value)| (key, Some(value)));
     // The AWS CLI's `Key=team,Values=shop` would silently match nothing.
@@ -195,7 +216,7 @@ fn find_type(name: &str) -> Result<Resource, Diagnostic> {
     let spellings = |it: Resource| [it.cfn_type(), it.token(), short_token(it)];
     let found = generated::resources().find(|it| spellings(*it).iter().any(|known| known.eq_ignore_ascii_case(name)));
     found.ok_or_else(|| {
-        if provider::diagnostics::unsupported_types::all().any(|it| it.cfn_type.eq_ignore_ascii_case(name)) {
+        if unsupported_types::all().any(|it| it.cfn_type.eq_ignore_ascii_case(name)) {
             return error(None, format!("Cloud Control does not manage `{name}`"), "import it with another provider");
         }
         let style = if name.contains("::") { 0 } else { 3 - name.matches(':').count().clamp(1, 2) };
@@ -205,15 +226,21 @@ fn find_type(name: &str) -> Result<Resource, Diagnostic> {
     })
 }
 
+/// Returns each CloudFormation type with its module, whether or not Cloud Control manages it.
+fn all_types() -> impl Iterator<Item = (&'static str, &'static str)> {
+    let supported = generated::resources().map(|it| (it.cfn_type(), it.token()));
+    let all = supported.chain(unsupported_types::all().map(|it| (it.cfn_type, it.token)));
+    all.map(|(name, token)| (name, token.split(':').nth(1).unwrap_or_default()))
+}
+
 fn find_service(name: &str) -> Result<Vec<&'static str>, Diagnostic> {
-    let module = |it: Resource| short_token(it).split(':').next().unwrap_or_default();
     let wanted = name.trim().trim_start_matches("AWS::").replace('-', "");
     let is_wanted =
-        |it: &Resource| [service(it.cfn_type()), module(*it)].iter().any(|it| it.eq_ignore_ascii_case(&wanted));
-    let types: Vec<_> = generated::resources().filter(is_wanted).map(Resource::cfn_type).collect();
+        |(name, module): &(&str, &str)| [service(name), *module].iter().any(|it| it.eq_ignore_ascii_case(&wanted));
+    let types: Vec<_> = all_types().filter(is_wanted).map(|(name, _)| name).collect();
     if types.is_empty() {
         let help = "use the middle part of a type's name, such as `logs` for AWS::Logs::LogGroup";
-        let help = suggest(&wanted, generated::resources().map(module), help);
+        let help = suggest(&wanted, all_types().map(|(_, module)| module), help);
         return Err(error(None, format!("unknown service `{name}`"), help));
     }
     Ok(types)

@@ -18,6 +18,8 @@ const ACCOUNT_INPUTS: [&str; 3] = ["AccountId", "AwsAccountId", "CatalogId"];
 #[derive(Debug, Clone, PartialEq)]
 pub(super) struct Source {
     pub parent: Option<&'static str>,
+    /// The handler may reject the request, and then the other sources find every resource.
+    pub is_optional: bool,
     /// The inputs of the list handler. Without one, the parts of the identifier in order.
     inputs: Vec<(String, Input)>,
 }
@@ -98,6 +100,7 @@ fn parse([_, parent, inputs, _]: [&'static str; 4]) -> Source {
     });
     Source {
         parent: generated::resource_by_cfn(&format!("AWS::{parent}")).map(Resource::cfn_type),
+        is_optional: parent == "-?",
         inputs: inputs.collect(),
     }
 }
@@ -115,7 +118,8 @@ fn infer(resource: Resource, names: &[&str], schema: &Json) -> Vec<Source> {
             }
             Some(((*name).to_owned(), fixed(name).or_else(|| supplier(parent?, name).map(Input::Parent))?))
         };
-        Some(Source { parent: parent.map(Resource::cfn_type), inputs: names.iter().map(input).collect::<Option<_>>()? })
+        let inputs = names.iter().map(input).collect::<Option<_>>()?;
+        Some(Source { parent: parent.map(Resource::cfn_type), is_optional: false, inputs })
     };
     if let Some(root) = source(None) {
         return vec![root];
@@ -210,6 +214,14 @@ mod tests {
     }
 
     #[test]
+    fn optional_list_has_a_parent_to_fall_back_on() {
+        let optional = found::rows::<2>(TABLE).filter(|[_, parent]| *parent == "-?");
+        for name in optional.flat_map(|[types, _]| types.split(' ')) {
+            assert!(sources(name).iter().any(|it| it.parent.is_some()), "{name}");
+        }
+    }
+
+    #[test]
     fn each_entry_of_the_parent_gives_a_request() {
         let role = json!({"RoleName": "app", "Policies": [{"PolicyName": "a"}, {"PolicyName": "b"}]});
         let requests = sources("IAM::RolePolicy")[0].requests(&role, "");
@@ -223,7 +235,7 @@ mod tests {
         let find = |name: &str| generated::resource_by_cfn(&format!("AWS::{name}")).unwrap_or_else(|| panic!("{name}"));
         for row @ [types, parent, ..] in found::rows::<4>(TABLE) {
             let source = parse(row);
-            assert!(source.parent.is_some() || ["-", "never", "on-request"].contains(&parent), "{row:?}");
+            assert!(source.parent.is_some() || ["-", "-?", "never", "on-request"].contains(&parent), "{row:?}");
             for resource in types.split(' ').map(find).filter(|_| !source.inputs.is_empty()) {
                 let parts = resource.primary_identifier().iter().filter_map(|it| resource.properties().get(it));
                 let is_identifier = parts.map(|it| it.cfn_name()).eq(source.inputs.iter().map(|(name, _)| name));

@@ -7,12 +7,20 @@ use serde_json::Value as Json;
 
 use super::found::Found;
 use super::twins;
-use crate::adopt::cloudformation::Owned;
 use crate::physical_id;
 
 /// Whether a stack of another region can own a resource of this type.
 pub(super) fn spans_regions(type_name: &str) -> bool {
     Inventory::is_global(type_name) || ["AWS::DynamoDB::GlobalTable", "AWS::DynamoDB::Table"].contains(&type_name)
+}
+
+/// The resources of one stack.
+pub(super) struct Owned {
+    pub id: String,
+    /// The ARN of the stack's root.
+    pub root: String,
+    /// The type and the physical id of each.
+    pub members: Vec<(String, String)>,
 }
 
 /// The resources of stacks. A stack goes by the name of its root, or in another region by that root's ARN.
@@ -35,7 +43,7 @@ impl Stacks {
     pub fn add_other_region(&mut self, mut stacks: Vec<Owned>, region: &str) {
         // A plain table of the same name in another region is another table.
         let is_shared = |name: &str| spans_regions(name) && name != "AWS::DynamoDB::Table";
-        stacks.iter_mut().for_each(|it| it.members.retain(|member| is_shared(&member.type_name)));
+        stacks.iter_mut().for_each(|it| it.members.retain(|(type_name, _)| is_shared(type_name)));
         self.add(stacks, region);
     }
 
@@ -43,7 +51,7 @@ impl Stacks {
         self.regions.push(region.to_owned());
         for Owned { id, root, members } in stacks {
             for member in members {
-                self.members.entry((member.type_name, member.physical_id)).or_default().push(root.clone());
+                self.members.entry(member).or_default().push(root.clone());
             }
             self.roots.insert(id, root);
         }

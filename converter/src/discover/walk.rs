@@ -19,9 +19,10 @@ use serde_json::Value as Json;
 use tokio::time::{Instant, sleep_until, timeout};
 
 use super::aws_created;
-use super::found::{Found, Key, Origin, service};
+use super::cause::{self, Cause};
+use super::found::{self, Found, Key, Origin, SECRET_ID, service};
 use super::plan::Plan;
-use super::problem::{self, Cause, Problem, Subject};
+use super::problem::{Problem, Subject};
 use super::queue::Queue;
 use super::selection::{Owner, Selection};
 use super::sources::Source;
@@ -76,6 +77,8 @@ struct List {
     token: Option<String>,
     used_tokens: HashSet<String>,
     idle_pages: usize,
+    /// See [`Source::is_optional`].
+    is_optional: bool,
 }
 
 struct Read {
@@ -241,10 +244,10 @@ impl<'a> Walk<'a> {
         for inputs in source.requests(model, self.account) {
             let origin = Origin { parent: parent.clone(), inputs, ..Origin::default() };
             if resource.handler(Operation::List).is_some() {
-                self.lists.push(
-                    service(resource.cfn_type()),
-                    List { resource, origin, token: None, used_tokens: HashSet::new(), idle_pages: 0 },
-                );
+                let is_optional = source.is_optional;
+                let list =
+                    List { resource, origin, token: None, used_tokens: HashSet::new(), idle_pages: 0, is_optional };
+                self.lists.push(service(resource.cfn_type()), list);
             } else {
                 let parts: Vec<_> = origin.inputs.iter().map(|(_, value)| value.as_str()).collect();
                 self.add_read(resource, parts.join("|"), origin);
@@ -291,6 +294,12 @@ impl<'a> Walk<'a> {
         let attempt =
             Attempt { operation: Operation::List, may_be_absent, is_in_use, is_required: list.token.is_some() };
         self.lists.accepted(service(list.resource.cfn_type()));
+        let is_rejection = |error: &RequestError| {
+            error.code().is_some() && matches!(Cause::of(error, false), Cause::Refused | Cause::Failed)
+        };
+        if list.is_optional && list.token.is_none() && matches!(&response, Some(Err(error)) if is_rejection(error)) {
+            return Ok(());
+        }
         let Some((identifiers, token)) = self.check(list.resource, attempt, response) else { return Ok(()) };
         let before = self.listed;
         for identifier in identifiers {
@@ -328,7 +337,7 @@ impl<'a> Walk<'a> {
         let Read { resource, identifier, origin } = read;
         let is_named = self.selection.resources.contains(&(resource.cfn_type(), identifier.clone()));
         self.reads.accepted(service(resource.cfn_type()));
-        if !is_named && matches!(&response, Some(Err(error)) if problem::is_redirect(error)) {
+        if !is_named && matches!(&response, Some(Err(error)) if cause::is_redirect(error)) {
             let origin = Origin { is_redirected: true, ..origin };
             return self.found.push(Found { resource, identifier, text: "{}".into(), origin });
         }
@@ -337,7 +346,8 @@ impl<'a> Walk<'a> {
         let Some((primary, text)) = self.check(resource, attempt, response) else { return };
         let model = serde_json::from_str::<Json>(&text).unwrap_or_default();
         if !model.is_object() || convert::from_cfn(&model, resource.properties()).is_err() {
-            let message = format!("the model of `{identifier}` does not have the structure of its schema");
+            let shown = if found::is_secret(resource.cfn_type(), &identifier) { SECRET_ID } else { &identifier };
+            let message = format!("the model of `{shown}` does not have the structure of its schema");
             return self.report(Problem::of_type(
                 resource,
                 Operation::Read,
@@ -411,6 +421,13 @@ async fn send_list(client: &Inventory, list: List, limit: Duration) -> Done {
 }
 
 async fn send_read(client: &Inventory, read: Read, limit: Duration) -> Done {
-    let response = timeout(limit, client.read(read.resource.cfn_type(), &read.identifier)).await;
+    let mut response = timeout(limit, client.read(read.resource.cfn_type(), &read.identifier)).await;
+    if let Ok(Err(error)) = &mut response
+        && found::is_secret(read.resource.cfn_type(), &read.identifier)
+    {
+        // AWS quotes the identifier or its parts.
+        let parts = read.identifier.split('|').filter(|part| !part.is_empty());
+        error.message = parts.fold(error.message.clone(), |message, part| message.replace(part, SECRET_ID));
+    }
     Done::Read(read, response.ok())
 }

@@ -10,6 +10,7 @@ mod events;
 pub(crate) mod exports;
 mod iam;
 pub(crate) mod lambda;
+mod listings;
 pub(crate) mod s3;
 mod secrets;
 mod ssm;
@@ -129,6 +130,8 @@ static SERVICES: &[&dyn Service] = &[
     &ecr::Ecr,
     &events::Events,
     &secrets::SecretsManager,
+    &listings::Kms,
+    &listings::Route53,
     &stamps::DYNAMODB,
     &stamps::LOGS,
     &stamps::SQS,

@@ -1,9 +1,9 @@
-//! Secrets Manager: the current value of a Cloud Control secret.
+//! Secrets Manager: the ARNs and the current values of Cloud Control secrets.
 
 use serde_json::{Value, json};
 
 use super::error::{Protocol, ServiceError};
-use super::{Service, ServiceCall, json_reply};
+use super::{Service, ServiceCall, json_reply, listings};
 use crate::codec::json;
 use crate::entropy::Entropy;
 use crate::wire::response::Reply;
@@ -26,11 +26,16 @@ impl Service for SecretsManager {
     }
 
     fn operations(&self) -> &'static [&'static str] {
-        &["GetSecretValue"]
+        &["GetSecretValue", "ListSecrets"]
     }
 
     fn handle(&self, call: &ServiceCall<'_>) -> Result<Reply, ServiceError> {
         let request = call.json()?;
+        if call.operation == "ListSecrets" {
+            let secrets = listings::resources(call, "AWS::SecretsManager::Secret").into_iter();
+            let secrets: Value = secrets.map(|(arn, model)| json!({"ARN": arn, "Name": model["Name"]})).collect();
+            return Ok(json_reply(&json!({"SecretList": secrets})));
+        }
         let id = request["SecretId"].as_str().ok_or_else(|| ServiceError::validation("SecretId is required"))?;
         let not_found = |what: &str| {
             ServiceError::new(

@@ -1,10 +1,14 @@
 //! The reads with which the converter discovers an account. The items are `pub` only for the converter.
 
+use serde_json::{Map as JsonMap, Value as Json};
+
+use super::cloud_control::CloudErrorKind;
 use super::cloud_control::api::{Api as _, RequestError};
 use super::cloud_control::sdk::{SdkApi, request_error};
 use super::identity::Session;
 use super::rate_limit::{self, RateLimiter};
-use super::services::Services;
+use super::service_table::Service;
+use super::services::{Encoding, Services};
 use crate::config::Configuration;
 use crate::model::requests::Failure;
 
@@ -63,8 +67,11 @@ impl Inventory {
         if type_name == "AWS::Events::Rule"
             && let Some(model) = &model
         {
-            return match serde_json::from_str::<serde_json::Value>(model).unwrap_or_default()["EventBusName"].as_str() {
+            return match serde_json::from_str::<Json>(model).unwrap_or_default()["EventBusName"].as_str() {
                 Some("default") | None => Ok((Vec::new(), None)),
+                Some(_) if self.leaves_emulator("events") => {
+                    Err(unsent("ListRules", "Cloud Control has a custom endpoint, but events has none"))
+                }
                 Some(bus) => Box::pin(self.services.rules_of_bus(bus, token)).await,
             };
         }
@@ -83,6 +90,28 @@ impl Inventory {
     pub async fn read(&self, type_name: &str, identifier: &str) -> Result<(Option<String>, String), RequestError> {
         self.limiter.acquire(rate_limit::READ).await;
         self.api.describe(type_name, identifier).await
+    }
+
+    /// Calls an operation of the service with this IAM prefix, and returns the body of the response.
+    ///
+    /// # Errors
+    ///
+    /// Returns AWS's error after the SDK's retries.
+    pub async fn call(
+        &self,
+        (service, operation): (&str, &'static str),
+        region: &str,
+        encoding: Encoding<'_>,
+        parameters: &JsonMap<String, Json>,
+    ) -> Result<Vec<u8>, RequestError> {
+        let service = Service::named(service).ok_or_else(|| unsent(operation, "its service is unknown"))?;
+        Box::pin(self.services.read((service, operation), region, encoding, parameters)).await
+    }
+
+    /// Whether Cloud Control is redirected to an emulator, but a call to `service` would reach AWS.
+    #[must_use]
+    pub fn leaves_emulator(&self, service: &str) -> bool {
+        self.services.leaves_emulator(service)
     }
 
     /// Asks EC2 for the default VPC and the main route tables.
@@ -128,4 +157,8 @@ impl Inventory {
     pub fn is_global(type_name: &str) -> bool {
         crate::model::existence::is_global(type_name)
     }
+}
+
+fn unsent(operation: &'static str, reason: &str) -> RequestError {
+    RequestError::new(CloudErrorKind::Malformed, operation, reason)
 }

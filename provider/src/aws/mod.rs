@@ -11,7 +11,7 @@ mod service_table;
 pub(crate) mod services;
 
 pub use inventory::{DefaultNetwork, Inventory};
-pub use services::CloudFormation;
+pub use services::{CloudFormation, Encoding};
 
 /// The clients of one region.
 pub(crate) struct Clients {

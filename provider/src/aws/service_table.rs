@@ -9,8 +9,10 @@ pub(super) enum Service {
     Ec2,
     Ecr,
     Events,
+    Kms,
     Lambda,
     Logs,
+    Route53,
     S3,
     SecretsManager,
     Sqs,
@@ -36,17 +38,21 @@ enum Hosts {
     DualStackLabel,
     /// In the public partitions, the standard hosts serve IPv6.
     AlwaysDualStack,
+    /// Each partition has one host, without a region.
+    Global,
 }
 
 impl Service {
-    pub(super) const ALL: [Self; 11] = [
+    pub(super) const ALL: [Self; 13] = [
         Self::CloudFormation,
         Self::DynamoDb,
         Self::Ec2,
         Self::Ecr,
         Self::Events,
+        Self::Kms,
         Self::Lambda,
         Self::Logs,
+        Self::Route53,
         Self::S3,
         Self::SecretsManager,
         Self::Sqs,
@@ -61,8 +67,10 @@ impl Service {
             Self::Ec2 => ("ec2", &["ec2"], Hosts::FipsInGovCloud),
             Self::Ecr => ("ecr", &["ecr"], Hosts::ApiPrefix),
             Self::Events => ("events", &["eventbridge"], Hosts::FipsInGovCloud),
+            Self::Kms => ("kms", &["kms"], Hosts::Regular),
             Self::Lambda => ("lambda", &["lambda"], Hosts::Regular),
             Self::Logs => ("logs", &["cloudwatch logs", "logs"], Hosts::FipsInGovCloud),
+            Self::Route53 => ("route53", &["route 53"], Hosts::Global),
             Self::S3 => ("s3", &["s3"], Hosts::DualStackLabel),
             Self::SecretsManager => ("secretsmanager", &["secrets manager"], Hosts::AlwaysDualStack),
             Self::Sqs => ("sqs", &["sqs"], Hosts::FipsInGovCloud),
@@ -84,6 +92,21 @@ impl Service {
         self.row().1
     }
 
+    /// Returns the region that signs a call from `region`. A global service has one in each partition.
+    pub(super) fn signing_region(self, region: &str) -> &str {
+        match (self.row().2, Partition::of(region).name) {
+            (Hosts::Global, "aws") => "us-east-1",
+            (Hosts::Global, "aws-cn") => "cn-northwest-1",
+            (Hosts::Global, "aws-eusc") => "eusc-de-east-1",
+            (Hosts::Global, "aws-iso") => "us-iso-east-1",
+            (Hosts::Global, "aws-iso-b") => "us-isob-east-1",
+            (Hosts::Global, "aws-iso-e") => "eu-isoe-west-1",
+            (Hosts::Global, "aws-iso-f") => "us-isof-south-1",
+            (Hosts::Global, "aws-us-gov") => "us-gov-west-1",
+            _ => region,
+        }
+    }
+
     /// Returns the service's public URL in a region.
     pub(super) fn default_url(self, region: &str, variant: Variant) -> String {
         let (name, _, hosts) = self.row();
@@ -96,6 +119,12 @@ impl Service {
             (Hosts::ApiPrefix, false) => format!("https://api.{name}{fips}.{standard}"),
             (Hosts::DualStackLabel, true) => format!("https://{name}{fips}.dualstack.{standard}"),
             (Hosts::AlwaysDualStack, true) if serves_ipv6 => format!("https://{name}{fips}.{standard}"),
+            (Hosts::Global, dual_stack) if partition == Partition::GOV_CLOUD => {
+                let domain = if dual_stack { partition.dual_stack_dns_suffix } else { partition.dns_suffix };
+                format!("https://{name}.us-gov.{domain}")
+            }
+            (Hosts::Global, false) => format!("https://{name}{fips}.{}", partition.dns_suffix),
+            (Hosts::Global, true) => format!("https://{name}{fips}.global.{}", partition.dual_stack_dns_suffix),
             (_, false) => format!("https://{name}{fips}.{standard}"),
             (_, true) => format!("https://{name}{fips}.{region}.{}", partition.dual_stack_dns_suffix),
         }
@@ -120,6 +149,11 @@ mod tests {
             (Service::Ecr, "us-east-1", true, false, "api.ecr-fips.us-east-1.amazonaws.com"),
             (Service::Ecr, "eu-west-1", false, true, "ecr.eu-west-1.api.aws"),
             (Service::SecretsManager, "us-east-1", true, true, "secretsmanager-fips.us-east-1.amazonaws.com"),
+            (Service::Kms, "us-gov-west-1", true, false, "kms-fips.us-gov-west-1.amazonaws.com"),
+            (Service::Route53, "eu-west-1", false, false, "route53.amazonaws.com"),
+            (Service::Route53, "us-east-2", true, true, "route53-fips.global.api.aws"),
+            (Service::Route53, "cn-north-1", false, false, "route53.amazonaws.com.cn"),
+            (Service::Route53, "us-gov-east-1", true, false, "route53.us-gov.amazonaws.com"),
             (Service::S3, "us-east-2", true, true, "s3-fips.dualstack.us-east-2.amazonaws.com"),
             (Service::Logs, "us-gov-west-1", true, false, "logs.us-gov-west-1.amazonaws.com"),
             (Service::Logs, "us-gov-west-1", true, true, "logs-fips.us-gov-west-1.api.aws"),

@@ -1,7 +1,10 @@
-//! EC2: regions, availability zones, account attributes, public images and the default VPC.
+//! EC2: regions, availability zones, account attributes, public images, the default VPC, and the ids of other resources.
 
 pub(crate) mod default_vpc;
 mod images;
+mod listings;
+
+use std::sync::LazyLock;
 
 use super::error::{Protocol, ServiceError};
 use super::{Service, ServiceCall};
@@ -13,6 +16,19 @@ use crate::wire::response::Reply;
 use crate::wire::{form, xml};
 
 const NAMESPACE: &str = "http://ec2.amazonaws.com/doc/2016-11-15/";
+
+static OPERATIONS: LazyLock<Vec<&str>> = LazyLock::new(|| {
+    let own = [
+        "DescribeAvailabilityZones",
+        "DescribeRegions",
+        "DescribeAccountAttributes",
+        "DescribeImages",
+        "DescribeVpcs",
+        "DescribeSubnets",
+        "DescribeRouteTables",
+    ];
+    own.into_iter().chain(listings::ALL.map(|(operation, ..)| operation)).collect()
+});
 
 pub(super) struct Ec2;
 
@@ -26,15 +42,7 @@ impl Service for Ec2 {
     }
 
     fn operations(&self) -> &'static [&'static str] {
-        &[
-            "DescribeAvailabilityZones",
-            "DescribeRegions",
-            "DescribeAccountAttributes",
-            "DescribeImages",
-            "DescribeVpcs",
-            "DescribeSubnets",
-            "DescribeRouteTables",
-        ]
+        &OPERATIONS
     }
 
     fn handle(&self, call: &ServiceCall<'_>) -> Result<Reply, ServiceError> {
@@ -45,7 +53,10 @@ impl Service for Ec2 {
             "DescribeVpcs" => default_vpc::vpcs(call)?,
             "DescribeSubnets" => default_vpc::subnets(call)?,
             "DescribeRouteTables" => default_vpc::route_tables(call)?,
-            _ => attributes(call),
+            operation => match listings::ALL.iter().find(|(name, ..)| *name == operation) {
+                Some(listing) => listings::describe(call, listing)?,
+                None => attributes(call),
+            },
         };
         let (operation, id) = (call.operation, call.request.id);
         Ok(Reply::Now(xml::document(

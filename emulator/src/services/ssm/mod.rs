@@ -41,7 +41,7 @@ impl Service for Ssm {
     }
 
     fn operations(&self) -> &'static [&'static str] {
-        &["GetParameter", "GetParameters", "GetParametersByPath", "PutParameter", "DeleteParameter"]
+        &["GetParameter", "GetParameters", "GetParametersByPath", "PutParameter", "DeleteParameter", "ListDocuments"]
     }
 
     fn handle(&self, call: &ServiceCall<'_>) -> Result<Reply, ServiceError> {
@@ -52,10 +52,17 @@ impl Service for Ssm {
             "GetParameters" => get_many(call, &request)?,
             "GetParametersByPath" => get_by_path(call, &request)?,
             "PutParameter" => put(call, &request)?,
+            "ListDocuments" => documents(call),
             _ => delete(call, &request)?,
         };
         Ok(Reply::Now(Response::new(200, "application/x-amz-json-1.1", result.to_string())))
     }
+}
+
+fn documents(call: &ServiceCall<'_>) -> Value {
+    let documents = super::listings::resources(call, "AWS::SSM::Document").into_iter();
+    let owner = &*call.request.caller.scope.account;
+    json!({"DocumentIdentifiers": documents.map(|(name, _)| json!({"Name": name, "Owner": owner})).collect::<Value>()})
 }
 
 fn get(call: &ServiceCall<'_>, request: &Value) -> Result<Value, ServiceError> {

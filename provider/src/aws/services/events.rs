@@ -19,11 +19,10 @@ struct Page {
 #[serde(rename_all = "PascalCase")]
 struct Rule {
     arn: String,
-    managed_by: Option<String>,
 }
 
 impl Services {
-    /// Returns a page of ARNs and the token of the next one. It omits the rules that another service manages.
+    /// Returns a page of ARNs and the token of the next one.
     pub(crate) async fn rules_of_bus(
         &self,
         bus: &str,
@@ -35,7 +34,6 @@ impl Services {
         }
         let page = self.json::<Page>((Service::Events, "AWSEvents"), "ListRules", &request).await;
         let page = page.map_err(|error| *error.request)?;
-        let own = page.rules.into_iter().filter(|rule| rule.managed_by.is_none());
-        Ok((own.map(|rule| rule.arn).collect(), page.next_token.filter(|it| !it.is_empty())))
+        Ok((page.rules.into_iter().map(|rule| rule.arn).collect(), page.next_token.filter(|it| !it.is_empty())))
     }
 }

@@ -1,6 +1,8 @@
 //! Discovery of existing resources, as a command and through the Pulumi CLI.
 
+mod claims;
 mod faults;
+mod gaps;
 mod owners;
 mod slow;
 

@@ -188,3 +188,29 @@ fn permissions_of_versions_are_found() {
     let permission = account.create("AWS::Lambda::Permission", &permission);
     assert_eq!(column(&account.discover(&["--type", "lambda:Permission"]), "resources", "id"), [permission]);
 }
+
+#[test]
+fn parts_with_tags_of_their_own_follow_an_omitted_parent() {
+    let account = Templates::new(&[]);
+    let [in_state, _, own] = [("state", "none"), ("tagged", "terraform"), ("own", "none")].map(|(name, tool)| {
+        let api = json!({"Name": name, "ProtocolType": "HTTP", "Tags": {"tool": tool}});
+        let api = account.create("AWS::ApiGatewayV2::Api", &api);
+        account.create("AWS::ApiGatewayV2::Stage", &json!({"ApiId": api, "StageName": "prod"}))
+    });
+    let api = in_state.split('|').find(|it| *it != "prod").unwrap();
+    account.write_state(&json!([{"urn": "a", "type": "aws-native:apigatewayv2:Api", "id": api}]));
+    let filters = ["--type", "apigatewayv2:Stage", "--state", "prod.json", "--exclude-tag", "tool=terraform"];
+    let result = account.discover(&filters);
+    assert_eq!((column(&result, "resources", "id"), column(&result, "leftOut", "id").len()), (vec![&*own], 2));
+    let named = account.discover(&[&filters[..], &["--resource", &format!("apigatewayv2:Stage={in_state}")]].concat());
+    assert_eq!(column(&named, "leftOut", "owner"), ["excluded"]);
+}
+
+#[test]
+fn network_with_the_tag_of_a_cluster_is_the_users() {
+    let account = Templates::new(&[]);
+    let tags = json!([{"Key": "kubernetes.io/cluster/prod", "Value": "owned"}]);
+    let vpc = account.create("AWS::EC2::VPC", &json!({"CidrBlock": "10.0.0.0/16", "Tags": tags}));
+    let subnet = account.create("AWS::EC2::Subnet", &json!({"VpcId": vpc, "CidrBlock": "10.0.1.0/24", "Tags": tags}));
+    assert_eq!(column(&account.discover(&["--type", "ec2:Vpc,ec2:Subnet"]), "resources", "id"), [subnet, vpc]);
+}
