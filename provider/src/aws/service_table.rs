@@ -174,6 +174,13 @@ mod tests {
     }
 
     #[test]
+    fn typos_are_detected_for_every_service() {
+        let names = Service::ALL.map(Service::name).into_iter().chain(crate::config::SERVICES);
+        let names = std::collections::BTreeSet::from_iter(names.map(|name| name.replace(' ', "")));
+        assert_eq!(Vec::from_iter(names), crate::config::CALLED_SERVICES);
+    }
+
+    #[test]
     fn every_service_of_a_creation_stamp_has_a_row() {
         for name in StampCall::services() {
             assert!(Service::named(name).is_some(), "{name}");

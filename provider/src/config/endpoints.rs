@@ -19,6 +19,11 @@ impl Endpoints {
         self.0.get(service).map(String::as_str)
     }
 
+    /// The identifiers of the services that have a URL.
+    pub(super) fn services(&self) -> impl Iterator<Item = &str> {
+        self.0.keys().map(String::as_str)
+    }
+
     /// Reads both shapes; later list elements win over earlier ones.
     pub(super) fn read(reader: &Reader<'_>) -> Result<Self, ConfigError> {
         let mut endpoints = Self::default();

@@ -21,6 +21,7 @@ pub use endpoints::{Endpoints, SERVICES, shown_url};
 pub use error::{ConfigError, REGION_DESCRIPTION};
 pub(crate) use ignored_rules::IgnoredRules;
 pub use secret::{NOT_SENDABLE, Secret, sendable};
+pub(crate) use service_names::CALLED_SERVICES;
 pub(crate) use stack::{FORMER_REGION, FormerRegions, StackSettings};
 pub use warnings::warnings;
 
@@ -43,6 +44,7 @@ mod parse;
 pub(crate) mod redaction;
 pub(crate) mod region;
 mod secret;
+mod service_names;
 mod stack;
 mod tags;
 mod warnings;

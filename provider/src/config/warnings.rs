@@ -3,7 +3,7 @@
 use value::Map;
 
 use super::parse::Reader;
-use super::{ConfigError, check, keys, region, tags};
+use super::{ConfigError, check, keys, region, service_names, tags};
 use crate::diagnostics::suggest;
 
 /// Returns the warnings that follow from `news` alone. Values of the wrong type are skipped.
@@ -29,6 +29,7 @@ pub fn warnings(news: &Map) -> Vec<String> {
             warnings.push(format!("{key} is neither true nor false and is treated as false"));
         }
     }
+    warnings.extend(service_names::warnings(&reader));
     warnings.extend(region::configured_warning(news));
     warnings
 }
