@@ -71,15 +71,14 @@ struct Session {
 }
 
 impl Session {
-    fn read(fields: &Reader<'_>, key: &'static str) -> Result<Self, ConfigError> {
+    fn read(fields: &Reader<'_>, key: &'static str, default: Duration) -> Result<Self, ConfigError> {
         let invalid = |reason| ConfigError::AssumeRole { key, reason };
         let Some(role_arn) = fields.role_arn("roleArn", formats::role_arn)? else {
             return Err(invalid("roleArn is missing; set it to the ARN of the role to assume".to_owned()));
         };
         // Zero selects the default, as in the Go provider.
-        let seconds =
-            fields.integer("durationSeconds")?.filter(|seconds| *seconds != 0).unwrap_or(*DURATION_SECONDS.start());
-        if !DURATION_SECONDS.contains(&seconds) {
+        let seconds = fields.integer("durationSeconds")?.filter(|seconds| *seconds != 0);
+        if let Some(seconds) = seconds.filter(|seconds| !DURATION_SECONDS.contains(seconds)) {
             return Err(invalid(format!(
                 "durationSeconds {} is out of range; expected {} to {}",
                 fields.shown("durationSeconds", &seconds.to_string()),
@@ -90,7 +89,7 @@ impl Session {
         Ok(Self {
             role_arn,
             session_name: fields.text("sessionName")?,
-            duration: Duration::from_secs(seconds.unsigned_abs()),
+            duration: seconds.map_or(default, |seconds| Duration::from_secs(seconds.unsigned_abs())),
             policy: fields.text("policy")?,
             policy_arns: fields.strings("policyArns")?.unwrap_or_default(),
         })
@@ -98,6 +97,9 @@ impl Session {
 }
 
 impl AssumeRole {
+    /// As in the Go provider. The session is renewed with the credentials that began it.
+    const DEFAULT_DURATION: Duration = Duration::from_mins(15);
+
     /// Reads `assumeRole` or `assumeRoles`: one role, or a list in which each is assumed with the previous one.
     pub(super) fn read(reader: &Reader<'_>) -> Result<Vec<Self>, ConfigError> {
         let (key, roles) = match (reader.objects("assumeRole")?, reader.objects("assumeRoles")?) {
@@ -115,7 +117,8 @@ impl AssumeRole {
     }
 
     fn read_one(fields: &Reader<'_>, key: &'static str) -> Result<Self, ConfigError> {
-        let Session { role_arn, session_name, duration, policy, policy_arns } = Session::read(fields, key)?;
+        let Session { role_arn, session_name, duration, policy, policy_arns } =
+            Session::read(fields, key, Self::DEFAULT_DURATION)?;
         let tags = fields.object("tags")?.unwrap_or_default();
         let tags = Reader::nested(&tags, "assumeRole.tags").string_map()?;
         Ok(Self {
@@ -134,12 +137,15 @@ impl AssumeRole {
 
 impl WebIdentity {
     const KEY: &'static str = "assumeRoleWithWebIdentity";
+    /// The default of STS, which every role allows. A token often expires within minutes, so a renewal may be impossible.
+    pub(crate) const DEFAULT_DURATION: Duration = Duration::from_hours(1);
 
     /// Reads the setting, if present. `expand` expands a leading home directory in a path.
     pub(super) fn read(reader: &Reader<'_>, expand: &dyn Fn(&str) -> String) -> Result<Option<Self>, ConfigError> {
         let Some(object) = reader.object(Self::KEY)? else { return Ok(None) };
         let fields = Reader::nested(&object, Self::KEY);
-        let Session { role_arn, session_name, duration, policy, policy_arns } = Session::read(&fields, Self::KEY)?;
+        let Session { role_arn, session_name, duration, policy, policy_arns } =
+            Session::read(&fields, Self::KEY, Self::DEFAULT_DURATION)?;
         let token = match (fields.text("webIdentityToken")?, fields.text("webIdentityTokenFile")?) {
             (Some(text), None) => WebToken::Text(Secret::new(text.trim().to_owned())),
             (None, Some(path)) => WebToken::File(expand(&path)),
@@ -205,6 +211,14 @@ mod tests {
             assert_eq!(found, expected.map_err(str::to_owned), "{rest}");
         }
         assert_eq!(web(""), Ok(None));
+    }
+
+    #[test]
+    fn web_identity_lasts_an_hour_by_default() {
+        for (setting, seconds) in [("", 3600), (r#","durationSeconds":0"#, 3600), (r#","durationSeconds":900"#, 900)] {
+            let json = format!(r#"{{"roleArn":"arn:aws:iam::111122223333:role/x","webIdentityToken":"t"{setting}}}"#);
+            assert_eq!(web(&json).unwrap().unwrap().duration.as_secs(), seconds, "{setting}");
+        }
     }
 
     #[test]

@@ -44,12 +44,9 @@ impl Provider {
             account: session.known_account().map(str::to_owned),
             caller: session.known_caller().map(str::to_owned),
         };
-        let (engine, inflight) = (self.engine.clone(), self.inflight.clone());
-        let secrets = run.configured.secrets();
-        let notices = Arc::new(EngineNotices { engine, inflight, secrets, logs_warnings: self.logs_warnings() });
         let api = Tapped(SdkApi::new(session.cloud_control.clone(), configuration.role_arn.clone()));
         let services = Services::new(&session, configuration, connection.s3_use_path_style);
-        let cloud = Cloud::new(api, location, notices, run.operations.clone(), configuration.attempts())
+        let cloud = Cloud::new(api, location, self.notices(run), run.operations.clone(), configuration.attempts())
             .with_explicit_attempts(configuration.max_attempts.is_some())
             .with_journal(journal)
             .with_warning_filter(run.once.clone())
@@ -60,5 +57,15 @@ impl Provider {
             .with_rollbacks(self.is_lumi)
             .with_session(session);
         Arc::new(Clients { cloud, services })
+    }
+
+    /// The receiver of the clients' messages.
+    pub(super) fn notices(&self, run: &Run) -> Arc<EngineNotices> {
+        Arc::new(EngineNotices {
+            engine: self.engine.clone(),
+            inflight: self.inflight.clone(),
+            secrets: run.configured.secrets(),
+            logs_warnings: self.logs_warnings(),
+        })
     }
 }

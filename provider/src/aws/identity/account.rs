@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use aws_sdk_sts::config::http::HttpResponse;
 use aws_sdk_sts::config::timeout::TimeoutConfig;
 use aws_sdk_sts::error::ProvideErrorMetadata;
 
@@ -9,10 +10,11 @@ use super::Session;
 use super::codes::Kind;
 use super::diagnosis::MissingCredentials;
 use super::http::{describe_transport_error, never_connected};
+use super::rejection;
 use crate::config::ConfigError;
-use crate::diagnostics::hints::{CHECK_NETWORK, CHECK_SIGNATURE, RENEW_CREDENTIALS};
+use crate::diagnostics::hints::CHECK_NETWORK;
 
-/// The time limit for one response, which excludes fetching credentials. STS runs no resource handler.
+/// The time limit for one response, which excludes fetching credentials and connecting. STS runs no resource handler.
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// A failure to establish the AWS identity.
@@ -91,12 +93,11 @@ impl Session {
 }
 
 /// Returns the next step for an STS error, and whether the credentials are its cause.
-fn next_step(code: &str, is_server_error: bool, purpose: Purpose) -> (&'static str, bool) {
-    match Kind::of(code) {
+fn next_step(code: &str, response: Option<&HttpResponse>, purpose: Purpose) -> (String, bool) {
+    let (next, credentials) = match Kind::of(code) {
         Kind::Throttled => (TRY_AGAIN, false),
-        _ if is_server_error => (TRY_AGAIN, false),
-        Kind::Credentials => (RENEW_CREDENTIALS, true),
-        Kind::Signature => (CHECK_SIGNATURE, true),
+        _ if response.is_some_and(|response| response.status().is_server_error()) => (TRY_AGAIN, false),
+        Kind::Credentials | Kind::Signature => return (rejection::next_step(code, response), true),
         Kind::Denied if purpose == Purpose::Operation => ("a policy denies sts:GetCallerIdentity; allow it", true),
         Kind::Denied => (
             "a policy denies sts:GetCallerIdentity; allow it, or set skipCredentialsValidation and remove the \
@@ -105,25 +106,22 @@ fn next_step(code: &str, is_server_error: bool, purpose: Purpose) -> (&'static s
         ),
         Kind::RegionDisabled => (USE_ANOTHER_REGION, false),
         Kind::Other => ("check the credentials and the STS endpoint", true),
-    }
+    };
+    (next.to_owned(), credentials)
 }
 
 pub(super) const TRY_AGAIN: &str = "retry later";
 pub(super) const USE_ANOTHER_REGION: &str =
     "activate STS for this region in the account's settings, or use another region";
 
-fn explain<E>(
-    error: &aws_sdk_sts::error::SdkError<E, aws_sdk_sts::config::http::HttpResponse>,
-    purpose: Purpose,
-) -> IdentityError
+fn explain<E>(error: &aws_sdk_sts::error::SdkError<E, HttpResponse>, purpose: Purpose) -> IdentityError
 where
     E: ProvideErrorMetadata + std::error::Error + Send + Sync + 'static,
 {
     if let Some(service) = error.as_service_error() {
         let code = service.code().unwrap_or("Unknown");
         let message = service.message().unwrap_or("no reason given");
-        let is_server_error = error.raw_response().is_some_and(|response| response.status().is_server_error());
-        let (next, credentials) = next_step(code, is_server_error, purpose);
+        let (next, credentials) = next_step(code, error.raw_response(), purpose);
         return IdentityError::Account { message: format!("STS returned {code}: {message}; {next}"), credentials };
     }
     if let Some(diagnosis) = super::credentials::explain(error) {
@@ -143,21 +141,25 @@ where
 
 #[cfg(test)]
 mod tests {
+    use aws_smithy_types::body::SdkBody;
+
     use super::*;
+    use crate::diagnostics::hints::{CHECK_SIGNATURE, RENEW_CREDENTIALS};
 
     #[test]
     fn only_credential_errors_suggest_renewal() {
         for (code, is_server_error, next, credentials) in [
             ("ExpiredToken", false, RENEW_CREDENTIALS, true),
-            ("InvalidClientTokenId", false, RENEW_CREDENTIALS, true),
             ("SignatureDoesNotMatch", false, CHECK_SIGNATURE, true),
             ("Throttling", false, TRY_AGAIN, false),
             ("InternalFailure", true, TRY_AGAIN, false),
             ("RegionDisabledException", false, USE_ANOTHER_REGION, false),
             ("Unknown", false, "check the credentials and the STS endpoint", true),
         ] {
-            assert_eq!(next_step(code, is_server_error, Purpose::Validation), (next, credentials), "{code}");
+            let status: u16 = if is_server_error { 500 } else { 400 };
+            let response = HttpResponse::new(status.try_into().unwrap(), SdkBody::empty());
+            assert_eq!(next_step(code, Some(&response), Purpose::Validation), (next.to_owned(), credentials), "{code}");
         }
-        assert!(next_step("AccessDenied", false, Purpose::Validation).0.contains("sts:GetCallerIdentity"));
+        assert!(next_step("AccessDenied", None, Purpose::Validation).0.contains("sts:GetCallerIdentity"));
     }
 }

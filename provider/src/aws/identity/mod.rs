@@ -2,6 +2,7 @@
 //!
 //! The provider calls `connect_with` during Configure, so that process startup does not read the AWS files.
 
+use std::sync::Arc;
 use std::time::Duration;
 
 use aws_config::BehaviorVersion;
@@ -13,19 +14,24 @@ use aws_sdk_cloudcontrol::config::retry::RetryPartition;
 use aws_smithy_async::rt::sleep::TokioSleep;
 use aws_smithy_async::time::SystemTimeSource;
 use aws_smithy_runtime::client::retries::TokenBucket;
+use aws_smithy_runtime_api::client::http::SharedHttpClient;
 use aws_types::SdkConfig;
 use aws_types::origin::Origin;
 use aws_types::region::Region;
 use tokio::sync::OnceCell;
 
+use crate::aws::cloud_control::notices::Notices;
 use crate::aws::rate_limit::RateLimiter;
 use crate::config::{self, Configuration, Connection, Environment};
 
 use account::Caller;
 pub use account::IdentityError;
 pub use diagnosis::MissingCredentials;
+use local_endpoint::AwsWarning;
+use rejection::{Signer, signs_with_settings};
 use resolve::Proxies;
 pub(crate) use resolve::{Resolver, ServiceUrls};
+pub(crate) use shared_failure::LastFailure;
 use tls::Trust;
 pub(crate) use transient::{is_transient, is_transient_status};
 use transport::Transport;
@@ -36,9 +42,12 @@ pub(crate) mod codes;
 pub mod credentials;
 mod diagnosis;
 pub mod http;
+mod local_endpoint;
+pub(crate) mod rejection;
 mod resolve;
 pub(crate) mod retry;
 mod roles;
+mod shared_failure;
 mod sources;
 mod tls;
 mod transient;
@@ -47,7 +56,8 @@ pub(crate) mod user_agent;
 
 /// How long credentials without an expiry are cached, so that a `credential_process` does not keep prompting.
 const PERMANENT_CREDENTIALS_TTL: Duration = Duration::from_hours(24 * 365);
-const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
+/// The limit for name lookup, TCP, proxy and TLS together. A refused connection or an unknown host fails at once.
+const CONNECT_TIMEOUT: Duration = Duration::from_secs(30);
 /// The timeout of one HTTP request, which may include a resource handler running for up to 30 s.
 const ATTEMPT_TIMEOUT: Duration = Duration::from_secs(75);
 const MAX_BACKOFF: Duration = Duration::from_secs(20);
@@ -66,6 +76,7 @@ pub struct Session {
     pub(crate) urls: ServiceUrls,
     sts: aws_sdk_sts::Client,
     caller: OnceCell<Caller>,
+    aws_warning: Option<Arc<AwsWarning>>,
 }
 
 /// Resolves region and credentials and builds the clients; no request is sent.
@@ -95,8 +106,15 @@ pub(crate) fn connect_with(
         None => Trust::System,
     };
     let transport = Transport::new(trust, Proxies::from_environment(environment));
-    let shared = chain.install(base_config(configuration, &resolver, &region, &transport), configuration, &transport);
-    Ok(Session::new(region, shared, resolver.service_urls(&configuration.endpoints), configuration))
+    let urls = resolver.service_urls(&configuration.endpoints);
+    let aws_warning = AwsWarning::new(&urls);
+    let client = http::guarded(transport.sdk_client());
+    let client = match aws_warning.clone() {
+        Some(warning) => warning.watch(client),
+        None => client,
+    };
+    let shared = chain.install(base_config(configuration, &resolver, &region, client), configuration, &transport);
+    Ok(Session { aws_warning, ..Session::new(region, shared, urls, configuration) })
 }
 
 impl Session {
@@ -106,10 +124,18 @@ impl Session {
             region,
             cloud_control: cloud_control_client(&shared, configuration, rate_limiter.clone()),
             rate_limiter,
-            sts: sts_client(&shared, configuration),
+            sts: sts_client(&shared, configuration, signs_with_settings(configuration)),
             sdk_config: shared,
             urls,
             caller: OnceCell::new(),
+            aws_warning: None,
+        }
+    }
+
+    /// Sets the receiver of the warnings about requests, also for the sessions of other regions.
+    pub(crate) fn send_warnings_to(&self, notices: Arc<dyn Notices>) {
+        if let Some(warning) = &self.aws_warning {
+            warning.send_to(notices);
         }
     }
 
@@ -133,7 +159,7 @@ fn base_config(
     configuration: &Configuration,
     resolver: &Resolver<'_>,
     region: &str,
-    transport: &Transport,
+    client: SharedHttpClient,
 ) -> SdkConfig {
     let timeouts = TimeoutConfig::builder().connect_timeout(CONNECT_TIMEOUT).operation_attempt_timeout(ATTEMPT_TIMEOUT);
     // Sources enforce their own, shorter timeout.
@@ -142,7 +168,7 @@ fn base_config(
         .behavior_version(BehaviorVersion::latest())
         .sleep_impl(TokioSleep::new())
         .time_source(SystemTimeSource::new())
-        .http_client(http::guarded(transport.sdk_client()))
+        .http_client(client)
         .region(Region::new(region.to_owned()))
         .use_fips(resolver.is_enabled("use_fips_endpoint"))
         .use_dual_stack(resolver.is_enabled("use_dualstack_endpoint"))
@@ -151,7 +177,7 @@ fn base_config(
         .timeout_config(timeouts.build())
         // Every attempt has a timeout, so watching each stream gains nothing.
         .stalled_stream_protection(StalledStreamProtectionConfig::disabled())
-        .identity_cache(cache.build());
+        .identity_cache(shared_failure::Cache::new(cache.build()));
     builder.set_endpoint_url(resolver.base_url());
     builder.set_disable_clock_skew_correction(Some(resolver.is_enabled("disable_clock_skew_correction")));
     builder.insert_origin("retry_config", Origin::shared_config());
@@ -192,6 +218,7 @@ fn cloud_control_client(
     let retries = retry::RetryPolicy::new(configuration);
     let builder = aws_sdk_cloudcontrol::config::Builder::from(&service_config(shared, configuration, "cloudcontrol"))
         .interceptor(user_agent::UserAgent)
+        .interceptor(signer(shared, signs_with_settings(configuration)))
         .interceptor(rate_limiter)
         .interceptor(retries.clone())
         .interceptor(crate::aws::cloud_control::sdk::RetryReporter)
@@ -202,9 +229,14 @@ fn cloud_control_client(
     aws_sdk_cloudcontrol::Client::from_conf(builder.build())
 }
 
-fn sts_client(shared: &SdkConfig, configuration: &Configuration) -> aws_sdk_sts::Client {
+fn signer(shared: &SdkConfig, keys_are_settings: bool) -> Signer {
+    Signer { region: shared.region().map(Region::to_string).unwrap_or_default(), keys_are_settings }
+}
+
+fn sts_client(shared: &SdkConfig, configuration: &Configuration, keys_are_settings: bool) -> aws_sdk_sts::Client {
     let retries = retry::RetryPolicy::new(configuration);
     let builder = aws_sdk_sts::config::Builder::from(&service_config(shared, configuration, "sts"))
+        .interceptor(signer(shared, keys_are_settings))
         .interceptor(user_agent::UserAgent)
         .interceptor(retries.clone())
         .retry_classifier(retries)

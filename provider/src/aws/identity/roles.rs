@@ -3,6 +3,7 @@
 use std::time::{Duration, SystemTime};
 
 use aws_credential_types::provider::{self, error::CredentialsError};
+use aws_sdk_sts::config::http::HttpResponse;
 use aws_sdk_sts::error::{ProvideErrorMetadata, SdkError};
 use aws_sdk_sts::types::{PolicyDescriptorType, Tag};
 use uuid::Uuid;
@@ -12,16 +13,36 @@ use super::account::{TRY_AGAIN, USE_ANOTHER_REGION};
 use super::codes::Kind;
 use super::diagnosis::MissingCredentials;
 use super::http::describe_transport_error;
+use super::rejection::{self, with_stored_settings};
 use super::transient::{failure, is_transient, is_transient_call};
 use crate::config::{AssumeRole, NOT_SENDABLE, Secret, WebIdentity, WebToken, sendable};
-use crate::diagnostics::hints::{CHECK_NETWORK, CHECK_SIGNATURE, RENEW_CREDENTIALS};
+use crate::diagnostics::hints::CHECK_NETWORK;
 use crate::diagnostics::redact::Secrets;
 
 /// STS also reports InvalidIdentityToken when it fails to fetch the issuer's keys, so that error is retried.
 const INVALID_TOKEN_DELAYS: [Duration; 2] = [Duration::from_millis(500), Duration::from_secs(2)];
 
+/// A role that is assumed with other credentials.
+#[derive(Debug)]
+pub(super) struct Role {
+    pub(super) settings: AssumeRole,
+    pub(super) origin: Origin,
+}
+
+/// The place that defines a role, on which the advice for a failure depends.
+#[derive(Debug, PartialEq, Eq)]
+pub(super) enum Origin {
+    /// The provider's settings, which may come from the state, and may name a role of the same run.
+    Settings,
+    /// A profile or the environment.
+    Machine,
+    /// The named profile, which has an `mfa_serial`.
+    MfaProfile(String),
+}
+
 /// Assumes `role` with the credentials of `sts`.
-pub(super) async fn assume(sts: &aws_sdk_sts::Client, role: &AssumeRole) -> provider::Result {
+pub(super) async fn assume(sts: &aws_sdk_sts::Client, role: &Role) -> provider::Result {
+    let Role { settings: role, origin } = role;
     let external_id = role.external_id.as_ref().map(Secret::expose);
     let mut request = sts
         .assume_role()
@@ -41,14 +62,24 @@ pub(super) async fn assume(sts: &aws_sdk_sts::Client, role: &AssumeRole) -> prov
     for key in &role.transitive_tag_keys {
         request = request.transitive_tag_keys(key);
     }
-    let response =
-        request.send().await.map_err(|error| explain(&role.role_arn, Method::Credentials, external_id, &error))?;
+    let response = request
+        .send()
+        .await
+        .map_err(|error| explain(&role.role_arn, origin, Method::Credentials, external_id, &error))?;
     credentials(response.credentials, "assumeRole")
 }
 
 /// Exchanges the token of `identity` for the credentials of its role.
-pub(super) async fn assume_with_web_identity(sts: &aws_sdk_sts::Client, identity: &WebIdentity) -> provider::Result {
-    let token = read_token(&identity.token).map_err(|diagnosis| failure(diagnosis, false))?;
+pub(super) async fn assume_with_web_identity(
+    sts: &aws_sdk_sts::Client,
+    identity: &WebIdentity,
+    origin: &Origin,
+) -> provider::Result {
+    let token = read_token(&identity.token, origin).map_err(|diagnosis| failure(diagnosis, false))?;
+    let method = match identity.token {
+        WebToken::Text(_) => Method::Token,
+        WebToken::File(_) => Method::TokenFile,
+    };
     let mut request = sts
         .assume_role_with_web_identity()
         .role_arn(&identity.role_arn)
@@ -66,12 +97,12 @@ pub(super) async fn assume_with_web_identity(sts: &aws_sdk_sts::Client, identity
             (Err(error), Some(delay)) if error.code() == Some("InvalidIdentityToken") => {
                 tokio::time::sleep(delay).await
             }
-            (Err(error), _) => return Err(explain(&identity.role_arn, Method::Token, Some(&token), &error)),
+            (Err(error), _) => return Err(explain(&identity.role_arn, origin, method, Some(&token), &error)),
         }
     }
 }
 
-fn read_token(token: &WebToken) -> Result<String, MissingCredentials> {
+fn read_token(token: &WebToken, origin: &Origin) -> Result<String, MissingCredentials> {
     let token = match token {
         WebToken::Text(token) => token.expose().to_owned(),
         WebToken::File(path) => {
@@ -82,7 +113,7 @@ fn read_token(token: &WebToken) -> Result<String, MissingCredentials> {
                     return MissingCredentials::new(what, "set the path, or pass the token as webIdentityToken");
                 }
                 let what = format!("failed to read webIdentityTokenFile {path}: {error}");
-                MissingCredentials::new(what, "check that the file exists and is readable")
+                MissingCredentials::new(what, origin.edit("check that the file exists and is readable"))
             })?;
             super::resolve::decode(&bytes).trim().to_owned()
         }
@@ -114,7 +145,13 @@ fn credentials(
 }
 
 /// Explains a failed call for `role`. Validation errors of STS quote request values, so `secret` is redacted.
-fn explain<E>(role: &str, method: Method, secret: Option<&str>, error: &SdkError<E>) -> CredentialsError
+fn explain<E>(
+    role: &str,
+    origin: &Origin,
+    method: Method,
+    secret: Option<&str>,
+    error: &SdkError<E>,
+) -> CredentialsError
 where
     E: ProvideErrorMetadata + std::error::Error + 'static,
 {
@@ -127,9 +164,11 @@ where
             let secrets: Map = secret.map(|secret| (String::new(), Value::secret(secret))).into_iter().collect();
             let message = Secrets::of([&secrets]).hide(service.message().unwrap_or("no reason given").to_owned());
             let code = service.code().unwrap_or("Unknown");
-            (format!("STS returned {code}: {message}"), if transient { TRY_AGAIN } else { next_step(code, method) })
+            let next =
+                if transient { TRY_AGAIN.to_owned() } else { next_step(code, origin, method, error.raw_response()) };
+            (format!("STS returned {code}: {message}"), next)
         }
-        None => (describe_transport_error(error), CHECK_NETWORK),
+        None => (describe_transport_error(error), CHECK_NETWORK.to_owned()),
     };
     failure(MissingCredentials::new(format!("the role {role} cannot be assumed: {reason}"), next), transient)
 }
@@ -139,20 +178,44 @@ where
 enum Method {
     Credentials,
     Token,
+    TokenFile,
 }
 
 const NEW_TOKEN: &str = "get a new web identity token, then retry";
 
-fn next_step(code: &str, method: Method) -> &'static str {
+fn next_step(code: &str, origin: &Origin, method: Method, response: Option<&HttpResponse>) -> String {
     match (Kind::of(code), method) {
-        (Kind::Throttled, _) => TRY_AGAIN,
-        (Kind::RegionDisabled, _) => USE_ANOTHER_REGION,
-        (Kind::Credentials, Method::Credentials) => RENEW_CREDENTIALS,
-        (Kind::Signature, Method::Credentials) => CHECK_SIGNATURE,
-        (Kind::Denied, Method::Credentials) => "check the role's trust policy and external id",
-        (Kind::Other, Method::Credentials) => "check the values of assumeRole",
-        (Kind::Credentials | Kind::Signature, Method::Token) => NEW_TOKEN,
-        (Kind::Denied, Method::Token) => "check the principal and conditions in the role's trust policy",
-        (Kind::Other, Method::Token) => "check the web identity token and the values of assumeRoleWithWebIdentity",
+        (Kind::Throttled, _) => TRY_AGAIN.to_owned(),
+        (Kind::RegionDisabled, _) => USE_ANOTHER_REGION.to_owned(),
+        (Kind::Credentials | Kind::Signature, Method::Credentials) => rejection::next_step(code, response),
+        (Kind::Credentials | Kind::Signature, Method::Token) => origin.edit(NEW_TOKEN),
+        (Kind::Credentials | Kind::Signature, Method::TokenFile) => NEW_TOKEN.to_owned(),
+        (Kind::Denied, Method::Credentials) => origin.denial("check the role's trust policy and external id"),
+        (Kind::Denied, _) => origin.denial("check the principal and conditions in the role's trust policy"),
+        (Kind::Other, Method::Credentials) => origin.edit("check the values of assumeRole"),
+        (Kind::Other, _) => origin.edit("check the web identity token and the values of assumeRoleWithWebIdentity"),
+    }
+}
+
+impl Origin {
+    /// Completes a step that may change the role's definition.
+    fn edit(&self, step: &str) -> String {
+        match self {
+            Self::Settings => with_stored_settings(step),
+            Self::Machine | Self::MfaProfile(_) => step.to_owned(),
+        }
+    }
+
+    /// The next step for a denial. STS gives no reason, also not for a role that it does not know yet.
+    fn denial(&self, check: &str) -> String {
+        match self {
+            Self::Settings => self.edit(&format!("if the role is new, wait some seconds and retry; otherwise {check}")),
+            Self::Machine => check.to_owned(),
+            Self::MfaProfile(name) => format!(
+                "the AWS profile `{name}` has an mfa_serial, but the provider cannot prompt for a code; enter it in \
+                 `aws configure export-credentials --profile {name}`, then use another profile with that command as \
+                 its credential_process"
+            ),
+        }
     }
 }

@@ -20,7 +20,7 @@ use hyper::rt::{Read, ReadBufCursor, Write};
 use hyper::{Request, Response, Uri};
 use hyper_rustls::HttpsConnector;
 use hyper_util::client::legacy::connect::proxy::{SocksV5, Tunnel};
-use hyper_util::client::legacy::connect::{Connected, Connection, HttpConnector};
+use hyper_util::client::legacy::connect::{Connected, Connection, HttpConnector, capture_connection};
 use hyper_util::client::legacy::{self, Client};
 use hyper_util::rt::{TokioExecutor, TokioTimer};
 use rustls::ClientConfig;
@@ -53,8 +53,7 @@ impl Transport {
     pub(super) fn sdk_client(&self) -> SharedHttpClient {
         let transport = self.clone();
         http::http_client_fn(move |settings, _| {
-            let read_timeout = settings.read_timeout().unwrap_or(Duration::MAX);
-            SharedHttpConnector::new(SdkAdapter { transport: transport.clone(), read_timeout })
+            SharedHttpConnector::new(SdkAdapter { transport: transport.clone(), read_timeout: settings.read_timeout() })
         })
     }
 
@@ -68,12 +67,29 @@ impl Transport {
         }
         self.client.request(request).await.map_err(classify)
     }
+
+    /// Like [`Self::send`], with a limit that starts when the connection is open.
+    async fn send_within(
+        &self,
+        mut request: Request<SdkBody>,
+        limit: Duration,
+    ) -> Result<Response<Incoming>, ConnectorError> {
+        let mut connection = capture_connection(&mut request);
+        let deadline = async {
+            drop(connection.wait_for_connection_metadata().await);
+            tokio::time::sleep(limit).await;
+        };
+        tokio::select! {
+            response = self.send(request) => response,
+            () = deadline => Err(ConnectorError::timeout("timed out".into())),
+        }
+    }
 }
 
 #[derive(Debug, Clone)]
 struct SdkAdapter {
     transport: Transport,
-    read_timeout: Duration,
+    read_timeout: Option<Duration>,
 }
 
 impl http::HttpConnector for SdkAdapter {
@@ -81,9 +97,11 @@ impl http::HttpConnector for SdkAdapter {
         let Self { transport, read_timeout } = self.clone();
         HttpConnectorFuture::new(async move {
             let request = request.try_into_http1x().map_err(|error| ConnectorError::user(error.into()))?;
-            let response = tokio::time::timeout(read_timeout, transport.send(request)).await;
-            let response =
-                response.map_err(|_| ConnectorError::timeout("timed out".into()))??.map(SdkBody::from_body_1_x);
+            let response = match read_timeout {
+                Some(limit) => transport.send_within(request, limit).await?,
+                None => transport.send(request).await?,
+            };
+            let response = response.map(SdkBody::from_body_1_x);
             HttpResponse::try_from(response).map_err(|error| ConnectorError::other(error.into(), None))
         })
     }
@@ -111,6 +129,8 @@ impl Connector {
         let mut tcp = HttpConnector::new();
         tcp.enforce_http(false);
         tcp.set_nodelay(true);
+        // The addresses of a host share this time, so that one which drops packets does not use it all.
+        tcp.set_connect_timeout(Some(CONNECT_TIMEOUT));
         tcp.set_keepalive(Some(TCP_KEEPALIVE));
         let Some(proxy) = self.proxies.select(&uri) else {
             return Ok(Stream::new(self.with_tls(tcp).call(uri).await?));
@@ -153,6 +173,10 @@ impl Connector {
     }
 }
 
+fn is_timeout(error: &(dyn std::error::Error + 'static)) -> bool {
+    causes(error).filter_map(|cause| cause.downcast_ref::<io::Error>()).any(|io| io.kind() == io::ErrorKind::TimedOut)
+}
+
 fn with_default_port(uri: &Uri, port: u16) -> Result<Uri, BoxError> {
     let (scheme, host) = (uri.scheme_str().unwrap_or_default(), uri.host().unwrap_or_default());
     Ok(format!("{scheme}://{host}:{}", uri.port_u16().unwrap_or(port)).parse()?)
@@ -171,7 +195,12 @@ impl Service<Uri> for Connector {
         let connector = self.clone();
         Box::pin(async move {
             let result = tokio::time::timeout(CONNECT_TIMEOUT, connector.connect(uri.clone())).await;
-            result.unwrap_or_else(|_| Err("connect timeout".into())).map_err(|error| connector.explain(&uri, error))
+            let error = match result {
+                Ok(Ok(stream)) => return Ok(stream),
+                Ok(Err(error)) if !is_timeout(&*error) => error,
+                _ => "connect timeout".into(),
+            };
+            Err(connector.explain(&uri, error))
         })
     }
 }
@@ -221,3 +250,6 @@ impl Write for Stream {
         self.io.as_mut().poll_shutdown(context)
     }
 }
+
+#[cfg(test)]
+mod tests;

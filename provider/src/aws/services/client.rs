@@ -27,8 +27,9 @@ use super::clock::AwsClock;
 use super::endpoint::query_string;
 use super::error::{self, S3Failures, ServiceError};
 use super::objects::RANGE_BYTES;
+use crate::aws::identity::rejection::{Signer, signs_with_settings};
 use crate::aws::identity::retry::RetryPolicy;
-use crate::aws::identity::{self, ServiceUrls, Session};
+use crate::aws::identity::{self, LastFailure, ServiceUrls, Session};
 use crate::aws::service_table::{Service, Variant};
 use crate::config::Configuration;
 
@@ -43,7 +44,9 @@ pub(crate) struct Services {
     pub(super) s3_use_path_style: bool,
     /// Cached apart from the session's credentials, which are used until seconds before they expire.
     pub(super) presigning_credentials: tokio::sync::Mutex<Option<Credentials>>,
+    pub(super) presigning_failure: LastFailure,
     pub(super) urls: ServiceUrls,
+    keys_are_settings: bool,
     retry_partition: RetryPartition,
     retry_policy: RetryPolicy,
 }
@@ -98,7 +101,9 @@ impl Services {
             clock: AwsClock::new(&session.sdk_config),
             s3_use_path_style,
             presigning_credentials: tokio::sync::Mutex::default(),
+            presigning_failure: LastFailure::default(),
             urls: session.urls.clone(),
+            keys_are_settings: signs_with_settings(configuration),
             retry_partition: RetryPartition::custom("aws-native-services").token_bucket(token_bucket).build(),
             retry_policy: RetryPolicy::new(configuration),
         }
@@ -176,6 +181,7 @@ impl Services {
             .retry_classifier(self.clock.clone())
             .with_connection_poisoning()
             .interceptor(identity::user_agent::UserAgent)
+            .interceptor(Signer { region: region.clone(), keys_are_settings: self.keys_are_settings })
             .serializer(move |()| {
                 let builder = http::Request::builder().method(method).uri(&path);
                 let builder = headers.iter().fold(builder, |builder, (name, value)| builder.header(name, value));

@@ -85,7 +85,7 @@ fn between<'a>(text: &'a str, start: &str, end: char) -> &'a str {
     text.split_once(start).and_then(|(_, rest)| rest.split(end).next()).unwrap_or_default()
 }
 
-fn respond(request: &str, is_retry: bool) -> (u16, String) {
+pub fn respond(request: &str, is_retry: bool) -> (u16, String) {
     let keys = |name| json!({"accessKeyId": name, "secretAccessKey": "canary", "sessionToken": "canary"});
     let body = match between(request, " ", ' ').split('?').next().unwrap() {
         "/flaky" if !is_retry => return (503, String::new()),
@@ -100,7 +100,7 @@ fn respond(request: &str, is_retry: bool) -> (u16, String) {
             role["expiration"] = json!(4_000_000_000_000_u64);
             json!({"roleCredentials": role})
         }
-        "/token" => json!({"accessToken": "refreshed-token", "expiresIn": 3600}),
+        "/token" => json!({"accessToken": "refreshed-token", "refreshToken": "rotated-canary", "expiresIn": 3600}),
         "/v1/token" => {
             json!({"accessToken": keys("refreshed"), "expiresIn": 900, "refreshToken": "r", "tokenType": "t"})
         }

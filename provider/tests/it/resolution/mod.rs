@@ -11,12 +11,13 @@ use protocol::pulumirpc::{CheckRequest, ConfigureRequest, DiffRequest, ReadReque
 use serde::Deserialize;
 use serde_json::Value as Json;
 use tokio::io::{AsyncBufReadExt as _, BufReader};
-use tokio::process::Command;
+use tokio::process::{Child, Command};
 use tonic::Status;
 
 use mock::Mock;
 
 mod mock;
+mod sessions;
 
 const FIXTURES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/fixtures/resolution");
 
@@ -86,22 +87,10 @@ async fn run(case: &Case, default_files: &BTreeMap<String, String>) -> Vec<Strin
     for (path, text) in default_files.iter().chain(&case.files) {
         write(&home.path().join(path), &expand(text), case.encoding.as_deref());
     }
-    let mut command = Command::new(env!("CARGO_BIN_EXE_pulumi-resource-aws-native"));
-    command.arg(&engine.address).env_clear().current_dir(home.path());
-    for (name, value) in ENVIRONMENT.into_iter().chain(case.env.iter().map(|(name, value)| (&**name, &**value))) {
-        if value == "unset" {
-            command.env_remove(name)
-        } else {
-            command.env(name, expand(value))
-        };
-    }
-    let log = tempfile::NamedTempFile::new().unwrap();
-    let mut child = command.stdout(Stdio::piped()).stderr(log.reopen().unwrap()).kill_on_drop(true).spawn().unwrap();
-    let port = BufReader::new(child.stdout.take().unwrap()).lines().next_line().await.unwrap().unwrap();
-    let error = call(&port, case, expand).await.err().map(|status| status.message().to_owned());
-    child.kill().await.unwrap();
+    let provider = Provider::start(case, home.path(), &engine, expand).await;
+    let error = call(&provider.port, case, expand).await.err().map(|status| status.message().to_owned());
+    let log = provider.stop().await;
 
-    let log = std::fs::read_to_string(log.path()).unwrap();
     let requests = mock.requests.lock().unwrap();
     let signer = requests.iter().find(|request| request.contains(".GetResource")).map(|request| mock::signer(request));
     let warnings: Vec<_> = log.lines().filter(|line| line.contains("\"warning\"")).collect();
@@ -119,6 +108,38 @@ async fn run(case: &Case, default_files: &BTreeMap<String, String>) -> Vec<Strin
     checks.extend(case.shows.iter().map(|part| (output.contains(&expand(part)), format!("no {part:?} in {output}"))));
     checks.extend(case.omits.iter().map(|part| (!output.contains(&expand(part)), format!("{part:?} in {output}"))));
     checks.into_iter().filter_map(|(passed, problem)| (!passed).then_some(problem)).collect()
+}
+
+/// A provider process with the environment of a case.
+struct Provider {
+    child: Child,
+    port: String,
+    log: tempfile::NamedTempFile,
+}
+
+impl Provider {
+    async fn start(case: &Case, home: &Path, engine: &Mock, expand: impl Fn(&str) -> String) -> Self {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_pulumi-resource-aws-native"));
+        command.arg(&engine.address).env_clear().current_dir(home);
+        for (name, value) in ENVIRONMENT.into_iter().chain(case.env.iter().map(|(name, value)| (&**name, &**value))) {
+            if value == "unset" {
+                command.env_remove(name)
+            } else {
+                command.env(name, expand(value))
+            };
+        }
+        let log = tempfile::NamedTempFile::new().unwrap();
+        let mut child =
+            command.stdout(Stdio::piped()).stderr(log.reopen().unwrap()).kill_on_drop(true).spawn().unwrap();
+        let port = BufReader::new(child.stdout.take().unwrap()).lines().next_line().await.unwrap().unwrap();
+        Self { child, port, log }
+    }
+
+    /// Ends the process, and returns its standard error.
+    async fn stop(mut self) -> String {
+        self.child.kill().await.unwrap();
+        std::fs::read_to_string(self.log.path()).unwrap()
+    }
 }
 
 /// Configures the provider as the engine does, and reads one resource.

@@ -1,14 +1,19 @@
 //! Accounts and credentials through the real AWS SDK.
 
+use futures_util::future::join_all;
+use provider::aws::cloud_control::CloudControl as _;
 use provider::aws::identity::{self, IdentityError};
 use provider::config;
 
-use super::http_responses::configuration;
+use super::http_responses::{client, configuration, operation};
 use super::server::{Reply, Server};
 
 fn xml(status: u16, body: &str) -> Reply {
     Reply { content_type: "text/xml", ..Reply::json(status, body) }
 }
+
+pub const STORED: &str = "refresh and destroy read provider settings from the state, so after a change add `--run-program` \
+    or run a plain `pulumi up` first";
 
 const IDENTITY: &str = "<GetCallerIdentityResponse xmlns=\"https://sts.amazonaws.com/doc/2011-06-15/\"><GetCallerIdentityResult>\
     <Arn>arn:aws:iam::111122223333:user/u</Arn><UserId>U</UserId><Account>111122223333</Account>\
@@ -42,8 +47,10 @@ async fn rejected_credentials_include_a_hint() {
     assert!(matches!(error, IdentityError::Account { credentials: true, .. }), "{error:?}");
     assert_eq!(
         error.to_string(),
-        "could not get AWS account ID: STS returned ExpiredToken: The security token included in the request is \
-         expired; renew the credentials (for example with `aws sso login` or new keys), then retry"
+        format!(
+            "could not get AWS account ID: STS returned ExpiredToken: The security token included in the request is \
+             expired; renew the credentials in the settings `accessKey`, `secretKey` and `token`; {STORED}"
+        )
     );
 }
 
@@ -155,7 +162,7 @@ async fn a_web_identity_signs_requests() {
         let seen = server.seen();
         // The token authenticates the first request, so it is unsigned.
         assert!(!seen[0].head.contains("credential="), "{}", seen[0].head);
-        for part in ["WebIdentityToken=header.body.signature", "RoleSessionName=ci", "DurationSeconds=900"] {
+        for part in ["WebIdentityToken=header.body.signature", "RoleSessionName=ci", "DurationSeconds=3600"] {
             assert!(seen[0].body.contains(part), "{part} in {}", seen[0].body);
         }
         assert!(seen[1].head.contains("credential=akidweb/"), "{}", seen[1].head);
@@ -170,13 +177,14 @@ async fn invalid_web_identity_includes_a_hint() {
             r#""webIdentityToken":"old""#,
             "ExpiredTokenException",
             "the role arn:aws:iam::111122223333:role/web cannot be assumed: STS returned ExpiredTokenException: \
-             no; get a new web identity token, then retry",
+             no; get a new web identity token, then retry; STORED",
         ),
         (
             r#""webIdentityToken":"x""#,
             "AccessDenied",
-            "the role arn:aws:iam::111122223333:role/web cannot be assumed: STS returned AccessDenied: no; check \
-             the principal and conditions in the role's trust policy",
+            "the role arn:aws:iam::111122223333:role/web cannot be assumed: STS returned AccessDenied: no; if the \
+             role is new, wait some seconds and retry; otherwise check the principal and conditions in the role's \
+             trust policy; STORED",
         ),
         (
             r#""webIdentityToken":"a b""#,
@@ -188,7 +196,7 @@ async fn invalid_web_identity_includes_a_hint() {
             r#""webIdentityTokenFile":"/nowhere/token""#,
             "none",
             "failed to read webIdentityTokenFile /nowhere/token: No such file or directory (os error 2); check \
-             that the file exists and is readable",
+             that the file exists and is readable; STORED",
         ),
     ] {
         let server = Server::start(move |_, _| {
@@ -210,7 +218,7 @@ async fn invalid_web_identity_includes_a_hint() {
         .map(|(key, text)| (format!("aws-native:config:{key}"), text.to_owned()));
         let configuration = config::read(&value::Map::new(), &variables.into(), &|_| None).unwrap();
         let error = identity::connect(&configuration).await.unwrap().account().await.unwrap_err();
-        assert_eq!(error.to_string(), format!("could not get AWS account ID: {expected}"));
+        assert_eq!(error.to_string(), format!("could not get AWS account ID: {expected}").replace("STORED", STORED));
     }
 }
 
@@ -229,8 +237,11 @@ async fn assume_role_error_names_the_role() {
     let error = session.account().await.unwrap_err().to_string();
     assert_eq!(
         error,
-        "could not get AWS account ID: the role arn:aws:iam::111122223333:role/Deploy cannot be assumed: STS \
-         returned AccessDenied: not authorized; check the role's trust policy and external id"
+        format!(
+            "could not get AWS account ID: the role arn:aws:iam::111122223333:role/Deploy cannot be assumed: STS \
+             returned AccessDenied: not authorized; if the role is new, wait some seconds and retry; otherwise check \
+             the role's trust policy and external id; {STORED}"
+        )
     );
 }
 
@@ -292,4 +303,48 @@ async fn a_credential_process_may_run_for_a_minute() {
     configuration.credentials = config::Credentials::Profile("slow".to_owned());
     let error = identity::connect(&configuration).await.unwrap().account().await.unwrap_err().to_string();
     assert!(error.contains("did not finish within 60 s"), "{error}");
+}
+
+#[cfg(unix)]
+#[tokio::test]
+async fn waiting_requests_share_a_failed_prompt() {
+    let role = r#"{"roleArn":"arn:aws:iam::111122223333:role/Deploy"}"#;
+    for role in ["", role] {
+        let folder = tempfile::tempdir().unwrap();
+        let prompts = folder.path().join("prompts");
+        let file = folder.path().join("credentials");
+        std::fs::write(&file, format!("[p]\ncredential_process = echo >> {prompts:?} && false\n")).unwrap();
+        let server = Server::start(|_, _| xml(200, IDENTITY)).await;
+        let settings = [("sharedCredentialsFile", file.to_str().unwrap()), ("assumeRole", role)];
+        let mut configuration = configuration(&server.url, &settings);
+        configuration.credentials = config::Credentials::Profile("p".to_owned());
+        let client = client(&configuration).await;
+        let operation = operation();
+        // A later request tries again.
+        for round in 1..=2 {
+            for result in join_all((0..8).map(|_| client.read(&operation, "q-1"))).await {
+                let error = result.unwrap_err();
+                assert!(error.message.contains("the credential_process of the AWS profile `p`"), "{error}");
+            }
+            assert_eq!(std::fs::read(&prompts).unwrap().len(), round, "{role}");
+        }
+    }
+}
+
+#[tokio::test]
+async fn waiting_requests_share_a_denied_role() {
+    let server = Server::start(|target, before| match (target, before) {
+        ("assumerole", 0) => xml(403, "<ErrorResponse><Error><Code>AccessDenied</Code></Error></ErrorResponse>"),
+        ("assumerole", _) => role_credentials("AssumeRole", "role"),
+        _ => Reply::json(200, super::http_responses::MODEL),
+    })
+    .await;
+    let role = r#"{"roleArn":"arn:aws:iam::111122223333:role/Deploy"}"#;
+    let client = client(&configuration(&server.url, &[("assumeRole", role)])).await;
+    let operation = operation();
+    for (requests, succeeds) in [(1, false), (2, true), (2, true)] {
+        let results = join_all((0..8).map(|_| client.read(&operation, "q-1"))).await;
+        assert!(results.iter().all(|result| result.is_ok() == succeeds), "{results:?}");
+        assert_eq!(server.count("assumerole"), requests);
+    }
 }

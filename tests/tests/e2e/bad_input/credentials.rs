@@ -9,14 +9,17 @@ use crate::bad_input::calls::{AWS_JSON, BUCKET, Calls, assert_alive, assert_reje
 
 #[tokio::test]
 async fn expired_credentials() {
-    for (kind, status) in [("ExpiredTokenException", 400), ("ExpiredToken", 403), ("UnrecognizedClientException", 400)]
-    {
+    for (kind, status, step) in [
+        ("ExpiredTokenException", 400, "renew the credentials"),
+        ("ExpiredToken", 403, "renew the credentials"),
+        ("UnrecognizedClientException", 400, "AWS does not know the credentials in us-east-1"),
+    ] {
         let body = json!({"__type": kind, "message": "the token is not good"}).to_string();
         let endpoint = Endpoint::start(Reply::Says(status, AWS_JSON, body)).unwrap();
         let mut provider = configured(endpoint.url()).await;
         for (call, status) in Calls::of(BUCKET, "b").cloud_errors(&mut provider.client).await {
             assert!(status.as_ref().is_some_and(|status| status.details().is_empty()), "{call}: owns nothing");
-            let parts = [kind, "the token is not good", "AWS::S3::Bucket", "renew the credentials"];
+            let parts = [kind, "the token is not good", "AWS::S3::Bucket", step];
             assert_rejected(&format!("{call}: {kind}"), status, Code::Unauthenticated, &parts);
         }
         assert_eq!(endpoint.requests(), 4, "{kind}: retried");

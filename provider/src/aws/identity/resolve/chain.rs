@@ -4,8 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use super::profiles::Profile;
-use super::{DEFAULT_PROFILE_VARIABLE, PROFILE_SETTING, PROFILE_VARIABLE, Resolver, first_set};
+use super::{DEFAULT_PROFILE_VARIABLE, PROFILE_SETTING, PROFILE_VARIABLE, Resolver, expand_home, first_set};
 use crate::aws::identity::MissingCredentials;
+use crate::aws::identity::rejection::with_stored_settings;
+use crate::aws::identity::roles::{Origin, Role};
 use crate::aws::identity::sources::{Chain, Container, Instance, Login, Process, Source, Sso};
 use crate::config::{AssumeRole, Credentials, MAX_ROLES, Secret, WebIdentity, WebToken};
 
@@ -32,11 +34,15 @@ impl Resolver<'_> {
             Credentials::Static { access_key, secret_key, token } => {
                 Source::keys(access_key.expose(), secret_key.expose(), token.as_ref().map(Secret::expose))
             }
-            Credentials::WebIdentity(identity) => Source::WebIdentity(identity.clone()),
+            Credentials::WebIdentity(identity) => Source::WebIdentity(identity.clone(), Origin::Settings),
             Credentials::Profile(_) | Credentials::Default => {
                 match self.selection.as_ref().filter(|_| self.profile().is_none()) {
                     Some((setting @ DEFAULT_PROFILE_VARIABLE, name)) => {
                         warnings.push(self.profiles.not_found(name, setting).to_string());
+                    }
+                    Some((setting @ PROFILE_SETTING, name)) => {
+                        let MissingCredentials { what, next } = self.profiles.not_found(name, setting);
+                        return Err(MissingCredentials::new(what, with_stored_settings(&next)));
                     }
                     Some((setting, name)) => return Err(self.profiles.not_found(name, setting)),
                     None => {}
@@ -107,7 +113,7 @@ impl Resolver<'_> {
                     None => self.machine_source(),
                 };
                 // A web identity source assumes the profile's role itself.
-                roles.extend(role.filter(|_| !matches!(source, Source::WebIdentity(_))));
+                roles.extend(role.filter(|_| !matches!(source, Source::WebIdentity(..))));
                 break source;
             };
             if profile.get("credential_source").is_some() {
@@ -143,7 +149,8 @@ impl Resolver<'_> {
         } else if has_any(&SSO_KEYS) {
             Source::Sso(self.sso(profile)?)
         } else if let Some(session) = profile.owned("login_session") {
-            Source::Login(Login { profile: name, origin, session })
+            let cache_directory = expand_home("~/.aws/login/cache", self.environment).into();
+            Source::Login(Login { profile: name, origin, session, cache_directory })
         } else if let Some(command) = profile.owned("credential_process") {
             Source::Process(Process { profile: name, origin, command: Secret::new(command) })
         } else if has_any(&["aws_access_key_id", "aws_secret_access_key"]) {
@@ -178,14 +185,15 @@ impl Resolver<'_> {
             None => profile,
         };
         let required = |section: Profile<'_>, key| section.owned(key).ok_or_else(|| self.missing_key(profile, key));
+        let start_url = required(session, "sso_start_url")?;
         Ok(Sso {
             profile: profile.name.to_owned(),
             origin: self.describe(profile),
-            start_url: required(session, "sso_start_url")?,
+            cache_directory: expand_home("~/.aws/sso/cache", self.environment).into(),
+            cache_key: session_name.unwrap_or(start_url),
             region: required(session, "sso_region")?,
             account_id: required(profile, "sso_account_id")?,
             role_name: required(profile, "sso_role_name")?,
-            session_name,
         })
     }
 
@@ -252,9 +260,9 @@ fn keys(profile: Profile<'_>) -> Option<Source> {
     Some(Source::keys(profile.get("aws_access_key_id")?, profile.get("aws_secret_access_key")?, token))
 }
 
-fn role(arn: &str, profile: Profile<'_>) -> AssumeRole {
+fn role(arn: &str, profile: Profile<'_>) -> Role {
     let seconds: u64 = profile.get("duration_seconds").and_then(|seconds| seconds.parse().ok()).unwrap_or_default();
-    AssumeRole {
+    let settings = AssumeRole {
         role_arn: arn.to_owned(),
         session_name: profile.owned("role_session_name"),
         duration: Duration::from_secs(seconds.max(MIN_SESSION_SECONDS)),
@@ -264,18 +272,22 @@ fn role(arn: &str, profile: Profile<'_>) -> AssumeRole {
         tags: BTreeMap::new(),
         transitive_tag_keys: Vec::new(),
         source_identity: None,
-    }
+    };
+    // The role is tried without a code, because its trust policy may not need one, or the source has MFA already.
+    let origin = profile.get("mfa_serial").map_or(Origin::Machine, |_| Origin::MfaProfile(profile.name.to_owned()));
+    Role { settings, origin }
 }
 
 fn web_identity(role_arn: String, session_name: Option<String>, token_file: String) -> Source {
-    Source::WebIdentity(WebIdentity {
+    let identity = WebIdentity {
         role_arn,
         session_name,
-        duration: Duration::from_hours(1), // the default of STS
+        duration: WebIdentity::DEFAULT_DURATION,
         policy: None,
         policy_arns: Vec::new(),
         token: WebToken::File(token_file),
-    })
+    };
+    Source::WebIdentity(identity, Origin::Machine)
 }
 
 fn incomplete_pair(set: &str, missing: &str) -> MissingCredentials {

@@ -15,16 +15,16 @@ impl Resolver<'_> {
         };
         let source = match chain.source {
             Source::Keys(_) => format!("access keys from {origin}"),
-            Source::WebIdentity(_) => format!("web identity from {origin}"),
+            Source::WebIdentity(..) => format!("web identity from {origin}"),
             Source::Sso(_) => format!("SSO session from {origin}"),
             Source::Login(_) => format!("`aws login` session from {origin}"),
             Source::Process(_) => format!("credential_process from {origin}"),
             Source::Container(_) => "container endpoint".to_owned(),
             Source::Instance(_) => "EC2 instance metadata".to_owned(),
-            Source::Role(role) => role.role_arn,
+            Source::Role(role) => role.settings.role_arn,
             Source::Invalid(_) => "none".to_owned(),
         };
-        let roles = chain.roles.iter().chain(&configuration.assume_roles);
+        let roles = chain.roles.iter().map(|role| &role.settings).chain(&configuration.assume_roles);
         roles.fold(source, |description, role| format!("{description}, then {}", role.role_arn))
     }
 }

@@ -48,6 +48,10 @@ impl ServiceUrls {
     pub(crate) fn get(&self, service: &str) -> Option<String> {
         self.0.get(service).cloned()
     }
+
+    pub(crate) fn all(&self) -> impl Iterator<Item = &str> {
+        self.0.values().map(String::as_str)
+    }
 }
 
 impl LoadServiceConfig for ServiceUrls {

@@ -35,8 +35,7 @@ impl<'a> Resolver<'a> {
     pub(crate) fn load(connection: &Connection, environment: Environment<'a>) -> Self {
         let path = |configured: Option<String>, variable: &'static str, default: &str| {
             let path = configured.or_else(|| Some(first_set(environment, &[variable])?.1));
-            let home = config::home_directory(environment).or_else(|| Some(std::env::home_dir()?.to_str()?.to_owned()));
-            config::expand_home(path.as_deref().unwrap_or(default), home.as_deref())
+            expand_home(path.as_deref().unwrap_or(default), environment)
         };
         let profiles = Profiles::load(
             &path(None, "AWS_CONFIG_FILE", "~/.aws/config"),
@@ -111,6 +110,12 @@ impl<'a> Resolver<'a> {
             _ => format!("the AWS profile `{}`", profile.name),
         }
     }
+}
+
+/// Expands a leading `~`. Without a variable for the home directory, that of the user's account applies.
+fn expand_home(path: &str, environment: Environment<'_>) -> String {
+    let home = config::home_directory(environment).or_else(|| Some(std::env::home_dir()?.to_str()?.to_owned()));
+    config::expand_home(path, home.as_deref())
 }
 
 /// The name and value of the first variable that is set and not empty.

@@ -7,19 +7,24 @@ use aws_credential_types::Credentials;
 use aws_credential_types::provider::{self, ProvideCredentials, SharedCredentialsProvider, future};
 use aws_types::SdkConfig;
 
+use super::roles::{Origin, Role};
 use super::transient::failure;
 use super::transport::Transport;
 use super::{MissingCredentials, roles, sts_client};
-use crate::config::{AssumeRole, Configuration, NOT_SENDABLE, WebIdentity, sendable};
+use crate::config::{self, Configuration, NOT_SENDABLE, WebIdentity, sendable};
 
+pub(super) use login::Login;
 pub(super) use metadata::{Container, Instance};
 pub(super) use process::Process;
-pub(super) use sign_in::{Login, Sso};
+pub(super) use sso::Sso;
 
+mod cache_lock;
 mod document;
+mod login;
 mod metadata;
 mod process;
-mod sign_in;
+mod sso;
+mod sso_token;
 
 /// The limit for one fetch, including retries. It leaves a `credential_process` its full minute.
 const TIMEOUT: Duration = Duration::from_secs(70);
@@ -28,21 +33,21 @@ const TIMEOUT: Duration = Duration::from_secs(70);
 #[derive(Debug)]
 pub(crate) struct Chain {
     pub(super) source: Source,
-    pub(super) roles: Vec<AssumeRole>,
+    pub(super) roles: Vec<Role>,
 }
 
 /// A source of credentials.
 #[derive(Debug)]
 pub(super) enum Source {
     Keys(Credentials),
-    WebIdentity(WebIdentity),
+    WebIdentity(WebIdentity, Origin),
     Sso(Sso),
     Login(Login),
     Process(Process),
     Container(Container),
     Instance(Instance),
     /// A role that is assumed with the credentials of the previous source.
-    Role(AssumeRole),
+    Role(Role),
     /// No usable source. Every fetch fails with this explanation.
     Invalid(MissingCredentials),
 }
@@ -62,14 +67,18 @@ impl From<Source> for Chain {
 impl Chain {
     /// Returns `shared` with the credentials of this chain, followed by the roles of `configuration`.
     pub(super) fn install(self, shared: SdkConfig, configuration: &Configuration, transport: &Transport) -> SdkConfig {
-        let roles = self.roles.into_iter().chain(configuration.assume_roles.iter().cloned()).map(Source::Role);
-        std::iter::once(self.source).chain(roles).fold(shared, |shared, source| {
+        let configured = configuration.assume_roles.iter();
+        let configured = configured.map(|settings| Role { settings: settings.clone(), origin: Origin::Settings });
+        let roles = self.roles.into_iter().chain(configured).map(Source::Role);
+        let has_keys = matches!(configuration.credentials, config::Credentials::Static { .. });
+        std::iter::once(self.source).chain(roles).enumerate().fold(shared, |shared, (position, source)| {
             let builder = shared.to_builder();
             let fetcher = Fetcher {
                 source,
                 shared,
                 configuration: configuration.clone(),
                 transport: transport.clone(),
+                keys_are_settings: has_keys && position == 1,
                 sts: OnceLock::new(),
             };
             builder.credentials_provider(SharedCredentialsProvider::new(fetcher)).build()
@@ -83,16 +92,20 @@ struct Fetcher {
     shared: SdkConfig,
     configuration: Configuration,
     transport: Transport,
+    /// Whether configured keys sign the call to STS, as they do for the first role.
+    keys_are_settings: bool,
     /// Reused for renewals, because its retry policy remembers whether STS has responded.
     sts: OnceLock<aws_sdk_sts::Client>,
 }
 
 impl Fetcher {
     async fn fetch(&self) -> provider::Result {
-        let sts = || self.sts.get_or_init(|| sts_client(&self.shared, &self.configuration));
+        let sts = || self.sts.get_or_init(|| sts_client(&self.shared, &self.configuration, self.keys_are_settings));
         match &self.source {
             Source::Keys(keys) => Ok(keys.clone()),
-            Source::WebIdentity(identity) => Box::pin(roles::assume_with_web_identity(sts(), identity)).await,
+            Source::WebIdentity(identity, origin) => {
+                Box::pin(roles::assume_with_web_identity(sts(), identity, origin)).await
+            }
             Source::Sso(sso) => Box::pin(sso.fetch(&self.shared, &self.configuration)).await,
             Source::Login(login) => login.fetch(&self.shared).await,
             Source::Process(process) => process.fetch().await,
