@@ -4,15 +4,17 @@ use super::Endpoints;
 use super::parse::Reader;
 
 /// The names in `endpoints` of all services that the provider calls.
-pub(crate) const CALLED_SERVICES: [&str; 15] = [
+pub(crate) const CALLED_SERVICES: [&str; 17] = [
     "cloudcontrol",
     "cloudformation",
     "dynamodb",
     "ec2",
     "ecr",
     "events",
+    "kms",
     "lambda",
     "logs",
+    "route53",
     "s3",
     "secretsmanager",
     "sqs",
@@ -33,7 +35,8 @@ const SYNONYMS: [(&str, &str); 6] = [
 ];
 
 /// The other services of AWS whose names are within [`max_distance`] of those above.
-const SIMILAR_SERVICES: [&str; 8] = ["cloudwatch", "cloudwatchrum", "ecs", "emr", "iotevents", "ses", "sms", "sns"];
+const SIMILAR_SERVICES: [&str; 10] =
+    ["cloudwatch", "cloudwatchrum", "dms", "ecs", "emr", "fms", "iotevents", "ses", "sms", "sns"];
 
 /// Longer than any name. Bounds the quadratic cost of a comparison.
 const MAX_LENGTH: usize = 32;
@@ -112,7 +115,7 @@ mod tests {
 
     #[test]
     fn a_list_for_several_tools_causes_no_warning() {
-        let others = ["iam", "kms", "eks", "es", "s3control", "ssoadmin", "sso-oidc", "CloudControlApi", "eventbridge"];
+        let others = ["iam", "rds", "eks", "es", "s3control", "ssoadmin", "sso-oidc", "CloudControlApi", "eventbridge"];
         assert_eq!(warnings_for(&[&CALLED_SERVICES[..], &SIMILAR_SERVICES, &others].concat()), [""; 0]);
     }
 }
