@@ -274,7 +274,10 @@ fn role(arn: &str, profile: Profile<'_>) -> Role {
         source_identity: None,
     };
     // The role is tried without a code, because its trust policy may not need one, or the source has MFA already.
-    let origin = profile.get("mfa_serial").map_or(Origin::Machine, |_| Origin::MfaProfile(profile.name.to_owned()));
+    let origin = match profile.get("mfa_serial") {
+        Some(_) => Origin::MfaProfile(profile.name.to_owned()),
+        None => Origin::Machine,
+    };
     Role { settings, origin }
 }
 
