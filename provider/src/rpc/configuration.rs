@@ -152,6 +152,7 @@ impl Provider {
         };
         warnings.extend(stack_settings.ignored_rules.warnings(|| self.rules.names().collect()));
         self.warn_about_settings("", warnings, secrets).await;
+        session.send_warnings_to(self.notices(run));
         // Account restrictions apply even when validation is skipped, which is the SDKs' default.
         if configuration.guard.is_active() || !configuration.skip_credentials_validation {
             let account = tokio::select! {

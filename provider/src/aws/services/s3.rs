@@ -90,6 +90,7 @@ impl Services {
 
     /// Reloads the cached credentials if they expire soon. The new ones are used whatever their lifetime.
     async fn long_lived_credentials(&self) -> Result<Credentials, BoxError> {
+        let waiter = self.presigning_failure.waiter();
         let mut cached = self.presigning_credentials.lock().await;
         let needed_until = self.clock.now() + MIN_CREDENTIALS_LIFETIME;
         if let Some(credentials) = &*cached
@@ -98,7 +99,7 @@ impl Services {
             return Ok(credentials.clone());
         }
         let provider = self.sdk_config.credentials_provider().ok_or("no credentials")?;
-        Ok(cached.insert(provider.provide_credentials().await?).clone())
+        Ok(cached.insert(waiter.fetch(provider.provide_credentials()).await?).clone())
     }
 
     pub(super) fn object_request(
@@ -113,6 +114,37 @@ impl Services {
             base_url: bucket_url(&request.base_url, &object.bucket, self.s3_use_path_style),
             path: object.key.split('/').flat_map(|segment| ["/".to_owned(), escape(segment)]).collect(),
             ..request
+        }
+    }
+}
+
+#[cfg(test)]
+#[cfg(unix)]
+mod tests {
+    use super::*;
+    use crate::aws::identity::connect_with;
+    use crate::config::{self, Connection};
+
+    #[tokio::test]
+    async fn concurrent_presigning_shares_a_failed_prompt() {
+        let home = tempfile::tempdir().unwrap();
+        let prompts = home.path().join("prompts");
+        let file = home.path().join("config");
+        let profile = format!("[default]\nregion = eu-west-1\ncredential_process = echo >> {prompts:?} && false");
+        std::fs::write(&file, profile).unwrap();
+        let environment = |name: &str| match name {
+            "HOME" => home.path().to_str().map(str::to_owned),
+            "AWS_CONFIG_FILE" => file.to_str().map(str::to_owned),
+            _ => None,
+        };
+        let configuration = config::read(&value::Map::new(), &Default::default(), &environment).unwrap();
+        let connection = Connection::from(&configuration);
+        let session = connect_with(&configuration, &connection, &environment, &mut Vec::new()).unwrap();
+        let services = Services::new(&session, &configuration, false);
+        for round in 1..=2 {
+            let results = futures_util::future::join_all((0..8).map(|_| services.long_lived_credentials())).await;
+            assert!(results.iter().all(Result::is_err));
+            assert_eq!(std::fs::read(&prompts).unwrap().len(), round);
         }
     }
 }

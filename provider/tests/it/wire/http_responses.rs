@@ -12,6 +12,7 @@ use provider::config::{self, Configuration};
 use serde_json::json;
 use tokio_util::sync::CancellationToken;
 
+use super::identity::STORED;
 use super::server::{Reply, Server};
 
 /// A configuration that reaches `url` and nothing else.
@@ -154,7 +155,7 @@ async fn service_errors_keep_code_message_and_request_id() {
         (
             r#"{"__type":"ExpiredTokenException","message":"The security token included in the request is expired"}"#,
             CloudErrorKind::Credentials {
-                next: "renew the credentials (for example with `aws sso login` or new keys), then retry".to_owned(),
+                next: format!("renew the credentials in the settings `accessKey`, `secretKey` and `token`; {STORED}"),
             },
             "GetResource failed: ExpiredTokenException: The security token included in the request is expired",
         ),
@@ -162,8 +163,9 @@ async fn service_errors_keep_code_message_and_request_id() {
         (
             r#"{"__type":"InvalidSignatureException","message":"Signature expired: is now earlier than"}"#,
             CloudErrorKind::Credentials {
-                next: "check that the secret key matches the access key and that the system clock is correct"
-                    .to_owned(),
+                next: format!(
+                    "check that the secret key matches the access key and that the system clock is correct; {STORED}"
+                ),
             },
             "GetResource failed: InvalidSignatureException: Signature expired: is now earlier than",
         ),

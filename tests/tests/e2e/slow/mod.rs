@@ -2,6 +2,7 @@
 
 mod chaos;
 mod composite_ids;
+mod credential_advice;
 mod default_tags;
 mod generated_model;
 mod hand_written_in_engine;

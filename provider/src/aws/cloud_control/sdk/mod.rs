@@ -27,7 +27,7 @@ use crate::aws::identity::causes::causes;
 use crate::aws::identity::codes::Kind;
 use crate::aws::identity::http::{self, RejectedResponse};
 use crate::aws::identity::is_transient_status;
-use crate::diagnostics::hints::{CHECK_SIGNATURE, RENEW_CREDENTIALS};
+use crate::aws::identity::rejection;
 use event::{event_of, request_id_of, with_default_status};
 use prepared::Prepared;
 pub(crate) use retry_reporter::RetryReporter;
@@ -221,9 +221,9 @@ where
             let message = context.err().message().unwrap_or(NO_REASON).to_owned();
             match context.err().code().map(code_name) {
                 Some(code) => match Kind::of(code) {
-                    kind @ (Kind::Credentials | Kind::Signature) => {
-                        let next = if kind == Kind::Signature { CHECK_SIGNATURE } else { RENEW_CREDENTIALS };
-                        let kind = CloudErrorKind::Credentials { next: next.to_owned() };
+                    Kind::Credentials | Kind::Signature => {
+                        let kind =
+                            CloudErrorKind::Credentials { next: rejection::next_step(code, Some(context.raw())) };
                         (kind, format!("{code}: {message}"), false)
                     }
                     kind @ (Kind::Throttled | Kind::Denied | Kind::RegionDisabled | Kind::Other) => {
