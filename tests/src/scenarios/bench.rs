@@ -4,9 +4,11 @@
 
 pub mod commands;
 pub mod generator;
+pub mod mistakes;
 pub(crate) mod programs;
 pub mod provider;
 pub mod report;
+mod stack;
 pub mod table;
 pub mod throughput;
 pub(crate) mod usage;

@@ -46,6 +46,16 @@ pub(crate) enum Part {
     Chain,
     /// `refresh` under a rate limit.
     RateLimit,
+    /// `up` with three values of `--parallel`, which has no target.
+    Parallel,
+    /// The time until a mistake's cause is shown, and until the run fails.
+    Mistakes,
+}
+
+impl std::fmt::Display for Part {
+    fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        formatter.write_str(self.to_possible_value().ok_or(std::fmt::Error)?.get_name())
+    }
 }
 
 impl Arguments {

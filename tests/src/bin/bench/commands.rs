@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use anyhow::Result;
-use tests::scenarios::bench::commands::{Comparison, Scenario};
+use tests::scenarios::bench::commands::{Comparison, Scenario, time_to_create};
 use tests::scenarios::bench::median;
 use tests::scenarios::bench::table::Row;
 
@@ -61,6 +61,18 @@ impl Commands<'_> {
         self.results.extend(commands);
         Ok(rounds)
     }
+}
+
+/// Compares higher values of `--parallel` with the engine's default on four cores.
+pub(crate) fn parallel(provider: &Path) -> Result<Vec<Row>> {
+    crate::progress("--parallel");
+    let seconds = |parallel| time_to_create(provider, 200, parallel);
+    let default = seconds(16)?;
+    let row = |what, ours| Row { what, ours, peer: Some(default), target: None };
+    Ok(vec![
+        row("200 creates, --parallel 64 / 16 (s)", seconds(64)?),
+        row("200 creates, --parallel 200 / 16 (s)", seconds(200)?),
+    ])
 }
 
 fn beside_floor(what: &'static str, rounds: &[Vec<Comparison>], step: usize) -> Row {

@@ -3,8 +3,9 @@
 
 use std::io::IsTerminal as _;
 use std::process::ExitCode;
+use std::time::Instant;
 
-use anyhow::{Context as _, Result};
+use anyhow::{Context as _, Result, ensure};
 use clap::Parser as _;
 use tests::harness::binaries::built;
 use tests::scenarios::bench::commands::Scenario;
@@ -17,6 +18,7 @@ use commands::Commands;
 mod arguments;
 mod commands;
 mod generator;
+mod mistakes;
 mod provider;
 mod rounds;
 mod targets;
@@ -38,8 +40,16 @@ async fn run(arguments: Arguments) -> Result<()> {
     let null_provider = built("null-provider")?;
     let mut commands = Commands { null_provider: &null_provider, providers: &providers, results: Vec::new() };
     let mut rows = Vec::new();
-    let parts = async {
-        for part in &only {
+    let mut failed = Vec::new();
+    println!("Pairs are ours / Go. The CPU of a command is the user and system time of its providers.");
+    println!("The reference is Go, unless the metric names another after a slash.");
+    println!("Rows with \"alone\" measure a provider without rules of its own, in place of ours.\n");
+    // Each part prints its results when it ends, so that a later failure or a Ctrl-C does not lose them.
+    for part in only {
+        println!("## {part}\n");
+        let started = Instant::now();
+        let earlier_commands = commands.results.len();
+        let measure = async {
             let mut measured = match part {
                 Part::Start => provider::start(&providers, runs).await?,
                 Part::Calls => provider::calls(&null_provider, &providers, runs, calls).await?,
@@ -58,29 +68,42 @@ async fn run(arguments: Arguments) -> Result<()> {
                 Part::RateLimit => {
                     vec![commands.single("refresh under a rate limit / floor (s)", Scenario::RateLimit(1000))?]
                 }
+                Part::Parallel => commands::parallel(&providers[0])?,
+                Part::Mistakes => {
+                    let (rows, table) = mistakes::measure(&providers)?;
+                    println!("{table}");
+                    rows
+                }
             };
-            targets::apply(*part, &mut measured)?;
-            rows.extend(measured);
+            targets::apply(part, &mut measured)?;
+            anyhow::Ok(measured)
+        };
+        let outcome = measure.await;
+        if commands.results.len() > earlier_commands {
+            println!("{}", report::table(&commands.results[earlier_commands..]));
         }
-        anyhow::Ok(())
-    };
-    // If a part fails, the results of the earlier ones are still printed.
-    let outcome = parts.await;
-    if !commands.results.is_empty() {
-        println!("{}", report::table(&commands.results));
-        let pairs = if peer.is_some() { " Pairs are ours / Go." } else { "" };
-        println!("CPU is user and system time of the provider.{pairs}\n");
+        match outcome {
+            Ok(measured) => {
+                println!("{}\nThis part took {} s.\n", render(&measured), started.elapsed().as_secs());
+                rows.extend(measured);
+            }
+            Err(error) => {
+                eprintln!("bench: the part {part} failed: {error:#}\n");
+                failed.push(part.to_string());
+            }
+        }
     }
-    if !rows.is_empty() {
-        println!("{}", render(&rows));
-        println!("The reference is Go, unless the metric names another after a slash.");
-        println!("Rows with \"alone\" measure a provider without rules of its own, in place of ours.");
-    }
-    outcome?;
-    if let Some(path) = chart {
+    if let Some(path) = chart
+        && !commands.results.is_empty()
+    {
         std::fs::write(&path, report::chart(&commands.results))
             .with_context(|| format!("writing {}", path.display()))?;
     }
+    ensure!(
+        failed.is_empty(),
+        "some parts failed; fix the errors above, then repeat them with ONLY={}",
+        failed.join(",")
+    );
     println!("{}", verdict(&rows)?);
     Ok(())
 }

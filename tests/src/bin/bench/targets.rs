@@ -30,7 +30,12 @@ const TARGETS: &[(Part, &str, f64)] = &[
     (Part::Chain, "chain / floor (s)", 1.15),
     (Part::Chain, "chain without RetryAfter / floor (s)", 1.15),
     (Part::RateLimit, "refresh under a rate limit / floor (s)", 1.15),
+    (Part::Mistakes, "cause shown, worst of the mistakes (s)", 1.5),
+    (Part::Mistakes, "run failed, slowest mistake / limit (s)", 1.0),
 ];
+
+/// The limit for a run with a mistake. The Go provider does not retry these, so its time is not the reference.
+pub(crate) const MAX_FAILURE_SECONDS: f64 = 100.0;
 
 /// Sets the targets of a part's rows. A target without a row is an error, so that renaming a metric cannot drop it.
 pub(crate) fn apply(part: Part, rows: &mut [Row]) -> Result<()> {

@@ -2,21 +2,16 @@
 
 use std::path::Path;
 
-use anyhow::{Result, ensure};
-use serde_json::{Value as Json, json};
+use anyhow::Result;
+use serde_json::json;
 
 use super::programs;
-use super::usage::{self, Cost};
-use crate::harness::cloud::Cloud;
-use crate::harness::sandbox::Sandbox;
+use super::stack::{Stack, UPDATE};
+use super::usage::Cost;
 
-/// The engine's default on a machine with 16 cores.
-const PARALLEL: &str = "64";
 /// The limit of the emulator's realistic profile, in requests per second.
 const RATE: f64 = 30.0;
 const BURST: f64 = 60.0;
-/// The name of an `up` that changes every resource.
-const UPDATE: &str = "update";
 
 /// A stack and the commands to measure on it. Each variant has the number of resources.
 #[derive(Debug, Clone, Copy)]
@@ -26,9 +21,9 @@ pub enum Scenario {
     Lifecycle(usize),
     /// `refresh` under a request rate limit.
     RateLimit(usize),
-    /// `up` of a dependency chain with realistic handler durations.
+    /// `up` of a dependency chain with realistic handler durations. Only the responses to polls have a RetryAfter.
     Chain(usize),
-    /// The same without RetryAfter, so that the provider chooses when to poll.
+    /// The same without any RetryAfter, so that the provider chooses when to poll.
     ChainWithoutRetryAfter(usize),
     /// `up` with ten explicit providers.
     Providers(usize),
@@ -55,7 +50,7 @@ pub struct Measurement {
     /// The requests that a fault rule rejected, which these scenarios use only to throttle.
     pub throttled: usize,
     /// The total duration of the stack's operations so far.
-    handler_seconds: f64,
+    pub(super) handler_seconds: f64,
 }
 
 impl Scenario {
@@ -119,55 +114,11 @@ impl std::fmt::Display for Scenario {
     }
 }
 
-struct Stack {
-    cloud: Cloud,
-    sandbox: Sandbox,
-    /// The number of resources in the program.
-    count: usize,
-    calls_aws: bool,
-}
-
-impl Stack {
-    fn new(provider: &Path, program: &str, profile: &Json, count: usize, calls_aws: bool) -> Result<Self> {
-        let file = tempfile::NamedTempFile::with_suffix(".yaml")?;
-        std::fs::write(&file, profile.to_string())?;
-        let cloud = Cloud::start_with(&file.path().to_string_lossy(), 1)?;
-        let mut sandbox = Sandbox::empty(cloud.url())?;
-        sandbox.write_program(&programs::independent(1, "first"))?;
-        // With a passphrase, like the stacks of most users of a file backend.
-        sandbox.succeed(&["stack", "init", "dev"])?;
-        sandbox.use_plugin(env!("CARGO_PKG_VERSION"), provider)?;
-        usage::skip_checkpoints(&mut sandbox);
-        // Warm up, to exclude the cost of a plugin's first use.
-        sandbox.succeed(&["preview"])?;
-        sandbox.write_program(program)?;
-        Ok(Self { cloud, sandbox, count, calls_aws })
-    }
-
-    /// Runs `command`, and verifies its effect on the emulator.
-    fn measure(&self, command: &str) -> Result<Measurement> {
-        if command == UPDATE {
-            self.sandbox.write_program(&programs::independent(self.count, "second"))?;
-        }
-        let live = if self.calls_aws && !matches!(command, "preview" | "destroy") { self.count } else { 0 };
-        let subcommand = if command == UPDATE { "up" } else { command };
-        let mut arguments = vec![subcommand, "--suppress-progress", "--parallel", PARALLEL];
-        if command != "preview" {
-            arguments.extend(["--yes", "--skip-preview"]);
-        }
-        self.cloud.clear_log()?;
-        let cost = usage::run(&self.sandbox, &arguments)?;
-        let found = self.cloud.all_resources()?.len();
-        ensure!(found == live, "expected {live} resources after pulumi {command}, found {found}");
-        let requests = self.cloud.requests()?;
-        let updates = requests.iter().filter(|request| request.operation == "UpdateResource").count();
-        ensure!(command != UPDATE || updates == live, "expected {live} updates, found {updates}");
-        let duration = |request: &Json| Some(request["event"]["EventTime"].as_f64()? - request["accepted"].as_f64()?);
-        Ok(Measurement {
-            cost,
-            requests: requests.len(),
-            throttled: requests.iter().filter(|request| request.is_refused && !request.met.is_empty()).count(),
-            handler_seconds: self.cloud.accepted()?.iter().filter_map(duration).sum(),
-        })
-    }
+/// Returns the wall time in seconds of an `up` that creates `count` independent resources, `parallel` at a time, with
+/// realistic handler durations and rate limits.
+pub fn time_to_create(provider: &Path, count: usize, parallel: usize) -> Result<f64> {
+    let program = programs::independent(count, "first");
+    let mut stack = Stack::new(provider, &program, &json!({"extends": "realistic"}), count, true)?;
+    stack.parallel = parallel;
+    Ok(stack.measure("up")?.cost.wall)
 }

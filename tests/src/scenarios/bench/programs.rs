@@ -22,10 +22,12 @@ pub(crate) fn independent(count: usize, version: &str) -> String {
 /// Resources that each depend on the previous one. They have explicit names, so that the emulator's seed determines
 /// their handler durations.
 pub(super) fn chain(count: usize) -> String {
-    program((0..count).map(|number| {
-        let options = number.checked_sub(1).map(|previous| format!("dependsOn: ['${{r{previous}}}']"));
-        entry(number, "sqs:Queue", &format!("queueName: queue-{number}"), &options.unwrap_or_default())
-    }))
+    program((0..count).map(|number| link(number, "sqs:Queue", &format!("queueName: queue-{number}"))))
+}
+
+/// The given resources, as pairs of a token and properties. Each depends on the previous one.
+pub(super) fn sequence(resources: &[(&str, &str)]) -> String {
+    program(resources.iter().enumerate().map(|(number, (token, properties))| link(number, token, properties)))
 }
 
 /// Independent resources, spread over one explicit provider for each of [`REGIONS`].
@@ -53,6 +55,12 @@ fn resource(number: usize, version: &str, options: &str) -> String {
         _ => ("iam:Role", format!("description: {version}, {policy}")),
     };
     entry(number, token, &properties, options)
+}
+
+/// A resource that depends on the previous one, if there is one.
+fn link(number: usize, token: &str, properties: &str) -> String {
+    let options = number.checked_sub(1).map(|previous| format!("dependsOn: ['${{r{previous}}}']"));
+    entry(number, token, properties, &options.unwrap_or_default())
 }
 
 fn entry(number: usize, token: &str, properties: &str, options: &str) -> String {

@@ -1,6 +1,7 @@
-//! Renders the results of whole commands as a Markdown table and as an SVG chart.
+//! Renders the results of whole commands as Markdown tables and as an SVG chart.
 
 use super::commands::{Comparison, Measurement};
+use super::mistakes::{Failure, Outcome};
 
 const SERIES: [(&str, &str); 2] = [("This provider", "#d9590b"), ("Go provider", "#8c959f")];
 const LABEL_WIDTH: usize = 230;
@@ -24,6 +25,19 @@ pub fn table(rows: &[Comparison]) -> String {
     let line = |row: &Comparison| {
         let cells = columns.map(|column| row.providers.iter().map(column).collect::<Vec<_>>().join(" / "));
         format!("| {} | {:.1} | {} |\n", row.name, row.floor, cells.join(" | "))
+    };
+    std::iter::once(header.to_owned()).chain(rows.iter().map(line)).collect()
+}
+
+/// Like [`table`], for commands that fail.
+#[must_use]
+pub fn mistakes(rows: &[Outcome]) -> String {
+    let header = "| Mistake | Cause shown (s) | Run failed (s) | Attempts |\n|---|--:|--:|--:|\n";
+    let columns: [fn(&Failure) -> String; 3] =
+        [|run| format!("{:.1}", run.cause), |run| format!("{:.1}", run.end), |run| run.attempts.to_string()];
+    let line = |row: &Outcome| {
+        let cells = columns.map(|column| row.providers.iter().map(column).collect::<Vec<_>>().join(" / "));
+        format!("| {} | {} |\n", row.name, cells.join(" | "))
     };
     std::iter::once(header.to_owned()).chain(rows.iter().map(line)).collect()
 }
