@@ -6,7 +6,7 @@ use serde_json::json;
 use tests::harness::binaries::built;
 use tests::scenarios::bench::commands::Scenario;
 use tests::scenarios::bench::provider::Provider;
-use tests::scenarios::bench::{report, throughput};
+use tests::scenarios::bench::{mistakes, report, throughput};
 use tests::scenarios::scale::{Side, measure, table};
 
 use crate::support;
@@ -69,5 +69,13 @@ mod slow {
         assert_eq!(run.requests - run.throttled, 200, "{table}");
         let chart = report::chart(&rows);
         assert!(chart.contains(">refresh, 200 under a rate limit<") && !chart.contains("Go provider"), "{chart}");
+    }
+
+    #[test]
+    fn denial_of_the_caller_after_a_new_role_is_shown_and_not_retried() {
+        let [.., denial] = mistakes::MISTAKES;
+        let outcomes = mistakes::compare(&[denial], &[built("pulumi-resource-aws-native").unwrap()]).unwrap();
+        let table = report::mistakes(&outcomes);
+        assert!(table.contains("| A permissions boundary") && table.ends_with("| 1 |\n"), "{table}");
     }
 }
