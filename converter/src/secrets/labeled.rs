@@ -11,7 +11,7 @@ const MAX_EXTENSION_LENGTH: usize = 4;
 /// A shorter number in the URL of a webhook is a version or a year.
 const MIN_ID_DIGITS: usize = 6;
 /// The words that code puts between a label and its value, as in `token: string = …` or `headers["auth"].value == …`.
-const FILLERS: [&str; 5] = ["equals", "str", "string", "value", "values"];
+const FILLERS: [&str; 6] = ["b", "equals", "str", "string", "value", "values"];
 /// The characters that join a label to its value.
 const JOINERS: &str = " \t\r\n\"'`\\=:!,>([]";
 /// The beginnings of references, in which a word such as `secret` precedes a generated name.
@@ -39,10 +39,12 @@ fn has_pair(text: &str, is_public: &dyn Fn(&str) -> bool) -> bool {
         let (gap, tail) = rest.split_at(start);
         let is_reference = REFERENCES.iter().any(|it| tail.starts_with(it));
         let is_end = |it: char| if is_reference { it.is_whitespace() || "\"'`,".contains(it) } else { !is_word(it) };
-        let word;
-        (word, rest) = tail.split_at(tail.find(is_end).unwrap_or(tail.len()));
+        let (word, after) = tail.split_at(tail.find(is_end).unwrap_or(tail.len()));
+        rest = after;
         let is_joined = gap.chars().all(|it| JOINERS.contains(it)) && (!gap.contains('\n') || gap.contains(['=', ':']));
-        if is_joined && is_pair(label, word, is_public) {
+        // `mysql` takes its password without a space.
+        let is_option = word.strip_prefix("-p").is_some_and(|value| is_generated(value, is_public));
+        if is_option || (is_joined && is_pair(label, word, is_public)) {
             return true;
         }
         if is_reference {
@@ -122,6 +124,8 @@ mod tests {
             "steps:\\n  - run: login --token Zk3Jq8Lm2Xv9\\n",
             "datadog:\r\n  api_key: 3f9c2ab07d1e4c553f9c2ab07d1e4c55\r\n",
             r#"request.setHeader("X-Auth", "Zk3Jq8Lm2Xv9")"#,
+            "signing_secret = b'Zk3Jq8Lm2Xv9'",
+            "mysql -u root -pZk3Jq8Lm2Xv9 shop",
             "post('https://chat.example.com/hooks/Zk3Jq8Lm2Xv9')",
             "https://hooks.example.com/catch/4815162/abcde/",
         ] {
