@@ -11,12 +11,14 @@
 //! | `literal`, `masks`, `patch` | edits that give a declaration AWS's values, without its secrets |
 //! | `references`, `ignored`, `checked` | references that cannot stay; `ignoreChanges`; default tags and generated names |
 //! | `reconcile` | the edited templates, and the state that belongs to them |
+//! | `config` | the values of the program's secret config |
 //! | `report`, `risks` | the report, and warnings about the release |
 //! | `retain`, `release` | the retaining templates, and the script that deletes the stack |
 
 pub(crate) mod checked;
 mod cloud_control;
 pub(crate) mod cloudformation;
+mod config;
 mod deployed;
 mod evaluate;
 pub(crate) mod ignored;
@@ -35,6 +37,7 @@ mod survey;
 mod unknowns;
 
 use std::collections::{BTreeMap, HashMap, HashSet};
+use std::path::Path;
 
 use provider::aws::CloudFormation;
 use provider::aws::identity::{self, IdentityError, Session};
@@ -48,7 +51,8 @@ use self::reconcile::Adoption;
 use self::survey::{Survey, Surveyor};
 use crate::diagnostic::{Diagnostic, Diagnostics, Severity, error, warning};
 use crate::template::{ExprKind, Resource, Stack, Template};
-use crate::translate::{self, Options, Project, RunningStack};
+use crate::translate::{Options, Project, RunningStack};
+use crate::withheld::{self, Values};
 
 /// The running stack to read. An omitted region comes from the ARN, or else, like the profile, as in the provider.
 #[derive(Debug, Clone, Default)]
@@ -75,6 +79,14 @@ pub(crate) struct Import {
     pub outputs: Map,
 }
 
+/// The result of an import. It has no `Debug`, because it contains secrets.
+pub(crate) struct Imports {
+    /// Parents precede their children.
+    pub resources: Vec<Import>,
+    /// The values that the project's program reads from secret config.
+    pub config: Values,
+}
+
 /// A running stack, and the program that equals it.
 struct Source {
     client: CloudFormation,
@@ -89,16 +101,28 @@ struct Source {
 }
 
 /// Converts a running stack to a project that includes the report and the files for its release from CloudFormation.
-pub(crate) async fn convert(request: &Request, project: &str, diagnostics: &mut Diagnostics) -> Option<Project> {
+///
+/// The config keys that the project in `out` has stay.
+pub(crate) async fn convert(
+    request: &Request,
+    out: Option<&Path>,
+    project: &str,
+    diagnostics: &mut Diagnostics,
+) -> Option<Project> {
     let Source { client, mut deployed, stack, survey, program, running, mut adoption } =
         load(request, diagnostics).await?;
     let options = Options { project: project.to_owned(), running: Some(running) };
-    let mut files = translate::translate(&program, &options, diagnostics);
+    let earlier = out.and_then(|out| crate::load::text_in(out, report::FILE));
+    let earlier = earlier.map(|text| report::earlier_keys(&text, &adoption.entries)).unwrap_or_default();
+    let mut record = earlier.resolve(&program, &options, &adoption.withheld);
+    let (mut files, _) = withheld::translate(&program, options, &adoption.withheld, &mut record, diagnostics);
     if diagnostics.has_errors() {
         return None;
     }
+    let stored = config::parameters(&stack, &deployed, &adoption.unknowns);
     let unknowns = adoption.unknowns.remove(&deployed.description.id).unwrap_or_default();
-    parameters::report(&stack, &deployed, (files.get("main.pp").map_or("", String::as_str), &unknowns), diagnostics);
+    let main = files.get("main.pp").map_or("", String::as_str);
+    parameters::report(&stack, &deployed, (main, &unknowns, &stored), diagnostics);
     report::warn(&adoption.entries, diagnostics);
     for (key, name) in &adoption.missing_tags {
         let message = format!("the stack's tag `{key}` is not in `defaultTags`, because `{name}` does not have it");
@@ -112,15 +136,16 @@ pub(crate) async fn convert(request: &Request, project: &str, diagnostics: &mut 
     risks::report((&stack, &deployed, &survey), None, diagnostics);
     risks::outputs(&deployed).into_iter().for_each(|risk| diagnostics.report(risk));
     report_exports(&client, &deployed, diagnostics).await;
-    files.insert(report::FILE.to_owned(), report::text(&deployed.description.id, &adoption.entries));
+    files.insert(report::FILE.to_owned(), report::text(&deployed.description.id, &adoption.entries, &record));
     files.extend(release::files(&stack, &deployed, (request.profile.as_deref(), &adoption.public_ids), diagnostics));
     Some(files)
 }
 
-/// Returns the resources of a running stack, with parents before their children. The list is empty only after an error.
-pub(crate) async fn imports(request: &Request, diagnostics: &mut Diagnostics) -> Vec<Import> {
-    let Some(Source { deployed, adoption, .. }) = load(request, diagnostics).await else { return Vec::new() };
-    report::check(crate::load::text_in_project(report::FILE), &deployed.description.id, &adoption.entries, diagnostics);
+/// Returns the resources of a running stack, and the config of a program that was converted from it.
+pub(crate) async fn imports(request: &Request, diagnostics: &mut Diagnostics) -> Option<Imports> {
+    let Source { deployed, stack, program, running, adoption, .. } = load(request, diagnostics).await?;
+    let text = crate::load::text_in_project(report::FILE);
+    report::check(text.as_deref(), &deployed.description.id, &adoption.entries, diagnostics);
     if adoption.imports.is_empty() {
         let message = format!("the stack `{}` has no resource that can be imported", deployed.description.name);
         diagnostics.report(error(
@@ -129,7 +154,16 @@ pub(crate) async fn imports(request: &Request, diagnostics: &mut Diagnostics) ->
             format!("see {} or the warnings for the reason of each", report::FILE),
         ));
     }
-    if diagnostics.has_errors() { Vec::new() } else { adoption.imports }
+    let mut config = Values::new();
+    // The keys of any other program are unknown.
+    if let Some(text) = text.filter(|text| report::is_about(text, &deployed.description.id)) {
+        let options = Options { project: String::new(), running: Some(running) };
+        let all = &adoption.withheld;
+        let record = report::earlier_keys(&text, &adoption.entries).resolve(&program, &options, all);
+        let (_, keys) = withheld::translate(&program, options, all, &mut record.clone(), &mut Diagnostics::default());
+        config = config::values(all, &config::parameters(&stack, &deployed, &adoption.unknowns), &record, &keys);
+    }
+    Some(Imports { resources: adoption.imports, config })
 }
 
 async fn load(request: &Request, diagnostics: &mut Diagnostics) -> Option<Source> {
@@ -155,7 +189,7 @@ async fn load(request: &Request, diagnostics: &mut Diagnostics) -> Option<Source
     tags.retain(|key, _| !key.starts_with("aws:"));
     let (program, adoption) = reconcile::run((&stack, &deployed, &survey), &exports, &mut tags);
     let notification_arns = deployed.description.notification_arns.clone();
-    let running = RunningStack { region: session.region, tags, notification_arns };
+    let running = RunningStack { region: session.region, tags, notification_arns, ..RunningStack::default() };
     Some(Source { client, deployed, stack, survey, program, running, adoption })
 }
 

@@ -19,7 +19,7 @@ const USAGE_THROUGH_PULUMI: &str = "\
 Pulumi starts this plugin when it is installed or on PATH:
   pulumi convert --from cloudformation --language LANGUAGE --out DIR -- TEMPLATE
   pulumi convert --from cloudformation --language LANGUAGE --out DIR -- --stack NAME
-  pulumi import --from cloudformation --generate-code=false -- --stack NAME
+  pulumi import --stack STACK --from cloudformation --generate-code=false -- --config-stack STACK --stack NAME
 `--discover` with the filters of `discover` can take the place of `--stack NAME`.";
 
 /// Converts CloudFormation templates to Pulumi programs, adopts running stacks, and discovers existing resources.

@@ -58,7 +58,7 @@ pub(crate) async fn convert(
         Some(stack) => {
             let name = source.name.unwrap_or_else(|| project_name::of_stack(&stack));
             let request = adopt::Request { stack, region: source.region, profile: source.profile };
-            adopt::convert(&request, &name, diagnostics).await?
+            adopt::convert(&request, out, &name, diagnostics).await?
         }
         None => {
             let file = match source.template {

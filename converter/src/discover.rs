@@ -14,7 +14,7 @@
 //! | `evidence`, `claims` | the calls that reveal owners, before and after the search |
 //! | `reasons`, `verdicts` | the owners of one resource; what is left out |
 //! | `names`, `defaults`, `derived`, `expressible`, `inputs` | the name and the inputs of a declaration |
-//! | `cycles`, `guard`, `scalers`, `program` | the program |
+//! | `config`, `cycles`, `guard`, `scalers`, `program` | the program |
 //! | `manifest`, `declared`, `own_stacks` | `discovery.json`; what the program still declares; what its stacks manage |
 //! | `imports` | the imports |
 //! | `coverage`, `report` | how far each type was searched; the table, the JSON and the warnings |
@@ -24,6 +24,7 @@ mod calls;
 mod cause;
 mod claims;
 mod conditions;
+mod config;
 mod coverage;
 mod cycles;
 mod declared;
@@ -63,7 +64,7 @@ mod verdicts;
 mod walk;
 mod xml;
 
-use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
+use std::collections::{BTreeSet, HashMap, HashSet};
 use std::path::Path;
 use std::pin::pin;
 use std::time::Duration;
@@ -79,7 +80,7 @@ use self::manifest::{Entry, Manifest};
 use self::own_stacks::{OwnStacks, Scope};
 use self::plan::Plan;
 use self::problem::{Problem, Subject};
-use self::program::Builder;
+use self::program::{Builder, Program};
 use self::reasons::Judge;
 use self::record::Record;
 use self::relations::Relations;
@@ -89,8 +90,7 @@ use self::walk::{Walk, Walked};
 use crate::adopt;
 use crate::adopt::cloudformation::provider_error;
 use crate::diagnostic::{Diagnostic, Diagnostics, error, warning};
-use crate::template::Stack;
-use crate::translate::{self, Options, Project, RunningStack};
+use crate::translate::Project;
 
 const DEFAULT_TIMEOUT_SECONDS: u16 = 60;
 /// The provider's 25 attempts would outlast the timeout, and report a throttled type as slow.
@@ -282,16 +282,19 @@ pub(crate) async fn convert(
     let last_guard = listed.iter().filter_map(|it| it.guard).chain(discovery.own.last_guard()).max();
     let next_guard = last_guard.unwrap_or(0).saturating_add(1);
     let guard_of = |name: &str| guards.get(name).copied().unwrap_or(next_guard);
-    let (template, entries) = Builder::new(&discovery).template(&guard_of, diagnostics);
-    let manifest = Manifest::new(&discovery.account, &discovery.region, discovery.flags(&request.filters), entries);
-    let help = format!("run `pulumi stack init` if there is no stack, and then `{}`", manifest.import_command());
+    let Program { stack, options, entries, withheld } =
+        Builder::new(&discovery).program(project, &guard_of, diagnostics);
+    let earlier_keys = earlier.as_ref().map(|it| it.keys(&entries)).unwrap_or_default();
+    let mut manifest = Manifest::new(&discovery.account, &discovery.region, discovery.flags(&request.filters), entries);
+    let help = format!(
+        "run `pulumi stack init` if there is no stack, and with its name for STACK `{}`",
+        manifest.import_command()
+    );
     diagnostics.report(warning(None, "`pulumi up` fails until these resources are imported", help));
-    let running = RunningStack { region: discovery.region.clone(), ..RunningStack::default() };
     drop(discovery);
-    let (options, mut located) =
-        (Options { project: project.to_owned(), running: Some(running) }, Diagnostics::default());
-    let mut files =
-        translate::translate(&Stack { template, nested: BTreeMap::new(), id: None }, &options, &mut located);
+    let keys = manifest.config.insert(earlier_keys.resolve(&stack, &options, &withheld));
+    let mut located = Diagnostics::default();
+    let (mut files, _) = crate::withheld::translate(&stack, options, &withheld, keys, &mut located);
     // There is no template that a location could point into.
     located.into_sorted().into_iter().for_each(|it| diagnostics.report(Diagnostic { location: None, ..it }));
     files.insert(manifest::FILE.to_owned(), manifest.text());

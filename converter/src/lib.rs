@@ -12,8 +12,10 @@
 //! | `physical_id` | the relation between `Ref` and the Cloud Control identifier |
 //! | `pcl` | the syntax tree of PCL, and its printer |
 //! | `translate` | a template and its nested stacks to a project |
+//! | `withheld` | the config keys of the values that stay out of a program |
 //! | `load` | template files, local nested stacks and the SAM translator |
 //! | `pulumi_cli` | calls to the Pulumi CLI |
+//! | `stack_config` | the secret config that an import stores |
 //! | `adopt` | running stacks: their templates, the resources to import, and the release from CloudFormation |
 //! | `discover` | the resources of a region: their search, their owners, their program and their imports |
 //! | `conversion` | the arguments of a conversion, its thread and its output |
@@ -35,5 +37,7 @@ mod physical_id;
 mod pulumi_cli;
 mod rpc;
 mod secrets;
+mod stack_config;
 mod template;
 mod translate;
+mod withheld;

@@ -11,10 +11,10 @@ use tonic::{Request, Response, Status};
 
 use self::arguments::{ConvertArguments, ImportArguments};
 use self::wire::converter_server::{Converter, ConverterServer};
-use crate::adopt::{self, Import};
+use crate::adopt::{self, Import, Imports};
 use crate::conversion::{self, output, worker};
 use crate::diagnostic::Diagnostics;
-use crate::discover;
+use crate::{discover, stack_config};
 
 #[allow(clippy::all, reason = "generated code; the comments are in the proto file")]
 mod wire {
@@ -64,15 +64,25 @@ impl Converter for Service {
         &self,
         request: Request<wire::ConvertStateRequest>,
     ) -> Result<Response<wire::ConvertStateResponse>, Status> {
-        let ImportArguments { stack, discover, new_stack, region, profile, filters } =
+        let ImportArguments { stack, discover, new_stack, config_stack, region, profile, filters } =
             arguments::parse(&request.get_ref().args)?;
         let (imports, diagnostics) = run(async move |diagnostics| {
             diagnostics.check(filters.require(discover))?;
-            match stack {
-                Some(stack) => Some(adopt::imports(&adopt::Request { stack, region, profile }, diagnostics).await),
-                None if new_stack => diagnostics.check(discover::guards_only()),
-                None => discover::imports(&discover::Request { filters, region, profile }, diagnostics).await,
+            let Imports { resources, config } = match stack {
+                Some(stack) => adopt::imports(&adopt::Request { stack, region, profile }, diagnostics).await?,
+                None if new_stack => return diagnostics.check(discover::guards_only()),
+                None => discover::imports(&discover::Request { filters, region, profile }, diagnostics).await?,
+            };
+            if diagnostics.has_errors() {
+                return None;
             }
+            let stored = stack_config::store(config_stack.as_deref(), &config, diagnostics);
+            if let Some(stack) = config_stack
+                && stored > 0
+            {
+                output::print(&format!("Secret config keys stored in the stack {stack}: {stored}"));
+            }
+            Some(resources)
         })
         .await?;
         let resources = imports.into_iter().flatten().map(to_wire).collect();

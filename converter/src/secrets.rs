@@ -9,6 +9,7 @@ mod formats;
 mod harmless;
 mod identifiers;
 mod labeled;
+mod masks;
 mod names;
 mod prose;
 
@@ -18,6 +19,7 @@ use value::{Map, Value};
 
 pub(crate) use self::identifiers::is_in_identifier;
 pub(crate) use self::labeled::has_labeled;
+pub(crate) use self::masks::{is_masked, omitted_masks};
 pub(crate) use self::names::{is_credential as is_credential_name, is_label, is_value};
 
 /// Whether text is a credential by its name or its format.

@@ -10,6 +10,7 @@ mod config;
 mod eventual;
 mod functions;
 pub(crate) mod guard;
+mod keys;
 mod lists;
 mod names;
 mod numbers;
@@ -28,6 +29,7 @@ mod wrappers;
 use std::collections::{BTreeMap, HashMap};
 
 pub(crate) use components::component_tokens;
+pub(crate) use keys::{Keys, Naming};
 pub(crate) use names::{config_key, without_hash};
 pub(crate) use resources::CUSTOM_RESOURCE;
 use serde_json::Value as Json;
@@ -52,6 +54,10 @@ pub(crate) struct RunningStack {
     /// The stack's tags, which become `defaultTags`.
     pub tags: BTreeMap<String, String>,
     pub notification_arns: Vec<String>,
+    /// By the purpose of the config.
+    pub secrets: HashMap<String, Naming>,
+    /// The keys that a stack may have set, which no other config may get.
+    pub recorded_keys: Vec<String>,
 }
 
 /// The text of each file by its relative path, such as `Pulumi.yaml`, `main.pp` or a component's `DIRECTORY/main.pp`.
@@ -59,6 +65,11 @@ pub(crate) type Project = BTreeMap<String, String>;
 
 /// Translates a stack. The result is incomplete if `diagnostics` has errors afterwards.
 pub(crate) fn translate(stack: &Stack, options: &Options, diagnostics: &mut Diagnostics) -> Project {
+    with_keys(stack, options, diagnostics).0
+}
+
+/// Also returns the keys of the program's config.
+pub(crate) fn with_keys(stack: &Stack, options: &Options, diagnostics: &mut Diagnostics) -> (Project, Keys) {
     let mut project = Project::from([("Pulumi.yaml".to_owned(), project_file(stack, options))]);
     let mut interfaces = BTreeMap::new();
     let directories = components::directories(stack);
@@ -70,11 +81,9 @@ pub(crate) fn translate(stack: &Stack, options: &Options, diagnostics: &mut Diag
         project.insert(format!("{directory}/main.pp"), text);
         interfaces.insert(nested.template.file.as_str(), interface);
     }
-    project.insert(
-        "main.pp".to_owned(),
-        program::translate(stack, None, HashMap::new(), options, &interfaces, diagnostics).0,
-    );
-    project
+    let (text, interface) = program::translate(stack, None, HashMap::new(), options, &interfaces, diagnostics);
+    project.insert("main.pp".to_owned(), text);
+    (project, interface.keys)
 }
 
 /// Writes `Pulumi.yaml`. Values are in JSON syntax, which YAML reads as written.

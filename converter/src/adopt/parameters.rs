@@ -11,6 +11,7 @@ use crate::document::{Kind, Node, is_number};
 use crate::secrets;
 use crate::template::{self, Expr, ExprKind, Parameter, Stack};
 use crate::translate::config_key;
+use crate::withheld::Values;
 
 const SSM_TYPE: &str = "AWS::SSM::Parameter::Value<";
 /// These constrain the name of an SSM parameter, and would reject its value.
@@ -101,11 +102,11 @@ pub(super) fn is_unset(parameter: &Parameter, value: Option<&String>) -> bool {
     parameter.is_optional && value.is_none_or(|value| value.is_empty() || value.contains("AWS::NoValue"))
 }
 
-/// Reports the config that the user must supply, and the values that no longer follow SSM.
+/// Reports the secret parameters, and the values that no longer follow SSM. The import can store those in `stored`.
 pub(super) fn report(
     stack: &Stack,
     deployed: &Deployed,
-    (program, unknowns): (&str, &Unknowns),
+    (program, unknowns, stored): (&str, &Unknowns, &Values),
     diagnostics: &mut Diagnostics,
 ) {
     // The program omits a parameter that nothing uses.
@@ -120,11 +121,14 @@ pub(super) fn report(
             true => format!("the parameter `{name}` may be a secret; `aws cloudformation describe-stacks` shows it"),
             false => format!("CloudFormation does not return the value of the parameter `{name}`{hint}"),
         };
-        diagnostics.report(warning(
-            at,
-            message,
-            format!("after `pulumi stack init`, enter the value that is in effect: {command}"),
-        ));
+        let help = if stored.contains_key(name) {
+            format!(
+                "import with `--config-stack`, which stores AWS's value, or enter the one that is in effect: {command}"
+            )
+        } else {
+            format!("after `pulumi stack init`, enter the value that is in effect: {command}")
+        };
+        diagnostics.report(warning(at, message, help));
     }
     report_pinned(stack, deployed, diagnostics);
 }

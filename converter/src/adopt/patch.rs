@@ -22,12 +22,21 @@ const MAX_SHOWN: usize = 300;
 
 /// The text for an absent value.
 pub(super) const NOTHING: &str = "nothing";
+/// The text for a value that may be a mask.
+pub(super) const MASK: &str = "a placeholder";
 
 /// One path at which AWS and the template differ. The strings have no secrets.
 pub(super) struct Difference {
     pub path: PropertyPath,
     pub actual: String,
     pub declared: String,
+}
+
+/// An input that has become secret config.
+pub(super) struct WithheldInput {
+    pub path: PropertyPath,
+    pub description: String,
+    pub value: Value,
 }
 
 pub(super) struct Patch<'p, 's> {
@@ -39,6 +48,7 @@ pub(super) struct Patch<'p, 's> {
     pub differences: Vec<Difference>,
     /// The values that the release's template must have as text, because its own would now give another.
     pub pinned: Vec<(Location, String)>,
+    pub withheld: Vec<WithheldInput>,
 }
 
 impl Patch<'_, '_> {
@@ -191,6 +201,11 @@ impl Patch<'_, '_> {
             }
             let name = format!("{} {}", without_hash(self.names.0), last_key(path));
             let description = format!("the value that AWS has as {}", self.place(path));
+            self.withheld.push(WithheldInput {
+                path: path.clone(),
+                description: description.clone(),
+                value: scalar.clone(),
+            });
             let kind = ExprKind::Supplied(Box::new(Supplied { name, description, is_secret: true }));
             self.scope.unknowns.supply(&Expr { at: at.clone(), kind: kind.clone() }, scalar.clone());
             Some(kind)

@@ -8,20 +8,21 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 use provider::adopted::Adopted;
 use provider::lifecycle::Settings;
 use provider::model::place::{Object, Shape};
-use value::{Map, PropertyPath, Value};
+use value::{Map, PropertyPath, Segment, Value};
 
 use super::deployed::Deployed;
 use super::evaluate::{self, Scope, UNKNOWN};
-use super::patch::{Difference, Patch};
+use super::patch::{Difference, MASK, NOTHING, Patch, WithheldInput};
 use super::references::References;
 use super::report::{Entry, Imported, Outcome};
 use super::survey::{Finding, Found, Survey, instance_name, logical_id, qualified};
 use super::unknowns::Unknowns;
-use super::{Import, checked, ignored, inputs, literal};
+use super::{Import, checked, config, ignored, inputs, literal};
 use crate::diagnostic::Location;
-use crate::secrets::Detector;
+use crate::secrets::{self, Detector};
 use crate::template::{ExprKind, Resource, Stack, Template};
 use crate::translate::{self, CUSTOM_RESOURCE};
+use crate::withheld::Withheld;
 
 /// It has no `Debug`, because it contains secrets.
 #[derive(Default)]
@@ -37,6 +38,8 @@ pub(super) struct Adoption {
     pub missing_tags: BTreeMap<String, String>,
     /// By the ARN of the stack.
     pub unknowns: HashMap<String, Unknowns>,
+    /// The secret config, apart from parameters.
+    pub withheld: Vec<Withheld>,
 }
 
 struct Reconciler<'a> {
@@ -111,7 +114,7 @@ impl Reconciler<'_> {
                     continue;
                 }
                 Some(Finding::Native(found)) => self.native(&mut resource, found, &mut context),
-                Some(Finding::Custom) => self.custom(&resource, &context),
+                Some(Finding::Custom) => self.custom(&resource, &mut context),
                 Some(Finding::Repeated(all)) => {
                     let instances = all.iter().filter_map(|(item, found)| {
                         let mut instance = instance(&resource, item);
@@ -150,6 +153,7 @@ impl Reconciler<'_> {
             }
             values.extend(scope.value(&output.value, &UNKNOWN).map(|value| (output.name.clone(), value)));
         }
+        self.result.withheld.extend(config::stand_ins(&scope.unknowns, parent));
         self.result.unknowns.insert(id.clone(), scope.unknowns);
         (Stack { template: Template { resources, outputs, ..template.clone() }, nested, id: stack.id.clone() }, values)
     }
@@ -164,11 +168,22 @@ impl Reconciler<'_> {
         for key in missing_tags.into_iter().filter(|_| self.is_learning) {
             self.result.missing_tags.entry(key).or_insert_with(|| name.clone());
         }
-        let differences = self.patch(resource, (&declared, &actual), Object::of(native), context);
+        let (mut differences, withheld) = self.patch(resource, (&declared, &actual), Object::of(native), context);
         if self.is_learning {
             return;
         }
         let program = evaluate(resource, &context.scope);
+        self.result.withheld.extend(config::inputs(&resource.name, context.parent, &program, withheld));
+        config::mark_write_only(resource, native, &program, &mut context.scope.unknowns);
+        let mut live = found.live.clone();
+        live.retain(|name, _| program.contains_key(name));
+        // The items of a list may be in another order.
+        let is_in_map = |path: &PropertyPath| path.segments().iter().all(|it| matches!(it, Segment::Key(_)));
+        for path in secrets::omitted_masks(&live, &program).into_iter().filter(is_in_map) {
+            let difference = Difference { path, actual: MASK.to_owned(), declared: NOTHING.to_owned() };
+            resource.comments.push(difference.comment());
+            differences.push(difference);
+        }
         let inputs = checked::inputs(native, &program, &found.live, &self.settings);
         let ignored = ignored::paths(
             native.cfn_type(),
@@ -185,9 +200,17 @@ impl Reconciler<'_> {
         let region = context.scope.deployed.description.account().region;
         let state = Adopted::resource(native, inputs, found.live.clone(), &region);
         self.add_import(native.token(), name, Some((&found.read.identifier, state)), context);
+        if secrets::is_in_identifier(native, &found.read.identifier, &found.live) {
+            // The state must have the id, but the project's files need not.
+            self.result.public_ids.retain(|id| *id != found.read.identifier);
+            if let Some(entry) = self.result.entries.last_mut() {
+                entry.physical_id = None;
+            }
+        }
     }
 
-    fn custom(&mut self, resource: &Resource, context: &Context<'_>) {
+    fn custom(&mut self, resource: &Resource, context: &mut Context<'_>) {
+        resource.values().for_each(|expr| context.scope.unknowns.mark_unverifiable(expr));
         let (scope, description) = (&context.scope, &context.scope.deployed.description);
         let Some(member) = scope.deployed.resources.get(&resource.name) else { return };
         let mut properties = Value::from(scope.entries(&resource.properties, &UNKNOWN));
@@ -232,10 +255,12 @@ impl Reconciler<'_> {
             running.is_some()
         });
         let [declared, actual] = [declared, actual].map(|values| Map::from([("parameters".to_owned(), values.into())]));
-        let differences = generated::resource_by_cfn(&resource.type_name)
+        let (differences, withheld) = generated::resource_by_cfn(&resource.type_name)
             .map(|native| self.patch(resource, (&declared, &actual), Object::of(native), context))
             .unwrap_or_default();
         let name = qualified(context.parent, &resource.name);
+        self.result.withheld.extend(config::inputs(&resource.name, context.parent, &Map::new(), withheld));
+        config::mark_arguments(resource, &mut context.scope.unknowns);
         let passed = context.scope.arguments(resource);
         self.add_entry(resource, context, Outcome::Imported(Imported::new(&passed, differences, Vec::new())));
         let token = self.tokens.get(&child.0.template.file).cloned().unwrap_or_default();
@@ -252,12 +277,13 @@ impl Reconciler<'_> {
         values: (&Map, &Map),
         object: Object,
         context: &mut Context<'_>,
-    ) -> Vec<Difference> {
+    ) -> (Vec<Difference>, Vec<WithheldInput>) {
         let deployed = context.scope.deployed;
         let key = (deployed.description.id.clone(), logical_id(resource).to_owned());
         let names = (resource.name.as_str(), &*qualified(context.parent, &resource.name));
         let (scope, is_learning) = (&mut context.scope, self.is_learning);
-        let mut patch = Patch { scope, names, is_learning, differences: Vec::new(), pinned: Vec::new() };
+        let mut patch =
+            Patch { scope, names, is_learning, differences: Vec::new(), pinned: Vec::new(), withheld: Vec::new() };
         // The first pass must not edit a nested stack's arguments, which it evaluates afterward.
         let mut properties = resource.properties.clone();
         let (mut declared, mut actual) = (values.0.clone(), values.1.clone());
@@ -271,13 +297,13 @@ impl Reconciler<'_> {
             Shape::Declared(object),
             (&PropertyPath::new(), &resource.at),
         );
-        let Patch { differences, pinned, .. } = patch;
+        let Patch { differences, pinned, withheld, .. } = patch;
         if !is_learning {
             resource.properties = properties;
         }
         self.result.pinned.entry(key).or_default().extend(pinned);
         resource.comments.extend(differences.iter().map(Difference::comment));
-        differences
+        (differences, withheld)
     }
 
     fn add_entry(&mut self, resource: &Resource, context: &Context<'_>, outcome: Outcome) {

@@ -30,6 +30,7 @@ impl References {
             let constant = match scope.unknowns.leaks(physical_id) {
                 true => {
                     let (name, description) = (format!("{name} id"), format!("the physical id of `{name}`"));
+                    scope.unknowns.config.insert(description.clone(), physical_id.into());
                     ExprKind::Supplied(Box::new(Supplied { name, description, is_secret: true }))
                 }
                 false => literal::string(physical_id, &resource.at),

@@ -3,6 +3,7 @@
 use super::deployed::{Deployed, url_suffix};
 use super::retain::{self, FILE, MAX_BODY_BYTES};
 use crate::diagnostic::{Diagnostics, warning};
+use crate::stack_config::IMPORT_COMMAND;
 use crate::template::Stack;
 use crate::translate::Project;
 
@@ -61,7 +62,7 @@ pub(super) fn files(
     diagnostics.conclude(warning(
         &root.template.at,
         "`pulumi up` before the import would create every resource a second time",
-        format!("set the config, then run `pulumi import --from cloudformation --generate-code=false -- {import}`"),
+        format!("with the name of your Pulumi stack for STACK, run `{IMPORT_COMMAND} {import}`"),
     ));
     let mut files: Project =
         steps.into_iter().map(|step| (format!("{DIRECTORY}/{}", step.path), step.template)).collect();

@@ -6,11 +6,13 @@ use sha2::{Digest as _, Sha256};
 use value::{Map, PropertyPath, Value};
 
 use super::evaluate::{plain_json, replace_secrets};
-use super::patch::{Difference, NOTHING};
+use super::patch::{Difference, MASK, NOTHING};
 use super::survey::Obstacle;
 use crate::diagnostic::{Diagnostics, Location, error, warning};
+use crate::withheld::{Earlier, Record};
 
 pub(super) const FILE: &str = "adoption.txt";
+const KEYS_TITLE: &str = "Config keys of inputs. The import and later conversions read these.";
 /// The most resources that one message names.
 const MAX_NAMED: usize = 10;
 
@@ -49,7 +51,11 @@ impl Difference {
     /// The text above the resource in the program.
     pub fn comment(&self) -> String {
         let Self { path, actual, declared } = self;
-        let fate = if actual == NOTHING { "omitted, as in AWS" } else { "AWS's value" };
+        let fate = match actual.as_str() {
+            NOTHING => "omitted, as in AWS",
+            MASK => "omitted, because AWS returns only a placeholder",
+            _ => "AWS's value",
+        };
         format!("{path}: {fate}; the template has {declared}.")
     }
 }
@@ -77,7 +83,7 @@ fn one_line(text: &str) -> String {
     text.replace(char::is_control, " ")
 }
 
-pub(super) fn text(stack_id: &str, entries: &[Entry]) -> String {
+pub(super) fn text(stack_id: &str, entries: &[Entry], keys: &Record) -> String {
     let section = |title: &str, lines: &dyn Fn(&Outcome) -> Vec<String>| {
         let mut text = String::new();
         for entry in entries {
@@ -106,9 +112,30 @@ pub(super) fn text(stack_id: &str, entries: &[Entry]) -> String {
         Outcome::Omitted(Obstacle { cause, help }) => vec![cause.clone(), format!("next step: {help}")],
         Outcome::Imported(_) => Vec::new(),
     });
+    text += &format!("\n{KEYS_TITLE}\n{}", if keys.is_empty() { "  none\n" } else { "" });
+    text.extend(keys.iter().map(|(variable, key)| format!("  {key} {variable}\n")));
     text += "\nAll resources, with a checksum of their inputs. The import stops if one has changed since.\n";
     text.extend(entries.iter().map(|entry| format!("  {}\n", entry.summary())));
     text
+}
+
+/// Whether a report is that of a stack.
+pub(super) fn is_about(report: &str, stack_id: &str) -> bool {
+    let heading = heading(stack_id);
+    report.lines().any(|line| line.trim() == heading)
+}
+
+/// Returns the config keys of the program that was converted with `report`.
+pub(super) fn earlier_keys(report: &str, entries: &[Entry]) -> Earlier {
+    let lines = report.lines().map(str::trim);
+    let mut section = lines.clone().skip_while(|line| *line != KEYS_TITLE);
+    if section.next().is_some() {
+        let pairs = section.take_while(|line| !line.is_empty()).filter_map(|line| line.split_once(' '));
+        return Earlier::Recorded(pairs.map(|(key, variable)| (variable.to_owned(), key.to_owned())).collect());
+    }
+    let lines: HashSet<_> = lines.collect();
+    let unchanged = entries.iter().filter(|entry| lines.contains(entry.summary().as_str()));
+    Earlier::Numbered(unchanged.map(|entry| entry.name.clone()).collect())
 }
 
 /// Warns about each resource that is omitted, and once about the differences.
@@ -122,9 +149,9 @@ pub(super) fn warn(entries: &[Entry], diagnostics: &mut Diagnostics) {
 
 /// Fails if a resource no longer is as the program that was converted with `report` says. Warns if the program has another
 /// source.
-pub(super) fn check(report: Option<String>, stack_id: &str, entries: &[Entry], diagnostics: &mut Diagnostics) {
+pub(super) fn check(report: Option<&str>, stack_id: &str, entries: &[Entry], diagnostics: &mut Diagnostics) {
     let lines: HashSet<_> = report.iter().flat_map(|text| text.lines()).map(str::trim).collect();
-    if lines.contains(heading(stack_id).as_str()) {
+    if report.is_some_and(|text| is_about(text, stack_id)) {
         let changed: Vec<_> = entries.iter().filter(|entry| !lines.contains(entry.summary().as_str())).collect();
         if !changed.is_empty() {
             let message =

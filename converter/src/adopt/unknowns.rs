@@ -4,12 +4,12 @@
 //! That gives the `NoEcho` parameter, so the program can keep its reference, and other uses of it can be checked for drift.
 //! What the program looks up at each run, such as `{{resolve:ssm:…}}`, is never learned: it may have another value by now.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, HashMap, HashSet};
 
 use base64::Engine as _;
 use value::{Map, Value};
 
-use super::evaluate::{Scope, UNKNOWN, scalar};
+use super::evaluate::{self, Scope, UNKNOWN, scalar};
 use super::literal;
 use crate::template::{DynamicReference, Expr, ExprKind, Supplied};
 
@@ -23,6 +23,11 @@ pub(super) struct Unknowns {
     pub opaque: HashMap<String, Opaque>,
     /// By the text of the expression.
     facts: BTreeMap<String, Fact>,
+    /// The values of the config that stands for an expression, by its description.
+    pub config: BTreeMap<String, Value>,
+    /// The expressions that also feed an input that no read returns. The import does not store a learned value for them:
+    /// it may have drifted, no preview would show that, and a later update would send it.
+    pub unverifiable: HashSet<String>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -50,6 +55,21 @@ impl Unknowns {
     pub fn hint(&self, expr: &Expr) -> String {
         let place = self.facts.get(&expr.to_string()).and_then(|fact| fact.place.as_ref());
         place.map(|place| format!(", which AWS has {place}")).unwrap_or_default()
+    }
+
+    pub fn learned(&self, expr: &Expr) -> Option<&Value> {
+        self.facts.get(&expr.to_string()).map(|fact| &fact.value)
+    }
+
+    /// Records that no read returns what becomes of the parameters and the config in `expr`.
+    pub fn mark_unverifiable(&mut self, expr: &Expr) {
+        for part in evaluate::parts(expr) {
+            match &part.kind {
+                ExprKind::Parameter(_) => _ = self.unverifiable.insert(part.to_string()),
+                ExprKind::Supplied(supplied) => _ = self.unverifiable.insert(supplied.description.clone()),
+                _ => {}
+            }
+        }
     }
 
     /// Returns the `data` of a custom resource.
@@ -177,6 +197,7 @@ impl Scope<'_> {
             _ => ("attribute".to_owned(), format!("the deployed value of {expr}")),
         };
         let description = description + &self.unknowns.hint(expr);
+        self.unknowns.config.extend(known.clone().map(|value| (description.clone(), value)));
         let config = expr.with(ExprKind::Supplied(Box::new(Supplied { name, description, is_secret })));
         known.into_iter().for_each(|value| self.unknowns.supply(&config, value));
         Some(config.kind)

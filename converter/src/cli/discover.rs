@@ -19,7 +19,7 @@ Exit status: 0 for a full result, 3 for a partial one, 1 or 2 for an error.
 
 To import what it finds, pass the same filters to both of these:
   pulumi convert --from cloudformation --language LANGUAGE --out DIR -- --discover
-  pulumi import --from cloudformation --generate-code=false -- --discover";
+  pulumi import --stack STACK --from cloudformation --generate-code=false -- --config-stack STACK --discover";
 
 #[derive(clap::Args)]
 pub(super) struct Arguments {

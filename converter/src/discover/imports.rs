@@ -5,12 +5,13 @@ use std::path::Path;
 
 use super::manifest::{Entry, FILE, Manifest};
 use super::own_stacks::OwnStacks;
-use super::program::Builder;
+use super::program::{Builder, Program};
 use super::report::{count, examples};
 use super::{Discovery, Request, declared, guard, require_owners, search_for};
-use crate::adopt::Import;
+use crate::adopt::{Import, Imports};
 use crate::diagnostic::{Diagnostic, Diagnostics, error, warning};
 use crate::load;
+use crate::withheld::{self, Values, Withheld};
 
 /// Fails if a converted program has lost its manifest, because only that has the id behind each of its names.
 fn manifest() -> Result<Option<Manifest>, Diagnostic> {
@@ -24,7 +25,7 @@ fn manifest() -> Result<Option<Manifest>, Diagnostic> {
     Ok(manifest)
 }
 
-pub(crate) async fn imports(request: &Request, diagnostics: &mut Diagnostics) -> Option<Vec<Import>> {
+pub(crate) async fn imports(request: &Request, diagnostics: &mut Diagnostics) -> Option<Imports> {
     let manifest = diagnostics.check(manifest())?;
     let own = load::project_directory().map(|it| OwnStacks::read(&it, manifest.as_ref(), diagnostics));
     let region = request.region.clone().or_else(|| Some(manifest.as_ref()?.region.clone()));
@@ -46,7 +47,7 @@ pub(crate) async fn imports(request: &Request, diagnostics: &mut Diagnostics) ->
     }
     match manifest {
         Some(manifest) => declared_imports(&discovery, &manifest, &request, diagnostics),
-        None => Some(all_imports(&discovery, diagnostics)),
+        None => Some(Imports { resources: all_imports(&discovery, diagnostics), config: Values::new() }),
     }
 }
 
@@ -69,13 +70,18 @@ fn is_imported(discovery: &Discovery, position: usize) -> bool {
     discovery.own.entry_of(&discovery.records[position].found, discovery.scope()).is_some()
 }
 
-/// Also returns the checksum. The engine accepts a resource that it has already only with the id as the state spells it.
-fn import(discovery: &Discovery, builder: &Builder<'_>, position: usize, name: &str) -> (Import, String) {
-    let (mut import, checksum) = builder.import(position, name);
+/// Like [`Builder::import`]. The engine accepts a resource that it has already only with the id as the state spells it.
+fn import(
+    discovery: &Discovery,
+    builder: &Builder<'_>,
+    position: usize,
+    name: &str,
+) -> (Import, String, Vec<Withheld>) {
+    let (mut import, checksum, withheld) = builder.import(position, name);
     if let Some(listed) = discovery.own.entry_of(&discovery.records[position].found, discovery.scope()) {
         import.id = Some(listed.id.clone());
     }
-    (import, checksum)
+    (import, checksum, withheld)
 }
 
 /// Returns the imports for a project that no conversion has written.
@@ -110,7 +116,7 @@ fn declared_imports(
     manifest: &Manifest,
     request: &Request,
     diagnostics: &mut Diagnostics,
-) -> Option<Vec<Import>> {
+) -> Option<Imports> {
     diagnostics.check(manifest.require_place(&discovery.account, &discovery.region))?;
     let builder = Builder::new(discovery);
     let key = |position: usize| {
@@ -119,6 +125,7 @@ fn declared_imports(
     let mut remaining: HashMap<_, _> = discovery.kept().map(|position| (key(position), position)).collect();
     let declared = manifest.declared_in(&load::project_directory().unwrap_or_default());
     let mut imports = Vec::new();
+    let mut withheld = Vec::new();
     let mut findings = Findings::default();
     for entry @ Entry { name, r#type, id, checksum, .. } in &manifest.resources {
         let position = remaining.remove(&(r#type.as_str(), id.as_str()));
@@ -131,7 +138,8 @@ fn declared_imports(
             // The stack has replaced it, and retained the original.
             (_, None) if has_name && discovery.own.is_home_selected() => {}
             (Some(position), _) => {
-                let (import, current) = import(discovery, &builder, position, name);
+                let (import, current, inputs) = import(discovery, &builder, position, name);
+                withheld.extend(inputs);
                 findings.changed.extend((stored.is_none() && current != *checksum).then_some(&**name));
                 imports.push(import);
             }
@@ -150,7 +158,26 @@ fn declared_imports(
     let skipped: Vec<_> = manifest.resources.iter().filter(|it| !imported.contains(it.name.as_str())).collect();
     let mut all = guards(manifest, &skipped);
     all.extend(imports);
-    Some(all)
+    Some(Imports { resources: all, config: config(&builder, manifest, &withheld, diagnostics) })
+}
+
+/// Returns the config of the program for those of its inputs that are `withheld` now.
+fn config(builder: &Builder<'_>, manifest: &Manifest, withheld: &[Withheld], diagnostics: &mut Diagnostics) -> Values {
+    if let Some(record) = &manifest.config {
+        return withheld::values(withheld, record);
+    }
+    let Program { stack, options, entries, withheld: all } = builder.program("", &|_| 1, &mut Diagnostics::default());
+    let record = manifest.keys(&entries).resolve(&stack, &options, &all);
+    let variables = withheld.iter().filter(|it| it.value.is_some()).filter_map(|it| it.variable.as_ref());
+    let unknown: BTreeSet<_> =
+        variables.filter(|it| !record.contains_key(&it.id)).map(|it| it.resource.as_str()).collect();
+    if !unknown.is_empty() {
+        let names = examples(&Vec::from_iter(unknown));
+        let message = format!("{FILE} does not record its config keys, and those of {names} may have changed");
+        let help = format!("set them yourself, or overwrite the program with `{}`", manifest.convert_command());
+        diagnostics.report(warning(None, message, help));
+    }
+    withheld::values(withheld, &record)
 }
 
 impl Findings<'_> {

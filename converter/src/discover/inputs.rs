@@ -5,12 +5,12 @@ use provider::lifecycle::Settings;
 use provider::model::place::{Object, Place, Shape};
 use provider::model::requests::CheckFailure;
 use serde_json::Value as Json;
-use value::{Map, Unknown, Value};
+use value::{Map, PropertyPath, Segment, Unknown, Value};
 
 use super::found::Found;
 use super::{defaults, derived, expressible};
 use crate::adopt::checked;
-use crate::secrets::{Detector, is_credential_name};
+use crate::secrets::{self, Detector, is_credential_name};
 
 /// Whether a string stands for another resource of the program.
 pub(super) type IsReference<'a> = &'a dyn Fn(&str) -> bool;
@@ -25,6 +25,8 @@ pub(super) struct Inputs {
     pub failures: Vec<CheckFailure>,
     /// The paths that are omitted, because the SDK or Check would reject AWS's value.
     pub rejected: Vec<String>,
+    /// The paths that are omitted, because AWS's value is a placeholder.
+    pub masked: Vec<PropertyPath>,
     /// The optional passwords that are omitted, because it is unknown whether they are set.
     pub passwords: Vec<&'static str>,
     /// A key with a line break was omitted, because Pulumi's generators do not escape it.
@@ -78,7 +80,10 @@ fn attempt(found: &Found, model: &Json, is_reference: IsReference<'_>) -> (Input
     let lacks_keys = remove_multiline_keys(&mut program);
     let rejected = expressible::prune(&mut program, Object::of(resource)).unwrap_or_default();
     mark_secrets(resource, &mut program, is_reference);
+    program.values_mut().for_each(forget_masked);
     require(&mut program, Object::of(resource));
+    let mut masked = secrets::omitted_masks(&values, &program);
+    masked.retain(|path| is_input(resource, path));
     // A password that the user adds before the first `up` counts as applied.
     let passwords: Vec<_> = passwords(resource).filter(|it| !values.contains_key(*it)).collect();
     let mut stored = program.clone();
@@ -89,7 +94,19 @@ fn attempt(found: &Found, model: &Json, is_reference: IsReference<'_>) -> (Input
     };
     program.iter_mut().for_each(|(name, value)| expand_unknown(value, Object::of(resource).member(name).1, 0));
     let complaints = warnings + failures.len();
-    (Inputs { program, checked, failures, rejected, passwords, lacks_keys }, complaints)
+    (Inputs { program, checked, failures, rejected, masked, passwords, lacks_keys }, complaints)
+}
+
+/// A URL with a masked password is not a value to store, so the user must supply it.
+fn forget_masked(value: &mut Value) {
+    if value.is_secret() && value.unsecret().as_str().is_some_and(secrets::is_masked) {
+        *value = Unknown::String.into();
+    }
+    value.each_child_mut(forget_masked);
+}
+
+fn is_input(resource: Resource, path: &PropertyPath) -> bool {
+    matches!(path.segments().first(), Some(Segment::Key(name)) if resource.properties().get(name).is_some_and(|it| it.input()))
 }
 
 /// Returns the optional passwords and tokens that AWS never returns.

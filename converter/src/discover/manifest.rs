@@ -9,6 +9,8 @@ use value::{Map, Value};
 
 use super::found::Found;
 use crate::diagnostic::{Diagnostic, error};
+use crate::stack_config::IMPORT_COMMAND;
+use crate::withheld::{Earlier, Record};
 
 pub(super) const FILE: &str = "discovery.json";
 const VERSION: u32 = 1;
@@ -21,6 +23,9 @@ pub(super) struct Manifest {
     /// The flags of the conversion, for messages.
     pub filters: Vec<String>,
     pub resources: Vec<Entry>,
+    /// The config key of each withheld input. The programs of earlier releases have none.
+    #[serde(default)]
+    pub config: Option<Record>,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -43,7 +48,24 @@ impl Entry {
 
 impl Manifest {
     pub fn new(account: &str, region: &str, filters: Vec<String>, resources: Vec<Entry>) -> Self {
-        Self { version: VERSION, account: account.to_owned(), region: region.to_owned(), filters, resources }
+        Self {
+            version: VERSION,
+            account: account.to_owned(),
+            region: region.to_owned(),
+            filters,
+            resources,
+            config: None,
+        }
+    }
+
+    /// Returns the config keys of the program. `current` has its resources as AWS has them now.
+    pub fn keys(&self, current: &[Entry]) -> Earlier {
+        if let Some(record) = &self.config {
+            return Earlier::Recorded(record.clone());
+        }
+        let earlier: HashSet<_> = self.resources.iter().map(|it| (&it.name, &it.checksum)).collect();
+        let unchanged = current.iter().filter(|it| earlier.contains(&(&it.name, &it.checksum)));
+        Earlier::Numbered(unchanged.map(|it| it.name.clone()).collect())
     }
 
     /// Fails if the program is for another account or region, where the same ids would be other resources.
@@ -62,7 +84,7 @@ impl Manifest {
     }
 
     pub fn import_command(&self) -> String {
-        self.command("pulumi import --from cloudformation --generate-code=false --")
+        self.command(IMPORT_COMMAND)
     }
 
     pub fn convert_command(&self) -> String {

@@ -2,10 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
-use metadata::view::{Properties, Type};
 use provider::adopted::Adopted;
 use provider::model::place::Object;
-use value::{Map, PropertyPath, Segment, Value};
+use value::{Map, PropertyPath, Value};
 
 use super::cycles::{self, Edge};
 use super::index::Index;
@@ -14,16 +13,27 @@ use super::links::{Linker, Reference};
 use super::record::Record;
 use super::selection::Owner;
 use super::shared_lists::{self, Filler};
-use super::{Discovery, guard, manifest};
+use super::{Discovery, config, guard, manifest};
 use crate::adopt::{Import, ignored, literal};
 use crate::diagnostic::{Diagnostics, Location, warning};
-use crate::template::{Condition, Expr, ExprKind, Resource, Supplied, Template};
+use crate::template::{Expr, ExprKind, Resource, Stack, Template};
+use crate::translate::{Options, RunningStack};
+use crate::withheld::Withheld;
 
 const HEADER: &str = concat!(
     "These resources exist. Outside YAML, this program needs the SDK of aws-native ",
     env!("CARGO_PKG_VERSION"),
     ", which its `make sdk` generates. A published SDK may lack types and inputs."
 );
+
+/// The input of the translator.
+pub(super) struct Program {
+    pub stack: Stack,
+    pub options: Options,
+    /// For the manifest.
+    pub entries: Vec<manifest::Entry>,
+    pub withheld: Vec<Withheld>,
+}
 
 /// Builds the declarations of one discovery.
 pub(super) struct Builder<'a> {
@@ -70,30 +80,30 @@ impl<'a> Builder<'a> {
         inputs::of(found, model, &|text| self.is_reference(text))
     }
 
-    /// Returns the import of a resource, and the checksum of its inputs.
-    pub fn import(&self, position: usize, name: &str) -> (Import, String) {
-        let (found, checked) = (&self.discovery.records[position].found, self.inputs(position).checked);
+    /// Returns the import of a resource, the checksum of its inputs, and those that are config.
+    pub fn import(&self, position: usize, name: &str) -> (Import, String, Vec<Withheld>) {
+        let found = &self.discovery.records[position].found;
+        let Inputs { program, checked, .. } = self.inputs(position);
+        let withheld = config::withheld(name, found.resource, &program, &location());
         let (checksum, mut live) = (manifest::checksum(&checked), found.live());
         inputs::mark_secrets(found.resource, &mut live, &|text| self.is_reference(text));
         let Adopted { inputs, outputs } = Adopted::resource(found.resource, checked, live, &self.discovery.region);
         let (token, id) = (found.resource.token().to_owned(), Some(found.identifier.clone()));
-        (Import { token, name: name.to_owned(), id, parent: None, inputs, outputs }, checksum)
+        (Import { token, name: name.to_owned(), id, parent: None, inputs, outputs }, checksum, withheld)
     }
 
-    /// Returns the template, and its resources for the manifest. `guard_of` returns the number of a resource's import guard.
-    pub fn template(
-        &self,
-        guard_of: &dyn Fn(&str) -> u32,
-        diagnostics: &mut Diagnostics,
-    ) -> (Template, Vec<manifest::Entry>) {
+    /// `guard_of` returns the number of a resource's import guard.
+    pub fn program(&self, project: &str, guard_of: &dyn Fn(&str) -> u32, diagnostics: &mut Diagnostics) -> Program {
         let Discovery { records, relations, .. } = self.discovery;
         let linker = Linker { index: &self.index, relations };
         let (mut drafts, mut entries) = (HashMap::new(), Vec::new());
         let mut edges: Vec<Vec<Edge>> = records.iter().map(|_| Vec::new()).collect();
         let mut users = super::scalers::of_records(records);
+        let mut withheld = Vec::new();
         for position in self.discovery.kept() {
             let Record { found, name, .. } = &records[position];
-            let Inputs { program, checked, failures, rejected, passwords, lacks_keys } = self.inputs(position);
+            let Inputs { program, checked, failures, rejected, masked, passwords, lacks_keys } = self.inputs(position);
+            withheld.extend(config::withheld(name, found.resource, &program, &location()));
             entries.push(manifest::Entry::new(name, found, &checked, guard_of(name)));
             for failure in failures {
                 let message =
@@ -109,6 +119,13 @@ impl<'a> Builder<'a> {
                     "it stays in AWS, but a replacement or a copy would lack it",
                 ));
                 comments.push(format!("{path}: omitted, because the SDK or the provider rejects AWS's value."));
+            }
+            for path in masked {
+                let message = format!("`{name}` omits `{path}`, because AWS returns only a placeholder for it");
+                let help = "add it to the program with its real value, which may be that placeholder; a replacement or a \
+                            copy would otherwise lack it";
+                diagnostics.report(warning(None, message, help));
+                comments.push(format!("{path}: omitted, because AWS returns only a placeholder."));
             }
             comments.extend(passwords.iter().map(|it| format!("AWS does not return {it}. If it is set, add it as a secret before you replace or copy this resource.")));
             if lacks_keys {
@@ -149,7 +166,10 @@ impl<'a> Builder<'a> {
         if let Some(first) = resources.first_mut() {
             first.comments.insert(0, HEADER.to_owned());
         }
-        (Template { resources, ..Template::default() }, entries)
+        let stack =
+            Stack { template: Template { resources, ..Template::default() }, nested: BTreeMap::new(), id: None };
+        let running = RunningStack { region: self.discovery.region.clone(), ..RunningStack::default() };
+        Program { stack, options: Options { project: project.to_owned(), running: Some(running) }, entries, withheld }
     }
 
     fn declaration(&self, position: usize, program: &Map, references: &[Reference]) -> Resource {
@@ -158,14 +178,8 @@ impl<'a> Builder<'a> {
         let mut by_path = HashMap::<_, Vec<_>>::new();
         references.iter().for_each(|reference| by_path.entry(reference.path.to_string()).or_default().push(reference));
         let mut replace = |value: &Value, path: &PropertyPath| {
-            if value.is_secret() || value.is_unknown() {
-                let config = config(name, path, value);
-                return Some(match enum_at(found.resource.properties(), path) {
-                    Some(members) if value.is_unknown() => choice(&config, &members, &at),
-                    _ => ExprKind::Supplied(Box::new(config)),
-                });
-            }
-            Some(self.with_references(value.as_str()?, by_path.get(&path.to_string())?, &at))
+            config::expression(name, found.resource, value, path, &at)
+                .or_else(|| Some(self.with_references(value.as_str()?, by_path.get(&path.to_string())?, &at)))
         };
         let (mut properties, mut comments) = (Vec::new(), Vec::new());
         for (key, value) in program {
@@ -228,42 +242,4 @@ pub(super) fn resource(name: String, type_name: &str, at: Location) -> Resource 
         is_guard: false,
         at,
     }
-}
-
-/// Returns the secret config for a value that is secret or that AWS does not return.
-fn config(name: &str, path: &PropertyPath, value: &Value) -> Supplied {
-    let mut keys =
-        path.segments().iter().filter_map(|it| if let Segment::Key(key) = it { Some(key.as_str()) } else { None });
-    let last = keys.next_back().unwrap_or_default();
-    let description = match value.is_unknown() {
-        false => format!("the value that AWS has as the input `{path}` of `{name}`"),
-        true => format!("the current value of `{path}` of `{name}`, which AWS does not return"),
-    };
-    Supplied { name: format!("{name} {last}"), description, is_secret: true }
-}
-
-/// Returns the members of the enum at a path, unless they are too many for a choice.
-fn enum_at(properties: Properties, path: &PropertyPath) -> Option<Vec<&'static str>> {
-    const MAX_MEMBERS: usize = 32;
-    let (Segment::Key(first), rest) = path.segments().split_first()? else { return None };
-    let ty = rest.iter().try_fold(properties.get(first)?.ty(), |ty, segment| match (ty, segment) {
-        (Type::Object(object), Segment::Key(key)) => Some(object.properties().get(key)?.ty()),
-        (Type::Array(element) | Type::Map(element), _) => Some(element.get()),
-        _ => None,
-    })?;
-    let Type::Enum(members) = ty else { return None };
-    (members.len() <= MAX_MEMBERS).then(|| members.iter().collect())
-}
-
-/// Selects a member of an enum by plain config. TypeScript accepts neither a string for an enum, nor a choice by a secret.
-fn choice(config: &Supplied, members: &[&str], at: &Location) -> ExprKind {
-    let expr = |kind| Expr { at: at.clone(), kind };
-    let Some((last, others)) = members.split_last() else { return ExprKind::Supplied(Box::new(config.clone())) };
-    let description = format!("{}: {}, or anything else for {last}", config.description, others.join(", "));
-    let config = ExprKind::Supplied(Box::new(Supplied { name: config.name.clone(), description, is_secret: false }));
-    others.iter().rev().fold(literal::string(last, at), |otherwise, member| ExprKind::If {
-        condition: Condition::Equals(Box::new([expr(config.clone()), expr(literal::string(member, at))])),
-        then: Box::new(expr(literal::string(member, at))),
-        otherwise: Box::new(expr(otherwise)),
-    })
 }

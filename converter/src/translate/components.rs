@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 use heck::{ToKebabCase, ToUpperCamelCase};
 
 use super::config::config_value;
+use super::keys::Keys;
 use super::names::{Names, without_hash};
 use super::program::Translator;
 use super::settings::{Purpose, Setting};
@@ -22,6 +23,8 @@ pub(super) struct Interface {
     pub settings: Vec<(String, Setting)>,
     /// The name of each output by its name in the template.
     pub outputs: BTreeMap<String, String>,
+    /// Only those of the root program are keys of a stack.
+    pub keys: Keys,
 }
 
 /// By the file of the template.
@@ -139,12 +142,12 @@ impl<'a> Translator<'a> {
                 pcl::text(vec![parent, Term::String(format!("-{}", instance.name))])
             }
             (Purpose::Pseudo(pseudo), _) => self.setting(self.pseudo_setting(*pseudo, &setting.at)),
-            // The same reference can name another value in each instance.
+            // The same reference can name another value in each instance. The prefix is that of its resources' names.
             (Purpose::Secret(key) | Purpose::Value(key), _) => {
                 let is_secret = matches!(setting.purpose, Purpose::Secret(_));
                 self.setting(Setting {
                     purpose: if is_secret { Purpose::Secret } else { Purpose::Value }(format!(
-                        "{}/{key}",
+                        "{}-{key}",
                         instance.name
                     )),
                     name: format!("{} {}", instance.name, setting.name),

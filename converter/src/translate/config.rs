@@ -121,6 +121,8 @@ impl<'a> Translator<'a> {
                 let message = format!("the default of `{}` is a dynamic reference", parameter.name);
                 self.diagnostics.report(warning(&parameter.at, message, help));
             }
+            let key = config.key.as_ref().unwrap_or(&config.name).clone();
+            self.keys.parameters.insert(parameter.name.clone(), (key, config.shape.clone()));
             declarations.push(config.declaration());
         }
         declarations

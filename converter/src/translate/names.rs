@@ -45,6 +45,11 @@ impl Names {
         names
     }
 
+    /// Reserves exactly `name`, and returns whether it was free.
+    pub fn reserve(&mut self, name: &str) -> bool {
+        self.taken.insert(name.to_lowercase())
+    }
+
     /// Reserves `name` in camel case. If that is not possible, it adds `kind`, and then a number.
     pub fn add(&mut self, name: &str, kind: &str) -> String {
         let words = name.replace(|it: char| !it.is_ascii_alphanumeric(), " ");

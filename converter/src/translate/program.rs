@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use super::catalog::{self, Target};
 use super::components::{Interface, Interfaces};
 use super::eventual::Eventual;
+use super::keys::Keys;
 use super::names::{Names, without_hash};
 use super::numbers::Uses;
 use super::settings::{Purpose, Setting};
@@ -41,6 +42,9 @@ pub(super) struct Translator<'a> {
     pub compared: HashSet<&'a str>,
     /// Config that the template has no parameter for, with its name in the program.
     pub settings: BTreeMap<Purpose, (String, Setting)>,
+    pub keys: Keys,
+    /// The recorded keys that are reserved in `names`, and not yet in use.
+    pub reserved_keys: HashSet<&'a str>,
     /// The variables that hold outputs, or resources.
     pub output_variables: HashSet<String>,
     /// The name of each value that has a variable.
@@ -95,7 +99,8 @@ pub(super) fn translate(
         parameters.insert((*name).to_owned(), (variable.name.clone(), translator.config_shape(variable.source)));
     }
     let settings = translator.settings.into_values().collect();
-    let interface = Interface { directory: directory.unwrap_or_default().to_owned(), parameters, settings, outputs };
+    let directory = directory.unwrap_or_default().to_owned();
+    let interface = Interface { directory, parameters, settings, outputs, keys: translator.keys };
     (pcl::print(stack.template.description.as_deref(), &declarations), interface)
 }
 
@@ -119,6 +124,8 @@ impl<'a> Translator<'a> {
             known_uses: HashMap::new(),
             compared: super::conditions::compared_parameters(&stack.template),
             settings: BTreeMap::new(),
+            keys: Keys::default(),
+            reserved_keys: HashSet::new(),
             output_variables: HashSet::new(),
             shared: HashMap::new(),
             constants: Vec::new(),
@@ -166,6 +173,12 @@ impl<'a> Translator<'a> {
                 self.output_variables.insert(variable.name.clone());
             }
             self.parameters.insert(&parameter.name, variable);
+        }
+        if let Some(running) = self.running
+            && !self.is_component
+        {
+            let keys = running.recorded_keys.iter().map(String::as_str);
+            self.reserved_keys = keys.filter(|key| self.names.reserve(key)).collect();
         }
         for resource in &template.resources {
             if self.diagnostics.is_full() {

@@ -4,6 +4,7 @@
 
 use super::config::Config;
 use super::functions::last_words;
+use super::keys::Naming;
 use super::program::Translator;
 use super::shape::Shape;
 use crate::diagnostic::{Location, warning};
@@ -134,27 +135,49 @@ impl<'a> Translator<'a> {
     }
 
     pub(super) fn setting(&mut self, setting: Setting) -> Term {
-        let entry = self.settings.entry(setting.purpose.clone());
-        Term::name(&entry.or_insert_with(|| (self.names.add(&setting.name, "Value"), setting)).0)
+        if let Some((name, _)) = self.settings.get(&setting.purpose) {
+            return Term::name(name);
+        }
+        let naming = self.naming(&setting.purpose);
+        let name = match naming.and_then(|it| self.reserved_keys.take(it.recorded_key.as_deref()?)) {
+            Some(key) => key.to_owned(),
+            None => self.names.add(naming.and_then(|it| it.words.as_ref()).unwrap_or(&setting.name), "Value"),
+        };
+        if let Purpose::Secret(purpose) = &setting.purpose {
+            self.keys.secrets.insert(purpose.clone(), name.clone());
+        }
+        let term = Term::name(&name);
+        self.settings.insert(setting.purpose.clone(), (name, setting));
+        term
+    }
+
+    fn naming(&self, purpose: &Purpose) -> Option<&'a Naming> {
+        match purpose {
+            Purpose::Secret(purpose) if !self.is_component => self.running?.secrets.get(purpose),
+            _ => None,
+        }
     }
 
     pub(super) fn setting_declarations(&mut self) -> Vec<Declaration> {
         let mut declarations = Vec::new();
         for (name, setting) in self.settings.values() {
             let is_secret = matches!(setting.purpose, Purpose::Secret(_)) && !self.is_component;
+            let naming = self.naming(&setting.purpose);
+            let mut description = setting.description.clone();
+            description
+                .extend(naming.and_then(|it| it.label.as_ref()).map(|label| format!(" ({})", label.escape_debug())));
             if setting.default.is_none() && !self.is_component {
-                let help = format!("run `pulumi config set {}{name}`", if is_secret { "--secret " } else { "" });
-                self.diagnostics.report(warning(
-                    &setting.at,
-                    format!("the program needs {}", setting.description),
-                    help,
-                ));
+                let mut help = format!("run `pulumi config set {}{name}`", if is_secret { "--secret " } else { "" });
+                if naming.is_some_and(|it| it.is_stored) {
+                    help = format!("import with `--config-stack`, which stores it, or {help}");
+                }
+                self.diagnostics.report(warning(&setting.at, format!("the program needs {description}"), help));
             }
             let config = Config {
                 name: name.clone(),
                 key: None,
                 shape: setting.shape.clone(),
-                description: format!("Set this to {}.", setting.description),
+                description: format!("Set this to {description}."),
                 default: setting.default.clone().filter(|_| !self.is_component),
                 is_secret,
             };

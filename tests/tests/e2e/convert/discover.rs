@@ -202,7 +202,7 @@ fn second_conversion_keeps_the_names_of_the_project_and_its_resources() {
     let vpc = json!({"CidrBlock": "10.0.0.0/16", "Tags": [{"Key": "Name", "Value": "main"}]});
     account.create("AWS::EC2::VPC", &vpc);
     let output = account.take_over(&["--type", "ec2:Vpc"], &[]);
-    assert_contains(&output, &["--generate-code=false -- --discover --type ec2:Vpc`"]);
+    assert_contains(&output, &["--generate-code=false -- --config-stack STACK --discover --type ec2:Vpc`"]);
     let before = account.discovered();
     account.create("AWS::EC2::VPC", &vpc);
     assert!(account.convert(&["--force", "--discover", "--type", "ec2:Vpc"]).ok);

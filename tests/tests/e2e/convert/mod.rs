@@ -10,7 +10,7 @@ use std::fs;
 use std::path::Path;
 
 use serde_json::Value as Json;
-use tests::harness::binaries::built;
+use tests::harness::binaries::{built, repository};
 use tests::harness::cloud::Cloud;
 use tests::harness::sandbox::{CliOutput, Sandbox};
 use tests::scenarios::convert;
@@ -66,6 +66,23 @@ impl Templates {
         self.sandbox.up().unwrap();
         assert_eq!(self.sandbox.preview().unwrap().steps, []);
         converted.all()
+    }
+
+    /// Writes these files of a project that release 1.85.1002 has converted, for the account's only task definition.
+    fn write_released_project(&self, name: &str, files: &[&str]) {
+        let folder = repository().join("tests/tests/data/converted-1.85.1002").join(name);
+        let (id, _) = &self.cloud.resources("AWS::ECS::TaskDefinition").unwrap()[0];
+        for file in files {
+            let text = fs::read_to_string(folder.join(file)).unwrap();
+            self.write(file, &text.replace("arn:aws:ecs:eu-west-1:123456789012:task-definition/web:708182", id));
+        }
+    }
+
+    /// Returns the stack's secret config, by key without its namespace.
+    fn secret_config(&self) -> Json {
+        let config: Json = self.sandbox.succeed(&["config", "--json", "--show-secrets"]).unwrap().out.parse().unwrap();
+        let secrets = config.as_object().unwrap().iter().filter(|(_, entry)| entry["secret"] == true);
+        secrets.map(|(key, entry)| (key.split_once(':').unwrap().1, entry["value"].clone())).collect()
     }
 
     fn models(&self, type_name: &str) -> Vec<Json> {

@@ -1,5 +1,6 @@
 //! Adoption of running stacks, with the Pulumi CLI and stacks that are placed on the emulator.
 
+mod config;
 mod drift;
 mod omitted;
 

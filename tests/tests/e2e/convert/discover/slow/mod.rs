@@ -1,5 +1,6 @@
 //! The slow tier, which `make test-slow` runs.
 
+mod config;
 mod ministack;
 mod program;
 
