@@ -146,6 +146,31 @@ fn secrets_and_rules_name_their_manager() {
 }
 
 #[test]
+fn denied_call_leaves_the_tables_in_force_and_is_named() {
+    let mut account = Templates::new(&[]);
+    let zone = account.create("AWS::Route53::HostedZone", &json!({"Name": "example.com"}));
+    let [key, _] = ["orders", "Default key that protects my queues"]
+        .map(|it| account.create("AWS::KMS::Key", &json!({"Description": it})));
+    let filters = ["--type", "kms:Key,route53:HostedZone,secretsmanager:Secret"];
+    assert_eq!(account.discover(&filters)["complete"], true);
+
+    let denial = Reply::Says(400, "application/x-amz-json-1.1", json!({"__type": "AccessDeniedException"}).to_string());
+    // No secret exists, so its call is not needed.
+    for service in ["KMS", "SECRETS_MANAGER"] {
+        let denial = denial.clone();
+        account.script(service, move |_, _| denial.clone());
+    }
+    let denial = "<ErrorResponse><Error><Code>AccessDenied</Code></Error></ErrorResponse>";
+    account.script("ROUTE_53", move |_, _| Reply::Says(403, "text/xml", denial.to_owned()));
+    let result = account.discover(&filters);
+    assert_eq!(column(&result, "resources", "id"), [key, zone]);
+    assert_eq!(column(&result, "leftOut", "owner"), ["aws"]);
+    assert_eq!(column(&result, "problems", "cause"), ["denied"; 2]);
+    let output = account.command(&[&["discover"], &filters[..]].concat());
+    assert_contains(&output.out, &["The result is partial", "grant kms:ListAliases", "grant route53:ListHostedZones"]);
+}
+
+#[test]
 fn no_call_leaves_an_emulator_that_stands_only_for_cloud_control() {
     let account = Templates::new(&[]);
     account.create("AWS::EC2::VPC", &json!({"CidrBlock": "10.0.0.0/16"}));

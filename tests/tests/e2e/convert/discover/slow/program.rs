@@ -141,6 +141,30 @@ fn free_values_and_typed_credentials_reach_no_file() {
 }
 
 #[test]
+fn first_up_keeps_a_count_that_has_scaled_since_the_conversion() {
+    let account = Templates::new(&[]);
+    let service =
+        account.create("AWS::ECS::Service", &json!({"ServiceName": "web", "Cluster": "prod", "DesiredCount": 2}));
+    let target = json!({
+        "ServiceNamespace": "ecs",
+        "ResourceId": "service/prod/web",
+        "ScalableDimension": "ecs:service:DesiredCount",
+        "MinCapacity": 1,
+        "MaxCapacity": 4,
+    });
+    account.create("AWS::ApplicationAutoScaling::ScalableTarget", &target);
+    // The target scales the service even if the program does not declare it.
+    let filters = ["--type", "ecs:Service"];
+    assert!(account.convert(&[&["--discover"], &filters[..]].concat()).ok);
+    account.sandbox.init_stack().unwrap();
+    let patch = json!([{"op": "replace", "path": "/DesiredCount", "value": 3}]);
+    account.cloud.drift("AWS::ECS::Service", &service, &patch).unwrap();
+    assert!(account.import_discovered(&filters).ok);
+    account.sandbox.succeed(&UP).unwrap();
+    assert!(account.discovered().len() == 1 && account.cloud.mutations().unwrap().is_empty());
+}
+
+#[test]
 fn up_before_the_import_creates_nothing() {
     let account = Templates::with_log_groups(&["orders"]);
     let refused = account.sandbox.run(&UP).unwrap();
