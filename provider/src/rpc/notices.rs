@@ -3,6 +3,7 @@
 use std::pin::Pin;
 
 use protocol::engine::EngineClient;
+use tonic::Status;
 use value::Map;
 
 use super::{Field, InFlight, Provider, decode};
@@ -17,7 +18,12 @@ use crate::state::secrets::map_keys;
 impl Provider {
     /// Runs an RPC on the resource `urn`, and shows the API calls that it retries. The messages of all its retries get
     /// the redaction of an error, with the secrets in `fields`.
-    pub(super) async fn showing_retries<T>(&self, urn: &str, fields: Vec<Field>, rpc: impl Future<Output = T>) -> T {
+    pub(super) async fn showing_retries<T>(
+        &self,
+        urn: &str,
+        fields: Vec<Field>,
+        rpc: impl Future<Output = Result<T, Status>>,
+    ) -> Result<T, Status> {
         let kind = decode::urn(urn).and_then(|urn| self.kind(urn.type_token(), "Resource"));
         let resource_type = if let Ok(Kind::Standard(resource_type)) = kind { Some(resource_type) } else { None };
         let run = self.run();
@@ -29,7 +35,12 @@ impl Provider {
             Some(run.configured.secrets().hide(Secrets::of(maps.iter().chain(&keys)).hide(message)))
         };
         // These lines are not for the RPC log, whose replay has no retries of the SDK.
-        let show = |line: String| Box::pin(async move { self.engine.status(urn, &line).await });
+        let show = |line: String| {
+            Box::pin(async move {
+                let run = self.run();
+                run.operations.run_until_cancelled(self.engine.status(urn, &line)).await;
+            })
+        };
         retry_status::reporting(rpc, Box::new(redact), show).await
     }
 }

@@ -27,24 +27,33 @@ struct Rpc {
     cause: Mutex<Option<String>>,
 }
 
-/// Runs an RPC, and passes `show` a line for each API call that it retries.
-pub(crate) async fn reporting<T, F: Future<Output = ()>>(
-    rpc: impl Future<Output = T>,
+/// Runs an RPC, and passes `show` a line for each API call that it retries, and a last one if retries have succeeded.
+pub(crate) async fn reporting<T, E, F: Future<Output = ()>>(
+    rpc: impl Future<Output = Result<T, E>>,
     redact: Redact,
     show: impl Fn(String) -> F,
-) -> T {
+) -> Result<T, E> {
     let (lines, mut received) = mpsc::unbounded_channel();
+    let mut has_shown = false;
     let display = async {
         while let Some(line) = received.recv().await {
+            has_shown = true;
             show(line).await;
         }
-        std::future::pending::<T>().await
+        std::future::pending::<(Result<T, E>, bool)>().await
     };
-    tokio::select! {
+    let has_cause = |rpc: &Rpc| rpc.cause.lock().unwrap_or_else(PoisonError::into_inner).is_some();
+    let rpc = async { (rpc.await, RPC.with(has_cause)) };
+    let (result, was_resubmitted) = tokio::select! {
         biased;
-        result = RPC.scope(Rpc { redact, lines, cause: Mutex::default() }, rpc) => result,
-        result = display => result,
+        ended = RPC.scope(Rpc { redact, lines, cause: Mutex::default() }, rpc) => ended,
+        ended = display => ended,
+    };
+    // The engine keeps showing the last status beside a finished resource. An error replaces it.
+    if result.is_ok() && (has_shown || was_resubmitted) {
+        show("succeeded after retrying".to_owned()).await;
     }
+    result
 }
 
 /// Reports that an API call is about to be retried. Does nothing outside [`reporting`].

@@ -67,16 +67,21 @@ fn find(_token: &str) -> Option<metadata::view::Resource> {
     }))
 }
 
-/// Returns the first status of a create to which Cloud Control always gives this response.
-async fn first_status(reply: Reply) -> String {
-    let respond = move |target: &str, _| if target.contains("resource") { reply.clone() } else { Reply::json(403, "") };
-    let server = Server::start(respond).await;
+async fn provider(server: &Server) -> (Provider, RecordingEngine) {
     let engine = RecordingEngine::default();
     let client = EngineClient::attached(&engine.listen().await);
     let provider =
         Provider::new(Catalog { resource: find, package_schema: b"" }, client, &CancellationToken::new(), |_| None);
     // This is also the default, but it counts as explicit.
     provider.configure(configure(&server.url, json!({"maxRetries": 25}))).await.unwrap();
+    (provider, engine)
+}
+
+/// Returns the first status of a create to which Cloud Control always gives this response.
+async fn first_status(reply: Reply) -> String {
+    let respond = move |target: &str, _| if target.contains("resource") { reply.clone() } else { Reply::json(403, "") };
+    let server = Server::start(respond).await;
+    let (provider, engine) = provider(&server).await;
     let secret = json!({"4dabf18193072939515e22adb298388d": "1b47061264138c4ac30d75fd1eb44270", "value": {"key-canary": "value-canary"}});
     let create = pb::CreateRequest {
         urn: URN.to_owned(),
@@ -111,5 +116,32 @@ async fn engine_gets_the_cause_of_a_retried_call_or_operation() {
         (Reply::json(200, event.to_string()), "Retrying for up to 24 more attempts", "ServiceInternalError"),
     ] {
         assert_eq!(first_status(reply).await, format!("{start}: bad [secret]=[secret] ({code})"));
+    }
+}
+
+#[tokio::test]
+async fn success_replaces_the_status_of_a_retry() {
+    let event = |status: &str| {
+        let event = json!({"OperationStatus": status, "RequestToken": "t", "ErrorCode": "Throttling"});
+        Reply::json(200, json!({"ProgressEvent": event}).to_string())
+    };
+    for (first, is_retried) in [(Reply::json(500, "{}"), true), (event("FAILED"), true), (event("SUCCESS"), false)] {
+        let server = Server::start(move |target, before| match (target, before) {
+            ("deleteresource", 0) => first.clone(),
+            ("deleteresource", _) => event("SUCCESS"),
+            ("getresourcerequeststatus", _) => event("FAILED"),
+            _ => Reply::json(403, ""),
+        })
+        .await;
+        let (provider, engine) = provider(&server).await;
+        let delete = pb::DeleteRequest {
+            urn: URN.to_owned(),
+            id: "q".to_owned(),
+            properties: structure(json!({})),
+            ..Default::default()
+        };
+        provider.delete(Request::new(delete)).await.unwrap();
+        let last = engine.take().into_iter().rfind(|line| line.ephemeral).map(|line| line.message);
+        assert_eq!(last.as_deref(), if is_retried { Some("succeeded after retrying") } else { None });
     }
 }
