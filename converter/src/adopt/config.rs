@@ -12,7 +12,7 @@ use super::parameters::is_masked;
 use super::patch::WithheldInput;
 use super::survey::qualified;
 use super::unknowns::Unknowns;
-use crate::secrets;
+use crate::secrets::{self, Detector};
 use crate::template::{Expr, ExprKind, Parameter, Resource, Stack};
 use crate::translate::{Keys, find_property, without_hash};
 use crate::withheld::{self, Record, Values, Withheld};
@@ -34,6 +34,18 @@ pub(super) fn inputs(name: &str, parent: Option<&str>, program: &Map, inputs: Ve
 pub(super) fn stand_ins(unknowns: &Unknowns, parent: Option<&str>) -> Vec<Withheld> {
     let known = unknowns.config.iter().filter(|(description, _)| !unknowns.unverifiable.contains(*description));
     known.map(|(it, value)| Withheld { purpose: qualified(parent, it), variable: None, value: text(value) }).collect()
+}
+
+/// Returns the read for the state. It can have a secret where the program has no input, and so no mark.
+pub(super) fn marked_read(native: Native, live: &Map, inputs: &Map, deployed: &Deployed) -> Map {
+    // The provider marks the outputs that are credentials. Another mark there would spread to their references.
+    let is_input = |name: &str| native.properties().get(name).is_some_and(|it| it.input());
+    let (mut marked, outputs): (Map, Map) = live.clone().into_iter().partition(|(name, _)| is_input(name));
+    let is_declared = |text: &str| inputs.values().any(|input| input.any(&|it| it.as_str() == Some(text)));
+    let is_public = |text: &str| deployed.has_in_an_id(text) || is_declared(text);
+    Detector { owners: &[native.cfn_type()], is_public: &is_public }.mark(&mut marked, Object::of(native));
+    marked.extend(outputs);
+    marked
 }
 
 /// Marks the expressions of the properties that have a secret at a write-only path.

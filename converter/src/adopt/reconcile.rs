@@ -198,7 +198,8 @@ impl Reconciler<'_> {
         let imported = Imported::new(&inputs, differences, ignored);
         self.add_entry(resource, context, Outcome::Imported(imported));
         let region = context.scope.deployed.description.account().region;
-        let state = Adopted::resource(native, inputs, found.live.clone(), &region);
+        let live = config::marked_read(native, &found.live, &inputs, context.scope.deployed);
+        let state = Adopted::resource(native, inputs, live, &region);
         self.add_import(native.token(), name, Some((&found.read.identifier, state)), context);
         if secrets::is_in_identifier(native, &found.read.identifier, &found.live) {
             // The state must have the id, but the project's files need not.

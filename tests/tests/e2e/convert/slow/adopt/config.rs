@@ -39,7 +39,9 @@ fn import_stores_what_aws_returns_and_asks_for_the_rest() {
     inner["Family"] = "jobs".into();
     let child = json!({"Parameters": {"Inner": hidden}, "Resources": {"Jobs": {"Type": TASK, "Properties": inner}}});
     let vendors = "Zk3Jq8Lm2Xv9,acme";
-    let web = task(&[("LOGIN", json!(PASSWORD)), ("VENDORS", json!(vendors)), ("KEY", json!("before-rotation"))]);
+    let mut web = task(&[("LOGIN", json!(PASSWORD)), ("VENDORS", json!(vendors)), ("KEY", json!("before-rotation"))]);
+    // The template omits it, so only the state has it.
+    web["ContainerDefinitions"][0]["Command"] = json!(["serve", "--requirepass", "midwinter"]);
     let mut jobs = task(&[("TOKEN", json!("midsummer")), ("MAX_HEAP", json!("512m\n"))]);
     jobs["Family"] = "jobs".into();
     let user = account.create("AWS::IAM::User", &json!({"UserName": "ana", "LoginProfile": {"Password": PASSWORD}}));
@@ -76,7 +78,10 @@ fn import_stores_what_aws_returns_and_asks_for_the_rest() {
     account.assert_first_up_changes_nothing();
     let files = ["Main.yaml", "Pulumi.dev.yaml", "adoption.txt"].map(|file| account.read(file));
     let all = [files.concat(), output, account.sandbox.export().unwrap().to_string()].concat();
-    assert_eq!([PASSWORD, "midsummer", "before-rotation", "Zk3Jq8Lm2Xv9"].iter().find(|it| all.contains(**it)), None);
+    assert_eq!(
+        [PASSWORD, "midsummer", "midwinter", "before-rotation", "Zk3Jq8Lm2Xv9"].iter().find(|it| all.contains(**it)),
+        None
+    );
 }
 
 #[test]
