@@ -309,18 +309,18 @@ check-converter: pulumi generate $(GRPC_PYTHON) ## Convert, deploy and compile p
 		--only '$(value ONLY)' $(if $(STEPS),--steps "$(STEPS)") $(if $(RESUME),--resume)
 
 .PHONY: check-adoption
-check-adoption: pulumi generate $(GRPC_PYTHON) ## Adopt public templates and recorded resources as running stacks: FACTS=DIR [COUNT=50] [SEED=N] [ONLY=REGEX]
+check-adoption: pulumi generate $(GRPC_PYTHON) ## Adopt public templates and recorded resources as running stacks: FACTS=DIR [COUNT=50] [SEED=N] [FROM=N] [ONLY=REGEX]
 	@test -n "$(FACTS)" || { echo "check-adoption: set FACTS=DIR, see docs/dev/testing.md" >&2; exit 1; }
 	@$(BUILD) --bins
-	@scripts/converter/run.sh adoption.py $(TARGET)/debug "$(FACTS)" --count $(or $(COUNT),50) --seed $(or $(SEED),1) --only '$(value ONLY)'
+	@scripts/converter/run.sh adoption.py $(TARGET)/debug "$(FACTS)" $(if $(FROM),--from-rank $(FROM)) --count $(or $(COUNT),50) --seed $(or $(SEED),1) --only '$(value ONLY)'
 	@$(if $(value ONLY),,scripts/converter/run.sh adopt_recordings.py $(TARGET)/debug "$(FACTS)")
 
 .PHONY: check-discovery
-check-discovery: pulumi generate $(GRPC_PYTHON) ## Discover and import public templates and recorded resources: FACTS=DIR [COUNT=50] [SEED=N] [ONLY=REGEX] [COMPILE=1]
+check-discovery: pulumi generate $(GRPC_PYTHON) ## Discover and import public templates and recorded resources: FACTS=DIR [COUNT=50] [SEED=N] [FROM=N] [ONLY=REGEX] [COMPILE=1]
 	@test -n "$(FACTS)" || { echo "check-discovery: set FACTS=DIR, see docs/dev/testing.md" >&2; exit 1; }
 	@$(BUILD) --bins
 	@python3 -B scripts/converter/check_defaults.py "$(FACTS)/reference/live-models.jsonl.gz"
-	@scripts/converter/run.sh discovery.py $(TARGET)/debug "$(FACTS)" $(if $(COMPILE),--types) --count $(or $(COUNT),50) --seed $(or $(SEED),1) --only '$(value ONLY)'
+	@scripts/converter/run.sh discovery.py $(TARGET)/debug "$(FACTS)" $(if $(FROM),--from-rank $(FROM)) $(if $(COMPILE),--types) --count $(or $(COUNT),50) --seed $(or $(SEED),1) --only '$(value ONLY)'
 
 .PHONY: check-shared-lists
 check-shared-lists: pulumi generate $(GRPC_PYTHON) ## Edit the shared lists of public templates: FACTS=DIR [COUNT=N] [SEED=N] [ONLY=REGEX]

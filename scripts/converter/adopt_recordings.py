@@ -18,7 +18,7 @@ import sample_values
 from compare import Facts
 from physical_ids import physical_id
 from sandbox import CommandFailed, Emulator, Sandbox, emulator
-from takeover import Adoption, Violation, adopt
+from takeover import Adoption, Violation, adopt, print_config
 
 STACK_SIZE = 125
 # The recordings' ARNs have this account.
@@ -54,6 +54,7 @@ def main() -> int:
         for name, lines in entries.items():
             print(f"  {name.split()[0]}: {' '.join(line.split(': ')[0] for line in lines)}")
     print(f"Shown as updated: {dict(sum((adoption.updates for adoption in adoptions), Counter[str]()))}")
+    print_config(adoptions)
     imported = sum(len(adoption.imported) for adoption in adoptions)
     return int(not corpus.all_pass("Adopted without a write", imported, len(recordings)))
 

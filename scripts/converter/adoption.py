@@ -1,4 +1,4 @@
-"""Places templates of the corpus on the emulator as running stacks, changes some values there, and adopts each stack.
+"""Places templates of the corpus on the emulator as running stacks, changes values and plants secrets there, and adopts each stack.
 
 A stack passes if every resource is imported, no run writes, and the second preview is empty. The seed only selects the
 templates: the changed values depend on a template's path.
@@ -6,7 +6,6 @@ templates: the changed values depend on a template's path.
 
 import argparse
 import json
-import re
 import sys
 import zlib
 from collections import Counter
@@ -18,9 +17,10 @@ from compare import Facts
 from corpus import Case, Failure, cause_of
 from deploy import first_error
 from expected_failures import ExpectedFailures
-from placement import has_tags, is_nested, place, sample
+from placement import has_tags, is_nested, place, select
+from planting import Planted, plant_as_drift
 from sandbox import CommandFailed, Sandbox, emulator
-from takeover import Adoption, Violation, adopt
+from takeover import Adoption, Violation, adopt, print_config
 
 # Like AWS, the emulator then fills in defaults, reorders lists and adds `aws:` tags.
 EMULATOR_FLAGS = ("--profile", "realistic", "--time-scale", "0", "--throttle", "off", "--system-tags", "on")
@@ -38,6 +38,7 @@ class Result:
     resources: int = 0
     indirect: int = 0
     drifted: int = 0
+    planted: Planted = field(default_factory=Planted)
     adoption: Adoption = field(default_factory=Adoption)
 
 
@@ -47,6 +48,7 @@ def main() -> int:
     parser.add_argument("facts", type=Path)
     parser.add_argument("--count", type=int, default=50)
     parser.add_argument("--seed", type=int, default=1)
+    parser.add_argument("--from-rank", type=int, help="draw from the templates with this rank or a higher one, instead of the pool")
     parser.add_argument("--only", default="", help="a regular expression for template paths")
     arguments = parser.parse_args()
     facts, binaries = Facts(arguments.facts), arguments.binaries.resolve()
@@ -54,8 +56,7 @@ def main() -> int:
     work.mkdir(exist_ok=True)
     cases = corpus.load(arguments.facts, work)
     expected = ExpectedFailures(cases)
-    ordered = corpus.in_sample_order([case for case in cases if re.search(arguments.only, case.name)], arguments.seed, POOL)
-    selected = sample(ordered, arguments.count, expected)
+    selected = select(cases, arguments, POOL, expected)
     if not selected:
         parser.error("no template is selected")
     results = corpus.in_parallel("adopting", lambda case: check(case, binaries, facts), selected)
@@ -72,6 +73,7 @@ def check(case: Case, binaries: Path, facts: Facts) -> Result:
         existing = {stored["identifier"] for stored in aws.admin("GET", "resources")}
         expected = {resource for resource in placed.resources if resource[1] in existing}
         result = Result(case, resources=len(placed.resources), indirect=placed.indirect, drifted=len(changes))
+        plant_as_drift(aws, result.planted)
         sandbox = Sandbox(case.directory / "adoption", binaries, aws)
         (sandbox.work / "drift.json").write_text(json.dumps(changes, indent=1))
         try:
@@ -100,6 +102,8 @@ def report(results: list[Result], expected: ExpectedFailures) -> bool:
     print(f"Resources: {resources}, of which {indirect} have a physical ID that is not their identifier")
     differences = sum(len(lines) for it in placed for lines in it.adoption.sections.get("Differences", {}).values())
     print(f"Changed in AWS: {sum(result.drifted for result in placed)} values; reported: {differences} differences")
+    print(f"Planted secrets: {sum(result.planted.secrets for result in placed)}")
+    print_config([result.adoption for result in placed])
     print(f"Omitted: {[name for result in placed for name in result.adoption.sections.get('Omitted', {})]}")
     print(f"Shown as updated: {dict(sum((result.adoption.updates for result in placed), Counter[str]()))}")
     failures = [result.failure for result in placed if result.failure]

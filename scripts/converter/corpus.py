@@ -69,6 +69,11 @@ def in_sample_order(cases: Sequence[Case], seed: int, pool: int = sys.maxsize) -
     return _shuffled((case for case in cases if case.rank < pool), seed) + others
 
 
+def from_rank(cases: Sequence[Case], seed: int, rank: int) -> list[Case]:
+    """Returns the templates from `rank` on in seeded order, for a sample that expected-failures.tsv was not written for."""
+    return _shuffled((case for case in cases if case.rank >= rank), seed)
+
+
 def _shuffled(cases: Iterable[Case], seed: int) -> list[Case]:
     return sorted(cases, key=lambda case: hashlib.sha256(f"{seed} {case.name}".encode()).digest())
 

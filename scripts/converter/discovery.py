@@ -5,7 +5,6 @@ The recordings of AWS are then imported in the same way. Each account gets plant
 
 import argparse
 import json
-import re
 import shutil
 import subprocess
 import sys
@@ -22,7 +21,7 @@ from compare import Facts
 from corpus import Case, Failure, cause_of
 from deploy import first_error
 from expected_failures import ExpectedFailures
-from placement import Placed, place, sample
+from placement import Placed, place, select
 from planting import Planted, plant, plant_in_account
 from recovery import Key, Recovered, discover, recover
 from sandbox import CommandFailed, Emulator, Sandbox, emulator
@@ -55,6 +54,7 @@ def main() -> int:
     parser.add_argument("facts", type=Path)
     parser.add_argument("--count", type=int, default=50)
     parser.add_argument("--seed", type=int, default=1)
+    parser.add_argument("--from-rank", type=int, help="draw from the templates with this rank or a higher one, instead of the pool")
     parser.add_argument("--only", default="", help="a regular expression for template paths, without the recordings")
     parser.add_argument("--types", action="store_true", help="also type-check every program as Python and TypeScript")
     arguments = parser.parse_args()
@@ -63,8 +63,7 @@ def main() -> int:
     work.mkdir(exist_ok=True)
     cases = corpus.load(arguments.facts, work)
     expected = ExpectedFailures(cases)
-    ordered = corpus.in_sample_order([case for case in cases if re.search(arguments.only, case.name)], arguments.seed, POOL)
-    selected = sample(ordered, arguments.count, expected)
+    selected = select(cases, arguments, POOL, expected)
     if arguments.only and not selected:
         parser.error("no template is selected")
     results = corpus.in_parallel("discovering", lambda case: check(case, binaries, facts), selected)
@@ -164,6 +163,7 @@ def report_edits_and_secrets(results: list[Result]) -> None:
     print(f"Planted secrets, none of them in clear: {sum(planted.secrets for planted, _ in done)}")
     others = sum(planted.others for planted, _ in done)
     print(f"Other values that became config: {sum(it.withheld for _, it in done)}; the planted collections had {others}")
+    print(f"Config that AWS does not return, set by hand: {sum(it.asked for _, it in done)}")
 
 
 def check_types(cases: list[Case], binaries: Path, work: Path) -> bool:

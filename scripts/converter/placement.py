@@ -2,6 +2,8 @@
 
 import hashlib
 import json
+import re
+from argparse import Namespace
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
@@ -10,7 +12,7 @@ from typing import Any
 
 import bind
 from compare import Facts
-from corpus import Case, Failure, cause_of
+from corpus import Case, Failure, cause_of, from_rank, in_sample_order
 from deploy import first_error, has_custom_resources
 from evaluator import STACK_NAME, UNKNOWN, Template
 from expected_failures import ExpectedFailures
@@ -39,6 +41,15 @@ class Placed:
     """Each resource with each one that its properties refer to."""
     names: dict[tuple[str, str], str]
     """The logical name of each resource."""
+
+
+def select(cases: Sequence[Case], arguments: Namespace, pool: int, expected: ExpectedFailures) -> list[Case]:
+    """Applies the arguments `only`, `seed`, `from_rank` and `count`."""
+    cases = [case for case in cases if re.search(arguments.only, case.name)]
+    if arguments.from_rank is None:
+        return sample(in_sample_order(cases, arguments.seed, pool), arguments.count, expected)
+    deployable = [case for case in cases if not expected.has("deploy", case)]
+    return sample(from_rank(deployable, arguments.seed, arguments.from_rank), arguments.count, expected)
 
 
 def sample(cases: Sequence[Case], count: int, expected: ExpectedFailures) -> list[Case]:

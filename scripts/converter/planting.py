@@ -1,5 +1,6 @@
 """Plants secrets under ordinary names in the places that hold free values, independently of the converter's rules."""
 
+import copy
 import json
 import re
 from dataclasses import dataclass
@@ -13,6 +14,7 @@ WORD = "quokkaberry"
 COLLECTION = re.compile(r"(Variables|Environment|Headers|DockerLabels|Arguments|Parameters|ConnectionProperties|OptionSettings)$")
 """The maps of strings, and the lists of names with values."""
 SCALARS = {"AWS::SSM::Parameter": "Value", "AWS::ApiGateway::ApiKey": "Value", "AWS::EC2::Instance": "UserData"}
+DESTINATIONS = {"AWS::SNS::Subscription": "Endpoint", "AWS::Events::ApiDestination": "InvocationEndpoint"}
 
 
 @dataclass
@@ -27,9 +29,15 @@ def has_secret(text: str) -> bool:
 
 
 def plant(type_name: str, model: dict[str, Any], counts: Planted) -> None:
-    """Replaces the free scalar and the description of a type, and adds an entry to each collection."""
+    """Replaces the free scalar, the delivery URL and the description of a type, and adds to its code and to each collection."""
     if model.get(SCALARS.get(type_name, "")):
         model[SCALARS[type_name]] = MARKER * 2
+        counts.secrets += 1
+    if str(model.get(DESTINATIONS.get(type_name, ""))).startswith("http"):
+        model[DESTINATIONS[type_name]] = f"https://alerts.example.com/in/{MARKER}"
+        counts.secrets += 1
+    if model.get("FunctionCode"):
+        model["FunctionCode"] += f'\nvar expected = "Bearer {MARKER}";\n'
         counts.secrets += 1
     if " " in str(model.get("Description", "")):
         model["Description"] = f"Uses {MARKER}"
@@ -45,6 +53,16 @@ def plant_in_account(aws: Emulator, counts: Planted) -> None:
         _extend(model, counts)
         entry["resource"]["model"] = json.dumps(model)
     aws.admin("PUT", "snapshot", snapshot)
+
+
+def plant_as_drift(aws: Emulator, counts: Planted) -> None:
+    """Like `plant_in_account`, but keeps the account's stacks, which a snapshot lacks."""
+    for stored in aws.admin("GET", "resources"):
+        model = copy.deepcopy(stored["model"])
+        _extend(model, counts)
+        patch = [{"op": "add", "path": f"/{key}", "value": it} for key, it in model.items() if it != stored["model"][key]]
+        if patch:
+            aws.admin("POST", "drift", {"type": stored["type"], "identifier": stored["identifier"], "patch": patch})
 
 
 def _extend(value: Any, counts: Planted) -> None:

@@ -12,11 +12,11 @@ from placement import cloud_resources, references
 from planting import has_secret
 from sandbox import CommandFailed, Emulator, Sandbox
 from takeover import (
-    CONFIG_HINT,
     STEP,
     Violation,
-    find_input,
-    stored_inputs,
+    import_and_store,
+    requests_for_config,
+    require_no_planted_secret,
     up_without_writes,
 )
 
@@ -34,6 +34,8 @@ class Recovered:
     references: set[tuple[Key, Key]]
     withheld: int
     """The number of values that AWS returns, that are not planted, and that became config."""
+    asked: int
+    """The number of config keys that were set by hand, because AWS does not return their values."""
     edited: int
     undone: list[str]
     """The types of the edits that the emulator's validation rejected."""
@@ -61,49 +63,41 @@ def recover(sandbox: Sandbox, aws: Emulator, models: Mapping[Key, Any], *filters
     (sandbox.work / "convert.log").write_text(warnings)
     _run(sandbox, "convert", "--name", "project", "--out", str(sandbox.work / "pcl"), *source[1:]).check_returncode()
     sandbox.init({})
-    flags = ("--yes", "--skip-preview", "--generate-code=false")
-    output = warnings + sandbox.pulumi("import", "--from", "cloudformation", *flags, *source, with_stderr=True)
-    withheld = _configure(sandbox, warnings, models)
+    output, stored = import_and_store(sandbox, warnings, *source[1:])
+    output += warnings
+    public = output + "".join(path.read_text() for path in sandbox.project.glob("*.yaml"))
+    for key, value in stored.items():
+        # A short value is there by chance, and a free value may repeat a typed one, such as a name.
+        if CREDENTIAL.search(key) and len(value) > 12 and value in public:
+            raise Violation("a secret is in the project or the warnings", key)
+    withheld = sum(not has_secret(value) for value in stored.values())
+    asked = _configure(sandbox, warnings, models)
     output += sandbox.pulumi("preview", "--expect-no-changes", "--diff", with_stderr=True)
     if updated := up_without_writes(sandbox, aws, "--refresh"):
         raise Violation(f"update: {next(iter(updated))}", str(updated))
     entries = cloud_resources(sandbox).values()
     state = [it for it in entries if it.get("inputs", {}).get("resourceType") != "Custom::ImportGuard"]
     edited, undone = edit_each(sandbox, aws)
-    files = [path for path in sandbox.work.rglob("*") if path.is_file()]
-    leaks = [str(path) for path in files if has_secret(path.read_text(errors="replace"))] + ["the output"] * has_secret(output)
-    if leaks:
-        raise Violation("a planted secret is in clear", leaks[0])
+    require_no_planted_secret(sandbox, output)
     inputs = {(it["type"], it["id"]): it.get("inputs", {}) for it in state}
-    return Recovered(inputs, references(state), withheld, edited, undone)
+    return Recovered(inputs, references(state), withheld, asked, edited, undone)
 
 
 def _configure(sandbox: Sandbox, warnings: str, models: Mapping[Key, Any]) -> int:
-    """Follows each warning that asks for config. Returns the number of values that AWS returns and that are not planted."""
+    """Sets the values that AWS does not return, and returns their number."""
     manifest = json.loads((sandbox.project / "discovery.json").read_text())
     keys = {entry["name"]: (entry["type"], entry["id"]) for entry in manifest["resources"]}
-    program = "".join(path.read_text() for path in sandbox.project.glob("*.yaml"))
     settings = []
-    withheld = 0
-    inputs = stored_inputs(sandbox) if "AWS has" in warnings else {}
-    for warning in re.split(r"(?i)\bwarning: ", " ".join(warnings.split())):
-        hint, place = CONFIG_HINT.search(warning), PLACE.search(warning)
-        if not hint:
-            continue
-        value = None
-        if place:
-            value = find_input(inputs[place[2]], place[1]) if "AWS has" in warning else _find(models[keys[place[2]]], place[1])
+    requests = requests_for_config(warnings)
+    for warning, hint in requests:
+        place = PLACE.search(warning)
+        value = _find(models[keys[place[2]]], place[1]) if place else None
         if value is None:
             raise Violation("asks for config that the user cannot know", warning)
-        # A short value is there by chance, and a free value may repeat a typed one, such as a name.
-        is_named = CREDENTIAL.search(hint[2])
-        if "AWS has" in warning and is_named and len(value) > 12 and value in program + warnings:
-            raise Violation("a secret is in the project or the warnings", hint[2])
-        withheld += "AWS has" in warning and not has_secret(value)
         settings += ["--secret" if hint[1] else "--plaintext", f"{hint[2]}={value}"]
     if settings:
         sandbox.pulumi("config", "set-all", *settings)
-    return withheld
+    return len(requests)
 
 
 def _find(value: Any, path: str) -> str | None:

@@ -3,15 +3,19 @@
 import json
 import re
 from collections import Counter
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
+from planting import has_secret
 from sample_values import for_secret
 from sandbox import Emulator, Sandbox
 
 WRITES = ("CreateResource", "UpdateResource", "DeleteResource")
 CONFIG_HINT = re.compile(r"pulumi config set (--secret )?(\w+)")
+STORED = "import with `--config-stack`"
+"""Part of the next step of a warning about config that needs no command."""
+RETURNED = re.compile(r"needs the value that AWS has as|may be a secret")
 PLACE = re.compile(r"AWS has as the input `([^`]+)` of `([^`]+)`")
 SECRET = re.compile(r"(?:the key (\S+) of )?the Secrets Manager secret")
 STEP = re.compile(r'\[(\d+)\]|\["((?:[^"\\]|\\.)*)"\]|\.?([^.\[]+)')
@@ -30,6 +34,9 @@ class Adoption:
     """The types that the first `up` showed as updated, although it sent nothing."""
     sections: dict[str, dict[str, list[str]]] = field(default_factory=dict)
     """The lines of the report, by the first word of their section and by resource."""
+    stored: int = 0
+    asked: int = 0
+    """The number of config keys that were set by hand, because AWS does not return their values."""
 
 
 def adopt(sandbox: Sandbox, aws: Emulator, stack: str, known: Mapping[str, str]) -> Adoption:
@@ -40,31 +47,67 @@ def adopt(sandbox: Sandbox, aws: Emulator, stack: str, known: Mapping[str, str])
     warnings = sandbox.pulumi("convert", "--from", "cloudformation", *target, *source, with_stderr=True)
     (sandbox.work / "convert.log").write_text(warnings)
     sandbox.init({})
-    sandbox.pulumi("import", "--from", "cloudformation", "--yes", "--skip-preview", "--generate-code=false", *source)
-    secrets = _configure(sandbox, warnings, known)
-    texts = [warnings, *(path.read_text() for path in sandbox.project.rglob("*") if path.suffix in (".yaml", ".txt", ".sh"))]
+    output, stored = import_and_store(sandbox, warnings, *source[1:])
+    asked, secrets = _configure(sandbox, warnings, known)
+    texts = [warnings, output, *(path.read_text() for path in sandbox.project.rglob("*") if path.suffix in (".yaml", ".txt", ".sh"))]
     release = "".join(path.read_text() for path in sandbox.project.glob("release/**/*.json"))
-    for key, value in secrets.items():
+    for key, value in (stored | secrets).items():
         # A short value, or one that the template has too, is there by chance.
         if len(value) > 8 and value not in release and any(value in text for text in texts):
             raise Violation("a secret is in the project or the warnings", key)
-    result = Adoption(sections=_read_report((sandbox.project / "adoption.txt").read_text()))
+    result = Adoption(sections=_read_report((sandbox.project / "adoption.txt").read_text()), stored=len(stored), asked=asked)
     result.imported = {(it["type"], it["id"]) for it in sandbox.resources() if it["type"].startswith("aws-native:")}
     result.updates = up_without_writes(sandbox, aws)
-    sandbox.pulumi("preview", "--expect-no-changes", "--diff")
+    output += sandbox.pulumi("preview", "--expect-no-changes", "--diff", with_stderr=True)
     up_without_writes(sandbox, aws, "--refresh")
+    require_no_planted_secret(sandbox, warnings + output)
     return result
 
 
-def _configure(sandbox: Sandbox, warnings: str, known: Mapping[str, str]) -> dict[str, str]:
-    """Follows each warning that asks for config, and returns the secrets."""
+def import_and_store(sandbox: Sandbox, warnings: str, *source: str) -> tuple[str, dict[str, str]]:
+    """Returns the output of the import, and the config that it has stored: exactly the keys that `warnings` promise."""
+    flags = ("--stack", "dev", "--from", "cloudformation", "--yes", "--skip-preview", "--generate-code=false")
+    output = sandbox.pulumi("import", *flags, "--", "--config-stack", "dev", *source, with_stderr=True)
+    promised = {hint[2] for warning in split_warnings(warnings) if STORED in warning and (hint := CONFIG_HINT.search(warning))}
+    config = json.loads(sandbox.pulumi("config", "--json", "--show-secrets")) if promised else {}
+    stored = {key.partition(":")[2]: entry["value"] for key, entry in config.items() if entry["secret"]}
+    if wrong := sorted(promised ^ stored.keys()):
+        raise Violation("the import does not store the config that the conversion promised", f"{wrong} {output}")
+    return output, stored
+
+
+def split_warnings(output: str) -> list[str]:
+    return re.split(r"(?i)\bwarning: ", " ".join(output.split()))
+
+
+def requests_for_config(output: str) -> list[tuple[str, re.Match[str]]]:
+    """Returns each warning that asks for config which the import does not store, with its command."""
+    requests = [(it, hint) for it in split_warnings(output) if STORED not in it and (hint := CONFIG_HINT.search(it))]
+    for warning, _ in requests:
+        if RETURNED.search(warning):
+            raise Violation("asks for a value that AWS returns", warning)
+    return requests
+
+
+def require_no_planted_secret(sandbox: Sandbox, output: str) -> None:
+    files = [path for path in sandbox.work.rglob("*") if path.is_file()]
+    leaks = [str(path) for path in files if has_secret(path.read_text(errors="replace"))] + ["the output"] * has_secret(output)
+    if leaks:
+        raise Violation("a planted secret is in clear", leaks[0])
+
+
+def print_config(adoptions: Sequence[Adoption]) -> None:
+    print(f"Config stored by the import: {sum(it.stored for it in adoptions)}; not returned, and set by hand: {sum(it.asked for it in adoptions)}")
+
+
+def _configure(sandbox: Sandbox, warnings: str, known: Mapping[str, str]) -> tuple[int, dict[str, str]]:
+    """Follows each warning that asks for config, and returns their number and the secrets."""
     secrets: dict[str, str] = {}
     inputs: dict[str, Any] = {}
     settings = []
-    for warning in re.split(r"(?i)\bwarning: ", " ".join(warnings.split())):
-        hint, place = CONFIG_HINT.search(warning), PLACE.search(warning)
-        if not hint:
-            continue
+    requests = requests_for_config(warnings)
+    for warning, hint in requests:
+        place = PLACE.search(warning)
         if place and not inputs:
             inputs = stored_inputs(sandbox)
         value = (find_input(inputs[place[2]], place[1]) if place else None) or known.get(hint[2].lower())
@@ -76,7 +119,7 @@ def _configure(sandbox: Sandbox, warnings: str, known: Mapping[str, str]) -> dic
         secrets |= {hint[2]: value} if hint[1] else {}
     if settings:
         sandbox.pulumi("config", "set-all", *settings)
-    return secrets
+    return len(requests), secrets
 
 
 def stored_inputs(sandbox: Sandbox) -> dict[str, Any]:
