@@ -1,7 +1,7 @@
 //! The status lines that show why the provider retries, and for how long.
 //!
-//! The engine shows one status per resource, and only its first line, cut at the width of a terminal. So the limit is
-//! short and AWS's message follows it at once.
+//! The engine shows one status per resource, and only its first line, cut at the width of a terminal. So each line
+//! starts with AWS's message.
 
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
@@ -60,7 +60,7 @@ pub(crate) async fn reporting<T, E, F: Future<Output = ()>>(
 pub(crate) fn report_call(call: &str, code: &str, message: &str, attempts: Option<u32>) {
     let _ = RPC.try_with(|rpc| {
         let cause = cause(code, (rpc.redact)(message.to_owned()));
-        let line = format!("Retrying {call}{}: {cause}", limit(Remaining { time: None, attempts }));
+        let line = format!("{cause}; retrying {call}{}", limit(Remaining { time: None, attempts }));
         let earlier = rpc.cause.lock().unwrap_or_else(PoisonError::into_inner);
         let _ = rpc.lines.send(with_cause(line, earlier.as_deref()));
     });
@@ -80,13 +80,13 @@ pub(super) fn note_cause(code: &str, message: &str, secrets: Option<&Secrets>) -
 
 /// Returns the line that announces a retry of an operation.
 pub(super) fn retrying(remaining: Remaining, cause: &str) -> String {
-    format!("Retrying{}: {cause}", limit(remaining))
+    format!("{cause}; retrying{}", limit(remaining))
 }
 
 /// Repeats the cause of the latest retry in a status that replaces its line.
 pub(super) fn with_cause(line: String, cause: Option<&str>) -> String {
     match cause {
-        Some(cause) => format!("{line}; retried after: {cause}"),
+        Some(cause) => format!("{cause}; retrying: {line}"),
         None => line,
     }
 }

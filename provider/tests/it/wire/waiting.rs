@@ -143,7 +143,7 @@ async fn throttled_operations_are_submitted_again_with_new_tokens() {
     assert_eq!(create(&harness, HOUR).await, "created q-1 {}");
     assert_eq!(harness.calls(), "create status create status create status create get");
     assert_eq!(harness.distinct_tokens(), 4);
-    assert_eq!(harness.notices()[0], "Retrying for up to 24 more attempts: Rate exceeded (Throttling)");
+    assert_eq!(harness.notices()[0], "Rate exceeded (Throttling); retrying for up to 24 more attempts");
     assert_eq!(harness.notices().len(), 3);
 }
 

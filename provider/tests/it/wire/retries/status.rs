@@ -22,13 +22,13 @@ use crate::wire::service::{URN, configure, structure};
 #[tokio::test(start_paused = true)]
 async fn first_retry_shows_the_message_and_the_limit_at_once() {
     for (failure, max_attempts, expected) in [
-        ("InvalidRequest+5#r cannot be assumed", 25, "Retrying for up to 89 s: r cannot be assumed (InvalidRequest)"),
-        ("ServiceInternalError+5#oops", 25, "Retrying for up to 89 s: oops (ServiceInternalError)"),
-        ("ServiceInternalError+5", 2, "Retrying for up to 1 more attempt: ServiceInternalError"),
+        ("InvalidRequest+5#r cannot be assumed", 25, "r cannot be assumed (InvalidRequest); retrying for up to 89 s"),
+        ("ServiceInternalError+5#oops", 25, "oops (ServiceInternalError); retrying for up to 89 s"),
+        ("ServiceInternalError+5", 2, "ServiceInternalError; retrying for up to 1 more attempt"),
         (
             "InvalidRequest+5#retry later",
             3,
-            "Retrying for up to 299 s or 2 more attempts: retry later (InvalidRequest)",
+            "retry later (InvalidRequest); retrying for up to 299 s or 2 more attempts",
         ),
     ] {
         // The read that must precede the retry does not respond.
@@ -51,9 +51,9 @@ async fn later_statuses_repeat_the_cause_without_secrets() {
         let harness = Harness::new(script, 25);
         harness.client.delete(&Operation { secrets, ..operation(HOUR) }, "q-1").await.unwrap();
         let lines = [
-            format!("Retrying for up to 29 s: {cause}"),
-            format!("delete has been IN_PROGRESS for 23 s; retried after: {cause}"),
-            format!("emptying; retried after: {cause}"),
+            format!("{cause}; retrying for up to 29 s"),
+            format!("{cause}; retrying: delete has been IN_PROGRESS for 23 s"),
+            format!("{cause}; retrying: emptying"),
         ];
         assert_eq!(harness.notices(), lines[..count]);
     }
@@ -109,13 +109,13 @@ async fn engine_gets_the_cause_of_a_retried_call_or_operation() {
     let event = json!({"ProgressEvent": {
         "OperationStatus": "FAILED", "RequestToken": "t", "ErrorCode": "ServiceInternalError", "StatusMessage": MESSAGE,
     }});
-    let call = "Retrying CreateResource for up to 24 more attempts";
-    for (reply, start, code) in [
+    let call = "retrying CreateResource for up to 24 more attempts";
+    for (reply, limit, code) in [
         (error(500, "ServiceInternalErrorException"), call, "ServiceInternalErrorException"),
         (error(400, "com.amazon#ThrottlingException"), call, "ThrottlingException"),
-        (Reply::json(200, event.to_string()), "Retrying for up to 24 more attempts", "ServiceInternalError"),
+        (Reply::json(200, event.to_string()), "retrying for up to 24 more attempts", "ServiceInternalError"),
     ] {
-        assert_eq!(first_status(reply).await, format!("{start}: bad [secret]=[secret] ({code})"));
+        assert_eq!(first_status(reply).await, format!("bad [secret]=[secret] ({code}); {limit}"));
     }
 }
 
