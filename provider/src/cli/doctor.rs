@@ -83,7 +83,7 @@ async fn check_aws(settings: &value::Map, report: &mut Report<impl Write>) -> Re
     let no_variables = BTreeMap::new();
     let configuration = Configuration { max_attempts: Some(1), ..config::read(settings, &no_variables, &variable)? };
     let connection = Connection::read(settings, &no_variables)?;
-    let mut warnings = Vec::new();
+    let mut warnings = config::warnings(settings);
     let session = match identity::connect_with(&configuration, &connection, &variable, &mut warnings) {
         Err(identity::IdentityError::Config(config::ConfigError::MissingRegion)) => {
             let cause = Resolver::load(&connection, &variable).missing_region_cause();

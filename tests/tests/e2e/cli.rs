@@ -204,7 +204,10 @@ fn doctor_applies_stack_settings_and_prints_no_secret() {
     project.sandbox.configure("aws-native:region", "us-west-2", false).unwrap();
     project.sandbox.configure("aws-native:accessKey", "hidden-access-key", true).unwrap();
     project.sandbox.configure("aws-native:secretKey", "hidden-secret-key", true).unwrap();
+    let mistyped = serde_json::json!({"secretsmanger": project.cloud.url()});
+    project.sandbox.configure("aws-native:endpoints", &mistyped.to_string(), false).unwrap();
     let report = project.run(&["doctor", "--stack", "dev"], 0);
+    assert_contains(&report, &["warning", "secretsmanger", "secretsmanager"]);
     assert_contains(&report, &["us-west-2", "access keys from the provider configuration", "123456789012"]);
     assert!(!report.contains("hidden"), "{report}");
 
