@@ -212,9 +212,9 @@ impl Origin {
             Self::Settings => self.edit(&format!("if the role is new, wait some seconds and retry; otherwise {check}")),
             Self::Machine => check.to_owned(),
             Self::MfaProfile(name) => format!(
-                "the AWS profile `{name}` has an mfa_serial, but the provider cannot prompt for a code; enter it in \
-                 `aws configure export-credentials --profile {name}`, then use another profile with that command as \
-                 its credential_process"
+                "the AWS profile `{name}` has an mfa_serial, but the provider cannot prompt for a code; run \
+                 `aws configure export-credentials --profile {name}` (AWS CLI 2) and enter the code, then use another \
+                 profile with that command as its credential_process"
             ),
         }
     }

@@ -151,7 +151,13 @@ impl Sso {
             Err(error) if error.as_service_error().is_some_and(|error| error.is_unauthorized_exception()) => {
                 return Ok(None);
             }
-            Err(error) => return Err(failed(&describe_transport_error(&error), is_transient_call(&error))),
+            Err(error) => {
+                let reason = match error.code() {
+                    Some(code) => format!("AWS returned {code}: {}", error.message().unwrap_or("no reason given")),
+                    None => describe_transport_error(&error),
+                };
+                return Err(failed(&reason, is_transient_call(&error)));
+            }
         };
         let credentials = response.role_credentials.and_then(|role| {
             let expiry = SystemTime::try_from(DateTime::from_millis(role.expiration)).ok();
