@@ -3,7 +3,10 @@
 SHELL := bash
 MAKEFLAGS += --no-print-directory
 CARGO ?= cargo
-TARGET := $(or $(CARGO_TARGET_DIR),target)
+# On the command line, TARGET selects the systems of `make check-platforms`. In this file it is Cargo's output directory.
+PLATFORMS := $(or $(if $(filter command,$(origin TARGET)),$(TARGET)),windows arm64 macos)
+override TARGET := $(or $(CARGO_TARGET_DIR),target)
+unexport TARGET
 # Cargo shows progress on a terminal and only errors in a pipe.
 QUIET := $(shell test -t 2 || echo --quiet)
 # Selecting the whole workspace gives every target the same dependency features, so that nothing compiles twice.
@@ -41,6 +44,8 @@ API_TOOL := --locked --manifest-path tools/public-api/Cargo.toml --target-dir $(
 PLUGIN := pulumi-resource-aws-native
 TOOLS := cloudcontrol-emulator pulumi-converter-cloudformation pulumi-gen-aws-native ubx-pulumi
 BINARIES := $(PLUGIN) pulumi-language-yaml $(TOOLS)
+# Never overwrites a binary in place: Linux rejects that while it runs, and macOS may kill it for its cached signature.
+copy_to_bin = mkdir -p bin && rm -f $(addprefix bin/,$(1)) && cp $(addprefix $(TARGET)/release/,$(1)) bin/
 # Cargo ignores a `--config` before the subcommand if another follows it.
 STATIC_BUILD = $(CARGO) build --config scripts/static.toml --workspace
 SHIPPED_BUILD = $(STATIC_BUILD) --profile dist
@@ -102,16 +107,14 @@ demo-lumi: pulumi generate ## Run a resource's lifecycle through the lumirpc ser
 .PHONY: build
 build: release-generate ## Build release binaries into bin/
 	$(CARGO) build --release --workspace $(addprefix --bin ,$(BINARIES))
-	@mkdir -p bin
-	@cp $(addprefix $(TARGET)/release/,$(BINARIES)) bin/
+	@$(call copy_to_bin,$(BINARIES))
 	@ln -sf pulumi-resource-aws-native bin/lumi-resource-aws-native
 	@ln -sf pulumi-converter-cloudformation bin/cf2pulumi
 
 .PHONY: install
 install: release-generate pulumi ## Build the plugin and install it into the Pulumi home
 	$(CARGO) build --release --workspace --bin $(PLUGIN)
-	@mkdir -p bin
-	@cp $(TARGET)/release/$(PLUGIN) bin/
+	@$(call copy_to_bin,$(PLUGIN))
 	@scripts/install.sh
 
 .PHONY: sdk
@@ -155,6 +158,7 @@ test: pulumi generate $(GRPC_PYTHON) ## Run those and the main end-to-end tests 
 ifndef ONLY
 	$(TEST) $(TYPED)
 	$(TARGET)/replay/bin/python -B -m unittest discover --quiet -s scripts/compat
+	python3 -B -m unittest discover --quiet -s scripts -p test_release.py
 endif
 	@test -n "$(FACTS)" || echo "skipped: the tests against recordings of the Go provider need FACTS=DIR, see docs/dev/testing.md"
 
@@ -265,6 +269,11 @@ check-static: pulumi generate ## Deploy a program with a static development buil
 	@ln -f $(addprefix $(TARGET)/debug/,$(TOOLS)) $(STATIC_TARGET)/debug/
 	@python3 scripts/dist.py --level=0 --allow-dynamic $(STATIC_TARGET)/debug $(STATIC_TARGET)/archives >/dev/null
 	@scripts/check-install.sh static $(STATIC_TARGET)/archives
+
+.PHONY: check-platforms
+check-platforms: pulumi generate ## Deploy under Wine and QEMU, and run clippy for macOS; installs the tools [TARGET=windows,arm64,macos]
+	@$(BUILD) $(addprefix --bin ,$(PLUGIN) pulumi-language-yaml cloudcontrol-emulator)
+	@CARGO="$(CARGO)" scripts/check-platforms.sh "$(PLATFORMS)" $(BINARIES)
 
 .PHONY: parity
 parity: ## Compare the schema with the Go provider's: FACTS=DIR [SNAPSHOT=DIR]

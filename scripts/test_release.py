@@ -1,0 +1,109 @@
+"""Tests the scripts and make targets that install, check and publish the programs, without compiling any."""
+
+import hashlib
+import os
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+SCRIPTS = Path(__file__).resolve().parent
+PLUGIN = "pulumi-resource-aws-native"
+PROGRAMS = [PLUGIN, "pulumi-language-yaml", "cloudcontrol-emulator", "pulumi-converter-cloudformation", "pulumi-gen-aws-native", "ubx-pulumi"]
+
+
+class InFolder(unittest.TestCase):
+    def setUp(self) -> None:
+        self.work = Path(self.enterContext(tempfile.TemporaryDirectory()))
+
+    def write(self, name: str, contents: str) -> Path:
+        path = self.work / name
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_text(contents)
+        path.chmod(0o755)
+        return path
+
+    def execute(self, *command: str | Path, status: int = 0, **variables: str) -> str:
+        environment = {"PATH": f"{self.work}/path:{os.environ['PATH']}"} | variables
+        result = subprocess.run(command, cwd=self.work, env=environment, capture_output=True, text=True, check=False)
+        self.assertEqual(result.returncode, status, result.stderr)
+        return result.stdout + result.stderr
+
+
+class Make(InFolder):
+    def make(self, *arguments: str, **variables: str) -> str:
+        prerequisites = [f"--assume-old={target}" for target in ("generate", "release-generate", "pulumi")]
+        return self.execute("make", "-s", "-f", SCRIPTS.parent / "Makefile", "CARGO=true", *prerequisites, *arguments, status=0, **variables)
+
+    def test_binaries_are_never_overwritten_in_place(self) -> None:
+        self.write("scripts/install.sh", "#!/bin/sh\n")
+        for program in PROGRAMS:
+            self.write(f"target/release/{program}", "new")
+        for target, program in [("install", PLUGIN), ("build", PLUGIN), ("build", "cloudcontrol-emulator")]:
+            with self.subTest(target=target, program=program), self.write(f"bin/{program}", "old").open() as running:
+                self.make(target)
+                self.assertEqual((self.work / "bin" / program).read_text(), "new")
+                self.assertEqual(running.read(), "old")
+
+    def test_only_the_command_line_selects_platforms(self) -> None:
+        self.write("scripts/check-platforms.sh", '#!/bin/sh\necho "$1"\n')
+        self.assertEqual(self.make("check-platforms", "TARGET=windows,macos"), "windows,macos\n")
+        self.assertEqual(self.make("check-platforms", TARGET="other"), "windows arm64 macos\n")
+
+
+@unittest.skipUnless(os.uname().sysname == "Linux" and os.uname().machine == "x86_64", "the scripts need Linux on amd64")
+class Platforms(InFolder):
+    def test_wine_does_not_start_outside_its_namespace(self) -> None:
+        for tool in ("wine", "wineserver", "ip"):
+            self.write(f"path/{tool}", "#!/bin/sh\ntouch started\n")
+        for mode in ("run", "isolated"):
+            for outer in ("", os.readlink("/proc/self/ns/net")):
+                output = self.execute(SCRIPTS / "wine.sh", mode, "true", status=1, OUTER_NETWORK=outer)
+                self.assertIn("nothing but loopback", output)
+        self.assertFalse((self.work / "started").exists())
+
+    def test_unknown_target_is_rejected_before_any_check(self) -> None:
+        for targets, unknown in [("macos,windoze", "windoze"), (" ", "")]:
+            output = self.execute(SCRIPTS / "check-platforms.sh", targets, status=1)
+            self.assertRegex(output, rf"\Acheck-platforms: unknown TARGET '{unknown}'; expected .*\n\Z")
+
+    def test_missing_standard_library_is_named(self) -> None:
+        self.write("path/rustc", "#!/bin/sh\necho /absent\n")
+        self.write("path/rustup", "#!/bin/sh\nexit 1\n")
+        output = self.execute(SCRIPTS / "check-platforms.sh", "aarch64-apple-darwin", status=1)
+        self.assertIn("`rustup target add aarch64-apple-darwin`", output)
+
+
+class Merge(InFolder):
+    def build(self, platform: str, wheel: str = "wheel") -> Path:
+        """Returns the provider's archive."""
+        archive = f"{PLUGIN}-v1.2.3-{platform}.tar.gz"
+        files = {archive: platform, "schema.json": '{"version": "1.2.3"}', "extras.whl": wheel}
+        for name, contents in files.items():
+            self.write(f"platforms/{platform}/{name}", contents)
+        lines = (f"{hashlib.sha256(contents.encode()).hexdigest()}  {name}\n" for name, contents in files.items())
+        return self.write(f"platforms/{platform}/SHA256SUMS", "".join(lines)).with_name(archive)
+
+    def merge(self, tag: str = "v1.2.3", status: int = 0) -> str:
+        return self.execute(sys.executable, SCRIPTS / "merge_dist.py", tag, "platforms", "dist", status=status)
+
+    def test_failed_platform_withholds_only_its_own_archives(self) -> None:
+        published = {self.build("linux-amd64").name, self.build("windows-amd64").name, "schema.json", "extras.whl"}
+        self.build("darwin-amd64", wheel="other")
+        self.build("darwin-arm64").write_text("damaged")
+        self.build("linux-arm64").unlink()
+        notes = [line.split()[6] for line in self.merge().splitlines() if line.startswith("This release has no")]
+        self.assertEqual(notes, ["darwin-amd64,", "darwin-arm64,", "linux-arm64,", "windows-arm64,"])
+        dist = self.work / "dist"
+        self.assertEqual({path.name for path in dist.iterdir()}, published | {"SHA256SUMS"})
+        lines = [f"{hashlib.sha256((dist / name).read_bytes()).hexdigest()}  {name}" for name in sorted(published)]
+        self.assertEqual((dist / "SHA256SUMS").read_text().splitlines(), lines)
+
+    def test_release_fails_without_builds_the_right_tag_or_a_majority(self) -> None:
+        self.assertIn("no complete build", self.merge(status=1))
+        self.build("linux-amd64")
+        self.assertIn("tag it v1.2.3", self.merge("v1.2.4", status=1))
+        self.build("linux-arm64", wheel="other")
+        self.assertIn("majority", self.merge(status=1))
+        self.assertFalse((self.work / "dist").exists())
