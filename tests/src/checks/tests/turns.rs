@@ -1,4 +1,6 @@
 //! Checks how `.ci/turns` selects the slow checks.
+// The script needs a newer bash than macOS has.
+#![cfg(target_os = "linux")]
 
 use std::fs;
 use std::path::Path;
