@@ -31,7 +31,7 @@ jobs:
       - uses: actions/setup-python@v6
         with:
           python-version: "3.11"
-      - name: Allow the user namespace of `make check-static`
+      - name: Allow the user namespaces of `make check-static` and `make check-platforms`
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: .ci/run
         env:
@@ -62,12 +62,46 @@ jobs:
         with:
           repository: ${{ vars.FACTS_REPOSITORY }}
           token: ${{ secrets.FACTS_TOKEN }}
-      - name: Allow the user namespace of `make check-static`
+      - name: Allow the user namespaces of `make check-static` and `make check-platforms`
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: .ci/run
         env:
           # Adds the slow checks of the changed paths.
           BASE: ${{ github.event.pull_request.base.sha }}
+
+  # Real systems, with Microsoft's and Apple's compilers, which `make check-platforms` only approximates.
+  platforms:
+    strategy:
+      fail-fast: false
+      matrix:
+        runner: [macos-26, windows-2025]
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 90
+    defaults:
+      run:
+        shell: bash
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-python@v6
+        with:
+          python-version: "3.11"
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 20
+      - name: Build the shipped programs
+        run: |
+          cargo run --locked --package codegen -- generate
+          cargo build --locked --workspace --exclude tests --exclude demo --bins
+      - uses: ./.github/actions/lifecycle
+        with:
+          binaries: target/debug
+      - if: runner.os == 'macOS'
+        run: make check
+      - name: Run the provider's part of `make check`, as the tests of other crates need Unix tools
+        if: runner.os == 'Windows'
+        run: "cargo test --locked --package provider --no-fail-fast --lib --test it -- --skip slow::"
 
   # Not part of .ci/run, because the result depends on the day's RustSec database.
   advisories:

@@ -45,7 +45,7 @@ jobs:
           make accept
           make service-names credentials
           echo changed=true >> "$GITHUB_OUTPUT"
-      - name: Allow the user namespace of `make check-static`
+      - name: Allow the user namespaces of `make check-static` and `make check-platforms`
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - name: Test
         id: test

@@ -39,7 +39,10 @@ jobs:
           token: ${{ secrets.FACTS_TOKEN }}
       - name: Allow the user namespace of `make check-static`
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
-      - run: FULL=1 .ci/run
+      - name: Run every turn but those of other platforms, whose failure must not withhold the whole release
+        run: |
+          turns=$(FULL=1 .ci/turns 0 | grep -vxE 'windows|arm64|macos' | paste -sd ,)
+          TURN=$turns .ci/run
       - run: make check-git-install
 
   build:
@@ -48,6 +51,10 @@ jobs:
       matrix:
         runner: [ubuntu-24.04, ubuntu-24.04-arm, macos-26-intel, macos-26, windows-2025, windows-11-arm]
     runs-on: ${{ matrix.runner }}
+    timeout-minutes: 180
+    env:
+      # A directory for each platform, because their files with equal names are merged later.
+      DIST_DIR: platforms/${{ matrix.runner }}
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-python@v6
@@ -60,30 +67,37 @@ jobs:
         run: |
           cargo run --locked --package codegen -- generate --strict
           cargo --config scripts/static.toml build --locked --profile dist --workspace --exclude tests --exclude demo --bins
-          python scripts/dist.py "target/$(rustc --print host-tuple)/dist" dist
+          python scripts/dist.py "target/$(rustc --print host-tuple)/dist" "$DIST_DIR"
+      - name: Unpack the archives
+        run: |
+          mkdir unpacked
+          for archive in "$DIST_DIR"/*.tar.gz; do tar -xzf "$archive" -C unpacked; done
+      - uses: ./.github/actions/lifecycle
+        with:
+          binaries: unpacked
+      # The last step, so that a platform that fails has no artifact.
       - uses: actions/upload-artifact@v4
         with:
           name: ${{ matrix.runner }}
-          path: dist
+          path: platforms
 
   publish:
-    if: github.ref_type == 'tag'
+    # Also if some builds have failed.
+    if: ${{ !cancelled() && github.ref_type == 'tag' && needs.test.result == 'success' }}
     needs: [test, build]
     runs-on: ubuntu-24.04
     permissions:
       contents: write
     steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
       - uses: actions/download-artifact@v5
         with:
           path: platforms
+          merge-multiple: true
       - name: Merge the platforms' files and verify checksums and version
-        run: |
-          mkdir dist
-          folders=(platforms/*)
-          cp platforms/*/*.tar.gz "${folders[0]}"/{schema.json,*.whl,*.tgz} dist
-          sort --unique platforms/*/SHA256SUMS > dist/SHA256SUMS
-          (cd dist && sha256sum --check SHA256SUMS)
-          test "v$(jq --raw-output .version dist/schema.json)" = "$GITHUB_REF_NAME"
-      - run: gh release create "$GITHUB_REF_NAME" --repo "$GITHUB_REPOSITORY" --generate-notes dist/*
+        run: python3 scripts/merge_dist.py "$GITHUB_REF_NAME" platforms dist | tee notes.md
+      - run: gh release create "$GITHUB_REF_NAME" --repo "$GITHUB_REPOSITORY" --notes "$(cat notes.md)" --generate-notes dist/*
         env:
           GH_TOKEN: ${{ github.token }}

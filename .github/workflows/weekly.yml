@@ -33,7 +33,7 @@ jobs:
         with:
           repository: ${{ vars.FACTS_REPOSITORY }}
           token: ${{ secrets.FACTS_TOKEN }}
-      - name: Allow the user namespace of `make check-static`
+      - name: Allow the user namespaces of `make check-static` and `make check-platforms`
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: FULL=1 .ci/run
       # A new seed can find an old fault, so other runs keep theirs: a change must fail only for its own faults.
