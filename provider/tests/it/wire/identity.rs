@@ -172,6 +172,11 @@ async fn a_web_identity_signs_requests() {
 
 #[tokio::test]
 async fn invalid_web_identity_includes_a_hint() {
+    let cause = std::fs::read("/nowhere/token").unwrap_err();
+    let unreadable = format!(
+        "failed to read webIdentityTokenFile /nowhere/token: {cause}; check that the file exists and is readable; \
+         STORED"
+    );
     for (token, code, expected) in [
         (
             r#""webIdentityToken":"old""#,
@@ -192,12 +197,7 @@ async fn invalid_web_identity_includes_a_hint() {
             "the web identity token is empty, or contains whitespace or another character that is invalid in an \
              AWS key; get a new web identity token, then retry",
         ),
-        (
-            r#""webIdentityTokenFile":"/nowhere/token""#,
-            "none",
-            "failed to read webIdentityTokenFile /nowhere/token: No such file or directory (os error 2); check \
-             that the file exists and is readable; STORED",
-        ),
+        (r#""webIdentityTokenFile":"/nowhere/token""#, "none", unreadable.as_str()),
     ] {
         let server = Server::start(move |_, _| {
             xml(

@@ -16,6 +16,8 @@ mod interrupted;
 mod other_inputs;
 
 const HOUR: Duration = Duration::from_secs(3600);
+/// On Windows, the lock is a file of its own.
+pub(super) const FILES_PER_JOURNAL: usize = if cfg!(windows) { 2 } else { 1 };
 
 fn folder() -> TempDir {
     tempfile::tempdir().unwrap()
@@ -187,7 +189,7 @@ async fn entry_persists_while_the_resource_may_exist() {
         assert_eq!(is_kept(folder.path()), kept && !reported, "{script:?}");
         drop(harness);
         assert_eq!(is_kept(folder.path()), kept && !reported, "{script:?}");
-        assert_eq!(files(folder.path()), usize::from(kept), "{script:?}");
+        assert_eq!(files(folder.path()), usize::from(kept) * FILES_PER_JOURNAL, "{script:?}");
     }
 }
 

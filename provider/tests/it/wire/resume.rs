@@ -14,6 +14,7 @@ use tempfile::TempDir;
 use tokio_util::sync::CancellationToken;
 use tonic::Request;
 
+use super::journal::FILES_PER_JOURNAL;
 use super::server::{Reply, Server};
 use super::service::{configure, models, plain, structure};
 
@@ -124,12 +125,12 @@ async fn generated_name_is_reused_until_saved_to_state() {
     let files = || std::fs::read_dir(folder().path()).unwrap().count();
     let other = name(&second, none(), none(), None).await;
     second.create(create(&other)).await.unwrap();
-    assert_eq!(files(), 1);
+    assert_eq!(files(), FILES_PER_JOURNAL);
     second.cancel(Request::new(())).await.unwrap();
     drop(second);
     let third = provider(&server.url).await;
     assert_ne!(name(&third, none(), none(), None).await, other);
-    assert_eq!(files(), 1);
+    assert_eq!(files(), FILES_PER_JOURNAL);
     // An alias may have renamed the resource by the time a call carries its identifier.
     third.diff(Request::new(pb::DiffRequest { urn: format!("{URN}-renamed"), ..diff })).await.unwrap();
     assert_eq!(files(), 0);

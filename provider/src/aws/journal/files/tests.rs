@@ -7,6 +7,10 @@ fn line(time: u64, urn: &str) -> Line {
 }
 
 const KEY: &str = "0123456789abcdef01234567";
+const FILES_PER_JOURNAL: usize = match Target::NATIVE {
+    Target::Journal => 1,
+    Target::Separate => 2,
+};
 
 fn files(folder: &Path) -> Files {
     Files::new(folder.to_owned(), KEY.to_owned())
@@ -72,7 +76,7 @@ fn unneeded_file_is_removed() {
     assert_eq!(count(), 0);
     for _ in 0..2 {
         own.append(&[line(1, "a")]).unwrap();
-        assert_eq!(count(), 1);
+        assert_eq!(count(), FILES_PER_JOURNAL);
         own.remove().unwrap();
         assert_eq!(count(), 0);
     }
@@ -104,8 +108,8 @@ fn expired_files_are_removed() {
         (found, fs::read_dir(home.path()).unwrap().count())
     };
     // Unrelated files are preserved regardless of age.
-    assert_eq!(abandoned(0), (1, others.len() + 2));
-    assert_eq!(abandoned(TEMP_FILE_TTL_SECS + 5), (1, others.len() + 1));
+    assert_eq!(abandoned(0), (1, others.len() + FILES_PER_JOURNAL + 1));
+    assert_eq!(abandoned(TEMP_FILE_TTL_SECS + 5), (1, others.len() + FILES_PER_JOURNAL));
     assert_eq!(abandoned(LIFETIME + 5), (0, others.len()));
     // Setting the clock back expires nothing.
     files(home.path()).append(&[line(1, "a")]).unwrap();
