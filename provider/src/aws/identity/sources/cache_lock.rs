@@ -40,7 +40,7 @@ mod tests {
         assert!(lock(&cache).await.is_none());
         let release = async {
             sleep(TIMEOUT / 2).await;
-            held.unlock().unwrap();
+            drop(held);
         };
         assert!(tokio::join!(lock(&cache), release).0.is_some());
         assert!(lock(&home.path().join("absent/cache")).await.is_none());
