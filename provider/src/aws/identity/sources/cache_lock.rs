@@ -40,7 +40,8 @@ mod tests {
         assert!(lock(&cache).await.is_none());
         let release = async {
             sleep(TIMEOUT / 2).await;
-            drop(held);
+            // Closing would not suffice while another test forks, because the child shares the lock.
+            held.unlock().unwrap();
         };
         assert!(tokio::join!(lock(&cache), release).0.is_some());
         assert!(lock(&home.path().join("absent/cache")).await.is_none());
