@@ -35,7 +35,19 @@ pub(super) fn definition(table: Table) -> TableDefinition<'static, &'static [u8]
 #[derive(Debug)]
 pub(super) struct StateDirectory {
     pub(super) database: Database,
-    _lock: File,
+    #[cfg_attr(not(test), expect(dead_code, reason = "it is held until the directory is dropped"))]
+    lock: Lock,
+}
+
+/// The lock on a directory.
+#[derive(Debug)]
+struct Lock(File);
+
+impl Drop for Lock {
+    fn drop(&mut self) {
+        // Closing the file is not enough: a child process that another thread is starting has a copy of the descriptor.
+        let _ = self.0.unlock();
+    }
 }
 
 impl StateDirectory {
@@ -72,7 +84,7 @@ impl StateDirectory {
     }
 
     /// Creates the directory if needed and locks it.
-    fn lock(path: &Path) -> Result<(File, FileBackend), PersistError> {
+    fn lock(path: &Path) -> Result<(Lock, FileBackend), PersistError> {
         let failed = |file: &Path, reason: String| PersistError::StateDirectory { path: file.to_owned(), reason };
         std::fs::create_dir_all(path).map_err(|error| failed(path, error.to_string()))?;
         let lock_file = path.join("lock");
@@ -84,12 +96,13 @@ impl StateDirectory {
             }
             Err(TryLockError::Error(error)) => return Err(failed(&lock_file, error.to_string())),
         }
+        let lock = Lock(lock);
         let file = path.join("state.redb");
         let backend = FileBackend::new(open_file(&file)?).map_err(|error| failed(&file, error.to_string()))?;
         Ok((lock, backend))
     }
 
-    fn with_backend(path: &Path, lock: File, backend: impl StorageBackend) -> Result<StateDirectory, PersistError> {
+    fn with_backend(path: &Path, lock: Lock, backend: impl StorageBackend) -> Result<StateDirectory, PersistError> {
         let mut builder = Builder::new();
         builder.set_cache_size(CACHE_BYTES);
         let database = builder.create_with_backend(backend);
@@ -97,7 +110,7 @@ impl StateDirectory {
             path: path.join("state.redb"),
             reason: error.to_string(),
         };
-        Ok(StateDirectory { database: database.map_err(reason)?, _lock: lock })
+        Ok(StateDirectory { database: database.map_err(reason)?, lock })
     }
 
     /// Migrates the records to the current format.
@@ -189,6 +202,15 @@ mod tests {
         assert_eq!(error, format!("{} is in use by another process", directory.path().display()));
         drop(first);
         StateDirectory::open(directory.path(), Durability::Fsync).unwrap();
+    }
+
+    #[test]
+    fn a_copy_of_the_descriptor_does_not_keep_the_lock() {
+        let directory = tempfile::tempdir().unwrap();
+        let first = StateDirectory::open(directory.path(), Durability::Os).unwrap();
+        let _inherited = first.lock.0.try_clone().unwrap();
+        drop(first);
+        StateDirectory::open(directory.path(), Durability::Os).unwrap();
     }
 
     #[cfg(unix)]
