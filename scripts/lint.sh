@@ -16,5 +16,5 @@ files '*.py' | xargs "$venv/bin/ruff" check --no-cache
 # `make check-extras` type-checks tools/extras, which needs the published SDK and the generated modules.
 files '*.py' ':!tests/' ':!tools/extras/' | xargs "$venv/bin/mypy" --strict --config-file scripts/mypy.ini --cache-dir "$venv/cache"
 
-scripts/go.sh run github.com/rhysd/actionlint/cmd/actionlint@v1.7.12 .github/workflows/*.yml
+scripts/go.sh run github.com/rhysd/actionlint/cmd/actionlint@v1.7.12 .github/workflows/*.yml examples/typescript-function/deploy.yml
 for tool in check-clients gen-java gen-sdk pulumi-cli; do scripts/go.sh -C "tools/$tool" vet ./...; done

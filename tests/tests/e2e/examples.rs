@@ -1,5 +1,6 @@
 //! Runs every program in `examples/` in the real engine. The demos' tests run `cloudformation`, `first-steps` and `package`,
-//! and `bucket_object` runs `function-from-folder` and `static-site`.
+//! and `bucket_object` runs `function-from-folder` and `static-site`. `make check-extras` runs `python-function` and
+//! `typescript-function`.
 
 use std::process::Command;
 
@@ -71,9 +72,11 @@ fn every_example_has_a_test() {
             "network",
             "package",
             "python",
+            "python-function",
             "serverless-api",
             "static-site",
             "typescript",
+            "typescript-function",
             "ubx"
         ]
     );

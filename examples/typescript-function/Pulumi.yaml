@@ -1,0 +1,3 @@
+name: typescript-function
+runtime: nodejs
+description: A Lambda function from a folder, in two regions.
