@@ -124,6 +124,12 @@ fn bucket_object() -> ResourceSpec {
             ("contentEncoding", string(), "The `Content-Encoding` header. The source must already be encoded."),
             ("contentLanguage", string(), "The `Content-Language` header."),
             ("contentType", string(), "The media type. By default, the extension of the key or the file selects it."),
+            (
+                "exclude",
+                TypeSpec::array(string()),
+                "Patterns of the files to omit from a folder or an asset archive, such as `.venv` or `*.pyc`. Each is a \
+                 line of a `.gitignore` file at the root of the zip file.",
+            ),
             ("expires", string(), "The `Expires` header, such as `Thu, 01 Jan 2032 00:00:00 GMT`."),
             (
                 "metadata",
