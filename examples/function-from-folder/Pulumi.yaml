@@ -18,6 +18,9 @@ resources:
       bucket: ${artifacts.id}
       source:
         fn::fileArchive: ./code
+    options:
+      # A protected parent would otherwise block every release.
+      protect: false
 
   role:
     type: aws-native:iam:Role
