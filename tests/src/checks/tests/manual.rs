@@ -1,9 +1,13 @@
-//! Checks that the documentation refers to files and make targets that exist.
+//! Checks that the documentation refers to files, headings and make targets that exist, and that it stays concise.
 
+use std::collections::BTreeMap;
 use std::fs;
 use std::path::PathBuf;
 
 use crate::harness::binaries::repository;
+
+/// Shorter sentences, such as the steps of two procedures, may repeat.
+const MIN_UNIQUE_SENTENCE_WORDS: usize = 12;
 
 fn pages() -> Vec<(PathBuf, String)> {
     let folders = ["", "docs", "docs/decisions", "docs/dev", "docs/emulator", "docs/user", "examples"];
@@ -31,4 +35,103 @@ fn links_source_paths_and_make_targets_exist() {
         broken.extend(links.chain(code).map(|target| format!("{}: {target}", path.display())));
     }
     assert!(broken.is_empty(), "{}", broken.join("\n"));
+}
+
+#[test]
+fn linked_anchors_exist() {
+    let mut checked = 0;
+    let mut broken = Vec::new();
+    for (path, page) in pages() {
+        let links = prose(&page).into_iter().flat_map(|line| line.split("](").skip(1));
+        for (file, anchor) in links.filter_map(|rest| rest.split(')').next()?.split_once('#')) {
+            let target = if file.is_empty() { path.clone() } else { path.with_file_name(file) };
+            if file.contains("://") || target.extension() != Some("md".as_ref()) {
+                continue;
+            }
+            checked += 1;
+            if !fs::read_to_string(target).is_ok_and(|target| anchors(&target).iter().any(|it| it == anchor)) {
+                broken.push(format!("{}: {file}#{anchor}", path.display()));
+            }
+        }
+    }
+    assert!(checked > 100, "found only {checked} links");
+    assert!(broken.is_empty(), "{}", broken.join("\n"));
+}
+
+#[test]
+fn user_pages_do_not_repeat_a_long_sentence() {
+    let mut pages = pages();
+    pages.retain(|(path, _)| path.starts_with(repository().join("docs/user")) || path.ends_with("known-issues.md"));
+    let mut places: BTreeMap<&str, Vec<&PathBuf>> = BTreeMap::new();
+    for (path, page) in &pages {
+        let cells = prose(page).into_iter().flat_map(|line| line.split(" | "));
+        for sentence in cells.flat_map(sentences) {
+            if sentence.split_whitespace().count() >= MIN_UNIQUE_SENTENCE_WORDS {
+                places.entry(sentence).or_default().push(path);
+            }
+        }
+    }
+    assert!(places.len() > 100, "found only {} sentences", places.len());
+    places.retain(|_, paths| paths.len() > 1);
+    assert!(places.is_empty(), "keep one of each, and link to it: {places:#?}");
+}
+
+#[test]
+fn known_issues_have_at_most_three_sentences() {
+    let page = fs::read_to_string(repository().join("docs/known-issues.md")).unwrap();
+    let page = page.replace("\r\n", "\n").replace("\n  ", " ");
+    let mut issues = Vec::from_iter(page.lines().filter_map(list_item));
+    assert!(!issues.is_empty());
+    issues.retain(|issue| sentences(issue).len() > 3);
+    assert!(issues.is_empty(), "{issues:#?}");
+}
+
+#[test]
+fn markdown_is_split_into_sentences_and_anchors() {
+    assert_eq!(
+        sentences("2. **Use 1.2.** Read [it](a.md). `b.c` fails."),
+        ["Use 1.2", "Read [it](a.md)", "`b.c` fails"]
+    );
+    let page = "## E4: \"Ctrl-C\", [`a_b`](c.md)<a id=\"old\"></a>\n```sh\n# A comment\n```\n";
+    assert_eq!(anchors(page), ["old", "e4-ctrl-c-a_b"]);
+}
+
+/// Returns the lines outside code blocks.
+fn prose(page: &str) -> Vec<&str> {
+    let mut is_code = false;
+    let mut lines = Vec::new();
+    for line in page.lines() {
+        if line.trim_start().starts_with("```") {
+            is_code = !is_code;
+        } else if !is_code {
+            lines.push(line);
+        }
+    }
+    lines
+}
+
+/// Returns the text after a bullet or a number.
+fn list_item(line: &str) -> Option<&str> {
+    line.strip_prefix("- ").or_else(|| line.trim_start_matches(|it: char| it.is_ascii_digit()).strip_prefix(". "))
+}
+
+/// Splits at each period that a space follows, even across the end of bold text.
+fn sentences(line: &str) -> Vec<&str> {
+    let parts = list_item(line).unwrap_or(line).split(". ").flat_map(|part| part.split(".** "));
+    parts.map(|part| part.trim_matches([' ', '.', '*', '|'])).collect()
+}
+
+/// Returns the page's HTML anchors, and those that GitHub derives from its headings.
+fn anchors(page: &str) -> Vec<String> {
+    let ids = page.split("<a id=\"").skip(1).filter_map(|rest| rest.split('"').next());
+    let mut anchors = Vec::from_iter(ids.map(str::to_owned));
+    for heading in prose(page).into_iter().filter(|line| line.starts_with('#')) {
+        let mut title = heading.split_once("<a id=").map_or(heading, |(title, _)| title).to_lowercase();
+        while let Some((text, link)) = title.split_once("](") {
+            title = format!("{text}{}", link.split_once(')').map_or("", |(_, rest)| rest));
+        }
+        title.retain(|it| it.is_alphanumeric() || " -_".contains(it));
+        anchors.push(title.trim_start().replace(' ', "-"));
+    }
+    anchors
 }
