@@ -21,17 +21,22 @@ export declare class Bucket extends awsNative.s3.Bucket {
 export interface FunctionCodeArgs {
     /** A bucket in the function's region, or its name. */
     bucket: awsNative.s3.Bucket | pulumi.Input<string>;
-    /** A folder, or a `.zip` or `.jar` file, relative to the program. */
-    path: string;
+    /** A folder, or a `.zip` or `.jar` file, relative to the program. Set either this or `source`. */
+    path?: pulumi.Input<string | pulumi.asset.Asset | pulumi.asset.Archive>;
+    /** An asset or archive, such as an `AssetArchive` that puts a layer's folder below `nodejs`. */
+    source?: BucketObjectArgs["source"];
+    /** The files to omit, as patterns of a `.gitignore` file, such as `.env` or `*.map`. */
+    exclude?: BucketObjectArgs["exclude"];
 }
 
 /**
- * Uploads a folder as a `BucketObject`, and returns the `code` of a `lambda.Function`.
+ * Uploads code as a `BucketObject`, and returns the `code` of a function or the `content` of a layer.
  *
  * Changed content gets a new key, which updates the function. The old object is deleted after that update.
  *
  * @param name The name of the `BucketObject`.
- * @param opts Its options. `deleteBeforeReplace` is ignored, because the function still refers to the old object.
+ * @param opts Its options. `protect` is not inherited, because every change of the code replaces the object.
+ * `deleteBeforeReplace` is ignored, because the function still refers to the old object.
  */
 export declare function functionCode(
     name: string,

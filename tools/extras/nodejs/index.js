@@ -20,13 +20,28 @@ class Bucket extends awsNative.s3.Bucket {
 }
 exports.Bucket = Bucket;
 
+/** @type {(content: import("./index").FunctionCodeArgs["path" | "source"]) => any} */
+function toSource(content) {
+    if (pulumi.Output.isInstance(content) || content instanceof Promise) {
+        return pulumi.output(content).apply(toSource);
+    }
+    return typeof content === "string" ? new pulumi.asset.FileArchive(content) : content;
+}
+
 /** @type {typeof import("./index").functionCode} */
-exports.functionCode = (name, { bucket, path }, opts) => {
+exports.functionCode = (name, { bucket, path, source, exclude }, opts) => {
+    if ((path == null) === (source == null)) {
+        throw new pulumi.RunError(
+            `functionCode "${name}" has ${path == null ? "neither `path` nor" : "both `path` and"} \`source\`; ` +
+                "set either `path` to a folder or a zip file, or `source` to an asset or archive",
+        );
+    }
     const inputs = {
         bucket: awsNative.s3.Bucket.isInstance(bucket) ? bucket.id : bucket,
-        source: new pulumi.asset.FileArchive(path),
+        source: toSource(path ?? source),
+        exclude,
     };
-    const options = { ...opts, deleteBeforeReplace: undefined };
+    const options = { ...opts, protect: opts?.protect ?? false, deleteBeforeReplace: undefined };
     const code = /** @type {import("./index").BucketObject} */ (new BucketObject(name, inputs, options));
     return { s3Bucket: code.bucket, s3Key: code.key };
 };
