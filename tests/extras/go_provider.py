@@ -1,7 +1,7 @@
-"""A stand-in for the Go provider, whose error for an unknown function it has.
+"""A stand-in for the Go provider, whose errors for an unknown function and an unknown type it has.
 
-The real one also rejects an unknown type or input in Check. This one creates anything, so that only the companion
-package can stop a run.
+The real one also rejects an unknown input in Check. This one accepts it, so that only the companion package can stop
+that run.
 """
 
 import os
@@ -19,10 +19,15 @@ class Provider(provider_pb2_grpc.ResourceProviderServicer):
     def CheckConfig(self, request, context):
         return provider_pb2.CheckResponse(inputs=request.news)
 
-    Check = CheckConfig
+    def Check(self, request, context):
+        if request.type == "aws-native:s3:BucketObject":
+            context.abort(grpc.StatusCode.UNKNOWN, f"resource type {request.type} not found")
+        return provider_pb2.CheckResponse(inputs=request.news)
 
     def DiffConfig(self, request, context):
         return provider_pb2.DiffResponse()
+
+    Diff = DiffConfig
 
     def Configure(self, request, context):
         return provider_pb2.ConfigureResponse()
@@ -35,6 +40,8 @@ class Provider(provider_pb2_grpc.ResourceProviderServicer):
 
     def Cancel(self, request, context):
         return Empty()
+
+    Delete = Cancel
 
 
 server = grpc.server(ThreadPoolExecutor())

@@ -3,6 +3,8 @@
 `program.ts` declares the same resources. The file passes `mypy --strict`, which reports a `type: ignore` that is unused.
 """
 
+import asyncio
+import os
 import runpy
 import sys
 from collections.abc import Callable
@@ -69,7 +71,34 @@ def shop() -> None:
     pulumi.export("versioning", scratch.versioning_configuration.apply(lambda value: value.status if value else None))
 
 
+def handler(code: aws.lambda_.FunctionCodeArgs, opts: ResourceOptions | None = None) -> aws.lambda_.Function:
+    return aws.lambda_.Function("handler", opts, runtime="nodejs22.x", handler="index.run", role=ROLE, code=code)
+
+
+def service(protect: bool | None = None) -> None:
+    below = ResourceOptions(parent=pulumi.ComponentResource("test:index:Service", "service", opts=ResourceOptions(protect=True)))
+    bucket = extras.Bucket("artifacts", below)
+    # Like the result of a build step, these are unknown in the first preview.
+    built = bucket.id.apply(lambda _: Path("code"))
+    prefixed = bucket.id.apply(lambda _: pulumi.AssetArchive({"python": pulumi.FileArchive("shared")}))
+    options = ResourceOptions.merge(below, ResourceOptions(protect=protect))
+    handler(extras.function_code("code", options, bucket=bucket, path=built, exclude=[".venv", ".env"]), below)
+    aws.lambda_.LayerVersion("layer", content=extras.function_code("layer", bucket=bucket, source=prefixed))
+
+    extras.function_code("secret", below, bucket=bucket, path=pulumi.Output.secret("shared"))
+    extras.function_code("promised", bucket=bucket, path=asyncio.sleep(0, "shared"))
+    extras.function_code("archive", bucket=bucket, path=pulumi.FileArchive("shared"))
+    extras.function_code("asset", bucket=bucket, source=pulumi.FileAsset("shared/util.py"))
+    for name, path, source in [("neither", None, None), ("both", "code", prefixed)]:
+        try:
+            extras.function_code(name, bucket=bucket, path=path, source=source)
+        except pulumi.RunError as error:
+            pulumi.export(name, str(error))
+
+
 def type_errors() -> None:
+    extras.function_code("source", bucket="a", source="./code")  # type: ignore[arg-type]
+    extras.function_code("path", bucket="a", path=1)  # type: ignore[arg-type]
     extras.Bucket("typo", bucket_nam="a")  # type: ignore[call-overload]
     extras.Bucket("nested", versioning_configuration={"state": "Enabled"})  # type: ignore[call-overload]
     extras.BucketObject("source", bucket="a", source="./code")  # type: ignore[arg-type]
@@ -87,10 +116,12 @@ PROGRAMS: dict[str, Callable[[], object]] = {
     "recipes": recipes,
     "switched": switched,
     "shop": shop,
-    "bucket": lambda: extras.Bucket("uploads", force_destroy=True),
-    "code": lambda: extras.function_code("code", bucket="uploads", path="code"),
+    "service": service,
+    "protectedCode": lambda: service(protect=True),
+    "bucket": lambda: pulumi.export("id", extras.Bucket("uploads", force_destroy=True).id),
+    "code": lambda: pulumi.export("arn", handler(extras.function_code("code", bucket="uploads", path="code")).arn),
     "direct": extras.get_default_vpc,
-    "output": lambda: pulumi.export("id", extras.get_default_vpc_output().id),
+    "output": lambda: pulumi.export("id", aws.s3.Bucket("named", bucket_name=extras.get_default_vpc_output().id).id),
     "explicit": explicit,
     "portable": lambda: [extras.Bucket("uploads"), table()],
 }
@@ -103,7 +134,7 @@ def run(command: str, name: str) -> bool:
     workspace = automation.LocalWorkspaceOptions(work_dir=".")
     stack = automation.create_or_select_stack("dev", project_name="extras", program=program, opts=workspace)
     try:
-        print(f"== {name}: succeeded\n{getattr(stack, command)().stdout}")
+        print(f"== {name}: succeeded\n{getattr(stack, command)(target=os.environ.get('TARGETS', '').split()).stdout}")
     except automation.CommandError as error:
         print(f"== {name}: failed\n{error}")
         return False

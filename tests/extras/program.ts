@@ -75,7 +75,34 @@ async function shop(): Promise<Outputs> {
     };
 }
 
+function service(protect?: boolean): Outputs {
+    const parent = new pulumi.ComponentResource("test:index:Service", "service", {}, { protect: true });
+    const bucket = new extras.Bucket("artifacts", {}, { parent });
+    // Like the result of a build step, these are unknown in the first preview.
+    const built = bucket.id.apply(() => "code");
+    const prefixed = bucket.id.apply(() => new pulumi.asset.AssetArchive({ python: new pulumi.asset.FileArchive("shared") }));
+    const code = extras.functionCode("code", { bucket, path: built, exclude: [".venv", ".env"] }, { parent, protect });
+    new aws.lambda.Function("handler", { ...settings, code }, { parent });
+    new aws.lambda.LayerVersion("layer", { content: extras.functionCode("layer", { bucket, source: prefixed }) });
+
+    extras.functionCode("secret", { bucket, path: pulumi.secret("shared") }, { parent });
+    extras.functionCode("promised", { bucket, path: Promise.resolve("shared") });
+    extras.functionCode("archive", { bucket, path: new pulumi.asset.FileArchive("shared") });
+    extras.functionCode("asset", { bucket, source: new pulumi.asset.FileAsset("shared/util.py") });
+    const errors: Outputs = {};
+    for (const [name, args] of Object.entries({ neither: {}, both: { path: "code", source: prefixed } })) {
+        try {
+            extras.functionCode(name, { bucket, ...args });
+        } catch (error) {
+            errors[name] = String(error);
+        }
+    }
+    return errors;
+}
+
 export function typeErrors(): void {
+    // @ts-expect-error
+    extras.functionCode("exclude", { bucket: "a", path: "code", exclude: ".env" });
     // @ts-expect-error
     new extras.Bucket("typo", { bucketNam: "a" });
     // @ts-expect-error
@@ -95,10 +122,12 @@ const programs: Record<string, () => Outputs | void | Promise<Outputs | void>> =
     recipes,
     switched,
     shop,
-    bucket: () => void new extras.Bucket("uploads", { forceDestroy: true }),
-    code: () => void extras.functionCode("code", { bucket: "uploads", path: "code" }),
+    service,
+    protectedCode: () => service(true),
+    bucket: () => ({ id: new extras.Bucket("uploads", { forceDestroy: true }).id }),
+    code: () => ({ arn: new aws.lambda.Function("handler", { ...settings, code: extras.functionCode("code", { bucket: "uploads", path: "code" }) }).arn }),
     direct: async () => ({ id: (await extras.getDefaultVpc()).id }),
-    output: () => ({ id: extras.getDefaultVpcOutput().id }),
+    output: () => ({ id: new aws.s3.Bucket("named", { bucketName: extras.getDefaultVpcOutput().id }).id }),
     explicit,
     portable: () => void [new extras.Bucket("uploads"), table()],
 };
@@ -108,7 +137,7 @@ async function main(command: "up" | "preview" | "destroy", names: string[]): Pro
         const program = async () => programs[name]();
         const stack = await LocalWorkspace.createOrSelectStack({ stackName: "dev", projectName: "extras", program }, { workDir: "." });
         try {
-            console.log(`== ${name}: succeeded\n${(await stack[command]()).stdout}`);
+            console.log(`== ${name}: succeeded\n${(await stack[command]({ target: process.env.TARGETS?.split(" ") })).stdout}`);
         } catch (error) {
             console.log(`== ${name}: failed\n${error}`);
             process.exitCode = 1;

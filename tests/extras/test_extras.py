@@ -5,6 +5,7 @@ The environment has BINARIES, the SDK_VERSION, and the INTERPRETER and the PROGR
 
 import base64
 import hashlib
+import io
 import json
 import os
 import re
@@ -14,6 +15,7 @@ import sys
 import tempfile
 import unittest
 import urllib.request
+import zipfile
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
@@ -63,7 +65,7 @@ class Project:
 
     def run(self, *arguments, status=0):
         command = [os.environ["INTERPRETER"], os.environ["PROGRAM"], *arguments]
-        result = subprocess.run(command, cwd=self.folder, env=self.env, capture_output=True, text=True, timeout=600, check=False)
+        result = subprocess.run(command, cwd=self.folder, env=self.env, capture_output=True, text=True, timeout=300, check=False)
         if result.returncode != status:
             raise AssertionError(f"{arguments} exited with {result.returncode}:\n{result.stdout}{result.stderr}")
         return result.stdout
@@ -72,6 +74,11 @@ class Project:
         request = urllib.request.Request(f"{self.url}/{path}", body, {"Content-Type": "application/json"}, method=method)
         with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request) as response:
             return response.read()
+
+    def files(self, code):
+        """Returns the contents of the zip file that a function's `code` or a layer's `content` names."""
+        with zipfile.ZipFile(io.BytesIO(self.request("GET", f"{code['s3Bucket']}/{code['s3Key']}"))) as archive:
+            return {name: archive.read(name).decode() for name in archive.namelist()}
 
     def state(self):
         """Returns the resources by their URNs, without the stack's and the package's name."""
@@ -181,10 +188,12 @@ class GoProvider(unittest.TestCase):
             "output": "ec2:getDefaultVpc",
             "explicit": "s3:Bucket.forceDestroy",
         }
-        # The Automation API skips the preview, which would fail first.
+        # The Automation API skips the preview, which would fail first. No program but the first declares the table.
         first, *logs = self.project.run("up", "portable", *features, status=1).split("\n== ")
         self.assertIn("portable: succeeded", first)
-        for (name, feature), log in zip(features.items(), logs, strict=True):
+        self.project.env["TARGETS"] = "**::uploads **::orders"
+        logs.append(self.project.run("up", "bucket", status=1).removeprefix("== "))
+        for (name, feature), log in zip([*features.items(), ("bucket", features["bucket"])], logs, strict=True):
             self.assertTrue(log.startswith(f"{name}: failed"), log)
             self.assertIn(f"aws-native:{feature} needs the Rust aws-native provider", log)
             self.assertIn(f"install --as {VERSION}", log)

@@ -18,6 +18,22 @@ const PROBE = "aws-native:cloudcontrol:getPermissions";
 const probesByRun = new WeakMap();
 
 /**
+ * Makes the engine end the run, by registering a type that the Go provider lacks.
+ *
+ * A logged error does not stop the engine. A rejected promise is worse in an inline program: one that exports an
+ * affected output never ends, and any other counts as complete, so the engine deletes the resources that it has skipped.
+ * @param {pulumi.CustomResourceOptions} opts
+ */
+async function stopRun(opts) {
+    /** @type {any} The declarations make the class abstract, and omit `promise`. */
+    const Resource = pulumi.CustomResource;
+    const register = () => new Resource("aws-native:s3:BucketObject", "needs-the-rust-provider", {}, opts).urn.promise();
+    await register();
+    // Under `--target` the engine has skipped it, but it rejects a duplicate.
+    await register();
+}
+
+/**
  * @param {string} feature
  * @param {pulumi.ProviderResource | undefined} provider
  * @param {pulumi.InvokeOptions} opts
@@ -34,10 +50,11 @@ async function rejectGoProvider(feature, provider, { version, pluginDownloadURL 
         probes.set(key, probe.then(() => false, (error) => String(error).includes(`unknown function '${PROBE}'`)));
     }
     if (await probes.get(key)) {
-        throw new pulumi.RunError(
+        await pulumi.log.error(
             `${feature} needs the Rust aws-native provider, but Pulumi has loaded the Go provider; ` +
                 `run \`pulumi-resource-aws-native install --as ${version}\`, or remove it from the program`,
         );
+        await stopRun({ provider, version, pluginDownloadURL });
     }
     return [];
 }
@@ -67,17 +84,23 @@ exports.resourceOptions = (feature, opts, inputs) => {
 
 /**
  * @param {string} token
- * @param {pulumi.InvokeOutputOptions | undefined} opts
- * @returns {pulumi.InvokeOutputOptions}
+ * @param {pulumi.InvokeOptions | undefined} opts
+ * @returns {[pulumi.InvokeOptions, Promise<pulumi.Resource[]>]} The options of a call, and the probe to wait for.
  */
-function invokeOptions(token, opts) {
+function prepareInvoke(token, opts) {
     const merged = pulumi.mergeOptions(utilities.resourceOptsDefaults(), opts);
-    const dependsOn = rejectGoProvider(token, merged.provider ?? merged.parent?.getProvider(token), merged);
-    return pulumi.mergeOptions(merged, { dependsOn });
+    return [merged, rejectGoProvider(token, merged.provider ?? merged.parent?.getProvider(token), merged)];
 }
 
 /** @type {(token: string, args: pulumi.Inputs, opts?: pulumi.InvokeOptions) => Promise<any>} */
-exports.invoke = (token, args, opts) => pulumi.runtime.invoke(token, args, invokeOptions(token, opts));
+exports.invoke = (token, args, opts) => {
+    const [options, probe] = prepareInvoke(token, opts);
+    // This form ignores `dependsOn`, but waits for its arguments and omits an undefined one.
+    return pulumi.runtime.invoke(token, { ...args, probe: probe.then(() => undefined) }, options);
+};
 
 /** @type {(token: string, args: pulumi.Inputs, opts?: pulumi.InvokeOutputOptions) => any} */
-exports.invokeOutput = (token, args, opts) => pulumi.runtime.invokeOutput(token, args, invokeOptions(token, opts));
+exports.invokeOutput = (token, args, opts) => {
+    const [options, dependsOn] = prepareInvoke(token, opts);
+    return pulumi.runtime.invokeOutput(token, args, pulumi.mergeOptions(options, { dependsOn }));
+};
