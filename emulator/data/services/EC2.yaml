@@ -247,7 +247,7 @@ arns: # the service authorization reference
   Volume: "arn:{partition}:ec2:{region}:{account}:volume/{VolumeId}"
 types:
   SubnetRouteTableAssociation:
-    reason: "The list has each VPC's main association, whose read fails because it has no subnet (formae 3be694c). The wording is ours."
+    reason: "The list has each VPC's main association, whose read fails because it has no subnet (formae 3be694c). Only the end of the message is reported."
     also-lists:
       - each: AWS::EC2::VPC
         id-prefix: rtbassoc

@@ -29,7 +29,7 @@ pub(super) async fn find(arguments: Arguments<'_>, context: &Context<'_>) -> Res
     // ListResources returns little more than identifiers for most types, so filtering needs a read of each resource.
     let is_match = async |id: &str| -> Result<bool, Failure> {
         Ok(filter.is_empty()
-            || getter::read(resource, id, context).await?.is_some_and(|outputs| filter.matches(&outputs)))
+            || getter::read_listed(resource, id, context).await?.is_some_and(|outputs| filter.matches(&outputs)))
     };
     let (mut ids, mut scanned, mut empty_pages) = (Vec::new(), 0, 0);
     while !cursor.is_finished() && ids.len() < limit && scanned < max_scanned && empty_pages < MAX_EMPTY_PAGES {

@@ -5,7 +5,9 @@ use metadata::view::{Resource, Type};
 use value::{Map, Value};
 
 use super::{Arguments, Context, not_found};
-use crate::aws::cloud_control::{CloudControl, Operation};
+use crate::aws::cloud_control::failure::aws_message;
+use crate::aws::cloud_control::message_patterns::{MAIN_ASSOCIATION, REDIRECTED, contains_any};
+use crate::aws::cloud_control::{CloudControl, CloudError, CloudErrorKind, Model, Operation};
 use crate::lifecycle::advice;
 use crate::lifecycle::{self, Failure};
 use crate::model::convert;
@@ -14,7 +16,7 @@ use crate::state::credentials;
 pub(super) async fn get(resource: Resource, arguments: Arguments<'_>, context: &Context<'_>) -> Result<Map, Failure> {
     let names = resource.getter().into_iter().flat_map(|getter| getter.ids.iter());
     let id = names.map(|name| identifier_part(resource, name, arguments)).collect::<Result<Vec<_>, _>>()?.join("|");
-    let Some(mut outputs) = read(resource, &id, context).await? else {
+    let Some(mut outputs) = to_outputs(resource, &id, read(resource, &id, context).await)? else {
         return Err(not_found(&format!("resource not found: no {} {id:?}", resource.cfn_type()), context));
     };
     credentials::mark(resource.cfn_type(), &mut outputs);
@@ -24,11 +26,27 @@ pub(super) async fn get(resource: Resource, arguments: Arguments<'_>, context: &
     Ok(outputs.into_iter().map(|(name, value)| (result_name(name), value)).collect())
 }
 
-/// Returns a resource's outputs, or `None` if it does not exist.
-pub(super) async fn read(resource: Resource, id: &str, context: &Context<'_>) -> Result<Option<Map>, Failure> {
+/// Returns the outputs of a listed resource, or `None` if it was deleted since or is not of this type and region.
+pub(super) async fn read_listed(resource: Resource, id: &str, context: &Context<'_>) -> Result<Option<Map>, Failure> {
+    match read(resource, id, context).await {
+        Err(error) if is_foreign(&error) => Ok(None),
+        model => to_outputs(resource, id, model),
+    }
+}
+
+/// Only a message that AWS is known to give counts, because any other failure may hide a resource that matches.
+fn is_foreign(error: &CloudError) -> bool {
+    matches!(error.kind, CloudErrorKind::Service { .. })
+        && [REDIRECTED, MAIN_ASSOCIATION].into_iter().any(|patterns| contains_any(aws_message(error), patterns))
+}
+
+async fn read(resource: Resource, id: &str, context: &Context<'_>) -> Result<Option<Model>, CloudError> {
     let operation =
         Operation { urn: "", type_name: resource.cfn_type(), deadline: lifecycle::DEFAULT_DEADLINE, secrets: None };
-    let model = context.cloud.read(&operation, id).await;
+    context.cloud.read(&operation, id).await
+}
+
+fn to_outputs(resource: Resource, id: &str, model: Result<Option<Model>, CloudError>) -> Result<Option<Map>, Failure> {
     let model = model.map_err(|error| advice::to_failure(&error, advice::read(resource, id, &error)))?;
     let outputs = model.map(|model| convert::from_cfn(&model, resource.properties()));
     outputs.transpose().map_err(|error| lifecycle::unconvertible(resource, &error))

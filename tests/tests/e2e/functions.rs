@@ -1,6 +1,7 @@
 //! Tests the package's functions over gRPC.
 
 use serde_json::{Value as Json, json};
+use tests::harness::binaries::built;
 use tests::harness::cloud::{ACCOUNT, Cloud};
 use tests::harness::endpoint::{Endpoint, Reply};
 use tonic::Code;
@@ -161,6 +162,50 @@ async fn find_resources_filters_by_properties_and_tags_within_bounds() {
     }
     assert_error(find(json!({"properties": {"retentionDays": 7}})).await, r#"did you mean "retentionInDays""#);
     assert_error(find(json!({"tag": {}})).await, r#"unknown argument "tag""#);
+}
+
+#[tokio::test]
+async fn find_resources_skips_what_is_listed_but_not_here_and_fails_for_any_other_error() {
+    const ASSOCIATION: &str = "AWS::EC2::SubnetRouteTableAssociation";
+    let flags = ["--profile", "realistic", "--time-scale", "0", "--throttle", "off", "--seed", "1"];
+    let cloud = Cloud::start_binary(&built("cloudcontrol-emulator").unwrap(), &flags).unwrap();
+    let provider = Provider::start_with(cloud.url(), json!({"maxRetries": 1}), &[]).await;
+    let find = async |arguments: Json| {
+        provider.invoke("cloudcontrol:findResources", arguments).await.map(|result| result["ids"].clone())
+    };
+    for (region, name) in [(REGION, "near"), (REGION, "other"), ("ap-south-1", "far")] {
+        let model = json!({"BucketName": name, "Tags": [{"Key": "team", "Value": "shop"}]});
+        cloud.create_resource(region, "AWS::S3::Bucket", &model).unwrap();
+    }
+    let tagged = || json!({"type": "aws-native:s3:Bucket", "tags": {"team": "shop"}});
+    assert_eq!(find(tagged()).await.unwrap(), json!(["near", "other"]));
+    // Without a filter nothing is read, so the permission to list is enough.
+    assert_eq!(find(json!({"type": "aws-native:s3:Bucket"})).await.unwrap(), json!(["far", "near", "other"]));
+    assert_error(provider.invoke("s3:getBucket", json!({"bucketName": "far"})).await, "Status Code: 301");
+
+    cloud.create_resource(REGION, "AWS::EC2::VPC", &json!({"CidrBlock": "10.0.0.0/16"})).unwrap();
+    let model = json!({"SubnetId": "subnet-1", "RouteTableId": "rtb-1"});
+    let association = cloud.create_resource(REGION, ASSOCIATION, &model).unwrap();
+    assert_eq!(find(json!({"type": ASSOCIATION})).await.unwrap().as_array().unwrap().len(), 2);
+    let of_subnet = json!({"type": ASSOCIATION, "properties": {"subnetId": "subnet-1"}});
+    assert_eq!(find(of_subnet).await.unwrap(), json!([association]));
+
+    let fail_read = |code: &str, message: &str| {
+        cloud.clear_rules().unwrap();
+        let error = json!({"code": code, "message": message});
+        cloud.rule(&json!({"when": {"operation": "read", "identifier": "other"}, "then": {"error": error}})).unwrap();
+    };
+    fail_read("ResourceNotFoundException", "deleted after the list");
+    assert_eq!(find(tagged()).await.unwrap(), json!(["near"]));
+    for (code, message) in [
+        ("AccessDeniedException", "not authorized to perform: s3:GetBucketTagging on arn:aws:s3:::permanentredirect"),
+        ("GeneralServiceException", "Access Denied (Service: S3, Status Code: 403)"),
+        ("GeneralServiceException", "We encountered an internal error (Service: S3, Status Code: 500)"),
+        ("InvalidRequestException", "Invalid request provided"),
+    ] {
+        fail_read(code, message);
+        assert_error(find(tagged()).await, message);
+    }
 }
 
 #[tokio::test]

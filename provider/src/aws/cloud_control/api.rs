@@ -8,6 +8,7 @@ use super::Redacted;
 use super::codes;
 use super::error::CloudErrorKind;
 use super::event::Event;
+use super::message_patterns::{REDIRECTED, contains_any};
 
 /// A mutating call with its JSON document, which `Debug` omits.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -116,6 +117,11 @@ impl RequestError {
 
     pub(super) fn is_unknown_request(&self) -> bool {
         self.kind.is_unknown_request()
+    }
+
+    /// Whether AWS reported that the resource is in another region.
+    pub fn is_redirect(&self) -> bool {
+        self.code().is_some() && contains_any(&self.message, REDIRECTED)
     }
 
     /// Whether AWS reported that the resource does not exist. A bare HTTP 404 does not count.

@@ -61,6 +61,13 @@ pub(crate) const DELETION_PROTECTED: &[&str] = &[
 /// A delete is rejected because of the resource's contents.
 pub(crate) const NOT_EMPTY: &[&str] = &["not empty", "non-empty", "still contains", "contains recovery points"];
 
+/// A read concerns a resource of another region: S3 lists the buckets of all regions. The code `PermanentRedirect` is not
+/// among these, because a denial quotes the resource's name, which may contain that word.
+pub(crate) const REDIRECTED: &[&str] = &["status code: 301", "must be addressed using the specified endpoint"];
+
+/// A read concerns a VPC's main route table association, which EC2 lists among those of subnets.
+pub(crate) const MAIN_ASSOCIATION: &[&str] = &["does not belong to a subnet"];
+
 /// An outage that the handler reports under a generic code.
 pub(crate) const UNAVAILABLE: &[&str] = &[
     "status code: 500",
