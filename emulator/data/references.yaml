@@ -1,4 +1,4 @@
-# Corrections to the rules by which `--refs strict` finds references (src/model/references.rs). This file is model-written
+# Corrections to the rules by which `--refs` finds references (src/model/references.rs). This file is model-written
 # from the schemas and general knowledge of the AWS APIs, and has not been checked against a live account.
 #
 # A property is written as TYPE.PATH, without list indexes. `*` is a wildcard.

@@ -1,4 +1,4 @@
-//! Finds the values of a model that refer to other resources, for `refs=strict`.
+//! Finds the values of a model that refer to other resources, for the `refs` switch.
 //!
 //! A missed reference costs less than the rejection of a valid model, so a value counts only in these cases:
 //!

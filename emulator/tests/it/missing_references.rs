@@ -1,4 +1,4 @@
-//! `refs=strict` with the published schemas: creates and updates that refer to missing resources.
+//! `refs` with the published schemas: references to missing resources, and deletes of referenced ones.
 
 use emulator::{Emulator, Options, Profile, References, ResourceLocation, Switches};
 use serde_json::{Value, json};
@@ -264,14 +264,90 @@ fn resources_of_snapshots_and_other_accounts_exist() {
     create(&client, "EC2::SecurityGroup", &json!({"GroupDescription": "shared", "VpcId": vpc}));
 }
 
+#[track_caller]
+fn assert_deleted(client: &Client, kind: &str, identifier: &str) {
+    let event = client.delete(&format!("AWS::{kind}"), identifier);
+    assert_eq!(event["OperationStatus"], "SUCCESS", "{event}");
+}
+
+#[track_caller]
+fn assert_used(client: &Client, kind: &str, identifier: &str, user: &str) {
+    let event = client.delete(&format!("AWS::{kind}"), identifier);
+    assert_eq!(event["ErrorCode"], "ResourceConflict", "{event}");
+    assert!(event["StatusMessage"].as_str().unwrap().contains(&format!("used by the resource of type 'AWS::{user}'")));
+}
+
 #[test]
 fn namesake_in_another_region_does_not_block_a_delete() {
-    let mut client = start("strict");
-    for region in ["us-west-2", "eu-west-1"] {
-        client.region = region;
-        create(&client, "Kinesis::Stream", &json!({"Name": "changes"}));
+    for refs in ["enforce", "strict"] {
+        let mut client = start(refs);
+        for region in ["us-west-2", "eu-west-1"] {
+            client.region = region;
+            create(&client, "Logs::LogGroup", &json!({"LogGroupName": "app"}));
+            if region == "us-west-2" {
+                create(&client, "Logs::LogStream", &json!({"LogGroupName": "app"}));
+            }
+        }
+        assert_deleted(&client, "Logs::LogGroup", "app");
+        client.region = "us-west-2";
+        assert_used(&client, "Logs::LogGroup", "app", "Logs::LogStream");
     }
-    assert_eq!(client.delete("AWS::Kinesis::Stream", "changes")["OperationStatus"], "SUCCESS");
+}
+
+#[test]
+fn child_with_the_identifier_of_its_parent_is_deleted_first() {
+    for refs in ["enforce", "strict"] {
+        let client = start(refs);
+        for (parent, child, link) in [
+            ("S3::Bucket", "S3::BucketPolicy", "Bucket"),
+            ("SNS::Topic", "SNS::TopicInlinePolicy", "TopicArn"),
+            ("SQS::Queue", "SQS::QueueInlinePolicy", "Queue"),
+        ] {
+            let id = create(&client, parent, &json!({}));
+            assert_eq!(create(&client, child, &json!({link: id, "PolicyDocument": {"Statement": []}})), id);
+            assert_used(&client, parent, &id, child);
+            assert_deleted(&client, child, &id);
+            assert_deleted(&client, parent, &id);
+        }
+    }
+}
+
+#[test]
+fn arn_blocks_a_delete_only_as_a_typed_reference() {
+    let client = start("enforce");
+    let arn = |name: &str| {
+        format!("arn:aws:iam::123456789012:role/{}", create(&client, "IAM::Role", &role(&json!({"RoleName": name}))))
+    };
+    let mentions = json!({"FunctionName": "named", "Environment": {"Variables": {"RoleArn": arn("named")}}});
+    create(&client, "Lambda::Function", &function(&arn("used"), &mentions));
+    assert_used(&client, "IAM::Role", "used", "Lambda::Function");
+    assert_deleted(&client, "IAM::Role", "named");
+}
+
+#[test]
+fn cycle_of_references_is_deleted_after_what_refers_to_it() {
+    const KIND: &str = "EC2::SecurityGroup";
+    let rules = |source: &str| json!([{"IpProtocol": "-1", "SourceSecurityGroupId": source}]);
+    for length in 1..=3 {
+        let client = start("enforce");
+        let group = |source: &str| {
+            create(&client, KIND, &json!({"GroupDescription": "linked", "SecurityGroupIngress": rules(source)}))
+        };
+        let mut cycle = vec![group(GROUP)];
+        while cycle.len() < length {
+            cycle.push(group(cycle.last().unwrap()));
+        }
+        let patch = json!([{"op": "add", "path": "/SecurityGroupIngress", "value": rules(cycle.last().unwrap())}]);
+        let closed = client.finish(&client.update("AWS::EC2::SecurityGroup", &cycle[0], &patch));
+        assert_eq!(closed["OperationStatus"], "SUCCESS");
+        let outside = group(&cycle[0]);
+        assert_used(&client, KIND, &cycle[0], KIND);
+        assert_deleted(&client, KIND, &outside);
+        assert_deleted(&client, KIND, &cycle[0]);
+        for id in cycle[1..].iter().rev() {
+            assert_deleted(&client, KIND, id);
+        }
+    }
 }
 
 #[test]

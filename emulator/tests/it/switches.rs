@@ -31,7 +31,7 @@ fn client(switches: Switches) -> Client {
     });
     let user = json!({
         "typeName": USER,
-        "properties": {"Name": {"type": "string"}, "Uses": {"type": "string"}},
+        "properties": {"Name": {"type": "string"}, "ThingName": {"type": "string"}, "Note": {"type": "string"}},
         "primaryIdentifier": ["/properties/Name"],
         "handlers": {"create": {}, "read": {}, "update": {}, "delete": {}, "list": {}},
     });
@@ -171,16 +171,15 @@ fn conditionally_create_only_changes_fail_on_demand() {
 
 #[test]
 fn refs_switch_protects_referenced_resources() {
-    for (refs, by_arn, expected) in [
-        (References::Off, false, "SUCCESS"),
-        (References::Warn, false, "SUCCESS"),
-        (References::Enforce, false, "FAILED"),
-        (References::Enforce, true, "FAILED"),
+    for (refs, property, expected) in [
+        (References::Off, "ThingName", "SUCCESS"),
+        (References::Warn, "ThingName", "SUCCESS"),
+        (References::Enforce, "ThingName", "FAILED"),
+        (References::Enforce, "Note", "SUCCESS"),
     ] {
         let client = client(Switches { refs, ..Switches::default() });
         client.create(THING, &json!({"Name": "used"}));
-        let name = if by_arn { client.read(THING, "used")["Arn"].clone() } else { json!("used") };
-        client.create(USER, &json!({"Name": "user", "Uses": name}));
+        client.create(USER, &json!({"Name": "user", property: "used"}));
         let event = client.delete(THING, "used");
         assert_eq!(event["OperationStatus"], expected, "{refs:?} {event}");
         if expected == "FAILED" {

@@ -1,4 +1,4 @@
-//! Corrections to the rules by which `refs=strict` finds references.
+//! Corrections to the rules by which the `refs` switch finds references.
 
 use std::collections::BTreeMap;
 
