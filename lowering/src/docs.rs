@@ -1,6 +1,7 @@
 //! Builds the descriptions of resources and properties, including constraints, examples and import instructions.
 
 pub(crate) mod constraints;
+mod copies;
 mod corrections;
 pub mod coverage;
 pub(crate) mod describe;

@@ -51,6 +51,20 @@ fn docs_every_property_has_text_without_curly_quotes() {
 }
 
 #[test]
+fn docs_do_not_give_a_property_the_description_of_its_sibling() {
+    let package = package();
+    for (token, name, start) in [
+        ("aws-native:certificatemanager:Certificate", "certificateArn", "The ARN of the certificate."),
+        ("aws-native:quicksight:Folder", "parentFolderArn", "The ARN of the parent folder."),
+        ("aws-native:connect:UserHierarchyGroup", "instanceArn", "The identifier of the Amazon Connect instance."),
+        ("aws-native:frauddetector:Detector", "detectorVersionId", "The active version ID of the detector"),
+    ] {
+        let text = description(&package["resources"][token]["properties"][name]);
+        assert!(text.starts_with(start), "{token}.{name}: {text}");
+    }
+}
+
+#[test]
 fn docs_show_how_every_resource_is_imported() {
     let package = package();
     for (token, identifier) in [

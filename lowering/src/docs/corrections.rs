@@ -14,6 +14,32 @@ const PROPERTIES: &[(&str, &str, &str)] = &[
     ("AWS::SQS::Queue", "QueueUrl", "The URL of the queue."),
 ];
 
+/// Top-level properties to which AWS has copied a sibling's description, and whose schema has no better one. Same columns.
+#[rustfmt::skip]
+const MISCOPIED: &[(&str, &str, &str)] = &[
+    ("AWS::AIOps::InvestigationGroup", "LastModifiedBy", "The name of the user who last changed the investigation group."),
+    ("AWS::AppConfig::ExtensionAssociation", "Arn", "The ARN of the extension association."),
+    ("AWS::AppSync::FunctionConfiguration", "RequestMappingTemplateS3Location", "The location of the request mapping template in S3."),
+    ("AWS::BillingConductor::CustomLineItem", "Arn", "The ARN of the custom line item."),
+    ("AWS::CertificateManager::Certificate", "CertificateArn", "The ARN of the certificate."),
+    ("AWS::DataZone::Owner", "OwnerIdentifier", "The ID of the owner."),
+    ("AWS::DataZone::Owner", "OwnerType", "Whether the owner is a user or a group."),
+    ("AWS::DirectConnect::PrivateVirtualInterface", "VirtualInterfaceArn", "The ARN of the virtual interface."),
+    ("AWS::EC2::IPAMPrefixListResolverTarget", "IpamPrefixListResolverTargetArn", "The ARN of the prefix list resolver target."),
+    ("AWS::IoT::DomainConfiguration", "ServerCertificates", "The ARN and status of each server certificate."),
+    ("AWS::IoT::JobTemplate", "Arn", "The ARN of the job template."),
+    ("AWS::MPA::ApprovalTeam", "UpdateSessionArn", "The ARN of the session that approves an update of the team."),
+    ("AWS::MediaLive::SdiSource", "Mode", "The mode of a source whose type is `QUAD`."),
+    ("AWS::Neptune::DBCluster", "RestoreToTime", "The time to which the source cluster is restored."),
+    ("AWS::Neptune::DBCluster", "RestoreType", "Whether the restore is a `full-copy` or a `copy-on-write` clone."),
+    ("AWS::Neptune::DBCluster", "SourceDBClusterIdentifier", "The cluster from which to restore."),
+    ("AWS::Neptune::DBCluster", "UseLatestRestorableTime", "Whether to restore the source cluster to its latest restorable time."),
+    ("AWS::QuickSight::Folder", "ParentFolderArn", "The ARN of the parent folder."),
+    ("AWS::VpcLattice::AccessLogSubscription", "ResourceArn", "The ARN of the resource whose access is logged."),
+    ("AWS::Wisdom::AIGuardrailVersion", "AIGuardrailId", "The ID of the AI guardrail."),
+    ("AWS::WorkSpacesWeb::IdentityProvider", "PortalArn", "The ARN of the web portal."),
+];
+
 /// Product names that AWS's tools have dropped or left as XML entity names, grouped by a part that is quick to rule out.
 const PHRASES: &[(&str, &[(&str, &str)])] = &[
     (") in the **", &[(") in the **.", ")."), (") in the ** .", ").")]),
@@ -37,7 +63,7 @@ const PHRASES: &[(&str, &[(&str, &str)])] = &[
 ];
 
 pub(super) fn property(cfn_type: &str, name: &str) -> Option<&'static str> {
-    PROPERTIES.iter().find(|row| (row.0, row.1) == (cfn_type, name)).map(|row| row.2)
+    PROPERTIES.iter().chain(MISCOPIED).find(|row| (row.0, row.1) == (cfn_type, name)).map(|row| row.2)
 }
 
 /// The documentation package writes "AWS  key" for "AWS KMS key". In a schema, two spaces may be a typo.

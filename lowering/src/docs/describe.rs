@@ -10,6 +10,7 @@ use cfn::schema::AdditionalProperties;
 use cfn::{Node, ResourceSchema};
 use heck::ToSnakeCase;
 
+use super::copies::without_copies;
 use super::source::{Docs, TypeDocs};
 use super::{corrections, markdown};
 
@@ -107,8 +108,9 @@ pub(crate) fn describe(schema: &mut ResourceSchema, all_docs: &Docs, siblings: &
             describer.of_definitions.insert(name.to_owned(), text.clone());
         }
     }
+    let documented = without_copies(&schema.properties, |name| docs?.property(name));
     for (name, node) in schema.properties.iter_mut() {
-        let text = corrections::property(schema.type_name.as_str(), name).or_else(|| docs?.property(name));
+        let text = corrections::property(schema.type_name.as_str(), name).or_else(|| documented.get(name).copied());
         describer.property("", name, text, node);
     }
     for (name, node) in schema.definitions.iter_mut() {
@@ -191,8 +193,10 @@ impl Describer<'_> {
 
     /// Describes a node's properties, elements and alternatives.
     fn children(&mut self, owner: &str, node: &mut Node) {
+        let docs = self.docs;
+        let documented = without_copies(&node.properties, |name| docs?.member(owner, name));
         for (name, member) in node.properties.iter_mut() {
-            self.property(owner, name, self.docs.and_then(|docs| docs.member(owner, name)), member);
+            self.property(owner, name, documented.get(name).copied(), member);
         }
         if let AdditionalProperties::Schema(values) = &mut node.additional_properties {
             self.part(owner, values);
