@@ -11,7 +11,8 @@ use crate::model::requests::CheckFailure;
 /// Cloud Control limits a desired state to 256 Ki characters, each of up to four bytes.
 const MAX_ASSET_BYTES: u64 = 1024 * 1024;
 const USE_S3: &str = "upload it with the resource aws-native:s3:BucketObject, and pass that resource's `bucket` and `key`, for \
-                      example as code.s3Bucket and code.s3Key";
+                      example as code.s3Bucket and code.s3Key; the published SDKs lack it, so in TypeScript or Python use \
+                      `BucketObject` or `functionCode` (`function_code`) from the companion package aws-native-extras";
 
 /// Reads up to the given number of bytes from the start of the file at a path.
 type ReadFile = fn(&str, u64) -> io::Result<Vec<u8>>;

@@ -132,9 +132,17 @@ impl Emptying<'_> {
         if was_emptied {
             "it was emptied, but something keeps writing to it; stop that, then retry".to_owned()
         } else {
+            let package = match self.container {
+                Container::Bucket => {
+                    "; the published SDKs lack that input, so in TypeScript or Python use `Bucket` from the companion \
+                     package aws-native-extras"
+                }
+                Container::Repository => "",
+            };
             format!(
                 "with `{input}: true`, a delete also removes {contents}; that counts only after a successful \
-                 `pulumi up` has recorded it for this resource, so a resource that is already replaced must be emptied by hand"
+                 `pulumi up` has recorded it for this resource, so a resource that is already replaced must be emptied by \
+                 hand{package}"
             )
         }
     }

@@ -29,5 +29,8 @@ async fn an_asset_is_sent_as_its_content_and_an_archive_points_to_s3() {
         assert_error(function.create(&from_file).await, error);
     }
     let archive = json!({SIGNATURE_KEY: "0def7320c3a5731c473e5ecbe6d01bc7", "path": folder.path()});
-    assert_error(function.create(&inputs(archive)).await, "upload it with the resource aws-native:s3:BucketObject");
+    for advice in ["upload it with the resource aws-native:s3:BucketObject", "the companion package aws-native-extras"]
+    {
+        assert_error(function.create(&inputs(archive.clone())).await, advice);
+    }
 }

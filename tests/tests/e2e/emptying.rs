@@ -59,6 +59,7 @@ impl Deployed {
 async fn force_destroy_counts_once_it_is_in_the_state_and_writes_nothing() {
     let mut it = Deployed::new(Json::Null).await;
     it.assert_spared(&it.recorded, "with `forceDestroy: true`").await;
+    it.assert_spared(&it.recorded, "use `Bucket` from the companion package aws-native-extras").await;
     assert_eq!(it.lifecycle.changed_paths(&it.recorded, &inputs(false)).await, [""; 0]);
     assert_eq!(it.lifecycle.changed_paths(&it.recorded, &inputs(true)).await, ["forceDestroy"]);
     it.cloud.clear_log().unwrap();
