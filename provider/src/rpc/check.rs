@@ -91,6 +91,10 @@ impl Provider {
             Kind::Object => Box::pin(self.cancelable(object::check(check))).await,
         };
         let mut checked = checked.map_err(failed)?;
+        // New content replaces an object, which the engine then checks twice.
+        if matches!(kind, Kind::Object) {
+            checked.warnings.retain(|warning| run.once.is_new(warning));
+        }
         // AWS has returned the inputs of an import, so it accepts them.
         if !is_import {
             let ignored = configured.map(|configured| &configured.stack_settings.ignored_rules);

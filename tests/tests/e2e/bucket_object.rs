@@ -12,6 +12,7 @@ use value::json::{ASSET_SIGNATURE, SIGNATURE_KEY};
 
 use crate::support::{ARCHIVE_SIGNATURE, Lifecycle, Provider, REGION, Recorded};
 
+mod exclude;
 mod interruptions;
 mod lifecycle;
 #[cfg(unix)]

@@ -3,6 +3,7 @@
 //! The digest of an asset or a zip file is its SHA-256. That of another archive covers the names, modes and contents of
 //! its files, so it does not depend on the compressor. It ends in [`LINKED`] if it holds only for that [`Layout`].
 
+use std::collections::BTreeSet;
 use std::io::{self, Write};
 use std::path::Path;
 
@@ -15,8 +16,12 @@ use value::Archive;
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, DateTime, System, ZipWriter};
 
-use super::files::{self, File, Layout, Mode};
+use super::exclude::Patterns;
+use super::files::{self, File, Mode};
+use super::host::Host;
 use super::inputs::Source;
+use super::links::{Note, Reach};
+use super::walk::{self, Layout, Rules, Visited, Visitor};
 
 /// The smallest part that S3 accepts.
 const MIN_PART_BYTES: u64 = 5 << 20;
@@ -60,33 +65,27 @@ impl<T: Send + 'static> Task<T> {
     }
 }
 
-/// Returns `stored` if it is the digest of the same files in the first layout, so that a release alone uploads nothing.
-pub(super) async fn digest(source: Source, stored: Option<String>) -> Result<String, String> {
+/// Returns the digest, and notes on the links that leave a folder.
+pub(super) async fn digest(source: Source) -> Result<(String, BTreeSet<Note>), String> {
     let task = Task::spawn(move |stop| match open(&source)? {
-        Content::File(mut file) => Ok(hex::encode(copy(&mut file, &mut io::sink(), stop, &mut |_| {})?)),
-        Content::Tree(archive) => {
-            let copied = || tree_digest(archive, Layout::Copied, stop);
-            match (tree_digest(archive, Layout::Linked, stop), stored) {
-                (Ok(linked), Some(stored)) if linked.ends_with(LINKED) && !stored.ends_with(LINKED) => {
-                    Ok(copied().ok().filter(|copied| *copied == stored).unwrap_or(linked))
-                }
-                // A member below a linked folder needs copies.
-                (Err(problem), _) => copied().map_err(|_| problem),
-                (linked, _) => linked,
-            }
+        Content::File(mut file) => {
+            Ok((hex::encode(copy(&mut file, &mut io::sink(), stop, &mut |_| {})?), BTreeSet::new()))
         }
+        // A member below a linked folder needs copies.
+        Content::Tree(tree) => tree_digest(tree, Layout::Linked, stop)
+            .or_else(|problem| tree_digest(tree, Layout::Copied, stop).map_err(|_| problem)),
     });
     task.finish().await
 }
 
-fn tree_digest(archive: &Archive, layout: Layout, stop: &CancellationToken) -> Result<String, String> {
+fn tree_digest(tree: Tree<'_>, layout: Layout, stop: &CancellationToken) -> Result<(String, BTreeSet<Note>), String> {
     let mut manifest = Manifest::default();
-    let depends_on_layout = files::visit(archive, layout, &mut |mut file| {
+    let visited = tree.visit(layout, &mut |mut file| {
         let hash = copy(&mut file, &mut io::sink(), stop, &mut |_| {})?;
         manifest.add(&file, hash);
         Ok(())
     })?;
-    Ok(manifest.digest(depends_on_layout))
+    Ok((manifest.digest(visited.is_linked), visited.notes))
 }
 
 /// Returns the sorted paths of the files below a folder. A link counts as its target, as for a file asset.
@@ -98,7 +97,9 @@ pub(crate) async fn list_files(folder: &str) -> Result<Vec<String>, String> {
         if path.is_empty() || !Path::new(&path).is_dir() {
             return Err(format!("{path:?} is not a folder; check the path, which is relative to the program"));
         }
-        files::visit(&archive, Layout::Copied, &mut |file| {
+        let exclude = Patterns::default();
+        let rules = Rules { host: Host::NATIVE, layout: Layout::Copied, exclude: &exclude, reach: &Reach::Folder };
+        walk::visit(&archive, rules, &mut |file| {
             names.push(file.name);
             match names.len() > MAX_LISTED_FILES {
                 _ if stop.is_cancelled() => Err(CANCELED.to_owned()),
@@ -125,7 +126,7 @@ pub(super) fn stream(source: Source, digest: &str) -> (mpsc::Receiver<Part>, Tas
         let mut on_read = |bytes| bytes_read.set(bytes_read.get() + bytes);
         let digest = match content {
             Content::File(mut file) => hex::encode(copy(&mut file, &mut parts, stop, &mut on_read)?),
-            Content::Tree(archive) => write_zip(archive, layout, &mut parts, stop, &mut on_read)?,
+            Content::Tree(tree) => write_zip(tree, layout, &mut parts, stop, &mut on_read)?,
         };
         Ok(Tail { content: parts.buffer.into(), sha256: parts.hash.finalize().into(), digest })
     });
@@ -136,15 +137,29 @@ enum Content<'a> {
     /// Uploaded unchanged.
     File(File<'a>),
     /// Uploaded as a zip file.
-    Tree(&'a Archive),
+    Tree(Tree<'a>),
+}
+
+#[derive(Clone, Copy)]
+struct Tree<'a> {
+    archive: &'a Archive,
+    exclude: &'a Patterns,
+}
+
+impl Tree<'_> {
+    fn visit(self, layout: Layout, visitor: &mut Visitor<'_>) -> Result<Visited, String> {
+        // The engine starts the provider in the program's folder.
+        let reach = Reach::of_project(Path::new("."));
+        walk::visit(self.archive, Rules { host: Host::NATIVE, layout, exclude: self.exclude, reach: &reach }, visitor)
+    }
 }
 
 fn open(source: &Source) -> Result<Content<'_>, String> {
     match source {
         Source::Asset(asset) => files::open_asset(asset).map(Content::File),
-        Source::Archive(archive) => match files::zip_path(archive) {
+        Source::Archive(archive, exclude) => match files::zip_path(archive) {
             Some(path) => files::open(Path::new(path)).map(Content::File),
-            None => Ok(Content::Tree(archive)),
+            None => Ok(Content::Tree(Tree { archive, exclude })),
         },
     }
 }
@@ -154,8 +169,8 @@ impl Content<'_> {
         let mut total = 0_u64;
         match self {
             Self::File(file) => total = file.size,
-            Self::Tree(archive) => {
-                files::visit(archive, layout, &mut |file| {
+            Self::Tree(tree) => {
+                tree.visit(layout, &mut |file| {
                     total = total.saturating_add(file.size);
                     Ok(())
                 })?;
@@ -183,7 +198,7 @@ impl Manifest {
 
 /// Writes a reproducible zip file, with fixed times and modes, and returns the digest of its files.
 fn write_zip(
-    archive: &Archive,
+    tree: Tree<'_>,
     layout: Layout,
     to: &mut dyn Write,
     stop: &CancellationToken,
@@ -196,7 +211,7 @@ fn write_zip(
         .system(System::Unix)
         .last_modified_time(time);
     let (mut zip, mut manifest) = (ZipWriter::new_stream(to), Manifest::default());
-    let is_linked = files::visit(archive, layout, &mut |mut file| {
+    let visited = tree.visit(layout, &mut |mut file| {
         let options = match file.mode {
             Mode::Plain => options.unix_permissions(0o644),
             Mode::Executable => options.unix_permissions(0o755),
@@ -210,7 +225,7 @@ fn write_zip(
         Ok(())
     })?;
     zip.finish().map_err(unwritable)?;
-    Ok(manifest.digest(is_linked))
+    Ok(manifest.digest(visited.is_linked))
 }
 
 /// Copies a file and returns its SHA-256.

@@ -59,8 +59,11 @@ mod tests {
     use value::{Archive, ArchiveMember, Asset};
 
     use super::super::content::digest;
-    use super::super::files::{Layout, Mode, visit_on};
+    use super::super::exclude::Patterns;
+    use super::super::files::Mode;
     use super::super::inputs::Source;
+    use super::super::links::Reach;
+    use super::super::walk::{Layout, Rules, visit};
     use super::Host;
 
     /// In the order of the walk, which compares the bytes of the names in each folder.
@@ -93,11 +96,13 @@ mod tests {
 
     fn listing(host: Host, archive: &Archive) -> Vec<(String, String, Mode)> {
         let mut files = Vec::new();
-        let result = visit_on(host, archive, Layout::Linked, &mut |file| {
+        let exclude = super::super::exclude::tests::patterns(&["/omitted/*.md"]);
+        let rules = Rules { host, layout: Layout::Linked, exclude: &exclude, reach: &Reach::Folder };
+        let result = visit(archive, rules, &mut |file| {
             files.push((file.name, std::io::read_to_string(file.content).unwrap(), file.mode));
             Ok(())
         });
-        assert_eq!(result, Ok(false), "inferred modes must not change the digest's suffix");
+        assert!(!result.unwrap().is_linked, "inferred modes must not change the digest's suffix");
         files
     }
 
@@ -121,6 +126,8 @@ mod tests {
             |host| Vec::from_iter(listing(host, &archive).iter().map(|(name, _, mode)| format!("{name} {mode:?}")));
         assert_eq!(modes(Host::Windows), ["bin/x Executable", "bin2 Plain", "bootstrap Executable"]);
         assert_eq!(modes(Host::Unix), ["bin2 Plain", "bin\\x Plain", "bootstrap Plain"]);
+        let archive = Archive::members([member("a", "README"), member("omitted\\a.md", "README")]);
+        assert_eq!(listing(Host::Windows, &archive).len(), 1, "a pattern has `/` on every system");
     }
 
     #[tokio::test]
@@ -130,7 +137,7 @@ mod tests {
         for (name, ..) in FILES.iter().filter(|(.., mode)| *mode == Mode::Executable) {
             fs::set_permissions(folder.path().join(name), std::os::unix::fs::PermissionsExt::from_mode(0o755)).unwrap();
         }
-        let digest = digest(Source::Archive(archive_of(folder.path())), None).await.unwrap();
+        let (digest, _) = digest(Source::Archive(archive_of(folder.path()), Patterns::default())).await.unwrap();
         assert_eq!(digest, "cd8545a9ac272d62c27848b96747e63a1a7ac6ea31a288aa664d33e1bed6d1b8");
     }
 }

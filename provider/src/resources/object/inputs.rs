@@ -3,6 +3,8 @@
 use serde::{Deserialize, Serialize};
 use value::{Archive, Asset, Map, Unknown, Value};
 
+use super::exclude::{EXCLUDE, Patterns};
+use super::files::zip_path;
 use super::settings::{self, Settings};
 use crate::model::requests::CheckFailure;
 use crate::resources::inputs::{field, invalid, is_unknown, required_string, typed};
@@ -22,7 +24,7 @@ pub(super) const UNKNOWN: &str = Unknown::String.sentinel();
 pub(super) struct Inputs {
     pub bucket: String,
     pub key: Option<String>,
-    /// `None` if it is absent or unknown.
+    /// `None` if it is absent, or if it or its patterns are unknown.
     pub source: Option<Source>,
     /// `None` if the source is absent, and [`UNKNOWN`] if Check has not computed it.
     pub digest: Option<String>,
@@ -33,7 +35,8 @@ pub(super) struct Inputs {
 #[derive(Clone)]
 pub(super) enum Source {
     Asset(Asset),
-    Archive(Archive),
+    /// The patterns are empty for a zip file.
+    Archive(Archive, Patterns),
 }
 
 /// The inputs that are secret.
@@ -46,6 +49,26 @@ pub(super) struct Secrecy {
     pub settings: bool,
 }
 
+impl Source {
+    fn parse(inputs: &Map) -> Result<Option<Self>, CheckFailure> {
+        let source = typed(inputs, SOURCE, "an asset or an archive", |value| match value {
+            Value::Asset(asset) => Some(Self::Asset(Asset::clone(asset))),
+            Value::Archive(archive) => Some(Self::Archive(Archive::clone(archive), Patterns::default())),
+            _ => None,
+        })?;
+        let Some((source, patterns)) = source.zip(Patterns::parse(inputs)?) else { return Ok(None) };
+        match source {
+            Self::Archive(archive, _) if zip_path(&archive).is_none() => Ok(Some(Self::Archive(archive, patterns))),
+            _ if patterns.is_empty() => Ok(Some(source)),
+            _ => Err(invalid(
+                EXCLUDE,
+                "exclude does not apply to an asset or a zip file, which is uploaded unchanged; remove it, or make the \
+                 zip file the member `.` of an asset archive",
+            )),
+        }
+    }
+}
+
 impl Inputs {
     pub(super) fn parse(inputs: &Map) -> Result<Self, CheckFailure> {
         if required_string(inputs, BUCKET)?.contains(['/', ':']) {
@@ -55,11 +78,7 @@ impl Inputs {
         if key.as_ref().is_some_and(|key| !(1..=MAX_KEY_BYTES).contains(&key.len())) {
             return Err(invalid(KEY, format!("key must have 1 to {MAX_KEY_BYTES} bytes; omit it for a generated key")));
         }
-        let source = typed(inputs, SOURCE, "an asset or an archive", |value| match value {
-            Value::Asset(asset) => Some(Source::Asset(Asset::clone(asset))),
-            Value::Archive(archive) => Some(Source::Archive(Archive::clone(archive))),
-            _ => None,
-        })?;
+        let source = Source::parse(inputs)?;
         let digest = match field(inputs, SOURCE) {
             Some(_) => Some(string(inputs, DIGEST)?.unwrap_or_else(|| UNKNOWN.to_owned())),
             None => None,
@@ -77,7 +96,7 @@ impl Inputs {
 
 /// Rejects inputs that would have no effect, such as `content` of other providers, and a bucket that needs another protocol.
 pub(super) fn unsupported(inputs: &Map) -> Vec<CheckFailure> {
-    let mut names = Vec::from_iter(settings::input_names().chain([BUCKET, KEY, SOURCE]));
+    let mut names = Vec::from_iter(settings::input_names().chain([BUCKET, EXCLUDE, KEY, SOURCE]));
     names.sort_unstable();
     let unknown = inputs.keys().filter(|name| !names.contains(&name.as_str()) && !name.starts_with("__"));
     let valid = names.join(", ");

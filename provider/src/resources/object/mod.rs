@@ -5,15 +5,15 @@
 //!
 //! | module | purpose |
 //! |---|---|
-//! | `inputs`, `settings`, `state`, `plan` | pure rules: validation, headers, ownership, Diff and generated keys |
-//! | `files`, `host`, `content` | reads a source, and turns it into a digest or a stream of parts |
+//! | `inputs`, `exclude`, `settings`, `state`, `plan` | pure rules: validation, patterns, headers, ownership, Diff and generated keys |
+//! | `files`, `host`, `links`, `walk`, `content` | reads a source, and turns it into a digest or a stream of parts |
 //! | `call`, `upload`, `leftovers` | deadlines and errors; one upload; clean-up after a killed one |
 //! | `write`, `read`, `delete` | the operations |
 
 use tokio_util::sync::CancellationToken;
 use value::{Map, Unknown, Urn, Value};
 
-use super::inputs::{field, invalid, is_unknown};
+use super::inputs::{changes, field, invalid};
 use crate::aws::cloud_control::AwsCloud;
 use crate::aws::journal::claims::{Claims, Instance};
 use crate::aws::journal::uploads::Uploads;
@@ -21,21 +21,25 @@ use crate::aws::services::Services;
 use crate::model::requests::{CheckFailure, CheckRequest, CheckResult, DiffRequest, DiffResult, Failure};
 use crate::state::secrets::secret_if;
 
+use exclude::EXCLUDE;
 use inputs::{DIGEST, Inputs, SOURCE};
 use state::State;
 
 mod call;
 mod content;
 mod delete;
+mod exclude;
 mod files;
 mod host;
 mod inputs;
 mod leftovers;
+mod links;
 mod plan;
 mod read;
 mod settings;
 mod state;
 mod upload;
+mod walk;
 mod write;
 
 pub(crate) use content::list_files;
@@ -60,25 +64,29 @@ pub(crate) struct BucketObject<'a> {
 pub(crate) async fn check(mut request: CheckRequest) -> Result<CheckResult, Failure> {
     request.news.remove(DIGEST);
     let mut failures = inputs::unsupported(&request.news);
-    match digest(&request).await {
+    let mut warnings = Vec::new();
+    match digest(&request, &mut warnings).await {
         Ok(digest) => request.news.extend(digest.map(|digest| (DIGEST.to_owned(), digest))),
         Err(failure) => failures.push(failure),
     }
-    Ok(CheckResult { inputs: request.news, failures, warnings: Vec::new() })
+    Ok(CheckResult { inputs: request.news, failures, warnings })
 }
 
-async fn digest(request: &CheckRequest) -> Result<Option<Value>, CheckFailure> {
+async fn digest(request: &CheckRequest, warnings: &mut Vec<String>) -> Result<Option<Value>, CheckFailure> {
     let inputs = Inputs::parse(&request.news)?;
     let is_imported = !request.olds.is_empty() && field(&request.olds, SOURCE).is_none();
     let stored = field(&request.olds, DIGEST).and_then(|digest| digest.unsecret().as_str());
     let digest = match inputs.source {
-        Some(source) => match (content::digest(source, stored.map(str::to_owned)).await, stored) {
-            (Ok(digest), _) => digest.into(),
+        Some(source) => match (content::digest(source).await, stored) {
+            (Ok((digest, notes)), _) => {
+                warnings.extend(links::warning(&notes, inputs.secrecy.content));
+                digest.into()
+            }
             // For `ignoreChanges`, the engine passes the old asset, whose file may be gone.
             (Err(_), Some(stored)) if has_old_source(request) => stored.into(),
             (Err(problem), _) => return Err(inputs::source_failure(problem)),
         },
-        None if is_unknown(&request.news, SOURCE) => Value::Unknown(Unknown::String),
+        None if field(&request.news, SOURCE).is_some() => Value::Unknown(Unknown::String),
         None if is_imported => return Ok(None),
         None => return Err(invalid(SOURCE, format!("missing required property {SOURCE}"))),
     };
@@ -94,7 +102,17 @@ fn has_old_source(request: &CheckRequest) -> bool {
 
 pub(crate) fn diff(request: &DiffRequest) -> Result<DiffResult, Failure> {
     let state = State::parse(&request.id, &request.olds)?;
-    Ok(plan::diff(&state, &Inputs::parse(&request.news)?, &request.ignore_changes))
+    let news = Inputs::parse(&request.news)?;
+    let mut result = plan::diff(&state, &news, &request.ignore_changes);
+    // Patterns matter only through the digest, so they appear in a plan only as a cause of other content.
+    let patterns = request.old_inputs.as_ref().map(|olds| changes(&[EXCLUDE], olds, &request.news)).unwrap_or_default();
+    if result.detailed.contains_key(SOURCE) {
+        result.detailed.extend(patterns);
+    } else if !patterns.is_empty() && news.digest.is_some_and(|digest| digest != state.record.digest) {
+        let warning = "the change of `exclude` has no effect on the object while `source` is in `ignoreChanges`";
+        result.warnings.push(warning.to_owned());
+    }
+    Ok(result)
 }
 
 /// Distinguishes a stored object from another resource at the same key.

@@ -69,7 +69,7 @@ pub(super) fn generated_key(prefix: &str, hash: &str, source: &Source) -> String
 pub(super) fn default_type(key: &str, source: &Source) -> Option<&'static str> {
     let of_key = Path::new(key).extension().and_then(|extension| extension.to_str());
     match source {
-        Source::Archive(_) => Some("application/zip"),
+        Source::Archive(..) => Some("application/zip"),
         Source::Asset(_) => {
             [of_key, extension(source)].into_iter().flatten().find_map(|it| mime_guess::from_ext(it).first_raw())
         }
@@ -82,7 +82,7 @@ fn extension(source: &Source) -> Option<&str> {
             AssetSource::Path(path) => Path::new(path).extension().and_then(|extension| extension.to_str()),
             _ => None,
         },
-        Source::Archive(archive) => match &archive.source {
+        Source::Archive(archive, _) => match &archive.source {
             ArchiveSource::Path(path) if path.ends_with(".jar") => Some("jar"),
             _ => Some("zip"),
         },

@@ -67,7 +67,7 @@ impl BucketObject<'_> {
         let unmanaged = call.unmanaged_settings(&recorded, &inputs, live.as_ref()).await;
         call.write(&mut state, (&inputs, unmanaged), live.as_ref(), false).await?;
         // An archive is usually code, which Lambda copies only when the function's own inputs change.
-        let is_archive = matches!(inputs.source, Some(Source::Archive(_)));
+        let is_archive = matches!(inputs.source, Some(Source::Archive(..)));
         if is_archive && is_other_content && state.record.current.version.is_none() {
             let message = "the archive has the same key as before and no version, so a function or layer that uses it \
                            keeps its old code; remove `key`, or enable versioning and pass `versionId`";

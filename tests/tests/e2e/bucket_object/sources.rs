@@ -27,12 +27,12 @@ pub fn unzip(content: &[u8]) -> Vec<(String, u32, Vec<u8>)> {
     files
 }
 
-fn listing(content: &[u8]) -> Vec<String> {
+pub fn listing(content: &[u8]) -> Vec<String> {
     let files = unzip(content).into_iter();
     files.map(|(name, mode, content)| format!("{name} {mode:o} {}", String::from_utf8(content).unwrap())).collect()
 }
 
-fn write(path: &Path, content: &str, mode: u32) {
+pub fn write(path: &Path, content: &str, mode: u32) {
     fs::create_dir_all(path.parent().unwrap()).unwrap();
     fs::write(path, content).unwrap();
     fs::set_permissions(path, fs::Permissions::from_mode(mode)).unwrap();
@@ -95,13 +95,15 @@ async fn scripts_in_string_assets_are_executable_and_a_member_below_a_link_gets_
     object.create(&at("scripts", members(scripts))).await.unwrap();
     assert_eq!(listing(&bucket.get("scripts").unwrap()), ["bin/run 755 #!/bin/sh", "bootstrap 755 a", "data 644 b"]);
     let folder = checkout(0o022, SystemTime::UNIX_EPOCH);
-    object.create(&at("merged", members(json!({".": archive(&folder), "linked/x": text("x")})))).await.unwrap();
+    let merged = at("merged", members(json!({".": archive(&folder), "linked/x": text("x")})));
+    let created = object.create(&merged).await.unwrap();
+    assert_eq!(object.changed_paths(&created, &merged).await, [""; 0]);
     assert!(listing(&bucket.get("merged").unwrap()).contains(&"linked/ü.js 644 lib".to_owned()));
 }
 
-/// Release 1.85.1000 stored copies, so its digest is that of a folder with copies in place of the links.
+/// A build that ran `cp -rL` stored copies in place of the links, and so did release 1.85.1000.
 #[tokio::test]
-async fn object_with_copied_links_stays_until_its_content_changes() {
+async fn object_with_copies_is_uploaded_again_when_its_folder_has_links() {
     let (_cloud, bucket) = Bucket::on_emulator();
     let (_provider, object) = bucket.object().await;
     let (linked, copied) = (checkout(0o022, SystemTime::UNIX_EPOCH), tempfile::tempdir().unwrap());
@@ -114,13 +116,17 @@ async fn object_with_copied_links_stays_until_its_content_changes() {
         write(&copied.path().join(name), content, mode);
     }
     let created = object.create(&addressed(archive(&copied))).await.unwrap();
-    let mut inputs = addressed(archive(&linked));
-    assert_eq!(object.changed_paths(&created, &inputs).await, [""; 0]);
-    inputs["cacheControl"] = "no-cache".into();
-    let updated = object.update(&created, &inputs).await.unwrap();
-    assert_eq!((key(&updated), &updated.state["sha256"]), (key(&created), &created.state["sha256"]));
-    write(&linked.path().join("new"), "", 0o644);
-    assert_eq!(object.diff(&updated, &inputs).await.replaces, ["source"]);
+    let inputs = addressed(archive(&linked));
+    let diff = object.diff(&created, &inputs).await;
+    assert!(diff.replaces == ["source"] && !diff.delete_before_replace, "{diff:?}");
+    let replacement = object.create(&inputs).await.unwrap();
+    object.delete(&created).await.unwrap();
+    assert!(listing(&bucket.get(key(&replacement)).unwrap()).contains(&"linked 120777 lib".to_owned()));
+    assert_eq!(object.changed_paths(&replacement, &inputs).await, [""; 0]);
+
+    let named = object.create(&at("named", archive(&copied))).await.unwrap();
+    object.update(&named, &at("named", archive(&linked))).await.unwrap();
+    assert_eq!(bucket.get("named"), bucket.get(key(&replacement)));
 }
 
 #[tokio::test]

@@ -18,7 +18,7 @@ fn program(properties: &Json, options: &Json) -> String {
     format!("name: files\nruntime: yaml\nresources:\n  object: {object}\noutputs:\n  key: ${{object.key}}\n")
 }
 
-fn steps(sandbox: &Sandbox) -> Vec<String> {
+pub(super) fn steps(sandbox: &Sandbox) -> Vec<String> {
     let output = sandbox.up().unwrap().out;
     let done =
         output.lines().filter_map(|line| line.split_once("aws-native:")?.1.split_once(" (")).map(|(step, _)| step);

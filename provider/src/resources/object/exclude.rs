@@ -1,0 +1,180 @@
+//! Parses the input `exclude`, whose patterns are the lines of a `.gitignore` file at the root of the zip file.
+//!
+//! Where Git would silently match nothing, as for `./build` or `build\tmp`, a pattern is an error here, because the
+//! files that it was meant for would be uploaded.
+
+use glob::{MatchOptions, Pattern};
+use value::{Map, Value};
+
+use crate::model::requests::CheckFailure;
+use crate::resources::inputs::{field, invalid, typed};
+
+pub(super) const EXCLUDE: &str = "exclude";
+
+/// Matching is case-sensitive on every system, so that a checkout has one digest.
+const OPTIONS: MatchOptions =
+    MatchOptions { case_sensitive: true, require_literal_separator: true, require_literal_leading_dot: false };
+
+#[derive(Debug, Clone, Default)]
+pub(super) struct Patterns(Vec<Line>);
+
+#[derive(Debug, Clone)]
+struct Line {
+    glob: Pattern,
+    /// It starts with `!`, and includes a path again.
+    is_negated: bool,
+    /// It ends with `/`.
+    needs_folder: bool,
+    /// It has another `/`, and matches the whole path instead of the last name.
+    is_anchored: bool,
+}
+
+impl Patterns {
+    /// Returns `None` if a pattern is unknown. Errors quote no pattern, because it may be secret.
+    pub(super) fn parse(inputs: &Map) -> Result<Option<Self>, CheckFailure> {
+        if field(inputs, EXCLUDE).is_some_and(Value::contains_unknown) {
+            return Ok(None);
+        }
+        let items = typed(inputs, EXCLUDE, "a list of strings", Value::as_array)?.unwrap_or_default();
+        let mut lines = Vec::new();
+        for (index, item) in items.iter().enumerate() {
+            let place = format!("{EXCLUDE}[{index}]");
+            let Some(text) = item.unsecret().as_str() else {
+                return Err(invalid(EXCLUDE, format!("{place} must be a string")));
+            };
+            // An item may be the content of a whole file.
+            for (number, line) in (1_usize..).zip(text.trim_start_matches('\u{feff}').lines()) {
+                let line = Line::parse(line).map_err(|problem| {
+                    let line = if text.contains('\n') { format!(" in line {number}") } else { String::new() };
+                    invalid(EXCLUDE, format!("{place} has an invalid pattern{line}: {problem}"))
+                })?;
+                lines.extend(line);
+            }
+        }
+        Ok(Some(Self(lines)))
+    }
+
+    pub(super) fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// Whether a normalized path in the zip file, or a folder above it, is excluded.
+    pub(super) fn excludes(&self, path: &str, is_folder: bool) -> bool {
+        let mut folders = path.match_indices('/').map(|(end, _)| &path[..end]);
+        !path.is_empty() && (folders.any(|folder| self.matches(folder, true)) || self.matches(path, is_folder))
+    }
+
+    /// The last line that matches decides.
+    fn matches(&self, path: &str, is_folder: bool) -> bool {
+        let name = path.rsplit('/').next().unwrap_or(path);
+        let last = self.0.iter().rfind(|line| {
+            let subject = if line.is_anchored { path } else { name };
+            (is_folder || !line.needs_folder) && line.glob.matches_with(subject, OPTIONS)
+        });
+        last.is_some_and(|line| !line.is_negated)
+    }
+}
+
+impl Line {
+    /// Returns `None` for a blank line or a comment.
+    fn parse(line: &str) -> Result<Option<Self>, &'static str> {
+        let line = line.trim_end();
+        if line.is_empty() || line.starts_with('#') {
+            return Ok(None);
+        }
+        let is_negated = line.starts_with('!');
+        let has_marker = is_negated || line.starts_with("\\#") || line.starts_with("\\!");
+        let line = if has_marker { &line[1..] } else { line };
+        let needs_folder = line.ends_with('/');
+        let line = line.strip_suffix('/').unwrap_or(line);
+        let is_anchored = line.contains('/');
+        let line = line.strip_prefix('/').unwrap_or(line);
+        if line.contains('\\') {
+            return Err("separate folders with `/` on every system, and write a literal `*` as `[*]`");
+        }
+        if line.split('/').any(|name| matches!(name, "" | "." | "..")) {
+            return Err("write a path from the root of the zip file, such as `/build`, without `.`, `..` or `//`");
+        }
+        if line.split_once('{').is_some_and(|(_, rest)| rest.contains(',')) || line.contains("[:") {
+            return Err("`{a,b}` and `[[:class:]]` are not supported; list each alternative");
+        }
+        let glob = Pattern::new(&line.replace("[^", "[!"))
+            .map_err(|_| "close each `[` with `]`, and use `**` only as a whole name, as in `docs/**/*.md`")?;
+        Ok(Some(Self { glob, is_negated, needs_folder, is_anchored }))
+    }
+}
+
+/// Returns the pattern for exactly one path in the zip file.
+pub(super) fn pattern_for(path: &str) -> String {
+    format!("/{}", Pattern::escape(path))
+}
+
+#[cfg(test)]
+pub(super) mod tests {
+    use super::*;
+
+    fn parse(items: &[&str]) -> Result<Option<Patterns>, CheckFailure> {
+        Patterns::parse(&Map::from([(EXCLUDE.to_owned(), items.iter().map(|item| Value::from(*item)).collect())]))
+    }
+
+    pub(in crate::resources::object) fn patterns(items: &[&str]) -> Patterns {
+        parse(items).unwrap().unwrap()
+    }
+
+    /// The expected files are those that `git check-ignore` reports.
+    #[test]
+    fn patterns_exclude_what_git_ignores() {
+        const FILES: &str = "#a .env a.pyc b/.env b/a.pyc b/c/a.py b/tmp tmp/a.py tmp/b/c";
+        for (lines, expected) in [
+            (".env", ".env b/.env"),
+            ("/.env", ".env"),
+            (".ENV", ""),
+            ("*.pyc", "a.pyc b/a.pyc"),
+            ("*.py[cod]", "a.pyc b/a.pyc"),
+            ("[^a.#]*", "b/.env b/a.pyc b/c/a.py b/tmp tmp/a.py tmp/b/c"),
+            ("tmp", "b/tmp tmp/a.py tmp/b/c"),
+            ("tmp/", "tmp/a.py tmp/b/c"),
+            ("b/c", "b/c/a.py"),
+            ("**/b/c", "b/c/a.py tmp/b/c"),
+            ("b/*.py?", "b/a.pyc"),
+            ("b/**/a.*", "b/a.pyc b/c/a.py"),
+            ("tmp/**\n!tmp/a.py", "tmp/b/c"),
+            ("/tmp\n!tmp/a.py", "tmp/a.py tmp/b/c"),
+            ("!a.pyc\n*.pyc", "a.pyc b/a.pyc"),
+            ("*\n!*/\n!*.py", "#a .env a.pyc b/.env b/a.pyc b/tmp tmp/b/c"),
+            ("#a", ""),
+            ("\\#a", "#a"),
+            ("\u{feff}/.env  \r\n\r\n# Python\r\n/a.pyc\r\n", ".env a.pyc"),
+        ] {
+            for patterns in [patterns(&[lines]), patterns(&Vec::from_iter(lines.split('\n')))] {
+                let excluded = Vec::from_iter(FILES.split(' ').filter(|file| patterns.excludes(file, false)));
+                assert_eq!(excluded.join(" "), expected, "{lines:?}");
+            }
+        }
+    }
+
+    #[test]
+    fn pattern_that_would_miss_its_files_is_an_error_that_does_not_quote_it() {
+        for (pattern, expected) in [
+            ("./canary", "exclude[1] has an invalid pattern: write a path from the root"),
+            ("../canary", "write a path from the root"),
+            ("/", "write a path from the root"),
+            ("!", "write a path from the root"),
+            ("canary\\*.pyc", "separate folders with `/`"),
+            ("canary.{js,map}", "list each alternative"),
+            ("canary[[:digit:]]", "list each alternative"),
+            ("canary**", "only as a whole name"),
+            ("a\ncanary[", "exclude[1] has an invalid pattern in line 2: close each"),
+        ] {
+            let reason = parse(&["a", pattern]).unwrap_err().reason;
+            assert!(reason.contains(expected) && !reason.contains("canary"), "{pattern}: {reason}");
+        }
+    }
+
+    #[test]
+    fn offered_pattern_excludes_only_its_path() {
+        let patterns = patterns(&[&pattern_for("pages/[id]*")]);
+        assert!(patterns.excludes("pages/[id]*", false));
+        assert!(!patterns.excludes("pages/i", false) && !patterns.excludes("a/pages/[id]*", false));
+    }
+}
