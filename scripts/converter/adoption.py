@@ -19,7 +19,8 @@ from deploy import first_error
 from expected_failures import ExpectedFailures
 from placement import has_tags, is_nested, place, select
 from planting import Planted, plant_as_drift
-from sandbox import CommandFailed, Sandbox, emulator
+from sample_values import ACCOUNT, REGION
+from sandbox import CommandFailed, Emulator, Sandbox, emulator
 from takeover import Adoption, Violation, adopt, print_config
 
 # Like AWS, the emulator then fills in defaults, reorders lists and adds `aws:` tags.
@@ -49,6 +50,7 @@ def main() -> int:
     parser.add_argument("--count", type=int, default=50)
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--from-rank", type=int, help="draw from the templates with this rank or a higher one, instead of the pool")
+    parser.add_argument("--without-seed", type=int, action="append", default=[], help="with --from-rank, omit what this seed selects")
     parser.add_argument("--only", default="", help="a regular expression for template paths")
     arguments = parser.parse_args()
     facts, binaries = Facts(arguments.facts), arguments.binaries.resolve()
@@ -74,6 +76,7 @@ def check(case: Case, binaries: Path, facts: Facts) -> Result:
         expected = {resource for resource in placed.resources if resource[1] in existing}
         result = Result(case, resources=len(placed.resources), indirect=placed.indirect, drifted=len(changes))
         plant_as_drift(aws, result.planted)
+        add_named_zones(aws)
         sandbox = Sandbox(case.directory / "adoption", binaries, aws)
         (sandbox.work / "drift.json").write_text(json.dumps(changes, indent=1))
         try:
@@ -89,6 +92,13 @@ def check(case: Case, binaries: Path, facts: Facts) -> Result:
             result.failure = Failure(case, *violation.args)
         (sandbox.work / "calls.json").write_text(json.dumps(aws.admin("GET", "log"), indent=1))
         return result
+
+
+def add_named_zones(aws: Emulator) -> None:
+    """Route 53 finds a record's zone by its name, so that zone exists. The emulator only invents an id for it."""
+    records = [it["model"] for it in aws.admin("GET", "resources") if it["type"] == "AWS::Route53::RecordSet"]
+    for identifier, name in {it["HostedZoneId"]: it["HostedZoneName"] for it in records if "HostedZoneName" in it}.items():
+        aws.admin("POST", f"resources/{ACCOUNT}/{REGION}/AWS::Route53::HostedZone", {"Id": identifier, "Name": name})
 
 
 def report(results: list[Result], expected: ExpectedFailures) -> bool:

@@ -55,6 +55,7 @@ def main() -> int:
     parser.add_argument("--count", type=int, default=50)
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--from-rank", type=int, help="draw from the templates with this rank or a higher one, instead of the pool")
+    parser.add_argument("--without-seed", type=int, action="append", default=[], help="with --from-rank, omit what this seed selects")
     parser.add_argument("--only", default="", help="a regular expression for template paths, without the recordings")
     parser.add_argument("--types", action="store_true", help="also type-check every program as Python and TypeScript")
     arguments = parser.parse_args()

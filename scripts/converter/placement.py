@@ -44,11 +44,14 @@ class Placed:
 
 
 def select(cases: Sequence[Case], arguments: Namespace, pool: int, expected: ExpectedFailures) -> list[Case]:
-    """Applies the arguments `only`, `seed`, `from_rank` and `count`."""
+    """Applies the arguments `only`, `seed`, `from_rank`, `without_seed` and `count`."""
     cases = [case for case in cases if re.search(arguments.only, case.name)]
     if arguments.from_rank is None:
         return sample(in_sample_order(cases, arguments.seed, pool), arguments.count, expected)
     deployable = [case for case in cases if not expected.has("deploy", case)]
+    for seed in arguments.without_seed:
+        earlier = sample(from_rank(deployable, seed, arguments.from_rank), arguments.count, expected)
+        deployable = [case for case in deployable if case not in earlier]
     return sample(from_rank(deployable, arguments.seed, arguments.from_rank), arguments.count, expected)
 
 
@@ -88,6 +91,8 @@ def place(case: Case, binaries: Path, aws: Emulator, facts: Facts) -> Placed | F
         return Failure(case, f"does not deploy: {cause_of(first_error(str(failure)))}", first_error(str(failure)))
     if not created:
         return Failure(case, "has no resources")
+    if any(resource["Type"] == "AWS::CloudFormation::Stack" for resource in template.active("Resources").values()):
+        return Failure(case, "has a nested stack, whose template the corpus lacks")
     for type_name in sorted({stored["type"] for stored in aws.admin("GET", "resources")}):
         if "read" not in aws.admin("GET", f"schemas/{type_name}")["schema"]["handlers"]:
             return Failure(case, f"{type_name} has no read handler, so it cannot be imported")
@@ -142,7 +147,9 @@ def _deploy(case: Case, binaries: Path, aws: Emulator, template: Template, tags:
     config = project["config"] = project.get("config") or {}
     # As under CloudFormation, the service generates the names that the template omits.
     config.pop("aws-native:autoNaming", None)
-    config["pulumi:autonaming"] = {"value": {"mode": "disabled"}}
+    # Cloud Control generates no name for a stack, such as one that wraps a type which it lacks.
+    stacks = {"aws-native": {"resources": {"aws-native:cloudformation:Stack": {"mode": "default"}}}}
+    config["pulumi:autonaming"] = {"value": {"mode": "disabled", "providers": stacks}}
     if tags:
         config["aws-native:defaultTags"] = {"value": {"tags": tags}}
     path.write_text(yaml.safe_dump(project))
