@@ -29,6 +29,8 @@ from takeover import Violation
 
 # See `corpus.in_sample_order`.
 POOL = 38
+# The share of references that a sample from outside the pool may miss. Most are in write-only values, which no read shows.
+MAX_MISSED = 0.1
 INCLUDE = "--include=cloudformation"
 
 
@@ -68,7 +70,7 @@ def main() -> int:
     if arguments.only and not selected:
         parser.error("no template is selected")
     results = corpus.in_parallel("discovering", lambda case: check(case, binaries, facts), selected)
-    has_passed = report(results, expected)
+    has_passed = report(results, expected, is_from_pool=arguments.from_rank is None)
     if not arguments.only:
         accounts, total = check_recordings(binaries, arguments.facts, work)
         print(f"Named with --resource, because their parent was not recorded or they cannot be listed: {sum(len(it.named) for it in accounts)}")
@@ -133,7 +135,7 @@ def _with_indirect(references: set[tuple[Key, Key]]) -> set[tuple[Key, Key]]:
     return references | {(source, end) for source, middle in references for start, end in references if start == middle}
 
 
-def report(results: list[Result], expected: ExpectedFailures) -> bool:
+def report(results: list[Result], expected: ExpectedFailures, *, is_from_pool: bool) -> bool:
     """Prints the results, and returns whether they are the expected ones."""
     has_passed = expected.check("place", [it.case for it in results], [it.not_placed for it in results if it.not_placed])
     placed = [result for result in results if not result.not_placed]
@@ -146,6 +148,9 @@ def report(results: list[Result], expected: ExpectedFailures) -> bool:
     invented = [failure for it in imported for failure in it.invented]
     total = sum(it.expected for it in imported)
     print(f"Recovered: {total - len(missed)} of {total} references; invented: {len(invented)}")
+    if not is_from_pool and len(missed) <= MAX_MISSED * total:
+        corpus.print_by_cause(missed)
+        missed = [failure for failure in missed if expected.lists("references", failure)]
     return expected.check("references", [it.case for it in imported], missed + invented) and has_passed
 
 

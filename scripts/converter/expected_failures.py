@@ -32,6 +32,9 @@ class ExpectedFailures:
     def has(self, step: str, case: Case) -> bool:
         return case.name in self._records[step]
 
+    def lists(self, step: str, failure: Failure) -> bool:
+        return failure.record in self._records[step]
+
     def check(self, step: str, cases: Sequence[Case], failures: Sequence[Failure]) -> bool:
         """Prints the result of a step that ran on `cases`, and returns whether it is the expected one."""
         names = {case.name for case in cases}
