@@ -2,6 +2,7 @@
 
 mod arguments;
 mod diagnostics;
+mod engine;
 
 use std::path::Path;
 use std::process::ExitCode;
@@ -64,10 +65,12 @@ impl Converter for Service {
         &self,
         request: Request<wire::ConvertStateRequest>,
     ) -> Result<Response<wire::ConvertStateResponse>, Status> {
+        let request = request.into_inner();
         let ImportArguments { stack, discover, new_stack, config_stack, region, profile, filters } =
-            arguments::parse(&request.get_ref().args)?;
+            arguments::parse(&request.args)?;
         let (imports, diagnostics) = run(async move |diagnostics| {
             diagnostics.check(filters.require(discover))?;
+            diagnostics.check(engine::require_supplied_state(&request))?;
             let Imports { resources, config } = match stack {
                 Some(stack) => adopt::imports(&adopt::Request { stack, region, profile }, diagnostics).await?,
                 None if new_stack => return diagnostics.check(discover::guards_only()),
