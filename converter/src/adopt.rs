@@ -115,14 +115,13 @@ pub(crate) async fn convert(
     let earlier = out.and_then(|out| crate::load::text_in(out, report::FILE));
     let earlier = earlier.map(|text| report::earlier_keys(&text, &adoption.entries)).unwrap_or_default();
     let mut record = earlier.resolve(&program, &options, &adoption.withheld);
-    let (mut files, _) = withheld::translate(&program, options, &adoption.withheld, &mut record, diagnostics);
+    let (mut files, keys) = withheld::translate(&program, options, &adoption.withheld, &mut record, diagnostics);
     if diagnostics.has_errors() {
         return None;
     }
     let stored = config::parameters(&stack, &deployed, &adoption.unknowns);
     let unknowns = adoption.unknowns.remove(&deployed.description.id).unwrap_or_default();
-    let main = files.get("main.pp").map_or("", String::as_str);
-    parameters::report(&stack, &deployed, (main, &unknowns, &stored), diagnostics);
+    parameters::report(&stack, &deployed, (&keys, &unknowns, &stored), diagnostics);
     report::warn(&adoption.entries, diagnostics);
     for (key, name) in &adoption.missing_tags {
         let message = format!("the stack's tag `{key}` is not in `defaultTags`, because `{name}` does not have it");

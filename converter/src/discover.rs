@@ -286,17 +286,18 @@ pub(crate) async fn convert(
         Builder::new(&discovery).program(project, &guard_of, diagnostics);
     let earlier_keys = earlier.as_ref().map(|it| it.keys(&entries)).unwrap_or_default();
     let mut manifest = Manifest::new(&discovery.account, &discovery.region, discovery.flags(&request.filters), entries);
-    let help = format!(
-        "run `pulumi stack init` if there is no stack, and with its name for STACK `{}`",
-        manifest.import_command()
-    );
-    diagnostics.report(warning(None, "`pulumi up` fails until these resources are imported", help));
     drop(discovery);
     let keys = manifest.config.insert(earlier_keys.resolve(&stack, &options, &withheld));
     let mut located = Diagnostics::default();
     let (mut files, _) = crate::withheld::translate(&stack, options, &withheld, keys, &mut located);
     // There is no template that a location could point into.
     located.into_sorted().into_iter().for_each(|it| diagnostics.report(Diagnostic { location: None, ..it }));
+    // It follows the warnings about config, so that the user does not miss it.
+    let help = format!(
+        "choose a name for STACK, run `pulumi stack init STACK` unless it exists, then run `{}`",
+        manifest.import_command()
+    );
+    diagnostics.report(warning(None, "`pulumi up` fails until the discovered resources are imported", help));
     files.insert(manifest::FILE.to_owned(), manifest.text());
     Some(files)
 }

@@ -46,7 +46,9 @@ fn output(mut command: Command, input: Option<&[u8]>, timeout: Duration) -> Resu
         return stdout.map_err(failed);
     }
     let errors = stderr.unwrap_or_default();
-    Err(String::from_utf8_lossy(&errors).trim().lines().last().map_or_else(|| status.to_string(), str::to_owned))
+    let errors = String::from_utf8_lossy(&errors);
+    let cause = errors.trim().lines().last().map(|line| line.trim_start_matches("error: "));
+    Err(cause.map_or_else(|| status.to_string(), str::to_owned))
 }
 
 fn read(pipe: Option<impl Read + Send + 'static>) -> Receiver<io::Result<Vec<u8>>> {
@@ -78,7 +80,7 @@ mod tests {
 
     #[test]
     fn failure_reports_the_last_line_of_the_errors() {
-        assert_eq!(shell("echo a >&2; echo b >&2; exit 1", None, DEFAULT_TIMEOUT), Err("b".to_owned()));
+        assert_eq!(shell("echo a >&2; echo error: b >&2; exit 1", None, DEFAULT_TIMEOUT), Err("b".to_owned()));
     }
 
     #[test]

@@ -65,10 +65,11 @@ fn store_with(run: &mut Run<'_>, project: &str, stack: &str, values: &Values, di
             None => missing.push((key, value)),
             Some(entry) if is_same(entry, value) => {}
             Some(_) => {
-                let message = format!("the stack {stack} keeps its value of `{key}`, but AWS has another");
+                let message =
+                    format!("`{key}` in the config of the stack {stack} differs from AWS, and is not overwritten");
                 let help = format!(
-                    "`pulumi up` would write the stack's value; to take AWS's, run `pulumi config rm {option} {key}` and \
-                     import again"
+                    "`pulumi up` would write the configured value to AWS; to store AWS's value instead, run `pulumi config \
+                     rm {option} {key}` and import again"
                 );
                 diagnostics.report(warning(None, message, help));
             }
@@ -150,7 +151,7 @@ mod tests {
         });
         let (calls, warnings) = calls("dev", &Ok(existing.to_string()), "");
         assert_eq!(calls, ["config set --secret --stack=dev a < summer\n"]);
-        assert_eq!(warnings, "the stack dev keeps its value of `c`, but AWS has another; ");
+        assert_eq!(warnings, "`c` in the config of the stack dev differs from AWS, and is not overwritten; ");
     }
 
     #[test]

@@ -30,7 +30,7 @@ use std::collections::{BTreeMap, HashMap};
 
 pub(crate) use components::component_tokens;
 pub(crate) use keys::{Keys, Naming};
-pub(crate) use names::{config_key, without_hash};
+pub(crate) use names::without_hash;
 pub(crate) use resources::CUSTOM_RESOURCE;
 use serde_json::Value as Json;
 pub(crate) use settings::secret_name;

@@ -15,6 +15,7 @@ WRITES = ("CreateResource", "UpdateResource", "DeleteResource")
 CONFIG_HINT = re.compile(r"pulumi config set (--secret )?(\w+)")
 STORED = "import with `--config-stack`"
 """Part of the next step of a warning about config that needs no command."""
+WITHHELD = re.compile(r"may be secrets from config: ((?:`\w+`(?:, )?)+)")
 RETURNED = re.compile(r"needs the value that AWS has as|may be a secret")
 PLACE = re.compile(r"AWS has as the input `([^`]+)` of `([^`]+)`")
 SECRET = re.compile(r"(?:the key (\S+) of )?the Secrets Manager secret")
@@ -69,6 +70,7 @@ def import_and_store(sandbox: Sandbox, warnings: str, *source: str) -> tuple[str
     flags = ("--stack", "dev", "--from", "cloudformation", "--yes", "--skip-preview", "--generate-code=false")
     output = sandbox.pulumi("import", *flags, "--", "--config-stack", "dev", *source, with_stderr=True)
     promised = {hint[2] for warning in split_warnings(warnings) if STORED in warning and (hint := CONFIG_HINT.search(warning))}
+    promised |= {key for keys in WITHHELD.findall(warnings) for key in re.findall(r"\w+", keys)}
     config = json.loads(sandbox.pulumi("config", "--json", "--show-secrets")) if promised else {}
     stored = {key.partition(":")[2]: entry["value"] for key, entry in config.items() if entry["secret"]}
     if wrong := sorted(promised ^ stored.keys()):

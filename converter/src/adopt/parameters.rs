@@ -10,7 +10,7 @@ use crate::document::edit;
 use crate::document::{Kind, Node, is_number};
 use crate::secrets;
 use crate::template::{self, Expr, ExprKind, Parameter, Stack};
-use crate::translate::config_key;
+use crate::translate::Keys;
 use crate::withheld::Values;
 
 const SSM_TYPE: &str = "AWS::SSM::Parameter::Value<";
@@ -106,15 +106,14 @@ pub(super) fn is_unset(parameter: &Parameter, value: Option<&String>) -> bool {
 pub(super) fn report(
     stack: &Stack,
     deployed: &Deployed,
-    (program, unknowns, stored): (&str, &Unknowns, &Values),
+    (keys, unknowns, stored): (&Keys, &Unknowns, &Values),
     diagnostics: &mut Diagnostics,
 ) {
-    // The program omits a parameter that nothing uses.
-    for parameter in
-        stack.template.parameters.iter().filter(|it| it.is_secret && program.contains(&config_key(&it.name)))
-    {
+    for parameter in stack.template.parameters.iter().filter(|it| it.is_secret) {
         let Parameter { name, at, .. } = parameter;
-        let command = format!("pulumi config set --secret {}", config_key(name));
+        // The program omits a parameter that nothing uses, also if AWS's values have replaced its uses.
+        let Some(key) = keys.of_parameter(name) else { continue };
+        let command = format!("pulumi config set --secret {key}");
         let hint = unknowns.hint(&Expr { at: at.clone(), kind: ExprKind::Parameter(name.clone()) });
         let value = deployed.description.parameters.get(name);
         let message = match value.is_some_and(|it| !is_masked(parameter, it) && !it.contains("{{resolve:")) {

@@ -62,7 +62,7 @@ pub(super) fn files(
     diagnostics.conclude(warning(
         &root.template.at,
         "`pulumi up` before the import would create every resource a second time",
-        format!("with the name of your Pulumi stack for STACK, run `{IMPORT_COMMAND} {import}`"),
+        format!("replace STACK with the name of your Pulumi stack, and run `{IMPORT_COMMAND} {import}`"),
     ));
     let mut files: Project =
         steps.into_iter().map(|step| (format!("{DIRECTORY}/{}", step.path), step.template)).collect();

@@ -28,6 +28,11 @@ pub(crate) struct Keys {
 }
 
 impl Keys {
+    /// Returns the key of a parameter, unless the program does not read it.
+    pub fn of_parameter(&self, name: &str) -> Option<&str> {
+        self.parameters.get(name).map(|(key, _)| key.as_str())
+    }
+
     /// Returns the key and the config for a parameter's value as CloudFormation has it, with commas for a list.
     pub fn parameter(&self, name: &str, text: &str) -> Option<(String, String)> {
         let (key, shape) = self.parameters.get(name)?;

@@ -23,7 +23,7 @@ const PATH_HASH_LENGTH: usize = 8;
 const CONTENT_HASH_LENGTH: usize = 32;
 
 /// Returns the key of a parameter in the stack's config. If two share it, the second uses its variable's name instead.
-pub(crate) fn config_key(parameter: &str) -> String {
+pub(super) fn config_key(parameter: &str) -> String {
     parameter.to_lower_camel_case()
 }
 

@@ -160,28 +160,37 @@ impl<'a> Translator<'a> {
 
     pub(super) fn setting_declarations(&mut self) -> Vec<Declaration> {
         let mut declarations = Vec::new();
+        let mut stored = Vec::new();
         for (name, setting) in self.settings.values() {
             let is_secret = matches!(setting.purpose, Purpose::Secret(_)) && !self.is_component;
             let naming = self.naming(&setting.purpose);
             let mut description = setting.description.clone();
             description
                 .extend(naming.and_then(|it| it.label.as_ref()).map(|label| format!(" ({})", label.escape_debug())));
-            if setting.default.is_none() && !self.is_component {
-                let mut help = format!("run `pulumi config set {}{name}`", if is_secret { "--secret " } else { "" });
-                if naming.is_some_and(|it| it.is_stored) {
-                    help = format!("import with `--config-stack`, which stores it, or {help}");
-                }
+            let mut comment = format!("Set this to {description}.");
+            if naming.is_some_and(|it| it.is_stored) {
+                comment = format!("The import with `--config-stack` sets this to {description}.");
+                stored.push((format!("`{name}`"), &setting.at));
+            } else if setting.default.is_none() && !self.is_component {
+                let help = format!("run `pulumi config set {}{name}`", if is_secret { "--secret " } else { "" });
                 self.diagnostics.report(warning(&setting.at, format!("the program needs {description}"), help));
             }
             let config = Config {
                 name: name.clone(),
                 key: None,
                 shape: setting.shape.clone(),
-                description: format!("Set this to {description}."),
+                description: comment,
                 default: setting.default.clone().filter(|_| !self.is_component),
                 is_secret,
             };
             declarations.push(config.declaration());
+        }
+        // One warning for all, so that those which need a command of their own stand out.
+        stored.sort();
+        if let Some((_, at)) = stored.first() {
+            let keys = Vec::from_iter(stored.iter().map(|(key, _)| key.as_str())).join(", ");
+            let message = format!("the program reads values that may be secrets from config: {keys}");
+            self.diagnostics.report(warning(*at, message, "import with `--config-stack`, which stores them"));
         }
         declarations
     }

@@ -12,6 +12,8 @@ use crate::model::requests::{Code, DiffRequest, Failure};
 use crate::resources::inputs::field;
 
 pub(super) const ID: &str = "import-guard";
+pub(super) const IMPORT_STEP: &str = "run `pulumi import --stack STACK --from cloudformation --generate-code=false -- \
+    --config-stack STACK --discover` with the name of this stack and the filters of the conversion";
 
 /// The resources that one run must not create.
 #[derive(Default)]
@@ -34,10 +36,11 @@ impl Unimported {
         if keys.is_empty() || !keys.contains(&key(urn)) {
             return Ok(());
         }
-        let message = "this discovered resource was skipped by the import, so this run would create it again\n  next step: \
-             run `pulumi import --from cloudformation --generate-code=false -- --discover` with the filters of the \
-             conversion; to create a new one, remove its `runPulumiImportFirst` guard from the program";
-        Err(Failure::Refused { code: Code::FailedPrecondition, message: message.to_owned() })
+        let message = format!(
+            "this discovered resource was skipped by the import, so this run would create it again\n  next step: \
+             {IMPORT_STEP}; to create a new one, remove its `runPulumiImportFirst` guard from the program"
+        );
+        Err(Failure::Refused { code: Code::FailedPrecondition, message })
     }
 }
 

@@ -82,14 +82,13 @@ fn mark(state: &State) -> Instance {
 /// Returns the state unchanged, because the protocol has no read event.
 pub(crate) fn read(request: ReadRequest) -> Result<ReadResult, Failure> {
     let Some(properties) = request.properties.filter(|state| !state.is_empty()) else {
-        let message = match request.id == guard::ID {
-            true => {
-                "the discovered resources are not imported yet, so this run would create them again; run `pulumi import \
-                     --from cloudformation --generate-code=false -- --discover` with the filters of the conversion"
-            }
-            false => "a custom resource cannot be imported, because its protocol has no read event; create it instead",
+        let message = if request.id == guard::ID {
+            let step = guard::IMPORT_STEP;
+            format!("the discovered resources are not imported yet, so this run would create them again; {step}")
+        } else {
+            "a custom resource cannot be imported, because its protocol has no read event; create it instead".to_owned()
         };
-        return Err(Failure::Refused { code: Code::Unimplemented, message: message.to_owned() });
+        return Err(Failure::Refused { code: Code::Unimplemented, message });
     };
     let inputs = match request.inputs.filter(|inputs| !inputs.is_empty()) {
         Some(inputs) => inputs,

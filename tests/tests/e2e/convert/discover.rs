@@ -159,7 +159,7 @@ fn secret_and_write_only_values_become_secret_config() {
     );
     let filters = ["--type", "lambda:Function,iam:Role"];
     let output = account.take_over(&filters, &[("workerFunctionDbPassword", PASSWORD)]);
-    assert_contains(&output, &["pulumi config set --secret workerFunctionDbPassword"]);
+    assert_contains(&output, &["from config: `workerFunctionDbPassword`"]);
     assert_contains(&account.read("Main.yaml"), &["role: ${workerRole.arn}", "AWS does not return the value of code"]);
     let files = ["Main.yaml", "Pulumi.yaml", "discovery.json"].map(|file| account.read(file));
     let others = [output, account.sandbox.export().unwrap().to_string(), account.discover(&filters).to_string()];

@@ -133,15 +133,15 @@ fn id_with_a_credential_is_in_no_file_or_output() {
     let filters = ["--type", "appsync:GraphQlApi,appsync:ApiKey", "--resource", &named];
     let converted = account.command(&[&["convert", "--discover", "--out", "pcl"], &filters[..]].concat());
     assert_contains(&converted.all(), &["AWS::AppSync::ApiKey: its id contains a credential"]);
-    let mut texts = vec![converted.all(), account.read("pcl/main.pp"), account.read("pcl/discovery.json")];
-    texts.push(account.discover(&filters).to_string());
+    let mut outputs = vec![converted.all(), account.read("pcl/main.pp"), account.read("pcl/discovery.json")];
+    outputs.push(account.discover(&filters).to_string());
 
     let failure = json!({"fail": {"code": "InternalFailure", "message": format!("failed to read {key}")}});
     account
         .cloud
         .rule(&json!({"when": {"operation": "read", "type": "AWS::AppSync::ApiKey"}, "then": failure}))
         .unwrap();
-    texts.push(account.discover(&filters).to_string());
-    assert_contains(&texts[4], &["failed to read [secret]"]);
-    assert_eq!(texts.iter().find(|it| it.contains(key)), None);
+    outputs.push(account.discover(&filters).to_string());
+    assert_contains(&outputs[4], &["failed to read [secret]"]);
+    assert_eq!(outputs.iter().find(|it| it.contains(key)), None);
 }

@@ -53,7 +53,11 @@ fn import_stores_each_withheld_value_exactly() {
     );
     let filters = ["--type", "ecs:TaskDefinition,sns:Topic,cloudfront:Function"];
     let mut output = account.convert_discovered(&filters);
-    assert_contains(&output, &["-- --config-stack STACK --discover", "of `webTaskDefinition` (MAX_HEAP)"]);
+    let (before, after) = output.split_once("-- --config-stack STACK --discover").unwrap();
+    assert_contains(before, &["from config: `alertsTopicEndpoint`, `gateFunctionFunctionCode`, `webTask"]);
+    assert!(!output.contains("pulumi config set") && !after.contains("next step"), "{output}");
+    let program = account.read("Main.yaml");
+    assert_contains(&program, &["The import with `--config-stack` sets this to", "of `webTaskDefinition` (MAX_HEAP)"]);
     account.sandbox.init_stack().unwrap();
     output += &account.import_and_store("dev", &filters);
 
@@ -79,11 +83,14 @@ fn import_succeeds_without_storing_and_never_overwrites() {
     account.sandbox.init_stack().unwrap();
     let keys = "`webTaskDefinitionMaxHeap`, `webTaskDefinitionServiceName`";
     assert_contains(&account.import_discovered(&TASKS).all(), &["has not stored", keys]);
-    assert_contains(&account.import_and_store("absent", &TASKS), &["failed to store", keys, "no stack named"]);
+    assert_contains(&account.import_and_store("absent", &TASKS), &["failed to store", keys, "absent: no stack named"]);
     assert_eq!((account.discovered().len(), account.secret_config()), (1, json!({})));
 
     account.sandbox.configure("webTaskDefinitionMaxHeap", "1024m", true).unwrap();
-    assert_contains(&account.import_and_store("dev", &TASKS), &["keeps its value of `webTaskDefinitionMaxHeap`"]);
+    assert_contains(
+        &account.import_and_store("dev", &TASKS),
+        &["`webTaskDefinitionMaxHeap` in the config of the stack dev differs"],
+    );
     let expected = json!({"webTaskDefinitionMaxHeap": "1024m", "webTaskDefinitionServiceName": SERVICE_NAME.1});
     assert_eq!(account.secret_config(), expected);
 }

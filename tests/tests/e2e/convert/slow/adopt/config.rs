@@ -63,7 +63,8 @@ fn import_stores_what_aws_returns_and_asks_for_the_rest() {
         },
     }));
     let mut output = account.convert_stack();
-    assert_contains(&output, &["-- --config-stack STACK --stack shop", "of `Child-Jobs` (MAX_HEAP)"]);
+    assert_contains(&output, &["-- --config-stack STACK --stack shop", "from config: `childJobsMaxHeap`, `vendorKey`"]);
+    assert_contains(&account.read("Main.yaml"), &["of `Child-Jobs` (MAX_HEAP)"]);
     output += &account.import_stack_and_store();
     // `login` is also a write-only password, for which the variable's value is only a guess.
     let expected = json!({
@@ -82,6 +83,29 @@ fn import_stores_what_aws_returns_and_asks_for_the_rest() {
         [PASSWORD, "midsummer", "midwinter", "before-rotation", "Zk3Jq8Lm2Xv9"].iter().find(|it| all.contains(**it)),
         None
     );
+}
+
+#[test]
+fn parameter_that_the_program_no_longer_reads_is_not_asked_for() {
+    let account = Templates::new(&[]);
+    let properties = json!({"DisplayName": {"Ref": "DisplayName"}, "TopicName": "alerts"});
+    let template = json!({
+        "Parameters": {"DisplayName": {"Type": "String"}, "Topic": {"Type": "String", "NoEcho": true}},
+        "Resources": {"Alerts": {"Type": "AWS::SNS::Topic", "Properties": properties}},
+    });
+    // Both keys occur in the program, as the name of an input or a part of one.
+    let parameters = json!({"DisplayName": {"value": "Zk3Jq8Lm2Xv9"}, "Topic": {"value": "midsummer", "noEcho": true}});
+    let topic = json!({"DisplayName": "Alerts", "TopicName": "alerts"});
+    account.place_stack(
+        &template.to_string(),
+        &[("Alerts", "AWS::SNS::Topic", topic)],
+        json!({"parameters": parameters}),
+    );
+    let output = account.convert_stack();
+    assert_contains(&output, &["`DisplayName` is omitted", "`Topic` is omitted"]);
+    assert!(!output.contains("--secret displayName") && !output.contains("--secret topic"), "{output}");
+    account.import_stack_and_store();
+    account.assert_first_up_changes_nothing();
 }
 
 #[test]
