@@ -37,7 +37,7 @@ pub(crate) fn remove_empty_parts(resource: &ResourceType, desired: &mut Value) -
     Ok(())
 }
 
-/// Joins the parts of the primary identifier with `|`. Returns `None` if a part is missing, empty or not a scalar.
+/// Joins the parts of the primary identifier with `|`. Returns `None` if a needed part is missing, empty or not a scalar.
 pub(crate) fn from_model(resource: &ResourceType, model: &Value) -> Option<String> {
     if resource.primary_identifier.is_empty() {
         return None;
@@ -47,7 +47,12 @@ pub(crate) fn from_model(resource: &ResourceType, model: &Value) -> Option<Strin
 
 /// The parts of the primary identifier in schema order.
 fn parts_of(resource: &ResourceType, model: &Value) -> Option<Vec<String>> {
-    resource.primary_identifier.iter().map(|path| text(path.get(model)?)).collect()
+    resource.primary_identifier.iter().map(|path| part(resource, path, path.get(model))).collect()
+}
+
+fn part(resource: &ResourceType, path: &InstancePath, value: Option<&Value>) -> Option<String> {
+    let text = value.and_then(text);
+    if resource.is_optional_part(path) { Some(text.unwrap_or_default()) } else { text }
 }
 
 /// Checks that an identifier satisfies the API's constraints.
@@ -82,7 +87,8 @@ pub(crate) fn parse(
         && let Ok(Value::Object(fields)) = json::parse(given)
     {
         if let Some(values) = pick(&resource.primary_identifier, &fields) {
-            let parts: Option<Vec<String>> = values.iter().map(text).collect();
+            let pairs = resource.primary_identifier.iter().zip(&values);
+            let parts: Option<Vec<String>> = pairs.map(|(path, value)| part(resource, path, Some(value))).collect();
             if let Some(parts) = parts {
                 let joined = parts.join("|");
                 // The parts `a|b`, `c` and `a`, `b|c` join to the same string. If the stored resource has the other

@@ -31,7 +31,8 @@ pub(super) fn create(call: &Call<'_>, members: &Members<'_>) -> Result<Value, Ap
     }
     let Desired { model: desired, rejection } = desired_state(core, &resource, members.text("DesiredState"))?;
     let rejection = authorization::rejection(call, members, &resource, Handler::Create).or(rejection);
-    let is_named_by_caller = resource.primary_identifier.iter().all(|path| path.get(&desired).is_some());
+    let is_named_by_caller =
+        resource.primary_identifier.iter().all(|path| path.get(&desired).is_some() || resource.is_optional_part(path));
     let references = missing_reference::added(call, &resource, &desired, &[]);
     let prepared = prepare(core, call.scope, &resource, None, &desired);
     let digest = content_digest(call.scope, Operation::Create, &resource.name, "", &desired.to_string());

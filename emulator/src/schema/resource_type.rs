@@ -46,6 +46,10 @@ impl Handler {
 /// The default of `timeoutInMinutes`.
 const DEFAULT_TIMEOUT: Duration = Duration::from_secs(120 * 60);
 
+/// The parts of a primary identifier that a resource may lack, although its schema does not say so. Route 53 accepts a
+/// `SetIdentifier` only with a routing policy. That the identifier then has an empty part is inferred.
+const OPTIONAL_PARTS: [(&str, &str); 1] = [("AWS::Route53::RecordSet", "/properties/SetIdentifier")];
+
 /// A parsed resource schema.
 #[derive(Debug)]
 pub(crate) struct ResourceType {
@@ -133,6 +137,10 @@ impl ResourceType {
     /// Returns the paths of the primary and all additional identifiers.
     pub(crate) fn identifier_paths(&self) -> impl Iterator<Item = &InstancePath> {
         self.primary_identifier.iter().chain(self.additional_identifiers.iter().flatten())
+    }
+
+    pub(crate) fn is_optional_part(&self, path: &InstancePath) -> bool {
+        OPTIONAL_PARTS.contains(&(self.name.as_str(), path.pointer()))
     }
 
     pub(crate) fn is_primary_identifier(&self, path: &InstancePath) -> bool {

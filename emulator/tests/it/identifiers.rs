@@ -28,8 +28,12 @@ fn check_identifier(client: &Client, schema: &Value) -> Result<(), String> {
     let model = admin.resources(&ResourceFilter::one(type_name, &identifier))[0].model.clone();
     let pointers: Vec<&str> =
         schema["primaryIdentifier"].as_array().unwrap().iter().filter_map(Value::as_str).collect();
-    let values: Vec<&Value> =
-        pointers.iter().map(|at| model.pointer(at.trim_start_matches("/properties")).unwrap()).collect();
+    let empty = json!("");
+    let value = |at: &&str| match (type_name, *at) {
+        ("AWS::Route53::RecordSet", "/properties/SetIdentifier") => &empty,
+        _ => model.pointer(at.trim_start_matches("/properties")).unwrap(),
+    };
+    let values: Vec<&Value> = pointers.iter().map(value).collect();
     let text = |value: &Value| value.as_str().map_or_else(|| value.to_string(), str::to_owned);
     let strings: Vec<String> = values.iter().map(|value| text(value)).collect();
     let same = |what: &str, found: &str, expected: &str| {

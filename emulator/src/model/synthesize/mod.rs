@@ -37,7 +37,7 @@ use crate::schema::{InstancePath, ResourceType};
 pub(crate) fn complete(resource: &ResourceType, patterns: &Patterns, context: &Context<'_>, model: &mut Value) {
     let mut generator = generator(resource, patterns, context);
     for path in &resource.primary_identifier {
-        if !resource.is_read_only(path) && path.get(model).is_none() {
+        if !resource.is_read_only(path) && !resource.is_optional_part(path) && path.get(model).is_none() {
             let entropy = context.entropy.within(path.pointer());
             let value = from_service_data(&generator, path, model)
                 .or_else(|| generator.name(resource.node(path)?, &entropy))
