@@ -62,6 +62,9 @@ fn docs_do_not_give_a_property_the_description_of_its_sibling() {
         let text = description(&package["resources"][token]["properties"][name]);
         assert!(text.starts_with(start), "{token}.{name}: {text}");
     }
+    // These share their type with `awsAccountId`.
+    let filters = &package["types"]["aws-native:inspectorv2:FilterCriteria"]["properties"];
+    assert!(description(&filters["lambdaFunctionName"]).starts_with("The name of the lambda function."));
 }
 
 #[test]

@@ -116,19 +116,20 @@ pub(crate) fn describe(schema: &mut ResourceSchema, all_docs: &Docs, siblings: &
     for (name, node) in schema.definitions.iter_mut() {
         describer.children(name, node);
     }
-    // Revisit properties that were seen before their type had a description. The name is the last resort.
-    let (definitions, references) = (&describer.of_definitions, &describer.of_references);
-    let described = |name: &str| definitions.get(name).or_else(|| references.get(name)).cloned();
+    // Only a property of the same name and type means the same. The name is the last resort.
     let members = schema.definitions.iter_mut().flat_map(|(_, node)| node.properties.iter_mut());
     for (name, node) in schema.properties.iter_mut().chain(members) {
         if node.description.is_none() {
-            node.description = target(node).and_then(described).or_else(|| by_name(name));
+            let namesake =
+                target(node).and_then(|target| describer.of_references.get(target)?.iter().find(|it| it.0 == name));
+            node.description = namesake.map(|(_, text)| text.clone()).or_else(|| by_name(name));
         }
     }
     // An undescribed definition inherits from the first property that refers to it.
     for (name, node) in schema.definitions.iter_mut() {
         if node.description.is_none() {
-            node.description = describer.of_references.remove(name);
+            node.description =
+                describer.of_references.get(name).and_then(|all| all.first()).map(|(_, text)| text.clone());
         }
     }
 }
@@ -168,8 +169,8 @@ struct Describer<'d> {
     elsewhere: ServiceDocs<'d>,
     /// Descriptions by definition.
     of_definitions: BTreeMap<String, String>,
-    /// For an undescribed definition, the description of the first property that refers to it.
-    of_references: BTreeMap<String, String>,
+    /// For an undescribed definition, the name and description of each property that refers to it.
+    of_references: BTreeMap<String, Vec<(String, String)>>,
 }
 
 impl Describer<'_> {
@@ -185,7 +186,7 @@ impl Describer<'_> {
         if let (Some(text), Some(target)) = (&node.description, target)
             && !self.of_definitions.contains_key(&target)
         {
-            self.of_references.entry(target).or_insert_with(|| text.clone());
+            self.of_references.entry(target).or_default().push((name.to_owned(), text.clone()));
         }
         // The documentation package names an inline object after its property.
         self.children(name, node);
@@ -279,6 +280,7 @@ mod tests {
                 "Locks": {"type": "array", "items": {"$ref": "#/definitions/Lock"}},
                 "Door": {"type": "object", "properties": {"Width": {"type": "integer"}}},
                 "Mood": {"$ref": "#/definitions/Mood", "description": "How it feels."},
+                "Weather": {"$ref": "#/definitions/Mood"},
                 "Tags": {"type": "array", "items": {"$ref": "#/definitions/Tag"}},
                 "Nothing": {"type": "string"},
             },
@@ -307,6 +309,7 @@ mod tests {
         assert_eq!(text("Locks"), Some("A lock."), "also of the elements");
         assert_eq!(text("Tags"), Some("Tags to apply to the resource."), "else what the name always means");
         assert_eq!(text("Nothing"), None);
+        assert_eq!(text("Weather"), None, "not that of another property of its type");
         let door = schema.properties.get("Door").unwrap();
         assert_eq!(door.properties.get("Width").unwrap().description.as_deref(), Some("Its width."));
         let of = |name: &str| schema.definitions.get(name).unwrap();
