@@ -50,8 +50,6 @@ const UNUSED: [&str; 26] = [
 ];
 /// The ways in which a list handler fails if it needs an input that its schema does not declare.
 const MISSING_INPUTS: [&str; 3] = ["cannot be empty", "is required", "must not be null"];
-const REDIRECTS: [&str; 3] =
-    ["status code: 301", "permanentredirect", "must be addressed using the specified endpoint"];
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "lowercase")]
@@ -107,11 +105,6 @@ impl Cause {
             (_, cause) => cause,
         }
     }
-}
-
-/// Whether a read failed because the resource is in another region. S3 lists the buckets of all regions.
-pub(super) fn is_redirect(error: &RequestError) -> bool {
-    mentions(&error.message, &REDIRECTS)
 }
 
 pub(super) fn is_by_organization(error: &RequestError) -> bool {

@@ -19,7 +19,7 @@ use serde_json::Value as Json;
 use tokio::time::{Instant, sleep_until, timeout};
 
 use super::aws_created;
-use super::cause::{self, Cause};
+use super::cause::Cause;
 use super::found::{self, Found, Key, Origin, SECRET_ID, service};
 use super::plan::Plan;
 use super::problem::{Problem, Subject};
@@ -337,7 +337,7 @@ impl<'a> Walk<'a> {
         let Read { resource, identifier, origin } = read;
         let is_named = self.selection.resources.contains(&(resource.cfn_type(), identifier.clone()));
         self.reads.accepted(service(resource.cfn_type()));
-        if !is_named && matches!(&response, Some(Err(error)) if cause::is_redirect(error)) {
+        if !is_named && matches!(&response, Some(Err(error)) if error.is_redirect()) {
             let origin = Origin { is_redirected: true, ..origin };
             return self.found.push(Found { resource, identifier, text: "{}".into(), origin });
         }
