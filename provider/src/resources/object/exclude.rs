@@ -43,7 +43,7 @@ impl Patterns {
                 return Err(invalid(EXCLUDE, format!("{place} must be a string")));
             };
             // An item may be the content of a whole file.
-            for (number, line) in (1_usize..).zip(text.trim_start_matches('\u{feff}').lines()) {
+            for (number, line) in (1_usize..).zip(text.trim_start_matches('\u{feff}').split('\n')) {
                 let line = Line::parse(line).map_err(|problem| {
                     let line = if text.contains('\n') { format!(" in line {number}") } else { String::new() };
                     invalid(EXCLUDE, format!("{place} has an invalid pattern{line}: {problem}"))
@@ -78,7 +78,11 @@ impl Patterns {
 impl Line {
     /// Returns `None` for a blank line or a comment.
     fn parse(line: &str) -> Result<Option<Self>, &'static str> {
-        let line = line.trim_end();
+        // Only one carriage return ends a line: macOS has files named `Icon\r`, which templates list.
+        let line = line.strip_suffix('\r').unwrap_or(line).trim_matches([' ', '\t']);
+        if line.contains('\0') {
+            return Err("it contains a NUL character; save the file with the patterns as UTF-8");
+        }
         if line.is_empty() || line.starts_with('#') {
             return Ok(None);
         }
@@ -143,6 +147,7 @@ pub(super) mod tests {
             ("!a.pyc\n*.pyc", "a.pyc b/a.pyc"),
             ("*\n!*/\n!*.py", "#a .env a.pyc b/.env b/a.pyc b/tmp tmp/b/c"),
             ("#a", ""),
+            ("tmp\r\r\n", ""),
             ("\\#a", "#a"),
             ("\u{feff}/.env  \r\n\r\n# Python\r\n/a.pyc\r\n", ".env a.pyc"),
         ] {
@@ -163,12 +168,18 @@ pub(super) mod tests {
             ("canary\\*.pyc", "separate folders with `/`"),
             ("canary.{js,map}", "list each alternative"),
             ("canary[[:digit:]]", "list each alternative"),
+            ("canary\0", "as UTF-8"),
             ("canary**", "only as a whole name"),
             ("a\ncanary[", "exclude[1] has an invalid pattern in line 2: close each"),
         ] {
             let reason = parse(&["a", pattern]).unwrap_err().reason;
             assert!(reason.contains(expected) && !reason.contains("canary"), "{pattern}: {reason}");
         }
+    }
+
+    #[test]
+    fn indentation_is_not_part_of_a_pattern() {
+        assert!(patterns(&["*.pyc", " \t.env"]).excludes(".env", false));
     }
 
     #[test]
