@@ -87,7 +87,7 @@ def service(protect: bool | None = None) -> None:
 
     extras.function_code("secret", below, bucket=bucket, path=pulumi.Output.secret("shared"))
     extras.function_code("promised", bucket=bucket, path=asyncio.sleep(0, "shared"))
-    extras.function_code("archive", bucket=bucket, path=pulumi.FileArchive("shared"))
+    extras.function_code("archive", bucket=bucket, path=pulumi.FileArchive("packages"))
     extras.function_code("asset", bucket=bucket, source=pulumi.FileAsset("shared/util.py"))
     for name, path, source in [("neither", None, None), ("both", "code", prefixed)]:
         try:

@@ -87,7 +87,7 @@ function service(protect?: boolean): Outputs {
 
     extras.functionCode("secret", { bucket, path: pulumi.secret("shared") }, { parent });
     extras.functionCode("promised", { bucket, path: Promise.resolve("shared") });
-    extras.functionCode("archive", { bucket, path: new pulumi.asset.FileArchive("shared") });
+    extras.functionCode("archive", { bucket, path: new pulumi.asset.FileArchive("packages") });
     extras.functionCode("asset", { bucket, source: new pulumi.asset.FileAsset("shared/util.py") });
     const errors: Outputs = {};
     for (const [name, args] of Object.entries({ neither: {}, both: { path: "code", source: prefixed } })) {

@@ -175,6 +175,83 @@ class Lifecycle(unittest.TestCase):
             self.assertLess(self.update_log.index(f" {function} updated"), self.update_log.index(f" {code} deleting original"))
 
 
+class Releases(unittest.TestCase):
+    """A function below a protected component gets two releases and a rollback."""
+
+    VERSIONS = ("first", "second", "third", "second")
+    CODE = "test:index:Service$s3:BucketObject::code"
+    FUNCTION = "test:index:Service$lambda:Function::handler"
+
+    @classmethod
+    def setUpClass(cls):
+        cls.project = project = Project(cls.addClassCleanup)
+        project.install(BINARIES / PLUGIN)
+        subprocess.run(["git", "init", "--quiet", project.folder], check=True)
+        code = project.folder / "code"
+        for folder in ["shared", "packages", "code/.venv"]:
+            (project.folder / folder).mkdir()
+        (project.folder / "shared/util.py").write_text("shared")
+        (code / "util.py").symlink_to("../shared/util.py")
+        (code / ".venv/python").symlink_to(BINARIES / "cloudcontrol-emulator")
+        (code / ".env").write_text("PASSWORD=hunter2")
+        alias = project.folder / "packages/alias.js"
+        for file in [alias, alias.with_name("real.js")]:
+            file.write_text("package")
+
+        cls.preview_log = project.run("preview", "service")
+        cls.states = []
+        cls.deployed = []
+        for version in cls.VERSIONS:
+            (code / "index.js").write_text(version)
+            # The first object is stored as protected, as the package of 1.85.1002 left it.
+            project.run("up", "service" if cls.states else "protectedCode")
+            cls.states.append(project.state())
+            cls.deployed.append(project.files(cls.states[-1][cls.FUNCTION]["inputs"]["code"]))
+            alias.unlink()
+            alias.symlink_to("real.js")
+
+    def uploaded(self, name):
+        outputs = self.states[-1][f"s3:BucketObject::{name}"]["outputs"]
+        return self.project.files({"s3Bucket": outputs["bucket"], "s3Key": outputs["key"]})
+
+    def test_copy_that_becomes_a_link_is_uploaded(self):
+        self.assertEqual(self.uploaded("archive"), {"alias.js": "real.js", "real.js": "package"})
+
+    def test_function_gets_each_version_with_linked_files_and_without_excluded_ones(self):
+        self.assertEqual(self.deployed, [{"index.js": version, "util.py": "shared"} for version in self.VERSIONS])
+        self.assertEqual(len({state[self.FUNCTION]["id"] for state in self.states}), 1)
+
+    def test_old_objects_are_deleted(self):
+        bucket = self.states[-1][self.CODE]["outputs"]["bucket"]
+        keys = re.findall(r"<Key>(code-.*?)</Key>", self.project.request("GET", f"{bucket}?list-type=2").decode())
+        self.assertEqual(keys, [self.states[-1][self.CODE]["outputs"]["key"]])
+
+    def test_code_is_protected_only_by_its_own_option(self):
+        protected = [{urn.rpartition("::")[2] for urn, each in state.items() if each.get("protect")} for state in self.states]
+        inherited = {"service", "artifacts", "handler"}
+        self.assertEqual(protected, [inherited | {"code"}, inherited, inherited, inherited])
+
+    def test_preview_accepts_unknown_sources(self):
+        self.assertRegex(self.preview_log, r"\+ 11 to create")
+
+    def test_outputs_promises_and_assets_are_uploaded(self):
+        state = self.states[-1]
+        self.assertEqual(self.project.files(state["lambda:LayerVersion::layer"]["inputs"]["content"]), {"python/util.py": "shared"})
+        self.assertEqual(self.uploaded("promised"), {"util.py": "shared"})
+        self.assertEqual(self.project.request("GET", state["s3:BucketObject::asset"]["id"]), b"shared")
+
+    def test_secret_path_stays_secret_and_is_uploaded_once(self):
+        first, *_, last = (state["test:index:Service$s3:BucketObject::secret"] for state in self.states)
+        self.assertIn("ciphertext", last["inputs"]["source"])
+        self.assertNotIn("shared", json.dumps([last["inputs"], last["outputs"]]))
+        self.assertEqual(first["id"], last["id"])
+
+    def test_call_needs_either_path_or_source(self):
+        errors = self.states[-1]["pulumi:pulumi:Stack::extras-dev"]["outputs"]
+        self.assertIn('"neither" has neither `path` nor `source`; set either', errors["neither"])
+        self.assertIn('"both" has both `path` and `source`; set either', errors["both"])
+
+
 class GoProvider(unittest.TestCase):
     def setUp(self):
         self.project = Project(self.addCleanup)
