@@ -2,6 +2,7 @@
 
 mod architecture;
 mod errors;
+mod guide;
 mod includes;
 mod index;
 mod layers;

@@ -1,0 +1,55 @@
+//! Checks the page for TypeScript and Python against the examples that `tests/extras/test_guide.py` deploys.
+
+use std::fs;
+
+use crate::harness::binaries::repository;
+
+const PAGE: &str = "docs/user/typescript-python.md";
+
+fn read(path: &str) -> String {
+    fs::read_to_string(repository().join(path)).unwrap()
+}
+
+fn dependencies(example: &str) -> [serde_json::Value; 2] {
+    let manifest: serde_json::Value = serde_json::from_str(&read(&format!("examples/{example}/package.json"))).unwrap();
+    ["dependencies", "devDependencies"].map(|section| manifest[section].clone())
+}
+
+#[test]
+fn code_blocks_are_the_files_of_the_examples() {
+    let page = read(PAGE);
+    let blocks = page.split("```").skip(1).step_by(2).map(|block| block.split_once('\n').unwrap());
+    let shown = Vec::from_iter(blocks.filter(|(language, _)| *language != "sh").map(|(_, code)| code));
+    let files = [
+        "typescript-function/index.ts",
+        "typescript-function/code/index.mjs",
+        "python-function/__main__.py",
+        "python-function/code/index.py",
+        "typescript-function/deploy.yml",
+    ];
+    assert_eq!(shown.len(), files.len(), "each block of {PAGE}, except shell commands, needs a file in examples/");
+    for (code, file) in shown.into_iter().zip(files) {
+        assert_eq!(code, read(&format!("examples/{file}")), "{PAGE} differs from examples/{file}");
+    }
+}
+
+/// The tests install the SDKs of `examples/typescript` and `examples/python`.
+#[test]
+fn commands_and_manifests_name_the_tested_sdks() {
+    let packages = dependencies("typescript");
+    let requirements = read("examples/python/requirements.txt");
+    assert_eq!(dependencies("typescript-function"), packages);
+    assert_eq!(read("examples/python-function/requirements.txt"), requirements);
+
+    let nodejs = packages[0]["@pulumi/aws-native"].as_str().unwrap();
+    let python = requirements.lines().find_map(|line| line.strip_prefix("pulumi-aws-native==")).unwrap();
+    let page = read(PAGE);
+    for expected in [
+        format!(" @pulumi/aws-native@{nodejs} "),
+        format!(" pulumi-aws-native=={python} "),
+        format!(" install --as {nodejs}    # Python: {python}\n"),
+        format!(" SDK_VERSION: {nodejs}\n"),
+    ] {
+        assert!(page.contains(&expected), "{PAGE} lacks {expected:?}");
+    }
+}
