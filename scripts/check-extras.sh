@@ -2,7 +2,7 @@
 # usage: check-extras.sh python|nodejs [TEST...]
 # Builds a companion package, installs it beside the published SDK without a network, type-checks it with a program,
 # and runs tests/extras. The SDKs are those of examples/python and examples/typescript.
-# With TEST, such as Lifecycle, only those tests run, and mypy does not.
+# With TEST, such as Lifecycle or Guide, only those tests run, and mypy does not.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 root=$PWD
@@ -65,4 +65,9 @@ provider=$target/debug/pulumi-resource-aws-native
 python3 -B scripts/build_extras.py "$work/schema.json" "$("$provider" --version | cut -d ' ' -f 2)" "$work" >/dev/null
 if [ "$1" = python ]; then check_python "${@:2}"; else check_nodejs; fi
 export INTERPRETER PROGRAM SDK_VERSION
-BINARIES=$target/debug GOGC=400 "$sdk_python" -B "$root/tests/extras/test_extras.py" "${@:2}"
+run_tests() { BINARIES=$target/debug GOGC=400 "$sdk_python" -B "$root/tests/extras/$1" "${@:2}"; }
+case ${2:-} in
+  "") run_tests test_extras.py; run_tests test_guide.py ;;
+  Guide*) run_tests test_guide.py "${@:2}" ;;
+  *) run_tests test_extras.py "${@:2}" ;;
+esac
