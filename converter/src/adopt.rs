@@ -136,7 +136,10 @@ pub(crate) async fn convert(
     risks::outputs(&deployed).into_iter().for_each(|risk| diagnostics.report(risk));
     report_exports(&client, &deployed, diagnostics).await;
     files.insert(report::FILE.to_owned(), report::text(&deployed.description.id, &adoption.entries, &record));
-    files.extend(release::files(&stack, &deployed, (request.profile.as_deref(), &adoption.public_ids), diagnostics));
+    // If the script may not name any id, it still looks for a type in the Pulumi stack.
+    let tokens = adoption.imports.iter().filter(|it| it.id.is_some()).map(|it| it.token.clone());
+    let imported = Vec::from_iter(adoption.public_ids.iter().cloned().chain(tokens));
+    files.extend(release::files(&stack, &deployed, (request.profile.as_deref(), &imported), diagnostics));
     Some(files)
 }
 

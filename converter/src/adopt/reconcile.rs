@@ -320,11 +320,18 @@ impl Reconciler<'_> {
 
     fn add_import(&mut self, token: &str, name: String, state: Option<(&String, Adopted)>, context: &Context<'_>) {
         let (id, state) = state.unzip();
-        self.result.public_ids.extend(id.filter(|id| !context.scope.unknowns.leaks(id)).cloned());
         let (inputs, outputs) = state.map(|state| (state.inputs, state.outputs)).unwrap_or_default();
+        let is_public = |id: &&String| !context.scope.unknowns.leaks(id) && !has_secret_input(id, &inputs);
+        self.result.public_ids.extend(id.filter(is_public).cloned());
         let (token, parent) = (token.to_owned(), context.parent.map(str::to_owned));
         self.result.imports.push(Import { token, name, id: id.cloned(), parent, inputs, outputs });
     }
+}
+
+/// An identifier can have more parts than the physical id, such as the zone of a record, and a parameter may supply them.
+fn has_secret_input(id: &str, inputs: &Map) -> bool {
+    let is_part = |value: &Value| value.unsecret().as_str().is_some_and(|text| !text.is_empty() && id.contains(text));
+    inputs.values().any(|input| input.any(&|it| it.is_secret() && is_part(it)))
 }
 
 /// Returns one instance of a declaration with `for_each`.

@@ -38,7 +38,7 @@ struct Step<'a> {
 }
 
 /// Returns the retaining templates and the script, and shows the script and the import command in warnings.
-/// `ids` are those of the resources to import.
+/// `ids` are strings that the state has after the import, best first.
 pub(super) fn files(
     stack: &Stack,
     root: &Deployed,

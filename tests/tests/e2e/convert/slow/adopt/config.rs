@@ -109,6 +109,38 @@ fn parameter_that_the_program_no_longer_reads_is_not_asked_for() {
 }
 
 #[test]
+fn withheld_parameter_in_an_identifier_stays_out_of_the_release_script() {
+    const RECORD: &str = "AWS::Route53::RecordSet";
+    const STREAM: &str = "AWS::Logs::LogStream";
+    const VALUE: &str = "Zk3Jq8Lm2Xv9";
+    let account = Templates::new(&[]);
+    let zone = account.create("AWS::Route53::HostedZone", &json!({"Name": "example.com"}));
+    account.create("AWS::Logs::LogGroup", &json!({"LogGroupName": VALUE}));
+    let record = |zone: Json| json!({"HostedZoneId": zone, "Name": "a.example.com", "Type": "A"});
+    let stream = |group: Json| json!({"LogGroupName": group, "LogStreamName": "events"});
+    assert!(account.create(RECORD, &record(json!(zone))).ends_with("|A|"));
+    account.create(STREAM, &stream(json!(VALUE)));
+    let template = json!({
+        "Parameters": {"ZoneToken": {"Type": "String"}, "Group": {"Type": "String"}},
+        "Resources": {
+            "Record": {"Type": RECORD, "Properties": record(json!({"Ref": "ZoneToken"}))},
+            "Stream": {"Type": STREAM, "Properties": stream(json!({"Ref": "Group"}))},
+        },
+    });
+    let rest = json!({
+        "parameters": {"ZoneToken": {"value": zone}, "Group": {"value": VALUE}},
+        "resources": {"Record": member(RECORD, "a.example.com"), "Stream": member(STREAM, "events")},
+    });
+    account.place_stack(&template.to_string(), &[], rest);
+    let output = account.convert_stack() + &account.read("release/release.sh");
+    assert!(!output.contains(&zone) && !output.contains(VALUE), "{output}");
+    assert_contains(&output, &[r#"grep -F -e '"aws-native:"#]);
+    account.import_stack_and_store();
+    assert_eq!(account.secret_config(), json!({"group": VALUE, "zoneToken": zone}));
+    account.assert_first_up_changes_nothing();
+}
+
+#[test]
 fn numbered_keys_of_a_released_adoption_stay_with_their_variables() {
     let account = Templates::new(&[]);
     let declared = task(&[("SERVICE_NAME", json!("unset")), ("MAX_HEAP", json!("unset"))]);
