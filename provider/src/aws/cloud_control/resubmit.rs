@@ -119,7 +119,7 @@ impl<A: Api> Client<A> {
         if !self.new_roles.any(started) {
             return unrelated;
         }
-        // The caller is often unknown, or handlers run as `roleArn`. But whoever is denied, only a change of that principal
+        // The caller is often unknown, or handlers run as `roleArn`. In either case, only a change of the denied principal
         // or of a policy can help. The exception is the assumption of a role, which its own trust policy decides.
         if let Some(principal) = denial::named_principal(message)
             && !contains_any(message, ASSUME_ROLE_DENIED)
