@@ -15,7 +15,8 @@ use super::host::{self, Host};
 use super::links::{Note, Reach};
 
 mod folder;
-#[cfg(all(test, unix))]
+#[cfg(test)]
+#[cfg(unix)]
 mod tests;
 
 /// The treatment of string assets, and of links that stay inside their folder.
