@@ -29,7 +29,7 @@ from takeover import Violation
 
 # See `corpus.in_sample_order`.
 POOL = 38
-# The share of references that a sample from outside the pool may miss. Most are in write-only values, which no read shows.
+# The share of references that a sample from outside the pool may miss. Many are in write-only values, which no read shows.
 MAX_MISSED = 0.1
 INCLUDE = "--include=cloudformation"
 
