@@ -116,6 +116,7 @@ mod tests {
             ("ElastiCache::CacheCluster", "cacheSubnetGroupName", "ElastiCache::SubnetGroup"),
             ("Neptune::DBCluster", "dbSubnetGroupName", "Neptune::DBSubnetGroup"),
             ("ECS::Service", "cluster", "ECS::Cluster"),
+            ("ApiGateway::UsagePlan", "apiId", "ApiGateway::RestApi"),
             ("SQS::Queue", "description", ""),
             ("Lambda::Function", "clusterName", ""),
             ("SSM::Parameter", "name", ""),
