@@ -252,6 +252,14 @@ class Releases(unittest.TestCase):
         self.assertIn('"both" has both `path` and `source`; set either', errors["both"])
 
 
+@unittest.skipUnless(os.environ["INTERPRETER"] == "node", "only Node.js loops on such a stack trace")
+class FailedRegistration(unittest.TestCase):
+    def test_error_is_printed_with_the_frames_of_the_program(self):
+        result = subprocess.run(["node", HERE / "failed_registration.js"], capture_output=True, text=True, timeout=120, check=False)
+        self.assertEqual(result.returncode, 1, result.stderr)
+        self.assertRegex(result.stdout, r"no such folder\n +at main ")
+
+
 class GoProvider(unittest.TestCase):
     def setUp(self):
         self.project = Project(self.addCleanup)

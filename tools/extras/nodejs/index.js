@@ -28,6 +28,20 @@ function toSource(content) {
     return typeof content === "string" ? new pulumi.asset.FileArchive(content) : content;
 }
 
+/**
+ * Removes the frames such as `node_modules/@pulumi/resource.ts`, which come from the source maps of Pulumi's SDK.
+ *
+ * Node.js loops forever when it colors one, so a mistyped path would hang the run instead of failing it.
+ * @param {unknown} error
+ * @returns {never}
+ */
+function rethrowPrintable(error) {
+    if (error instanceof Error) {
+        error.stack = error.stack?.replace(/\n +at .*node_modules[\\/]@[^\\/\n]+[\\/][^\\/\n]+$/gm, "");
+    }
+    throw error;
+}
+
 /** @type {typeof import("./index").functionCode} */
 exports.functionCode = (name, { bucket, path, source, exclude }, opts) => {
     if ((path == null) === (source == null)) {
@@ -43,5 +57,6 @@ exports.functionCode = (name, { bucket, path, source, exclude }, opts) => {
     };
     const options = { ...opts, protect: opts?.protect ?? false, deleteBeforeReplace: undefined };
     const code = /** @type {import("./index").BucketObject} */ (new BucketObject(name, inputs, options));
+    /** @type {any} The declarations omit `promise`. */ (code.urn).promise().catch(rethrowPrintable);
     return { s3Bucket: code.bucket, s3Key: code.key };
 };
