@@ -51,9 +51,13 @@ impl Inputs {
                 (Some(raw), _) | (_, Some(raw)) => Ok(raw),
                 (None, None) if config.default.is_some() => continue,
                 (None, None) => {
-                    let flag = if config.secret { "--secret " } else { "" };
-                    Err(error(declaration.name.span, format!("missing required config `{key}`"))
-                        .help(format!("run `pulumi config set {flag}{key} VALUE`, or add a `default`")))
+                    // A default would put the secret into the program.
+                    let help = if config.secret {
+                        format!("run `pulumi config set --secret {key} VALUE`")
+                    } else {
+                        format!("run `pulumi config set {key} VALUE`, or add a `default`")
+                    };
+                    Err(error(declaration.name.span, format!("missing required config `{key}`")).help(help))
                 }
             };
             let Some(raw) = diagnostics.recover(raw) else { continue };
