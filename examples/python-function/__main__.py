@@ -15,7 +15,7 @@ role = aws.iam.Role(
 def greeter(name: str, provider: aws.Provider | None = None) -> aws.lambda_.Function:
     opts = pulumi.ResourceOptions(provider=provider)
     bucket = aws.s3.Bucket(name, opts=opts)
-    code = extras.function_code(name, opts, bucket=bucket, path="./code", exclude=[".env", "__pycache__"])
+    code = extras.function_code(name, opts, bucket=bucket, path="./code", exclude=[".env*", ".venv", "__pycache__"])
     return aws.lambda_.Function(name, opts, runtime="python3.13", handler="index.handler", role=role.arn, code=code)
 
 

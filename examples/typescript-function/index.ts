@@ -12,7 +12,7 @@ const role = new aws.iam.Role("greeter", {
 function greeter(name: string, provider?: aws.Provider) {
     const opts = { provider };
     const bucket = new aws.s3.Bucket(name, {}, opts);
-    const code = extras.functionCode(name, { bucket, path: "./code", exclude: [".env"] }, opts);
+    const code = extras.functionCode(name, { bucket, path: "./code", exclude: [".env*"] }, opts);
     return new aws.lambda.Function(name, { runtime: "nodejs24.x", handler: "index.handler", role: role.arn, code }, opts);
 }
 

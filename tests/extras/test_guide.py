@@ -92,7 +92,8 @@ class Guide(unittest.TestCase):
         example = Example(cls.addClassCleanup)
         handler = example.folder / "code" / HANDLER
         cls.source = handler.read_text()
-        (example.folder / "code/.env").write_text("TOKEN=local\n")
+        for name in (".env", ".env.local"):
+            (example.folder / "code" / name).write_text("TOKEN=local\n")
         example.install_as_the_workflow_does()
         example.command("pulumi", "stack", "init", "dev")
         example.command("pulumi", "config", "set", "aws-native:region", REGIONS["home"])

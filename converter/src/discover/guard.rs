@@ -13,7 +13,7 @@ use crate::translate::CUSTOM_RESOURCE;
 use crate::translate::guard::{ID, INPUTS, PROPERTIES, TYPE};
 
 const NAME: &str = "runPulumiImportFirst";
-const COMMENT: &str = "Until `pulumi import` has added this guard, it fails `pulumi up`, which would create the resources again. It is nothing in AWS. The first `pulumi up` shows `~protect` for it, and lifts the protection that the import adds.";
+const COMMENT: &str = "Until `pulumi import` has added this guard, it fails `pulumi up`, which would create the resources again. It creates no AWS resource. The first `pulumi up` shows `~protect` for it, and lifts the protection that the import adds.";
 
 /// The name is the next step, because the engine prints it above the error.
 pub(super) fn name(number: u32) -> String {

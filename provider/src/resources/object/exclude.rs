@@ -97,7 +97,7 @@ impl Line {
             return Err("separate folders with `/` on every system, and write a literal `*` as `[*]`");
         }
         if line.split('/').any(|name| matches!(name, "" | "." | "..")) {
-            return Err("write a path from the root of the zip file, such as `/build`, without `.`, `..` or `//`");
+            return Err("write a path from the root of the zip file, such as `/build`, without `./`, `../` or `//`");
         }
         if line.split_once('{').is_some_and(|(_, rest)| rest.contains(',')) || line.contains("[:") {
             return Err("`{a,b}` and `[[:class:]]` are not supported; list each alternative");

@@ -42,7 +42,7 @@ impl Reach {
         let leaves = format!("the link {} leaves the folder for {}", link.display(), target.display());
         let reason = match self {
             Self::Folder => return Err(format!("{leaves}; replace it with a copy, or remove it")),
-            Self::Repository(None) => "and the project is not in a Git repository",
+            Self::Repository(None) => "and the project is not in a Git repository that has the target too",
             Self::Repository(Some(repository)) => match target.strip_prefix(repository) {
                 _ if is_package(link.strip_prefix(repository).unwrap_or(link)) || is_package(Path::new(name)) => {
                     "and a package that is copied into node_modules loses its dependencies"
