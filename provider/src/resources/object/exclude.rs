@@ -83,6 +83,9 @@ impl Line {
         if line.contains('\0') {
             return Err("it contains a NUL character; save the file with the patterns as UTF-8");
         }
+        if line.trim_end_matches('\r').replace("[\r]", "").contains('\r') {
+            return Err("its lines end with CR alone; save the file with the patterns with LF or CRLF");
+        }
         if line.is_empty() || line.starts_with('#') {
             return Ok(None);
         }
@@ -162,6 +165,7 @@ pub(super) mod tests {
     fn pattern_that_would_miss_its_files_is_an_error_that_does_not_quote_it() {
         for (pattern, expected) in [
             ("./canary", "exclude[1] has an invalid pattern: write a path from the root"),
+            ("# local\r.env\rcanary\r", "save the file with the patterns with LF or CRLF"),
             ("../canary", "write a path from the root"),
             ("/", "write a path from the root"),
             ("!", "write a path from the root"),
