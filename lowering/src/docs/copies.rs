@@ -41,10 +41,10 @@ mod tests {
 
     #[test]
     fn shared_documentation_yields_only_to_a_distinct_and_informative_description() {
-        let kept = |first: &str, second: &str, texts: [&'static str; 2]| {
+        let kept = |first: &str, second: &str, documented: [&'static str; 2]| {
             let properties = json!({"A": {"description": first}, "B": {"description": second}});
             let schema = ResourceSchema::from_value(json!({"typeName": "AWS::Zoo::Cage", "properties": properties}));
-            let documentation = |name: &str| Some(texts[usize::from(name == "B")]);
+            let documentation = |name: &str| Some(documented[usize::from(name == "B")]);
             without_copies(&schema.unwrap().properties, documentation).into_keys().collect::<String>()
         };
         let cage = "The ARN of the cage.";
