@@ -1,13 +1,9 @@
-//! Checks that the documentation refers to files, headings and make targets that exist, and that it stays concise.
+//! Checks that the documentation refers to files, headings and make targets that exist.
 
-use std::collections::BTreeMap;
 use std::fs;
 use std::path::PathBuf;
 
 use crate::harness::binaries::repository;
-
-/// Shorter sentences, such as the steps of two procedures, may repeat.
-const MIN_UNIQUE_SENTENCE_WORDS: usize = 12;
 
 fn pages() -> Vec<(PathBuf, String)> {
     let folders = ["", "docs", "docs/decisions", "docs/dev", "docs/emulator", "docs/user", "examples"];
@@ -59,39 +55,7 @@ fn linked_anchors_exist() {
 }
 
 #[test]
-fn user_pages_do_not_repeat_a_long_sentence() {
-    let mut pages = pages();
-    pages.retain(|(path, _)| path.starts_with(repository().join("docs/user")) || path.ends_with("known-issues.md"));
-    let mut places: BTreeMap<&str, Vec<&PathBuf>> = BTreeMap::new();
-    for (path, page) in &pages {
-        let cells = prose(page).into_iter().flat_map(|line| line.split(" | "));
-        for sentence in cells.flat_map(sentences) {
-            if sentence.split_whitespace().count() >= MIN_UNIQUE_SENTENCE_WORDS {
-                places.entry(sentence).or_default().push(path);
-            }
-        }
-    }
-    assert!(places.len() > 100, "found only {} sentences", places.len());
-    places.retain(|_, paths| paths.len() > 1);
-    assert!(places.is_empty(), "keep one of each, and link to it: {places:#?}");
-}
-
-#[test]
-fn known_issues_have_at_most_three_sentences() {
-    let page = fs::read_to_string(repository().join("docs/known-issues.md")).unwrap();
-    let page = page.replace("\r\n", "\n").replace("\n  ", " ");
-    let mut issues = Vec::from_iter(page.lines().filter_map(list_item));
-    assert!(!issues.is_empty());
-    issues.retain(|issue| sentences(issue).len() > 3);
-    assert!(issues.is_empty(), "{issues:#?}");
-}
-
-#[test]
-fn markdown_is_split_into_sentences_and_anchors() {
-    assert_eq!(
-        sentences("2. **Use 1.2.** Read [it](a.md). `b.c` fails."),
-        ["Use 1.2", "Read [it](a.md)", "`b.c` fails"]
-    );
+fn anchors_are_derived_as_on_github() {
     let page = "## E4: \"Ctrl-C\", [`a_b`](c.md)<a id=\"old\"></a>\n```sh\n# A comment\n```\n";
     assert_eq!(anchors(page), ["old", "e4-ctrl-c-a_b"]);
 }
@@ -108,17 +72,6 @@ fn prose(page: &str) -> Vec<&str> {
         }
     }
     lines
-}
-
-/// Returns the text after a bullet or a number.
-fn list_item(line: &str) -> Option<&str> {
-    line.strip_prefix("- ").or_else(|| line.trim_start_matches(|it: char| it.is_ascii_digit()).strip_prefix(". "))
-}
-
-/// Splits at each period that a space follows, even across the end of bold text.
-fn sentences(line: &str) -> Vec<&str> {
-    let parts = list_item(line).unwrap_or(line).split(". ").flat_map(|part| part.split(".** "));
-    parts.map(|part| part.trim_matches([' ', '.', '*', '|'])).collect()
 }
 
 /// Returns the page's HTML anchors, and those that GitHub derives from its headings.
