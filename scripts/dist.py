@@ -44,16 +44,21 @@ def run(*command: str | Path) -> bytes:
     return subprocess.run(command, cwd=ROOT, check=True, stdout=subprocess.PIPE).stdout
 
 
+def host_tuple() -> str:
+    return run("rustc", "--print", "host-tuple").decode().strip()
+
+
 def host_platform() -> str:
     """Returns the operating system and architecture as Pulumi spells them."""
-    machine = platform.machine().lower()
+    # Under Git Bash on Windows for arm64, `platform.machine()` can report AMD64.
+    machine = host_tuple().split("-")[0]
     architecture = {"x86_64": "amd64", "aarch64": "arm64"}.get(machine, machine)
     return f"{platform.system().lower()}-{architecture}"
 
 
 def crate_licenses() -> Iterator[tuple[str, bytes]]:
     """Yields each license file of each third-party crate, including those of bundled C libraries."""
-    host = run("rustc", "--print", "host-tuple").decode().strip()
+    host = host_tuple()
     metadata = json.loads(run("cargo", "metadata", "--locked", "--format-version=1", "--filter-platform", host))
     for package in metadata["packages"]:
         if package["source"] is None:

@@ -7,6 +7,9 @@ import sys
 import tempfile
 import unittest
 from pathlib import Path
+from unittest import mock
+
+from dist import host_platform
 
 SCRIPTS = Path(__file__).resolve().parent
 PLUGIN = "pulumi-resource-aws-native"
@@ -29,6 +32,20 @@ class InFolder(unittest.TestCase):
         result = subprocess.run(command, cwd=self.work, env=environment, capture_output=True, text=True, check=False)
         self.assertEqual(result.returncode, status, result.stderr)
         return result.stdout + result.stderr
+
+
+class Platform(unittest.TestCase):
+    def test_architecture_is_that_of_the_compiler(self) -> None:
+        for system, machine, host, expected in [
+            ("Windows", "AMD64", b"aarch64-pc-windows-msvc\r\n", "windows-arm64"),
+            ("Darwin", "arm64", b"x86_64-apple-darwin\n", "darwin-amd64"),
+        ]:
+            with (
+                mock.patch("platform.system", return_value=system),
+                mock.patch("platform.machine", return_value=machine),
+                mock.patch("dist.run", return_value=host),
+            ):
+                self.assertEqual(host_platform(), expected)
 
 
 class Make(InFolder):
