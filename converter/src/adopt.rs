@@ -171,7 +171,8 @@ pub(crate) async fn imports(request: &Request, diagnostics: &mut Diagnostics) ->
 async fn load(request: &Request, diagnostics: &mut Diagnostics) -> Option<Source> {
     let region_of_arn = request.stack.strip_prefix("arn:").and_then(|rest| rest.split(':').nth(2));
     let region = request.region.as_deref().or(region_of_arn);
-    let (session, configuration) = diagnostics.check(connect(region, request.profile.as_deref(), None).await)?;
+    let connected = connect(region, request.profile.as_deref(), None, diagnostics);
+    let (session, configuration) = diagnostics.check(connected)?;
     let client = CloudFormation::new(&session, &configuration);
     let mut deployed = diagnostics.check(cloudformation::read_stack(&client, &request.stack, &session.region).await)?;
     let expanded = parameters::expand_loops(&mut deployed, diagnostics);
@@ -196,12 +197,13 @@ async fn load(request: &Request, diagnostics: &mut Diagnostics) -> Option<Source
 }
 
 /// Resolves the region and the credentials as the provider does. `attempts` applies unless the environment sets a number.
-#[allow(clippy::disallowed_methods, reason = "the edge that resolves credentials")]
-pub(crate) async fn connect(
+pub(crate) fn connect(
     region: Option<&str>,
     profile: Option<&str>,
     attempts: Option<u32>,
+    diagnostics: &mut Diagnostics,
 ) -> Result<(Session, Configuration), Diagnostic> {
+    #[allow(clippy::disallowed_methods, reason = "the edge that resolves credentials")]
     let variable = |name: &str| std::env::var(name).ok();
     let mut settings = Map::new();
     settings.extend(region.map(|region| ("region".to_owned(), region.into())));
@@ -209,7 +211,15 @@ pub(crate) async fn connect(
     let attempts = attempts.filter(|_| variable("AWS_MAX_ATTEMPTS").is_none());
     settings.extend(attempts.map(|attempts| ("maxRetries".to_owned(), f64::from(attempts).into())));
     let configuration = provider::config::read(&settings, &BTreeMap::new(), &variable).map_err(provider_error)?;
-    let session = identity::connect(&configuration).await.map_err(|failure| match failure {
+
+    let mut warnings = Vec::new();
+    let session = identity::connect_with_warnings(&configuration, &mut warnings);
+    for message in warnings {
+        // The converter reads no stack's settings.
+        let message = message.replace("set `aws-native:profile`", "pass --profile");
+        diagnostics.report(Diagnostic { severity: Severity::Warning, ..provider_error(message) });
+    }
+    let session = session.map_err(|failure| match failure {
         IdentityError::Config(ConfigError::MissingRegion) => {
             error(None, "the region is not set", "pass --region, or set AWS_REGION")
         }

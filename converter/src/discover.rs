@@ -173,16 +173,25 @@ pub(crate) fn actions(request: &Request) -> Result<(BTreeSet<String>, BTreeSet<S
 }
 
 /// Searches until it is done or the user interrupts it. The files of states are relative to `directory`.
-pub(crate) async fn search(request: &Request, directory: &Path) -> Result<Discovery, Diagnostic> {
-    search_for(OwnStacks::default(), request, directory).await
+pub(crate) async fn search(
+    request: &Request,
+    directory: &Path,
+    diagnostics: &mut Diagnostics,
+) -> Result<Discovery, Diagnostic> {
+    search_for(OwnStacks::default(), request, directory, diagnostics).await
 }
 
-async fn search_for(own: OwnStacks, request: &Request, directory: &Path) -> Result<Discovery, Diagnostic> {
+async fn search_for(
+    own: OwnStacks,
+    request: &Request,
+    directory: &Path,
+    diagnostics: &mut Diagnostics,
+) -> Result<Discovery, Diagnostic> {
     let selection = Selection::new(&request.filters)?;
     let states = States::read(directory, &request.filters.states)?;
     let mut evidence = Evidence { states, own, ..Evidence::default() };
     let (session, configuration) =
-        adopt::connect(request.region.as_deref(), request.profile.as_deref(), Some(ATTEMPTS)).await?;
+        adopt::connect(request.region.as_deref(), request.profile.as_deref(), Some(ATTEMPTS), diagnostics)?;
     let (account, region) = (session.account().await.map_err(provider_error)?.to_owned(), session.region.clone());
     evidence.caller = session.known_caller().unwrap_or_default().to_owned();
     let inventory = Inventory::new(&session, &configuration);
@@ -259,8 +268,9 @@ pub(crate) async fn convert(
     let earlier = out.and_then(|out| crate::load::text_in(out, manifest::FILE));
     let earlier = diagnostics.check(earlier.map(|text| Manifest::parse(&text)).transpose())?;
     let existing = out.filter(|out| out.join("Pulumi.yaml").is_file());
-    let own = existing.map(|out| OwnStacks::read(out, earlier.as_ref(), diagnostics)).unwrap_or_default();
-    let mut discovery = diagnostics.check(search_for(own, request, directory).await)?;
+    let own = existing.map(|out| OwnStacks::read(out, earlier.as_ref(), None, diagnostics)).unwrap_or_default();
+    let searched = search_for(own, request, directory, diagnostics).await;
+    let mut discovery = diagnostics.check(searched)?;
     diagnostics.check(require_owners(&discovery))?;
     if let Some(earlier) = &earlier {
         diagnostics.check(earlier.require_place(&discovery.account, &discovery.region))?;

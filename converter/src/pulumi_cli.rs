@@ -18,12 +18,24 @@ pub(crate) fn run(
     input: Option<&[u8]>,
     timeout: Duration,
 ) -> Result<Vec<u8>, String> {
+    output(command(directory, arguments), input, timeout)
+}
+
+/// Returns the project's stacks as JSON, with `selected` as the current one if it is given.
+pub(crate) fn list_stacks(directory: &Path, selected: Option<&str>) -> Result<Vec<u8>, String> {
+    let mut command = command(directory, &["stack", "ls", "--json"]);
+    // Only the backend knows which listed stack a name means, with or without its organization and project.
+    command.envs(selected.map(|stack| ("PULUMI_STACK", stack)));
+    output(command, None, DEFAULT_TIMEOUT)
+}
+
+fn command(directory: &Path, arguments: &[&str]) -> Command {
     let mut command = Command::new("pulumi");
     command.args(arguments).arg("--non-interactive").current_dir(directory);
     command.env("PULUMI_SKIP_UPDATE_CHECK", "true");
     // The CLI could otherwise create a Pulumi Cloud account, and the user would not see its notice.
     command.env("PULUMI_ENABLE_AUTOMATIC_AGENT_SIGNUP", "false");
-    output(command, input, timeout)
+    command
 }
 
 fn output(mut command: Command, input: Option<&[u8]>, timeout: Duration) -> Result<Vec<u8>, String> {

@@ -3,6 +3,7 @@
 mod arguments;
 mod diagnostics;
 mod engine;
+mod import_file;
 
 use std::path::Path;
 use std::process::ExitCode;
@@ -74,11 +75,15 @@ impl Converter for Service {
             let Imports { resources, config } = match stack {
                 Some(stack) => adopt::imports(&adopt::Request { stack, region, profile }, diagnostics).await?,
                 None if new_stack => return diagnostics.check(discover::guards_only()),
-                None => discover::imports(&discover::Request { filters, region, profile }, diagnostics).await?,
+                None => {
+                    let request = discover::Request { filters, region, profile };
+                    discover::imports(&request, config_stack.as_deref(), diagnostics).await?
+                }
             };
             if diagnostics.has_errors() {
                 return None;
             }
+            import_file::keep_out_of_git(&resources, diagnostics);
             let stored = stack_config::store(config_stack.as_deref(), &config, diagnostics);
             if let Some(stack) = config_stack
                 && stored > 0

@@ -44,7 +44,8 @@ pub(super) async fn run(arguments: Arguments, diagnostics: &mut Diagnostics) -> 
     let (text, is_complete) = if arguments.policy {
         (policy(&request, diagnostics)?, true)
     } else {
-        let discovery = diagnostics.check(discover::search(&request, Path::new(".")).await)?;
+        let searched = discover::search(&request, Path::new("."), diagnostics).await;
+        let discovery = diagnostics.check(searched)?;
         let text = if arguments.json { format!("{:#}\n", discovery.json()) } else { printable(&discovery.table()) };
         (text, discovery.is_complete())
     };

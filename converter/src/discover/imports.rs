@@ -25,12 +25,14 @@ fn manifest() -> Result<Option<Manifest>, Diagnostic> {
     Ok(manifest)
 }
 
-pub(crate) async fn imports(request: &Request, diagnostics: &mut Diagnostics) -> Option<Imports> {
+/// `target` is the stack that the import adds to. Without it, the selected stack is assumed.
+pub(crate) async fn imports(request: &Request, target: Option<&str>, diagnostics: &mut Diagnostics) -> Option<Imports> {
     let manifest = diagnostics.check(manifest())?;
-    let own = load::project_directory().map(|it| OwnStacks::read(&it, manifest.as_ref(), diagnostics));
+    let own = load::project_directory().map(|it| OwnStacks::read(&it, manifest.as_ref(), target, diagnostics));
     let region = request.region.clone().or_else(|| Some(manifest.as_ref()?.region.clone()));
     let request = Request { region, ..request.clone() };
-    let mut discovery = diagnostics.check(search_for(own.unwrap_or_default(), &request, Path::new(".")).await)?;
+    let searched = search_for(own.unwrap_or_default(), &request, Path::new("."), diagnostics).await;
+    let mut discovery = diagnostics.check(searched)?;
     diagnostics.check(require_owners(&discovery))?;
     if let Some(cause) = &discovery.stopped {
         let message = format!("the search stopped early: {cause}");

@@ -45,14 +45,21 @@ pub(super) struct Scope<'a> {
 
 impl OwnStacks {
     /// Calls the Pulumi CLI. A failure is a warning, because a conversion needs no login.
-    pub fn read(directory: &Path, manifest: Option<&Manifest>, diagnostics: &mut Diagnostics) -> Self {
+    ///
+    /// A `target` counts as the selected stack.
+    pub fn read(
+        directory: &Path,
+        manifest: Option<&Manifest>,
+        target: Option<&str>,
+        diagnostics: &mut Diagnostics,
+    ) -> Self {
         let mut report = |subject: &str, cause: String| {
             let message = format!("failed to read {subject}, so a resource could be imported twice: {cause}");
             let help =
                 "make `pulumi stack export` work in the project and run again, unless nothing is deployed there yet";
             diagnostics.report(warning(None, message, help));
         };
-        let listed = pulumi(directory, &["stack", "ls", "--json"])
+        let listed = pulumi_cli::list_stacks(directory, target)
             .and_then(|output| serde_json::from_slice::<Vec<Stack>>(&output).map_err(|cause| cause.to_string()));
         let mut stacks = listed.map_err(|cause| report("the project's stacks", cause)).unwrap_or_default();
         for Stack { name, state, .. } in &mut stacks {

@@ -32,7 +32,7 @@ pub(super) struct ImportArguments {
     /// Import nothing from AWS, and let this stack of a discovered program create resources of its own
     #[arg(long, requires = "discover", conflicts_with = "stack")]
     pub new_stack: bool,
-    /// Store the values that the program reads from secret config in this Pulumi stack, which must be the import's
+    /// The Pulumi stack that you import into; it gets the values that the program reads from secret config
     #[arg(long, value_name = "STACK", conflicts_with = "new_stack", value_parser = NonEmptyStringValueParser::new())]
     pub config_stack: Option<String>,
     /// The region of the stack or the discovery

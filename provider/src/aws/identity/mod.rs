@@ -86,7 +86,19 @@ pub struct Session {
 /// [`IdentityError::Profile`] if the selected profile or the CA bundle cannot be loaded, [`IdentityError::Config`] if there
 /// is no usable region.
 pub async fn connect(configuration: &Configuration) -> Result<Session, IdentityError> {
-    connect_with(configuration, &Connection::from(configuration), &process_variable, &mut Vec::new())
+    connect_with_warnings(configuration, &mut Vec::new())
+}
+
+/// Like [`connect`], which discards the warnings that this adds to `warnings`, such as that keys override the profile.
+///
+/// # Errors
+///
+/// As for [`connect`].
+pub fn connect_with_warnings(
+    configuration: &Configuration,
+    warnings: &mut Vec<String>,
+) -> Result<Session, IdentityError> {
+    connect_with(configuration, &Connection::from(configuration), &process_variable, warnings)
 }
 
 /// [`connect`] with all settings and a given environment. Warnings for the user are added to `warnings`.

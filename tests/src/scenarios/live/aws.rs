@@ -1,5 +1,6 @@
 //! Blocking Cloud Control calls that bypass the provider's lifecycle, to observe, probe and clean up.
 
+use std::io::Write as _;
 use std::time::Duration;
 
 use anyhow::{Context, Result, anyhow, bail};
@@ -56,7 +57,11 @@ impl Aws {
     pub fn connect(runtime: Runtime, region: &str) -> Result<Self> {
         let settings = Map::from_iter([("region".to_owned(), region.into())]);
         let configuration = provider::config::read(&settings, &Default::default(), &super::variable)?;
-        let session = runtime.block_on(identity::connect(&configuration))?;
+        let mut warnings = Vec::new();
+        let session = runtime.block_on(async { identity::connect_with_warnings(&configuration, &mut warnings) })?;
+        for warning in warnings {
+            writeln!(std::io::stderr(), "warning: {warning}")?;
+        }
         let api = SdkApi::new(session.cloud_control.clone(), None);
         Ok(Self { runtime, session, api })
     }

@@ -214,3 +214,43 @@ fn network_with_the_tag_of_a_cluster_is_the_users() {
     let subnet = account.create("AWS::EC2::Subnet", &json!({"VpcId": vpc, "CidrBlock": "10.0.1.0/24", "Tags": tags}));
     assert_eq!(column(&account.discover(&["--type", "ec2:Vpc,ec2:Subnet"]), "resources", "id"), [subnet, vpc]);
 }
+
+#[test]
+fn backup_plans_of_a_service_or_the_organization_are_omitted_with_their_selections() {
+    let account = Templates::new(&[]);
+    let mut renamed = Vec::new();
+    for prefix in ["aws/efs/", "orgs/", ""] {
+        let rules = json!([{"RuleName": "daily", "TargetBackupVault": "vault"}]);
+        let plan = json!({"BackupPlan": {"BackupPlanName": "plan", "BackupPlanRule": rules}});
+        let plan = account.create("AWS::Backup::BackupPlan", &plan);
+        let selection = json!({"SelectionName": "all", "IamRoleArn": format!("arn:aws:iam::{ACCOUNT}:role/backup")});
+        let selection = json!({"BackupPlanId": plan, "BackupSelection": selection});
+        renamed.push((account.create("AWS::Backup::BackupSelection", &selection), format!("{prefix}all_{prefix}plan")));
+        renamed.push((plan, format!("{prefix}plan")));
+    }
+    // Only AWS generates such ids.
+    let snapshot = account.cloud.snapshot().unwrap().to_string();
+    let snapshot = renamed.iter().fold(snapshot, |snapshot, (old, new)| snapshot.replace(old, new));
+    account.cloud.restore(&snapshot.parse().unwrap()).unwrap();
+
+    for (types, kept) in [
+        ("backup:BackupPlan,backup:BackupSelection", &["plan", "all_plan"][..]),
+        ("backup:BackupSelection", &["all_plan"]),
+    ] {
+        let result = account.discover(&["--type", types]);
+        assert_eq!(column(&result, "resources", "id"), kept, "{result:#}");
+        assert_eq!(column(&result, "leftOut", "id").len(), 2 * kept.len(), "{result:#}");
+    }
+}
+
+#[test]
+fn keys_that_override_the_profile_cause_a_warning() {
+    const WARNING: &str = "override AWS_PROFILE=dev; to use the profile, unset them or pass --profile";
+    let mut account = Templates::new(&[("profiles", "[dev]\naws_access_key_id = dev\naws_secret_access_key = dev\n")]);
+    account.sandbox.set_env("AWS_SHARED_CREDENTIALS_FILE", "profiles");
+    account.sandbox.set_env("AWS_PROFILE", "dev");
+    for command in [&["discover", "--type", "sqs:Queue"][..], &["convert", "--out", "out", "--stack", "shop"]] {
+        assert_contains(&account.command(command).err, &[WARNING]);
+        assert!(!account.command(&[command, &["--profile", "dev"]].concat()).err.contains("AWS_PROFILE"));
+    }
+}

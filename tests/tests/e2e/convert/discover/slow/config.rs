@@ -148,3 +148,21 @@ fn value_that_looks_masked_is_named_and_never_stored() {
     account.sandbox.configure("workerFunctionDb", "db://app:summer@host", true).unwrap();
     assert_eq!(account.sandbox.preview().unwrap().steps, []);
 }
+
+#[test]
+fn git_ignores_the_secrets_that_a_failed_import_leaves() {
+    let account = Templates::new(&[]);
+    account.create_task(&[("DB_PASSWORD", "midsummer")]);
+    account.convert_discovered(&TASKS);
+    account.write(".gitignore", "venv");
+    account.sandbox.init_stack().unwrap();
+    account.sandbox.configure("aws-native:maxRetries", "many", false).unwrap();
+    let imported = account.import_discovered(&TASKS);
+    assert!(!imported.ok, "{}", imported.all());
+
+    let git = |arguments: &[&str]| account.execute("git".as_ref(), arguments).out;
+    git(&["init"]);
+    assert_contains(&git(&["grep", "-l", "--no-index", "midsummer"]), &["pulumi-import-"]);
+    assert_eq!(git(&["grep", "-l", "--untracked", "midsummer"]), "");
+    assert_eq!(account.read(".gitignore"), "venv\npulumi-import-*.json\n");
+}

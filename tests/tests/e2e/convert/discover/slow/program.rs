@@ -314,3 +314,39 @@ fn filters_exclude_types_services_and_tags() {
     assert_eq!(column(&result, "leftOut", "owner"), ["excluded"; 2]);
     assert_fails(&account.command(&["discover", "--exclude-type", "s3:Buckett"]), &["unknown resource type"]);
 }
+
+impl Templates {
+    #[track_caller]
+    fn import_into(&self, stack: &str) -> String {
+        let command = ["import", "--stack", stack, "--from", "cloudformation", "--generate-code=false", "--yes"];
+        let arguments = ["--skip-preview", "--", "--config-stack", stack, "--discover"];
+        self.sandbox.succeed(&[&command[..], &arguments, &LOG_GROUPS].concat()).unwrap().all()
+    }
+}
+
+#[test]
+fn import_into_a_second_stack_warns_whichever_is_selected() {
+    const WARNING: &str = "the stack dev manages some of these resources already";
+    let account = Templates::with_log_groups(&["orders"]);
+    account.import_into("dev");
+    account.sandbox.succeed(&["stack", "init", "other"]).unwrap();
+    for name in ["dev", "organization/dev"] {
+        assert!(!account.import_into(name).contains(WARNING), "{name}");
+    }
+    account.sandbox.succeed(&["stack", "select", "dev"]).unwrap();
+    assert_contains(&account.import_into("other"), &[WARNING]);
+    assert!(!account.has(".gitignore"), "the import has no secret");
+}
+
+#[test]
+fn names_in_the_selected_stack_do_not_keep_another_from_importing() {
+    let account = Templates::with_log_groups(&["orders"]);
+    assert!(account.import_discovered(&["--new-stack"]).ok);
+    account.edit_main("logGroupName: orders", "logGroupName: trial");
+    account.sandbox.succeed(&UP).unwrap();
+    account.edit_main("logGroupName: trial", "logGroupName: orders");
+    account.sandbox.succeed(&["stack", "init", "prod", "--no-select"]).unwrap();
+
+    account.import_into("prod");
+    account.sandbox.succeed(&["preview", "--stack", "prod", "--expect-no-changes"]).unwrap();
+}

@@ -66,6 +66,7 @@ fn import_stores_what_aws_returns_and_asks_for_the_rest() {
     assert_contains(&output, &["-- --config-stack STACK --stack shop", "from config: `childJobsMaxHeap`, `vendorKey`"]);
     assert_contains(&account.read("Main.yaml"), &["of `Child-Jobs` (MAX_HEAP)"]);
     output += &account.import_stack_and_store();
+    assert_contains(&account.read(".gitignore"), &["pulumi-import-*.json"]);
     // `login` is also a write-only password, for which the variable's value is only a guess.
     let expected = json!({
         "childJobsMaxHeap": "512m\n",
