@@ -20,7 +20,8 @@ use super::exclude::Patterns;
 use super::files::{self, File, Mode};
 use super::host::Host;
 use super::inputs::Source;
-use super::links::{Note, Reach};
+use super::links::Reach;
+use super::notes::Note;
 use super::walk::{self, Layout, Rules, Visited, Visitor};
 
 /// The smallest part that S3 accepts.
@@ -65,7 +66,7 @@ impl<T: Send + 'static> Task<T> {
     }
 }
 
-/// Returns the digest, and notes on the links that leave a folder.
+/// Returns the digest, and the notes for a warning.
 pub(super) async fn digest(source: Source) -> Result<(String, BTreeSet<Note>), String> {
     let task = Task::spawn(move |stop| match open(&source)? {
         Content::File(mut file) => {

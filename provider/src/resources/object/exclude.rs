@@ -21,6 +21,8 @@ pub(super) struct Patterns(Vec<Line>);
 #[derive(Debug, Clone)]
 struct Line {
     glob: Pattern,
+    /// Its position in the input, for messages.
+    place: String,
     /// It starts with `!`, and includes a path again.
     is_negated: bool,
     /// It ends with `/`.
@@ -44,9 +46,9 @@ impl Patterns {
             };
             // An item may be the content of a whole file.
             for (number, line) in (1_usize..).zip(text.trim_start_matches('\u{feff}').split('\n')) {
-                let line = Line::parse(line).map_err(|problem| {
-                    let line = if text.contains('\n') { format!(" in line {number}") } else { String::new() };
-                    invalid(EXCLUDE, format!("{place} has an invalid pattern{line}: {problem}"))
+                let within = if text.contains('\n') { format!(" in line {number}") } else { String::new() };
+                let line = Line::parse(line, format!("the pattern of {place}{within}")).map_err(|problem| {
+                    invalid(EXCLUDE, format!("{place} has an invalid pattern{within}: {problem}"))
                 })?;
                 lines.extend(line);
             }
@@ -60,26 +62,38 @@ impl Patterns {
 
     /// Whether a normalized path in the zip file, or a folder above it, is excluded.
     pub(super) fn excludes(&self, path: &str, is_folder: bool) -> bool {
-        let mut folders = path.match_indices('/').map(|(end, _)| &path[..end]);
-        !path.is_empty() && (folders.any(|folder| self.matches(folder, true)) || self.matches(path, is_folder))
+        !path.is_empty() && (folders(path).any(|folder| self.matches(folder, true)) || self.matches(path, is_folder))
+    }
+
+    /// Returns the positions of the patterns that start with the path of this folder.
+    pub(super) fn places_below(&self, folder: &str) -> Vec<String> {
+        let prefix = format!("{}/", Pattern::escape(folder));
+        self.0.iter().filter(|line| line.glob.as_str().starts_with(&prefix)).map(|line| line.place.clone()).collect()
+    }
+
+    /// Whether a `!` pattern that spells out `name` matches a file, or a folder above it.
+    pub(super) fn includes_by_name(&self, file: &str, name: &str) -> bool {
+        let mut lines =
+            self.0.iter().filter(|line| line.is_negated && line.glob.as_str().split('/').any(|it| it == name));
+        lines.any(|line| line.matches(file, false) || folders(file).any(|folder| line.matches(folder, true)))
     }
 
     /// The last line that matches decides.
     fn matches(&self, path: &str, is_folder: bool) -> bool {
-        let name = path.rsplit('/').next().unwrap_or(path);
-        let last = self.0.iter().rfind(|line| {
-            let subject = if line.is_anchored { path } else { name };
-            (is_folder || !line.needs_folder) && line.glob.matches_with(subject, OPTIONS)
-        });
-        last.is_some_and(|line| !line.is_negated)
+        self.0.iter().rfind(|line| line.matches(path, is_folder)).is_some_and(|line| !line.is_negated)
     }
 }
 
 impl Line {
+    fn matches(&self, path: &str, is_folder: bool) -> bool {
+        let subject = if self.is_anchored { path } else { path.rsplit('/').next().unwrap_or(path) };
+        (is_folder || !self.needs_folder) && self.glob.matches_with(subject, OPTIONS)
+    }
+
     /// Returns `None` for a blank line or a comment.
-    fn parse(line: &str) -> Result<Option<Self>, &'static str> {
+    fn parse(line: &str, place: String) -> Result<Option<Self>, &'static str> {
         // Only one carriage return ends a line: macOS has files named `Icon\r`, which templates list.
-        let line = line.strip_suffix('\r').unwrap_or(line).trim_matches([' ', '\t']);
+        let line = trim(line.strip_suffix('\r').unwrap_or(line));
         if line.contains('\0') {
             return Err("it contains a NUL character; save the file with the patterns as UTF-8");
         }
@@ -90,25 +104,43 @@ impl Line {
             return Ok(None);
         }
         let is_negated = line.starts_with('!');
-        let has_marker = is_negated || line.starts_with("\\#") || line.starts_with("\\!");
+        let has_marker = is_negated || line.starts_with("\\!");
         let line = if has_marker { &line[1..] } else { line };
         let needs_folder = line.ends_with('/');
         let line = line.strip_suffix('/').unwrap_or(line);
         let is_anchored = line.contains('/');
         let line = line.strip_prefix('/').unwrap_or(line);
+        // Any other backslash is more likely a path of Windows than an escape.
+        let line = line.replace("\\ ", " ").replace("\\#", "#");
         if line.contains('\\') {
             return Err("separate folders with `/` on every system, and write a literal `*` as `[*]`");
         }
         if line.split('/').any(|name| matches!(name, "" | "." | "..")) {
-            return Err("write a path from the root of the zip file, such as `/build`, without `./`, `../` or `//`");
+            return Err(
+                "write a path from the root of the zip file, without `./`, `../` or `//`; for `./code/.env` in \
+                 the source `./code`, write `/.env`",
+            );
         }
         if line.split_once('{').is_some_and(|(_, rest)| rest.contains(',')) || line.contains("[:") {
             return Err("`{a,b}` and `[[:class:]]` are not supported; list each alternative");
         }
         let glob = Pattern::new(&line.replace("[^", "[!"))
             .map_err(|_| "close each `[` with `]`, and use `**` only as a whole name, as in `docs/**/*.md`")?;
-        Ok(Some(Self { glob, is_negated, needs_folder, is_anchored }))
+        Ok(Some(Self { glob, place, is_negated, needs_folder, is_anchored }))
     }
+}
+
+/// Removes the blanks around a line, except a space that a backslash quotes.
+fn trim(line: &str) -> &str {
+    let line = line.trim_start_matches([' ', '\t']);
+    let end = line.trim_end_matches([' ', '\t']).len();
+    let is_quoted = line[..end].ends_with('\\') && line[end..].starts_with(' ');
+    &line[..end + usize::from(is_quoted)]
+}
+
+/// Returns the folders above a path in the zip file, outermost first.
+pub(super) fn folders(path: &str) -> impl Iterator<Item = &str> {
+    path.match_indices('/').map(|(end, _)| &path[..end])
 }
 
 /// Returns the pattern for exactly one path in the zip file.
@@ -149,6 +181,7 @@ pub(super) mod tests {
             ("/tmp\n!tmp/a.py", "tmp/a.py tmp/b/c"),
             ("!a.pyc\n*.pyc", "a.pyc b/a.pyc"),
             ("*\n!*/\n!*.py", "#a .env a.pyc b/.env b/a.pyc b/tmp tmp/b/c"),
+            ("/*\n!/b", "#a .env a.pyc tmp/a.py tmp/b/c"),
             ("#a", ""),
             ("tmp\r\r\n", ""),
             ("\\#a", "#a"),
@@ -170,6 +203,8 @@ pub(super) mod tests {
             ("/", "write a path from the root"),
             ("!", "write a path from the root"),
             ("canary\\*.pyc", "separate folders with `/`"),
+            ("canary\\", "separate folders with `/`"),
+            ("canary\\\\ a", "separate folders with `/`"),
             ("canary.{js,map}", "list each alternative"),
             ("canary[[:digit:]]", "list each alternative"),
             ("canary\0", "as UTF-8"),
@@ -178,6 +213,18 @@ pub(super) mod tests {
         ] {
             let reason = parse(&["a", pattern]).unwrap_err().reason;
             assert!(reason.contains(expected) && !reason.contains("canary"), "{pattern}: {reason}");
+        }
+    }
+
+    #[test]
+    fn backslash_quotes_a_space_or_a_number_sign() {
+        for (pattern, excluded, kept) in [
+            (r"Generated\ Files/", "a/Generated Files/b", "Generated/ Files/b"),
+            (r"\#*\#", "#a#", "#a"),
+            (r".\#*", ".#a", ".a"),
+            (r"a\   ", "a ", "a"),
+        ] {
+            assert_eq!([excluded, kept].map(|it| patterns(&[pattern]).excludes(it, false)), [true, false], "{pattern}");
         }
     }
 

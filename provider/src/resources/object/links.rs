@@ -1,13 +1,11 @@
 //! Decides whether a link may leave its folder. A stray one could otherwise publish any file of the machine.
 
-use std::collections::BTreeSet;
 use std::ffi::OsStr;
 use std::fs;
 use std::path::{Path, PathBuf};
 
 use super::exclude::pattern_for;
 
-const MAX_WARNING_LINES: usize = 100;
 const NODE_MODULES: &str = "node_modules";
 
 /// The targets that a link may have outside its folder.
@@ -16,17 +14,6 @@ pub(super) enum Reach {
     Folder,
     /// Those in the project's Git repository, if it has one. The path is canonical.
     Repository(Option<PathBuf>),
-}
-
-/// A departure of the zip file from the folder.
-#[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Note {
-    Copied {
-        link: PathBuf,
-        target: PathBuf,
-    },
-    /// A hidden file or folder below the target of such a link is omitted.
-    Hidden(PathBuf),
 }
 
 impl Reach {
@@ -58,28 +45,6 @@ impl Reach {
             pattern_for(name)
         ))
     }
-}
-
-/// Returns one warning for all notes. It names no path of a secret source.
-pub(super) fn warning(notes: &BTreeSet<Note>, is_secret: bool) -> Option<String> {
-    if notes.is_empty() {
-        return None;
-    }
-    if is_secret {
-        return Some(
-            "a link leaves the folder of the secret source, so the zip file has a copy of its target".to_owned(),
-        );
-    }
-    let mut lines = Vec::from_iter(notes.iter().take(MAX_WARNING_LINES).map(|note| match note {
-        Note::Copied { link, target } => {
-            format!("the link {} leaves the folder, so the zip file has a copy of {}", link.display(), target.display())
-        }
-        Note::Hidden(path) => format!("the copy omits {}, which has a hidden name", path.display()),
-    }));
-    if notes.len() > MAX_WARNING_LINES {
-        lines.push(format!("and {} more", notes.len() - MAX_WARNING_LINES));
-    }
-    Some(lines.join("\n"))
 }
 
 pub(super) fn is_hidden(name: &OsStr) -> bool {

@@ -34,6 +34,7 @@ mod host;
 mod inputs;
 mod leftovers;
 mod links;
+mod notes;
 mod plan;
 mod read;
 mod settings;
@@ -79,7 +80,7 @@ async fn digest(request: &CheckRequest, warnings: &mut Vec<String>) -> Result<Op
     let digest = match inputs.source {
         Some(source) => match (content::digest(source).await, stored) {
             (Ok((digest, notes)), _) => {
-                warnings.extend(links::warning(&notes, inputs.secrecy.content));
+                warnings.extend(notes::warning(&notes, inputs.secrecy.content));
                 digest.into()
             }
             // For `ignoreChanges`, the engine passes the old asset, whose file may be gone.

@@ -5,7 +5,8 @@ use std::fs;
 use std::path::Path;
 
 use super::super::files::{File, Mode, unreadable};
-use super::super::links::{self, Note};
+use super::super::links;
+use super::super::notes::Note;
 use super::{Layout, Walk, normalize};
 
 /// Bounds the recursion through folders.
@@ -47,6 +48,7 @@ impl Walk<'_, '_> {
                 "{path} is not a folder or a zip file; unpack it, or use a file asset to upload it unchanged"
             ));
         }
+        self.roots.push((normalize(name), path.into()));
         self.folder(name, &root, Scope { root: &root, root_name: name, outside: None })
     }
 
@@ -99,6 +101,7 @@ impl Walk<'_, '_> {
             && self.rules.layout == Layout::Linked
             && let Some(relative) = links::relative_path(folder, &target)
         {
+            self.targets.entry(normalize(name)).or_insert_with(|| relative.clone());
             let size = relative.len() as u64;
             let content = Box::new(relative.as_bytes());
             return self.file(name, File { name: String::new(), mode: Mode::Link, size, content });

@@ -3,7 +3,7 @@
 //! As in the engine, nested archives are unpacked into a folder, `.pulumi` and empty folders are skipped, and the first
 //! of two files with the same name wins. Relative paths start at the working directory, which is the program's.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::BufReader;
 use std::path::{Path, PathBuf};
 
@@ -12,9 +12,11 @@ use value::{Archive, ArchiveMember, ArchiveSource, Asset, AssetSource};
 use super::exclude::Patterns;
 use super::files::{self, File, Mode, REMOTE, open_asset, unreadable};
 use super::host::{self, Host};
-use super::links::{Note, Reach};
+use super::links::Reach;
+use super::notes::Note;
 
 mod folder;
+mod mistakes;
 #[cfg(test)]
 #[cfg(unix)]
 mod tests;
@@ -54,7 +56,9 @@ pub(super) fn visit(archive: &Archive, rules: Rules<'_>, visitor: &mut Visitor<'
         ancestors: Vec::new(),
         outside_entries: 0,
         has_script: false,
-        has_excluded: false,
+        excluded: BTreeSet::new(),
+        roots: Vec::new(),
+        targets: BTreeMap::new(),
     };
     walk.archive("", archive)?;
     for link in &walk.links {
@@ -63,9 +67,12 @@ pub(super) fn visit(archive: &Archive, rules: Rules<'_>, visitor: &mut Visitor<'
             return Err(format!("{member} is below the link {link}; rename the member"));
         }
     }
-    if walk.has_excluded && walk.seen.is_empty() {
+    if !walk.excluded.is_empty() && walk.seen.is_empty() {
         return Err("`exclude` omits every file; narrow its patterns".to_owned());
     }
+
+    let mistakes = walk.mistakes();
+    walk.notes.extend(mistakes);
     Ok(Visited { is_linked: walk.has_script || !walk.links.is_empty(), notes: walk.notes })
 }
 
@@ -80,7 +87,12 @@ struct Walk<'a, 'v> {
     /// The number of files and folders below links that leave their folder.
     outside_entries: usize,
     has_script: bool,
-    has_excluded: bool,
+    /// The omitted paths, without those below an omitted folder.
+    excluded: BTreeSet<String>,
+    /// Each folder that the program names: its path in the zip file, and on disk.
+    roots: Vec<(String, PathBuf)>,
+    /// The relative target of each link.
+    targets: BTreeMap<String, String>,
 }
 
 impl Walk<'_, '_> {
@@ -164,8 +176,11 @@ impl Walk<'_, '_> {
     }
 
     fn excludes(&mut self, path: &str, is_folder: bool) -> bool {
-        let is_excluded = self.rules.exclude.excludes(&normalize(path), is_folder);
-        self.has_excluded |= is_excluded;
+        let path = normalize(path);
+        let is_excluded = self.rules.exclude.excludes(&path, is_folder);
+        if is_excluded {
+            self.excluded.insert(path);
+        }
         is_excluded
     }
 }

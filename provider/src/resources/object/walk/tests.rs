@@ -9,7 +9,8 @@ use value::{Archive, ArchiveMember, Asset};
 use super::super::exclude::tests::patterns;
 use super::super::files::Mode;
 use super::super::host::Host;
-use super::super::links::{Reach, warning};
+use super::super::links::Reach;
+use super::super::notes::warning;
 use super::{Layout, Rules, visit};
 
 /// A repository below a hidden folder. Its project is `infra`, and the folder to upload is `code`.
@@ -39,6 +40,15 @@ impl Checkout {
 
     fn zip(&self, exclude: &[&str]) -> Result<Vec<String>, String> {
         self.walk(&self.archive("code"), Layout::Linked, exclude, &Reach::of_project(&self.root.join("infra")))
+    }
+
+    /// Asserts that the warning has one line with each of `expected`, and no other.
+    #[track_caller]
+    fn assert_warns(&self, archive: &Archive, exclude: &[&str], expected: &[&str]) {
+        let mut lines = self.walk(archive, Layout::Linked, exclude, &Reach::of_project(&self.root)).unwrap();
+        lines.retain(|line| line.starts_with("the "));
+        assert_eq!(lines.len(), expected.len(), "{exclude:?}: {lines:#?}");
+        assert!(lines.iter().zip(expected).all(|(line, part)| line.contains(part)), "{exclude:?}: {lines:#?}");
     }
 
     /// Returns the files and then the lines of the warning, with paths from the repository's root.
@@ -168,7 +178,12 @@ fn copies_that_multiply_are_bounded() {
 #[test]
 fn copy_of_a_link_does_not_bring_back_an_excluded_file() {
     let checkout = Checkout::new(&["code/lib/a", "code/lib/key", "code/linked -> lib", "code/token -> lib/key"]);
-    assert_eq!(checkout.zip(&["/lib/key"]).unwrap(), ["lib/a = code/lib/a", "linked -> lib", "token -> lib/key"]);
+    let broken = "the link token is broken in the zip file, because `exclude` omits lib/key; narrow the patterns, or \
+                  exclude the link too";
+    assert_eq!(
+        checkout.zip(&["/lib/key"]).unwrap(),
+        ["lib/a = code/lib/a", "linked -> lib", "token -> lib/key", broken]
+    );
     assert_eq!(
         checkout.walk(&checkout.archive("code"), Layout::Copied, &["/lib/key"], &Reach::Folder).unwrap(),
         ["lib/a = code/lib/a", "linked/a = code/lib/a"]
@@ -189,4 +204,61 @@ fn patterns_apply_to_the_paths_of_members_in_the_zip_file() {
     let zip = |exclude: &[&str]| checkout.walk(&archive, Layout::Linked, exclude, &Reach::Folder);
     assert_eq!(zip(&["/python/tests", "docs/", "*venv/"]).unwrap(), ["python/a = code/a", "tests = b"]);
     assert_eq!(zip(&["*"]).unwrap_err(), "`exclude` omits every file; narrow its patterns");
+}
+
+#[test]
+fn pattern_that_starts_with_the_path_of_the_source_warns() {
+    let checkout = Checkout::new(&["apps/code/.env", "apps/code/main", "web/web/.env", "web/main"]);
+    let code = checkout.archive("apps/code/");
+    for (pattern, expected) in [
+        ("code/.env", &["for code/FILE, write `/FILE`"][..]),
+        ("/code/.env", &["the pattern of exclude[0] matches nothing"]),
+        ("*.pyc\napps/code/*.pem", &["exclude[0] in line 2 matches nothing"]),
+        ("/.env\ncode/\n/code\ncodes/.env\nabsent/.env", &[]),
+    ] {
+        checkout.assert_warns(&code, &[pattern], expected);
+    }
+    checkout.assert_warns(&checkout.archive("web"), &["web/.env", "web/absent"], &[]);
+
+    let below = |name: &str| Archive::members([(name.to_owned(), ArchiveMember::Archive(code.clone()))]);
+    checkout.assert_warns(&below("code"), &["code/.env"], &[]);
+    checkout.assert_warns(&below("python"), &["code/.env"], &["write `/python/FILE`"]);
+}
+
+#[test]
+fn git_folder_stays_and_warns_unless_a_pattern_names_it() {
+    let checkout =
+        Checkout::new(&["code/.git/HEAD", "code/.git/config", "code/a/.git/HEAD", "code/b/.git", "code/c.git/d"]);
+    let both = ["add `/.git` to `exclude`", "add `/a/.git` to `exclude`"];
+    for (exclude, expected) in [
+        (&[][..], &both[..]),
+        (&["!*/", ".git/config"], &both),
+        (&["/.git"], &both[1..]),
+        (&["!/a/.git"], &both[..1]),
+        (&["/.git/*", "!/.git/HEAD"], &both[1..]),
+        (&[".git"], &[]),
+        (&["!.git"], &[]),
+    ] {
+        checkout.assert_warns(&checkout.archive("code"), exclude, expected);
+    }
+    assert_eq!(checkout.zip(&[]).unwrap()[..5], checkout.zip(&["!.git"]).unwrap());
+}
+
+#[test]
+fn link_to_an_excluded_target_warns() {
+    let checkout = Checkout::new(&[
+        "code/main",
+        "code/node_modules/.pnpm/web/index.js",
+        "code/node_modules/.pnpm/web/README.md",
+        "code/node_modules/web -> .pnpm/web",
+    ]);
+    let broken = ["the link node_modules/web is broken"];
+    for (exclude, expected) in
+        [(&[".*"][..], &broken[..]), (&["*.js", "*.md"], &broken), (&["*.md"], &[]), (&[".*", "web"], &[])]
+    {
+        checkout.assert_warns(&checkout.archive("code"), exclude, expected);
+    }
+
+    let checkout = Checkout::new(&["code/lib -> ../shared", "shared/a", "shared/bin/b -> ../a"]);
+    checkout.assert_warns(&checkout.archive("code"), &["/lib/a"], &["leaves the folder", "lib/bin/b is broken"]);
 }
