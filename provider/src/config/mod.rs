@@ -40,6 +40,7 @@ mod formats;
 mod ignored_rules;
 pub(crate) mod inherit;
 pub mod keys;
+pub(crate) mod old_sdk;
 mod parse;
 pub(crate) mod redaction;
 pub(crate) mod region;

@@ -34,6 +34,19 @@ pub(crate) fn fallback_warning(inputs: &Map, fallback: Fallback<'_>) -> Option<S
     typo_warning(inputs, &origin, &name)
 }
 
+/// A warning if the region is that of an unnamed default profile. The stack may set `aws:region`, which the engine does
+/// not pass to this provider.
+pub(crate) fn implicit_warning(inputs: &Map, implicit: impl FnOnce() -> Option<String>) -> Option<String> {
+    if configured(inputs).ok()?.is_some() {
+        return None;
+    }
+    Some(format!(
+        "the region {} comes from the AWS profile `default`, and no `aws:*` setting applies to aws-native; run `pulumi \
+         config set aws-native:region REGION`, or give an explicit provider the argument `region`",
+        implicit()?
+    ))
+}
+
 /// A warning if the region changes although no `region` was edited: it was added or removed, or a profile has it.
 pub(crate) fn change_warning(olds: &Map, news: &Map, fallback: Fallback<'_>) -> Option<String> {
     let in_effect = |inputs| configured(inputs).ok()?.or_else(|| Some(fallback(inputs)?.1));

@@ -44,6 +44,10 @@ impl Packages {
         }
     }
 
+    pub(crate) fn is_empty(&self) -> bool {
+        self.read().packages.is_empty()
+    }
+
     /// Returns the current version of a package.
     pub(crate) fn get(&self, name: &str) -> Option<Arc<Package>> {
         self.versions(name).pop()

@@ -23,6 +23,7 @@ impl Provider {
         let failures: Vec<_> = redaction::failures(&news).into_iter().map(check_failure).collect();
         let (_, mut warnings) = redaction::warnings(&news);
         warnings.extend(region::fallback_warning(&news, &|inputs| self.fallback_region(inputs)));
+        warnings.extend(region::implicit_warning(&news, || self.implicit_region(&news)));
         self.warn(&request.urn, &warnings).await;
         // Return the raw inputs, not the parsed ones, to preserve settings that this version does not know.
         let mut inputs = inputs.unwrap_or_default();
@@ -53,6 +54,27 @@ impl Provider {
         self.warn(urn, &Vec::from_iter(warnings.into_iter().map(|warning| secrets.hide(warning)))).await;
     }
 
+    /// Warns once per run. Without a journal, each process of the run warns.
+    async fn warn_about_old_sdk(&self, args: &Map) {
+        let Some(warning) = config::old_sdk::warning(args) else { return };
+        // A parameterized package has versions of its own.
+        if !self.run().packages.is_empty() {
+            return;
+        }
+
+        let record = journal::location::folder(&self.variables).zip(self.engine.address());
+        let is_first =
+            move || record.is_none_or(|(folder, engine)| journal::warned::is_first_with_old_sdk(&folder, &engine));
+        if tokio::task::spawn_blocking(is_first).await.unwrap_or(true) {
+            self.warn("", &[warning]).await;
+        }
+    }
+
+    fn implicit_region(&self, inputs: &Map) -> Option<String> {
+        let connection = Connection::read(inputs, &Default::default()).ok()?;
+        identity::Resolver::load(&connection, &self.variables).implicit_region()
+    }
+
     fn fallback_region(&self, inputs: &Map) -> Option<(String, String)> {
         let connection = Connection::read(inputs, &Default::default()).ok()?;
         identity::Resolver::load(&connection, &self.variables).fallback_region()
@@ -69,6 +91,7 @@ impl Provider {
         if self.run().configured.get().is_none() {
             let urn = request.urn.as_deref().unwrap_or_default();
             self.warn_about_settings(urn, redaction::warnings(&args).0, &secrets).await;
+            self.warn_about_old_sdk(&args).await;
         }
         self.apply_settings(request, &args, &secrets).await.map_err(|error| status::redacted(error, &secrets))
     }

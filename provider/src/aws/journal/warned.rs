@@ -10,15 +10,21 @@ use std::path::Path;
 use super::files;
 
 const FILE: &str = "warned-engine";
+const SDK_FILE: &str = "warned-sdk";
 
 /// Records the engine with this address in the journal's folder. Returns whether it is new, or cannot be recorded.
 pub(crate) fn is_first(folder: &Path, engine: &str) -> bool {
-    record(folder, engine).unwrap_or(true)
+    record(folder, FILE, engine).unwrap_or(true)
 }
 
-fn record(folder: &Path, engine: &str) -> io::Result<bool> {
+/// Like [`is_first`], for the warning about an old SDK, which only some processes of a run may have.
+pub(crate) fn is_first_with_old_sdk(folder: &Path, engine: &str) -> bool {
+    record(folder, SDK_FILE, engine).unwrap_or(true)
+}
+
+fn record(folder: &Path, name: &str, engine: &str) -> io::Result<bool> {
     files::create_folder(folder)?;
-    let mut file = File::options().read(true).write(true).create(true).truncate(false).open(folder.join(FILE))?;
+    let mut file = File::options().read(true).write(true).create(true).truncate(false).open(folder.join(name))?;
     file.lock()?;
     let mut latest = Vec::new();
     file.read_to_end(&mut latest)?;

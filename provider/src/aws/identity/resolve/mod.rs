@@ -54,6 +54,12 @@ impl<'a> Resolver<'a> {
         variables.chain(profile).find(|(_, region)| !region.is_empty())
     }
 
+    /// The fallback region, if it is that of the default profile and no setting names that profile.
+    pub(crate) fn implicit_region(&self) -> Option<String> {
+        let (origin, region) = self.fallback_region()?;
+        (self.selection.is_none() && origin == self.describe(self.profile()?)).then_some(region)
+    }
+
     /// The region in effect.
     pub(super) fn region(&self, configured: Option<&str>) -> Result<String, IdentityError> {
         match configured.map(str::to_owned).or_else(|| Some(self.fallback_region()?.1)) {

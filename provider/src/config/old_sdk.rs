@@ -1,0 +1,20 @@
+//! The warning about SDKs whose names this provider does not have.
+
+use semver::Version;
+use value::Map;
+
+/// This version changed the case of acronyms in the names of types and properties.
+const FIRST_WITH_CURRENT_NAMES: Version = Version::new(0, 72, 0);
+
+/// It is not an error, because a program that uses none of the renamed properties works.
+pub(crate) fn warning(args: &Map) -> Option<String> {
+    let version = Version::parse(args.get("version")?.as_str()?.trim_start_matches('v')).ok()?;
+    (version < FIRST_WITH_CURRENT_NAMES).then(|| {
+        format!(
+            "the program or its state uses the aws-native SDK {version}, and SDKs before {FIRST_WITH_CURRENT_NAMES} \
+             spell acronyms differently, such as `websiteURL` for `websiteUrl`; after a refresh or an update such an \
+             output is empty, so `pulumi up` can remove the values that use it; upgrade the SDK and deploy it with \
+             the Go provider before you switch"
+        )
+    })
+}
