@@ -12,13 +12,12 @@ jobs:
       PULUMI_ACCESS_TOKEN: ${{ secrets.PULUMI_ACCESS_TOKEN }}
       PULUMI_DISABLE_AUTOMATIC_PLUGIN_ACQUISITION: "true"
       ARCHIVE_URL: ${{ vars.ARCHIVE_URL }}
-      SDK_VERSION: 1.79.0
     steps:
       - uses: actions/checkout@v5
       - uses: pulumi/actions@v6
       - run: |
           curl -fsSL "$ARCHIVE_URL" | tar -xz -C "$RUNNER_TEMP"
-          "$RUNNER_TEMP/pulumi-resource-aws-native" install --as "$SDK_VERSION"
+          "$RUNNER_TEMP/pulumi-resource-aws-native" install --project
       - run: pulumi install --no-plugins
       - uses: aws-actions/configure-aws-credentials@v5
         with:

@@ -56,13 +56,20 @@ class Example(Project):
             raise AssertionError(f"{command} exited with {result.returncode}:\n{result.stdout}{result.stderr}")
         return result.stdout
 
+    def switch_and_clone(self):
+        """Adds the printed entry, and removes the copy, which a clone lacks."""
+        printed = self.command(BINARIES / PLUGIN, "install", "--project", "--as", VERSION)
+        with (self.folder / "Pulumi.yaml").open("a") as project:
+            print(printed.split("\n\n")[1], file=project)
+        shutil.rmtree(self.folder / ".pulumi")
+
     def install_as_the_workflow_does(self):
         archive = self.root / "provider.tar.gz"
         with tarfile.open(archive, "w:gz", compresslevel=0) as file:
             file.add(BINARIES / PLUGIN, PLUGIN)
         workflow = (EXAMPLES / "typescript-function/deploy.yml").read_text()
         (script,) = re.findall(r"- run: \|\n((?: {10}.*\n)+)", workflow)
-        self.command("bash", "-ec", script, ARCHIVE_URL=archive.as_uri(), RUNNER_TEMP=str(self.root), SDK_VERSION=VERSION)
+        self.command("bash", "-ec", script, ARCHIVE_URL=archive.as_uri(), RUNNER_TEMP=str(self.root))
 
     def up(self):
         if HOST:
@@ -94,6 +101,7 @@ class Guide(unittest.TestCase):
         cls.source = handler.read_text()
         for name in (".env", ".env.local"):
             (example.folder / "code" / name).write_text("TOKEN=local\n")
+        example.switch_and_clone()
         example.install_as_the_workflow_does()
         example.command("pulumi", "stack", "init", "dev")
         example.command("pulumi", "config", "set", "aws-native:region", REGIONS["home"])

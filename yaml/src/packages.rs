@@ -170,7 +170,9 @@ impl<'a> Packages<'a> {
             self.load(descriptor).map_err(|cause| {
                 let install = match (descriptor.plugin.as_str(), &descriptor.pin.version) {
                     // `pulumi plugin install` would download the Go provider.
-                    ("aws-native", Some(version)) => format!("pulumi-resource-aws-native install --as {version}"),
+                    ("aws-native", Some(version)) => {
+                        format!("pulumi-resource-aws-native install --project --as {version}")
+                    }
                     ("aws-native", None) => "pulumi-resource-aws-native install".to_owned(),
                     (plugin, Some(version)) => format!("pulumi plugin install resource {plugin} {version}"),
                     (plugin, None) => format!("pulumi plugin install resource {plugin}"),

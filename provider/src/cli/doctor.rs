@@ -9,7 +9,7 @@ use aws_sdk_cloudcontrol::error::ProvideErrorMetadata;
 
 use super::plugin_lookup::Lookup;
 use super::project::{self, Project};
-use super::{plugin_report, variable};
+use super::{plugin_report, state_versions, variable};
 use crate::aws::identity::{self, Resolver, Session};
 use crate::config::{self, Configuration, Connection, redaction};
 use crate::diagnostics::redact::Secrets;
@@ -42,12 +42,16 @@ impl<W: Write> Report<W> {
 }
 
 pub(super) fn run(stack: Option<&str>, out: &mut impl Write) -> Result<()> {
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
     let mut report = Report { out, has_errors: false, secrets: Secrets::NONE };
     report.line("version", &super::version());
     check_engine(&mut report);
     let project = report.require("project", Project::find()).flatten();
     if let Some(lookup) = report.require("plugin", Lookup::new(project.as_ref())) {
         plugin_report::requests(&lookup).into_iter().for_each(|line| report.check("plugin", line));
+        if project.is_some() || stack.is_some() {
+            runtime.block_on(check_state(stack, &lookup, &mut report));
+        }
     }
 
     let settings = match (&project, stack) {
@@ -58,7 +62,6 @@ pub(super) fn run(stack: Option<&str>, out: &mut impl Write) -> Result<()> {
         .line("settings", if settings.is_some() { "stack configuration and environment" } else { "environment only" });
     let settings = settings.unwrap_or_default();
     report.secrets = redaction::secrets(&settings);
-    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
     let result = runtime.block_on(check_aws(&settings, &mut report));
     report.require("settings", result);
     ensure!(!report.has_errors, "some checks failed");
@@ -74,6 +77,15 @@ fn check_engine(report: &mut Report<impl Write>) {
     }
     for warning in engine::warnings(version.is_ok_and(|version| version < OLDEST_VERSION), &variable) {
         report.line("warning", &warning);
+    }
+}
+
+/// Fails no check, because the user may not have switched this stack yet.
+async fn check_state(stack: Option<&str>, lookup: &Lookup, report: &mut Report<impl Write>) {
+    match state_versions::warnings(stack, lookup).await {
+        Ok(warnings) if warnings.is_empty() => report.line("state", "requests no version of another provider"),
+        Ok(warnings) => warnings.iter().for_each(|warning| report.line("warning", warning)),
+        Err(error) => report.line("state", &format!("not checked, because {error:#}")),
     }
 }
 

@@ -8,6 +8,7 @@ use semver::Version;
 
 use super::plugin_cache::{PluginCache, Uninstalled, is_this_provider};
 use super::{PROGRAM, VERSION, plugin_report};
+use crate::published_sdk;
 
 pub(super) fn install(mut versions: Vec<Version>, out: &mut impl Write) -> Result<()> {
     let cache = PluginCache::locate()?;
@@ -27,6 +28,13 @@ pub(super) fn install(mut versions: Vec<Version>, out: &mut impl Write) -> Resul
         }
     }
     writeln!(out, "To undo this, run `{PROGRAM} uninstall`.")?;
+    if let Some(version) = versions.iter().filter(|version| published_sdk::has_version(version)).max() {
+        writeln!(
+            out,
+            "An SDK upgrade ends this switch: the Go provider then runs again, and ignores `protectData`. To keep a \
+             project switched, run `{PROGRAM} install --project --as {version}` in it."
+        )?;
+    }
     warn(&versions, true, out)
 }
 
@@ -53,15 +61,15 @@ pub(super) fn uninstall(mut versions: Vec<Version>, out: &mut impl Write) -> Res
 }
 
 /// Adds the next step to the errors with which Windows protects the file of a running program.
-fn explain_denial(error: anyhow::Error, os: &str) -> anyhow::Error {
+pub(super) fn explain_denial(error: anyhow::Error, os: &str) -> anyhow::Error {
     const SHARING_VIOLATION: i32 = 32;
     let is_denied = error.downcast_ref::<io::Error>().is_some_and(|error| {
         error.kind() == io::ErrorKind::PermissionDenied || error.raw_os_error() == Some(SHARING_VIOLATION)
     });
     if os == "windows" && is_denied {
         anyhow!(
-            "{error:#}; Windows cannot replace or remove a running program, so run a copy from outside the plugin \
-             cache, while no deployment is running"
+            "{error:#}; Windows cannot replace or remove a running program, so run a copy from outside the plugin's \
+             folder, while no deployment is running"
         )
     } else {
         error

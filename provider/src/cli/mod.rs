@@ -18,7 +18,9 @@ mod plugin_cache;
 mod plugin_lookup;
 mod plugin_report;
 mod project;
+mod project_install;
 mod schema;
+mod state_versions;
 
 /// The name by which the engine finds the plugin.
 pub const PROGRAM: &str = crate::diagnostics::manual::PROGRAM;
@@ -34,7 +36,8 @@ pub struct Embedded {
 
 /// A Pulumi provider for AWS, written in Rust, that replaces the Go provider behind the aws-native SDKs.
 ///
-/// The Pulumi engine starts this binary as a plugin. To use it with a published SDK, run `install --as SDK_VERSION`.
+/// The Pulumi engine starts this binary as a plugin. To use it with a published SDK, run
+/// `install --project --as SDK_VERSION` in the project. Without a project file, run `install --as SDK_VERSION`.
 #[derive(Debug, Parser)]
 #[command(name = PROGRAM, max_term_width = 100)]
 struct Cli {
@@ -44,8 +47,11 @@ struct Cli {
 
 #[derive(Debug, Subcommand)]
 enum Command {
-    /// Copy this binary into Pulumi's plugin cache, keeping a backup of the Go plugin
+    /// Copy this binary into the project, or into Pulumi's plugin cache with a backup of the Go plugin
     Install {
+        /// Switch the current project for every SDK version; needs --as until Pulumi.yaml has the printed entry
+        #[arg(long)]
+        project: bool,
         /// Serve programs that request this SDK version, such as 1.84.0; repeatable [default: this binary's version]
         #[arg(long = "as", value_name = "VERSION", value_parser = parse_version)]
         versions: Vec<Version>,
@@ -58,7 +64,7 @@ enum Command {
     },
     /// Show which plugin the engine would load, and check the CLI's version, credentials, account, region and endpoint
     Doctor {
-        /// The stack whose aws-native settings apply [default: the current project's selected stack]
+        /// The stack whose aws-native settings and state are checked [default: the current project's selected stack]
         #[arg(long, short)]
         stack: Option<String>,
     },
@@ -101,7 +107,8 @@ pub fn run(embedded: Embedded, resource_by_token: Option<fn(&str) -> Option<meta
     let cli = Cli::from_arg_matches(&matches).unwrap_or_else(|error| error.exit());
     let out = &mut io::stdout().lock();
     let result = match cli.command {
-        Command::Install { versions } => install::install(versions, out),
+        Command::Install { project: true, versions } => project_install::run(&versions, out),
+        Command::Install { project: false, versions } => install::install(versions, out),
         Command::Uninstall { versions } => install::uninstall(versions, out),
         Command::Doctor { stack } => doctor::run(stack.as_deref(), out),
         Command::Explain(arguments) => resource_by_token

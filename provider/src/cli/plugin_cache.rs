@@ -10,7 +10,7 @@ use semver::Version;
 
 use super::{PROGRAM, variable};
 
-const DIRECTORY_PREFIX: &str = "resource-aws-native-v";
+pub(super) const DIRECTORY_PREFIX: &str = "resource-aws-native-v";
 /// A string that every release of this provider contains and the Go provider does not.
 const SIGNATURE: &[u8] = b"PULUMI_AWS_NATIVE_JOURNAL";
 
@@ -87,7 +87,7 @@ impl PluginCache {
         if partial.exists() {
             fs::remove_file(partial)?;
         }
-        self.remove_cached_schemas(version)?;
+        self.remove_cached_schemas(Some(version))?;
         Ok(backup.exists().then_some(backup))
     }
 
@@ -97,7 +97,7 @@ impl PluginCache {
         ensure!(binary.exists(), "it is not installed; `pulumi plugin ls` lists the installed versions");
         let _lock = self.lock(version)?;
         ensure!(is_this_provider(&binary)?, "it is not this provider; use `pulumi plugin rm` to remove it");
-        self.remove_cached_schemas(version)?;
+        self.remove_cached_schemas(Some(version))?;
         if backup.exists() {
             fs::rename(backup, binary)?;
             return Ok(Uninstalled::Restored);
@@ -128,8 +128,10 @@ impl PluginCache {
     }
 
     /// The engine caches schemas by version, and would go on serving that of the replaced plugin.
-    fn remove_cached_schemas(&self, version: &Version) -> Result<()> {
-        let (schemas, prefix) = (self.home.join("schemas"), format!("aws-native-{version}"));
+    /// `None` stands for every version.
+    pub(super) fn remove_cached_schemas(&self, version: Option<&Version>) -> Result<()> {
+        let schemas = self.home.join("schemas");
+        let prefix = format!("aws-native-{}", version.map(Version::to_string).unwrap_or_default());
         for name in file_names(&schemas)?.iter().filter(|name| name.starts_with(&prefix)) {
             fs::remove_file(schemas.join(name))?;
         }
@@ -149,11 +151,11 @@ pub(super) fn is_this_provider(binary: &Path) -> Result<bool> {
 }
 
 /// The engine reads `1.84` as 1.84.0.
-fn tolerant_version(version: &str) -> Option<Version> {
+pub(super) fn tolerant_version(version: &str) -> Option<Version> {
     ["", ".0", ".0.0"].iter().find_map(|padding| Version::parse(&format!("{version}{padding}")).ok())
 }
 
-fn copy_atomically(from: &Path, to: &Path) -> io::Result<()> {
+pub(super) fn copy_atomically(from: &Path, to: &Path) -> io::Result<()> {
     let staged = to.with_added_extension("tmp");
     fs::copy(from, &staged)?;
     fs::rename(staged, to)

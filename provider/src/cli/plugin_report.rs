@@ -36,7 +36,12 @@ fn missing() -> String {
         true => "the engine fails, because downloads are disabled",
         false => "without a pluginDownloadURL, the engine downloads the Go provider",
     };
-    format!("none; {effect}; to use this provider, run `{PROGRAM} install --as VERSION`")
+    format!("none; {effect}; to use this provider, {}", switch_advice("VERSION"))
+}
+
+/// Names the project's switch first, because only that outlasts an SDK upgrade.
+pub(super) fn switch_advice(version: &str) -> String {
+    format!("run `{PROGRAM} install --project --as {version}` in the project, or `install --as {version}` without one")
 }
 
 fn describe(Plugin { origin, binary, .. }: &Plugin) -> Result<String> {
@@ -53,7 +58,8 @@ fn describe(Plugin { origin, binary, .. }: &Plugin) -> Result<String> {
         "{}, from {from}, is missing or not executable; {}",
         binary.display(),
         match origin {
-            Origin::Cache => format!("run `{PROGRAM} install --as VERSION`"),
+            Origin::Cache => switch_advice("VERSION"),
+            Origin::ProjectPlugins => format!("run `{PROGRAM} install --project`, or correct the path"),
             _ => "correct the path or the file's mode".to_owned(),
         }
     );
@@ -90,8 +96,8 @@ pub(super) fn warnings(changed: &[Version], is_installed: bool) -> Vec<String> {
         && !is_this_provider(binary).unwrap_or(false)
     {
         warnings.push(format!(
-            "programs that request no version get {newest}, which is another provider; to switch them too, run \
-             `{PROGRAM} install --as {newest}`"
+            "programs that request no version get {newest}, which is another provider; to switch them too, {}",
+            switch_advice(&newest.to_string())
         ));
     }
     warnings.extend(changed.iter().filter_map(newer_than_binary));

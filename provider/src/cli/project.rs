@@ -9,16 +9,22 @@ use anyhow::{Context, Result, anyhow, ensure};
 use semver::Version;
 use serde::Deserialize;
 
+use super::PROGRAM;
+use crate::published_sdk;
 use crate::state::secrets::secret_if;
 
 const EXTENSIONS: [&str; 3] = ["json", "yaml", "yml"];
-const PACKAGE: &str = "aws-native";
+pub(super) const PACKAGE: &str = "aws-native";
+/// The parent of the folders of `install --project`. Archives skip it, so code that is zipped from `.` does not change.
+pub(super) const INSTALL_FOLDER: &str = ".pulumi";
 
 /// A project file, or the `PulumiPlugin.yaml` of a local package.
 #[derive(Deserialize)]
 pub(super) struct Project {
     #[serde(skip)]
-    directory: PathBuf,
+    pub(super) directory: PathBuf,
+    #[serde(skip)]
+    pub(super) file: PathBuf,
     plugins: Option<Plugins>,
     packages: Option<BTreeMap<String, Package>>,
 }
@@ -28,11 +34,12 @@ struct Plugins {
     providers: Option<Vec<Plugin>>,
 }
 
+/// An entry of `plugins.providers`.
 #[derive(Deserialize)]
-struct Plugin {
+pub(super) struct Plugin {
     name: String,
-    path: PathBuf,
-    version: Option<String>,
+    pub(super) path: PathBuf,
+    pub(super) version: Option<String>,
 }
 
 #[derive(Deserialize)]
@@ -77,7 +84,24 @@ impl Project {
             let line = error.location().map_or(1, |location| location.line());
             anyhow!("{}:{line}: invalid project file; `pulumi preview` shows details", path.display())
         })?;
-        Ok(Some(Self { directory: path.with_file_name(""), ..project }))
+        Ok(Some(Self { directory: path.with_file_name(""), file: path, ..project }))
+    }
+
+    pub(super) fn has_plugins(&self) -> bool {
+        self.plugins.is_some()
+    }
+
+    /// The first `aws-native` entry of `plugins.providers`, whether its directory exists or not.
+    pub(super) fn entry(&self) -> Option<&Plugin> {
+        self.plugins.as_ref()?.providers.iter().flatten().find(|plugin| plugin.name == PACKAGE)
+    }
+
+    /// The version in an entry's path, if that is a folder of `install --project`.
+    pub(super) fn installed_version(&self, path: &Path) -> Option<Version> {
+        if self.directory.join(path).parent()? != self.directory.join(INSTALL_FOLDER) {
+            return None;
+        }
+        published_sdk::directory_version(path)
     }
 
     /// The `aws-native` entries of `plugins.providers`, then that of `packages`.
@@ -128,7 +152,11 @@ impl Project {
 
     fn plugin_directory(&self, path: &Path) -> Result<PathBuf> {
         let directory: PathBuf = self.directory.join(path).components().collect();
-        ensure!(directory.is_dir(), "{} is not a directory; name the one that has the plugin", directory.display());
+        let step = match self.installed_version(path) {
+            Some(_) => format!("run `{PROGRAM} install --project`"),
+            None => "name the one that has the plugin".to_owned(),
+        };
+        ensure!(directory.is_dir(), "{} is not a directory; {step}", directory.display());
         Ok(directory)
     }
 }

@@ -17,11 +17,19 @@ pub(crate) mod schema;
 const FIRST_OWN_PATCH: u64 = 1000;
 const FIRST_RELEASE: Version = Version::new(1, 85, 0);
 
-/// Whether `program` is in the plugin cache's directory for a version of the Go provider.
+/// Whether the directory of `program`, in the plugin cache or in a project, is named for a version of the Go provider.
 pub(crate) fn is_served_by(program: &Path) -> bool {
-    let directory = program.parent().and_then(Path::file_name).and_then(|name| name.to_str());
-    let version = directory.and_then(|name| Version::parse(name.strip_prefix("resource-aws-native-v")?).ok());
-    version.is_some_and(|version| version.patch < FIRST_OWN_PATCH && version != FIRST_RELEASE)
+    program.parent().and_then(directory_version).is_some_and(|version| has_version(&version))
+}
+
+/// The version in the name of a plugin's directory.
+pub(crate) fn directory_version(directory: &Path) -> Option<Version> {
+    Version::parse(directory.file_name()?.to_str()?.strip_prefix("resource-aws-native-v")?).ok()
+}
+
+/// Whether a version is one of the Go provider and its SDKs.
+pub(crate) fn has_version(version: &Version) -> bool {
+    version.patch < FIRST_OWN_PATCH && *version != FIRST_RELEASE
 }
 
 /// Whether the project around the working directory, which the engine sets, is a YAML program and so has no SDK.

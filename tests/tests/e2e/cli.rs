@@ -15,6 +15,8 @@ mod earlier_versions;
 mod engines;
 #[cfg(unix)]
 mod lookup;
+#[cfg(unix)]
+mod switch;
 
 const PLUGIN: &str = "pulumi-resource-aws-native";
 const VERSION: &str = env!("CARGO_PKG_VERSION");
@@ -228,6 +230,34 @@ fn doctor_fails_on_a_missing_stack_or_an_unreachable_endpoint() {
     let report = project.run(&["doctor"], 1);
     assert_contains(&report, &["endpoint     FAILED", &closed.to_string()]);
     assert!(!report.contains("hidden"), "{report}");
+}
+
+#[test]
+fn region_of_an_unnamed_default_profile_warns() {
+    const WARNING: &str = "the region us-east-1 comes from the AWS profile `default`, and no `aws:*` setting applies";
+    let mut project = Project::new();
+    let profiles = project.write_to_home("profiles", "[default]\nregion = us-east-1\n");
+    let sandbox = &mut project.sandbox;
+    sandbox.use_plugin("1.84.0", &built(PLUGIN).unwrap()).unwrap();
+    sandbox.set_env("AWS_CONFIG_FILE", profiles.to_str().unwrap());
+    sandbox.set_env("AWS_REGION", "");
+    sandbox.set_env("AWS_DEFAULT_REGION", "");
+    sandbox.configure("aws:region", "eu-west-1", false).unwrap();
+    let warnings = |command: &str, variable: Option<(&str, &str)>| {
+        let mut command = sandbox.command(&[command, "--yes", "--skip-preview", "--diff"]).unwrap();
+        output(command.envs(variable), 0).matches(WARNING).count()
+    };
+
+    assert_eq!(warnings("up", None), 1);
+    assert_eq!(warnings("refresh", None), 0);
+    assert_eq!(warnings("up", Some(("AWS_PROFILE", "default"))), 0);
+    assert_eq!(warnings("up", Some(("AWS_REGION", "us-east-1"))), 0);
+    sandbox.configure("aws-native:region", "us-east-1", false).unwrap();
+    assert_eq!(warnings("up", None), 0);
+
+    let explicit = "resources:\n  other: {type: 'pulumi:providers:aws-native', options: {version: 1.84.0}}\n";
+    sandbox.edit("resources:\n", explicit).unwrap();
+    assert_eq!(warnings("up", None), 1);
 }
 
 mod slow {

@@ -47,8 +47,7 @@ fn commands_and_manifests_name_the_tested_sdks() {
     for expected in [
         format!(" @pulumi/aws-native@{nodejs} "),
         format!(" pulumi-aws-native=={python} "),
-        format!(" install --as {nodejs}    # Python: {python}\n"),
-        format!(" SDK_VERSION: {nodejs}\n"),
+        format!(" install --project --as {nodejs}    # Python: {python}\n"),
     ] {
         assert!(page.contains(&expected), "{PAGE} lacks {expected:?}");
     }

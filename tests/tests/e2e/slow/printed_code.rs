@@ -24,6 +24,15 @@ fn installed_as_published(project: &str, cloud: &Cloud) -> Sandbox {
     sandbox
 }
 
+fn switched_in_project(project: &str, cloud: &Cloud) -> Sandbox {
+    let sandbox = Sandbox::of_text(project, cloud.url()).unwrap();
+    fs::remove_dir_all(sandbox.home().join("plugins")).unwrap();
+    let printed =
+        execute(&sandbox, &built("pulumi-resource-aws-native").unwrap(), &["install", "--project", "--as", "1.84.0"]);
+    sandbox.write_program(&format!("{project}{}\n", printed.split("\n\n").nth(1).unwrap())).unwrap();
+    sandbox
+}
+
 /// Creates a resource of each type with every property and imports it. Returns the CLI's output and the code in `file`.
 fn import(sandbox: &Sandbox, cloud: &Cloud, types: &[&str], file: &str) -> (String, String) {
     let agent: ureq::Agent = ureq::Agent::config_builder().proxy(None).build().into();
@@ -45,7 +54,7 @@ fn import(sandbox: &Sandbox, cloud: &Cloud, types: &[&str], file: &str) -> (Stri
 #[test]
 fn printed_python_runs_on_the_published_sdk() {
     let cloud = Cloud::start().unwrap();
-    let sandbox = installed_as_published("name: python\nruntime: python\n", &cloud);
+    let sandbox = switched_in_project("name: python\nruntime: python\n", &cloud);
     let host = sandbox.home().with_file_name("host").join("pulumi-language-python");
     std::os::unix::fs::symlink(tools().unwrap().join("gen-sdk"), host).unwrap();
     let deployed = ["AWS::EC2::VPC", "AWS::CloudTrail::Trail", "AWS::CloudFront::Distribution"];
