@@ -34,20 +34,18 @@ pub(crate) struct Step {
     pub(crate) drift: HashMap<String, [Map; 2]>,
     /// Between a Check and its Diff: whether an input is unknown as a whole.
     check: Option<bool>,
+    /// Whether the latest Create, Update or import has not succeeded, or was a dry run.
+    is_incomplete: bool,
     phase: Phase,
 }
 
 #[derive(Default)]
 enum Phase {
     #[default]
-    Unseen,
-    /// A refresh has compared an entry, or one was deleted.
-    Seen,
+    Unplanned,
     Planned(Box<Planned>),
     /// A Create or an Update has left a resource. The id is that of the entry which it replaces.
     Written(Option<String>),
-    /// A Create has left nothing, and no call has shown the current entry.
-    NotCreated,
 }
 
 /// What Diff has found out about the current entry.
@@ -75,6 +73,7 @@ pub(crate) struct Planned {
 impl Step {
     pub(crate) fn checked(&mut self, inputs: &Map) {
         self.check = Some(has_unknown_input(inputs));
+        self.is_incomplete = false;
     }
 
     pub(crate) fn classify(&self, news: &Map) -> DiffKind {
@@ -89,7 +88,10 @@ impl Step {
     pub(crate) fn diffed(&mut self, news: &Map) -> DiffKind {
         let kind = self.classify(news);
         self.check = None;
-        self.seen();
+        // A replacement that deletes first may follow, and the engine hangs if that Delete fails.
+        if kind == DiffKind::Probe {
+            self.is_incomplete = false;
+        }
         kind
     }
 
@@ -97,10 +99,14 @@ impl Step {
         self.phase = Phase::Planned(Box::new(plan));
     }
 
-    pub(crate) fn not_created(&mut self) {
-        if let Phase::Unseen = self.phase {
-            self.phase = Phase::NotCreated;
-        }
+    /// Records the start of a Create, an Update or an import's Read, so that any early return counts as a failure.
+    pub(crate) fn started(&mut self) {
+        self.is_incomplete = true;
+    }
+
+    /// Records the success of that call. A dry run has none: if a Delete follows it, the engine has skipped the step.
+    pub(crate) fn succeeded(&mut self) {
+        self.is_incomplete = false;
     }
 
     /// Records a Create or an Update that left the resource `id`. Returns the id of the entry that it replaces.
@@ -111,14 +117,13 @@ impl Step {
             Phase::Planned(plan) => Some(plan.id.clone()).filter(|_| plan.may_replace && !self.is_missing),
             // After an error hook, the engine finishes a failed create with an Update.
             Phase::Written(replaced) => replaced.clone(),
-            Phase::Unseen | Phase::Seen | Phase::NotCreated => None,
+            Phase::Unplanned => None,
         };
         self.phase = Phase::Written(replaced.clone());
         replaced
     }
 
     pub(crate) fn deleted(&mut self, id: &str) {
-        self.seen();
         if let Phase::Planned(plan) = &mut self.phase {
             plan.current.take_if(|current| current.id == id);
         }
@@ -133,18 +138,12 @@ impl Step {
         match &self.phase {
             Phase::Planned(plan) => plan.id != id,
             Phase::Written(_) => true,
-            Phase::Unseen | Phase::Seen | Phase::NotCreated => false,
+            Phase::Unplanned => false,
         }
     }
 
-    pub(crate) fn has_failed_unseen(&self) -> bool {
-        matches!(self.phase, Phase::NotCreated)
-    }
-
-    fn seen(&mut self) {
-        if let Phase::Unseen = self.phase {
-            self.phase = Phase::Seen;
-        }
+    pub(crate) fn is_failed_or_skipped(&self) -> bool {
+        self.is_incomplete
     }
 }
 
@@ -246,20 +245,21 @@ mod tests {
     }
 
     #[test]
-    fn failed_create_is_unseen_unless_a_call_has_carried_an_entry() {
+    fn failure_lasts_until_a_success_a_check_or_a_probe() {
         type Call = fn(&mut Step);
-        let calls: [(Call, bool); 5] = [
+        let calls: [(Call, bool); 6] = [
             (|_| {}, true),
-            (|step| step.checked(&Map::new()), true),
-            (|step| _ = step.diffed(&Map::new()), false),
-            (|step| step.planned(planned("old")), false),
-            (|step| step.deleted("old"), false),
+            (|step| _ = step.diffed(&Map::new()), true),
+            (|step| step.deleted("old"), true),
+            (Step::succeeded, false),
+            (|step| step.checked(&Map::new()), false),
+            (|step| _ = step.diffed(&Map::from([("name".to_owned(), value::Unknown::String.into())])), false),
         ];
         for (index, (call, expected)) in calls.into_iter().enumerate() {
             let mut step = Step::default();
+            step.started();
             call(&mut step);
-            step.not_created();
-            assert_eq!(step.has_failed_unseen(), expected, "{index}");
+            assert_eq!(step.is_failed_or_skipped(), expected, "{index}");
         }
     }
 

@@ -17,6 +17,7 @@ use crate::resources::object::{self, BucketObject};
 use crate::stack::{Emptying, ForceDestroy, imports};
 use crate::state::credentials;
 use crate::state::stored::StoredState;
+use crate::step::Step;
 use crate::{published_sdk, stack};
 
 impl Provider {
@@ -66,6 +67,7 @@ impl Provider {
         let urn = decode::urn(&request.urn)?;
         let (run, configured) = (self.run(), self.configured()?);
         let kind = self.kind(urn.type_token(), "Resource")?;
+        configured.journal.steps.with(&request.urn, Step::started);
         run.unimported.check_create(&urn).map_err(|failure| status::failure(failure, &None, &[]))?;
         let mut create = CreateRequest {
             urn: urn.clone(),
@@ -102,6 +104,9 @@ impl Provider {
         }
         let result =
             result.map_err(|failure| self.failed(failure, kind, &request.properties, &[&request.properties]))?;
+        if !request.preview {
+            configured.journal.steps.with(&request.urn, Step::succeeded);
+        }
         run.remember_id(kind, &urn, &result.id);
         Ok(pb::CreateResponse {
             id: result.id,
@@ -125,6 +130,10 @@ impl Provider {
         let created_at = read.properties.as_ref().and_then(StoredState::creation_time);
         let is_import = imports::is_import(&read);
         let reads_entry = imports::reads_entry(&read);
+        let is_import_step = is_import && !reads_entry;
+        if is_import_step {
+            configured.journal.steps.with(&request.urn, Step::started);
+        }
         let clients = |region: &str| self.clients(&configured, region);
         let stack = configured.stack(&run, &clients);
         let force_destroy = read.inputs.as_mut().map(|inputs| ForceDestroy::take(kind, inputs));
@@ -180,6 +189,9 @@ impl Provider {
             // The resource is gone, so creating it again orphans nothing.
             configured.journal.confirm(&request.urn, &request.id);
         }
+        if is_import_step && matches!(result, Ok(Some(_))) {
+            configured.journal.steps.with(&request.urn, Step::succeeded);
+        }
         Ok(match result.map_err(failed)? {
             // An empty response means "not found". The journal entry of an unanswered create stays, because it may
             // still be running and the engine will create the resource again.
@@ -197,6 +209,7 @@ impl Provider {
         let urn = decode::urn(&request.urn)?;
         let (run, configured) = (self.run(), self.configured()?);
         let kind = self.kind(urn.type_token(), "Resource")?;
+        configured.journal.steps.with(&request.urn, Step::started);
         // The Update of a skipped dependent must claim its entry, although no Check has inlined the assets in its inputs.
         let sides = |news| Sides::decode(kind, &request.olds, &request.old_inputs, news);
         let (Sides { olds, old_inputs, news, annotations, force_destroy }, decoded) = match sides(&request.news) {
@@ -225,6 +238,9 @@ impl Provider {
             preview: request.preview,
         };
         let respond = |outputs: &Map| {
+            if !request.preview {
+                configured.journal.steps.with(&request.urn, Step::succeeded);
+            }
             Ok(pb::UpdateResponse { properties: Some(encode(outputs, kind.encoding())), refresh_before_update: false })
         };
         if let Kind::Standard(resource_type) = kind

@@ -28,15 +28,15 @@ impl Stack<'_> {
             _ => None,
         };
         // The plan is that of the URN's current entry. It is empty if this process has not planned that entry.
-        let (has_failed_unseen, plan) = self.step(urn, |step| (step.has_failed_unseen(), step.plan()));
+        let (is_failed_or_skipped, plan) = self.step(urn, |step| (step.is_failed_or_skipped(), step.plan()));
         let plan = plan.unwrap_or_default();
         // A run looks like a revert if the program has this entry's create-only values, or the provider has its region.
         let reverts_inputs =
             plan.wanted.contains(id) || self.journal.claims.is_wanted_by_another_process(urn.as_str(), id);
         let reverts_region = is_here && plan.is_elsewhere;
         let facts = DeleteFacts {
-            has_failed_unseen: has_failed_unseen && self.is_deployment(),
             is_claimed: claim.is_some(),
+            is_failed_or_skipped: is_failed_or_skipped && self.is_deployment(),
             is_half_replaced: self.journal.steps.is_half_replaced(urn, id),
             holds_data: entry.holds_data(outputs),
             is_wanted_again: reverts_inputs || reverts_region,
@@ -50,9 +50,9 @@ impl Stack<'_> {
             }
             Deletion::Spare => return Ok(Some(kept("its replacement in the state has the same identifier"))),
             Deletion::Protected => return Err(self.protected(entry, "this run would delete")),
-            Deletion::FailedUnseen => kept(
-                "the replacement failed, and the current resource may have the same identifier; run `pulumi up` without \
-                 `--replace` to finish the clean-up",
+            Deletion::FailedOrSkipped => kept(
+                "the create, update or import of this resource failed or was skipped; fix the other error and run \
+                 `pulumi up` again",
             ),
             Deletion::HalfReplaced => kept(
                 "its replacement failed, so other resources may still use it; fix that error and run `pulumi up` again",

@@ -228,7 +228,7 @@ impl Stack<'_> {
     ) {
         let has_failed = result.is_err();
         let (Ok(CreateResult { id, properties }) | Err(Failure::InitFailed { id, properties, .. })) = result else {
-            return self.step(urn, Step::not_created);
+            return;
         };
         let mut entry = self.new_entry(kind, urn, id, properties);
         previous.retain(|old| old.id != *id || !(entry.is_global() || is_same(&old.region, self.region)));

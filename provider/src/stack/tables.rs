@@ -4,8 +4,8 @@
 /// The facts about an entry that the engine deletes. `deletion` gathers them.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct DeleteFacts {
-    pub(super) has_failed_unseen: bool,
     pub(super) is_claimed: bool,
+    pub(super) is_failed_or_skipped: bool,
     pub(super) is_half_replaced: bool,
     pub(super) holds_data: bool,
     pub(super) is_wanted_again: bool,
@@ -14,8 +14,8 @@ pub(super) struct DeleteFacts {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Deletion {
-    FailedUnseen,
     Spare,
+    FailedOrSkipped,
     HalfReplaced,
     WantedAgain,
     Protected,
@@ -24,8 +24,8 @@ pub(super) enum Deletion {
 
 pub(super) fn deletion(facts: DeleteFacts) -> Deletion {
     match facts {
-        DeleteFacts { has_failed_unseen: true, .. } => Deletion::FailedUnseen,
         DeleteFacts { is_claimed: true, .. } => Deletion::Spare,
+        DeleteFacts { is_failed_or_skipped: true, .. } => Deletion::FailedOrSkipped,
         DeleteFacts { is_half_replaced: true, .. } => Deletion::HalfReplaced,
         DeleteFacts { holds_data: true, is_wanted_again: true, .. } => Deletion::WantedAgain,
         DeleteFacts { holds_data: true, is_protected: true, .. } => Deletion::Protected,
@@ -109,10 +109,10 @@ mod tests {
     #[test]
     fn every_delete_follows_the_page_and_only_one_without_an_objection_runs() {
         for flags in combinations() {
-            let [has_failed_unseen, is_claimed, is_half_replaced, holds_data, wanted, protected] = flags;
+            let [is_claimed, is_failed_or_skipped, is_half_replaced, holds_data, wanted, protected] = flags;
             let facts = DeleteFacts {
-                has_failed_unseen,
                 is_claimed,
+                is_failed_or_skipped,
                 is_half_replaced,
                 holds_data,
                 is_wanted_again: wanted,

@@ -65,8 +65,11 @@ fn update_of_a_skipped_dependent_claims_in_any_process() {
         }
         stack.cloud.fail_next("create", Fault::Denied);
         let outcome = stack.run().continue_on_error().register(&function("worker")).skip(&table("orders")).finish();
-        outcome.warns(&[LISTED]).writes(&["create worker", "delete orders-v2"]);
-        assert_eq!((stack.ids(), stack.cloud.resources()), (vec!["orders"], vec!["orders".to_owned()]));
+        outcome.warns(&[LISTED]);
+        // Only the process that got the Update knows that the step was skipped.
+        let left: &[&str] = if has_new_provider { &["orders"] } else { &["orders", "orders-v2"] };
+        assert_eq!(stack.cloud.resources(), left);
+        assert_eq!(stack.ids().len(), left.len());
     }
 }
 

@@ -1,13 +1,13 @@
-//! The rows of the Delete table, and their order. `accounts`, `claims` and `wanted_again` have the details of three facts.
+//! The rows of the Delete table, and their order.
+//!
+//! `accounts`, `claims`, `failed_steps` and `wanted_again` have the details of four facts.
 
 use serde_json::json;
 
-use super::after_failed_revert;
 use super::driver::{Fault, OTHER_ACCOUNT, Stack, database, function, log_group, table};
+use super::{FAILED_OR_SKIPPED, after_failed_revert};
 
 const OTHER_ACCOUNT_ERROR: &str = "belongs to account 123456789012, but the credentials are for account 210987654321";
-const FAILED_UNSEEN: &str =
-    "orders was not deleted: the replacement failed, and the current resource may have the same identifier";
 const HALF_REPLACED: &str = "was not deleted: its replacement failed, so other resources may still use it";
 const PROTECTED: &str = "`protectData` forbids";
 
@@ -35,7 +35,7 @@ fn claim_in_the_callers_account_does_not_drop_an_entry_of_another_account() {
 fn create_that_fails_without_a_diff_blocks_every_delete_of_its_urn() {
     let mut stack = after_failed_revert();
     let outcome = stack.run().continue_on_error().register(&table("orders").forced()).finish();
-    outcome.fails_with(&[FAILED_UNSEEN, "run `pulumi up` without `--replace`"]).writes(&["create orders"]);
+    outcome.fails_with(&[FAILED_OR_SKIPPED]).writes(&["create orders"]);
     assert_eq!(stack.ids(), ["orders", "orders-v2", "orders"]);
 
     stack.up(&table("orders")).succeeds().writes(&["delete orders-v2"]);
@@ -43,12 +43,13 @@ fn create_that_fails_without_a_diff_blocks_every_delete_of_its_urn() {
 }
 
 #[test]
-fn create_that_fails_after_a_diff_blocks_no_delete() {
+fn create_that_fails_after_a_diff_postpones_the_delete_of_an_original() {
     let mut stack = Stack::after_failed_replacement(&table("first"), &table("second"));
     stack.cloud.fail_next("create", Fault::Denied);
     let outcome = stack.run().continue_on_error().register(&table("third")).finish();
-    outcome.fails_with(&["the request is denied"]).writes(&["create third", "delete first"]);
-    assert_eq!(stack.ids(), ["second"]);
+    outcome.fails_with(&[FAILED_OR_SKIPPED]).writes(&["create third"]);
+
+    stack.up(&table("third")).succeeds().writes(&["create third", "delete second", "delete first"]);
 }
 
 #[test]
@@ -63,10 +64,11 @@ fn failed_create_blocks_no_delete_of_a_caller_other_than_the_engine() {
 }
 
 #[test]
-fn unseen_failure_outranks_a_claim() {
+fn claim_outranks_a_failed_step() {
     let mut stack = after_failed_revert();
     let run = stack.run().continue_on_error().register(&table("orders").named("copy").importing("orders"));
-    run.register(&table("orders").forced()).finish().fails_with(&[FAILED_UNSEEN]).writes(&["create orders"]);
+    let outcome = run.register(&table("orders").forced()).finish();
+    outcome.warns(&["orders was not deleted"]).fails_with(&["orders-v2", FAILED_OR_SKIPPED]).writes(&["create orders"]);
 }
 
 #[test]
@@ -90,16 +92,21 @@ fn claim_outranks_a_failed_replacement_and_the_protection() {
     stack.cloud.fail_next("create", Fault::Halfway);
     let run = stack.run().continue_on_error().register(&log_group("app-v2"));
     let outcome = run.register(&log_group("app").named("new").importing("app")).finish();
-    outcome.warns(&["app was not deleted"]).never_mentions(HALF_REPLACED).writes(&["create app-v2"]);
+    outcome
+        .warns(&["app was not deleted"])
+        .never_mentions(HALF_REPLACED)
+        .never_mentions(FAILED_OR_SKIPPED)
+        .writes(&["create app-v2"]);
 }
 
 #[test]
 fn original_of_a_replacement_that_failed_halfway_stays_until_the_next_run() {
-    for renamed in [function("worker-v2"), function("worker-v2").named("new").formerly("main")] {
+    let aliased = function("worker-v2").named("new").formerly("main");
+    for (renamed, error) in [(function("worker-v2"), FAILED_OR_SKIPPED), (aliased, HALF_REPLACED)] {
         let mut stack = Stack::deployed(&function("worker"));
         stack.cloud.fail_next("create", Fault::Halfway);
         let outcome = stack.run().continue_on_error().register(&renamed).finish();
-        outcome.fails_with(&[HALF_REPLACED]).writes(&["create worker-v2"]);
+        outcome.fails_with(&[error]).writes(&["create worker-v2"]);
         assert_eq!(stack.ids(), ["worker", "worker-v2"]);
 
         stack.up(&renamed).succeeds();

@@ -8,6 +8,7 @@ mod candidates;
 mod claims;
 mod delete_table;
 mod driver;
+mod failed_steps;
 mod immutable_drift;
 mod refused_deletes;
 mod regions;
@@ -15,6 +16,9 @@ mod take_back_table;
 mod wanted_again;
 
 use driver::{Stack, table};
+
+const FAILED_OR_SKIPPED: &str = "was not deleted: the create, update or import of this resource failed or was skipped; \
+    fix the other error and run `pulumi up` again";
 
 /// A stack in which both the current entry and an old one list the table `orders`.
 fn after_failed_revert() -> Stack {

@@ -17,7 +17,7 @@ fn execute(sandbox: &Sandbox, program: &Path, arguments: &[&str]) -> String {
     String::from_utf8(output.stdout).unwrap()
 }
 
-fn installed_as_published(project: &str, cloud: &Cloud) -> Sandbox {
+pub(super) fn installed_as_published(project: &str, cloud: &Cloud) -> Sandbox {
     let sandbox = Sandbox::of_text(project, cloud.url()).unwrap();
     fs::remove_dir_all(sandbox.home().join("plugins")).unwrap();
     execute(&sandbox, &built("pulumi-resource-aws-native").unwrap(), &["install", "--as", "1.84.0"]);

@@ -167,8 +167,13 @@ impl<'a> Run<'a> {
             && old.is_none_or(|index| self.stack.state[index].id != *id)
         {
             self.outcome.steps.push("import");
-            let found = process.read(&urn, id, None)?;
-            assert_ne!(found.id, "", "the import has not found {id}");
+            let found = match process.read(&urn, id, None) {
+                Ok(found) if !found.id.is_empty() => found,
+                result => {
+                    self.import_failed(&urn, result.as_ref().err().map_or("does not exist", tonic::Status::message));
+                    return Ok(());
+                }
+            };
             let imported = self.entry(resource, found.id, decode(&found.inputs), decode(&found.properties));
             old = Some(self.add(imported, old));
         }
@@ -231,6 +236,13 @@ impl<'a> Run<'a> {
         let Detail::InitFailed(partial) = detail(error)? else { return None };
         let entry = self.entry(resource, partial.id, decode(&partial.inputs), decode(&partial.properties));
         Some(Entry { has_errors: true, needs_refresh: partial.refresh_before_update, ..entry })
+    }
+
+    /// The engine takes a URN whose import has failed for one that the program has removed.
+    fn import_failed(&mut self, urn: &str, message: &str) {
+        self.outcome.errors.push(message.to_owned());
+        self.has_ended = !self.continues_on_error;
+        self.registered.remove(urn);
     }
 
     fn delete_first(&mut self, index: usize) -> Called {

@@ -8,6 +8,7 @@ mod accounts;
 mod advice;
 mod claims;
 mod data;
+mod failed_steps;
 mod recovery;
 mod refused_deletes;
 mod regions;

@@ -61,8 +61,11 @@ fn old_entry_spares_the_table_of_a_skipped_dependent() {
     up(&stack, ("orders", table("orders-v2")), Some(FUNCTION));
     assert_contains(&up(&stack, ("orders", table("orders")), Some(FUNCTION)), &["orders is taken back"]);
     let output = up(&stack, ("orders", table("orders")), Some(KEY));
-    assert_eq!(stack.ids(TABLE), ["orders"], "{output}");
-    assert_contains(&output, &["orders was not deleted"]);
+    assert_eq!(stack.ids(TABLE), ["orders", "orders-v2"], "{output}");
+    assert_contains(&output, &["orders was not deleted", "orders-v2 was not deleted"]);
+
+    up(&stack, ("orders", table("orders")), None);
+    assert_eq!(stack.ids(TABLE), ["orders"]);
 }
 
 #[test]
