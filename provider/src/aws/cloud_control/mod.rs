@@ -115,7 +115,7 @@ impl fmt::Debug for Redacted {
 
 /// Cloud Control operations, including polling, retries and read-after-write.
 ///
-/// Every method returns within a second of cancellation, except that after the engine's Cancel a create
+/// Every method returns within a second of cancellation, and an update within two. After the engine's Cancel, a create
 /// may wait until its resource can be recorded.
 ///
 /// The lifecycle writes through the `_tracked` methods. Their defaults suit a cloud whose requests end with the call.

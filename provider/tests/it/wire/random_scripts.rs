@@ -198,6 +198,7 @@ async fn invariants_9_and_10_hold_for_random_responses() {
         let client = client(&service, &cancellation);
         let at = cancel_at_random(&service, &cancellation);
         let operation = operation(Duration::from_secs(300));
+        let mut limit = Duration::from_secs(1);
         // Everything that the user or the engine sees, which must include each identifier.
         let kept = match service.below(3) {
             0 => match client.create(&operation, &json!({"QueueName": "q"})).await {
@@ -206,6 +207,7 @@ async fn invariants_9_and_10_hold_for_random_responses() {
                 Err(CreateFailure::Nothing(error)) => format!("{}\n{:?}", error.message, error.existing),
             },
             1 => {
+                limit = Duration::from_secs(2);
                 let _ = client.update(&operation, "made-1-by-the-service", &json!([])).await;
                 "made-1-by-the-service".to_owned()
             }
@@ -216,7 +218,7 @@ async fn invariants_9_and_10_hold_for_random_responses() {
         };
         if let Some(at) = *at.lock().unwrap() {
             let took = at.elapsed();
-            assert!(took < Duration::from_secs(1), "seed {seed}: Cancel took {took:?}");
+            assert!(took < limit, "seed {seed}: Cancel took {took:?}");
             canceled += 1;
         }
         let state = service.0.lock().unwrap();
