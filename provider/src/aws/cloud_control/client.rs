@@ -16,7 +16,7 @@ use super::api::{Api, Mutation};
 use super::attempt::Submission;
 use super::create::Creator;
 use super::ending::Ending;
-use super::error::{CloudError, CreateFailure, UpdateFailure};
+use super::error::{CloudError, CloudErrorKind, CreateFailure, UpdateFailure};
 use super::failure::{Context, Location};
 use super::name_check::Names;
 use super::neighbors::Neighbors;
@@ -171,16 +171,25 @@ impl<A: Api> Client<A> {
                 self.neighbors.updated();
                 let mut context = self.context(operation, "UPDATE", Some(identifier));
                 context.request_token = event.request_token.as_deref();
-                self.read_back(operation, &context, deadline).await.map_err(|ReadBackError { mut error, .. }| {
-                    error.message.insert_str(0, "the update was applied (`pulumi refresh` will show it); ");
-                    error.accepted = true;
-                    (UpdateFailure { model: None, unsettled: true, error }, None)
-                })
+                let mut error = match self.read_back(operation, &context, deadline).await {
+                    Ok(model) => return Ok(model),
+                    Err(ReadBackError { error, .. }) => error,
+                };
+
+                error.message.insert_str(0, "the update was applied (`pulumi refresh` will show it); ");
+                error.accepted = true;
+                let is_canceled = error.kind == CloudErrorKind::Canceled;
+                let model = if is_canceled { self.read_applied(operation, identifier).await } else { None };
+                Err((UpdateFailure { model, unsettled: true, error }, None))
             }
             Err(failure) => {
                 // A failed update may be partially applied, so read the current model.
-                let cancel = self.cancel_request(operation, failure.to_cancel.as_deref(), BEST_EFFORT_TIMEOUT);
-                let model = tokio::join!(cancel, self.read_once(operation, identifier)).1.ok().flatten();
+                let model = if failure.error.accepted || failure.ending == Ending::Open {
+                    let cancel = self.cancel_request(operation, failure.to_cancel.as_deref(), BEST_EFFORT_TIMEOUT);
+                    tokio::join!(self.with_grace(cancel), self.read_applied(operation, identifier)).1
+                } else {
+                    self.read_once(operation, identifier).await.ok().flatten()
+                };
                 let unsettled = failure.ending == Ending::Open || (model.is_none() && failure.error.accepted);
                 Err((UpdateFailure { model, unsettled, error: failure.error }, failure.open_request))
             }

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use tokio::time::{Instant, sleep};
+use tokio::time::{Instant, sleep, timeout};
 
 use super::api::{Api, RequestError};
 use super::client::{BEST_EFFORT_TIMEOUT, Client};
@@ -17,6 +17,9 @@ use crate::aws::rate_limit;
 
 /// The time allowed for the read even if the operation's deadline is nearer.
 const MIN_READ_TIMEOUT: Duration = Duration::from_secs(30);
+/// How long the last calls of an update outlast cancellation. The submission and the cancel request can take 0.8 s before
+/// them, and the update must return within two seconds.
+const UPDATE_GRACE: Duration = Duration::from_secs(1);
 
 impl<A: Api> Client<A> {
     /// Calls GetResource once. The inner error is the reason why the response is invalid.
@@ -80,6 +83,25 @@ impl<A: Api> Client<A> {
             let found = self.read_once(operation, &reported.identifier).await?;
             let Some(pause) = pauses.next().filter(|_| was_created && found.is_none()) else { return Ok(found) };
             self.interruptible(Instant::now() + MIN_READ_TIMEOUT, sleep(pause)).await.map_err(drop)?;
+        }
+    }
+
+    /// Reads the resource of an update that has failed or was interrupted, also after cancellation. Without this read,
+    /// the next update would take the list entries that this one has written for someone else's.
+    pub(super) async fn read_applied(&self, operation: &Operation<'_>, identifier: &str) -> Option<Model> {
+        match self.with_grace(timeout(BEST_EFFORT_TIMEOUT, self.get(operation.type_name, identifier))).await? {
+            Ok(Ok(Ok(found))) => Some(found.model),
+            _ => None,
+        }
+    }
+
+    /// Waits for `future`, but after cancellation only for [`UPDATE_GRACE`].
+    pub(super) async fn with_grace<T>(&self, future: impl Future<Output = T>) -> Option<T> {
+        let mut future = Box::pin(future);
+        tokio::select! {
+            biased;
+            output = &mut future => Some(output),
+            () = self.cancellation.cancelled() => timeout(UPDATE_GRACE, future).await.ok(),
         }
     }
 

@@ -10,6 +10,7 @@ mod delete_table;
 mod driver;
 mod failed_steps;
 mod immutable_drift;
+mod interrupted;
 mod refused_deletes;
 mod regions;
 mod take_back_table;

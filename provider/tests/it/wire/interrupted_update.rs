@@ -1,11 +1,14 @@
-//! Updates with an unknown outcome, through the gRPC service.
+//! Updates with an unknown outcome.
 
 use protocol::pulumirpc as pb;
 use protocol::pulumirpc::resource_provider_server::ResourceProvider as _;
 use protocol::status::Detail;
+use provider::aws::cloud_control::CloudControl as _;
 use serde_json::{Value as Json, json};
+use tokio::time::{Duration, sleep};
 use tonic::{Code, Request};
 
+use super::script::{Harness, operation};
 use super::server::{Reply, Server};
 use super::service::{URN, configure, plain, provider, structure};
 
@@ -51,5 +54,33 @@ async fn interrupted_update_records_its_request_without_forcing_a_refresh() {
         let stored = plain(&detail.properties);
         assert_eq!(stored["__inputs"], old);
         assert_eq!(stored["__pending"], json!({"request": "t-1", "sent": {"sizes": false}}));
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn canceled_update_reads_what_it_has_applied_and_returns_within_two_seconds() {
+    for (script, deadline, has_model) in [
+        ("update IN_PROGRESS+60\ncancel ok\nget ~900 {}", 60, true),
+        // During the submission, the read after a success, and the read after a failure.
+        ("update ...\nget {}", 60, true),
+        ("update SUCCESS\nget ...\nget {}", 60, true),
+        ("update IN_PROGRESS+1\nstatus FAILED/InvalidRequest\nget ~2500 {}", 60, true),
+        // Every call takes as long as it may.
+        ("update ~3399 IN_PROGRESS\ncancel ...\nget ...", 60, false),
+        ("update IN_PROGRESS+60\ncancel ...\nget ...", 2, false),
+        // A rejected request has applied nothing.
+        ("update !ValidationException\nget ~3500 {}", 60, false),
+    ] {
+        let harness = Harness::new(script, 25);
+        let (operation, patch) = (operation(Duration::from_secs(deadline)), json!([]));
+        let cancel = async {
+            sleep(Duration::from_secs(3)).await;
+            harness.cancellation.cancel();
+        };
+
+        let (result, ()) = tokio::join!(harness.client.update(&operation, "q-1", &patch), cancel);
+        assert_eq!(result.unwrap_err().model.is_some(), has_model, "{script}");
+        assert!(harness.seconds() < 5.0, "{script}: {} s", harness.seconds());
+        harness.calls();
     }
 }

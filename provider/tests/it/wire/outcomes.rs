@@ -92,9 +92,9 @@ async fn update_with_unknown_outcome_is_unsettled() {
         // The update may still be running.
         ("update IN_PROGRESS\nstatus !AccessDeniedException#no\nget {}", None, true),
         ("update IN_PROGRESS\nstatus WEIRD\nget {}", None, true),
-        ("update PENDING+60\ncancel ok", Some(5), true),
+        ("update PENDING+60\ncancel ok\nget {}", Some(5), true),
         // The request got no response.
-        ("update ...", Some(5), true),
+        ("update ...\nget {}", Some(5), true),
         ("update ?\nget {}", None, true),
         // Nothing was sent.
         ("", Some(0), false),

@@ -3,6 +3,7 @@
 use std::sync::{Arc, Mutex, MutexGuard};
 
 use serde_json::Value as Json;
+use tokio::sync::Notify;
 use tokio_util::sync::CancellationToken;
 
 use super::world::{Key, World};
@@ -24,6 +25,8 @@ pub enum Fault {
     Halfway,
     /// It succeeds, but the provider is killed before the response.
     Killed,
+    /// The user presses Ctrl-C after its effect, while it is still in progress.
+    Interrupted,
 }
 
 /// Methods that take an identifier need it to be unique among all types and locations.
@@ -98,6 +101,11 @@ impl Cloud {
         let token = CancellationToken::new();
         self.world().kill = token.clone();
         token
+    }
+
+    /// Returns the signal of [`Fault::Interrupted`].
+    pub(super) fn interrupt(&self) -> Arc<Notify> {
+        self.world().interrupt.clone()
     }
 
     fn world(&self) -> MutexGuard<'_, World> {

@@ -3,6 +3,7 @@
 use std::cell::RefCell;
 use std::collections::HashMap;
 use std::rc::Rc;
+use std::sync::Arc;
 
 use bytes::Bytes;
 use protocol::codec::{self, DecodeOptions, EncodeOptions};
@@ -12,6 +13,7 @@ use protocol::pulumirpc::resource_provider_server::ResourceProvider as _;
 use provider::rpc::{Catalog, Knowledge, Provider};
 use serde_json::json;
 use tokio::runtime::Runtime;
+use tokio::sync::Notify;
 use tokio_util::sync::CancellationToken;
 use tonic::{Request, Response, Status};
 use value::Map;
@@ -29,6 +31,8 @@ pub(super) struct Process {
     provider: Provider,
     /// Ends the pending call, as the death of the process would.
     killed: CancellationToken,
+    /// Sends Cancel during the pending call, as the engine does on Ctrl-C.
+    interrupt: Arc<Notify>,
     runtime: Rc<Runtime>,
 }
 
@@ -68,7 +72,7 @@ impl Process {
             accept_secrets: true,
             ..Default::default()
         };
-        let process = Self { provider, killed, runtime: stack.runtime.clone() };
+        let process = Self { provider, killed, interrupt: stack.cloud.interrupt(), runtime: stack.runtime.clone() };
         process.wait(process.provider.configure(Request::new(request))).unwrap();
         process
     }
@@ -158,6 +162,13 @@ impl Process {
     }
 
     fn wait<T>(&self, call: impl Future<Output = Result<Response<T>, Status>>) -> Result<T, Status> {
+        let mut call = std::pin::pin!(call);
+        let call = async {
+            tokio::select! {
+                response = &mut call => response,
+                () = self.interrupt.notified() => tokio::join!(self.provider.cancel(Request::new(())), call).1,
+            }
+        };
         match self.runtime.block_on(self.killed.run_until_cancelled(call)) {
             Some(response) => response.map(Response::into_inner),
             None => Err(Status::unavailable("the provider was killed")),

@@ -1,13 +1,20 @@
-//! Implements Cloud Control, STS and the calls that prove an identity. Every request ends with its first response.
+//! Implements Cloud Control, STS and the calls that prove an identity.
+//!
+//! Every request ends with its first response, unless it is interrupted.
 
 use std::collections::{BTreeMap, HashMap, HashSet};
+use std::sync::Arc;
 
 use serde_json::{Value as Json, json};
+use tokio::sync::Notify;
 use tokio_util::sync::CancellationToken;
 
 use super::{ACCOUNT, Fault, REGION};
 use crate::support::handler::without;
 use crate::support::server::{ReceivedRequest, Reply};
+
+/// The request token of a write with [`Fault::Interrupted`].
+const INTERRUPTED: &str = "interrupted";
 
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Key {
@@ -36,6 +43,7 @@ pub(super) struct World {
     responses: HashMap<String, Reply>,
     pub(super) writes: Vec<String>,
     pub(super) kill: CancellationToken,
+    pub(super) interrupt: Arc<Notify>,
 }
 
 impl World {
@@ -73,6 +81,9 @@ impl World {
             "describeloggroups" => {
                 let time = serial(key("AWS::Logs::LogGroup", text("logGroupNamePrefix")));
                 ok(json!({"logGroups": [{"creationTime": time}]}))
+            }
+            "cancelresourcerequest" | "getresourcerequeststatus" if text("RequestToken") == INTERRUPTED => {
+                ok(json!({"ProgressEvent": {"OperationStatus": "CANCEL_COMPLETE", "RequestToken": INTERRUPTED}}))
             }
             "getresource" => self.read(&key(text("TypeName"), identifier(text("Identifier")).as_str())),
             operation @ ("createresource" | "updateresource" | "deleteresource") => {
@@ -117,7 +128,7 @@ impl World {
         let rejection = match fault {
             Some(Fault::Denied) => Some(("AccessDenied", "the request is denied")),
             Some(Fault::Rejected(message)) => Some(("InvalidRequest", message)),
-            Some(Fault::Halfway | Fault::Killed) | None => None,
+            Some(Fault::Halfway | Fault::Killed | Fault::Interrupted) | None => None,
         };
         let failure = match (operation, self.resources.get_mut(&key)) {
             _ if rejection.is_some() => rejection,
@@ -143,6 +154,11 @@ impl World {
                 &mut event,
                 &json!({"OperationStatus": "FAILED", "ErrorCode": code, "StatusMessage": message}),
             );
+        }
+        if fault == Some(Fault::Interrupted) {
+            event["OperationStatus"] = json!("IN_PROGRESS");
+            event["RequestToken"] = json!(INTERRUPTED);
+            self.interrupt.notify_one();
         }
         ok(json!({"ProgressEvent": event}))
     }
