@@ -99,6 +99,7 @@ pub(crate) const TEMPORARY: &[&str] = &[
     "currently being altered",
     "currently being modified",
     "currently being updated",
+    "currently updating",
     "in the following state: pending",
     "marked disabled for mutation",
     "temporarily unavailable",

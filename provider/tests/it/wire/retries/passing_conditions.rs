@@ -66,3 +66,16 @@ async fn retries_end_with_the_window_or_the_deadline() {
         harness.calls();
     }
 }
+
+#[tokio::test(start_paused = true)]
+async fn resource_that_is_still_updating_is_retried() {
+    for failure in [
+        "InvalidRequest#[RSLVR-00705] Cannot update Resolver Rule because it's currently updating.",
+        "GeneralServiceException#The endpoint is currently updating",
+    ] {
+        let failures = format!("update IN_PROGRESS\nstatus FAILED/{failure}\n").repeat(30);
+        let harness = Harness::new(&format!("{failures}update SUCCESS\nget {{}}"), 25);
+        harness.client.update(&operation(HOUR), "q-1", &json!([])).await.unwrap();
+        harness.calls();
+    }
+}
