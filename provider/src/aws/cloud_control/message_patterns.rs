@@ -43,7 +43,6 @@ pub(crate) const THROTTLED: &[&str] = &[
     "throttlingexception",
     "throttledexception",
     "reduce your request rate",
-    "status code: 429",
 ];
 
 /// A delete is rejected because of the resource's deletion protection.
@@ -70,6 +69,8 @@ pub(crate) const MAIN_ASSOCIATION: &[&str] = &["does not belong to a subnet"];
 
 /// An outage that the handler reports under a generic code.
 pub(crate) const UNAVAILABLE: &[&str] = &[
+    // Not in `THROTTLED`, whose retries have no time limit: some services give this status to a full quota.
+    "status code: 429",
     "status code: 500",
     "status code: 502",
     "status code: 503",

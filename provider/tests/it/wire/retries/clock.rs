@@ -169,3 +169,17 @@ async fn window_outlasts_the_age_of_the_role_that_opened_it() {
     create(&harness).await.unwrap();
     harness.calls();
 }
+
+#[tokio::test(start_paused = true)]
+async fn full_quota_is_not_throttling_although_it_has_the_same_status() {
+    let quota = "Maximum number of Authorizers for this API has been reached. (Service: ApiGateway, Status Code: 429)";
+    for (code, seconds) in [("ServiceLimitExceeded", 2.0), ("InvalidRequest", 2.0), ("GeneralServiceException", 92.0)] {
+        let harness = Harness::new(&failing("create", 1, &format!("{code}#{quota}")).repeat(25), 25);
+        create(&harness).await.unwrap_err();
+        assert!(harness.seconds() < seconds, "{code}: {}", harness.seconds());
+
+        let throttled = format!("{code}#Too Many Requests (Service: ApiGateway, Status Code: 429)");
+        let harness = Harness::new(&(failing("create", 1, &throttled).repeat(24) + CREATED), 25);
+        create(&harness).await.unwrap();
+    }
+}
