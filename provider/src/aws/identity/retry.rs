@@ -41,6 +41,7 @@ const TOO_MANY_REQUESTS: u16 = 429;
 pub(crate) struct RetryPolicy {
     attempts_configured: bool,
     responded: Arc<AtomicBool>,
+    deadline: Option<Instant>,
 }
 
 /// The failed attempts of one call.
@@ -58,7 +59,12 @@ impl Storable for Failures {
 
 impl RetryPolicy {
     pub(crate) fn new(configuration: &Configuration) -> Self {
-        Self { attempts_configured: configuration.max_attempts.is_some(), responded: Arc::default() }
+        Self { attempts_configured: configuration.max_attempts.is_some(), responded: Arc::default(), deadline: None }
+    }
+
+    /// Makes every failure after `deadline` final.
+    pub(super) fn until(self, deadline: Instant) -> Self {
+        Self { deadline: Some(deadline), ..self }
     }
 
     fn has_responded(&self) -> bool {
@@ -91,6 +97,7 @@ impl Intercept for RetryPolicy {
         let first_contact = !self.attempts_configured && !self.has_responded();
         let mut settings = failures.settings.clone();
         if failures.crashes >= MAX_HANDLER_CRASHES
+            || self.deadline.is_some_and(|deadline| Instant::now() >= deadline)
             || (first_contact && failures.first.elapsed() >= FIRST_CONTACT_WINDOW)
         {
             settings = settings.with_max_attempts(1);

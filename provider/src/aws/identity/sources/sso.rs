@@ -4,21 +4,23 @@ use std::io::ErrorKind;
 use std::path::PathBuf;
 use std::time::{Duration, SystemTime};
 
-use aws_config::retry::RetryConfig;
 use aws_credential_types::Credentials;
 use aws_credential_types::provider::{self, error::CredentialsError};
+use aws_sdk_sso::config::retry::RetryPartition;
 use aws_sdk_ssooidc::error::{ProvideErrorMetadata as _, SdkError};
 use aws_sdk_ssooidc::operation::create_token::CreateTokenError;
 use aws_smithy_types::DateTime;
 use aws_types::SdkConfig;
 use aws_types::region::Region;
+use tokio::time::Instant;
 
 use super::cache_lock;
 use super::sso_token::{self, ReadError, Token};
 use crate::aws::identity::account::TRY_AGAIN;
 use crate::aws::identity::http::describe_transport_error;
+use crate::aws::identity::retry::RetryPolicy;
 use crate::aws::identity::transient::{failure, is_transient_call};
-use crate::aws::identity::{MissingCredentials, service_config};
+use crate::aws::identity::{MAX_BACKOFF, MissingCredentials, service_config, token_bucket};
 use crate::config::Configuration;
 use crate::diagnostics::hints::CHECK_NETWORK;
 
@@ -26,6 +28,12 @@ use crate::diagnostics::hints::CHECK_NETWORK;
 /// pauses in which they can finish.
 const REREAD_DELAYS: [Duration; 3] =
     [Duration::from_millis(50), Duration::from_millis(200), Duration::from_millis(750)];
+
+/// Leaves time for one more pause and attempt before the timeout of the fetch, whose error would hide the cause.
+const RETRY_WINDOW: Duration = super::TIMEOUT.saturating_sub(MAX_BACKOFF).saturating_sub(Duration::from_secs(5));
+
+const CHECK_PROFILE: &str =
+    "check sso_account_id, sso_role_name and sso_region of the profile, and that the role is assigned to you";
 
 /// A role in IAM Identity Center.
 #[derive(Debug)]
@@ -44,8 +52,10 @@ pub(crate) struct Sso {
 impl Sso {
     pub(super) async fn fetch(&self, shared: &SdkConfig, configuration: &Configuration) -> provider::Result {
         let region = Region::new(self.region.clone());
-        let shared = shared.to_builder().region(region).retry_config(RetryConfig::standard()).build();
-        let portal = aws_sdk_sso::Client::new(&service_config(&shared, configuration, "sso"));
+        let shared = shared.to_builder().region(region).build();
+        let deadline = Instant::now() + RETRY_WINDOW;
+        let portal = portal_client(&shared, configuration, deadline);
+
         // As in Go, a token is used until it expires. An early renewal could spend the refresh token where the cache
         // is read-only. If the token expires on the way, or the clock is behind, the portal rejects it.
         let cached = self.read().await?;
@@ -54,7 +64,8 @@ impl Sso {
         {
             return Ok(credentials);
         }
-        let oidc = aws_sdk_ssooidc::Client::new(&service_config(&shared, configuration, "sso oidc"));
+
+        let oidc = oidc_client(&shared, configuration, deadline);
         let renewed = self.renew(&oidc, &cached).await?;
         self.role_credentials(&portal, &renewed).await?.ok_or_else(|| self.ended("was rejected by AWS"))
     }
@@ -139,11 +150,9 @@ impl Sso {
         portal: &aws_sdk_sso::Client,
         token: &Token,
     ) -> Result<Option<Credentials>, CredentialsError> {
-        let failed = |reason: &str, transient| {
-            let next = "check sso_account_id, sso_role_name and sso_region of the profile, and that the role is assigned \
-                        to you";
+        let failed = |reason: &str, next: &str, transient| {
             let what = format!("the SSO role of {} cannot be used: {reason}", self.origin);
-            failure(MissingCredentials::new(what, if transient { CHECK_NETWORK } else { next }), transient)
+            failure(MissingCredentials::new(what, next), transient)
         };
         let request = portal.get_role_credentials().access_token(token.access_token());
         let response = match request.account_id(&self.account_id).role_name(&self.role_name).send().await {
@@ -156,14 +165,20 @@ impl Sso {
                     Some(code) => format!("AWS returned {code}: {}", error.message().unwrap_or("no reason given")),
                     None => describe_transport_error(&error),
                 };
-                return Err(failed(&reason, is_transient_call(&error)));
+                let transient = is_transient_call(&error);
+                let next = match (transient, error.code()) {
+                    (false, _) => CHECK_PROFILE,
+                    (true, Some(_)) => TRY_AGAIN,
+                    (true, None) => CHECK_NETWORK,
+                };
+                return Err(failed(&reason, next, transient));
             }
         };
         let credentials = response.role_credentials.and_then(|role| {
             let expiry = SystemTime::try_from(DateTime::from_millis(role.expiration)).ok();
             Some(Credentials::new(role.access_key_id?, role.secret_access_key?, role.session_token, expiry, "sso"))
         });
-        credentials.map(Some).ok_or_else(|| failed("the response has no credentials", false))
+        credentials.map(Some).ok_or_else(|| failed("the response has no credentials", CHECK_PROFILE, false))
     }
 
     /// A problem that only a new sign-in solves.
@@ -176,7 +191,28 @@ impl Sso {
     }
 }
 
+fn portal_client(shared: &SdkConfig, configuration: &Configuration, deadline: Instant) -> aws_sdk_sso::Client {
+    let retries = RetryPolicy::new(configuration).until(deadline);
+    let builder = aws_sdk_sso::config::Builder::from(&service_config(shared, configuration, "sso"))
+        .interceptor(retries.clone())
+        .retry_classifier(retries)
+        .retry_partition(RetryPartition::custom("aws-native-sso").token_bucket(token_bucket(configuration)).build());
+    aws_sdk_sso::Client::from_conf(builder.build())
+}
+
+fn oidc_client(shared: &SdkConfig, configuration: &Configuration, deadline: Instant) -> aws_sdk_ssooidc::Client {
+    let retries = RetryPolicy::new(configuration).until(deadline);
+    let builder = aws_sdk_ssooidc::config::Builder::from(&service_config(shared, configuration, "sso oidc"))
+        .interceptor(retries.clone())
+        .retry_classifier(retries)
+        .retry_partition(RetryPartition::custom("aws-native-oidc").token_bucket(token_bucket(configuration)).build());
+    aws_sdk_ssooidc::Client::from_conf(builder.build())
+}
+
 /// Seconds since the Unix epoch.
 fn now() -> i64 {
     i64::try_from(crate::process::clock::now().as_secs()).unwrap_or(i64::MAX)
 }
+
+#[cfg(test)]
+mod tests;
