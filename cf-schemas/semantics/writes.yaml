@@ -185,6 +185,38 @@ unreadable:
     source: "go-to-k/cdkd#961"
     evidence: seen
 
+# Handler faults that the provider does not work around. `note` is added to the input's description, and says what to do.
+# `evidence` is that of the fault.
+pitfalls:
+  - type: AWS::Config::ConfigRule
+    property: inputParameters
+    note: >-
+      **Write numbers as strings**, such as `"30"`. AWS rejects a number with a misleading error about blank spaces.
+    source: "go-to-k/cdk-real-drift#389"
+    evidence: seen
+  - type: AWS::ElasticBeanstalk::Application
+    property: description
+    note: AWS can apply a change and then fail the update with an error about `ServiceRole`. Run `pulumi up` again.
+    source: "go-to-k/cdk-real-drift#600"
+    evidence: seen
+  - type: AWS::MemoryDB::ParameterGroup
+    property: parameters
+    note: >-
+      **AWS ignores the parameters when it creates the group**, and applies them only in an update. After a create or a
+      replacement, change a tag and run `pulumi up` again.
+    source: "go-to-k/cdk-real-drift#620"
+    evidence: seen
+  - type: AWS::SNS::Subscription
+    property: filterPolicyScope
+    note: AWS rejects the removal of this input. Set it to the default, `MessageAttributes`, instead.
+    source: "go-to-k/cdk-real-drift#630"
+    evidence: seen
+  - type: AWS::ServiceCatalog::TagOption
+    property: active
+    note: AWS rejects the removal of this input. Set it to the default, `true`, instead.
+    source: "go-to-k/cdk-real-drift#1630"
+    evidence: seen
+
 # Types that copy another resource when they are created. The description advises `replacementTrigger` if AWS assigns the
 # id, and `advice`. Types whose name ends in Snapshot or Backup need no row.
 captures:

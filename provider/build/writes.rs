@@ -17,9 +17,27 @@ pub struct Table {
     extended: BTreeMap<String, Vec<String>>,
     delete_only: Vec<UnseenInput>,
     unreadable: Vec<UnseenInput>,
+    #[serde(rename = "pitfalls")]
+    _pitfalls: Vec<Pitfall>,
     #[serde(rename = "captures")]
     _captures: Vec<Capture>,
     deletes: Vec<Delete>,
+}
+
+/// Only descriptions use these rows.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Pitfall {
+    #[serde(rename = "type")]
+    _type: String,
+    #[serde(rename = "property")]
+    _property: String,
+    #[serde(rename = "note")]
+    _note: String,
+    #[serde(rename = "source")]
+    _source: String,
+    #[serde(rename = "evidence")]
+    _evidence: Evidence,
 }
 
 /// Only descriptions use these rows.

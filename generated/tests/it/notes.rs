@@ -134,6 +134,13 @@ fn notes_match_known_behavior() {
 }
 
 #[test]
+fn every_pitfall_is_in_the_description_of_its_input() {
+    for row in items(&table("writes")["pitfalls"]) {
+        assert!(input_of(row, &row["property"]).contains(row["note"].as_str().unwrap()), "{row}");
+    }
+}
+
+#[test]
 fn types_that_capture_another_resource_say_how_to_capture_it_again() {
     for row in items(&table("writes")["captures"]) {
         let resource = resource_by_cfn(row["type"].as_str().unwrap()).unwrap();

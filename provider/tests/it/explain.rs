@@ -47,6 +47,20 @@ fn hand_written_resources_and_functions_have_pages() {
 }
 
 #[test]
+fn input_with_a_known_handler_fault_says_what_to_do() {
+    for (input, step) in [
+        ("memorydb:ParameterGroup.parameters", "change a tag and run `pulumi up` again"),
+        ("configuration:ConfigRule.inputParameters", "Write numbers as strings"),
+        ("sns:Subscription.filterPolicyScope", "Set it to the default, `MessageAttributes`"),
+        ("servicecatalog:TagOption.active", "Set it to the default, `true`"),
+        ("elasticbeanstalk:Application.description", "`ServiceRole`. Run `pulumi up` again"),
+    ] {
+        let page = Vec::from_iter(check(input, &[]).split_whitespace()).join(" ");
+        assert!(page.contains(step), "{page}");
+    }
+}
+
+#[test]
 fn outputs_include_the_id_and_its_format() {
     check("apigateway:Deployment", &["\n  id: string\n      The composite `deploymentId|restApiId`."]);
     check("wafv2:WebAcl.id", &["`name|awsId|scope`"]);

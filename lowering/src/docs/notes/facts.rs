@@ -157,6 +157,9 @@ impl Facts {
             };
             self.add(resource, &row.property, Note::Other(text));
         }
+        for row in writes.pitfalls.iter().filter(|row| row.r#type == cfn_type) {
+            self.add(resource, &row.property, Note::Other(row.note.clone()));
+        }
         for row in writes.unreadable.iter().filter(|row| row.r#type == cfn_type) {
             let value = row.assumed.as_ref().map_or("set".to_owned(), |value| format!("not `{value}`"));
             let text =

@@ -76,6 +76,7 @@ pub(super) struct Writes {
     pub extended: BTreeMap<String, Vec<String>>,
     pub delete_only: Vec<UnseenInput>,
     pub unreadable: Vec<UnseenInput>,
+    pub pitfalls: Vec<Pitfall>,
     pub captures: Vec<Row>,
     pub deletes: Vec<Row>,
 }
@@ -86,6 +87,13 @@ pub(super) struct UnseenInput {
     pub property: String,
     pub assumed: Option<String>,
     pub advice: String,
+}
+
+#[derive(Deserialize)]
+pub(super) struct Pitfall {
+    pub r#type: String,
+    pub property: String,
+    pub note: String,
 }
 
 #[cfg(test)]
