@@ -10,7 +10,7 @@ use value::Map;
 
 use crate::aws::cloud_control::classify::ErrorClass;
 use crate::aws::cloud_control::ending::Ending;
-use crate::aws::cloud_control::tracking::Receipt;
+use crate::aws::cloud_control::tracking::{Receipt, RecordedCreate};
 use crate::aws::cloud_control::{
     CloudControl, CloudError, CloudErrorKind, CreateFailure, Created, Model, Operation, UpdateFailure,
 };
@@ -64,6 +64,7 @@ fn is_unsupported(error: &CloudError) -> bool {
     matches!(&error.kind, CloudErrorKind::Service { code } if ErrorClass::of(code) == ErrorClass::UnsupportedAction)
 }
 
+#[deny(clippy::missing_trait_methods, reason = "a default method would bypass that of the wrapped cloud")]
 impl<C: CloudControl> CloudControl for ReadFallback<'_, C> {
     async fn create(&self, operation: &Operation<'_>, desired: &Json) -> Result<Created, CreateFailure> {
         self.create_tracked(operation, desired, &Outline::default()).await.0
@@ -133,6 +134,15 @@ impl<C: CloudControl> CloudControl for ReadFallback<'_, C> {
             // No read can settle a failure, so the state keeps the old inputs and the next run repeats the update.
             after.ok_or((UpdateFailure { unsettled: false, ..failure }, open_request))
         })
+    }
+
+    async fn delete_tracked(
+        &self,
+        operation: &Operation<'_>,
+        identifier: &str,
+        create: RecordedCreate<'_>,
+    ) -> Result<(), CloudError> {
+        self.cloud.delete_tracked(operation, identifier, create).await
     }
 
     async fn request_status(&self, operation: &Operation<'_>, token: &str, wait: Option<Handler>) -> Ending {
