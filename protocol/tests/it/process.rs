@@ -10,6 +10,9 @@ use protocol::pulumirpc::resource_provider_client::ResourceProviderClient;
 use protocol::pulumirpc::{CheckRequest, CreateRequest};
 use tonic::transport::Channel;
 
+/// Generous, so that only a hang fails a test.
+const EXIT_TIMEOUT: Duration = Duration::from_secs(30);
+
 /// The example `tiny_plugin`, which cargo builds before it runs tests.
 fn command(arguments: &[&str]) -> Command {
     let test = std::env::current_exe().unwrap();
@@ -47,11 +50,16 @@ impl Plugin {
         assert!(status.success());
     }
 
-    /// Asserts a successful exit within three seconds, with no further output.
+    /// Asserts a successful exit, with no further output.
+    #[allow(clippy::disallowed_methods, reason = "a child process has no wait with a timeout")]
     fn assert_clean_exit(mut self) {
-        let started = Instant::now();
+        let deadline = Instant::now() + EXIT_TIMEOUT;
+        while self.child.try_wait().unwrap().is_none() {
+            assert!(Instant::now() < deadline, "the plugin is still running");
+            std::thread::sleep(Duration::from_millis(10));
+        }
         assert_eq!(self.child.wait().unwrap().code(), Some(0));
-        assert!(started.elapsed() < Duration::from_secs(3), "{:?}", started.elapsed());
+
         let mut rest = String::new();
         self.stdout.read_to_string(&mut rest).unwrap();
         assert_eq!(rest, "");
