@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 use serde_json::Value as Json;
 
 /// The steps of a preview, excluding `same`.
@@ -29,6 +29,11 @@ impl Plan {
     /// Parses the CLI's JSON output.
     pub fn parse(text: &str) -> Result<Self> {
         let digest: Json = serde_json::from_str(text).context("reading the preview")?;
+        ensure!(
+            digest["steps"].is_array() || digest["changeSummary"].is_object(),
+            "the preview has neither `steps` nor `changeSummary`: {text}"
+        );
+
         let steps = digest["steps"].as_array().cloned().unwrap_or_default();
         Ok(Self { steps: steps.iter().map(Step::from_json).filter(|step| step.operation != "same").collect() })
     }
@@ -67,6 +72,21 @@ impl Step {
             name,
             token,
             changes: changes.unwrap_or_default(),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_preview_can_be_an_empty_plan() {
+        for text in [r#"{"steps": []}"#, r#"{"changeSummary": {"same": 2}}"#] {
+            assert!(Plan::parse(text).is_ok_and(|plan| plan.is_empty()), "{text}");
+        }
+        for text in ["{}", "null", r#"{"diagnostics": []}"#, r#"{"steps": {}}"#] {
+            assert!(Plan::parse(text).is_err(), "{text}");
         }
     }
 }
