@@ -44,14 +44,34 @@ async fn children_of_a_parent_are_listed_in_pages_with_ids_that_import() {
     let first = ListRequest { limit: 3, page_size: 2, ..request(STAGE, &json!({"restApiId": "api"})) };
     let (first_ids, next) = page(&provider, first).await.unwrap();
     let next = next.unwrap();
-    assert_error(page(&provider, ListRequest { limit: 4, ..next.clone() }).await, "different limit");
-    let (last_ids, end) = page(&provider, next.clone()).await.unwrap();
+    let other_query = ListRequest { query: request(STAGE, &json!({"restApiId": "other"})).query, ..next.clone() };
+    assert_error(page(&provider, other_query).await, "different query");
+    // The first limit stays in force.
+    let (last_ids, end) = page(&provider, ListRequest { limit: 4, ..next.clone() }).await.unwrap();
     assert_eq!((first_ids.len(), last_ids.len(), end), (2, 1, None));
     let unknown = ListRequest { continuation_token: "other".to_owned(), ..next };
     assert_error(page(&provider, unknown).await, "invalid or expired continuation_token");
     for id in first_ids.iter().chain(&last_ids) {
         assert_eq!(provider.resource("apigateway:Stage").import(id).await.unwrap().inputs["restApiId"], "api");
     }
+}
+
+#[tokio::test]
+async fn limit_may_be_the_number_that_is_still_missing() {
+    let (cloud, provider) = Provider::on_emulator(json!({})).await;
+    for number in 0..160 {
+        cloud.create_resource(REGION, "AWS::Logs::LogGroup", &json!({"LogGroupName": format!("g{number}")})).unwrap();
+    }
+
+    let mut ids = std::collections::BTreeSet::new();
+    let mut next = Some(request("aws-native:logs:LogGroup", &json!({})));
+    while let Some(request) = next {
+        let limit = (150 - ids.len()).try_into().unwrap();
+        let (found, rest) = page(&provider, ListRequest { limit, ..request }).await.unwrap();
+        ids.extend(found);
+        next = rest;
+    }
+    assert_eq!(ids.len(), 150);
 }
 
 #[tokio::test]

@@ -18,7 +18,8 @@ const MAX_PAGE_SIZE: usize = 100;
 
 pub(crate) struct ListRequest {
     pub query: Query,
-    /// The maximum number of identifiers over all pages.
+    /// The maximum number of identifiers over all pages. Only that of the first request counts, because the CLI sends the
+    /// number that is still missing with each later one.
     pub limit: Option<usize>,
     pub page_size: Option<usize>,
     pub continuation_token: Option<String>,
@@ -36,7 +37,7 @@ pub(crate) async fn list(request: ListRequest, sessions: &Sessions, cloud: &AwsC
     let Some(token) = continuation_token else {
         return page(Position { cursor: Cursor::new(query), returned: 0, limit }, page_size, sessions, cloud).await;
     };
-    let (position, cached) = sessions.resume(&token, &query, limit, page_size)?;
+    let (position, cached) = sessions.resume(&token, &query, page_size)?;
     match cached {
         Some(response) => Ok(response),
         None => Ok(sessions.record(&token, page_size, page(position, page_size, sessions, cloud).await?)),

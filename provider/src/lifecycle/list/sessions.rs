@@ -61,7 +61,6 @@ impl Sessions {
         &self,
         token: &str,
         query: &Query,
-        limit: Option<usize>,
         page_size: Option<usize>,
     ) -> Result<(Position, Option<ListResponse>), Failure> {
         let mut store = self.unexpired();
@@ -74,7 +73,6 @@ impl Sessions {
         let differences = [
             ("resource type", position.cursor.query.resource.token() != query.resource.token()),
             ("query", position.cursor.query.model != query.model),
-            ("limit", position.limit != limit),
         ];
         match differences.into_iter().find(|(_, differs)| *differs) {
             Some((field, _)) => {
@@ -138,7 +136,7 @@ mod tests {
     }
 
     fn resume_error(sessions: &Sessions, token: &str) -> Option<String> {
-        sessions.resume(token, &query(), None, None).err().map(|error| error.to_string())
+        sessions.resume(token, &query(), None).err().map(|error| error.to_string())
     }
 
     #[tokio::test(start_paused = true)]
