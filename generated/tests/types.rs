@@ -124,6 +124,21 @@ fn unknown_properties_are_preserved() {
 }
 
 #[test]
+fn list_of_nothing_but_nulls_is_preserved() {
+    let bucket = check::<Bucket>(json!({"IntelligentTieringConfigurations": [{"Id": "a", "TagFilters": [null]}]}));
+    let rule = &bucket.intelligent_tiering_configurations.unwrap()[0];
+    assert_eq!((&rule.tag_filters, &rule.other["TagFilters"]), (&None, &json!([null])));
+
+    let role =
+        check::<Role>(json!({"ManagedPolicyArns": [null, null], "Tags": [], "AssumeRolePolicyDocument": [null]}));
+    assert_eq!(Vec::from_iter(role.other.keys()), ["ManagedPolicyArns"]);
+
+    for mismatch in [json!({"ManagedPolicyArns": ["a", null]}), json!({"RoleName": [null]})] {
+        assert!(serde_json::from_value::<Role>(mismatch).is_err());
+    }
+}
+
+#[test]
 fn field_overrides_other_entry() {
     let other = BTreeMap::from([("DelaySeconds".to_owned(), json!(9)), ("NewSetting".to_owned(), json!(1))]);
     let queue = Queue { delay_seconds: Some(5), other, ..Default::default() };
@@ -159,7 +174,7 @@ fn type_mismatch_reports_its_path() {
         json!({"Tags": [{"Key": "k"}, {"Key": false}]}),
         "/Tags/1/Key: expected a string, found the boolean false",
     );
-    check::<Queue>(json!({"Tags": [null]}), "/Tags/0: expected an object, found null");
+    check::<Queue>(json!({"Tags": [null, {}]}), "/Tags/0: expected an object, found null");
     check::<MetricFilter>(
         json!({"MetricTransformations": [{"DefaultValue": "1"}]}),
         "/MetricTransformations/0/DefaultValue: expected a number, found a string",

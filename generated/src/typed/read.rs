@@ -129,7 +129,7 @@ impl Members {
     /// small.
     #[inline]
     pub fn read<T: Read>(&mut self, name: &str, field: &mut Option<T>) {
-        if let Some(value) = self.take(name, T::TAKES_NULL) {
+        if let Some(value) = self.take(name, T::TAKES_NULL, accepts::<T>) {
             match T::read(value, self.mode) {
                 Ok(value) => *field = Some(value),
                 Err(mismatch) => self.fail(name, mismatch),
@@ -145,8 +145,16 @@ impl Members {
         }
     }
 
-    fn take(&mut self, name: &str, takes_null: bool) -> Option<Value> {
-        let is_value = |value: &Value| takes_null || !value.is_null();
+    /// Leaves a property unread if it has only nulls that its field cannot hold. AWS returns `[null]` for some unset lists.
+    fn take(&mut self, name: &str, takes_null: bool, accepts: fn(Value, Mode) -> bool) -> Option<Value> {
+        let is_value = |value: &Value| match value {
+            Value::Null => takes_null,
+            Value::Array(items) if items.iter().all(Value::is_null) => {
+                let is_list_field = accepts(Value::Array(Vec::new()), self.mode);
+                !is_list_field || accepts(value.clone(), self.mode)
+            }
+            _ => true,
+        };
         if self.rest.get(name).is_some_and(is_value) { self.rest.remove(name) } else { None }
     }
 
@@ -184,6 +192,10 @@ impl Read for Number {
             other => Err(Mismatch::new("a number", &other)),
         }
     }
+}
+
+fn accepts<T: Read>(value: Value, mode: Mode) -> bool {
+    T::read(value, mode).is_ok()
 }
 
 impl Read for String {
