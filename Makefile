@@ -386,19 +386,19 @@ kill: pulumi generate ## Kill the provider and the engine during operations [COU
 	@$(TARGET)/debug/kill --count $(or $(COUNT),210) --seed $(or $(SEED),1)
 
 .PHONY: histories
-histories: pulumi generate ## Check random sequences of commands and faults, then whole stacks [COUNT=500] [STACKS=100] [SEED=N] [PEER=DIR] [SHRINK=5] [REPLAY=FILE] [PROVIDER=FILE]
+histories: pulumi generate ## Check random sequences of commands and faults, then whole stacks [COUNT=500] [STACKS=100] [SEED=N] [PEER=DIR] [BASELINE=FILE] [SAVE=DIR] [SHRINK=5] [REPLAY=FILE] [PROVIDER=FILE]
 	@$(BUILD) --bins
-	@$(TARGET)/debug/histories --count $(or $(COUNT),500) --seed $(or $(SEED),1) --shrink $(or $(SHRINK),5) \
+	@$(TARGET)/debug/histories --count $(or $(COUNT),500) --seed $(or $(SEED),1) --shrink $(or $(SHRINK),5) $(if $(SAVE),--save "$(SAVE)/single") \
 		$(if $(PEER),--peer "$(PEER)") $(if $(PROVIDER),--provider "$(PROVIDER)") $(if $(REPLAY),--verbose "$(REPLAY)")
 	@$(if $(REPLAY),,$(MAKE) stack-histories COUNT=$(or $(STACKS),100))
 
 .PHONY: stack-histories
-stack-histories: pulumi generate ## Check random histories of whole stacks [COUNT=100] [SEED=N] [PEER=DIR] [PEER_COUNT=N] [SAVE=DIR] [SHRINK=N] [REPLAY=FILE] [PROVIDER=FILE]
+stack-histories: pulumi generate ## Check random histories of whole stacks [COUNT=100] [SEED=N] [PEER=DIR] [PEER_COUNT=N] [BASELINE=FILE] [SAVE=DIR] [SHRINK=N] [REPLAY=FILE] [PROVIDER=FILE]
 	@scripts/tools.sh pulumi-session
 	@$(BUILD) --bins
 	@$(SESSION) $(TARGET)/debug/stacks --count $(or $(COUNT),100) --seed $(or $(SEED),1) --shrink $(or $(SHRINK),0) \
 		$(if $(PEER),--peer "$(PEER)") $(if $(PEER_COUNT),--peer-count $(PEER_COUNT)) $(if $(SAVE),--save "$(SAVE)") \
-		$(if $(PROVIDER),--provider "$(PROVIDER)") $(if $(REPLAY),"$(REPLAY)")
+		$(if $(PROVIDER),--provider "$(PROVIDER)") $(if $(BASELINE),--baseline "$(BASELINE)") $(if $(REPLAY),"$(REPLAY)")
 
 .PHONY: kill-ubx
 kill-ubx: pulumi generate $(GRPC_PYTHON) ## Kill a UbxPlugin client, then a server, during Apply [COUNT=20] [SEED=N]

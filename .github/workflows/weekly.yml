@@ -36,7 +36,39 @@ jobs:
       - name: Allow the user namespaces of `make check-static` and `make check-platforms`
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: FULL=1 .ci/run
-      # A new seed can find an old fault, so other runs keep theirs: a change must fail only for its own faults.
+
+  # A new seed can find an old fault, so other runs keep theirs: a change must fail only for its own faults.
+  search:
+    if: vars.FACTS_REPOSITORY || !github.event.repository.fork
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    env:
+      TEST_ENGINE: cli
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: actions/setup-go@v6
+        with:
+          go-version-file: tools/pulumi-cli/go.mod
+          cache-dependency-path: tools/*/go.sum
+      - uses: actions/setup-python@v6
+        with:
+          python-version: "3.11"
+      - name: Build the last release, whose faults are not regressions
+        run: |
+          git worktree add --detach "$RUNNER_TEMP/released" "$(sed -n 's/^RELEASED=//p' .ci/run)"
+          cd "$RUNNER_TEMP/released"
+          make generate
+          cargo build --locked --workspace --bin pulumi-resource-aws-native
+          mv target/debug/pulumi-resource-aws-native "$RUNNER_TEMP/baseline"
+          cargo clean
       - name: Search random histories with the run's ID as the seed
+        run: make histories SEED="$GITHUB_RUN_ID" BASELINE="$RUNNER_TEMP/baseline" SAVE="$RUNNER_TEMP/failed-histories"
+      - uses: actions/upload-artifact@v4
         if: ${{ !cancelled() }}
-        run: make histories SEED="$GITHUB_RUN_ID"
+        with:
+          name: failed-histories
+          path: ${{ runner.temp }}/failed-histories
+          if-no-files-found: ignore

@@ -29,6 +29,9 @@ struct Arguments {
     /// The provider executable to test, instead of the one that was built.
     #[arg(long)]
     provider: Option<PathBuf>,
+    /// The provider executable of an earlier release. A random history that fails alike with it is only reported.
+    #[arg(long, conflicts_with = "saved")]
+    baseline: Option<PathBuf>,
     /// A directory with the Go provider. It previews each deployed stack, and runs the histories that need an exception or fail.
     #[arg(long)]
     peer: Option<PathBuf>,
@@ -74,8 +77,12 @@ fn run(arguments: &Arguments) -> Result<bool> {
         return replay(&Runner { progress: &|| {}, ..runner }, arguments);
     }
     let peer_count = arguments.peer_count.unwrap_or(arguments.count);
-    let (histories, outcomes) = runner.search(arguments.seed, arguments.count, peer_count)?;
+    let (histories, mut outcomes) = runner.search(arguments.seed, arguments.count, peer_count)?;
+    if let Some(baseline) = &arguments.baseline {
+        runner.compare_with_baseline(baseline, &histories, &mut outcomes)?;
+    }
     bar.finish_and_clear();
+
     let mut shown = BTreeSet::new();
     for (number, (history, outcome)) in histories.iter().zip(&outcomes).enumerate() {
         let findings = Vec::from_iter(outcome.violation.clone().into_iter().chain(outcome.exceptions_beyond_peer()));

@@ -25,7 +25,7 @@ mod user;
 mod world;
 
 use std::collections::BTreeMap;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Mutex, PoisonError};
 
@@ -64,6 +64,8 @@ pub struct Outcome {
     exceptions: Vec<(usize, Exception)>,
     /// The engine has written a state that it refuses to read.
     has_ended_early: bool,
+    /// An earlier release breaks the same invariant at the same step.
+    fails_on_baseline: bool,
     /// The same history on the Go provider.
     peer: Option<Box<Outcome>>,
 }
@@ -112,6 +114,22 @@ impl Runner<'_> {
             }
         }
         Ok((histories, outcomes))
+    }
+
+    /// Runs each failed history on the provider of an earlier release, and marks those that are not regressions.
+    pub fn compare_with_baseline(
+        &self,
+        baseline: &Path,
+        histories: &[History],
+        outcomes: &mut [Outcome],
+    ) -> Result<()> {
+        let cloud = Cloud::start()?;
+        for (history, outcome) in histories.iter().zip(outcomes).filter(|(_, outcome)| outcome.violation.is_some()) {
+            let earlier =
+                session::run(history, &cloud, Subject::Tested { provider: baseline, peer: self.peer.as_deref() })?;
+            outcome.fails_on_baseline = outcome.fails_like(&earlier);
+        }
+        Ok(())
     }
 
     /// Removes steps from a failed history for as long as it breaks the same invariant.

@@ -5,7 +5,11 @@ use std::fmt;
 
 use super::exception::{EARLY_END_CAP, EXCEPTIONS, Exception, max_count};
 use super::history::{History, Step};
+use super::session::CRASH;
 use super::{Outcome, Summary};
+
+/// The percentage of histories that may fail as they do on the baseline.
+const BASELINE_CAP: f64 = 0.5;
 
 /// How many histories needed an exception or ended early.
 struct Total {
@@ -46,16 +50,23 @@ impl Outcome {
         beyond.map(|(_, exception)| exception.name()).collect()
     }
 
+    /// Whether both break one invariant at one step. A crash never counts, because a broken harness fails every provider.
+    pub(super) fn fails_like(&self, other: &Self) -> bool {
+        self.violation.as_deref().is_some_and(|violation| violation != CRASH)
+            && self.violation == other.violation
+            && self.steps == other.steps
+    }
+
     fn needs(&self, exception: Exception) -> bool {
         self.exceptions.iter().any(|(_, needed)| *needed == exception)
     }
 }
 
 impl Summary<'_> {
-    /// Whether no history broke an invariant, and no total exceeds its cap.
+    /// Whether no history broke an invariant, except as on the baseline, and no total exceeds its cap.
     #[must_use]
     pub fn has_passed(&self) -> bool {
-        self.count(|outcome| outcome.violation.is_some()) == 0
+        self.count(|outcome| outcome.violation.is_some() && !outcome.fails_on_baseline) == 0
             && self.totals().iter().all(|total| total.count <= self.max_count(total))
     }
 
@@ -70,7 +81,12 @@ impl Summary<'_> {
             cap: EARLY_END_CAP,
             description: "ended early, and not counted: `--continue-on-error` has left an invalid state".to_owned(),
         };
-        exceptions.chain([early_ends]).collect()
+        let old_faults = Total {
+            count: self.count(|outcome| outcome.fails_on_baseline),
+            cap: BASELINE_CAP,
+            description: "broke an invariant as the baseline does, if one is given".to_owned(),
+        };
+        exceptions.chain([early_ends, old_faults]).collect()
     }
 
     fn max_count(&self, total: &Total) -> usize {
@@ -113,9 +129,11 @@ impl fmt::Display for Summary<'_> {
             writeln!(f, "{count:9}  {allowed:7}  {cap:4.1}%  {description}{excess}")?;
         }
         self.write_comparison(f)?;
-        let mut broken = BTreeMap::<&str, Vec<usize>>::new();
+        let mut broken = BTreeMap::<String, Vec<usize>>::new();
         for (number, outcome) in self.0.iter().enumerate() {
-            outcome.violation.iter().for_each(|violation| broken.entry(violation).or_default().push(number));
+            let Some(violation) = &outcome.violation else { continue };
+            let remark = if outcome.fails_on_baseline { " (also on the baseline)" } else { "" };
+            broken.entry(format!("{violation}{remark}")).or_default().push(number);
         }
         for (violation, numbers) in &broken {
             writeln!(f, "broken: {violation}, in histories {numbers:?}")?;
@@ -135,14 +153,31 @@ mod tests {
         Outcome { exceptions: exceptions.to_vec(), ..Outcome::default() }
     }
 
+    fn broken(violation: &str, steps: usize) -> Outcome {
+        Outcome { violation: Some(violation.to_owned()), steps, ..Outcome::default() }
+    }
+
+    #[test]
+    fn baseline_excuses_only_the_same_violation_at_the_same_step() {
+        assert!(broken("lost", 3).fails_like(&broken("lost", 3)));
+        for baseline in [broken("lost", 4), broken("stray", 3), Outcome { steps: 3, ..Outcome::default() }] {
+            assert!(!broken("lost", 3).fails_like(&baseline));
+        }
+        assert!(!broken(CRASH, 3).fails_like(&broken(CRASH, 3)));
+        assert!(!Summary(&[broken("lost", 3)]).has_passed());
+    }
+
     #[test]
     fn search_fails_above_a_cap() {
         let search = |count, outcome: fn() -> Outcome| {
             let outcomes = Vec::from_iter((0..200).map(|at| if at < count { outcome() } else { Outcome::default() }));
             Summary(&outcomes).has_passed()
         };
-        let outcomes: [fn() -> Outcome; 2] =
-            [|| needing(&[(1, Exception::SkippedDelete)]), || Outcome { has_ended_early: true, ..Outcome::default() }];
+        let outcomes: [fn() -> Outcome; 3] = [
+            || Outcome { fails_on_baseline: true, ..broken("lost", 3) },
+            || needing(&[(1, Exception::SkippedDelete)]),
+            || Outcome { has_ended_early: true, ..Outcome::default() },
+        ];
         for outcome in outcomes {
             assert!(search(1, outcome));
             assert!(!search(20, outcome));

@@ -19,6 +19,8 @@ use super::snapshot::Snapshot;
 use super::world::{Identity, SECOND_ACCOUNT, World};
 use crate::harness::cloud::{ACCOUNT, Cloud};
 
+pub(super) const CRASH: &str = "a command hangs or crashes, or the harness fails";
+
 /// The provider that runs a history, and why.
 #[derive(Clone, Copy)]
 pub(super) enum Subject<'a> {
@@ -84,7 +86,7 @@ pub(super) fn run(history: &History, cloud: &Cloud, subject: Subject<'_>) -> Res
     // One history must not cost a long search its results.
     if let Err(error) = session.run(history) {
         session.outcome.transcript.push(format!("{error:#}"));
-        session.fail("a command hangs or crashes, or the harness fails");
+        session.fail(CRASH);
     }
     Ok(session.outcome)
 }
