@@ -2,6 +2,8 @@
 #![cfg(target_os = "linux")]
 #![allow(clippy::unwrap_used, reason = "tests panic on failure")]
 
+use std::path::PathBuf;
+
 use tests::harness::binaries::{built, repository};
 use tests::scenarios::histories::{History, Providers, Report, Runner, generate, load};
 use tests::scenarios::stacks;
@@ -13,6 +15,13 @@ fn run(stacks: &[Vec<History>]) -> Report {
 
 fn stack_runner() -> stacks::Runner<'static> {
     stacks::Runner { provider: built("pulumi-resource-aws-native").unwrap(), peer: None, jobs: 3, progress: &|| {} }
+}
+
+fn files_in(folder: &str) -> Vec<PathBuf> {
+    let entries = std::fs::read_dir(repository().join(folder)).unwrap();
+    let paths = Vec::from_iter(entries.map(|entry| entry.unwrap().path()).filter(|path| path.is_file()));
+    assert!(!paths.is_empty(), "{folder}");
+    paths
 }
 
 mod slow {
@@ -38,8 +47,7 @@ mod slow {
 
     #[test]
     fn saved_stack_histories_need_exactly_the_exceptions_that_they_list() {
-        let files = std::fs::read_dir(repository().join("tests/stacks")).unwrap();
-        let paths = Vec::from_iter(files.map(|file| file.unwrap().path()));
+        let paths = files_in("tests/stacks");
         let histories =
             Vec::from_iter(paths.iter().map(|path| std::fs::read_to_string(path).unwrap().parse().unwrap()));
         let outcomes = stack_runner().run(&histories).unwrap();
@@ -48,6 +56,19 @@ mod slow {
                 Some(format!("{}: {}\n{}", path.display(), outcome.mismatch(history)?, outcome.transcript.join("\n")))
             }));
         assert!(failures.is_empty(), "{}", failures.join("\n\n"));
+    }
+
+    #[test]
+    fn known_failures_still_break_the_invariant_in_their_first_line() {
+        let paths = files_in("tests/stacks/known-failures");
+        let sources = Vec::from_iter(paths.iter().map(|path| std::fs::read_to_string(path).unwrap()));
+        let histories = Vec::from_iter(sources.iter().map(|text| text.parse().unwrap()));
+
+        for ((path, text), outcome) in paths.iter().zip(&sources).zip(stack_runner().run(&histories).unwrap()) {
+            let expected = text.lines().next().unwrap().trim_start_matches("# ");
+            let transcript = outcome.transcript.join("\n");
+            assert_eq!(outcome.violation.as_deref(), Some(expected), "{}\n{transcript}", path.display());
+        }
     }
 
     #[test]
