@@ -28,6 +28,11 @@
     - { type: 'AWS::Lambda::Version', path: FunctionName }
   reason: A function is given by name, partial ARN or ARN, and returned in one of these forms.
   link: https://docs.aws.amazon.com/lambda/latest/api/API_CreateEventSourceMapping.html
+- hint: arn-or-id
+  paths:
+    - { type: 'AWS::Glue::Crawler', path: Role }
+  reason: The role is given by name or by ARN; a recorded read returns its name.
+  link: https://docs.aws.amazon.com/glue/latest/webapi/API_CreateCrawler.html
 - hint: case-insensitive
   names: [DBInstanceIdentifier, DBClusterIdentifier, DBSubnetGroupName, DBParameterGroupName, DBClusterParameterGroupName, OptionGroupName, CacheSubnetGroupName, CacheParameterGroupName, ReplicationGroupId]
   paths:

@@ -50,7 +50,10 @@ impl Comparison {
         }
         match (first, second) {
             (Value::String(one), Value::String(other)) => {
-                self.against.is_live() && self.names_match_arns && arn::same_resource(one, other)
+                self.against.is_live()
+                    && self.names_match_arns
+                    && place.is_immutable()
+                    && arn::same_resource(one, other)
             }
             _ => false,
         }

@@ -162,7 +162,9 @@ fn pool() -> Resource {
             prop("name", Text),
         ];
         model.unordered = paths(&["identities", "targets"]);
-        model.equality = vec![("identities/*".to_owned(), EqualityHint::ArnOrId)];
+        model.equality = ["identities/*", "key", "ordered/*", "targets/*/arn"]
+            .map(|path| (path.to_owned(), EqualityHint::ArnOrId))
+            .to_vec();
     })
 }
 
@@ -185,6 +187,9 @@ async fn arn_equals_its_resource_id() {
     )
     .await;
 
+    // No row covers this input.
+    assert_drift(pool(), json!({ "name": arn("a") }), json!({ "Name": "a" })).await;
+    assert_drift(pool(), json!({ "name": arn("*") }), json!({ "Name": "*" })).await;
     assert_drift(pool(), json!({ "key": arn("a") }), json!({ "Key": "b" })).await;
     assert_drift(pool(), json!({ "key": arn("a") }), json!({ "Key": "" })).await;
     assert_drift(pool(), json!({ "key": arn("a") }), json!({ "Key": arn("a").replace("1111", "4444") })).await;
