@@ -13,6 +13,20 @@ pub fn same_resource(one: &str, other: &str) -> bool {
     ends_in(one, other) || ends_in(other, one)
 }
 
+/// Like [`same_resource`], but a wildcard is not a name, and nor is the version or alias that follows one.
+pub(super) fn is_name_and_arn(one: &str, other: &str) -> bool {
+    /// As in `arn:partition:service:region:account:type:`.
+    const MAX_COLONS_BEFORE_NAME: usize = 6;
+    let (arn, name) = if is_arn(one) { (one, other) } else { (other, one) };
+    let is_qualifier = |prefix: &str| prefix.ends_with(':') && prefix.matches(':').count() > MAX_COLONS_BEFORE_NAME;
+    ends_in(arn, name) && !name.contains('*') && !arn.strip_suffix(name).is_some_and(is_qualifier)
+}
+
+/// Whether the string is the name or the ARN of a KMS alias.
+pub(crate) fn is_key_alias(text: &str) -> bool {
+    text.starts_with("alias/") || (is_arn(text) && text.contains(":kms:") && text.contains(":alias/"))
+}
+
 /// Whether the string is an ARN.
 pub fn is_arn(text: &str) -> bool {
     text.starts_with("arn:")
@@ -113,15 +127,16 @@ fn segments(text: &str) -> impl Iterator<Item = &str> {
 /// are different keys.
 pub fn share_only_suffix(tail: &str, one: &str, other: &str) -> bool {
     let (tail, one, other) = (tail.to_lowercase(), one.to_lowercase(), other.to_lowercase());
-    let has_suffix = |text: &str| text.strip_suffix(tail.as_str()).is_some_and(|rest| rest.ends_with(['/', ':']));
-    has_suffix(&one) && has_suffix(&other) && !one.ends_with(&other) && !other.ends_with(&one)
+    has_tail(&one, &tail) && has_tail(&other, &tail) && !one.ends_with(&other) && !other.ends_with(&one)
 }
 
 fn ends_in(arn: &str, name: &str) -> bool {
-    is_arn(arn)
-        && !is_arn(name)
-        && !name.is_empty()
-        && arn.strip_suffix(name).is_some_and(|rest| rest.ends_with(['/', ':']))
+    is_arn(arn) && !is_arn(name) && !name.is_empty() && has_tail(arn, name)
+}
+
+/// Whether `text` ends in `tail`, after a separator.
+pub(super) fn has_tail(text: &str, tail: &str) -> bool {
+    text.strip_suffix(tail).is_some_and(|rest| rest.ends_with(['/', ':']))
 }
 
 #[cfg(test)]

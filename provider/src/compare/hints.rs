@@ -17,7 +17,7 @@ pub fn same(hint: EqualityHint, one: &Value, other: &Value, against: Against) ->
     let strings = || Some((one.as_str()?, other.as_str()?));
     let compare_strings = |same: fn(&str, &str) -> bool| strings().is_some_and(|(one, other)| same(one, other));
     match hint {
-        EqualityHint::ArnOrId => against.is_live() && compare_strings(arn::same_resource),
+        EqualityHint::ArnOrId => against.is_live() && compare_strings(arn::is_name_and_arn),
         EqualityHint::CaseInsensitive => compare_strings(|one, other| one.to_lowercase() == other.to_lowercase()),
         EqualityHint::TrailingDot => compare_strings(same_dns_name),
         EqualityHint::NumberAsText => number(one).is_some_and(|one| number(other) == Some(one)),

@@ -53,6 +53,10 @@ impl<'p> InputPath<'p> {
         self.step(Step::Index(index))
     }
 
+    pub(super) fn transforms(&self) -> Option<&'p Transforms<'p>> {
+        self.transforms
+    }
+
     /// Returns the inputs' transforms and the path from the root.
     pub(super) fn transforms_and_steps(&self) -> Option<(&'p Transforms<'p>, Vec<Step<'p>>)> {
         let transforms = self.transforms?;

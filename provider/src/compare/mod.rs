@@ -2,7 +2,7 @@
 //!
 //! Unordered lists and tag lists compare as multisets. An absent property equals null, but in free-form JSON null is a
 //! value. A default in the first value matches an absent property in the second. Values that still differ go through
-//! the rules in [`equivalence`], which account for normalization by AWS.
+//! the rules in [`equivalence`], which account for normalization by AWS. `docs/dev/comparison.md` lists every allowance.
 
 pub mod arn;
 mod candidates;
@@ -67,6 +67,32 @@ pub enum Secrecy {
     Ignored,
 }
 
+/// The unproven matches between an input and a read that a comparison accepts. Each level includes the previous one.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Leniency {
+    #[default]
+    Strict,
+    /// Any match of a transform's pattern, also in an edit.
+    Patterns,
+    /// Whatever could be AWS's form of the input, at any path: a name for its ARN, or a string for a number.
+    Guesses,
+}
+
+/// The [`Leniency`] for each kind of input. A caller that raises one must warn about the edits that it does not send.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub(crate) struct Tolerance {
+    pub(crate) immutable: Leniency,
+    pub(crate) updatable: Leniency,
+}
+
+impl Tolerance {
+    pub(crate) const GUESSES: Self = Self { immutable: Leniency::Guesses, updatable: Leniency::Guesses };
+
+    fn at(self, place: Place) -> Leniency {
+        if place.is_immutable() { self.immutable } else { self.updatable }
+    }
+}
+
 /// A comparison of two value trees, with one shared budget for list matching.
 #[derive(Debug)]
 pub struct Comparison {
@@ -74,13 +100,14 @@ pub struct Comparison {
     secrecy: Secrecy,
     /// Whether a name may stand for the ARN that ends in it. Against a live value, property transforms need it too.
     names_match_arns: bool,
+    tolerance: Tolerance,
     budget: Cell<usize>,
 }
 
 impl Comparison {
     /// A comparison of two desired values.
     pub fn desired(secrecy: Secrecy) -> Self {
-        Self { against: Against::Desired, secrecy, names_match_arns: false, budget: Cell::new(matching::BUDGET) }
+        Self { against: Against::Desired, secrecy, names_match_arns: false, ..Self::live(Hidden::Missing) }
     }
 
     /// Compares a desired value with a live value, ignoring secretness.
@@ -89,6 +116,7 @@ impl Comparison {
             against: Against::Live(hidden),
             secrecy: Secrecy::Ignored,
             names_match_arns: true,
+            tolerance: Tolerance::default(),
             budget: Cell::new(matching::BUDGET),
         }
     }
@@ -102,6 +130,10 @@ impl Comparison {
     /// Against a live value, that also turns off property transforms.
     pub fn unless_arns_changed(self, changed: bool) -> Self {
         Self { names_match_arns: self.names_match_arns && !changed, ..self }
+    }
+
+    pub(crate) fn tolerating(self, tolerance: Tolerance) -> Self {
+        Self { tolerance, ..self }
     }
 
     /// Whether `second` satisfies the input `first`. An unknown matches only an equal unknown.

@@ -4,7 +4,7 @@ use metadata::view::{Property, Resource};
 use value::{Map, Value};
 
 use super::arguments::unknown;
-use crate::compare::{Comparison, Hidden};
+use crate::compare::{Comparison, Hidden, Tolerance};
 use crate::model::place::{Object, Place, Shape};
 use crate::model::requests::Failure;
 use crate::model::tags;
@@ -78,7 +78,9 @@ fn contains(live: &Value, expected: &Value, place: Place) -> bool {
         (Value::Array(live), Value::Array(expected), Shape::Items(element)) => {
             expected.iter().all(|expected| live.iter().any(|live| contains(live, expected, element)))
         }
-        (live, expected, _) => Comparison::live(Hidden::Missing).matches(expected, live, place),
+        (live, expected, _) => {
+            Comparison::live(Hidden::Missing).tolerating(Tolerance::GUESSES).matches(expected, live, place)
+        }
     }
 }
 

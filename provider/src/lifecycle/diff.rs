@@ -107,6 +107,17 @@ fn unowned_values(sides: &Sides<'_>, plan: &Plan) -> Vec<String> {
     warnings
 }
 
+/// The warning about inputs whose difference from the last read is not planned, with the step that applies it.
+fn ambiguous(names: &BTreeSet<String>, step: &str) -> Option<String> {
+    (!names.is_empty()).then(|| {
+        format!(
+            "AWS has a different value for {}, which is left unchanged because it may only be AWS's form of the \
+             program's; compare it in the outputs, and if you meant a change, {step}",
+            names.iter().map(String::as_str).collect::<Vec<_>>().join(", ")
+        )
+    })
+}
+
 /// Warnings about what an update may not apply. The last one that advises a replacement names its cost.
 fn alternatives_to_update(resource: Resource, sides: &Sides<'_>, plan: &Plan) -> Vec<String> {
     let cfn_type = resource.cfn_type();
@@ -151,9 +162,11 @@ fn alternatives_to_update(resource: Resource, sides: &Sides<'_>, plan: &Plan) ->
             sides.withheld_tags.iter().map(String::as_str).collect::<Vec<_>>().join(", ")
         ));
     }
+    warnings.extend(ambiguous(&sides.ambiguous.immutable, "replace the resource with `pulumi up --replace`"));
     if let Some(warning) = warnings.last_mut() {
         warning.push_str(&advice::data::cost_clause(cfn_type));
     }
+    warnings.extend(ambiguous(&sides.ambiguous.updatable, "write the value in full, such as an ARN with its revision"));
     let mut unchangeable = Vec::new();
     for (row, path) in
         obstacles::unchangeable_rows(resource, plan).filter(|(row, _)| row.applies_to(resource, &sides.news))

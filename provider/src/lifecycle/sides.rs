@@ -11,7 +11,7 @@ use crate::model::resource_type::ResourceType;
 use crate::model::tags::immutable::{self, Withheld};
 use crate::state::adoption::{Adoption, Gap};
 use crate::state::shared_lists::Finding;
-use crate::state::stored::{StoredState, TakenOver};
+use crate::state::stored::{Ambiguous, Earlier, StoredState, TakenOver, checkpoint};
 
 pub(super) struct Sides<'a> {
     resource_type: ResourceType,
@@ -27,6 +27,7 @@ pub(super) struct Sides<'a> {
     pub(super) omitted: Vec<Finding>,
     /// The values that the state has taken over from the program, and that only an update can store.
     pub(super) assumed: TakenOver,
+    pub(super) ambiguous: Ambiguous,
     /// The top-level properties in whose immutable values `news` omits the program's nulls.
     pub(super) withheld_nulls: Vec<String>,
     /// The keys of the default tags whose changes `news` omits, because the tags are immutable.
@@ -46,7 +47,9 @@ impl<'a> Sides<'a> {
         name: Option<NameOrigin>,
         ignore_changes: &[String],
     ) -> Self {
-        let (state, assumed) = StoredState::parse(resource_type, olds, old_inputs).assuming(news);
+        let (mut state, assumed) = StoredState::parse(resource_type, olds, old_inputs).assuming(news);
+        let ambiguous =
+            state.take_ambiguous(news, Earlier { checkpoint: checkpoint::inputs(olds), engine: old_inputs });
         let is_edit = old_inputs != Some(news);
         let outputs = state.outputs();
         let applied = state.inputs().filter(|_| state.is_unsettled()).map(|_| state.applied(outputs));
@@ -72,12 +75,24 @@ impl<'a> Sides<'a> {
             Some((news, names)) => (Cow::Owned(news), names),
             None => (news, Vec::new()),
         };
-        Self { resource_type, state, applied, news, adoption, omitted, assumed, withheld_nulls, withheld_tags, is_edit }
+        Self {
+            resource_type,
+            state,
+            applied,
+            news,
+            adoption,
+            omitted,
+            assumed,
+            ambiguous,
+            withheld_nulls,
+            withheld_tags,
+            is_edit,
+        }
     }
 
     /// Prepares the state for an update, which consults it many times.
     pub(super) fn for_update(self) -> Self {
-        Self { state: self.state.with_last_write(), ..self }
+        Self { state: self.state.with_last_write().with_possible_forms(&self.news), ..self }
     }
 
     pub(super) fn recorded(&self) -> Recorded<'_> {
@@ -92,7 +107,7 @@ impl<'a> Sides<'a> {
         let mut plan = Plan::of(self.resource_type, self.recorded(), &self.news, self.is_edit);
         // Only Update can store which imported values the program has taken over.
         plan.record_only |= self.adoption.as_ref().is_some_and(|adoption| adoption.gap != Gap::None);
-        plan.record_only |= self.state.is_unsettled() || self.assumed.has_any;
+        plan.record_only |= self.state.is_unsettled() || self.assumed.has_any || self.ambiguous.has_new_secret;
         plan
     }
 }

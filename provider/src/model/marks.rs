@@ -190,23 +190,61 @@ pub struct Cursor {
     marks: &'static Marks,
     node: u32,
     covered: u8,
+    level: Level,
+    /// Whether the path leads through a list or a map.
+    is_in_collection: bool,
+}
+
+/// The distance of a value from the nearest declared property.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Level {
+    Root,
+    TopProperty,
+    NestedProperty,
+    /// An entry of the map that is a property's value.
+    Entry,
+    /// A list element, or anything deeper in a map.
+    Inner,
 }
 
 impl Cursor {
     /// The root of a resource.
     pub fn root(resource: Resource) -> Self {
-        Self { marks: Marks::of(resource), node: 0, covered: 0 }
+        Self { marks: Marks::of(resource), node: 0, covered: 0, level: Level::Root, is_in_collection: false }
     }
 
     /// Descends to a property, a map key, or `*` for an array element.
     pub fn enter(self, segment: &str) -> Self {
-        let Some(node) = self.marks.nodes.get(self.node as usize) else { return self };
+        let level = if self.level == Level::Root { Level::TopProperty } else { Level::NestedProperty };
+        let Some(node) = self.marks.nodes.get(self.node as usize) else { return Self { level, ..self } };
         let child = match node.named.binary_search_by(|(name, _)| (*name).cmp(segment)) {
             Ok(index) => node.named[index].1,
             Err(_) => node.any.unwrap_or(NO_NODE),
         };
         let here = self.marks.nodes.get(child as usize).map_or(0, |node| node.here);
-        Self { marks: self.marks, node: child, covered: self.covered | (here & INHERITED) }
+        Self { node: child, covered: self.covered | (here & INHERITED), level, ..self }
+    }
+
+    pub(super) fn enter_entry(self, key: &str) -> Self {
+        let level = if self.is_property() { Level::Entry } else { Level::Inner };
+        Self { level, is_in_collection: true, ..self.enter(key) }
+    }
+
+    pub(super) fn enter_element(self) -> Self {
+        Self { level: Level::Inner, is_in_collection: true, ..self.enter("*") }
+    }
+
+    pub(crate) fn level(self) -> Level {
+        self.level
+    }
+
+    /// Whether the value is a whole property, rather than a part of its list or map.
+    pub(crate) fn is_property(self) -> bool {
+        matches!(self.level, Level::TopProperty | Level::NestedProperty)
+    }
+
+    pub(crate) fn is_in_collection(self) -> bool {
+        self.is_in_collection
     }
 
     /// Whether the path, or a path above it, carries the mark. Always false for [`Mark::Unordered`].

@@ -100,7 +100,7 @@ impl Object {
 impl Entries {
     /// The place of the value under a key.
     pub fn entry(self, key: &str) -> Place {
-        Place { ty: self.ty, marks: self.marks.enter(key), tags: None, name: None }
+        Place { ty: self.ty, marks: self.marks.enter_entry(key), tags: None, name: None }
     }
 
     /// Whether a null entry differs from an absent one.
@@ -136,7 +136,7 @@ impl Place {
     }
 
     fn element(self, ty: Type) -> Self {
-        Self { ty, marks: self.marks.enter("*"), tags: None, name: None }
+        Self { ty, marks: self.marks.enter_element(), tags: None, name: None }
     }
 
     /// Whether this is an entry or element of free-form JSON, where null differs from absent.

@@ -42,7 +42,7 @@ pub(crate) fn take_annotations(kind: Kind, outputs: &mut Map, inputs: Option<&mu
     // A program has run since the import, and the engine has its inputs.
     match (taken.takeover.take(), kind) {
         (Some(Takeover::Converted(paths)), _) => paths.fill(outputs, inputs),
-        (Some(Takeover::Import), Kind::Standard(it)) => *outputs = annotations::claimed_import(it, outputs),
+        (Some(Takeover::Import), Kind::Standard(it)) => *outputs = annotations::claimed_import(it, outputs, inputs),
         _ => {}
     }
     taken

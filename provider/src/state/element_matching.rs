@@ -16,7 +16,7 @@ use value::Value;
 use value::equality::equal_ignoring_secrets;
 
 use crate::compare::input_context::{At, InputPath};
-use crate::compare::{Comparison, Hidden, Item};
+use crate::compare::{Comparison, Hidden, Item, Tolerance};
 use crate::model::marks::Mark;
 use crate::model::place::{Place, Shape, present};
 
@@ -60,7 +60,7 @@ pub fn partners(
     guess: Guess,
     at: InputPath<'_>,
 ) -> Vec<Option<usize>> {
-    let comparison = Comparison::live(Hidden::Assumed);
+    let comparison = identity();
     let mut found: Vec<Option<usize>> = inputs
         .iter()
         .enumerate()
@@ -102,9 +102,20 @@ pub fn partners(
     found
 }
 
+/// The comparison that recognizes an element. A guess hides nothing here, because callers then compare the partners.
+fn identity() -> Comparison {
+    Comparison::live(Hidden::Assumed).tolerating(Tolerance::GUESSES)
+}
+
 /// [`partners`] for two versions of one list. Similarity and positions count only if the lengths are equal.
 pub(crate) fn align(first: &[Value], second: &[Value], element: Place) -> Vec<Option<usize>> {
     align_at(first, second, element, InputPath::NOWHERE)
+}
+
+/// The partner in the list `other` of each of `items`, by [`align`].
+pub(crate) fn aligned<'v>(items: &[Value], other: &'v Value, element: Place) -> Vec<Option<&'v Value>> {
+    let other = other.unsecret().as_array().unwrap_or_default();
+    align(items, other, element).into_iter().map(|at| other.get(at?)).collect()
 }
 
 /// Like [`align`], applying the property transforms of `first`, which is at `at` in the inputs.
@@ -325,7 +336,7 @@ fn create_only_matches(own: &Value, live: &Value, place: Place) -> Option<bool> 
         return None;
     }
     if place.marks.covered(Mark::CreateOnly) {
-        return Some(Comparison::live(Hidden::Assumed).matches(own, live, place));
+        return Some(identity().matches(own, live, place));
     }
     let (Value::Object(members), Value::Object(actual), Shape::Declared(object)) =
         (own.unsecret(), live.unsecret(), place.shape(own.unsecret()))

@@ -10,6 +10,7 @@ use value::{Map, Value};
 
 use super::element_matching::align;
 use super::is_empty;
+use super::refresh::has_lost_key_alias;
 use super::secrets::secret_if;
 use super::write_only::is_all_write_only;
 use crate::compare::is_default;
@@ -63,6 +64,11 @@ fn missing(input: &Value, versions: Versions<'_>, place: Place, property: Option
         (Value::Array(items), Some(Value::Array(live)), Shape::Items(element)) if is_unchanged => {
             let returned = versions.returned?;
             lost_a_property(items, returned.unsecret().as_array()?, live, element).then(|| returned.clone())?
+        }
+        (Value::String(_), Some(live), _)
+            if is_unchanged && has_lost_key_alias(input, versions.returned?, live, place) =>
+        {
+            input.clone()
         }
         // A changed value may vanish because the service omits its new value, and one that cannot be updated would
         // replace the resource after every refresh.

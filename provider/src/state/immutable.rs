@@ -24,6 +24,10 @@ pub(crate) fn can_drift(resource: Resource, name: &str) -> bool {
     may_replace(place) && !place.is_write_only() && !is_name && property.is_some_and(|property| property.input())
 }
 
+pub(super) fn any_can_drift(resource: Resource) -> bool {
+    resource.properties().iter().any(|property| can_drift(resource, property.name()))
+}
+
 /// Restores the immutable parts of `inputs` in `refreshed`, and returns their paths.
 pub(crate) fn keep(inputs: &Map, refreshed: &mut Map, resource_type: ResourceType) -> Vec<String> {
     let mut paths = follow(inputs, refreshed, inputs, Object::of(resource_type));

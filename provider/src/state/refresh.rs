@@ -9,16 +9,17 @@
 //! drift only if an earlier read had it or should have had it. For example, take the inputs `{size: 1, key: k}` and the
 //! read `{size: 2, arn: x}`. The result is `{size: 2}` if AWS is known to return `key`, and `{size: 2, key: k}` if not.
 
+use metadata::model::EqualityHint;
 use metadata::view::{Property, Type};
 use value::{Map, Value};
 
-use super::element_matching::{Guess, by_identity, inverse, owned, pair_by_index, partners};
+use super::element_matching::{Guess, aligned, by_identity, inverse, owned, pair_by_index, partners};
 use super::import::{is_placeholder, project_value, stand_in};
 use super::is_empty;
 use super::secrets::{loses_a_secret, mark_value, secret_if};
 use crate::compare::input_context::{At, InputPath};
 use crate::compare::transforms::{Constants, Transforms};
-use crate::compare::{Comparison, Hidden, is_default};
+use crate::compare::{Comparison, Hidden, arn, is_default};
 use crate::model::marks::{Mark, Rule};
 use crate::model::place::{Object, Place, Shape, present};
 use crate::model::resource_type::ResourceType;
@@ -85,7 +86,9 @@ fn value(
         return Some(input.clone());
     }
     let Some(live) = observed.live else { return absent(input, observed, place, property, at) };
-    if Comparison::live(Hidden::Assumed).matches_at(input, live, place, At::live(at)) {
+    if Comparison::live(Hidden::Assumed).matches_at(input, live, place, At::live(at))
+        && !observed.before.is_some_and(|before| has_lost_key_alias(input, before, live, place))
+    {
         return Some(input.clone());
     }
     // The service may still hold a former input that was secret.
@@ -94,6 +97,29 @@ fn value(
         return differing(input.unsecret(), live, observed.before.map(Value::unsecret), place, at).map(Value::secret);
     }
     differing(input, live, observed.before.map(Value::unsecret), place, at)
+}
+
+/// Whether AWS has returned a KMS alias in `input` as it was written, and no longer does. The comparison takes any key
+/// for an alias, because some services resolve it, but this service does not.
+pub(super) fn has_lost_key_alias(input: &Value, before: &Value, live: &Value, place: Place) -> bool {
+    let (input, before, live) = (input.unsecret(), before.unsecret(), live.unsecret());
+    if place.is_immutable() || before == live || !input.any(&|part| part.as_str().is_some_and(arn::is_key_alias)) {
+        return false;
+    }
+
+    let is_lost = |input, before: Option<&Value>, live: Option<&Value>, place| {
+        before.zip(live).is_some_and(|(before, live)| has_lost_key_alias(input, before, live, place))
+    };
+    match (input, place.shape(input)) {
+        (Value::Object(members), shape) => members.iter().any(|(name, member)| {
+            shape.part(name).is_some_and(|place| is_lost(member, before.get(name), live.get(name), place))
+        }),
+        (Value::Array(items), Shape::Items(element)) => {
+            let [before, live] = [before, live].map(|read| aligned(items, read, element));
+            items.iter().enumerate().any(|(at, item)| is_lost(item, before[at], live[at], element))
+        }
+        _ => input == before && (place.marks.hint() == Some(EqualityHint::ArnOrId) || place.marks.rewrite().is_some()),
+    }
 }
 
 fn absent(

@@ -24,8 +24,8 @@ use std::rc::Rc;
 use serde_json::{Map as JsonMap, Value as Json};
 use value::{Map, Value};
 
-use super::arn;
 use super::input_context::Step;
+use super::{Leniency, arn};
 use crate::model::convert::{Select, value_to_cfn};
 use crate::model::marks::Rule;
 use crate::model::place::{Object, Place};
@@ -107,18 +107,34 @@ impl<'a> Transforms<'a> {
     }
 
     /// Whether `rule` maps the input at `steps` to `live`. Alternatives that read an unknown do not count.
-    pub(super) fn explains(&self, steps: &[Step<'_>], rule: Rule, live: &Value, place: Place) -> bool {
+    pub(super) fn explains(
+        &self,
+        steps: &[Step<'_>],
+        rule: Rule,
+        live: &Value,
+        place: Place,
+        leniency: Leniency,
+    ) -> bool {
         let Some(leaf) = self.leaf(steps) else { return false };
         let Some(live) = to_cfn_json(live, place) else { return false };
         let Some(desired) = leaf.value(self.document()) else { return false };
         if is_same(desired, &live) {
             return true;
         }
-        self.outcomes(&leaf, rule)
+
+        // A pattern that adds to the end of an edited input, such as a revision, also matches what the old input selected.
+        let ends_in_input = live.as_str().zip(desired.as_str()).is_some_and(|(live, input)| live.ends_with(input));
+        let patterns_count = ends_in_input || self.constants == Constants::Allowed || leniency >= Leniency::Patterns;
+        let is_result = self
+            .outcomes(&leaf, rule)
             .iter()
             .filter(|outcome| self.constants == Constants::Allowed || !outcome.constant)
-            .any(|outcome| self.matches_live(&outcome.value, &live, desired, &leaf))
-            || self.have_same_result(&leaf, rule, desired, &live)
+            .any(|outcome| {
+                is_live_value(&outcome.value, &live, &leaf)
+                    || (patterns_count && self.is_pattern_of(&outcome.value, &live, desired))
+            });
+
+        is_result || self.have_same_result(&leaf, rule, desired, &live, leniency)
     }
 
     /// Whether the rule's first alternative maps two inputs to the same result.
@@ -172,12 +188,8 @@ impl<'a> Transforms<'a> {
         outcomes
     }
 
-    /// Whether a result matches the live value.
-    fn matches_live(&self, outcome: &Json, live: &Json, desired: &Json, leaf: &Leaf) -> bool {
-        // The transform operator, `$ ~> | … |`, returns the whole object.
-        if is_same(outcome, live) || outcome.get(&leaf.name).is_some_and(|member| is_same(member, live)) {
-            return true;
-        }
+    /// Whether a result is a regular expression that matches the live value.
+    fn is_pattern_of(&self, outcome: &Json, live: &Json, desired: &Json) -> bool {
         match (outcome, live) {
             // An unchanged input is a literal, not a pattern.
             (Json::String(pattern), Json::String(text)) if outcome != desired => {
@@ -189,12 +201,20 @@ impl<'a> Transforms<'a> {
     }
 
     /// Whether an alternative maps the input and the live value to the same result.
-    fn have_same_result(&self, leaf: &Leaf, rule: Rule, desired: &Json, live: &Json) -> bool {
-        may_be_equivalent(desired, live)
+    fn have_same_result(&self, leaf: &Leaf, rule: Rule, desired: &Json, live: &Json, leniency: Leniency) -> bool {
+        // A transform that does more than change the case can discard the very part in which the two differ.
+        let may_stand_in = |other: &Json| {
+            leniency == Leniency::Guesses
+                || desired.as_str().zip(other.as_str()).is_some_and(|(input, other)| input.eq_ignore_ascii_case(other))
+        };
+        may_stand_in(live)
+            && may_be_equivalent(desired, live)
             && split::alternatives(rule.expression).iter().filter(|alternative| alternative.reads(&leaf.name)).any(
                 |alternative| {
                     let result = self.result(leaf, rule, alternative, desired);
-                    result.as_ref().is_some_and(|result| !is_shared_fragment(result, desired, live))
+                    result
+                        .as_ref()
+                        .is_some_and(|result| may_stand_in(result) && !is_shared_fragment(result, desired, live))
                         && result == self.result(leaf, rule, alternative, live)
                         && self.depends(leaf, rule, alternative, desired)
                 },
@@ -233,6 +253,11 @@ impl<'a> Transforms<'a> {
             }
         }
     }
+}
+
+/// Whether a result is the live value. The transform operator, `$ ~> | … |`, returns the whole object.
+fn is_live_value(outcome: &Json, live: &Json, leaf: &Leaf) -> bool {
+    is_same(outcome, live) || outcome.get(&leaf.name).is_some_and(|member| is_same(member, live))
 }
 
 /// Converts a value to CloudFormation JSON. A mistyped value is passed through, because responses violate schemas.

@@ -6,7 +6,7 @@ use std::time::Duration;
 use value::{Map, Value};
 
 use super::first_program::AssumedPaths;
-use super::{StoredState, is_set};
+use super::{Earlier, StoredState, checkpoint, is_set};
 use crate::model::resource_type::ResourceType;
 use crate::state_keys::{ACCOUNT, ASSUMED, CREATED, FORCE_DESTROY, MARKED, PREVIOUS, REGION, UNCLAIMED, is_envelope};
 
@@ -137,8 +137,11 @@ pub(crate) fn unmark_import_inputs(inputs: &mut Map) -> bool {
 }
 
 /// The outputs of an import once a program has repeated its inputs, so that a later omission is a removal.
-pub(crate) fn claimed_import(resource_type: ResourceType, outputs: &Map) -> Map {
-    let state = StoredState::parse(resource_type, outputs, None);
+pub(crate) fn claimed_import(resource_type: ResourceType, outputs: &Map, program: &Map) -> Map {
+    let mut state = StoredState::parse(resource_type, outputs, None);
+    // The first run kept these values without an update, and this one must not take them for edits.
+    state.take_ambiguous(program, Earlier { checkpoint: checkpoint::inputs(outputs), engine: None });
+
     let inputs = state.inputs().cloned().unwrap_or_default();
     state.claimed_by(&inputs).0.serialize()
 }

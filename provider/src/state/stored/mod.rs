@@ -5,6 +5,7 @@
 //! `docs/dev/stored-state.md` has the format and a worked example.
 
 mod adopted;
+mod ambiguous;
 pub(crate) mod annotations;
 mod assumed;
 pub mod checkpoint;
@@ -33,6 +34,7 @@ use crate::state_keys::{
     UNSENT, WRITTEN,
 };
 
+pub(crate) use ambiguous::{Ambiguous, Earlier};
 pub(crate) use assumed::TakenOver;
 pub(crate) use transitions::Write;
 
@@ -178,8 +180,6 @@ impl StoredState {
         let has_filled_value = unwritten.has_filled_value(Object::of(resource_type), &outputs, &inputs);
         // The paths can include the keys of a secret map.
         let is_secret = unwritten != Origins::Filled && outputs.values().any(Value::contains_secret);
-        let can_drift =
-            resource_type.properties().iter().any(|it| immutable::can_drift(resource_type.resource, it.name()));
         let reserved = [
             (IMPORTED, flag(is_imported && !resource_type.write_only().is_empty())),
             (UNCLAIMED, flag(origin == Origin::Import)),
@@ -187,7 +187,7 @@ impl StoredState {
             (LAST_WRITE, last_write.map(|record| Value::secret(record.serialize()))),
             (EXPECTED, (!expected.is_empty()).then(|| Value::secret(Value::Object(expected)))),
             (IGNORED, (!ignored.is_empty()).then(|| ignored.into_iter().map(Value::from).collect())),
-            (WRITTEN, flag(is_written && can_drift)),
+            (WRITTEN, flag(is_written && immutable::any_can_drift(resource_type.resource))),
             (FOREIGN, has_filled_value.then(|| secrets::secret_if(is_secret, unwritten.serialize()))),
             (PENDING, pending.serialize()),
             (CREATED, created_at.map(Value::Number)),

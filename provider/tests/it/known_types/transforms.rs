@@ -19,9 +19,6 @@ fn transformed_values_of_known_types_have_no_diff() {
         json!({ "kmsKeyId": "1234abcd-12ab-34cd-56ef-1234567890ab" }),
         json!({ "KmsKeyId": key }),
     );
-    assert_equivalent("cloudtrail:Trail", json!({ "kmsKeyId": "alias/mine" }), {
-        json!({ "KMSKeyId": "arn:aws:kms:eu-west-1:111122223333:alias/mine" })
-    });
     assert_equivalent("ec2:Subnet", json!({ "cidrBlock": "10.0.1.17/24" }), json!({ "CidrBlock": "10.0.1.0/24" }));
     assert_drift("ec2:Subnet", json!({ "cidrBlock": "10.0.1.17/24" }), json!({ "CidrBlock": "10.0.2.0/24" }));
     assert_equivalent("route53:HostedZone", json!({ "name": "Example.com" }), json!({ "Name": "example.com." }));
@@ -37,9 +34,18 @@ fn transformed_values_of_known_types_have_no_diff() {
         json!({ "securityGroupIngress": [rule("6", 80)] }),
         json!({ "SecurityGroupIngress": [held("tcp", 81)] }),
     );
-    assert_equivalent("sqs:Queue", json!({ "kmsMasterKeyId": "alias/mine" }), {
-        json!({ "KmsMasterKeyId": "arn:aws:kms:eu-west-1:111122223333:alias/mine" })
-    });
+}
+
+#[test]
+fn key_alias_matches_its_arn_only_in_a_refresh() {
+    let arn = "arn:aws:kms:eu-west-1:111122223333:alias/mine";
+    for (token, name, cfn_name) in
+        [("cloudtrail:Trail", "kmsKeyId", "KMSKeyId"), ("sqs:Queue", "kmsMasterKeyId", "KmsMasterKeyId")]
+    {
+        let (inputs, model) = (json!({ name: "alias/mine" }), json!({ cfn_name: arn }));
+        assert_eq!(refreshed(resource(token), &inputs, &model), inputs);
+        changes(token, json!({ name: arn }), inputs, model);
+    }
 }
 
 #[test]

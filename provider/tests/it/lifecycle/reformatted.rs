@@ -42,12 +42,9 @@ async fn json_value_equals_its_serialized_string() {
     }
     let document = json!({ "a": 1 });
     assert_equivalent(mixed_type(), json!({ "free": document.to_string() }), json!({ "Free": document })).await;
-    assert_equivalent(
-        mixed_type(),
-        json!({ "list": ["[1, 2]", { "a": 1 }] }),
-        json!({ "List": [[1, 2], "{\"a\":1}"] }),
-    )
-    .await;
+    // Only a whole property is a document.
+    assert_drift(mixed_type(), json!({ "list": ["[1, 2]", { "a": 1 }] }), json!({ "List": [[1, 2], "{\"a\":1}"] }))
+        .await;
     assert_drift(mixed_type(), json!({ "free": "5" }), json!({ "Free": [5] })).await;
     // Also inside a secret.
     let secret = json!({ "free": { "$secret": document } });
