@@ -33,17 +33,26 @@ impl Lifecycle<'_> {
         settings: &Settings,
         absent: Option<Absence<'_>>,
     ) -> Result<CheckResult, Failure> {
+        self.check_in_place(&mut request, settings, absent)
+    }
+
+    /// Like [`Self::check`], but consumes only the new inputs, so that the caller need not copy the old ones.
+    pub(crate) fn check_in_place(
+        self,
+        request: &mut CheckRequest,
+        settings: &Settings,
+        absent: Option<Absence<'_>>,
+    ) -> Result<CheckResult, Failure> {
         // The tracker may add the name of an interrupted Create to the old inputs.
         let exists = is_deployed(&request.olds);
         let named = self.journal.zip(self.resource_type.auto_name());
-        let tracker = named.map(|(journal, name)| NameTracker::begin(journal, name.property, &mut request));
-        let urn = request.urn.clone();
+        let tracker = named.map(|(journal, name)| NameTracker::begin(journal, name.property, request));
         let checked = check_inputs(self.resource_type, request, exists, settings, self.schema().as_deref(), absent)?;
         if let Some(tracker) = tracker {
             tracker.end(&checked.inputs);
         }
         if let Some(journal) = self.journal {
-            journal.steps.with(urn.as_str(), |step| step.checked(&checked.inputs));
+            journal.steps.with(request.urn.as_str(), |step| step.checked(&checked.inputs));
         }
         Ok(checked)
     }
@@ -57,17 +66,18 @@ pub(super) fn is_deployed(olds: &Map) -> bool {
 /// If the resource `exists`, a finding that its old inputs also have is not reported.
 pub(super) fn check_inputs(
     resource_type: ResourceType,
-    request: CheckRequest,
+    request: &mut CheckRequest,
     exists: bool,
     settings: &Settings,
     schema: Option<&Schema>,
     absent: Option<Absence<'_>>,
 ) -> Result<CheckResult, Failure> {
-    let CheckRequest { urn, olds, mut news, random_seed, naming } = request;
+    let mut news = std::mem::take(&mut request.news);
+    let CheckRequest { urn, olds, random_seed, naming, .. } = &*request;
     python_keys::translate(resource_type.properties(), &mut news);
     nulls::remove_unset(resource_type.resource, &mut news);
-    former::preserve(resource_type, &urn, &olds, &mut news);
-    nested::copy_name(resource_type.resource, &olds, &mut news);
+    former::preserve(resource_type, urn, olds, &mut news);
+    nested::copy_name(resource_type.resource, olds, &mut news);
     let (mut generated, mut missing_name) = (None, None);
     let is_required = |property| schema.is_none_or(|schema| schema.requires(resource_type.resource, property));
     // Do not name an existing unnamed resource, because that would rename or replace it.
@@ -76,19 +86,19 @@ pub(super) fn check_inputs(
         && (!olds.is_empty() || !nested::has_name(resource_type.resource, &news) || is_required(spec.property))
     {
         generated = Some(spec.property);
-        let seed = if random_seed.is_empty() { system_seed() } else { random_seed };
+        let seed = if random_seed.is_empty() { &system_seed() } else { random_seed };
         let naming = Naming {
             spec,
             logical_name: urn.name(),
             engine: naming.as_ref(),
             settings: settings.auto_naming,
-            seed: &seed,
+            seed,
             characters: schema
                 .zip(resource_type.properties().get(spec.property))
                 .and_then(|(schema, property)| schema.name_pattern(property.cfn_name())),
         };
         missing_name = naming
-            .apply_with(NameRule::of(resource_type.resource), &olds, &mut news)
+            .apply_with(NameRule::of(resource_type.resource), olds, &mut news)
             .map_err(|error| Failure::invalid_argument(format!("failed to apply auto-naming: {error}")))?
             .filter(|_| is_required(spec.property));
     }
@@ -97,7 +107,7 @@ pub(super) fn check_inputs(
     let tag_warning = default_tags::apply(resource_type.resource, schema, &settings.default_tags, &mut news);
     warnings.extend(tag_warning.map_err(|error| Failure::invalid_argument(error.to_string()))?);
     let nothing = Map::new();
-    let deployed = if exists { &olds } else { &nothing };
+    let deployed = if exists { olds } else { &nothing };
     let validate =
         |news: &Map, generated| Validation::since(resource_type.resource, deployed, news, Given { schema, generated });
     let mut validation = validate(&news, generated);
@@ -117,7 +127,7 @@ pub(super) fn check_inputs(
         }
     }
     // The provider fits the names that it generates, but not one that the engine dictates.
-    if generated.is_some() && naming.is_some_and(|naming| naming.mode == EngineNamingMode::Enforce) {
+    if generated.is_some() && naming.as_ref().is_some_and(|naming| naming.mode == EngineNamingMode::Enforce) {
         validation = validate(&news, None);
     }
     let Validation { mut failures, doubts } = validation;

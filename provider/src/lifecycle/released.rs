@@ -42,12 +42,12 @@ pub fn check(
 
 pub fn check_with(
     resource_type: impl Into<ResourceType>,
-    request: CheckRequest,
+    mut request: CheckRequest,
     settings: &Settings,
     facts: Facts<'_>,
 ) -> Result<CheckResult, Failure> {
     let exists = super::check::is_deployed(&request.olds);
-    super::check::check_inputs(resource_type.into(), request, exists, settings, facts.schema, facts.absent)
+    super::check::check_inputs(resource_type.into(), &mut request, exists, settings, facts.schema, facts.absent)
 }
 
 pub fn diff(resource_type: impl Into<ResourceType>, request: &DiffRequest) -> DiffResult {

@@ -65,7 +65,7 @@ impl Provider {
         let lenient = (settings.strict && check.olds.is_empty() && stack.is_some_and(|stack| stack.has_planned(&urn)))
             .then(|| Settings { strict: false, ..settings.clone() });
         let settings = lenient.as_ref().unwrap_or(settings);
-        let olds = check.olds.clone();
+        let is_new = check.olds.is_empty();
         let checked = match kind {
             _ if !failures.is_empty() => Ok(CheckResult { inputs: check.news, failures, warnings: Vec::new() }),
             Kind::Standard(resource_type) => {
@@ -80,15 +80,15 @@ impl Provider {
                     let decision = Box::pin(stack.check_replacement(resource_type, &check.urn, plan, &checked));
                     check.olds = decision.await.map_err(failed)?.unwrap_or_default();
                 }
-                lifecycle.check(check, settings, absent)
+                lifecycle.check_in_place(&mut check, settings, absent)
             }
             Kind::Extension(extension) => {
-                extension.check(check, settings, configured.map(|configured| &*configured.journal))
+                extension.check(check.clone(), settings, configured.map(|configured| &*configured.journal))
             }
             // The converter's import lacks the bucket, which the first program supplies.
             Kind::Custom if is_import => Ok(CheckResult { inputs: check.news, failures, warnings: Vec::new() }),
-            Kind::Custom => Ok(custom::check(check)),
-            Kind::Object => Box::pin(self.cancelable(object::check(check))).await,
+            Kind::Custom => Ok(custom::check(check.clone())),
+            Kind::Object => Box::pin(self.cancelable(object::check(check.clone()))).await,
         };
         let mut checked = checked.map_err(failed)?;
         // New content replaces an object, which the engine then checks twice.
@@ -98,6 +98,8 @@ impl Provider {
         // AWS has returned the inputs of an import, so it accepts them.
         if !is_import {
             let ignored = configured.map(|configured| &configured.stack_settings.ignored_rules);
+            // A new resource may have gained old inputs above, but only for its name.
+            let olds = if is_new { Map::new() } else { check.olds };
             self.check_rules(kind, &urn, &olds, settings, ignored, &mut checked);
             if let Kind::Standard(resource_type) = kind
                 && !ignored.is_some_and(|ignored| ignored.ignores(composite_ids::RULE, &urn))
