@@ -6,6 +6,7 @@
 
 pub mod arn;
 mod candidates;
+pub(crate) mod choices;
 pub mod defaults;
 pub mod document;
 pub(crate) mod encodings;
@@ -177,7 +178,8 @@ impl Comparison {
         });
         satisfied
             && match self.against {
-                Against::Live(_) => true,
+                Against::Live(Hidden::Assumed) => choices::displaced(first, second, object).is_none(),
+                Against::Live(Hidden::Missing) => true,
                 Against::Desired | Against::Exactly => {
                     second.iter().all(|(name, value)| value.is_null() || present(first.get(name)).is_some())
                 }

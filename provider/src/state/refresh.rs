@@ -1,6 +1,6 @@
 //! Updates stored inputs from the live model during a refresh.
 //!
-//! Declared objects gain no properties, unless a union has switched arms. Lists and free-form maps are owned as a
+//! Declared objects gain no properties, unless they have switched to another alternative. Lists and free-form maps are owned as a
 //! whole, so entries added outside Pulumi appear as drift. The caller removes the foreign entries of shared lists first.
 //! An equivalent live value leaves the input's format and order
 //! unchanged.
@@ -19,7 +19,7 @@ use super::is_empty;
 use super::secrets::{loses_a_secret, mark_value, secret_if};
 use crate::compare::input_context::{At, InputPath};
 use crate::compare::transforms::{Constants, Transforms};
-use crate::compare::{Comparison, Hidden, arn, is_default};
+use crate::compare::{Comparison, Hidden, arn, choices, is_default};
 use crate::model::marks::{Mark, Rule};
 use crate::model::place::{Object, Place, Shape, present};
 use crate::model::resource_type::ResourceType;
@@ -161,6 +161,15 @@ fn differing(input: &Value, live: &Value, before: Option<&Value>, place: Place, 
     }
     Some(match (input, live, place.shape(input)) {
         (Value::Object(inner), Value::Object(actual), Shape::Declared(object)) => {
+            // If AWS has never returned the program's property, the other one is only an addition.
+            let is_swapped =
+                choices::displaced(inner, actual, object).and_then(|name| present(before?.get(name))).is_some();
+            // No update can swap a create-only property, so the inputs must not take only half of that change.
+            let is_partly_fixed =
+                || !place.is_immutable() && [input, live].iter().any(|it| place.touches(it, Mark::CreateOnly));
+            if is_swapped && !is_partly_fixed() {
+                return replaced(input, live, place);
+            }
             let refreshed = members(inner, object, at, |name| Observed {
                 live: present(actual.get(name)),
                 before: before.and_then(|before| present(before.get(name))),

@@ -30,6 +30,7 @@ mod released;
 mod repair;
 mod resend;
 mod siblings;
+mod swapped;
 mod unconfirmed;
 mod unlisted;
 pub mod verify;
@@ -121,6 +122,8 @@ pub(crate) fn build(
     let visible = visible::Inputs::of(resource_type.resource, update, options.ignore_changes);
     let update = visible.update(update);
     let live = convert::from_cfn(update.model, resource_type.properties())?;
+    let swapped = options.state.and_then(|state| swapped::take_over(state, update.old?, update.new, &live, object));
+    let update = Update { old: swapped.as_ref().or(update.old), ..update };
     let unlisted = options.state.map(|state| state.unlisted(stored, update.new, &live)).unwrap_or_default();
     let model = unlisted::set_aside(&unlisted, update.model);
     let read = match &model {

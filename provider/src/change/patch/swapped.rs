@@ -1,0 +1,70 @@
+//! Keeps an update from sending two alternatives, if someone has selected another one since the last refresh.
+//!
+//! For example, the program has a rule with `action: {block: {}}`, which someone has set to `{count: {}}`. An edit of another
+//! rule sends the whole list, and a merge would keep `count` beside `block`. Once the old inputs have `count`, it goes.
+
+use value::{Map, Value};
+
+use crate::compare::{Comparison, Secrecy, choices};
+use crate::model::place::{Object, Place, Shape, unsecret_mut};
+use crate::state::element_matching::aligned;
+use crate::state::stored::StoredState;
+
+/// Returns `olds` with the live alternatives in the values that the update sends, or `None` if there can be none.
+pub(super) fn take_over(state: &StoredState, olds: &Map, news: &Map, live: &Map, object: Object) -> Option<Map> {
+    let may_be_swapped = |(name, old): (&String, &Value)| {
+        news.get(name) != Some(old) && live.get(name) != Some(old) && old.any(&selects_an_object)
+    };
+    if !olds.iter().any(may_be_swapped) {
+        return None;
+    }
+
+    let mut olds = olds.clone();
+    members(&mut olds, &state.drifted(live), Some(news), Shape::Declared(object));
+    Some(olds)
+}
+
+/// `refreshed` is what a refresh would make of `olds`. `news` is `None` inside a list, because all of that is sent.
+fn members(olds: &mut Map, refreshed: &Map, news: Option<&Map>, shape: Shape) {
+    for (name, old) in olds {
+        let new = news.and_then(|news| news.get(name));
+        if let Some((refreshed, place)) = refreshed.get(name).zip(shape.part(name))
+            && !new.is_some_and(|new| Comparison::desired(Secrecy::Ignored).matches(old, new, place))
+        {
+            value(old, refreshed, new, place);
+        }
+    }
+}
+
+fn value(old: &mut Value, refreshed: &Value, new: Option<&Value>, place: Place) {
+    let (old, refreshed) = (unsecret_mut(old), refreshed.unsecret());
+    // No plan has shown the live property, so a scalar stays: it is more likely an independent setting.
+    let are_alternatives = selects_an_object(old) && selects_an_object(refreshed);
+
+    match (place.shape(old), old, refreshed) {
+        (Shape::Declared(object), Value::Object(olds), Value::Object(live))
+            if are_alternatives && choices::displaced(olds, live, object).is_some() =>
+        {
+            olds.clone_from(live);
+        }
+        (shape, Value::Object(olds), Value::Object(live)) => {
+            members(olds, live, new.and_then(|new| new.unsecret().as_object()), shape);
+        }
+        (Shape::Items(element), Value::Array(items), _) => {
+            let partners = aligned(items, refreshed, element);
+            for (item, partner) in items.iter_mut().zip(partners) {
+                if let Some(partner) = partner {
+                    value(item, partner, None, element);
+                }
+            }
+        }
+        _ => {}
+    }
+}
+
+/// Whether the value is an object whose only property is an object too.
+fn selects_an_object(value: &Value) -> bool {
+    value
+        .as_object()
+        .is_some_and(|members| members.len() == 1 && members.values().all(|it| it.unsecret().as_object().is_some()))
+}
