@@ -8,6 +8,8 @@ use provider::state::refresh::refresh;
 use serde_json::{Value as Json, json};
 use value::Map;
 
+mod allowances;
+mod ambiguous;
 mod deployment;
 mod formats;
 mod identifiers;
@@ -29,6 +31,7 @@ mod served;
 mod service_names;
 mod stack;
 mod substitutions;
+mod swapped;
 mod switching;
 mod tables;
 mod transforms;

@@ -25,12 +25,14 @@ pub struct Deployment {
     pub cloud: FakeCloud,
     pub state: Map,
     pub ignore_changes: Vec<String>,
+    /// The engine's copy of the old inputs, if it differs from the checkpoint.
+    pub engine_inputs: Option<Map>,
 }
 
 impl Deployment {
     pub async fn new(history: History, token: &'static str, program: &Json, live: &Json) -> Self {
         let cloud = FakeCloud::holding(live.clone());
-        let mut deployment = Self { token, cloud, state: Map::new(), ignore_changes: Vec::new() };
+        let mut deployment = Self { token, cloud, state: Map::new(), ignore_changes: Vec::new(), engine_inputs: None };
         if history == History::Imported {
             deployment.refresh().await;
             deployment.update(program).await.unwrap();
@@ -53,7 +55,7 @@ impl Deployment {
     /// An import that no program has taken over.
     pub async fn import(token: &'static str, live: &Json) -> Self {
         let cloud = FakeCloud::holding(live.clone());
-        let mut deployment = Self { token, cloud, state: Map::new(), ignore_changes: Vec::new() };
+        let mut deployment = Self { token, cloud, state: Map::new(), ignore_changes: Vec::new(), engine_inputs: None };
         deployment.refresh().await;
         deployment.warnings();
         deployment
@@ -117,7 +119,7 @@ impl Deployment {
             urn: urn("thing"),
             olds: self.state.clone(),
             news: props(program.clone()),
-            old_inputs: checkpoint::inputs(&self.state).cloned(),
+            old_inputs: self.engine_inputs.as_ref().or(checkpoint::inputs(&self.state)).cloned(),
             ignore_changes: self.ignore_changes.clone(),
             timeout: None,
             reads_first: false,
