@@ -3,7 +3,9 @@
 use std::collections::BTreeSet;
 
 use metadata::view::{Properties, Resource, Type};
-use provider::lifecycle::{CheckRequest, CreateRequest, DiffRequest, DiffResult, ReadRequest, Settings, UpdateRequest};
+use provider::lifecycle::{
+    CheckRequest, CreateRequest, DiffRequest, DiffResult, Failure, ReadRequest, Settings, UpdateRequest,
+};
 use serde_json::Value as Json;
 use value::{Map, Urn, Value};
 
@@ -96,18 +98,22 @@ impl Driver {
     }
 
     pub fn updated(&self, state: &Map, news: &Map) -> Map {
+        self.try_update(state, news, &[]).unwrap_or_else(|failure| panic!("{failure:?}"))
+    }
+
+    pub fn try_update(&self, state: &Map, news: &Map, ignore_changes: &[&str]) -> Result<Map, Failure> {
         let request = UpdateRequest {
             id: self.id(),
             urn: self.urn(),
             olds: state.clone(),
             news: news.clone(),
             old_inputs: None,
-            ignore_changes: Vec::new(),
+            ignore_changes: ignore_changes.iter().map(|path| (*path).to_owned()).collect(),
             timeout: None,
             reads_first: false,
             preview: false,
         };
-        run(update(self.resource, request, &self.cloud)).unwrap_or_else(|failure| panic!("{failure:?}"))
+        run(update(self.resource, request, &self.cloud))
     }
 
     /// Reverts the changes in `news` that would force a replacement.

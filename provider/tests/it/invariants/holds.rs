@@ -81,6 +81,44 @@ pub fn patch_produces_the_desired_model(driver: &Driver, old: &Map, new: Map) ->
     Ok((state, new))
 }
 
+/// After an edit, the model is that of a fresh create, unless the run replaces, stops or warns.
+pub fn edit_reaches_the_cloud(resource: Resource, old: &Map, new: &Map) -> Result<(), String> {
+    let (edited, fresh) = (Driver::of(resource), Driver::of(resource));
+    let state = edited.created(old);
+    fresh.created(new);
+    edited.cloud.with(|script| script.warnings.clear());
+
+    let diff = edited.diff(&state, new);
+    if !diff.replaces.is_empty() || (diff.detailed.is_empty() && !diff.warnings.is_empty()) {
+        return Ok(());
+    }
+    if diff.detailed.is_empty() {
+        return Err("no change is planned".to_owned());
+    }
+    if edited.try_update(&state, new, &[]).is_err() || edited.cloud.with(|script| !script.warnings.is_empty()) {
+        return Ok(());
+    }
+
+    same("the model", edited.normalized(&edited.cloud.model()), fresh.normalized(&fresh.cloud.model()))
+}
+
+/// An entry that someone adds to the list at `pointer` survives an edit, because it is kept or nothing is sent.
+pub fn added_entry_survives(driver: &Driver, old: &Map, new: &Map, pointer: &str, entry: &Json) -> Result<(), String> {
+    let state = driver.created(old);
+    let mut model = driver.cloud.model();
+    let list = model.pointer_mut(pointer).and_then(Json::as_array_mut).unwrap();
+    list.insert(list.len() / 2, entry.clone());
+    driver.cloud.set(model);
+
+    if driver.try_update(&state, new, &[]).is_err() {
+        return same("the patches of a stopped update", driver.cloud.patches(), Vec::new());
+    }
+
+    let model = driver.cloud.model();
+    let survives = model.pointer(pointer).and_then(Json::as_array).is_some_and(|list| list.contains(entry));
+    if survives { Ok(()) } else { Err(format!("{model} lacks {entry}")) }
+}
+
 /// `reversed` has the same inputs, with their unordered lists in another order. Returns the state after the refresh.
 pub fn order_of_sets_never_matters(driver: &Driver, inputs: &Map, reversed: &Map) -> Result<Map, String> {
     let state = driver.created(inputs);

@@ -8,5 +8,8 @@ use crate::support::samples;
 mod all_features;
 mod driver;
 mod holds;
+mod lists;
 mod random_tags;
+#[cfg(feature = "embedded")]
+mod similar_edits;
 mod slow;
