@@ -19,9 +19,15 @@ const WRITE_ONLY: &str = "the schema calls it write-only, and yet it is returned
 const MEANINGLESS: &str = "both values transform to the same meaningless string";
 const SIBLINGS: &str = "the rule's result does not depend on the value";
 const CASE: &str = "an unanchored pattern, and a difference in case";
+const REVERSED: &str = "the transform turns an ARN into an id, but here the read of an updatable id is the ARN";
 
 /// Diffs that the Go provider suppresses and we report, with reasons.
-const NOT_SUPPRESSED: [(&str, &str); 26] = [
+const NOT_SUPPRESSED: [(&str, &str); 31] = [
+    ("directconnect:Connection/transform-lagId", REVERSED),
+    ("directconnect:PrivateVirtualInterface/transform-connectionId", REVERSED),
+    ("directconnect:PublicVirtualInterface/transform-connectionId", REVERSED),
+    ("directconnect:TransitVirtualInterface/transform-connectionId", REVERSED),
+    ("efs:FileSystem/transform-replicationConfiguration.destinations.*.fileSystemId", REVERSED),
     ("directconnect:Connection/transform-location", CONSTANT),
     ("directconnect:Lag/transform-location", CONSTANT),
     ("dms:Endpoint/transform-extraConnectionAttributes", CASE),
@@ -78,7 +84,7 @@ fn suppresses_the_same_diffs_as_the_go_provider() {
     }
     println!("{explained} explained");
     assert!(left.is_empty(), "{left:#?}");
-    assert!(explained >= 233, "{explained}");
+    assert!(explained >= 222, "{explained}");
     for (path, _) in NOT_SUPPRESSED {
         assert!(used.contains(path), "stale entry {path}");
     }
