@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../docs/schemas/sets.schema.json
 #
-# Lists whose order is irrelevant, although the schema lacks insertionOrder: false.
+# Lists whose order is irrelevant, although the schema lacks insertionOrder: false. The exceptions are the opposite.
 # `Name` applies to every list of strings with that name, at any depth. `AWS::Service::Type/Name` applies to the lists with
 # that name in one type, whatever their elements. Unused names and exceptions are reported.
 # Do not add lists whose order matters: layers of a Lambda function, termination policies, statuses, search domains.
@@ -184,3 +184,122 @@ rules:
       - AWS::WAFv2::IPSet/Addresses
     reason: An address needs to match any one range.
     link: https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/aws-resource-wafv2-ipset.html
+
+# Lists in which position decides behavior. An exception overrides both the rules above and the schema.
+# The rows are model-written, from the descriptions and API models of the updatable lists with insertionOrder: false.
+# "Inferred" marks an order that follows only from what the entries mean.
+# Do not add a shared list, one that a property such as Priority orders, one that AWS is known to reorder, or one with a
+# create-only or conditionally create-only part, because reordering it could replace the resource.
+exceptions:
+  - type: AWS::AppSync::Resolver
+    path: PipelineConfig/Functions
+    reason: The functions run in order.
+    link: https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/aws-resource-appsync-resolver.html
+  - type: AWS::Batch::JobDefinition
+    path: EksProperties/PodProperties/InitContainers
+    reason: Each container must complete before the next one starts.
+    link: https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/aws-resource-batch-jobdefinition.html
+  - type: AWS::Batch::JobDefinition
+    path: NodeProperties/NodeRangeProperties/*/EksProperties/PodProperties/InitContainers
+    reason: Each container must complete before the next one starts.
+    link: https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/aws-resource-batch-jobdefinition.html
+  - type: AWS::Batch::JobDefinition
+    path: RetryStrategy/EvaluateOnExit
+    reason: The first condition that matches decides.
+    link: https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/aws-resource-batch-jobdefinition.html
+  - type: AWS::EntityResolution::MatchingWorkflow
+    path: ResolutionTechniques/RuleBasedProperties/Rules
+    reason: Inferred. The rules form a hierarchy, and have no priority of their own.
+    link: https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/aws-resource-entityresolution-matchingworkflow.html
+  - type: AWS::EntityResolution::MatchingWorkflow
+    path: ResolutionTechniques/RuleConditionProperties/Rules
+    reason: Inferred. The rules form a hierarchy, and have no priority of their own.
+    link: https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/aws-resource-entityresolution-matchingworkflow.html
+  - type: AWS::FraudDetector::Detector
+    path: Rules
+    reason: Under FIRST_MATCHED, the rules are evaluated from first to last.
+    link: https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/aws-resource-frauddetector-detector.html
+  - type: AWS::Glue::Table
+    path: OpenTableFormatInput/IcebergInput/IcebergTableInput/PartitionSpec/Fields
+    reason: Inferred. The fields are the levels of the partitioning.
+    link: https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/aws-resource-glue-table.html
+  - type: AWS::Glue::Table
+    path: OpenTableFormatInput/IcebergInput/IcebergTableInput/Schema/Fields
+    reason: Inferred. The fields are the table's columns.
+    link: https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/aws-resource-glue-table.html
+  - type: AWS::Glue::Table
+    path: OpenTableFormatInput/IcebergInput/IcebergTableInput/WriteOrder/Fields
+    reason: Rows are sorted by the first field, then by the next.
+    link: https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/aws-resource-glue-table.html
+  - type: AWS::Glue::Table
+    path: TableInput/PartitionKeys
+    reason: A partition's values are matched with the keys by position.
+    link: https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/aws-resource-glue-table.html
+  - type: AWS::Glue::Table
+    path: TableInput/StorageDescriptor/BucketColumns
+    reason: Inferred. A row's bucket is a hash of the columns in order.
+    link: https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/aws-resource-glue-table.html
+  - type: AWS::Glue::Table
+    path: TableInput/StorageDescriptor/Columns
+    reason: The fields of a delimited file are matched with the columns by position.
+    link: https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/aws-resource-glue-table.html
+  - type: AWS::Glue::Table
+    path: TableInput/StorageDescriptor/SortColumns
+    reason: Rows are sorted by the first column, then by the next.
+    link: https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/aws-resource-glue-table.html
+  - type: AWS::Lex::Bot
+    path: BotLocales/*/Intents/*/Slots/*/ValueElicitationSetting/DefaultValueSpecification/DefaultValueList
+    reason: Lex tries the default values in order.
+    link: https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/aws-resource-lex-bot.html
+  - type: AWS::Lightsail::Container
+    path: ContainerServiceDeployment/Containers/*/Command
+    reason: The entries are a program and its arguments.
+    link: https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/aws-resource-lightsail-container.html
+  - type: AWS::Logs::Transformer
+    path: TransformerConfig
+    reason: The processors run in order.
+    link: https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/aws-resource-logs-transformer.html
+  - type: AWS::Logs::Transformer
+    path: TransformerConfig/*/CopyValue/Entries
+    reason: Inferred. An entry acts on the result of those before it.
+    link: https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/aws-resource-logs-transformer.html
+  - type: AWS::Logs::Transformer
+    path: TransformerConfig/*/Csv/Columns
+    reason: The fields are named by position.
+    link: https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/aws-resource-logs-transformer.html
+  - type: AWS::Logs::Transformer
+    path: TransformerConfig/*/DateTimeConverter/MatchPatterns
+    reason: Inferred. The first pattern that matches decides how a date is read.
+    link: https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/aws-resource-logs-transformer.html
+  - type: AWS::Logs::Transformer
+    path: TransformerConfig/*/MoveKeys/Entries
+    reason: Inferred. An entry acts on the result of those before it.
+    link: https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/aws-resource-logs-transformer.html
+  - type: AWS::Logs::Transformer
+    path: TransformerConfig/*/RenameKeys/Entries
+    reason: Inferred. An entry acts on the result of those before it.
+    link: https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/aws-resource-logs-transformer.html
+  - type: AWS::Logs::Transformer
+    path: TransformerConfig/*/SubstituteString/Entries
+    reason: Inferred. An entry acts on the result of those before it.
+    link: https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/aws-resource-logs-transformer.html
+  - type: AWS::NetworkFirewall::Firewall
+    path: NatGatewayCreateMappings/*/AllocationIds
+    reason: Inferred. Each belongs to the private address at the same position.
+    link: https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/aws-resource-networkfirewall-firewall.html
+  - type: AWS::NetworkFirewall::Firewall
+    path: NatGatewayCreateMappings/*/PrivateIps
+    reason: The first address is the primary one.
+    link: https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/aws-resource-networkfirewall-firewall.html
+  - type: AWS::SSMContacts::Plan
+    path: Stages
+    reason: The stages engage their contacts one after another.
+    link: https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/aws-resource-ssmcontacts-plan.html
+  - type: AWS::SSMContacts::Rotation
+    path: ContactIds
+    reason: The order of the contacts is the order of their shifts.
+    link: https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/aws-resource-ssmcontacts-rotation.html
+  - type: AWS::Scheduler::Schedule
+    path: Target/EcsParameters/PlacementStrategy
+    reason: An earlier strategy takes precedence.
+    link: https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/aws-resource-scheduler-schedule.html

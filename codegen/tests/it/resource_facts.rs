@@ -221,6 +221,28 @@ exceptions:
 }
 
 #[test]
+fn exception_overrides_the_schema_for_the_provider_alone() {
+    const SETS: &str = "
+rules: []
+exceptions:
+  - { type: 'AWS::Zoo::Cage', path: Steps, reason: r, link: l }
+  - { type: 'AWS::Zoo::Cage', path: Ordered, reason: r, link: l }
+";
+    let set = |items: Value| json!({"type": "array", "insertionOrder": false, "items": items});
+    let output = run_with(
+        semantics("[]", SETS, "[]"),
+        [json!({"typeName": "AWS::Zoo::Cage", "properties": {
+            "Steps": set(json!({"type": "object", "properties": {"Keys": set(json!({"type": "string"}))}})),
+            "Ordered": {"type": "array", "items": {"type": "string"}},
+        }})],
+    );
+    assert_eq!(view(&output, "AWS::Zoo::Cage").unordered, ["steps/*/keys"]);
+    assert_eq!(published(&output, "aws-native:zoo:Cage")["unorderedCollections"], json!(["steps", "steps/*/keys"]));
+    let unused: Vec<String> = output.unused.iter().map(ToString::to_string).collect();
+    assert_eq!(unused, ["sets.yaml:5:5: Ordered of AWS::Zoo::Cage is not an unordered list; fix or remove the entry"]);
+}
+
+#[test]
 fn equality_hints_apply_to_matching_inputs() {
     const EQUALITY: &str = "
 - { hint: arn-or-id, names: [KeyId, Absent], reason: r, link: l }

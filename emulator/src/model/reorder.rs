@@ -5,6 +5,7 @@ use std::cmp::Ordering;
 use serde_json::Value;
 
 use super::tags;
+use crate::config::service_data::ordered_lists;
 use crate::entropy::digest_hex;
 use crate::schema::{InstancePath, ResourceType};
 
@@ -13,9 +14,9 @@ const MAX_DEPTH: usize = 16;
 
 /// Sorts tags by key and other unordered arrays by a seeded hash of their elements.
 ///
-/// An array is unordered if it has `insertionOrder: false` or is listed in `unordered`. If hashing preserves the input
-/// order, the array is rotated by one. Arrays that are unchanged from `before` are skipped, unless they are inside a
-/// changed array.
+/// An array is unordered if it is listed in `unordered`, or has `insertionOrder: false` and is not known to be ordered.
+/// If hashing preserves the input order, the array is rotated by one. Arrays that are unchanged from `before` are
+/// skipped, unless they are inside a changed array.
 pub(crate) fn apply(
     resource: &ResourceType,
     unordered: &[InstancePath],
@@ -65,14 +66,18 @@ impl Walk<'_> {
                 }
                 if self.tags.as_ref() == Some(location) && items.iter().all(|item| item.get("Key").is_some()) {
                     items.sort_by(by_key);
-                } else if self.resource.keyword(node, "insertionOrder") == Some(&Value::Bool(false))
-                    || self.unordered.iter().any(|path| path.matches(location))
-                {
+                } else if self.is_unordered(node, location) {
                     self.shuffle(items);
                 }
             }
             Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => {}
         }
+    }
+
+    fn is_unordered(&self, node: &Value, location: &[String]) -> bool {
+        let is_declared = self.resource.keyword(node, "insertionOrder") == Some(&Value::Bool(false));
+        (is_declared && !ordered_lists::contains(&self.resource.name, location))
+            || self.unordered.iter().any(|path| path.matches(location))
     }
 
     fn shuffle(&self, items: &mut [Value]) {

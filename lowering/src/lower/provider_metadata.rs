@@ -17,8 +17,7 @@ pub(crate) struct Parts<'p, 'a> {
     pub properties: &'p [TopLevel<'a>],
     pub types: Vec<model::ObjectType>,
     pub required_inputs: &'p [String],
-    pub unordered: &'p [PropertyPath],
-    /// Further unordered arrays, from `sets.yaml`.
+    /// The unordered arrays, according to the schema and `sets.yaml`.
     pub sets: &'p [PropertyPath],
     pub equality: BTreeMap<String, model::EqualityHint>,
     pub tags: Option<&'p TagsProperty>,
@@ -53,7 +52,7 @@ pub(crate) fn resource(schema: &ResourceSchema, names: &Names, parts: Parts<'_, 
         conditional_create_only: sorted(&schema.conditional_create_only, None),
         read_only: sorted(&schema.read_only, None),
         write_only: sorted(&schema.write_only, None),
-        unordered: sorted(parts.unordered.iter().chain(parts.sets), unordered_tags),
+        unordered: sorted(parts.sets, unordered_tags),
         primary_identifier: schema.primary_identifier.iter().map(PropertyPath::to_sdk_path).collect(),
         tags: parts.tags.zip(tags_path).map(|(tags, property)| model::Tags {
             property,

@@ -126,7 +126,6 @@ pub(crate) fn assemble(
             properties: &properties,
             types: view_types,
             required_inputs: &spec.required_inputs,
-            unordered: &found.unordered,
             sets: &found.sets,
             equality: found.equality,
             tags: tags.as_ref(),

@@ -20,9 +20,9 @@ const MAX_DEPTH: usize = 100;
 /// The result of the traversal, which does not descend into maps.
 #[derive(Debug, Default)]
 pub(crate) struct Found {
-    /// Arrays with `insertionOrder: false`.
+    /// Arrays with `insertionOrder: false`, as the Go provider's metadata lists them.
     pub unordered: Vec<PropertyPath>,
-    /// Other arrays that match `sets.yaml`.
+    /// Those arrays and the ones that match a rule of `sets.yaml`, without its exceptions.
     pub sets: Vec<PropertyPath>,
     /// Equality hints by SDK path.
     pub equality: BTreeMap<String, EqualityHint>,
@@ -81,6 +81,7 @@ impl<'a> Walk<'a> {
         let mut arrays = expanded.iter().filter(|branch| is_array(&branch.node)).peekable();
         if arrays.peek().is_some() && arrays.all(|branch| branch.node.insertion_order == Some(false)) {
             self.found.unordered.push(PropertyPath::parse(&self.path));
+            self.record_set(None);
         } else {
             self.look_up_set(&expanded);
         }
@@ -120,15 +121,19 @@ impl<'a> Walk<'a> {
             node.items.iter().all(is_string)
         };
         let of_strings = branches.iter().all(is_string_list);
-        let Some(rule) = self.semantics.sets.rule(self.schema.type_name.as_str(), &self.path, of_strings) else {
-            return;
-        };
+        if let Some(rule) = self.semantics.sets.rule(self.schema.type_name.as_str(), &self.path, of_strings) {
+            self.record_set(Some(rule));
+        }
+    }
+
+    /// Records the current list as a set, unless it is an exception. Without a `rule`, the schema declares it.
+    fn record_set(&mut self, rule: Option<(usize, usize)>) {
         match self.semantics.sets.exception(self.schema.type_name.as_str(), &self.path) {
             Some(exception) => {
                 self.found.effects.set_exceptions.insert(exception);
             }
             None => {
-                self.found.effects.sets.insert(rule);
+                self.found.effects.sets.extend(rule);
                 self.found.sets.push(PropertyPath::parse(&self.path));
             }
         }

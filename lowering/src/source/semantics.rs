@@ -138,7 +138,7 @@ impl Semantics {
         }
         for (index, exception) in self.sets.exceptions.iter().enumerate() {
             if !effects.set_exceptions.contains(&index) {
-                let what = format!("no rule matches {} of {}", exception.value.path, exception.value.cfn_type);
+                let what = format!("{} of {} is not an unordered list", exception.value.path, exception.value.cfn_type);
                 unused.insert(Unused { place: exception.place(&self.sets_file), what });
             }
         }

@@ -21,6 +21,7 @@ mod masks;
 mod merge;
 mod names;
 mod nulls;
+mod ordered_lists;
 mod plans;
 mod probes;
 mod regressions;

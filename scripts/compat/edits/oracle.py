@@ -270,7 +270,7 @@ class Update:
                 continue
             found = locate(self.new, result, path)
             entries = get(result, found)
-            is_ordered = all(rule.get("insertionOrder", True) for rule in self.schema.at(path)) and not self.shared(path)
+            is_ordered = semantics.has_insertion_order(self.schema, path) and not self.shared(path)
             if is_ordered and len(found) == length and isinstance(entries, list):
                 order = [index for _, index in sorted(pairs(written, entries).items())]
                 if order != sorted(order) and entries != get(self.reference, found):

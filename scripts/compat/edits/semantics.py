@@ -16,6 +16,7 @@ def load(name: str) -> Any:
 UPDATES: dict[str, list[Any]] = load("updates.yaml")
 SHARED_LISTS: dict[tuple[str, str], Json] = {(row["type"], row["path"]): row for row in load("shared-lists.yaml")}
 SETS: set[str] = {name for rule in load("sets.yaml")["rules"] for name in rule["names"]}
+ORDERED: set[tuple[str, str]] = {(row["type"], row["path"]) for row in load("sets.yaml")["exceptions"]}
 NAMES: dict[str, Json] = load("names.yaml")
 ADJUSTED: dict[str, list[str]] = load("writes.yaml")["adjusted"]
 EXTENDED: dict[str, list[str]] = load("writes.yaml")["extended"]
@@ -59,4 +60,10 @@ def are_attributes(schema: Schema, path: Steps, entries: list[Any]) -> bool:
 
 def is_unordered(schema: Schema, path: Steps, entries: list[Any]) -> bool:
     is_listed = f"{schema.name}/{path[-1]}" in SETS or (path[-1] in SETS and all(isinstance(entry, str) for entry in entries))
-    return is_listed or not all(rule.get("insertionOrder", True) for rule in schema.at(path))
+    return is_listed or not has_insertion_order(schema, path)
+
+
+def has_insertion_order(schema: Schema, path: Steps) -> bool:
+    """The schema's keyword, which an exception in sets.yaml overrides."""
+    is_exception = (schema.name, pointer(path)[1:]) in ORDERED
+    return is_exception or all(rule.get("insertionOrder", True) for rule in schema.at(path))

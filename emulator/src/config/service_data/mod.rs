@@ -7,6 +7,7 @@ pub(crate) mod file;
 pub(crate) mod forms;
 pub(crate) mod handler_rules;
 mod json_schema;
+pub(crate) mod ordered_lists;
 pub(crate) mod references;
 pub(crate) mod regions;
 pub(crate) mod shared_lists;

@@ -4,6 +4,7 @@ use serde_json::Value;
 
 use super::rules::evaluate;
 use super::{ReadFault, ReadVariation, Subject};
+use crate::config::service_data::ordered_lists;
 use crate::engine::store::{Resource, Txn};
 use crate::faults::action::{Action, Case};
 use crate::faults::stage::Stage;
@@ -80,11 +81,12 @@ fn recase(visible: &mut Value, paths: &[String], to_upper: bool) {
     }
 }
 
-/// Reverses top-level arrays that have `insertionOrder: false`.
+/// Reverses top-level arrays that have `insertionOrder: false` and are not known to be ordered.
 fn reorder(resource: &ResourceType, visible: &mut Value) {
     let Some(properties) = resource.schema.get("properties").and_then(Value::as_object) else { return };
     for (name, schema) in properties {
         if schema.get("insertionOrder") == Some(&Value::Bool(false))
+            && !ordered_lists::contains(&resource.name, std::slice::from_ref(name))
             && let Some(Value::Array(elements)) = visible.get_mut(name)
         {
             elements.reverse();

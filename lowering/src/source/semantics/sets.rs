@@ -1,4 +1,4 @@
-//! `sets.yaml`: lists that services treat as sets although the schema does not declare it.
+//! `sets.yaml`: lists that services treat as sets although the schema does not declare it, and the opposite.
 
 use schemars::JsonSchema;
 use serde::Deserialize;
@@ -11,7 +11,7 @@ use crate::source::yaml::Located;
 pub struct SetRules {
     /// Rules by the property's name.
     pub rules: Vec<Located<SetRule>>,
-    /// Ordered lists that a rule would otherwise match.
+    /// Ordered lists that a rule or the schema would otherwise make sets.
     #[serde(default)]
     pub exceptions: Vec<Located<SetException>>,
 }
@@ -28,7 +28,7 @@ pub struct SetRule {
     pub link: String,
 }
 
-/// An ordered list whose name matches a rule.
+/// An ordered list that matches a rule or has `insertionOrder: false`.
 #[derive(Debug, Clone, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct SetException {

@@ -10,6 +10,7 @@ mod interop;
 mod matrix;
 pub(crate) mod ministack;
 mod options;
+mod ordered_lists;
 mod printed_code;
 mod rule_warnings;
 mod secrets;
