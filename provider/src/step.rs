@@ -32,6 +32,8 @@ pub(crate) struct Step {
     /// Between a refresh's Read and its Diff, by id: the inputs with the drift of the stored outputs and of the new read.
     /// That Diff gets only the new outputs.
     pub(crate) drift: HashMap<String, [Map; 2]>,
+    /// Likewise: the inputs that are lists which grant access and have a new foreign entry.
+    pub(crate) extended_lists: HashMap<String, Vec<String>>,
     /// Between a Check and its Diff: whether an input is unknown as a whole.
     check: Option<bool>,
     /// Whether the latest Create, Update or import has not succeeded, or was a dry run.

@@ -22,7 +22,8 @@ impl Lifecycle<'_> {
     pub fn diff(self, request: &DiffRequest) -> DiffResult {
         let resource_type = self.resource_type;
         let resource = resource_type.resource;
-        let has_drifted = self.has_new_immutable_drift(request);
+        let has_new_entries = self.has_new_entries(request);
+        let has_drifted = self.has_new_immutable_drift(request) || has_new_entries;
         if StoredState::is_current(&request.olds, &request.news) {
             return DiffResult { record_only: has_drifted, ..DiffResult::default() };
         }

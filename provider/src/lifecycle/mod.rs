@@ -11,6 +11,7 @@ mod diff;
 mod immutable_drift;
 pub(crate) mod list;
 mod missing;
+mod new_entries;
 mod read;
 mod released;
 mod second_attempt;

@@ -116,6 +116,7 @@ async fn refresh(
         }
     };
     lifecycle.note_immutable_drift(call.urn, &id, &state, &live);
+    lifecycle.note_new_entries(call.urn, &id, &state, &live);
     let earlier = state.shared_outputs();
     let (state, refreshed, kept) = state.refreshed(live);
     for warning in report::unreadable(resource, refreshed.unreadable) {

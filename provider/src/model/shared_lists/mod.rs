@@ -52,6 +52,11 @@ impl SharedList {
         self.along(properties).any(|(_, is_list)| is_list)
     }
 
+    /// Whether an entry opens a port or grants a permission. These lists are all top-level properties.
+    pub(crate) fn grants_access(&self) -> bool {
+        self.ip_permission || self.cfn_type.starts_with("AWS::IAM::")
+    }
+
     /// Whether the list as a whole, or an object around it, is secret.
     pub(crate) fn is_secret(&self, properties: &Map) -> bool {
         self.along(properties).any(|(value, _)| value.is_secret())
@@ -133,6 +138,7 @@ mod tests {
             let place = Object::of(resource).place(property);
             assert!(property.name().eq_ignore_ascii_case(name), "{list:?}");
             assert!(property.input() && !place.is_write_only() && !place.is_immutable(), "{list:?}");
+            assert!(!list.grants_access() || name == list.path, "{list:?}");
             let keys: Vec<_> = list.key.iter().copied().chain(list.filled_in).chain(list.alias).collect();
             for key in &keys {
                 let ty = follow(place.ty, &format!("{rest}/*/{key}"));

@@ -6,7 +6,7 @@ use value::{Map, Value};
 
 use super::{Compared, Ownership, is_first_set};
 use crate::model::resource_type::ResourceType;
-use crate::model::shared_lists::{Key, SharedList};
+use crate::model::shared_lists::{self, Key, SharedList};
 
 /// Some entries of one list, described without secrets.
 pub(crate) struct Finding {
@@ -18,10 +18,9 @@ impl Finding {
     /// The entries at `indexes` of the list in `properties`, if there are any.
     fn of(list: &SharedList, properties: &Map, indexes: impl IntoIterator<Item = usize>) -> Option<Self> {
         let (all, is_secret) = (list.entries(properties)?, list.is_secret(properties));
-        // AWS returns nulls and empty objects in place of nothing.
-        let has_data = |entry: &&Value| entry.any(&|part| part.as_str().is_some());
         let label = |entry| if is_secret { "[secret]".to_owned() } else { list.label(entry) };
-        let entries: Vec<_> = indexes.into_iter().map(|at| &all[at]).filter(has_data).map(label).collect();
+        let entries: Vec<_> =
+            indexes.into_iter().map(|at| &all[at]).filter(|entry| has_data(entry)).map(label).collect();
         (!entries.is_empty()).then(|| Self { list: list.name(), entries })
     }
 }
@@ -57,6 +56,30 @@ impl Ownership {
             Finding::of(list, live, pairing.foreign().into_iter().filter(|at| kind_of(*at) == Some(kind)))
         };
         self.compare_all(resource_type, inputs, live).into_iter().filter_map(find).collect()
+    }
+
+    /// The names of the inputs that grant access and have a foreign entry in `live` that the read `earlier` lacked.
+    pub(crate) fn extended_access_lists(
+        &self,
+        resource_type: ResourceType,
+        inputs: &Map,
+        earlier: &Map,
+        live: &Map,
+    ) -> Vec<String> {
+        let mut names = Vec::new();
+        for list in shared_lists::of(resource_type.cfn_type()).filter(|it| it.grants_access() && it.is_set(inputs)) {
+            let Some(now) = self.compare(list, inputs, live) else { continue };
+            let earlier = list.keys(list.entries(earlier).unwrap_or_default());
+            let known: BTreeSet<&str> = earlier.iter().map(Key::id).collect();
+
+            // An ambiguous match may have taken the new entry for the program's.
+            let own = now.pairing.certain();
+            let is_new = |at: usize| !known.contains(now.pairing.live[at].id()) && has_data(&now.live[at]);
+            if (0..now.live.len()).any(|at| !own.contains(&at) && is_new(at)) {
+                names.extend(inputs.keys().find(|name| name.eq_ignore_ascii_case(list.path)).cloned());
+            }
+        }
+        names
     }
 
     /// The imported entries that the program omits and that stay.
@@ -113,4 +136,9 @@ impl Compared<'_> {
         let kept: BTreeSet<&str> = keys.iter().map(Key::id).collect();
         (0..self.listed.len()).filter(|at| !kept.contains(self.pairing.listed[*at].id())).collect()
     }
+}
+
+/// AWS returns nulls and empty objects in place of nothing.
+fn has_data(entry: &Value) -> bool {
+    entry.any(&|part| part.as_str().is_some())
 }

@@ -11,6 +11,7 @@ mod driver;
 mod failed_steps;
 mod immutable_drift;
 mod interrupted;
+mod new_entries;
 mod refused_deletes;
 mod regions;
 mod take_back_table;

@@ -214,3 +214,54 @@ fn editing_managed_policy_arns_keeps_a_policy_that_attached_itself() {
     assert_eq!(listed(&cloud, ROLE, "ManagedPolicyArns", ""), expected);
     assert_settled(&cloud, &sandbox);
 }
+
+/// Runs the manual's drift job, and returns whether it passes.
+#[track_caller]
+fn job_passes(sandbox: &Sandbox, flags: &[&str]) -> bool {
+    let output = sandbox.run(&[&["refresh", "--preview-only", "--expect-no-changes"], flags].concat()).unwrap();
+    assert!(output.ok || output.all().contains("no changes were expected"), "{}", output.all());
+    output.ok
+}
+
+#[test]
+fn rule_added_by_hand_fails_the_drift_job_until_it_is_stored_and_the_strict_job_until_it_is_gone() {
+    const STRICT: [&str; 3] = ["--run-program", "--config-file", "drift.yaml"];
+    let (cloud, sandbox) = deploy(&format!(
+        "  group:
+    type: aws-native:ec2:SecurityGroup
+    properties: {{groupDescription: web, securityGroupIngress: [{HTTPS}]}}
+"
+    ));
+    std::fs::copy(sandbox.program().join("Pulumi.dev.yaml"), sandbox.program().join("drift.yaml")).unwrap();
+    let setting = ["aws-native:exclusiveLists[0]", "aws-native:ec2:SecurityGroup"];
+    sandbox.succeed(&[&["config", "set", "--config-file", "drift.yaml", "--path"][..], &setting].concat()).unwrap();
+    assert!(job_passes(&sandbox, &[]) && job_passes(&sandbox, &STRICT));
+
+    let id = cloud.resources(GROUP).unwrap().remove(0).0;
+    let by_hand = json!({"IpProtocol": "tcp", "FromPort": 22, "ToPort": 22, "CidrIp": "0.0.0.0/0"});
+    cloud.drift(GROUP, &id, &json!([{"op": "add", "path": "/SecurityGroupIngress/0", "value": by_hand}])).unwrap();
+    assert!(!job_passes(&sandbox, &[]));
+    sandbox.succeed(&["preview", "--refresh", "--expect-no-changes"]).unwrap();
+    sandbox.up().unwrap();
+    assert!(!job_passes(&sandbox, &[]));
+
+    assert_settled(&cloud, &sandbox);
+    assert!(job_passes(&sandbox, &[]) && !job_passes(&sandbox, &STRICT));
+    sandbox.up().unwrap();
+    assert_eq!(listed(&cloud, GROUP, "SecurityGroupIngress", "/ToPort"), json!([22, 443]));
+
+    cloud.drift(GROUP, &id, &json!([{"op": "remove", "path": "/SecurityGroupIngress/0"}])).unwrap();
+    assert!(job_passes(&sandbox, &STRICT));
+}
+
+#[test]
+fn separate_policy_fails_the_drift_job_until_one_refresh_unless_the_list_is_ignored() {
+    let (cloud, sandbox) = deploy(&role("", ""));
+    assert!(!job_passes(&sandbox, &[]));
+    sandbox.succeed(&["refresh", "--yes", "--skip-preview"]).unwrap();
+    assert!(job_passes(&sandbox, &[]));
+    assert_settled(&cloud, &sandbox);
+
+    let (_cloud, sandbox) = deploy(&role("ignoreChanges: [policies]", ""));
+    assert!(job_passes(&sandbox, &[]));
+}
