@@ -5,9 +5,12 @@ use std::path::PathBuf;
 use serde_json::Value as Json;
 use tests::harness::binaries::repository;
 use tests::harness::cloud::Cloud;
+use tests::harness::sandbox::Sandbox;
+use tests::scenarios::convert;
 
 use super::bucket::Bucket;
 use super::journal::{age, shift_times};
+use super::tools::copy_folder;
 
 /// The name of a folder in `tests/states`.
 #[derive(Clone, Copy)]
@@ -44,6 +47,22 @@ impl Release {
         self.shifted_cloud(folder, self.age(folder))
     }
 
+    /// Loads the program and the state of a fixture folder into the engine.
+    pub(super) fn load_stack(self, folder: &str, cloud: &Cloud) -> Sandbox {
+        let sandbox = Sandbox::of_folder(&self.path(folder), cloud.url()).unwrap();
+        sandbox.succeed(&["stack", "import", "--file", "state.json"]).unwrap();
+        sandbox
+    }
+
+    /// Like [`Self::load_stack`], with the converter and the folder's config, which the sandbox's passphrase encrypts.
+    pub(super) fn open_project(self, folder: &str, cloud: &Cloud) -> Sandbox {
+        let sandbox = convert::sandbox(cloud).unwrap();
+        copy_folder(&self.path(folder), &sandbox.program());
+        sandbox.succeed(&["stack", "init", "dev"]).unwrap();
+        sandbox.succeed(&["stack", "import", "--file", "state.json"]).unwrap();
+        sandbox
+    }
+
     fn shifted_cloud(self, folder: &str, seconds: i64) -> Cloud {
         let cloud = Cloud::start().unwrap();
         let mut snapshot = self.json(&format!("{folder}/cloud.json"));
@@ -55,6 +74,14 @@ impl Release {
         }
         cloud
     }
+}
+
+/// The steps of a preview, as sorted `NAME OPERATION`.
+pub(super) fn steps(sandbox: &Sandbox) -> Vec<String> {
+    let steps = sandbox.preview().unwrap().steps.into_iter();
+    let mut steps = Vec::from_iter(steps.map(|step| format!("{} {}", step.name, step.operation)));
+    steps.sort();
+    steps
 }
 
 /// Finishes the requests that a release left running, and returns their tokens.

@@ -2,22 +2,15 @@
 
 use std::fs;
 
-use tests::scenarios::convert;
-
-use super::super::release::assert_contains;
-use super::super::tools::copy_folder;
-use super::{RELEASE, steps};
+use super::super::release::{assert_contains, steps};
+use super::RELEASE;
 
 const FILTERS: [&str; 3] = ["--discover", "--type", "logs:LogGroup,ssm:Parameter,sns:Topic,sqs:Queue"];
 
 #[test]
 fn guard_holds_until_the_next_import_and_a_conversion_keeps_names_and_config_keys() {
     let cloud = RELEASE.cloud("discovered");
-    let sandbox = convert::sandbox(&cloud).unwrap();
-    copy_folder(&RELEASE.path("discovered"), &sandbox.program());
-    // The stack's config is encrypted with the sandbox's passphrase.
-    sandbox.succeed(&["stack", "init", "dev"]).unwrap();
-    sandbox.succeed(&["stack", "import", "--file", "state.json"]).unwrap();
+    let sandbox = RELEASE.open_project("discovered", &cloud);
     let output = sandbox.run(&["up", "--yes", "--skip-preview"]).unwrap();
     assert!(!output.ok);
     assert_contains(&output.all(), "this discovered resource was skipped by the import");

@@ -2,12 +2,13 @@
 
 use std::fs;
 
-use super::{RELEASE, load_stack, steps};
+use super::super::release::steps;
+use super::RELEASE;
 
 #[test]
 fn only_a_changed_source_is_uploaded_again() {
     let cloud = RELEASE.cloud("objects");
-    let sandbox = load_stack("objects", &cloud);
+    let sandbox = RELEASE.load_stack("objects", &cloud);
     std::os::unix::fs::symlink("target.txt", sandbox.program().join("linked/link.txt")).unwrap();
     assert_eq!(steps(&sandbox), [""; 0]);
 

@@ -7,7 +7,7 @@ use super::super::histories::stack::load;
 use super::super::release::{complete_requests, model};
 use super::super::run::Run;
 use super::super::state::State;
-use super::{RELEASE, load_stack};
+use super::RELEASE;
 use crate::support::secret;
 
 /// The operations of all patches, as sorted `OP PATH`.
@@ -23,7 +23,7 @@ fn patches(cloud: &Cloud) -> Vec<String> {
 fn up_finishes_what_was_left_and_changes_nothing_else() {
     let cloud = RELEASE.recent_cloud("stack");
     complete_requests(&cloud);
-    load_stack("stack", &cloud).up().unwrap();
+    RELEASE.load_stack("stack", &cloud).up().unwrap();
     let describe = |call: LoggedCall| {
         let paths = Vec::from_iter(call.patch.iter().map(|it| it["path"].as_str().unwrap()));
         format!("{} {} {}", call.operation, call.type_name, paths.join(" ")).trim_end().to_owned()

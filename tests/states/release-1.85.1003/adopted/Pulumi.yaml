@@ -1,0 +1,8 @@
+name: shop
+runtime: yaml
+config:
+  aws-native:autoNaming:
+    value:
+      autoTrim: true
+  aws-native:region:
+    value: eu-west-1

@@ -1,0 +1,1 @@
+code/tests/a.js

@@ -1,0 +1,1 @@
+linked/index.js
