@@ -303,6 +303,20 @@ updated-models: generate $(GRPC_PYTHON) ## Judge the models that edits of record
 	@PYTHONPATH=$(TARGET)/jsonschema $(TARGET)/replay/bin/python -B -W ignore scripts/compat/updated_models.py \
 		$(TARGET)/debug/pulumi-resource-aws-native "$(FACTS)" --only '$(value ONLY)' $(if $(PEER),--peer "$(PEER)") $(if $(VERBOSE),--verbose)
 
+.PHONY: real-edits
+real-edits: generate $(GRPC_PYTHON) ## Check that edits from the history of public templates are sent: FACTS=DIR [SAMPLE=N] [ONLY=REGEX] [PEER=DIR] [VERBOSE=1]
+	@test -n "$(FACTS)" || { echo "real-edits: set FACTS=DIR, see docs/dev/testing.md" >&2; exit 1; }
+	@$(BUILD) --bin $(PLUGIN)
+	@$(TARGET)/replay/bin/python -B scripts/compat/real_edits.py $(TARGET)/debug/$(PLUGIN) "$(FACTS)" \
+		$(if $(SAMPLE),--sample $(SAMPLE)) --only '$(value ONLY)' $(if $(PEER),--peer "$(PEER)") $(if $(VERBOSE),--verbose)
+
+.PHONY: drift
+drift: generate $(GRPC_PYTHON) ## Check that changes by hand are shown and repaired: FACTS=DIR [SEED=1] [SAMPLE=N] [ONLY=REGEX] [PEER=DIR] [VERBOSE=1]
+	@test -n "$(FACTS)" || { echo "drift: set FACTS=DIR, see docs/dev/testing.md" >&2; exit 1; }
+	@$(BUILD) --bin $(PLUGIN)
+	@$(TARGET)/replay/bin/python -B scripts/compat/drift_sweep.py $(TARGET)/debug/$(PLUGIN) "$(FACTS)" --seed $(or $(SEED),1) \
+		$(if $(SAMPLE),--sample $(SAMPLE)) --only '$(value ONLY)' $(if $(PEER),--peer "$(PEER)") $(if $(VERBOSE),--verbose)
+
 .PHONY: desired-states
 desired-states: generate $(GRPC_PYTHON) ## Check the provider against public templates and handler tests: FACTS=DIR
 	@test -n "$(FACTS)" || { echo "desired-states: set FACTS=DIR, see docs/dev/testing.md" >&2; exit 1; }
