@@ -45,7 +45,7 @@ pub(super) async fn converge<E>(
     cloud: &impl CloudControl,
     calls: &Calls<'_>,
     mut model: Model,
-    patch: impl Fn(&Model) -> Result<Vec<Json>, E>,
+    mut patch: impl FnMut(&Model) -> Result<Vec<Json>, E>,
 ) -> Result<UpdateOutcome, E> {
     let mut is_first_attempt = true;
     loop {

@@ -13,13 +13,15 @@ use crate::change::patch::document::Patch;
 /// [`converge`] with a second attempt. `patch` also gets AWS's message from the first one.
 pub(super) async fn converge_or_omit<E>(
     cloud: &impl CloudControl,
-    (resource, calls): (Resource, &Calls<'_>),
+    resource: Resource,
+    calls: &Calls<'_>,
     model: Model,
-    patch: impl Fn(&Model, Option<&str>) -> Result<Patch, E>,
+    mut patch: impl FnMut(&Model, Option<&str>) -> Result<Patch, E>,
 ) -> Result<UpdateOutcome, E> {
     let first = converge(cloud, calls, model, |model| Ok(patch(model, None)?.into_operations())).await?;
     let UpdateOutcome::Failed { before, failure: refused, open_request: None } = &first else { return Ok(first) };
     let Some(message) = refusal::message(refused) else { return Ok(first) };
+
     // The handler may have applied a part of the first attempt.
     let current = refused.model.as_ref().unwrap_or(before);
     // An error from here on must not displace the first attempt's failure, which may come with partial state.
@@ -31,6 +33,7 @@ pub(super) async fn converge_or_omit<E>(
     for warning in refusal::retry_warnings(resource, &omitted, &spared) {
         cloud.warn(calls.update.urn, &warning).await;
     }
+
     let second =
         converge(cloud, calls, current.clone(), |model| patch(model, Some(message)).map(Patch::into_operations));
     let Ok(second) = second.await else { return Ok(first) };

@@ -8,7 +8,6 @@
 
 use std::borrow::Cow;
 use std::collections::BTreeSet;
-use std::sync::{Mutex, PoisonError};
 
 use metadata::view::{Operation, Resource};
 use tokio::time::Instant;
@@ -21,10 +20,8 @@ use super::unreadable::ReadFallback;
 use super::{Code, Failure, Lifecycle, UpdateRequest, UpdateResult, operation, unconvertible};
 use crate::aws::cloud_control::ending::Ending;
 use crate::aws::cloud_control::{self, CloudControl, CloudError, Model, UpdateFailure};
-use crate::change::patch::carried::Carried;
-use crate::change::patch::document::Patch;
 use crate::change::patch::verify::PatchError;
-use crate::change::patch::{self, Options, Preserved, Refusal, Resend, Update};
+use crate::change::patch::{self, Decision, Intent, Preserved, Refusal, Stop};
 use crate::change::plan::{Plan, ignore};
 use crate::change::predict;
 use crate::compare::transforms::report;
@@ -116,6 +113,12 @@ struct Updater<'a, T> {
     cloud: T,
 }
 
+struct Sent {
+    outcome: UpdateOutcome,
+    /// The inputs of the patch, if ignored values make them differ from the engine's.
+    preserved: Option<Preserved>,
+}
+
 impl<T: CloudControl> Updater<'_, T> {
     async fn run(&self, state: &StoredState, news: &Map) -> Result<UpdateResult, Failure> {
         let (resource, id) = (self.resource_type.resource, self.calls.identifier);
@@ -124,6 +127,7 @@ impl<T: CloudControl> Updater<'_, T> {
         if self.plan.is_empty() {
             state = Cow::Owned(state.into_owned().with_unknown_failure());
         }
+
         let model = self.read().await?;
         let before = self.live(&model)?;
         let none = Map::new();
@@ -142,12 +146,13 @@ impl<T: CloudControl> Updater<'_, T> {
         for warning in advice::shared_lists::unidentified(self.resource_type, &state, write) {
             self.cloud.warn(self.calls.update.urn, &warning).await;
         }
-        let outcome = self.send(&state, write, model).await?;
-        let preserved = self.preserved(&state, write);
+
+        let Sent { outcome, preserved } = self.send(&state, write, model).await?;
         let sent = preserved.as_ref().map_or(write, |it| Write { applied: &it.applied, news: &it.news, ..write });
         for warning in preserved.iter().flat_map(|preserved| advice::ignored::warnings(preserved, &self.plan)) {
             self.cloud.warn(self.calls.update.urn, &warning).await;
         }
+
         let record = |updated: StoredState| if preserved.is_some() { updated.with_inputs(news) } else { updated };
         let (updated, failure) = match outcome {
             UpdateOutcome::Nothing(model) => (record(state.updated(sent, self.live(&model)?)), None),
@@ -195,14 +200,11 @@ impl<T: CloudControl> Updater<'_, T> {
         convert::from_cfn(model, resource.properties()).map_err(|error| unconvertible(resource, &error))
     }
 
-    fn preserved(&self, state: &StoredState, write: Write<'_>) -> Option<Preserved> {
-        Preserved::of(Object::of(self.resource_type), &self.request.ignore_changes, state, write)
-    }
-
-    async fn send(&self, state: &StoredState, write: Write<'_>, model: Model) -> Result<UpdateOutcome, Failure> {
+    async fn send(&self, state: &StoredState, write: Write<'_>, model: Model) -> Result<Sent, Failure> {
         let (resource_type, resource) = (self.resource_type, self.resource_type.resource);
         let Write { applied, news, before } = write;
         let ignore_changes = &self.request.ignore_changes;
+
         // The patch may carry a credential, an ignored secret or that of another resource, which only this read has.
         let has_secrets = !ignore_changes.is_empty()
             || shared_lists::of(resource.cfn_type()).any(|list| !list.secret.is_empty())
@@ -216,45 +218,40 @@ impl<T: CloudControl> Updater<'_, T> {
             ..self.calls.update.clone()
         };
         let calls = Calls { read: self.calls.read.clone(), update, ..self.calls };
-        let resend = if state.has_unsent_values() { Resend::Always } else { Resend::WithChanges };
-        // The property transforms that failed to parse. Only this task uses the set, but a `RefCell` would keep the future
-        // from being `Send`.
-        let unreadable = Mutex::new(BTreeSet::new());
+
+        let intent =
+            Intent { resource_type, schema: self.schema, state, plan: &self.plan, applied, news, ignore_changes };
+        let mut unreadable = BTreeSet::new();
+        let mut sent = None;
         let patch = |model: &Model, message: Option<&str>| {
             let names = |name: &str| message.is_some_and(|message| advice::refusal::names(message, resource, name));
             let refusal = message.map(|message| Refusal { message, names: &names });
-            let options = Options { resend, schema: self.schema, ignore_changes, state: Some(state), refusal };
-            let live = if ignore_changes.is_empty() { None } else { Some(self.live(model)?) };
-            let preserved = live.as_ref().and_then(|before| self.preserved(state, Write { before, ..write }));
-            let (applied, news) = preserved.as_ref().map_or((applied, news), |it| (&it.applied, &it.news));
-            let carried = Carried::of(resource_type, state.ownership(), applied, news, model);
-            let update = Update { old: Some(applied), new: news, model: &carried.model };
-            let patch =
-                patch::build(resource_type, update, options).map_err(|error| unconvertible(resource, &error))?;
-            if !patch.blocking.is_empty() {
-                let message = advice::hidden::blocking(&patch.blocking, &self.request.urn);
-                return Err(Failure::Refused { code: Code::FailedPrecondition, message });
+            match patch::decide(intent, model, refusal).map_err(|error| unconvertible(resource, &error))? {
+                Decision::Send { patch, preserved } => {
+                    unreadable.extend(patch.unreadable().iter().copied());
+                    sent.get_or_insert(preserved);
+                    Ok(*patch)
+                }
+                Decision::Stop(reason) => Err(self.stopped(&reason)),
             }
-            if let Some(preserved) = preserved.as_ref().filter(|preserved| !preserved.blocking.is_empty()) {
-                let message = advice::ignored::blocking(&preserved.blocking, &self.request.urn);
-                return Err(Failure::Refused { code: Code::FailedPrecondition, message });
-            }
-            unreadable.lock().unwrap_or_else(PoisonError::into_inner).extend(patch.unreadable().iter().copied());
-            if !patch.is_empty() && resource.handler(Operation::Update).is_none() {
-                // Without a planned change, values are only recorded, such as write-only ones after an import.
-                return match self.plan.detailed.is_empty() {
-                    true => Ok(Patch::default()),
-                    false => Err(advice::no_update(resource, &self.request.urn)),
-                };
-            }
-            carried.restore(patch, self.schema).map_err(|error| patch_failure(resource, &error))
         };
-        let outcome = converge_or_omit(&self.cloud, (resource, &calls), model, patch).await?;
-        let unreadable = unreadable.into_inner().unwrap_or_else(PoisonError::into_inner);
+        let outcome = converge_or_omit(&self.cloud, resource, &calls, model, patch).await?;
+
         for warning in report::unreadable(resource, unreadable) {
             self.cloud.warn_once(self.calls.update.urn, &warning).await;
         }
-        Ok(outcome)
+        Ok(Sent { outcome, preserved: sent.flatten() })
+    }
+
+    fn stopped(&self, reason: &Stop) -> Failure {
+        let (resource, urn) = (self.resource_type.resource, &self.request.urn);
+        let refused = |message| Failure::Refused { code: Code::FailedPrecondition, message };
+        match reason {
+            Stop::UnlistedEntries(lists) => refused(advice::hidden::blocking(lists, urn)),
+            Stop::IgnoredValues(lists) => refused(advice::ignored::blocking(lists, urn)),
+            Stop::NoUpdateHandler => advice::no_update(resource, urn),
+            Stop::Inapplicable(error) => patch_failure(resource, error),
+        }
     }
 
     /// Returns the state after a successful update, and warns about changes that repeated reads do not show.

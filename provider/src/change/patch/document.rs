@@ -6,7 +6,6 @@ use std::fmt;
 use json_patch::jsonptr::Token;
 use serde_json::{Value as Json, json};
 
-use super::unlisted::Entries;
 use crate::model::marks::Rule;
 
 /// A JSON patch under construction. `Debug` omits the values, which may be plaintext secrets.
@@ -25,8 +24,6 @@ pub struct Patch {
     pub(super) spares_read_only: bool,
     /// The pointers of the objects that stay for that reason.
     pub(crate) spared: Vec<String>,
-    /// The unlisted entries that the patch would remove. Such a patch must not be sent.
-    pub(crate) blocking: Vec<Entries>,
 }
 
 impl Patch {

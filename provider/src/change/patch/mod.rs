@@ -1,5 +1,7 @@
 //! Builds the JSON patch of an update, as a three-way merge of the old inputs, the new inputs and the live model.
 //!
+//! Start reading at `decision`, which lists the passes in order.
+//!
 //! The handler gets the live model with the patch applied, and treats every value in it as a write. What becomes of a live
 //! value depends on its origin, which [`crate::state::origins`] tracks:
 //!
@@ -20,7 +22,8 @@
 //! If the model has `Logging: {Level: info}`, the patch replaces `/Logging/Level`. If the model lacks `Logging`, that
 //! operation would fail, so the patch adds `/Logging` as a whole.
 
-pub(crate) mod carried;
+mod carried;
+mod decision;
 mod derived;
 pub mod document;
 mod ignored;
@@ -56,6 +59,7 @@ use crate::state::masks;
 use crate::state::origins::Origins;
 use crate::state::stored::StoredState;
 
+pub(crate) use decision::{Decision, Intent, Stop, decide};
 pub(crate) use ignored::Preserved;
 pub(crate) use omit::is_ignored;
 pub(crate) use refused::Refusal;
@@ -111,12 +115,15 @@ impl Options<'_> {
     }
 }
 
-/// Builds the patch, which is empty if nothing changes. It fails if the model or an input cannot be converted.
-pub(crate) fn build(
-    resource_type: ResourceType,
-    update: Update<'_>,
-    options: Options<'_>,
-) -> Result<document::Patch, ConvertError> {
+struct Built {
+    /// Empty if nothing changes.
+    patch: document::Patch,
+    /// The unlisted entries that the patch would remove.
+    blocking: Vec<Entries>,
+}
+
+/// Builds the patch. It fails if the model or an input cannot be converted.
+fn build(resource_type: ResourceType, update: Update<'_>, options: Options<'_>) -> Result<Built, ConvertError> {
     let (object, none) = (Object::of(resource_type), Map::new());
     let stored = update.old.unwrap_or(&none);
     let visible = visible::Inputs::of(resource_type.resource, update, options.ignore_changes);
@@ -124,60 +131,94 @@ pub(crate) fn build(
     let live = convert::from_cfn(update.model, resource_type.properties())?;
     let swapped = options.state.and_then(|state| swapped::take_over(state, update.old?, update.new, &live, object));
     let update = Update { old: swapped.as_ref().or(update.old), ..update };
+
+    // No rule of the merge may mistake an unlisted tag for the program's, or a mask for a value.
     let unlisted = options.state.map(|state| state.unlisted(stored, update.new, &live)).unwrap_or_default();
     let model = unlisted::set_aside(&unlisted, update.model);
-    let read = match &model {
+    let masked = match &model {
         Cow::Borrowed(_) => Cow::Borrowed(&live),
         Cow::Owned(model) => Cow::Owned(convert::from_cfn(model, resource_type.properties())?),
     };
-    let base = masks::filled_plain(stored, &read, object);
-    let base = walk::LiveObject { model: &model, live: &base };
-    let (mut patch, changed) =
-        merge(resource_type, (Update { model: &model, ..update }, visible.has_removal), (base, &read), options)?;
-    patch.blocking = unlisted::blocking(&patch, &unlisted, &model);
+    let unmasked = masks::filled_plain(stored, &masked, object);
+    let base = walk::LiveObject { model: &model, live: &unmasked };
+
+    let merge = Merge {
+        resource_type,
+        update: Update { model: &model, ..update },
+        has_removal: visible.has_removal,
+        unmasked: base,
+        masked: &masked,
+        options,
+    };
+    let Merged { mut patch, changed } = merge.run()?;
+
+    let mut blocking = unlisted::blocking(&patch, &unlisted, &model);
     if !patch.is_empty() && unlisted.iter().any(|list| list.are_tags) {
-        unlisted::restore(&mut patch, &unlisted, object, (base, update.model), update.new)?;
+        blocking.extend(unlisted::restore(&mut patch, &unlisted, object, base, update)?);
     }
+
+    // A value that AWS would reject is no reason for an update by itself.
     if !patch.is_empty() {
         repair::remove_invalid_values(&mut patch, resource_type, update, options.schema)?;
-        refused::remove(&mut patch, resource_type, (update, &live), options, &changed)?;
+        refused::remove(&mut patch, resource_type, update, &live, options, &changed)?;
     }
-    Ok(patch)
+    Ok(Built { patch, blocking })
 }
 
-/// Applies the program to a model without unlisted tags. `read` is that model with its masks, under SDK names.
-///
-/// Also returns the pointers of the nested objects in which it changes a property.
-fn merge(
+/// Applies the program to a model without unlisted tags.
+struct Merge<'a> {
     resource_type: ResourceType,
-    (update, has_removal): (Update<'_>, bool),
-    (actual, read): (walk::LiveObject<'_>, &Map),
-    options: Options<'_>,
-) -> Result<(document::Patch, HashSet<String>), ConvertError> {
-    let (resource, object, none) = (resource_type.resource, Object::of(resource_type), Map::new());
-    let old = update.old.unwrap_or(&none);
-    let old_transforms = Transforms::of(resource_type, old, Constants::Refused);
-    let new_transforms = Transforms::of(resource_type, update.new, Constants::Refused).sharing(&old_transforms);
-    let at = At { first: InputPath::root(&old_transforms), second: InputPath::root(&new_transforms) };
-    let mut patch = document::Patch::default();
-    patch.spares_read_only = options.refusal.is_some_and(Refusal::is_about_read_only);
-    walk::members(&mut patch, object, old, update.new, actual, at)?;
-    if !patch.is_empty() || options.resend == Resend::Always || has_removal {
-        let verdicts = omit::Verdicts::of(resource, update, options);
-        resend::members(&mut patch, &verdicts, object, update.new, actual, at.second)?;
-        let read = walk::LiveObject { live: read, ..actual };
-        unconfirmed::resend(&mut patch, resource_type, (update.new, read), &verdicts, options)?;
+    update: Update<'a>,
+    /// Whether the program removes a write-only value that had an effect.
+    has_removal: bool,
+    /// The model, with the old inputs in place of its masks.
+    unmasked: walk::LiveObject<'a>,
+    /// The model as it was read, under SDK names.
+    masked: &'a Map,
+    options: Options<'a>,
+}
+
+struct Merged {
+    patch: document::Patch,
+    /// The pointers of the nested objects in which the program changes a property.
+    changed: HashSet<String>,
+}
+
+impl Merge<'_> {
+    fn run(self) -> Result<Merged, ConvertError> {
+        let Self { resource_type, update, has_removal, unmasked, masked, options } = self;
+        let (object, none) = (Object::of(resource_type), Map::new());
+        let old = update.old.unwrap_or(&none);
+        let old_transforms = Transforms::of(resource_type, old, Constants::Refused);
+        let new_transforms = Transforms::of(resource_type, update.new, Constants::Refused).sharing(&old_transforms);
+        let at = At { first: InputPath::root(&old_transforms), second: InputPath::root(&new_transforms) };
+
+        // The program's changes.
+        let mut patch = document::Patch::default();
+        patch.spares_read_only = options.refusal.is_some_and(Refusal::is_about_read_only);
+        walk::members(&mut patch, object, old, update.new, unmasked, at)?;
+
+        // The unchanged values that the handler would otherwise lose.
+        if !patch.is_empty() || options.resend == Resend::Always || has_removal {
+            let verdicts = omit::Verdicts::of(resource_type.resource, update, options);
+            resend::members(&mut patch, &verdicts, object, update.new, unmasked, at.second)?;
+            let read = walk::LiveObject { live: masked, ..unmasked };
+            unconfirmed::resend(&mut patch, resource_type, update.new, read, &verdicts, options)?;
+        }
+        if patch.is_empty() && has_removal {
+            restate_one(&mut patch, object, update);
+        }
+
+        // The live values that the changes make stale.
+        let mut changed = HashSet::new();
+        if !patch.is_empty() {
+            derived::remove_from_model(&mut patch, object, update.new, unmasked);
+            changed = siblings::remove(&mut patch, object, update, unmasked.live, options, at.second);
+        }
+
+        patch.unreadable = [old_transforms.unreadable(), new_transforms.unreadable()].concat();
+        Ok(Merged { patch, changed })
     }
-    if patch.is_empty() && has_removal {
-        restate_one(&mut patch, object, update);
-    }
-    let mut changed = HashSet::new();
-    if !patch.is_empty() {
-        derived::remove_from_model(&mut patch, object, update.new, actual);
-        changed = siblings::remove(&mut patch, object, (update, actual.live), options, at.second);
-    }
-    patch.unreadable = [old_transforms.unreadable(), new_transforms.unreadable()].concat();
-    Ok((patch, changed))
 }
 
 /// Sets one updatable value to what it is, preferably a scalar, because an empty patch would not be sent.

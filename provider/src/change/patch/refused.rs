@@ -103,7 +103,8 @@ struct Search<'a> {
 pub(super) fn remove(
     patch: &mut Patch,
     resource_type: ResourceType,
-    (update, live): (Update<'_>, &Map),
+    update: Update<'_>,
+    live: &Map,
     options: Options<'_>,
     changed: &HashSet<String>,
 ) -> Result<(), ConvertError> {

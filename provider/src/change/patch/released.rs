@@ -7,9 +7,7 @@ use crate::model::resource_type::ResourceType;
 
 #[doc(hidden)]
 pub fn patch(resource_type: impl Into<ResourceType>, update: Update<'_>) -> Result<Patch, ConvertError> {
-    super::build(
-        resource_type.into(),
-        update,
-        Options { resend: Resend::WithChanges, schema: None, ignore_changes: &[], state: None, refusal: None },
-    )
+    let options =
+        Options { resend: Resend::WithChanges, schema: None, ignore_changes: &[], state: None, refusal: None };
+    Ok(super::build(resource_type.into(), update, options)?.patch)
 }

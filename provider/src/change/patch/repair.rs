@@ -37,19 +37,17 @@ pub(super) fn remove_invalid_values(
     // The caller reports a patch that does not apply.
     let Ok(mut model) = verify::applied(update.model, patch.operations()) else { return Ok(()) };
     let patched = convert::from_cfn(&model, resource_type.properties())?;
+
+    let resource = resource_type.resource;
+    let is_changed = |path: &&str| updates::resolve(resource, path).is_some_and(|it| omit::changes(&it, update));
+    let rows = updates::rows(&EXCLUDED, resource);
+    let excluded = rows.filter(|row| row.if_changed.is_empty() || row.if_changed.iter().any(is_changed)).collect();
+
     let rules = Rules::of(schema).expanded(&model);
     let site = Site { rules, before: Some(update.model), pointer: String::new(), pattern: String::new() };
     if let Json::Object(members) = &mut model {
-        let resource = resource_type.resource;
-        let is_changed = |path: &&str| updates::resolve(resource, path).is_some_and(|it| omit::changes(&it, update));
-        let rows = updates::rows(&EXCLUDED, resource);
-        let rows = rows.filter(|row| row.if_changed.is_empty() || row.if_changed.iter().any(is_changed)).collect();
-        Repair { patch, resource, excluded: rows }.members(
-            Object::of(resource_type),
-            &site,
-            members,
-            (update.new, &patched),
-        );
+        let values = Values { given: Some(update.new), patched: &patched };
+        Repair { patch, resource, excluded }.members(Object::of(resource_type), &site, members, values);
     }
     Ok(())
 }
@@ -64,6 +62,14 @@ struct Site<'a> {
     pattern: String,
 }
 
+/// The value at a [`Site`], under SDK names.
+struct Values<'a, T: ?Sized> {
+    /// In the program.
+    given: Option<&'a T>,
+    /// In the patched model, before any repair.
+    patched: &'a T,
+}
+
 struct Repair<'a> {
     patch: &'a mut Patch,
     resource: Resource,
@@ -73,44 +79,34 @@ struct Repair<'a> {
 
 impl Repair<'_> {
     /// Repairs the children of a value, and returns whether the value itself must be removed.
-    ///
-    /// `given` is the program's value, and `patched` is `json` before any repair, under SDK names.
-    fn value(
-        &mut self,
-        place: Place,
-        site: Site<'_>,
-        json: &mut Json,
-        (given, patched): (Option<&Value>, &Value),
-    ) -> bool {
+    fn value(&mut self, place: Place, site: Site<'_>, json: &mut Json, values: Values<'_, Value>) -> bool {
         if is_fixed(place) {
             return false;
         }
+
+        let Values { given, patched } = values;
         let given = given.map(Value::unsecret);
         let site = Site { rules: site.rules.expanded(json), ..site };
         let had_items = json.as_array().is_some_and(|items| !items.is_empty());
         match (place.shape(patched), &mut *json, patched) {
             (Shape::Declared(object), Json::Object(members), Value::Object(patched)) => {
-                self.members(
-                    object,
-                    &site,
-                    members,
-                    (given.and_then(Value::as_object).unwrap_or(&Map::new()), patched),
-                );
+                self.members(object, &site, members, Values { given: given.and_then(Value::as_object), patched });
             }
             (Shape::Items(element), Json::Array(items), Value::Array(patched)) if place.tags.is_none() => {
-                self.items(element, &site, items, (given.and_then(Value::as_array).unwrap_or_default(), patched));
+                self.items(element, &site, items, Values { given: given.and_then(Value::as_array), patched });
             }
             (Shape::Entries(entries), Json::Object(members), _) if matches!(place.ty, Type::Map(_)) => {
                 // A key is a setting even if its value is empty, so only the values are repaired.
                 for (key, member) in members {
                     if let Some(patched) = patched.get(key) {
                         let given = given.and_then(|given| given.get(key));
-                        self.value(entries.entry(key), site.member(key), member, (given, patched));
+                        self.value(entries.entry(key), site.member(key), member, Values { given, patched });
                     }
                 }
             }
             _ => {}
         }
+
         if !is_empty(json) || given.is_some_and(is_empty_input) {
             return false;
         }
@@ -128,22 +124,32 @@ impl Repair<'_> {
         }
     }
 
-    fn members(&mut self, object: Object, site: &Site<'_>, members: &mut JsonMap<String, Json>, values: (&Map, &Map)) {
-        let (given, patched) = values;
+    fn members(
+        &mut self,
+        object: Object,
+        site: &Site<'_>,
+        members: &mut JsonMap<String, Json>,
+        values: Values<'_, Map>,
+    ) {
+        let none = Map::new();
+        let given = values.given.unwrap_or(&none);
         for property in object.properties.iter() {
             let (name, cfn_name) = (property.name(), property.cfn_name());
             let Some(json) = members.get_mut(cfn_name) else { continue };
-            let values = (present(given.get(name)), patched.get(name).unwrap_or(&Value::Null));
+            let values =
+                Values { given: present(given.get(name)), patched: values.patched.get(name).unwrap_or(&Value::Null) };
             // A required value can be removed only with its parent.
             if self.value(object.place(property), site.member(cfn_name), json, values) && !site.rules.requires(cfn_name)
             {
                 self.remove(site, members, cfn_name);
             }
         }
+
         let written = written(object, site, members, given);
         for cfn_name in site.rules.excluded(members, &written) {
-            self.remove_filled_in(object, site, members, (cfn_name, &written));
+            self.remove_filled_in(object, site, members, cfn_name, &written);
         }
+
         // If two properties exclude each other, the one that the program sets wins.
         let mut rows = self.excluded.clone();
         rows.sort_by_key(|row| !written.all.contains(source_of(row).0));
@@ -152,21 +158,17 @@ impl Repair<'_> {
                 continue;
             }
             for cfn_name in row.paths.iter().filter_map(|path| path.strip_prefix(&site.pattern)) {
-                self.remove_filled_in(object, site, members, (cfn_name, &written));
+                self.remove_filled_in(object, site, members, cfn_name, &written);
             }
         }
     }
 
-    fn items(
-        &mut self,
-        element: Place,
-        site: &Site<'_>,
-        items: &mut Vec<Json>,
-        (given, patched): (&[Value], &[Value]),
-    ) {
+    fn items(&mut self, element: Place, site: &Site<'_>, items: &mut Vec<Json>, values: Values<'_, [Value]>) {
         if matches!(element.ty, Type::Any) {
             return;
         }
+
+        let (given, patched) = (values.given.unwrap_or_default(), values.patched);
         let owners = inverse(&partners(given, patched, element, Guess::ByIndex, InputPath::NOWHERE), patched.len());
         let before = site.before.and_then(Json::as_array).map_or(&[][..], Vec::as_slice);
         // Go backward, so that a removal does not shift the elements that are left.
@@ -179,7 +181,7 @@ impl Repair<'_> {
                 pointer: pointer.clone(),
                 pattern: format!("{}*/", site.pattern),
             };
-            if self.value(element, below, json, (owner.and_then(|owner| given.get(owner)), patched)) {
+            if self.value(element, below, json, Values { given: owner.and_then(|owner| given.get(owner)), patched }) {
                 items.remove(index);
                 self.patch.discard(&pointer);
             }
@@ -191,7 +193,8 @@ impl Repair<'_> {
         object: Object,
         site: &Site<'_>,
         members: &mut JsonMap<String, Json>,
-        (cfn_name, written): (&str, &Written<'_>),
+        cfn_name: &str,
+        written: &Written<'_>,
     ) {
         let is_removable = object.properties.get_cfn(cfn_name).is_some_and(|found| !is_fixed(object.place(found)));
         if is_removable && !written.all.contains(cfn_name) {

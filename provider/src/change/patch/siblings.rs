@@ -47,7 +47,8 @@ struct Merge<'a> {
 pub(super) fn remove(
     patch: &mut Patch,
     object: Object,
-    (update, live): (Update<'_>, &Map),
+    update: Update<'_>,
+    live: &Map,
     options: Options<'_>,
     at: InputPath<'_>,
 ) -> HashSet<String> {

@@ -59,7 +59,8 @@ struct Sender<'a> {
 pub(super) fn resend(
     patch: &mut Patch,
     resource_type: ResourceType,
-    (new, actual): (&Map, LiveObject<'_>),
+    new: &Map,
+    actual: LiveObject<'_>,
     verdicts: &Verdicts,
     options: Options<'_>,
 ) -> Result<(), ConvertError> {

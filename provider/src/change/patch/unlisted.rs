@@ -7,11 +7,11 @@ use std::borrow::Cow;
 use std::collections::BTreeSet;
 
 use serde_json::Value as Json;
-use value::{Map, Segment};
+use value::Segment;
 
 use super::document::{Patch, child};
-use super::verify;
 use super::walk::{LiveObject, same_set};
+use super::{Update, verify};
 use crate::model::convert::{self, ConvertError};
 use crate::model::place::Object;
 use crate::state::masks;
@@ -62,18 +62,23 @@ pub(super) fn set_aside<'m>(found: &[Unlisted], model: &'m Json) -> Cow<'m, Json
     base
 }
 
-/// Converts a patch for `base`, which [`set_aside`] returned, to one for `model`.
+/// Converts a patch for `base`, which [`set_aside`] returned, to one for the live model.
+///
+/// Returns the tags that cannot be put back.
 pub(super) fn restore(
     patch: &mut Patch,
     found: &[Unlisted],
     object: Object,
-    (base, model): (LiveObject<'_>, &Json),
-    program: &Map,
-) -> Result<(), ConvertError> {
+    base: LiveObject<'_>,
+    update: Update<'_>,
+) -> Result<Vec<Entries>, ConvertError> {
+    let Update { new: program, model, .. } = update;
     // The caller reports a patch that does not apply.
-    let Ok(mut result) = verify::applied(base.model, patch.operations()) else { return Ok(()) };
+    let Ok(mut result) = verify::applied(base.model, patch.operations()) else { return Ok(Vec::new()) };
     let patched = convert::from_cfn(&result, object.properties)?;
     let patched = masks::filled_plain(program, &patched, object);
+
+    let mut lost = Vec::new();
     let mut sent = BTreeSet::new();
     for list in found.iter().filter(|list| list.are_tags) {
         // Tags describe the object around them, and go with it.
@@ -81,7 +86,7 @@ pub(super) fn restore(
         let Some(read) = model.pointer(&pointer(&list.cfn_steps)) else { continue };
         let current = result.pointer(&pointer(&steps));
         let Some(restored) = restored(current, read, list) else {
-            patch.blocking.extend(Entries::of(list, list.staying()));
+            lost.extend(Entries::of(list, list.staying()));
             continue;
         };
         // No operation may address an element, so the outermost list is sent whole.
@@ -97,12 +102,13 @@ pub(super) fn restore(
             }
         }
     }
+
     for list in sent {
         if let Some(value) = result.pointer(&list) {
             patch.put(&list, value.clone(), model);
         }
     }
-    Ok(())
+    Ok(lost)
 }
 
 /// The patched list or map with the unlisted tags of the read. Returns `None` if the program has changed its type.

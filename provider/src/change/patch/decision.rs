@@ -1,0 +1,94 @@
+//! Decides what an update does with one read of the resource: send a patch, or stop before the write.
+
+use metadata::view::Operation;
+use serde_json::Value as Json;
+use value::Map;
+
+use super::carried::Carried;
+use super::document::Patch;
+use super::verify::PatchError;
+use super::{Built, Entries, Options, Preserved, Refusal, Resend, Update, build};
+use crate::change::plan::Plan;
+use crate::inputs::validate::Schema;
+use crate::model::convert::{self, ConvertError};
+use crate::model::place::Object;
+use crate::model::resource_type::ResourceType;
+use crate::state::stored::{StoredState, Write};
+
+/// The parts of an update that are the same in each attempt.
+#[derive(Clone, Copy)]
+pub(crate) struct Intent<'a> {
+    pub(crate) resource_type: ResourceType,
+    pub(crate) schema: Option<&'a Schema>,
+    pub(crate) state: &'a StoredState,
+    pub(crate) plan: &'a Plan,
+    /// The inputs that are applied so far.
+    pub(crate) applied: &'a Map,
+    pub(crate) news: &'a Map,
+    pub(crate) ignore_changes: &'a [String],
+}
+
+pub(crate) enum Decision {
+    /// The patch may be empty. `preserved` has its inputs, if ignored values make them differ from the engine's.
+    Send {
+        patch: Box<Patch>,
+        preserved: Option<Preserved>,
+    },
+    Stop(Stop),
+}
+
+/// A reason to send nothing.
+pub(crate) enum Stop {
+    /// The patch would remove these entries, which no plan has shown.
+    UnlistedEntries(Vec<Entries>),
+    /// The patch might reset an ignored value in these lists.
+    IgnoredValues(Vec<String>),
+    NoUpdateHandler,
+    /// The patch does not apply to the model that it was built on, which is a bug.
+    Inapplicable(PatchError),
+}
+
+/// Runs the passes of an update on the live `model`. `refusal` is set for a second attempt.
+pub(crate) fn decide(intent: Intent<'_>, model: &Json, refusal: Option<Refusal<'_>>) -> Result<Decision, ConvertError> {
+    let Intent { resource_type, schema, state, plan, applied, news, ignore_changes } = intent;
+
+    // 1. Give the ignored paths their live values.
+    let live =
+        if ignore_changes.is_empty() { None } else { Some(convert::from_cfn(model, resource_type.properties())?) };
+    let write = live.as_ref().map(|before| Write { applied, news, before });
+    let preserved = write.and_then(|write| Preserved::of(Object::of(resource_type), ignore_changes, state, write));
+    let applied = preserved.as_ref().map_or(applied, |it| &it.applied);
+    let news = preserved.as_ref().map_or(news, |it| &it.news);
+
+    // 2. Set the foreign entries of shared lists aside.
+    let carried = Carried::of(resource_type, state.ownership(), applied, news, model);
+
+    // 3. Merge the program into the rest.
+    let resend = if state.has_unsent_values() { Resend::Always } else { Resend::WithChanges };
+    let options = Options { resend, schema, ignore_changes, state: Some(state), refusal };
+    let update = Update { old: Some(applied), new: news, model: &carried.model };
+    let Built { mut patch, blocking } = build(resource_type, update, options)?;
+
+    // 4. Stop if the patch does more than the user can expect, or cannot be sent.
+    if !blocking.is_empty() {
+        return Ok(Decision::Stop(Stop::UnlistedEntries(blocking)));
+    }
+    if let Some(preserved) = &preserved
+        && !preserved.blocking.is_empty()
+    {
+        return Ok(Decision::Stop(Stop::IgnoredValues(preserved.blocking.clone())));
+    }
+    if !patch.is_empty() && resource_type.resource.handler(Operation::Update).is_none() {
+        if !plan.detailed.is_empty() {
+            return Ok(Decision::Stop(Stop::NoUpdateHandler));
+        }
+        // Without a planned change, values are only recorded, such as write-only ones after an import.
+        patch = patch.with_operations(Vec::new());
+    }
+
+    // 5. Put the foreign entries back.
+    Ok(match carried.restore(patch, schema) {
+        Ok(patch) => Decision::Send { patch: Box::new(patch), preserved },
+        Err(error) => Decision::Stop(Stop::Inapplicable(error)),
+    })
+}
