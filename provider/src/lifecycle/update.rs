@@ -115,7 +115,7 @@ struct Updater<'a, T> {
 
 struct Sent {
     outcome: UpdateOutcome,
-    /// The inputs of the patch, if ignored values make them differ from the engine's.
+    /// The inputs of the last patch, if ignored values make them differ from the engine's.
     preserved: Option<Preserved>,
 }
 
@@ -229,7 +229,7 @@ impl<T: CloudControl> Updater<'_, T> {
             match patch::decide(intent, model, refusal).map_err(|error| unconvertible(resource, &error))? {
                 Decision::Send { patch, preserved } => {
                     unreadable.extend(patch.unreadable().iter().copied());
-                    sent.get_or_insert(preserved);
+                    sent = preserved;
                     Ok(*patch)
                 }
                 Decision::Stop(reason) => Err(self.stopped(&reason)),
@@ -240,7 +240,7 @@ impl<T: CloudControl> Updater<'_, T> {
         for warning in report::unreadable(resource, unreadable) {
             self.cloud.warn_once(self.calls.update.urn, &warning).await;
         }
-        Ok(Sent { outcome, preserved: sent.flatten() })
+        Ok(Sent { outcome, preserved: sent })
     }
 
     fn stopped(&self, reason: &Stop) -> Failure {

@@ -7,7 +7,7 @@ use serde_json::{Value as Json, json};
 use super::deployment::{Deployment, History, with};
 use super::resource;
 use super::stack::NOTHING;
-use crate::support::fake_cloud::Outcome;
+use crate::support::fake_cloud::{Outcome, service_error};
 use crate::support::lifecycle::diff;
 use crate::support::values::{props, urn};
 
@@ -246,4 +246,21 @@ async fn an_ignored_value_in_a_policy_causes_no_warning() {
     deployment.set("/AssumeRolePolicyDocument/Version", "2".into());
     let model = deployment.update(&json!({"assumeRolePolicyDocument": policy("1", "b")})).await.unwrap();
     assert_eq!((model, deployment.warnings()), (json!({"AssumeRolePolicyDocument": policy("2", "b")}), String::new()));
+}
+
+#[tokio::test]
+async fn success_is_checked_against_the_ignored_values_of_the_last_patch() {
+    let mut deployment = STRATEGY.deployed(&[("a", 5)], &[("a", 400)]).await;
+    let error = service_error("ValidationException", "no such path");
+    deployment.cloud.with(|script| script.update_error = Some((error, true)));
+    deployment.respell(|model| {
+        // Another tool writes during the first request, which AWS then rejects.
+        if model["CapacityProviderStrategy"][0]["Weight"] == 400 {
+            *model = (STRATEGY.live)(&[("a", 500)]);
+        }
+    });
+
+    let model = deployment.update(&(STRATEGY.program)(&[("a", 5), ("b", 1)])).await.unwrap();
+    assert_eq!(model, (STRATEGY.live)(&[("a", 500), ("b", 1)]));
+    assert_eq!(deployment.warnings(), "");
 }
