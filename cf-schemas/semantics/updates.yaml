@@ -601,6 +601,18 @@ excluded:
     when: AcmCertificateArn
     source: platform-engineering-labs/formae-plugin-aws pkg/cfres/cloudfront/distribution.go
     evidence: inferred
+  - type: AWS::CloudWatch::Alarm
+    paths: [ExtendedStatistic]
+    when: Statistic
+    on-change: true
+    source: the descriptions in the resource schema
+    evidence: inferred
+  - type: AWS::CloudWatch::Alarm
+    paths: [Statistic]
+    when: ExtendedStatistic
+    on-change: true
+    source: the descriptions in the resource schema
+    evidence: inferred
   - type: AWS::EC2::CapacityReservation
     paths: [EndDate]
     when: EndDateType
@@ -766,6 +778,82 @@ excluded:
   - type: AWS::S3::Bucket
     paths: ["LifecycleConfiguration/Rules/*/NoncurrentVersionExpiration"]
     when: NoncurrentVersionExpirationInDays
+    source: the descriptions in the resource schema
+    evidence: inferred
+  # Alternatives that someone may have exchanged in the console.
+  - type: AWS::S3::Bucket
+    paths: ["LifecycleConfiguration/Rules/*/ExpirationDate"]
+    when: ExpirationInDays
+    on-change: true
+    source: the descriptions in the resource schema
+    evidence: inferred
+  - type: AWS::S3::Bucket
+    paths: ["LifecycleConfiguration/Rules/*/ExpirationInDays"]
+    when: ExpirationDate
+    on-change: true
+    source: the descriptions in the resource schema
+    evidence: inferred
+  - type: AWS::S3::Bucket
+    paths: ["LifecycleConfiguration/Rules/*/ExpirationDate", "LifecycleConfiguration/Rules/*/ExpirationInDays"]
+    when: ExpiredObjectDeleteMarker
+    is: ["true"]
+    source: the descriptions in the resource schema
+    evidence: inferred
+  - type: AWS::S3::Bucket
+    paths: ["LifecycleConfiguration/Rules/*/Transitions/*/TransitionDate"]
+    when: TransitionInDays
+    on-change: true
+    source: the descriptions in the resource schema
+    evidence: inferred
+  - type: AWS::S3::Bucket
+    paths: ["LifecycleConfiguration/Rules/*/Transitions/*/TransitionInDays"]
+    when: TransitionDate
+    on-change: true
+    source: the descriptions in the resource schema
+    evidence: inferred
+  - type: AWS::S3::Bucket
+    paths: [ObjectLockConfiguration/Rule/DefaultRetention/Days]
+    when: Years
+    on-change: true
+    source: the descriptions in the resource schema
+    evidence: inferred
+  - type: AWS::S3::Bucket
+    paths: [ObjectLockConfiguration/Rule/DefaultRetention/Years]
+    when: Days
+    on-change: true
+    source: the descriptions in the resource schema
+    evidence: inferred
+  - type: AWS::S3::Bucket
+    paths: ["WebsiteConfiguration/RoutingRules/*/RedirectRule/ReplaceKeyPrefixWith"]
+    when: ReplaceKeyWith
+    on-change: true
+    source: the descriptions in the resource schema
+    evidence: inferred
+  - type: AWS::S3::Bucket
+    paths: ["WebsiteConfiguration/RoutingRules/*/RedirectRule/ReplaceKeyWith"]
+    when: ReplaceKeyPrefixWith
+    on-change: true
+    source: the descriptions in the resource schema
+    evidence: inferred
+  - type: AWS::S3::Bucket
+    paths: ["BucketEncryption/ServerSideEncryptionConfiguration/*/ServerSideEncryptionByDefault/KMSMasterKeyID"]
+    when: SSEAlgorithm
+    is: [AES256]
+    on-change: true
+    source: the descriptions in the resource schema
+    evidence: inferred
+  - type: AWS::S3Express::DirectoryBucket
+    paths: ["BucketEncryption/ServerSideEncryptionConfiguration/*/ServerSideEncryptionByDefault/KMSMasterKeyID"]
+    when: SSEAlgorithm
+    is: [AES256]
+    on-change: true
+    source: the descriptions in the resource schema
+    evidence: inferred
+  - type: AWS::S3Tables::TableBucket
+    paths: [EncryptionConfiguration/KMSKeyArn]
+    when: SSEAlgorithm
+    is: [AES256]
+    on-change: true
     source: the descriptions in the resource schema
     evidence: inferred
   - type: AWS::SQS::Queue

@@ -11,6 +11,7 @@ use value::Map;
 mod allowances;
 mod ambiguous;
 mod deployment;
+mod exchanged;
 mod formats;
 mod identifiers;
 mod ignored;
