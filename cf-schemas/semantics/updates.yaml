@@ -514,6 +514,13 @@ accepted:
 #   on-change:  the row applies only to an update that changes `when`.
 #   if-changed: the row applies only to an update that changes one of these paths.
 excluded:
+  # The source shows the refusal. The cure was seen only on the service's own API.
+  - type: AWS::ApiGatewayV2::Stage
+    paths: [DeploymentId]
+    when: AutoDeploy
+    is: ["true"]
+    source: https://github.com/go-to-k/cdk-real-drift/issues/667
+    evidence: inferred
   - type: AWS::AppSync::ChannelNamespace
     paths: [CodeHandlers]
     when: CodeS3Location

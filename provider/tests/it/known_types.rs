@@ -12,6 +12,7 @@ mod allowances;
 mod ambiguous;
 mod deployment;
 mod exchanged;
+mod filled_in;
 mod formats;
 mod identifiers;
 mod ignored;

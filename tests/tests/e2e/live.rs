@@ -121,7 +121,7 @@ fn whole_run_passes_and_leaves_only_foreign_resources() {
     assert_eq!(cloud.all_resources().unwrap(), foreign);
     assert!(out.contains("\"iam:CreateRole\"") && out.contains("34 of 34 resources passed"), "{out}");
     // The emulator neither substitutes nor overwrites.
-    assert!(out.contains("Features: 15 of 16 passed") && report.contains("without its substitutions"), "{report}");
+    assert!(out.contains("Features: 15 of 17 passed") && report.contains("without its substitutions"), "{report}");
     assert!(report.contains("overwriting, AWS::CloudWatch::Alarm: a second create"), "{report}");
     // Guards against steps that stop applying.
     assert!(report.matches(" n/a ").count() <= 10, "{report}");
@@ -216,7 +216,7 @@ fn failed_feature_fails_the_run_and_leaves_nothing() {
     let deny = json!({"when": {"operation": "update", "type": "AWS::DynamoDB::Table"}, "then": {"error": {"code": "AccessDeniedException"}}});
     cloud.rule(&deny).unwrap();
     let Output { ok, report, .. } = Live::of_types(cloud.url(), "features", no_rows()).wait();
-    assert!(!ok && report.contains("- FAILED: a table") && report.contains("Features: 14 of 16 passed"), "{report}");
+    assert!(!ok && report.contains("- FAILED: a table") && report.contains("Features: 14 of 17 passed"), "{report}");
     assert_eq!(cloud.all_resources().unwrap(), foreign);
 }
 

@@ -13,6 +13,7 @@ const GROUP: &str = "AWS::AutoScaling::AutoScalingGroup";
 const NODE_GROUP: &str = "AWS::EKS::Nodegroup";
 const SECRET: &str = "AWS::SecretsManager::Secret";
 const SECURITY_GROUP: &str = "AWS::EC2::SecurityGroup";
+const STAGE: &str = "AWS::ApiGatewayV2::Stage";
 
 /// Runs the checks. Before each read of a type, `change` returns the values to set in each of its stored models.
 fn run(
@@ -63,6 +64,9 @@ fn filled_in(cloud: &Cloud, type_name: &str, model: &Json) -> Vec<(String, Json)
         "AWS::EC2::Instance" if !cloud.resources("AWS::EC2::EIP").unwrap().is_empty() => {
             values.push(("/NetworkInterfaces/0/AssociatePublicIpAddress".into(), true.into()));
         }
+        STAGE if !cloud.resources("AWS::ApiGatewayV2::Route").unwrap().is_empty() => {
+            values.push(("/DeploymentId".into(), "abc123".into()));
+        }
         NODE_GROUP if model["LaunchTemplate"]["Id"].is_string() => {
             values.push(("/LaunchTemplate/Name".into(), "template".into()));
         }
@@ -88,10 +92,13 @@ fn all_checks_pass_with_the_values_that_aws_adds() {
         let reject = json!({"reject-readback": {"path": format!("/properties/{path}")}});
         cloud.rule(&json!({"when": {"type": NODE_GROUP, "identifier": identifier}, "then": reject})).unwrap();
     }
+    let reject = json!({"reject-readback": {"path": "/properties/DeploymentId"}});
+    cloud.rule(&json!({"when": {"type": STAGE}, "then": reject})).unwrap();
     let Output { ok, err, report, .. } = run(&cloud, &["--paid"], filled_in);
-    assert!(ok && report.contains("Features: 17 of 18 passed"), "{err}{report}");
+    assert!(ok && report.contains("Features: 18 of 19 passed"), "{err}{report}");
     assert_line(&report, "- ok: a tag edit", "Cloud Control rejects the tags as a read returns them");
     assert_line(&report, "- ok: an egress rule", "AWS added both");
+    assert_line(&report, "- ok: a stage", "rejects an update that keeps the deployment id");
     assert_line(&report, "- ok: an object", "Cloud Control rejects the removal");
     assert_eq!(cloud.all_resources().unwrap(), foreign);
 }
@@ -121,7 +128,7 @@ fn checks_fail_if_an_update_loses_or_keeps_a_value() {
         let is_first = damaged.lock().unwrap().insert(format!("{type_name} {} {}", model["Id"], model["Name"]));
         is_first.then(|| (path.to_owned(), value)).into_iter().collect()
     });
-    assert!(!ok && report.contains("Features: 9 of 16 passed"), "{report}");
+    assert!(!ok && report.contains("Features: 9 of 17 passed"), "{report}");
     for (claim, error) in [
         ("a secret keeps", "an update without SecretString changed the value"),
         ("an unrelated edit", "the edit replaced the rotated value"),

@@ -40,6 +40,10 @@ pub(super) fn select(has_free: bool, has_paid: bool) -> Vec<&'static Suite> {
 
 static FREE: Suite = Suite {
     needs: &[
+        "AWS::ApiGatewayV2::Api",
+        "AWS::ApiGatewayV2::Integration",
+        "AWS::ApiGatewayV2::Route",
+        "AWS::ApiGatewayV2::Stage",
         "AWS::Athena::WorkGroup",
         "AWS::AutoScaling::AutoScalingGroup",
         "AWS::CloudFormation::Stack",
@@ -80,6 +84,7 @@ static FREE: Suite = Suite {
         ("group", "a tag edit keeps the tag that ECS adds to an Auto Scaling group", updates::group_tags),
         ("egress", "an egress rule replaces both default rules of a dual-stack group", updates::dual_stack_egress),
         ("engine", "an object with a read-only property is removed whole or stays whole", updates::object_removal),
+        ("stage", "a stage that deploys automatically can be updated", updates::automatic_stage),
     ],
 };
 

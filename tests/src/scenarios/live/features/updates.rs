@@ -85,6 +85,42 @@ pub(super) fn dual_stack_egress(stack: &Stack<'_>) -> Result<Finding> {
     Ok(Finding::Observed(origin.into()))
 }
 
+pub(super) fn automatic_stage(stack: &Stack<'_>) -> Result<Finding> {
+    let api = json!({"name": stack.name_for("api"), "protocolType": "HTTP"});
+    let api = stack.create("AWS::ApiGatewayV2::Api", &api)?.state.id;
+    let inputs = |rate: u32| {
+        let settings = json!({"throttlingRateLimit": rate, "throttlingBurstLimit": 1});
+        json!({"apiId": api, "stageName": stack.name_for("auto"), "autoDeploy": true, "defaultRouteSettings": settings})
+    };
+    let mut stage = stack.create("AWS::ApiGatewayV2::Stage", &inputs(1))?;
+
+    // A new route makes AWS deploy the stage. It accepts only signed requests, and the check sends none.
+    let backend = json!({
+        "apiId": api,
+        "integrationType": "HTTP_PROXY",
+        "integrationMethod": "GET",
+        "integrationUri": "https://example.com",
+        "payloadFormatVersion": "1.0",
+    });
+    let backend = stack.create("AWS::ApiGatewayV2::Integration", &backend)?.output("integrationId")?;
+    let target = format!("integrations/{backend}");
+    let route = json!({"apiId": api, "routeKey": "GET /check", "authorizationType": "AWS_IAM", "target": target});
+    stack.create("AWS::ApiGatewayV2::Route", &route)?;
+    if !stage.eventually(|| Ok(stage.read()?.is_some_and(|model| model["DeploymentId"].is_string())))? {
+        return Ok(Finding::Untested("a read does not return a deployment id".into()));
+    }
+
+    let rejection = stage.try_patch(&json!([{"op": "add", "path": "/Description", "value": "control"}]))?;
+    stage.update(&inputs(2))?;
+    stage.await_model("the new rate limit on a stage that is still deployed", |model| {
+        model["DefaultRouteSettings"]["ThrottlingRateLimit"].as_f64() == Some(2.0) && model["DeploymentId"].is_string()
+    })?;
+    Ok(Finding::Observed(match rejection {
+        Some(reason) => format!("Cloud Control rejects an update that keeps the deployment id ({reason})"),
+        None => "Cloud Control also accepts an update that keeps the deployment id".into(),
+    }))
+}
+
 /// A workgroup's `EngineVersion` has the read-only `EffectiveEngineVersion`.
 pub(super) fn object_removal(stack: &Stack<'_>) -> Result<Finding> {
     let inputs = |purpose: &str| {
