@@ -890,3 +890,15 @@ rejected-empty:
     paths: [Match/HttpMatch/HeaderMatches]
     source: go-to-k/cdk-real-drift@c00ed982 src/revert/plan.ts
     evidence: seen
+
+# Values that AWS fills in and that the handler then needs. They stay beside a change, also in a second attempt.
+kept:
+  # The source shows that an update needs the endpoint's three settings if the read has them.
+  - type: AWS::EKS::Cluster
+    paths:
+      - ResourcesVpcConfig/ControlPlaneEgressMode
+      - ResourcesVpcConfig/EndpointPrivateAccess
+      - ResourcesVpcConfig/EndpointPublicAccess
+      - ResourcesVpcConfig/PublicAccessCidrs
+    source: https://github.com/go-to-k/cdk-real-drift/pull/1519
+    evidence: inferred

@@ -23,6 +23,7 @@ pub struct Table {
     accepted: Vec<Row>,
     excluded: Vec<Row>,
     rejected_empty: Vec<Row>,
+    kept: Vec<Row>,
 }
 
 #[derive(Deserialize)]
@@ -87,6 +88,7 @@ pub fn emit(table: &Table) -> TokenStream {
         rows("ACCEPTED", &table.accepted),
         rows("EXCLUDED", &table.excluded),
         rows("REJECTED_EMPTY", &table.rejected_empty),
+        rows("KEPT", &table.kept),
     ])
 }
 

@@ -116,7 +116,8 @@ mod tests {
 
     #[test]
     fn every_row_names_an_existing_type_and_path_on_which_it_has_an_effect() {
-        let plain = [&NOT_RESENT[..], &RESENT, &REMOVED, &FORMATS, &UNCHANGEABLE, &CONDITIONAL, &ACCEPTED, &ACTIONS];
+        let plain =
+            [&NOT_RESENT[..], &RESENT, &REMOVED, &FORMATS, &UNCHANGEABLE, &CONDITIONAL, &ACCEPTED, &ACTIONS, &KEPT];
         for (row, path) in NOT_PROTECTIVE.iter().flat_map(|row| row.paths.iter().map(move |path| (row, path))) {
             let target = target(row, path);
             assert!(target.path.split('/').any(protects) && !target.path.contains('*'), "{} {path}", row.cfn_type);

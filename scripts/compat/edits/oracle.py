@@ -228,6 +228,12 @@ class Update:
     def is_dependent_default(self, path: Steps, value: Any) -> bool:
         """Whether AWS filled in the value, and it is a direct sibling of the change in a nested object."""
         is_sibling = len(path) > 1 and path[:-1] == self.site[:-1] and path != self.site and self.schema.declares(path[:-1])
+        conditional = self.schema.pointers("conditionalCreateOnlyProperties")
+        changed = (get(model, self.site) for model in (self.live, self.reference))
+        if touches(conditional, path, value) and not any(touches(conditional, self.site, side) for side in changed):
+            return False
+        if self.rows("kept", path):
+            return False
         return is_sibling and value == self.after_last_write(path) and not touches(self.schema.fixed, path, value)
 
     def after_last_write(self, path: Steps) -> Any:

@@ -45,6 +45,7 @@ use std::borrow::Cow;
 use std::collections::HashSet;
 use std::fmt;
 
+use metadata::view::Resource;
 use serde_json::Value as Json;
 use value::{Map, PropertyPath};
 
@@ -55,6 +56,7 @@ use crate::model::convert::{self, ConvertError};
 use crate::model::marks::{Cursor, Mark};
 use crate::model::place::Object;
 use crate::model::resource_type::ResourceType;
+use crate::model::updates::{self, KEPT};
 use crate::state::masks;
 use crate::state::origins::Origins;
 use crate::state::stored::StoredState;
@@ -112,6 +114,13 @@ impl Options<'_> {
 
     fn ignored_paths(self) -> Vec<PropertyPath> {
         self.ignore_changes.iter().filter_map(|path| PropertyPath::parse(path).ok()).collect()
+    }
+
+    /// The paths whose unwritten values stay beside a change: the ignored ones, and those that the handler needs.
+    fn kept_paths(self, resource: Resource) -> Vec<PropertyPath> {
+        let needed = updates::targets(&KEPT, resource)
+            .map(|(_, target)| target.path.split('/').fold(PropertyPath::new(), |path, name| path.join(name)));
+        needed.chain(self.ignored_paths()).collect()
     }
 }
 
@@ -213,7 +222,7 @@ impl Merge<'_> {
         let mut changed = HashSet::new();
         if !patch.is_empty() {
             derived::remove_from_model(&mut patch, object, update.new, unmasked);
-            changed = siblings::remove(&mut patch, object, update, unmasked.live, options, at.second);
+            changed = siblings::remove(&mut patch, resource_type, update, unmasked.live, options, at.second);
         }
 
         patch.unreadable = [old_transforms.unreadable(), new_transforms.unreadable()].concat();

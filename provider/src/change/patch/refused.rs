@@ -92,7 +92,7 @@ struct Site<'a> {
 struct Search<'a> {
     patch: &'a mut Patch,
     refusal: Refusal<'a>,
-    ignored: Vec<PropertyPath>,
+    kept: Vec<PropertyPath>,
     /// The pointers of the values that state the absence of a protection, without the leading `/`.
     not_protective: Vec<&'static str>,
     /// The pointers of the nested objects in which the program changes a property.
@@ -131,7 +131,8 @@ pub(super) fn remove(
     };
     let not_protective =
         updates::rows(&NOT_PROTECTIVE, resource_type.resource).flat_map(|row| row.paths).copied().collect();
-    Search { patch, refusal, ignored: options.ignored_paths(), not_protective, changed }.members(object, &site);
+    Search { patch, refusal, kept: options.kept_paths(resource_type.resource), not_protective, changed }
+        .members(object, &site);
     Ok(())
 }
 
@@ -162,7 +163,7 @@ impl Search<'_> {
             let is_optional = below.old.or(below.new).is_none()
                 && !property.required()
                 && is_removable(place, below.patched, json)
-                && !self.ignored.iter().any(|ignored| ignored.contains(&below.path) || below.path.contains(ignored));
+                && !self.kept.iter().any(|kept| kept.contains(&below.path) || below.path.contains(kept));
             if is_optional
                 && self.is_pointed_to(property, site, &below, (is_switched_off, is_feature_off))
                 && !site.rules.needs(cfn_name, &members)

@@ -5,7 +5,8 @@
 //! again, as it does under CloudFormation.
 //!
 //! Only a filled-in value goes, and only beside a changed property of a nested object. Others may go in a
-//! [second attempt](super::refused).
+//! [second attempt](super::refused). A conditionally create-only value goes only beside a change of another one, because
+//! its removal could turn a harmless update into a rollout.
 
 use std::collections::HashSet;
 
@@ -19,6 +20,7 @@ use crate::compare::{Comparison, Secrecy};
 use crate::inputs::validate::model::{Rules, is_empty};
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, present};
+use crate::model::resource_type::ResourceType;
 use crate::state::origins::Origins;
 
 /// One object or list that the new program has, in each of its versions.
@@ -37,7 +39,7 @@ struct Site<'a, T: ?Sized> {
 
 struct Merge<'a> {
     patch: &'a mut Patch,
-    ignored: Vec<PropertyPath>,
+    kept: Vec<PropertyPath>,
     changed: HashSet<String>,
 }
 
@@ -46,12 +48,14 @@ struct Merge<'a> {
 /// Returns the pointers of the nested objects in which the program changes a property.
 pub(super) fn remove(
     patch: &mut Patch,
-    object: Object,
+    resource_type: ResourceType,
     update: Update<'_>,
     live: &Map,
     options: Options<'_>,
     at: InputPath<'_>,
 ) -> HashSet<String> {
+    let object = Object::of(resource_type);
+
     // Most updates change only top-level scalars and tags, beside which nothing goes.
     let is_nested_change = |(name, new): (&String, &Value)| {
         matches!(new.unsecret(), Value::Array(_) | Value::Object(_))
@@ -74,7 +78,7 @@ pub(super) fn remove(
         path: PropertyPath::new(),
         at,
     };
-    let mut merge = Merge { patch, ignored: options.ignored_paths(), changed: HashSet::new() };
+    let mut merge = Merge { patch, kept: options.kept_paths(resource_type.resource), changed: HashSet::new() };
     if let Json::Object(patched) = patched {
         merge.members(object, &site, patched);
     }
@@ -84,23 +88,28 @@ pub(super) fn remove(
 impl Merge<'_> {
     fn members(&mut self, object: Object, site: &Site<'_, Map>, mut patched: JsonMap<String, Json>) {
         let mut has_direct_change = false;
+        let mut has_conditional_change = false;
         for property in object.properties.iter() {
             let (name, cfn_name, place) = (property.name(), property.cfn_name(), object.place(property));
             let [old, new, live] = [site.old, Some(site.new), Some(site.live)].map(|side| present(side?.get(name)));
             if place.marks.covered(Mark::CreateOnly) || !changes(place, (old, new), live) {
                 continue;
             }
-            let (Some(new), Some(live), Some(json)) = (new, live, patched.get(cfn_name)) else {
+            let mut is_direct = true;
+            if let (Some(new), Some(live), Some(json)) = (new, live, patched.get(cfn_name)) {
+                let below = site.member((name, cfn_name), (new, live), json);
+                is_direct = !is_changed_inside(below.new, live);
+                self.value(place, &below, json);
+            }
+            if is_direct {
                 has_direct_change = true;
-                continue;
-            };
-            let below = site.member((name, cfn_name), (new, live), json);
-            has_direct_change |= !is_changed_inside(below.new, live);
-            self.value(place, &below, json);
+                has_conditional_change |= old.into_iter().chain(new).any(|it| place.touches(it, Mark::Conditional));
+            }
         }
         if !has_direct_change || site.pointer.is_empty() {
             return;
         }
+
         self.changed.insert(site.pointer.clone());
         for property in object.properties.iter().filter(|property| property.input() && !property.required()) {
             let (name, cfn_name, place) = (property.name(), property.cfn_name(), object.place(property));
@@ -111,8 +120,9 @@ impl Merge<'_> {
                 .any(|side| side.is_some_and(|side| present(side.get(name)).is_some()));
             if *site.origins.part(name) == Origins::Filled
                 && !is_written
+                && (has_conditional_change || !place.touches(live, Mark::Conditional))
                 && is_removable(place, live, json)
-                && !self.ignored.iter().any(|ignored| ignored.contains(&path) || path.contains(ignored))
+                && !self.kept.iter().any(|kept| kept.contains(&path) || path.contains(kept))
                 && !site.rules.needs(cfn_name, &patched)
             {
                 patched.remove(cfn_name);
