@@ -513,6 +513,9 @@ accepted:
 #   is:         the row applies only if `when` is one of these.
 #   on-change:  the row applies only to an update that changes `when`.
 #   if-changed: the row applies only to an update that changes one of these paths.
+#   entry:      instead of all those conditions: the paths are top-level lists or maps, and only the entries with these values
+#               go. A map's entry has a `Key` and a `Value`. Such entries are `not-imported` too.
+#   key:        the property by which the program lists such an entry, if it is not `Key`.
 excluded:
   # The source shows the refusal. The cure was seen only on the service's own API.
   - type: AWS::ApiGatewayV2::Stage
@@ -718,6 +721,13 @@ excluded:
     when: DataSources
     source: go-to-k/cdk-real-drift@c00ed982 src/revert/plan.ts
     evidence: inferred
+  # A read has both this feature and its successor, RUNTIME_MONITORING.
+  - type: AWS::GuardDuty::Detector
+    paths: [Features]
+    entry: { Name: EKS_RUNTIME_MONITORING, Status: DISABLED }
+    key: Name
+    source: https://github.com/go-to-k/cdk-real-drift/issues/1752
+    evidence: seen
   - type: AWS::Kinesis::Stream
     paths: [ShardCount]
     when: StreamModeDetails/StreamMode
@@ -744,6 +754,12 @@ excluded:
     when: LogFormat
     is: [Text]
     source: cfn-lint rule E3696
+    evidence: inferred
+  # The source shows the refusal, but not the cure.
+  - type: AWS::OpenSearchService::Domain
+    paths: [AdvancedOptions]
+    entry: { Key: override_main_response_version, Value: "false" }
+    source: https://github.com/pulumi/pulumi-aws-native/issues/2841
     evidence: inferred
   # The baseline throughput marks a gp3 volume that is too small for provisioned IOPS. The handler sends the IOPS of
   # such a volume with every update; see pulumi/pulumi-aws-native#968.
@@ -901,4 +917,14 @@ kept:
       - ResourcesVpcConfig/EndpointPublicAccess
       - ResourcesVpcConfig/PublicAccessCidrs
     source: https://github.com/go-to-k/cdk-real-drift/pull/1519
+    evidence: inferred
+
+# Entries that the inputs of an import omit, because a program that lists them could not be updated. The checkpoint has them.
+#   entry, key: as in `excluded`. The empty string also matches an absent value.
+not-imported:
+  # A read has 22 attributes, and the source shows that an update accepts at most 20.
+  - type: AWS::ElasticLoadBalancingV2::LoadBalancer
+    paths: [LoadBalancerAttributes]
+    entry: { Value: "" }
+    source: https://github.com/go-to-k/cdk-real-drift/pull/49
     evidence: inferred

@@ -1,5 +1,7 @@
 //! `updates.yaml`.
 
+use std::collections::BTreeMap;
+
 use proc_macro2::TokenStream;
 use quote::quote;
 use serde::Deserialize;
@@ -24,6 +26,7 @@ pub struct Table {
     excluded: Vec<Row>,
     rejected_empty: Vec<Row>,
     kept: Vec<Row>,
+    not_imported: Vec<Row>,
 }
 
 #[derive(Deserialize)]
@@ -50,6 +53,9 @@ struct Row {
     advice: Option<String>,
     #[serde(default)]
     entries: bool,
+    #[serde(default)]
+    entry: BTreeMap<String, String>,
+    key: Option<String>,
     of: Option<String>,
     #[serde(default)]
     only: Vec<Only>,
@@ -89,6 +95,7 @@ pub fn emit(table: &Table) -> TokenStream {
         rows("EXCLUDED", &table.excluded),
         rows("REJECTED_EMPTY", &table.rejected_empty),
         rows("KEPT", &table.kept),
+        rows("NOT_IMPORTED", &table.not_imported),
     ])
 }
 
@@ -112,6 +119,8 @@ fn literal(row: &Row, when: Option<&String>) -> TokenStream {
         Only::First => quote!(Only::First),
         Only::Removal => quote!(Only::Removal),
     });
+    let entry = row.entry.iter().map(|(name, value)| quote!((#name, #value)));
+    let key = row.key.as_deref().unwrap_or("Key");
     quote!(Row {
         cfn_type: #cfn_type,
         paths: #paths,
@@ -126,6 +135,8 @@ fn literal(row: &Row, when: Option<&String>) -> TokenStream {
         reset: #reset,
         advice: #advice,
         entries: #entries,
+        entry: &[#(#entry),*],
+        key: #key,
         of: #of,
         only: &[#(#only),*],
     })

@@ -30,10 +30,10 @@ pub fn actual_inputs(resource: Resource, declared: &Map, live: &Map) -> Map {
     StoredState::actual_inputs(resource.into(), declared, live)
 }
 
-/// Returns the inputs that an import would record for `live`.
+/// Returns the inputs that an import would return for `live`.
 pub fn imported_inputs(resource: Resource, live: Map, schemas: &dyn SchemaSource) -> Map {
     let state = StoredState::parse(resource.into(), &Map::new(), None);
-    state.imported(live, schemas.schema(resource).as_deref()).inputs().cloned().unwrap_or_default()
+    state.imported(live, schemas.schema(resource).as_deref()).engine_inputs(&Map::new())
 }
 
 impl Adopted {

@@ -44,7 +44,7 @@ impl Lifecycle<'_> {
             None if state.is_missing() => Some(unfinished::missing(&id)),
             None => (state.creation() == Creation::Failed).then(|| unfinished::FAILED_CREATE.to_owned()),
         };
-        let inputs = state.inputs().cloned().unwrap_or_default();
+        let inputs = state.engine_inputs(&inputs.unwrap_or_default());
         let properties = state.serialize();
         match message {
             Some(message) => Err(Failure::InitFailed { id, properties, inputs, message }),

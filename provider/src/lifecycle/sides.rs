@@ -47,7 +47,8 @@ impl<'a> Sides<'a> {
         name: Option<NameOrigin>,
         ignore_changes: &[String],
     ) -> Self {
-        let (mut state, assumed) = StoredState::parse(resource_type, olds, old_inputs).assuming(news);
+        let (mut state, assumed) =
+            StoredState::parse(resource_type, olds, old_inputs).without_rejected_entries(news).assuming(news);
         let ambiguous =
             state.take_ambiguous(news, Earlier { checkpoint: checkpoint::inputs(olds), engine: old_inputs });
         let is_edit = old_inputs != Some(news);

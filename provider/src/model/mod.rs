@@ -9,6 +9,7 @@ pub mod marks;
 pub(crate) mod names;
 pub(crate) mod nulls;
 pub mod place;
+pub(crate) mod rejected_entries;
 pub mod requests;
 pub mod resource_type;
 pub(crate) mod shared_lists;

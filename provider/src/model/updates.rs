@@ -22,6 +22,9 @@ pub(crate) struct Row {
     pub reset: Option<&'static str>,
     pub advice: Option<&'static str>,
     pub entries: bool,
+    /// The names and values by which the row selects entries of a list or map.
+    pub entry: &'static [(&'static str, &'static str)],
+    pub key: &'static str,
     pub of: Option<&'static str>,
     pub only: &'static [Only],
 }
@@ -157,7 +160,18 @@ mod tests {
         for row in NOT_RESENT.iter().filter(|row| row.assumed || row.one_time).chain(&FORMATS) {
             assert!(row.paths.iter().chain(&row.of).all(|path| !path.contains('/')), "{} is nested", row.cfn_type);
         }
-        for row in &EXCLUDED {
+        for row in EXCLUDED.iter().filter(|row| !row.entry.is_empty()).chain(&NOT_IMPORTED) {
+            assert!(row.when.is_none() && row.paths.iter().all(|path| !path.contains('/')), "{}", row.cfn_type);
+            for path in row.paths {
+                for name in row.entry.iter().map(|(name, _)| *name).chain([row.key]) {
+                    match target(row, path).place.ty {
+                        Type::Array(_) => _ = target(row, &format!("{path}/*/{name}")),
+                        _ => assert!(["Key", "Value"].contains(&name), "{} {name}", row.cfn_type),
+                    }
+                }
+            }
+        }
+        for row in EXCLUDED.iter().filter(|row| row.entry.is_empty()) {
             row.if_changed.iter().for_each(|path| _ = target(row, path));
             for path in row.paths {
                 let parent = path.rfind('/').map_or("", |end| &path[..=end]);

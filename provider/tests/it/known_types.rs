@@ -27,6 +27,7 @@ mod ordered_lists;
 mod plans;
 mod probes;
 mod regressions;
+mod rejected_entries;
 mod rejections;
 mod second_attempt;
 mod sequences;

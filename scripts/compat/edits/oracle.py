@@ -212,6 +212,8 @@ class Update:
         return "of an unchanged list entry" if is_in_entry else "above or below the change"
 
     def excludes(self, row: Json, siblings: Json, path: Steps) -> bool:
+        if "entry" in row:
+            return False
         if not covers([f"/{changed}" for changed in row.get("if-changed", self.site[:1])], self.site):
             return False
         # The handler sees a resent value as a change, unless it was only masked.

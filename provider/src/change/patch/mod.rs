@@ -9,7 +9,7 @@
 //! |---|---|---|
 //! | the program wrote it | as in the new program; a removed object goes whole | `walk`, `whole` |
 //! | AWS filled it in | removed if a property beside it in a nested object changes | `siblings` |
-//! | someone else set it, or unknown | kept, unless the program's inputs exclude it or it is empty and invalid | `derived`, `repair` |
+//! | someone else set it, or unknown | kept, unless the program's inputs exclude it or it is empty and invalid | `derived`, `repair`, `excluded_entries` |
 //!
 //! `unconfirmed` adds the program's values that the model lacks or masks, `unlisted` protects the entries that others
 //! have added to a list, `ignored` keeps live values under `ignoreChanges`, and `refused` makes the patch of a second attempt.
@@ -26,6 +26,7 @@ mod carried;
 mod decision;
 mod derived;
 pub mod document;
+mod excluded_entries;
 mod ignored;
 mod omit;
 mod refused;
@@ -142,7 +143,7 @@ fn build(resource_type: ResourceType, update: Update<'_>, options: Options<'_>) 
     let update = Update { old: swapped.as_ref().or(update.old), ..update };
 
     // No rule of the merge may mistake an unlisted tag for the program's, or a mask for a value.
-    let unlisted = options.state.map(|state| state.unlisted(stored, update.new, &live)).unwrap_or_default();
+    let mut unlisted = options.state.map(|state| state.unlisted(stored, update.new, &live)).unwrap_or_default();
     let model = unlisted::set_aside(&unlisted, update.model);
     let masked = match &model {
         Cow::Borrowed(_) => Cow::Borrowed(&live),
@@ -161,6 +162,7 @@ fn build(resource_type: ResourceType, update: Update<'_>, options: Options<'_>) 
     };
     let Merged { mut patch, changed } = merge.run()?;
 
+    excluded_entries::exempt(&mut unlisted, resource_type.resource, &live, update.new);
     let mut blocking = unlisted::blocking(&patch, &unlisted, &model);
     if !patch.is_empty() && unlisted.iter().any(|list| list.are_tags) {
         blocking.extend(unlisted::restore(&mut patch, &unlisted, object, base, update)?);
@@ -169,6 +171,7 @@ fn build(resource_type: ResourceType, update: Update<'_>, options: Options<'_>) 
     // A value that AWS would reject is no reason for an update by itself.
     if !patch.is_empty() {
         repair::remove_invalid_values(&mut patch, resource_type, update, options.schema)?;
+        excluded_entries::remove(&mut patch, resource_type.resource, update);
         refused::remove(&mut patch, resource_type, update, &live, options, &changed)?;
     }
     Ok(Built { patch, blocking })

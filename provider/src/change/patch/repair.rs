@@ -40,7 +40,7 @@ pub(super) fn remove_invalid_values(
 
     let resource = resource_type.resource;
     let is_changed = |path: &&str| updates::resolve(resource, path).is_some_and(|it| omit::changes(&it, update));
-    let rows = updates::rows(&EXCLUDED, resource);
+    let rows = updates::rows(&EXCLUDED, resource).filter(|row| row.entry.is_empty());
     let excluded = rows.filter(|row| row.if_changed.is_empty() || row.if_changed.iter().any(is_changed)).collect();
 
     let rules = Rules::of(schema).expanded(&model);

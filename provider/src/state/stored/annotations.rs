@@ -138,7 +138,7 @@ pub(crate) fn unmark_import_inputs(inputs: &mut Map) -> bool {
 
 /// The outputs of an import once a program has repeated its inputs, so that a later omission is a removal.
 pub(crate) fn claimed_import(resource_type: ResourceType, outputs: &Map, program: &Map) -> Map {
-    let mut state = StoredState::parse(resource_type, outputs, None);
+    let mut state = StoredState::parse(resource_type, outputs, None).without_rejected_entries(program);
     // The first run kept these values without an update, and this one must not take them for edits.
     state.take_ambiguous(program, Earlier { checkpoint: checkpoint::inputs(outputs), engine: None });
 

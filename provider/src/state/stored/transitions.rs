@@ -12,7 +12,7 @@ use crate::model::marks::Mark;
 use crate::model::place::Object;
 use crate::model::resource_type::ResourceType;
 use crate::model::tags;
-use crate::model::{nulls, substitutions, writes};
+use crate::model::{nulls, rejected_entries, substitutions, writes};
 use crate::state::adoption::{Adoption, Gap};
 use crate::state::last_write::LastWrite;
 use crate::state::origins::{Cause, Origins};
@@ -142,6 +142,24 @@ impl StoredState {
             ownership: Ownership::default(),
             ..Self::new(self.resource_type, inputs, live)
         }
+    }
+
+    /// Drops the entries that an import did not return, unless `program` lists them. Their absence is not a removal.
+    pub(crate) fn without_rejected_entries(mut self, program: &Map) -> Self {
+        if self.origin == Origin::Import && self.inputs.is_some() {
+            self.inputs = Some(self.engine_inputs(program));
+        }
+        self
+    }
+
+    /// The inputs to return from a read. Those of an import become a program, so they lack the entries that an update
+    /// rejects, except for those in the engine's `current` inputs.
+    pub(crate) fn engine_inputs(&self, current: &Map) -> Map {
+        let mut inputs = self.inputs.clone().unwrap_or_default();
+        if self.origin == Origin::Import {
+            rejected_entries::omit_from_import(self.resource_type.resource, &mut inputs, current);
+        }
+        inputs
     }
 
     /// Narrows imported inputs to those that the program takes over. Returns no [`Adoption`] if there is no unclaimed

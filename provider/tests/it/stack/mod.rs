@@ -14,6 +14,7 @@ mod interrupted;
 mod new_entries;
 mod refused_deletes;
 mod regions;
+mod rejected_entries;
 mod take_back_table;
 mod wanted_again;
 
