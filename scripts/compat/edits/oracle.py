@@ -178,6 +178,9 @@ class Update:
             return True, "drops a value that the schema excludes"
         if any(self.excludes(row, get(result, parent), path) for row in self.rows("excluded", path)):
             return True, "drops a value that the handler rejects"
+        entry = value if isinstance(path[-1], int) else {"Key": path[-1], "Value": value}
+        if any("entry" in row and row["entry"].items() <= entry.items() for row in self.rows("excluded", path[:-1])):
+            return True, "drops an entry that the handler rejects"
         if shared := self.shared(path[:-1]):
             # AWS's own entry goes when the program sets the list.
             is_default = path[:-1] == self.site and any(
