@@ -8,14 +8,15 @@ use metadata::view::Property;
 use value::equality::equal_ignoring_secrets;
 use value::{Map, Value};
 
-use super::element_matching::align;
+use super::element_matching::{align, by_identity, by_likeness, pair_by_index};
 use super::is_empty;
 use super::refresh::has_lost_key_alias;
 use super::secrets::secret_if;
 use super::write_only::is_all_write_only;
+use crate::compare::input_context::InputPath;
 use crate::compare::is_default;
 use crate::model::marks::Mark;
-use crate::model::place::{Object, Place, Shape, present};
+use crate::model::place::{Object, Place, Shape, present, unsecret_mut};
 
 /// One path before and after a write.
 #[derive(Clone, Copy)]
@@ -40,6 +41,49 @@ pub(super) fn after_write(olds: &Map, news: &Map, returned: &Map, live: &Map, ob
         expected.extend(found.map(|value| (name.clone(), value)));
     }
     expected
+}
+
+/// The properties of `returned` from which an update has dropped an ignored input, with that input put back.
+///
+/// `inputs` are the engine's, and `sent` lacks their ignored values that were removed in AWS. Without this record, the next
+/// update would take such a value for one that AWS never returns, and send it.
+pub(super) fn with_dropped(inputs: &Map, sent: &Map, mut returned: Map, object: Object) -> Map {
+    let before = returned.clone();
+    restore_members(inputs, sent, &mut returned, Shape::Declared(object));
+    returned.retain(|name, value| before.get(name) != Some(value));
+    returned
+}
+
+fn restore_members(inputs: &Map, sent: &Map, returned: &mut Map, shape: Shape) {
+    for (name, input) in inputs.iter().filter(|(_, input)| !input.is_null()) {
+        let Some(place) = shape.part(name) else { continue };
+        match (sent.get(name), returned.get_mut(name)) {
+            (None, None | Some(Value::Null)) => _ = returned.insert(name.clone(), input.clone()),
+            (Some(sent), Some(returned)) if sent != input => restore(input, sent, returned, place),
+            _ => {}
+        }
+    }
+}
+
+fn restore(input: &Value, sent: &Value, returned: &mut Value, place: Place) {
+    match (input.unsecret(), sent.unsecret(), unsecret_mut(returned), place.shape(input.unsecret())) {
+        (Value::Object(inputs), Value::Object(sent), Value::Object(returned), shape) => {
+            restore_members(inputs, sent, returned, shape);
+        }
+        (Value::Array(inputs), Value::Array(sent), Value::Array(returned), Shape::Items(element)) => {
+            let [of_inputs, of_returned] = [inputs, &*returned].map(|other| {
+                let mut found = by_identity(sent, other, element, InputPath::NOWHERE);
+                pair_by_index(other.len(), &mut found);
+                found
+            });
+            for (at, sent) in sent.iter().enumerate() {
+                if let (Some(input), Some(read)) = (of_inputs[at], of_returned[at]) {
+                    restore(&inputs[input], sent, &mut returned[read], element);
+                }
+            }
+        }
+        _ => {}
+    }
 }
 
 /// Whether a read that lacks `input` is worth reporting.
@@ -85,7 +129,12 @@ fn lost_a_property(items: &[Value], returned: &[Value], live: &[Value], element:
     if returned == live {
         return false;
     }
-    let pairs = align(items, returned, element).into_iter().zip(align(items, live, element));
+
+    // An element that has lost a property no longer matches, and `align` guesses only while the list keeps its length.
+    let pair = |read: &[Value]| {
+        if read.len() == items.len() { align(items, read, element) } else { by_likeness(items, read, element) }
+    };
+    let pairs = pair(returned).into_iter().zip(pair(live));
     items.iter().zip(pairs).any(|(item, (before, now))| {
         let (Some(before), Some(now)) = (before, now) else { return false };
         let versions = Versions { old_input: Some(item), returned: returned.get(before), live: live.get(now) };

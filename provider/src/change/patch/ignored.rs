@@ -43,6 +43,8 @@ struct Site<'a> {
     /// The old input at the same indexes, which the engine copies.
     copied: Option<&'a Value>,
     last_read: Option<&'a Value>,
+    /// The value that any read since the last refresh has returned.
+    returned: Option<&'a Value>,
     live: Option<&'a Value>,
     path: PropertyPath,
     is_secret: bool,
@@ -62,11 +64,13 @@ impl Preserved {
         let listed = |read: &Map| Value::from(state.listed(write.applied, read).into_owned());
         let old = Value::from(write.applied.clone());
         let last_read = listed(state.outputs());
+        let returned = listed(&state.known_to_be_returned());
         let live = listed(&state.marked(write.before.clone()));
         let site = Site {
             old: Some(&old),
             copied: Some(&old),
             last_read: Some(&last_read),
+            returned: Some(&returned),
             live: Some(&live),
             ..Site::default()
         };
@@ -136,13 +140,15 @@ impl Preserved {
         patterns: &[Pattern<'_>],
         site: &Site<'_>,
     ) {
-        let [old, copied, last_read, live] = [site.old, site.copied, site.last_read, site.live]
-            .map(|list| list.and_then(|list| list.unsecret().as_array()).unwrap_or_default());
+        let [old, copied, last_read, returned, live] =
+            [site.old, site.copied, site.last_read, site.returned, site.live]
+                .map(|list| list.and_then(|list| list.unsecret().as_array()).unwrap_or_default());
         let [news, olds, reads, lives] = [&*new, old, last_read, live].map(|list| Split::of(list, element, patterns));
         let pair = |first: &Split, second: &Split| pairs(&first.rest, &second.rest, element);
         let old_of_new = pair(&news, &olds);
         let live_of_old = pair(&olds, &lives);
         let read_of_live = pair(&lives, &reads);
+        let returned_of_live = pair(&lives, &Split::of(returned, element, patterns));
         // An edited element may no longer resemble the live one, and one that repeats a change in AWS has no old version.
         let mut live_of_new: Vec<_> = old_of_new.iter().map(|old| live_of_old[(*old)?]).collect();
         let free = unmatched(&live_of_new, live.len());
@@ -162,6 +168,7 @@ impl Preserved {
                 old: old_of_new[index].map(|at| &old[at]),
                 copied: copied.get(index),
                 last_read: read_of_live[at].map(|at| &last_read[at]),
+                returned: returned_of_live[at].map(|at| &returned[at]),
                 live: Some(&live[at]),
                 is_replaced: site.is_replaced || merged[index].is_none_or(|partner| partner.live != at),
                 ..site.below(index.into(), |_| None)
@@ -218,7 +225,7 @@ fn ignored_value(input: Option<&Value>, place: Place, site: &Site<'_>) -> Option
     let is_sent = site.is_list_changed.is_some() || input.is_some_and(is_resent_list);
     match site.old {
         _ if is_new || !is_sent || site.live.is_some_and(masks::is_mask) => input.cloned(),
-        Some(old) => refresh::part(old, site.live, site.last_read, place),
+        Some(old) => refresh::part(old, site.live, site.returned.or(site.last_read), place),
         None if site.is_replaced => project_value(site.live?, place),
         None => None,
     }
@@ -226,9 +233,10 @@ fn ignored_value(input: Option<&Value>, place: Place, site: &Site<'_>) -> Option
 
 impl<'a> Site<'a> {
     fn below(&self, step: Segment, part: impl Fn(&'a Value) -> Option<&'a Value>) -> Self {
-        let [old, copied, last_read, live] = [self.old, self.copied, self.last_read, self.live].map(|side| part(side?));
+        let [old, copied, last_read, returned, live] =
+            [self.old, self.copied, self.last_read, self.returned, self.live].map(|side| part(side?));
         let path = if self.is_secret { self.path.clone() } else { self.path.join(step) };
-        Self { old, copied, last_read, live, path, ..*self }
+        Self { old, copied, last_read, returned, live, path, ..*self }
     }
 }
 

@@ -132,6 +132,14 @@ impl StoredState {
         }
     }
 
+    /// [`Self::returned`], without the inputs that are expected only because a create may have failed to apply them.
+    pub(crate) fn known_to_be_returned(&self) -> Map {
+        if self.creation() != Creation::Complete || self.pending.sent == Some(Outline::default()) {
+            return self.outputs.clone();
+        }
+        self.returned(&self.outputs)
+    }
+
     /// Gives a read the masked values and the secret marks that the state knows, and marks its credentials.
     pub(crate) fn marked(&self, mut live: Map) -> Map {
         if let Some(inputs) = &self.inputs {

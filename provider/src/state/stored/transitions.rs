@@ -303,8 +303,12 @@ impl StoredState {
     }
 
     /// Records the engine's inputs after an update that sent live values at ignored paths.
-    pub(crate) fn with_inputs(self, inputs: &Map) -> Self {
+    pub(crate) fn with_inputs(mut self, inputs: &Map) -> Self {
         let live = self.outputs.clone();
+        if let Some(sent) = &self.inputs {
+            let dropped = expected::with_dropped(inputs, sent, self.returned(&live), self.object());
+            self.expected.extend(dropped);
+        }
         self.with_read(inputs.clone(), live)
     }
 

@@ -264,3 +264,65 @@ async fn success_is_checked_against_the_ignored_values_of_the_last_patch() {
     assert_eq!(model, (STRATEGY.live)(&[("a", 500), ("b", 1)]));
     assert_eq!(deployment.warnings(), "");
 }
+
+#[tokio::test]
+async fn a_value_that_was_removed_in_aws_stays_out_of_a_resent_list() {
+    let program = |priority: u32| {
+        let login =
+            json!({"type": "authenticate-oidc", "authenticateOidcConfig": {"clientId": "c", "clientSecret": "s"}});
+        json!({"priority": priority, "actions": [login, {"type": "forward", "targetGroupArn": "blue"}]})
+    };
+    let login = json!({"Type": "authenticate-oidc", "AuthenticateOidcConfig": {"ClientId": "c"}});
+    let live = json!({"Priority": 1, "Actions": [login, {"Type": "forward", "TargetGroupArn": "blue"}]});
+    let groups = json!([{"TargetGroupArn": "green", "Weight": 100}, {"TargetGroupArn": "blue", "Weight": 0}]);
+    let shifted = json!({"Type": "forward", "ForwardConfig": {"TargetGroups": groups}});
+
+    for ignored in ["actions", "actions[1]", "actions[*].targetGroupArn"] {
+        let mut deployment =
+            Deployment::new(History::Created, "elasticloadbalancingv2:ListenerRule", &program(1), &live).await;
+        deployment.ignore_changes = vec![ignored.to_owned()];
+        deployment.cloud.with(|script| script.hidden = vec!["/Actions/0/AuthenticateOidcConfig/ClientSecret"]);
+        deployment.set("/Actions", json!([login, shifted]));
+        for priority in 2..7 {
+            if priority == 5 {
+                deployment.refresh().await;
+            }
+            let actions = &deployment.update(&program(priority)).await.unwrap()["Actions"];
+            assert_eq!(actions[1], shifted, "{ignored} {priority}");
+            assert_eq!(actions[0]["AuthenticateOidcConfig"]["ClientSecret"], "s");
+            assert_eq!(deployment.warnings(), "", "{ignored} {priority}");
+        }
+    }
+}
+
+#[tokio::test]
+async fn edits_of_a_list_send_an_absent_ignored_value_only_if_aws_never_returned_it() {
+    let entries = [("a", 5), ("b", 1), ("c", 2), ("d", 3), ("e", 4)];
+    let program =
+        |length: usize, count: u32| with(&(STRATEGY.program)(&entries[..length]), &json!({"desiredCount": count}));
+    let lose_weight: fn(&mut Json) = |model| model["CapacityProviderStrategy"][0] = json!({"CapacityProvider": "a"});
+
+    for was_returned in [true, false] {
+        let mut live = with(&(STRATEGY.live)(&entries[..1]), &json!({"DesiredCount": 1}));
+        if !was_returned {
+            lose_weight(&mut live);
+        }
+        let mut deployment = Deployment::new(History::Created, STRATEGY.token, &program(1, 1), &live).await;
+        deployment.ignore_changes = vec![STRATEGY.ignored.to_owned()];
+        deployment.respell(lose_weight);
+        deployment.cloud.set(live);
+
+        for (length, count) in [(2, 1), (3, 1), (4, 2), (5, 2)] {
+            match length {
+                4 => _ = deployment.update(&program(3, count)).await.unwrap(),
+                5 => {
+                    deployment.cloud.with(|script| script.outcome = Outcome::FailsAfterEffect);
+                    deployment.update(&program(3, count)).await.unwrap_err();
+                }
+                _ => {}
+            }
+            let model = deployment.update(&program(length, count)).await.unwrap();
+            assert_eq!(model["CapacityProviderStrategy"][0].get("Weight").is_none(), was_returned, "{length}");
+        }
+    }
+}
