@@ -249,6 +249,7 @@ impl<T: CloudControl> Updater<'_, T> {
         match reason {
             Stop::UnlistedEntries(lists) => refused(advice::hidden::blocking(lists, urn)),
             Stop::IgnoredValues(lists) => refused(advice::ignored::blocking(lists, urn)),
+            Stop::IgnoredKeys(lists) => refused(advice::ignored::unreliable_keys(lists)),
             Stop::NoUpdateHandler => advice::no_update(resource, urn),
             Stop::Inapplicable(error) => patch_failure(resource, error),
         }

@@ -16,6 +16,7 @@ mod filled_in;
 mod formats;
 mod identifiers;
 mod ignored;
+mod ignored_keys;
 mod immutable_drift;
 mod imports;
 mod last_write;

@@ -43,6 +43,8 @@ pub(crate) enum Stop {
     UnlistedEntries(Vec<Entries>),
     /// The patch might reset an ignored value in these lists.
     IgnoredValues(Vec<String>),
+    /// The patch would add an entry to these shared lists whose key has a stale or copied ignored value.
+    IgnoredKeys(Vec<String>),
     NoUpdateHandler,
     /// The patch does not apply to the model that it was built on, which is a bug.
     Inapplicable(PatchError),
@@ -72,6 +74,14 @@ pub(crate) fn decide(intent: Intent<'_>, model: &Json, refusal: Option<Refusal<'
     // 4. Stop if the patch does more than the user can expect, or cannot be sent.
     if !blocking.is_empty() {
         return Ok(Decision::Stop(Stop::UnlistedEntries(blocking)));
+    }
+    if let Some(before) = &live {
+        let write = Write { applied, news, before };
+        let mut lists = state.observed(before).with_unreliable_keys(resource_type, write, &options.ignored_paths());
+        lists.retain(|list| patch.overlaps(&format!("/{}", list.path)));
+        if !lists.is_empty() {
+            return Ok(Decision::Stop(Stop::IgnoredKeys(lists.iter().map(|list| list.name()).collect())));
+        }
     }
     if let Some(preserved) = &preserved
         && !preserved.blocking.is_empty()

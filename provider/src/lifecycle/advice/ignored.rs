@@ -47,3 +47,13 @@ pub(in crate::lifecycle) fn blocking(lists: &[String], urn: &Urn) -> String {
         refresh_command(urn)
     )
 }
+
+/// The error of an update that would add an entry with a wrong key to these shared lists.
+pub(in crate::lifecycle) fn unreliable_keys(lists: &[String]) -> String {
+    let lists = lists.join(", ");
+    format!(
+        "updating resource: nothing was changed, because `ignoreChanges` names a value that identifies an entry of \
+         {lists}, and the update could add that entry with an outdated value or with that of another entry; ignore the \
+         whole list ({lists}) instead, or remove the path from `ignoreChanges` to deploy the program's entries"
+    )
+}

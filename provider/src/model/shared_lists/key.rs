@@ -6,7 +6,7 @@
 use std::net::IpAddr;
 
 use ipnet::IpNet;
-use value::Value;
+use value::{PropertyPath, Segment, Value};
 
 use super::{SharedList, find, lower_first};
 
@@ -55,6 +55,24 @@ impl SharedList {
 
     pub(crate) fn keys(&self, entries: &[Value]) -> Vec<Key> {
         entries.iter().map(|entry| self.key(entry)).collect()
+    }
+
+    /// Whether a path leads into the list, and selects a part of the key of the entry at `index`.
+    pub(crate) fn is_key_selected(&self, path: &PropertyPath, index: usize) -> bool {
+        let Some((list, [entry, inside @ ..])) = path.segments().split_at_checked(self.path.split('/').count()) else {
+            return false;
+        };
+        let follows = |steps: &[Segment], names: &str| {
+            steps.iter().zip(names.split('/')).all(|(step, name)| match step {
+                Segment::Key(key) => key == "*" || key.eq_ignore_ascii_case(name),
+                Segment::Index(_) => name == "*",
+            })
+        };
+
+        let mut keys = self.key.iter().copied().chain(self.filled_in).chain(self.alias);
+        follows(list, self.path)
+            && [Segment::Index(index), Segment::from("*")].contains(entry)
+            && keys.any(|key| follows(inside, key))
     }
 
     /// The keys of the entries that AWS creates itself.

@@ -4,6 +4,7 @@
 //! compared. For example, a role lists the policy `logs` and reads `[logs, data]`. A refresh compares `[logs]`, and the
 //! outputs have both. [`Ownership`] holds the little that the inputs cannot show.
 
+mod ignored_keys;
 mod pairing;
 mod report;
 mod transitions;

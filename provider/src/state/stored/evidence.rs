@@ -108,7 +108,7 @@ impl StoredState {
     }
 
     /// The ownership of shared lists after a new read. After a failed write, a missing entry may be that write's effect.
-    pub(super) fn observed(&self, live: &Map) -> Ownership {
+    pub(crate) fn observed(&self, live: &Map) -> Ownership {
         match self.inputs.as_ref().filter(|_| !self.is_unsettled()) {
             Some(inputs) => self.ownership.observed(self.resource_type, inputs, &self.outputs, live),
             None => self.ownership.clone(),
