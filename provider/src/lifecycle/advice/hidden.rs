@@ -56,8 +56,9 @@ fn masked(resource_type: ResourceType, state: &StoredState, olds: &Map, news: &M
 pub(in crate::lifecycle) fn blocking(lists: &[Entries], urn: &Urn) -> String {
     format!(
         "updating resource: nothing was changed, because the update would remove entries that were added outside the \
-         program and that the plan did not show, {}; add those that must stay to the program, then run {}; its \
-         plan also reverts the resource's other manual changes, so if every entry stays, omit `--refresh`",
+         program or by an interrupted run, and that the plan did not show, {}; add each entry to the program or delete \
+         it in AWS, then run `pulumi up` again; otherwise {} removes them, but it also reverts every other change to \
+         the resource, such as a scaled capacity or another tool's tags",
         lists.iter().map(describe).collect::<Vec<_>>().join(" and "),
         refresh_command(urn)
     )

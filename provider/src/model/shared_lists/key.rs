@@ -160,7 +160,7 @@ fn masked_url(text: &str) -> Option<String> {
 }
 
 /// Cuts a URL down to its host. The rest often holds a token, which only the entry's own resource marks as secret.
-fn without_credentials(text: String) -> String {
+pub(crate) fn without_credentials(text: String) -> String {
     let Some((scheme, rest)) = text.split_once("://") else { return text };
     let authority = rest.split(['/', '?', '#']).next().unwrap_or_default();
     format!("{scheme}://{}/…", authority.rsplit('@').next().unwrap_or_default())

@@ -12,6 +12,7 @@
 //!
 //! Documents are replaced whole, and shared lists have [their own rules](super::shared_lists).
 
+mod label;
 mod locate;
 mod search;
 
@@ -44,7 +45,7 @@ impl Unlisted {
 pub(crate) struct Entry {
     /// Its index or key in the read.
     pub(crate) at: Segment,
-    /// Its key, or its position if that is missing or secret.
+    /// Its key, or else its values, without secrets.
     pub(crate) label: String,
     pub(crate) fate: Fate,
 }

@@ -5,10 +5,12 @@ use metadata::view::Type;
 use value::equality::equal_ignoring_secrets;
 use value::{Map, PropertyPath, Segment, Value};
 
+use super::label::Labels;
 use super::locate::cfn_step;
 use super::{Entry, Fate, Unlisted};
 use crate::compare::input_context::InputPath;
 use crate::compare::{Comparison, Secrecy, hints};
+use crate::diagnostics::redact::Secrets;
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, present};
 use crate::model::resource_type::ResourceType;
@@ -56,7 +58,7 @@ pub(crate) fn may_have_any(inputs: [Option<&Value>; 2], live: &Value) -> bool {
 pub(crate) fn find(resource_type: ResourceType, versions: Versions<'_, Map>, live: &Map) -> Vec<Unlisted> {
     let object = Object::of(resource_type);
     let shared = shared_lists::of(resource_type.cfn_type()).map(shared_lists::SharedList::name).collect();
-    let mut search = Search { shared, found: Vec::new() };
+    let mut search = Search { cfn_type: resource_type.cfn_type(), shared, found: Vec::new() };
     for (name, live) in live {
         let (Some(property), place) = object.member(name) else { continue };
         let versions = versions.map(versions.origins.part(name), |members| present(members.get(name)));
@@ -73,6 +75,14 @@ pub(crate) fn find(resource_type: ResourceType, versions: Versions<'_, Map>, liv
             is_extended: writes::is_extended(resource_type.cfn_type(), name),
         };
         search.value(place, live, site);
+    }
+
+    // An entry may repeat a secret of another property.
+    if search.found.iter().any(|list| !list.are_tags) {
+        let secrets = Secrets::of([versions.old, versions.new, versions.last_read].into_iter().flatten());
+        for entry in search.found.iter_mut().flat_map(|list| &mut list.entries) {
+            entry.label = secrets.hide(std::mem::take(&mut entry.label));
+        }
     }
     search.found
 }
@@ -92,6 +102,7 @@ impl<'a, T> Versions<'a, T> {
 }
 
 struct Search {
+    cfn_type: &'static str,
     shared: Vec<String>,
     found: Vec<Unlisted>,
 }
@@ -156,11 +167,10 @@ impl Search {
     }
 
     fn list(&mut self, place: Place, element: Place, live: &[Value], mut site: Site<'_>) {
-        let Versions { old, new, last_read, origins, .. } = site.versions;
+        let Versions { old, new, origins, .. } = site.versions;
         let is_first_set = old.is_none();
         let is_same = |(old, new)| Comparison::desired(Secrecy::Ignored).matches(old, new, place);
         site.is_outer_list_changed.get_or_insert_with(|| !old.zip(new).is_some_and(is_same));
-        let is_secret = site.is_secret || [old, new, last_read].into_iter().flatten().any(has_secret_item);
         let [old, new, last_read, form, tentative, refreshed] = site.versions.sides().map(items);
         // For each live entry, the index of its partner in each version.
         let owners = |side| inverse(&partners(side, live, element, Guess::ByName, InputPath::NOWHERE), live.len());
@@ -195,12 +205,11 @@ impl Search {
             Some(_) if is_named(at) => Some(Fate::Named),
             _ => Some(Fate::Blocks),
         };
-        let label = |at: usize| match hints::as_text(key(at)) {
-            Some(text) if !is_secret && !key(at).is_secret() => format!("{text:?}"),
-            _ => format!("AWS's entry {at}"),
-        };
+
+        let known = old.iter().chain(new).chain(last_read).collect();
+        let labels = Labels { cfn_type: self.cfn_type, element, known, is_secret: site.is_secret };
         let fates: Vec<_> = (0..live.len()).map(fate).collect();
-        let entry = |at: usize| fates[at].map(|fate| Entry { at: at.into(), label: label(at), fate });
+        let entry = |at: usize| fates[at].map(|fate| Entry { at: at.into(), label: labels.of(&live[at], at), fate });
         let entries: Vec<_> = (0..live.len()).filter_map(entry).collect();
         if !entries.is_empty() {
             self.found.push(site.unlisted(entries));
@@ -250,8 +259,4 @@ impl Site<'_> {
 
 fn items(list: Option<&Value>) -> &[Value] {
     list.and_then(|list| list.unsecret().as_array()).unwrap_or_default()
-}
-
-fn has_secret_item(list: &Value) -> bool {
-    items(Some(list)).iter().any(Value::contains_secret)
 }

@@ -102,9 +102,12 @@ async fn deployed_table() -> Deployment {
 async fn stopped_then_refreshed(deployment: &mut Deployment, program: &Json, named: &str) -> Json {
     let sent = deployment.cloud.patches().len();
     let Err(Failure::Refused { message, .. }) = deployment.update(program).await else { panic!("{program}") };
-    let step = "add those that must stay to the program, then run `pulumi up --refresh --target ";
+    let step = "add each entry to the program or delete it in AWS, then run `pulumi up` again; otherwise `pulumi up --refresh ";
     assert!(message.contains(&format!("in {named}; {step}")) && message.contains(urn("thing").as_str()), "{message}");
-    assert!(message.ends_with("so if every entry stays, omit `--refresh`"), "{message}");
+    assert!(
+        message.contains("or by an interrupted run") && message.contains("reverts every other change"),
+        "{message}"
+    );
     assert_eq!(deployment.cloud.patches().len(), sent);
     deployment.refresh().await;
     deployment.update(program).await.unwrap()
@@ -322,7 +325,7 @@ async fn a_secret_list_is_reported_without_its_values() {
     let mut deployment =
         Deployment::new(History::Created, "rds:DbSubnetGroup", &program("a"), &json!({"SubnetIds": ["a"]})).await;
     add(&deployment, "/SubnetIds", json!("canary"));
-    stopped_then_refreshed(&mut deployment, &program("b"), "subnetIds: AWS's entry 1").await;
+    stopped_then_refreshed(&mut deployment, &program("b"), "subnetIds: [secret] (AWS's entry 1)").await;
 }
 
 #[tokio::test]
@@ -416,4 +419,64 @@ async fn the_secret_of_a_foreign_entry_is_marked() {
             assert!(!format!("{:?} {}", deployment.state, deployment.warnings()).contains("canary"), "{token}");
         }
     }
+}
+
+#[tokio::test]
+async fn deleting_the_entry_in_aws_ends_the_stop_and_keeps_other_changes() {
+    let program = |groups: &[&str]| json!({"desiredCount": 2, "networkConfiguration": {"awsvpcConfiguration": {"securityGroups": groups}}});
+    let live = |count: u32, groups: &[&str]| json!({"DesiredCount": count, "NetworkConfiguration": {"AwsvpcConfiguration": {"SecurityGroups": groups}}});
+    let mut deployment = Deployment::new(History::Created, "ecs:Service", &program(&["a"]), &live(2, &["a"])).await;
+    deployment.cloud.set(live(20, &["a", "debug"]));
+    deployment.update(&program(&["a", "b"])).await.unwrap_err();
+
+    deployment.cloud.set(live(20, &["a"]));
+    assert_eq!(deployment.update(&program(&["a", "b"])).await.unwrap(), live(20, &["a", "b"]));
+}
+
+#[tokio::test]
+async fn an_entry_without_a_key_is_named_by_its_values() {
+    let program = |age: u32| {
+        let rule = json!({"allowedMethods": ["GET"], "allowedOrigins": ["own"], "maxAge": age});
+        json!({"bucketName": {"$secret": "canary"}, "corsConfiguration": {"corsRules": [rule]}})
+    };
+    let rule = json!({"AllowedMethods": ["GET"], "AllowedOrigins": ["own"], "MaxAge": 1});
+    let live = json!({"BucketName": "canary", "CorsConfiguration": {"CorsRules": [rule]}});
+    let mut deployment = Deployment::new(History::Created, "s3:Bucket", &program(1), &live).await;
+    let origins = ["https://user:password@example.com/token", "canary"];
+    add(
+        &deployment,
+        "/CorsConfiguration/CorsRules",
+        json!({"AllowedMethods": ["PUT"], "AllowedOrigins": origins, "MaxAge": 9}),
+    );
+
+    let named = r#"{allowedMethods: ["PUT"], allowedOrigins: ["https://example.com/…", "[secret]"], maxAge: 9}"#;
+    stopped_then_refreshed(&mut deployment, &program(2), &format!("corsConfiguration.corsRules: {named}")).await;
+}
+
+#[tokio::test]
+async fn a_value_is_hidden_where_another_entry_has_a_secret() {
+    for (secret, named) in [("value", r#""THEIRS""#), ("name", r#"{name: [secret], value: "theirs"}"#)] {
+        let mut own = json!({"name": "OWN", "value": "first"});
+        own[secret] = json!({"$secret": own[secret]});
+        let live = json!({"EnvironmentVariables": [{"Name": "OWN", "Value": "first"}]});
+        let mut deployment =
+            Deployment::new(History::Created, "amplify:App", &json!({"environmentVariables": [own]}), &live).await;
+        add(&deployment, "/EnvironmentVariables", json!({"Name": "THEIRS", "Value": "theirs"}));
+
+        let edited = json!({"environmentVariables": [own, {"name": "NEW", "value": "new"}]});
+        stopped_then_refreshed(&mut deployment, &edited, &format!("environmentVariables: {named}")).await;
+    }
+}
+
+#[tokio::test]
+async fn a_credential_that_no_program_has_marked_is_hidden() {
+    let program = |group: &str| json!({"actions": [{"type": "forward", "targetGroupArn": group}]});
+    let live = json!({"Actions": [{"Type": "forward", "TargetGroupArn": "a"}]});
+    let mut deployment =
+        Deployment::new(History::Created, "elasticloadbalancingv2:ListenerRule", &program("a"), &live).await;
+    let login = json!({"ClientId": "c", "AuthenticationRequestExtraParams": {"api_key": "canary"}});
+    add(&deployment, "/Actions", json!({"Type": "authenticate-oidc", "AuthenticateOidcConfig": login}));
+
+    let Err(Failure::Refused { message, .. }) = deployment.update(&program("b")).await else { panic!("no stop") };
+    assert!(message.contains(r#"{api_key: [secret]}, clientId: "c""#) && !message.contains("canary"), "{message}");
 }
