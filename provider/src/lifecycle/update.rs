@@ -44,7 +44,7 @@ impl Lifecycle<'_> {
     /// # Errors
     ///
     /// [`Failure::InitFailed`], with the latest read and the inputs that are known to be applied, if a failed request may
-    /// have changed the resource. Otherwise [`Failure::Refused`].
+    /// have changed the resource. Otherwise [`Failure::Refused`], also for a change that needs a replacement.
     pub async fn update(self, request: UpdateRequest, cloud: &impl CloudControl) -> Result<UpdateResult, Failure> {
         let resource_type = self.resource_type;
         let name = self.name_origin(&request.urn, &request.news);
@@ -61,6 +61,13 @@ impl Lifecycle<'_> {
         )
         .for_update();
         let plan = sides.plan();
+
+        // A patch omits create-only changes, so a caller that disregards Diff would get a success without them. The preview
+        // of a skipped dependent has no Diff to obey, and Diff plans nothing for a current state.
+        if !plan.replaces.is_empty() && !request.preview && !StoredState::is_current(&request.olds, &request.news) {
+            return Err(advice::needs_replacement(resource, &plan, &request.urn));
+        }
+
         let mut warnings = advice::unseen_inputs::of_update(resource, &sides, &request.ignore_changes);
         warnings.extend(advice::hidden::of_update(resource_type, &sides, &plan));
         warnings.extend(advice::shared_lists::omitted(&sides.omitted));
@@ -71,6 +78,7 @@ impl Lifecycle<'_> {
         if request.preview {
             return Ok(preview(resource_type, &sides, &plan));
         }
+
         advice::check_recorded_id(resource, &request.id)?;
         let secrets = Secrets::of([&*sides.news, &request.olds].into_iter().chain(&request.old_inputs));
         let schema = self.schema();

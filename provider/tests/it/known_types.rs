@@ -10,6 +10,7 @@ use value::Map;
 
 mod allowances;
 mod ambiguous;
+mod create_only;
 mod deployment;
 mod exchanged;
 mod filled_in;

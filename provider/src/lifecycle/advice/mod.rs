@@ -318,6 +318,21 @@ pub fn no_update(resource: Resource, urn: &Urn) -> Failure {
     Failure::Refused { code: Code::Unimplemented, message }
 }
 
+/// Returns the failure for an update whose plan replaces the resource.
+pub(super) fn needs_replacement(resource: Resource, plan: &Plan, urn: &Urn) -> Failure {
+    if resource.handler(Operation::Update).is_none() {
+        return no_update(resource, urn);
+    }
+    let message = format!(
+        "updating resource: nothing was changed, because AWS cannot change {} in place; revert that change, or replace \
+         the resource; {}{}",
+        plan.replaces.iter().map(String::as_str).collect::<Vec<_>>().join(", "),
+        data::loss(resource.cfn_type()),
+        Topic::REPLACEMENT
+    );
+    Failure::Refused { code: Code::FailedPrecondition, message }
+}
+
 /// Returns a type's ID format: CloudFormation names joined by `|`. A nested part has its top-level property's name.
 pub fn id_format(resource: Resource) -> String {
     let parts = resource.primary_identifier().iter().map(|path| {

@@ -3,7 +3,7 @@
 use metadata::model::Type::{Integer, String as Text};
 use serde_json::json;
 
-use super::check;
+use super::{check, check_unplanned};
 use crate::lifecycle::models::*;
 use crate::lifecycle::types;
 
@@ -18,7 +18,7 @@ fn replaced_lists_preserve_service_added_fields() {
     let live =
         json!({ "Rules": [{ "Id": "a", "Days": 1, "Made": "m", "Fixed": "f", "Extra": 1 }, { "Id": "b", "Days": 2 }] });
     let new = json!({ "rules": [{ "id": "b", "days": 2 }, { "id": "a", "days": 3, "fixed": "f" }] });
-    check(
+    check_unplanned(
         rules,
         json!({ "rules": [{ "id": "a", "days": 1, "fixed": "f" }, { "id": "b", "days": 2 }] }),
         new,
@@ -54,7 +54,7 @@ fn set_elements_are_matched_by_create_only_fields() {
         ]),
     );
     // Elements with duplicate or changed create-only fields are not matched.
-    check(
+    check_unplanned(
         replicator,
         json!({ "infos": [info("a", "x"), info("a", "w")] }),
         json!({ "infos": [info("a", "y")] }),
@@ -72,7 +72,7 @@ fn create_only_element_keeps_its_index() {
         model.properties = vec![prop("members", list(field))];
         model.create_only = paths(&["members/*/fixed"]);
     });
-    check(
+    check_unplanned(
         pool,
         json!({ "members": [{ "fixed": "a" }] }),
         json!({ "members": [{ "fixed": "a" }, { "fixed": "b" }] }),
