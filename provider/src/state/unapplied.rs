@@ -9,7 +9,7 @@ use metadata::view::Property;
 use value::equality::equal_ignoring_secrets;
 use value::{Map, PropertyPath, Value};
 
-use super::element_matching::{Guess, align, partners};
+use super::element_matching::{Guess, align, by_identity, partners};
 use super::last_write::is_another_value;
 use super::stored::StoredState;
 use super::{expected, is_empty};
@@ -100,6 +100,7 @@ impl Unapplied {
             let maps = [old, new, applied, live].map(|value| value.and_then(|value| value.unsecret().as_object()));
             return self.members(maps.map(|members| members.unwrap_or(&none)), shape, path);
         }
+        self.retained_in_elements(versions, place, path);
         if let Some((new, applied)) = new.zip(applied)
             && is_sent_part_applied((old, new), applied, place)
         {
@@ -117,6 +118,29 @@ impl Unapplied {
                 self.retained.push((path.to_string(), hints::as_text(live).filter(|_| is_printable).map(Into::into)));
             }
             _ => {}
+        }
+    }
+
+    /// Finds the retained values in the edited elements of a list. A position alone does not identify an element.
+    fn retained_in_elements(&mut self, versions: Versions<'_>, place: Place, path: &PropertyPath) {
+        let (Some(Value::Array(olds)), Some(list @ Value::Array(news)), Some(Value::Array(live))) =
+            (versions.old, versions.new, versions.live)
+        else {
+            return;
+        };
+        let Shape::Items(element) = place.shape(list) else { return };
+        if news == live || place.holds_tags() {
+            return;
+        }
+
+        let unchanged: HashSet<_> = olds.iter().map(matching::hash).collect();
+        let [of_old, of_live] = [olds, live].map(|other| by_identity(news, other, element, InputPath::NOWHERE));
+        for (index, new) in news.iter().enumerate().filter(|(_, new)| !unchanged.contains(&matching::hash(new))) {
+            let (Some(old), Some(read)) = (of_old[index], of_live[index]) else { continue };
+            let versions = Versions { old: olds.get(old), new: Some(new), applied: Some(new), live: live.get(read) };
+            let mut found = Self::default();
+            found.value(versions, element, None, &path.join(index));
+            self.retained.append(&mut found.retained);
         }
     }
 }

@@ -31,6 +31,7 @@ mod probes;
 mod regressions;
 mod rejected_entries;
 mod rejections;
+mod retained;
 mod second_attempt;
 mod sequences;
 mod served;
