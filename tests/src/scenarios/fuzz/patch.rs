@@ -43,7 +43,8 @@ pub fn run(data: &[u8]) -> u64 {
     match pin!(update).poll(&mut Context::from_waker(Waker::noop())) {
         Poll::Ready(Ok(_)) => {}
         Poll::Ready(Err(failure)) => {
-            let is_bug = matches!(failure, Failure::Refused { code: Code::FailedPrecondition, .. });
+            let is_bug = matches!(&failure, Failure::Refused { code: Code::FailedPrecondition, message }
+                if !message.contains("nothing was changed, because AWS cannot change"));
             assert!(!is_bug, "{failure:?} on {}", cloud.model);
             return 2;
         }
