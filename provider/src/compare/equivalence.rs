@@ -38,6 +38,11 @@ impl Comparison {
         if self.is_unchanged(at) && may_be_key_alias(first, second) {
             return true;
         }
+        // A read that has only the alias's name is of the resource's own account, which the input may not name.
+        if !place.is_immutable() && first.as_str().is_some_and(|input| arn::is_arn(input) && arn::is_key_alias(input)) {
+            return false;
+        }
+
         self.names_match_arns
             && hints::same(hint, first, second, self.against)
             && !edits_key_alias(first, second, place, at)

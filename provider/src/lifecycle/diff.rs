@@ -163,7 +163,7 @@ fn alternatives_to_update(resource: Resource, sides: &Sides<'_>, plan: &Plan) ->
             sides.withheld_tags.iter().map(String::as_str).collect::<Vec<_>>().join(", ")
         ));
     }
-    warnings.extend(ambiguous(&sides.ambiguous.immutable, "replace the resource with `pulumi up --replace`"));
+    warnings.extend(ambiguous(&sides.ambiguous.immutable, "replace the resource with `pulumi up --replace URN`"));
     if let Some(warning) = warnings.last_mut() {
         warning.push_str(&advice::data::cost_clause(cfn_type));
     }

@@ -45,6 +45,7 @@ fn key_alias_matches_its_arn_only_in_a_refresh() {
         let (inputs, model) = (json!({ name: "alias/mine" }), json!({ cfn_name: arn }));
         assert_eq!(refreshed(resource(token), &inputs, &model), inputs);
         changes(token, json!({ name: arn }), inputs, model);
+        assert_drift(token, json!({ name: arn }), json!({ cfn_name: "alias/mine" }));
     }
 }
 
