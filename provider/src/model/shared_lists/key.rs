@@ -163,5 +163,8 @@ fn masked_url(text: &str) -> Option<String> {
 pub(crate) fn without_credentials(text: String) -> String {
     let Some((scheme, rest)) = text.split_once("://") else { return text };
     let authority = rest.split(['/', '?', '#']).next().unwrap_or_default();
+    if authority == rest && !authority.contains('@') {
+        return text;
+    }
     format!("{scheme}://{}/…", authority.rsplit('@').next().unwrap_or_default())
 }
