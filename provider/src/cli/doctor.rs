@@ -47,6 +47,13 @@ pub(super) fn run(stack: Option<&str>, out: &mut impl Write) -> Result<()> {
     report.line("version", &super::version());
     check_engine(&mut report);
     let project = report.require("project", Project::find()).flatten();
+    if let Some(version) = project.as_ref().and_then(Project::unused_copy) {
+        let warning = format!(
+            "the project is not switched, because `plugins.providers` has no aws-native entry for its copy of this \
+             provider; add the entry that `install --project --as {version}` prints"
+        );
+        report.line("warning", &warning);
+    }
     if let Some(lookup) = report.require("plugin", Lookup::new(project.as_ref())) {
         plugin_report::requests(&lookup).into_iter().for_each(|line| report.check("plugin", line));
         if project.is_some() || stack.is_some() {
@@ -83,7 +90,7 @@ fn check_engine(report: &mut Report<impl Write>) {
 /// Fails no check, because the user may not have switched this stack yet.
 async fn check_state(stack: Option<&str>, lookup: &Lookup, report: &mut Report<impl Write>) {
     match state_versions::warnings(stack, lookup).await {
-        Ok(warnings) if warnings.is_empty() => report.line("state", "requests no version of another provider"),
+        Ok(warnings) if warnings.is_empty() => report.line("state", "has no version that another provider would serve"),
         Ok(warnings) => warnings.iter().for_each(|warning| report.line("warning", warning)),
         Err(error) => report.line("state", &format!("not checked, because {error:#}")),
     }

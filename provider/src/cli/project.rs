@@ -96,6 +96,15 @@ impl Project {
         self.plugins.as_ref()?.providers.iter().flatten().find(|plugin| plugin.name == PACKAGE)
     }
 
+    /// The version of a copy from `install --project` that no entry puts to use.
+    pub(super) fn unused_copy(&self) -> Option<Version> {
+        if self.entry().is_some() {
+            return None;
+        }
+        let folders = fs::read_dir(self.directory.join(INSTALL_FOLDER)).ok()?;
+        folders.flatten().filter_map(|folder| self.installed_version(&folder.path())).max()
+    }
+
     /// The version in an entry's path, if that is a folder of `install --project`.
     pub(super) fn installed_version(&self, path: &Path) -> Option<Version> {
         if self.directory.join(path).parent()? != self.directory.join(INSTALL_FOLDER) {
