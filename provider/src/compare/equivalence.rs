@@ -71,7 +71,9 @@ impl Comparison {
         self.names_match_arns
             && match (place.is_immutable(), self.may_guess(place)) {
                 (true, true) => arn::same_resource(input, live),
-                (true, false) => !place.marks.is_in_collection() && arn::is_name_and_arn(input, live),
+                (true, false) => {
+                    !place.marks.is_in_collection() && !place.is_description() && arn::is_name_and_arn(input, live)
+                }
                 (false, true) => arn::is_name_and_arn(input, live),
                 (false, false) => false,
             }

@@ -230,6 +230,11 @@ impl Place {
         matches!(self.ty, Type::Union(arms) if matches!(arms.iter().next(), Some(Type::Any)))
     }
 
+    /// Whether the property is a description, which services store as it is written.
+    pub(crate) fn is_description(self) -> bool {
+        self.name.is_some_and(|name| name == "description" || name.ends_with("Description"))
+    }
+
     /// Whether a value here may be a policy document, judging by its hint or by the name of a free-form property.
     pub fn may_hold_policy(self) -> bool {
         match self.marks.hint() {

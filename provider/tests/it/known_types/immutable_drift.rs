@@ -118,3 +118,18 @@ async fn only_state_of_an_earlier_provider_gets_advice_on_keeping_the_resource()
         }
     }
 }
+
+#[tokio::test]
+async fn description_does_not_stand_for_an_arn_that_ends_in_it() {
+    for (token, name, cfn_name) in [
+        ("ec2:SecurityGroup", "groupDescription", "GroupDescription"),
+        ("rds:DbParameterGroup", "description", "Description"),
+    ] {
+        let (program, live) = (json!({name: "reports"}), json!({cfn_name: "reports"}));
+        let mut deployment = Deployment::new(History::Created, token, &program, &live).await;
+        deployment.cloud.set(json!({cfn_name: "arn:aws:s3:::reports"}));
+        deployment.refresh().await;
+        assert!(deployment.warnings().starts_with(&format!("{name} changed in AWS")), "{token}");
+        assert_eq!(deployment.plan(&program), NOTHING, "{token}");
+    }
+}
