@@ -804,6 +804,30 @@ excluded:
     source: the descriptions in the resource schema
     evidence: inferred
   # Alternatives that someone may have exchanged in the console.
+  - type: AWS::KinesisAnalyticsV2::Application
+    paths:
+      - ApplicationConfiguration/ApplicationCodeConfiguration/CodeContent/ZipFileContent
+    when: S3ContentLocation
+    on-change: true
+    source: the API model of the service
+    evidence: inferred
+  - type: AWS::NetworkFirewall::RuleGroup
+    paths:
+      - RuleGroup/RulesSource/RulesSourceList
+      - RuleGroup/RulesSource/StatefulRules
+      - RuleGroup/RulesSource/StatelessRulesAndCustomActions
+    when: RulesString
+    on-change: true
+    source: the API model of the service
+    evidence: inferred
+  - type: AWS::S3::Bucket
+    paths:
+      - ReplicationConfiguration/Rules/*/Filter/And
+      - ReplicationConfiguration/Rules/*/Filter/TagFilter
+    when: Prefix
+    on-change: true
+    source: the API model of the service
+    evidence: inferred
   - type: AWS::S3::Bucket
     paths: ["LifecycleConfiguration/Rules/*/ExpirationDate"]
     when: ExpirationInDays
