@@ -135,7 +135,10 @@ fn lost_a_property(items: &[Value], returned: &[Value], live: &[Value], element:
         if read.len() == items.len() { align(items, read, element) } else { by_likeness(items, read, element) }
     };
     let pairs = pair(returned).into_iter().zip(pair(live));
+    let live_of_returned = align(returned, live, element);
     items.iter().zip(pairs).any(|(item, (before, now))| {
+        // If it has lost all that the program wrote, only the earlier read still resembles it.
+        let now = now.or_else(|| live_of_returned[before?]);
         let (Some(before), Some(now)) = (before, now) else { return false };
         let versions = Versions { old_input: Some(item), returned: returned.get(before), live: live.get(now) };
         missing(item, versions, element, None).is_some()

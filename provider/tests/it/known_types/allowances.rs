@@ -180,3 +180,17 @@ async fn replaced_key_alias_stays_drift_after_another_update() {
     queue.refresh().await;
     assert_eq!(queue.plan(&program), ["Update kmsMasterKeyId"]);
 }
+
+#[tokio::test]
+async fn entry_that_lost_its_only_input_stays_drift_after_another_update() {
+    let input = Input::new("EC2::VPNConnection", "VpnTunnelOptionsSpecifications");
+    let tunnel = |cidr: &str| json!({ "TunnelInsideCidr": cidr, "StartupAction": "add" });
+    let (own, read) = (r#"[{"TunnelInsideCidr": "a"}]"#, json!([tunnel("a"), tunnel("b")]).to_string());
+    let mut vpn = input.deploy(History::Created, own, &read).await;
+    vpn.set("/VpnTunnelOptionsSpecifications", json!([{ "StartupAction": "add" }, tunnel("b")]));
+    let program = with(&input.program(own), &json!({ "tags": [{ "key": "team", "value": "a" }] }));
+    vpn.update(&program).await.unwrap();
+
+    vpn.refresh().await;
+    assert_eq!(vpn.plan(&program), ["Add vpnTunnelOptionsSpecifications[0].tunnelInsideCidr"]);
+}
