@@ -161,13 +161,10 @@ fn differing(input: &Value, live: &Value, before: Option<&Value>, place: Place, 
     }
     Some(match (input, live, place.shape(input)) {
         (Value::Object(inner), Value::Object(actual), Shape::Declared(object)) => {
-            // If AWS has never returned the program's property, the other one is only an addition.
-            let is_swapped =
-                choices::displaced(inner, actual, object).and_then(|name| present(before?.get(name))).is_some();
             // No update can swap a create-only property, so the inputs must not take only half of that change.
             let is_partly_fixed =
                 || !place.is_immutable() && [input, live].iter().any(|it| place.touches(it, Mark::CreateOnly));
-            if is_swapped && !is_partly_fixed() {
+            if is_swapped(inner, actual, before, object) && !is_partly_fixed() {
                 return replaced(input, live, place);
             }
             let refreshed = members(inner, object, at, |name| Observed {
@@ -212,6 +209,17 @@ fn differing(input: &Value, live: &Value, before: Option<&Value>, place: Place, 
         }
         _ => return replaced(input, live, place),
     })
+}
+
+/// Whether someone has exchanged the only property of `input` for the only one of `live`.
+fn is_swapped(input: &Map, live: &Map, before: Option<&Value>, object: Object) -> bool {
+    let Some((own, before)) = choices::displaced(input, live, object).zip(before) else { return false };
+    let was_returned = |name: &str| present(before.get(name)).is_some();
+
+    // A property that stood beside a scalar is independent of it. An object gets no such benefit of the doubt, because
+    // `before` also has both if an update has followed the swap.
+    let is_object = input.get(own).is_some_and(|value| value.unsecret().as_object().is_some());
+    was_returned(own) && (is_object || !live.keys().any(|name| name != own && was_returned(name)))
 }
 
 /// Replaces an input as a whole with the live value.
