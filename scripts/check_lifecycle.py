@@ -54,7 +54,11 @@ class Sandbox:
         shutil.copy(native / f"pulumi-language-yaml{EXE_SUFFIX}", self.path)
         (work / "state").mkdir()
         (work / "empty").touch()
-        inherited = {name: value for name, value in os.environ.items() if not name.startswith(("AWS_", "PULUMI_", "CLOUDCONTROL_"))}
+        inherited = {
+            name: value
+            for name, value in os.environ.items()
+            if not name.startswith(("AWS_", "PULUMI_", "CLOUDCONTROL_"))
+        }
         self.environment = inherited | {
             "PATH": f"{self.path}{os.pathsep}{os.environ['PATH']}",
             "NO_PROXY": "127.0.0.1",
@@ -78,7 +82,9 @@ class Sandbox:
         log = self.work / f"{Path(command[0]).name}.log"
         with (
             log.open("wb") as out,
-            subprocess.Popen(command, cwd=self.program, env=self.environment, stdin=subprocess.DEVNULL, stdout=out, stderr=out) as process,
+            subprocess.Popen(
+                command, cwd=self.program, env=self.environment, stdin=subprocess.DEVNULL, stdout=out, stderr=out
+            ) as process,
         ):
             try:
                 deadline = time.monotonic() + TIMEOUT_SECONDS
@@ -104,7 +110,9 @@ class Sandbox:
             timeout=TIMEOUT_SECONDS,
             check=False,
         )
-        require(result.returncode == status, f"expected exit code {status}, found {result.returncode}:\n{result.stdout}")
+        require(
+            result.returncode == status, f"expected exit code {status}, found {result.returncode}:\n{result.stdout}"
+        )
         require(expect in result.stdout, f"expected {expect!r} in:\n{result.stdout}")
         return result.stdout
 
@@ -115,7 +123,9 @@ class Sandbox:
         """Calls the emulator's admin API."""
         data = None if body is None else json.dumps(body).encode()
         request = urllib.request.Request(f"{self.environment['AWS_ENDPOINT_URL']}/_emu/{path}", data, method=method)
-        with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request, timeout=TIMEOUT_SECONDS) as response:
+        with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(
+            request, timeout=TIMEOUT_SECONDS
+        ) as response:
             return json.loads(response.read() or "null")
 
     def select_provider(self, *command: str | Path) -> None:
@@ -136,7 +146,9 @@ def install(sandbox: Sandbox, provider: Path) -> Path:
     sandbox.run(*sandbox.runner, provider, "install")
     # In a project, `doctor` starts the Pulumi CLI, which a program for another system cannot do.
     directory = sandbox.work if sandbox.runner else sandbox.program
-    report = sandbox.run(*sandbox.runner, provider, "doctor", expect="this provider, from the plugin cache", cwd=directory)
+    report = sandbox.run(
+        *sandbox.runner, provider, "doctor", expect="this provider, from the plugin cache", cwd=directory
+    )
     require("is reachable" in report, f"doctor did not reach the emulator:\n{report}")
     return sandbox.work / f"home/plugins/resource-aws-native-v{version}" / provider.name
 
@@ -163,10 +175,14 @@ def deploy_and_edit(sandbox: Sandbox) -> None:
 def kill_create(sandbox: Sandbox) -> None:
     """Kills the provider while it waits for a queue with a generated name. The next run must resume that request."""
     project = sandbox.program / "Pulumi.yaml"
-    project.write_text(project.read_text().replace("\nresources:\n", "\nresources:\n  queue:\n    type: aws-native:sqs:Queue\n"))
+    project.write_text(
+        project.read_text().replace("\nresources:\n", "\nresources:\n  queue:\n    type: aws-native:sqs:Queue\n")
+    )
     sandbox.admin("rules", "POST", {"when": {"operation": "create", "type": QUEUE, "times": 1}, "then": {"stuck": {}}})
     requests = f"requests?type={QUEUE}"
-    with sandbox.start("pulumi", "--non-interactive", "up", "--yes", "--skip-preview", until=lambda: sandbox.admin(requests)) as engine:
+    with sandbox.start(
+        "pulumi", "--non-interactive", "up", "--yes", "--skip-preview", until=lambda: sandbox.admin(requests)
+    ) as engine:
         os.kill(int((sandbox.work / "pid").read_text()), signal.SIGKILL)
         require(engine.wait(TIMEOUT_SECONDS) != 0, "the run succeeded although its provider was killed")
     sandbox.admin(f"requests/{sandbox.admin(requests)[0]['token']}/release", "POST")
@@ -189,7 +205,9 @@ def uninstall(sandbox: Sandbox, provider: Path, installed: Path) -> None:
 
 def check(sandbox: Sandbox, provider: Path) -> None:
     ready = sandbox.work / "ready.json"
-    with sandbox.start(sandbox.native / f"cloudcontrol-emulator{EXE_SUFFIX}", "--ready-file", ready, until=ready.exists):
+    with sandbox.start(
+        sandbox.native / f"cloudcontrol-emulator{EXE_SUFFIX}", "--ready-file", ready, until=ready.exists
+    ):
         sandbox.environment["AWS_ENDPOINT_URL"] = json.loads(ready.read_bytes())["url"]
         sandbox.pulumi("stack init dev")
         installed = install(sandbox, provider)
@@ -208,7 +226,9 @@ def check(sandbox: Sandbox, provider: Path) -> None:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("binaries", type=Path, help="the directory with the provider, the YAML host and the emulator")
-    parser.add_argument("--native", type=Path, help="a directory with those three for this system, if the provider is for another")
+    parser.add_argument(
+        "--native", type=Path, help="a directory with those three for this system, if the provider is for another"
+    )
     parser.add_argument("--runner", nargs="+", default=[], help="the command that starts a program for that system")
     arguments = parser.parse_args()
     if bool(arguments.native) != bool(arguments.runner):
@@ -216,7 +236,9 @@ def main() -> None:
     providers = [path.resolve() for name in (f"{PLUGIN}.exe", PLUGIN) if (path := arguments.binaries / name).is_file()]
     try:
         require(providers, f"{arguments.binaries} has no {PLUGIN}; build it, or unpack its archive there")
-        require(shutil.which("pulumi"), "the Pulumi CLI is not on PATH; install it, or add bin/tools after `make pulumi`")
+        require(
+            shutil.which("pulumi"), "the Pulumi CLI is not on PATH; install it, or add bin/tools after `make pulumi`"
+        )
         # On Windows, a process that is still ending keeps its files from being deleted.
         with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as work:
             native = (arguments.native or arguments.binaries).resolve()

@@ -103,7 +103,9 @@ def main() -> None:
     for label, rows in [("printable", printable), ("add row", needed - table), ("remove row", table - needed)]:
         for row in sorted(rows):
             print(f"{label}: {row}")
-    print(f"{len(published.resources)} published resources: printed code can use {len(printable)} names that the SDK lacks")
+    print(
+        f"{len(published.resources)} published resources: printed code can use {len(printable)} names that the SDK lacks"
+    )
     print(f"{len(served.closed)} enums of the SDK have newer values, which no program on that SDK can use")
     if printable or needed != table:
         sys.exit(f"update {args.table} and rebuild the provider; see docs/dev/sdk-compatibility.md")

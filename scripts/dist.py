@@ -97,7 +97,9 @@ def notices() -> bytes:
     packages_by_license: dict[str, set[str]] = defaultdict(set)
     for package, contents in [*data_licenses(), *crate_licenses(), *system_licenses()]:
         packages_by_license[contents.decode(errors="replace").strip()].add(package)
-    sections = ("\n".join(["=" * 80, *sorted(packages), "", text, ""]) for text, packages in packages_by_license.items())
+    sections = (
+        "\n".join(["=" * 80, *sorted(packages), "", text, ""]) for text, packages in packages_by_license.items()
+    )
     return "\n".join(sections).encode()
 
 
@@ -138,7 +140,9 @@ def pack(binaries: Path, out: Path, level: int) -> list[Path]:
     files[0].write_bytes(schema)
     files += write_packages(schema, version, out)
     for archive, names in ARCHIVES.items():
-        executables = {name + EXE_SUFFIX: (binaries / (built + EXE_SUFFIX)).read_bytes() for name, built in names.items()}
+        executables = {
+            name + EXE_SUFFIX: (binaries / (built + EXE_SUFFIX)).read_bytes() for name, built in names.items()
+        }
         files.append(out / f"{archive}-v{version}-{host_platform()}.tar.gz")
         write_archive(files[-1], executables, documents, level)
 

@@ -25,6 +25,7 @@ Rows = list[dict[str, Any]]
 
 def compare(connection: http.client.HTTPConnection, row: dict[str, Any]) -> Counter[str]:
     """Creates one recorded resource in an empty emulator and compares the model with AWS's."""
+
     def request(method: str, path: str, operation: str = "", **body: str) -> Any:
         headers = {"X-Amz-Target": f"CloudApiService.{operation}"} if operation else {}
         connection.request(method, path, json.dumps(body).encode(), headers)

@@ -76,6 +76,7 @@ def leaves(value: Any, path: str = "") -> Iterator[tuple[str, Any]]:
 
 def match_elements(declared: list[Any], live: list[Any]) -> list[int]:
     """For each declared element, the index of the most similar live element that is still unmatched."""
+
     def content(element: Any) -> set[tuple[str, str]]:
         return {(path, str(leaf).lower()) for path, leaf in leaves(element)}
 
@@ -194,6 +195,7 @@ def majority(observations: list[Observation]) -> Fact:
 
 def conclude(observations: list[Observation]) -> list[tuple[Fact, str]]:
     """Facts with their conditions, most specific first: split by the discriminator that explains most disagreement."""
+
     def errors(group: list[Observation]) -> int:
         expected = majority(group)
         return sum(fact != expected for _, fact in group)

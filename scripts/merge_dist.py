@@ -12,7 +12,9 @@ import sys
 from collections import Counter
 from pathlib import Path
 
-PLATFORMS = [f"{system}-{architecture}" for system in ("darwin", "linux", "windows") for architecture in ("amd64", "arm64")]
+PLATFORMS = [
+    f"{system}-{architecture}" for system in ("darwin", "linux", "windows") for architecture in ("amd64", "arm64")
+]
 # File name -> SHA-256.
 Checksums = dict[str, str]
 
@@ -49,7 +51,10 @@ def select(platforms: Path) -> dict[Path, Checksums]:
     selected = {}
     for folder, checksums in intact.items():
         if differing := sorted({name for name, _ in shared_files(checksums) ^ majority}):
-            print(f"merge_dist: withholding {folder}: the other platforms have another {', '.join(differing)}", file=sys.stderr)
+            print(
+                f"merge_dist: withholding {folder}: the other platforms have another {', '.join(differing)}",
+                file=sys.stderr,
+            )
         else:
             selected[folder] = checksums
     return selected
@@ -59,7 +64,9 @@ def merge(tag: str, platforms: Path, out: Path) -> None:
     selected = select(platforms)
     version = json.loads((next(iter(selected)) / "schema.json").read_bytes())["version"]
     if tag != f"v{version}":
-        sys.exit(f"merge_dist: the tag is {tag}, but the provider's version is {version}; tag it v{version}, or change Cargo.toml")
+        sys.exit(
+            f"merge_dist: the tag is {tag}, but the provider's version is {version}; tag it v{version}, or change Cargo.toml"
+        )
     out.mkdir()
     merged: Checksums = {}
     for folder, checksums in selected.items():
@@ -67,7 +74,9 @@ def merge(tag: str, platforms: Path, out: Path) -> None:
             if merged.setdefault(name, digest) != digest:
                 sys.exit(f"merge_dist: two platforms have built {name}; check the architectures of the runners")
             shutil.copyfile(folder / name, out / name)
-    (out / "SHA256SUMS").write_text("".join(f"{digest}  {name}\n" for name, digest in sorted(merged.items())), newline="\n")
+    (out / "SHA256SUMS").write_text(
+        "".join(f"{digest}  {name}\n" for name, digest in sorted(merged.items())), newline="\n"
+    )
     for platform in PLATFORMS:
         if f"pulumi-resource-aws-native-{tag}-{platform}.tar.gz" not in merged:
             print(f"This release has no archives for {platform}, because their build or its checks failed.")

@@ -13,7 +13,14 @@ from dist import host_platform
 
 SCRIPTS = Path(__file__).resolve().parent
 PLUGIN = "pulumi-resource-aws-native"
-PROGRAMS = [PLUGIN, "pulumi-language-yaml", "cloudcontrol-emulator", "pulumi-converter-cloudformation", "pulumi-gen-aws-native", "ubx-pulumi"]
+PROGRAMS = [
+    PLUGIN,
+    "pulumi-language-yaml",
+    "cloudcontrol-emulator",
+    "pulumi-converter-cloudformation",
+    "pulumi-gen-aws-native",
+    "ubx-pulumi",
+]
 
 
 class InFolder(unittest.TestCase):
@@ -51,7 +58,17 @@ class Platform(unittest.TestCase):
 class Make(InFolder):
     def make(self, *arguments: str, **variables: str) -> str:
         prerequisites = [f"--assume-old={target}" for target in ("generate", "release-generate", "pulumi")]
-        return self.execute("make", "-s", "-f", SCRIPTS.parent / "Makefile", "CARGO=true", *prerequisites, *arguments, status=0, **variables)
+        return self.execute(
+            "make",
+            "-s",
+            "-f",
+            SCRIPTS.parent / "Makefile",
+            "CARGO=true",
+            *prerequisites,
+            *arguments,
+            status=0,
+            **variables,
+        )
 
     def test_binaries_are_never_overwritten_in_place(self) -> None:
         self.write("scripts/install.sh", "#!/bin/sh\n")
@@ -69,7 +86,9 @@ class Make(InFolder):
         self.assertEqual(self.make("check-platforms", TARGET="other"), "windows arm64 macos\n")
 
 
-@unittest.skipUnless(os.uname().sysname == "Linux" and os.uname().machine == "x86_64", "the scripts need Linux on amd64")
+@unittest.skipUnless(
+    os.uname().sysname == "Linux" and os.uname().machine == "x86_64", "the scripts need Linux on amd64"
+)
 class Platforms(InFolder):
     def test_wine_does_not_start_outside_its_namespace(self) -> None:
         for tool in ("wine", "wineserver", "ip"):

@@ -299,7 +299,9 @@ def quotes_schema(it: Difference, type_: ResourceType) -> bool:
     """The type's schema has the pattern, or each limit, value or property, that the message quotes."""
     if pattern := re.search(r"match the pattern (.*?)(…| or |; alternatively, |$)", it.ours, re.DOTALL):
         return json.dumps(pattern[1], ensure_ascii=False)[1:-1] in type_.schema_text
-    quoted = re.search(r"(?:allows|value must be|allowed values:|(?:exactly|at least) one of) (.*?)(; alternatively, |$)", it.ours)
+    quoted = re.search(
+        r"(?:allows|value must be|allowed values:|(?:exactly|at least) one of) (.*?)(; alternatively, |$)", it.ours
+    )
     filler = {
         "to",
         "at",

@@ -57,7 +57,9 @@ def run(task: Callable[[Resource, Schema], Result], binary: Path, facts: Path, o
         return [result for share in shares for result in share]
 
 
-def run_share(task: Callable[[Resource, Schema], Result], binary: Path, facts: Path, only: str, worker: int) -> list[Result]:
+def run_share(
+    task: Callable[[Resource, Schema], Result], binary: Path, facts: Path, only: str, worker: int
+) -> list[Result]:
     recordings, results = load(facts, only)[worker::WORKERS], []
     with contextlib.closing(wire.Session(str(binary.resolve()), wire.Cloud(), wire.Engine())) as session:
         for done, (row, schema) in enumerate(recordings):
@@ -112,9 +114,13 @@ def report_remainders(results: list[Trial]) -> None:
     """Counts the removed objects in which AWS had added properties, and what is left of them."""
     removals = [trial for trial in results if trial.edit.kind == REMOVE_OBJECT]
     extended = sum(trial.is_extended for trial in removals)
-    remainders = Counter(finding.kind for trial in removals for finding in trial.findings if finding.kind.startswith("remainder"))
+    remainders = Counter(
+        finding.kind for trial in removals for finding in trial.findings if finding.kind.startswith("remainder")
+    )
     left = "; ".join(f"{count} {kind}" for kind, count in sorted(remainders.items())) or "no remainder"
-    print(f"State {results[0].origin}: {len(results)} edits, of which {extended} remove an object that AWS extended: {left}")
+    print(
+        f"State {results[0].origin}: {len(results)} edits, of which {extended} remove an object that AWS extended: {left}"
+    )
 
 
 def main() -> int:
@@ -122,7 +128,9 @@ def main() -> int:
     parser.add_argument("provider", type=Path)
     parser.add_argument("facts", type=Path)
     parser.add_argument("--only", default="", metavar="REGEX", help="only the recordings whose id matches")
-    parser.add_argument("--peer", type=Path, metavar="DIR", help="also compare with the pulumi-resource-aws-native in DIR")
+    parser.add_argument(
+        "--peer", type=Path, metavar="DIR", help="also compare with the pulumi-resource-aws-native in DIR"
+    )
     parser.add_argument(
         "--verbose", action="store_true", help="count the allowed findings, and list every difference from the peer"
     )

@@ -81,7 +81,9 @@ def divide(recordings: list[Recording]) -> list[list[Recording]]:
     stacks: list[list[Recording]] = []
     for recording in recordings:
         key = (recording.type_name, recording.identifier)
-        free = (it for it in stacks if len(it) < STACK_SIZE and all((one.type_name, one.identifier) != key for one in it))
+        free = (
+            it for it in stacks if len(it) < STACK_SIZE and all((one.type_name, one.identifier) != key for one in it)
+        )
         if (stack := next(free, None)) is None:
             stacks.append(stack := [])
         stack.append(recording)
@@ -106,7 +108,9 @@ def place(recordings: list[Recording], aws: Emulator) -> None:
     snapshot["resources"] = []
     for recording in recordings:
         resource = example["resource"] | {"identifier": recording.identifier, "model": json.dumps(recording.live)}
-        location = {key: recording.type_name if it == "AWS::Logs::LogGroup" else it for key, it in example["place"].items()}
+        location = {
+            key: recording.type_name if it == "AWS::Logs::LogGroup" else it for key, it in example["place"].items()
+        }
         entry = {"place": location, "resource": resource}
         try:
             aws.admin("PUT", "snapshot", snapshot | {"resources": [entry]})
@@ -119,7 +123,9 @@ def place(recordings: list[Recording], aws: Emulator) -> None:
     template = {"Resources": {name: {"Type": it.type_name, "Properties": it.declared} for name, it in named.items()}}
     resources = {name: {"type": it.type_name, "physicalId": it.physical_id} for name, it in named.items()}
     query = "&".join(f"{key}={value}" for key, value in PLACE.items())
-    aws.admin("PUT", f"stacks?{query}", {"recorded": {"template": json.dumps(template, indent=1), "resources": resources}})
+    aws.admin(
+        "PUT", f"stacks?{query}", {"recorded": {"template": json.dumps(template, indent=1), "resources": resources}}
+    )
 
 
 if __name__ == "__main__":

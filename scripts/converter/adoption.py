@@ -49,8 +49,12 @@ def main() -> int:
     parser.add_argument("facts", type=Path)
     parser.add_argument("--count", type=int, default=50)
     parser.add_argument("--seed", type=int, default=1)
-    parser.add_argument("--from-rank", type=int, help="draw from the templates with this rank or a higher one, instead of the pool")
-    parser.add_argument("--without-seed", type=int, action="append", default=[], help="with --from-rank, omit what this seed selects")
+    parser.add_argument(
+        "--from-rank", type=int, help="draw from the templates with this rank or a higher one, instead of the pool"
+    )
+    parser.add_argument(
+        "--without-seed", type=int, action="append", default=[], help="with --from-rank, omit what this seed selects"
+    )
     parser.add_argument("--only", default="", help="a regular expression for template paths")
     arguments = parser.parse_args()
     facts, binaries = Facts(arguments.facts), arguments.binaries.resolve()
@@ -97,7 +101,9 @@ def check(case: Case, binaries: Path, facts: Facts) -> Result:
 def add_named_zones(aws: Emulator) -> None:
     """Route 53 finds a record's zone by its name, so that zone exists. The emulator only invents an id for it."""
     records = [it["model"] for it in aws.admin("GET", "resources") if it["type"] == "AWS::Route53::RecordSet"]
-    for identifier, name in {it["HostedZoneId"]: it["HostedZoneName"] for it in records if "HostedZoneName" in it}.items():
+    for identifier, name in {
+        it["HostedZoneId"]: it["HostedZoneName"] for it in records if "HostedZoneName" in it
+    }.items():
         aws.admin("POST", f"resources/{ACCOUNT}/{REGION}/AWS::Route53::HostedZone", {"Id": identifier, "Name": name})
 
 

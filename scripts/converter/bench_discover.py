@@ -64,7 +64,9 @@ def convert(binaries: Path, url: str, count: int) -> Usage:
         wall = time.monotonic() - start
         if status or len(json.loads(Path(out, "discovery.json").read_text())["resources"]) != count:
             sys.exit(f"the discovery of {count} resources failed or is incomplete")
-    return Usage(wall, usage.ru_utime + usage.ru_stime, usage.ru_maxrss / (1 << (20 if sys.platform == "darwin" else 10)))
+    return Usage(
+        wall, usage.ru_utime + usage.ru_stime, usage.ru_maxrss / (1 << (20 if sys.platform == "darwin" else 10))
+    )
 
 
 def main() -> int:
@@ -87,7 +89,11 @@ def main() -> int:
     rows = [
         (f"Peak memory of {LARGE} resources, MiB", max(run.mib for run in runs[LARGE]), MAX_MIB),
         (f"CPU of {LARGE} ({large:.2f} s) over that of {SMALL} ({small:.2f} s)", large / small, MAX_GROWTH),
-        (f"Wall time at {RATE} reads per second ({limited.wall:.1f} s) over its floor", limited.wall / floor, MAX_DELAY),
+        (
+            f"Wall time at {RATE} reads per second ({limited.wall:.1f} s) over its floor",
+            limited.wall / floor,
+            MAX_DELAY,
+        ),
     ]
     for label, value, limit in rows:
         print(f"{label}: {value:.2f}; limit {limit}{'' if value <= limit else '; FAILED'}")

@@ -98,7 +98,9 @@ def check(case: Case, facts: Facts) -> Comparison:
             unmatched.remove(candidates[best])
             comparison.counts += results[best].counts
             comparison.differences += results[best].differences
-    comparison.differences += [(str(created["name"]), f"an extra {created['type']} was created") for created in unmatched]
+    comparison.differences += [
+        (str(created["name"]), f"an extra {created['type']} was created") for created in unmatched
+    ]
     return comparison
 
 
@@ -112,7 +114,10 @@ def _unwrapped(created: dict[str, Any]) -> dict[str, Any]:
     def resolve(node: dict[str, Any]) -> Any:
         return values[node["Ref"]] if list(node) == ["Ref"] else node
 
-    return created | {"type": resource["Type"], "desired": json.loads(json.dumps(resource["Properties"]), object_hook=resolve)}
+    return created | {
+        "type": resource["Type"],
+        "desired": json.loads(json.dumps(resource["Properties"]), object_hook=resolve),
+    }
 
 
 def _compare(name: str, properties: dict[str, Any], created: Mapping[str, Any], facts: Facts) -> Comparison:
@@ -144,7 +149,10 @@ def _native(type_name: str, properties: dict[str, Any]) -> Iterator[tuple[str, d
         for record_set in properties.get("RecordSets", []):
             yield "AWS::Route53::RecordSet", shared | record_set
     elif type_name == "AWS::StepFunctions::StateMachine":
-        yield type_name, {"DefinitionString" if key == "Definition" else key: value for key, value in properties.items()}
+        yield (
+            type_name,
+            {"DefinitionString" if key == "Definition" else key: value for key, value in properties.items()},
+        )
     elif type_name != "AWS::CDK::Metadata":
         yield type_name, properties
 

@@ -56,8 +56,12 @@ def main() -> int:
     parser.add_argument("facts", type=Path)
     parser.add_argument("--count", type=int, default=50)
     parser.add_argument("--seed", type=int, default=1)
-    parser.add_argument("--from-rank", type=int, help="draw from the templates with this rank or a higher one, instead of the pool")
-    parser.add_argument("--without-seed", type=int, action="append", default=[], help="with --from-rank, omit what this seed selects")
+    parser.add_argument(
+        "--from-rank", type=int, help="draw from the templates with this rank or a higher one, instead of the pool"
+    )
+    parser.add_argument(
+        "--without-seed", type=int, action="append", default=[], help="with --from-rank, omit what this seed selects"
+    )
     parser.add_argument("--only", default="", help="a regular expression for template paths, without the recordings")
     parser.add_argument("--types", action="store_true", help="also type-check every program as Python and TypeScript")
     arguments = parser.parse_args()
@@ -73,8 +77,12 @@ def main() -> int:
     has_passed = report(results, expected, is_from_pool=arguments.from_rank is None)
     if not arguments.only:
         accounts, total = check_recordings(binaries, arguments.facts, work)
-        print(f"Named with --resource, because their parent was not recorded or they cannot be listed: {sum(len(it.named) for it in accounts)}")
-        has_passed &= corpus.all_pass("Recordings imported without a write", sum(it.resources for it in accounts), total)
+        print(
+            f"Named with --resource, because their parent was not recorded or they cannot be listed: {sum(len(it.named) for it in accounts)}"
+        )
+        has_passed &= corpus.all_pass(
+            "Recordings imported without a write", sum(it.resources for it in accounts), total
+        )
         results += accounts
     report_edits_and_secrets(results)
     if arguments.types:
@@ -137,7 +145,9 @@ def _with_indirect(references: set[tuple[Key, Key]]) -> set[tuple[Key, Key]]:
 
 def report(results: list[Result], expected: ExpectedFailures, *, is_from_pool: bool) -> bool:
     """Prints the results, and returns whether they are the expected ones."""
-    has_passed = expected.check("place", [it.case for it in results], [it.not_placed for it in results if it.not_placed])
+    has_passed = expected.check(
+        "place", [it.case for it in results], [it.not_placed for it in results if it.not_placed]
+    )
     placed = [result for result in results if not result.not_placed]
     has_passed &= expected.check("discover", [it.case for it in placed], [it.failure for it in placed if it.failure])
     imported = [result for result in placed if not result.failure]
@@ -163,12 +173,16 @@ def _describe(case: Case, placed: Placed, kind: str, pair: tuple[Key, Key]) -> F
 
 def report_edits_and_secrets(results: list[Result]) -> None:
     done = [(it.planted, it.recovered) for it in results if it.recovered]
-    print(f"Edited without a replacement: {sum(it.edited for _, it in done)} of {sum(len(it.inputs) for _, it in done)} resources")
+    print(
+        f"Edited without a replacement: {sum(it.edited for _, it in done)} of {sum(len(it.inputs) for _, it in done)} resources"
+    )
     undone = Counter(type_name for _, it in done for type_name in it.undone)
     print(f"Edits undone because the emulator rejects the patched model: {undone.total()} {dict(undone)}")
     print(f"Planted secrets, none of them in clear: {sum(planted.secrets for planted, _ in done)}")
     others = sum(planted.others for planted, _ in done)
-    print(f"Other values that became config: {sum(it.withheld for _, it in done)}; the planted collections had {others}")
+    print(
+        f"Other values that became config: {sum(it.withheld for _, it in done)}; the planted collections had {others}"
+    )
     print(f"Config that AWS does not return, set by hand: {sum(it.asked for _, it in done)}")
 
 
@@ -191,7 +205,9 @@ def check_recordings(binaries: Path, facts: Path, work: Path) -> tuple[list[Resu
         (corpus.case(f"recordings-{number}", Path("recordings"), work), account)
         for number, account in enumerate(adopt_recordings.divide(recordings))
     ]
-    return corpus.in_parallel("discovering", lambda account: check_account(*account, binaries), accounts), len(recordings)
+    return corpus.in_parallel("discovering", lambda account: check_account(*account, binaries), accounts), len(
+        recordings
+    )
 
 
 def check_account(case: Case, recordings: list[adopt_recordings.Recording], binaries: Path) -> Result:

@@ -50,7 +50,9 @@ def _deploy(sandbox: Sandbox, updated: set[str], edited: set[str]) -> set[str]:
     log = sandbox.work / "edits.jsonl"
     failure = None
     try:
-        sandbox.pulumi("up", "--yes", "--skip-preview", "--suppress-progress", "--continue-on-error", "--event-log", str(log))
+        sandbox.pulumi(
+            "up", "--yes", "--skip-preview", "--suppress-progress", "--continue-on-error", "--event-log", str(log)
+        )
     except CommandFailed as error:
         failure = error
     events = [json.loads(line) for line in log.read_text().splitlines()]
@@ -72,11 +74,17 @@ def _members(node: Any) -> dict[str, Any]:
 def _edit(properties: Any, schema: dict[str, Any]) -> bool:
     """Edits the description, or else adds a tag, or else changes a boolean or a number."""
     fixed = {pointer.split("/")[2].lower() for keyword in FIXED for pointer in schema.get(keyword, [])}
-    specs = {name.lower(): _resolve(spec, schema) for name, spec in schema["properties"].items() if name.lower() not in fixed}
+    specs = {
+        name.lower(): _resolve(spec, schema) for name, spec in schema["properties"].items() if name.lower() not in fixed
+    }
     declared = _members(properties)
     if specs.get("description", {}).get("type") == "string":
         return _set(properties, "description", _string("edited"))
-    if "tags" in specs and schema.get("tagging", {}).get("tagUpdatable", True) and _add_tag(properties, specs["tags"], schema):
+    if (
+        "tags" in specs
+        and schema.get("tagging", {}).get("tagUpdatable", True)
+        and _add_tag(properties, specs["tags"], schema)
+    ):
         return True
     for name, node in declared.items():
         spec = specs.get(name.lower(), {})

@@ -31,7 +31,9 @@ def cases(work: Path) -> tuple[list[Case], int]:
     directory.mkdir(exist_ok=True)
     for service, resources in services.items():
         (directory / f"{service}.json").write_text(json.dumps({"Resources": resources}, indent=1))
-    return [corpus.case(f"free-form/{service}", directory / f"{service}.json", work) for service in services], len(types)
+    return [corpus.case(f"free-form/{service}", directory / f"{service}.json", work) for service in services], len(
+        types
+    )
 
 
 def _values(node: Mapping[str, Any], definitions: Mapping[str, Any], seen: set[str]) -> Iterator[Any]:

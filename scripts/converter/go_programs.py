@@ -25,7 +25,16 @@ def check(cases: Sequence[Case], count: int, package_schema: Path, work: Path) -
     (directory / "programs").mkdir(parents=True)
     (directory / "programs/go.mod").write_text((MODULE / "go.mod").read_text().replace("../../../sdk", "../sdk"))
     shutil.copy(MODULE / "go.sum", directory / "programs")
-    command = [str(TOOLS / "gen-sdk"), "go", "--schema", str(schema), "--out", str(directory / "sdk"), "--version", VERSION]
+    command = [
+        str(TOOLS / "gen-sdk"),
+        "go",
+        "--schema",
+        str(schema),
+        "--out",
+        str(directory / "sdk"),
+        "--version",
+        VERSION,
+    ]
     subprocess.run(command, env=os.environ | {"GOGC": "400"}, stdout=subprocess.DEVNULL, check=True)
     not_generated = {failure.case: failure for failure in bind.generate(cases, schema, "go")}
     compiled, failures = 0, []

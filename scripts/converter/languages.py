@@ -180,7 +180,11 @@ def _run_both(case: Case, package: Mapping[str, Any], work: Path) -> Failure | N
     mocks.write_text(json.dumps(_mocks(case, package)))
     commands = {
         "python": [sys.executable, str(HERE / "run_mocked.py"), str(case.directory / "pcl.python")],
-        "nodejs": ["node", str(HERE / "run_mocked.js"), str(work / "javascript/cases" / case.directory.name / "pcl.nodejs")],
+        "nodejs": [
+            "node",
+            str(HERE / "run_mocked.js"),
+            str(work / "javascript/cases" / case.directory.name / "pcl.nodejs"),
+        ],
     }
     environment = os.environ | {"PYTHONPATH": str(work / "sdk/python"), "NODE_PATH": str(work / "node_modules")}
     failures = []
@@ -212,14 +216,19 @@ def _mocks(case: Case, package: Mapping[str, Any]) -> dict[str, Any]:
         outputs[CUSTOM_RESOURCE]["data"] = {key: _output({}, f"/{key}", package, 0) for key in keys}
     if STACK in outputs:
         keys = sorted(set(re.findall(r'\.outputKey == "(\w+)"', case.sources())))
-        outputs[STACK]["outputs"] = [{"outputKey": key, "outputValue": _output({}, f"/{key}", package, 0)} for key in keys]
+        outputs[STACK]["outputs"] = [
+            {"outputKey": key, "outputValue": _output({}, f"/{key}", package, 0)} for key in keys
+        ]
     return {
         "config": {f"project:{key}": value for key, value in configuration(case.pcl, template).items()},
         "id": ID,
         "outputs": outputs,
         "functions": {f"aws-native:index:{name}": result for name, result in FUNCTIONS.items()}
         | {"aws-native:secretsmanager:getSecretVersion": {"secretString": "secret"}},
-        "named": {"aws-native:index:importValue": template.exports, "aws-native:index:getSsmParameterString": template.ssm},
+        "named": {
+            "aws-native:index:importValue": template.exports,
+            "aws-native:index:getSsmParameterString": template.ssm,
+        },
     }
 
 

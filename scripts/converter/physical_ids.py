@@ -27,7 +27,9 @@ PROPERTIES = {
 }
 
 
-def physical_id(facts: Facts, type_name: str, identifier: str, model: Mapping[str, Any], declared: Mapping[str, Any]) -> str:
+def physical_id(
+    facts: Facts, type_name: str, identifier: str, model: Mapping[str, Any], declared: Mapping[str, Any]
+) -> str:
     """`declared` has the properties that the template sets."""
     if type_name == "AWS::Events::Rule":
         return identifier.partition(":rule/")[2].replace("/", "|")

@@ -137,7 +137,9 @@ def _is_wrapper(resource: dict[str, Any]) -> bool:
     return resource["type"] == "aws-native:cloudformation:Stack" and "templateBody" in resource["inputs"]
 
 
-def _deploy(case: Case, binaries: Path, aws: Emulator, template: Template, tags: dict[str, str]) -> dict[str, dict[str, Any]]:
+def _deploy(
+    case: Case, binaries: Path, aws: Emulator, template: Template, tags: dict[str, str]
+) -> dict[str, dict[str, Any]]:
     """Creates the resources from a throwaway Pulumi stack, and returns them by URN."""
     sandbox = Sandbox(case.directory / "placement", binaries, aws)
     sandbox.generate(case.pcl)
@@ -168,7 +170,9 @@ def _order_twins(program: Path) -> None:
     twins: dict[str, list[str]] = defaultdict(list)
     for name, declaration in resources.value if resources else []:
         resource = next(it for it in mappings(declaration) if field(it, "type"))
-        earlier = twins["".join(yaml.serialize(value) for key, value in resource.value if key.value in ("type", "properties"))]
+        earlier = twins[
+            "".join(yaml.serialize(value) for key, value in resource.value if key.value in ("type", "properties"))
+        ]
         if earlier:
             dependencies = _ensure_field(_ensure_field(resource, "options", {}), "dependsOn", [])
             dependencies.value += [node(f"${{{twin}}}") for twin in earlier]
@@ -185,9 +189,15 @@ def _ensure_field(mapping: yaml.Node, name: str, default: object) -> yaml.Node:
 
 def _parameter(template: Template, name: str) -> dict[str, Any]:
     declaration = template.section("Parameters")[name]
-    parameter = {"value": template.parameters[name]["Value"], "noEcho": text(declaration.get("NoEcho")).lower() == "true"}
+    parameter = {
+        "value": template.parameters[name]["Value"],
+        "noEcho": text(declaration.get("NoEcho")).lower() == "true",
+    }
     if template.parameters[name]["Type"].startswith("AWS::SSM::Parameter::Value"):
-        return parameter | {"value": template.supplied.get(name, declaration.get("Default")), "resolvedValue": parameter["value"]}
+        return parameter | {
+            "value": template.supplied.get(name, declaration.get("Default")),
+            "resolvedValue": parameter["value"],
+        }
     return parameter
 
 
@@ -219,7 +229,10 @@ def _outputs(template: Template) -> dict[str, Any]:
 def _parent(child: dict[str, Any]) -> dict[str, Any]:
     """Returns a stack that contains `child`. It passes secrets from its own parameters, and other values literally."""
     secrets = {name: parameter for name, parameter in child["parameters"].items() if parameter["noEcho"]}
-    passed = {name: {"Ref": name} if name in secrets else parameter["value"] for name, parameter in child["parameters"].items()}
+    passed = {
+        name: {"Ref": name} if name in secrets else parameter["value"]
+        for name, parameter in child["parameters"].items()
+    }
     properties = {"TemplateURL": "https://templates.s3.amazonaws.com/child.yaml", "Parameters": passed}
     template = {
         "Parameters": {name: {"Type": "String", "NoEcho": True} for name in secrets},
@@ -227,4 +240,9 @@ def _parent(child: dict[str, Any]) -> dict[str, Any]:
         "Outputs": {name: {"Value": {"Fn::GetAtt": ["Child", f"Outputs.{name}"]}} for name in child["outputs"]},
     }
     resources = {"Child": {"type": "AWS::CloudFormation::Stack", "physicalId": STACK_NAME}}
-    return {"template": json.dumps(template, indent=1), "parameters": secrets, "resources": resources, "tags": child["tags"]}
+    return {
+        "template": json.dumps(template, indent=1),
+        "parameters": secrets,
+        "resources": resources,
+        "tags": child["tags"],
+    }

@@ -11,7 +11,9 @@ from sandbox import Emulator
 MARKER = "Zk3Jq8Lm2Xv9"
 WORD = "quokkaberry"
 """A password that only the argument before it reveals."""
-COLLECTION = re.compile(r"(Variables|Environment|Headers|DockerLabels|Arguments|Parameters|ConnectionProperties|OptionSettings)$")
+COLLECTION = re.compile(
+    r"(Variables|Environment|Headers|DockerLabels|Arguments|Parameters|ConnectionProperties|OptionSettings)$"
+)
 """The maps of strings, and the lists of names with values."""
 SCALARS = {"AWS::SSM::Parameter": "Value", "AWS::ApiGateway::ApiKey": "Value", "AWS::EC2::Instance": "UserData"}
 DESTINATIONS = {"AWS::SNS::Subscription": "Endpoint", "AWS::Events::ApiDestination": "InvocationEndpoint"}
@@ -60,13 +62,17 @@ def plant_as_drift(aws: Emulator, counts: Planted) -> None:
     for stored in aws.admin("GET", "resources"):
         model = copy.deepcopy(stored["model"])
         _extend(model, counts)
-        patch = [{"op": "add", "path": f"/{key}", "value": it} for key, it in model.items() if it != stored["model"][key]]
+        patch = [
+            {"op": "add", "path": f"/{key}", "value": it} for key, it in model.items() if it != stored["model"][key]
+        ]
         if patch:
             aws.admin("POST", "drift", {"type": stored["type"], "identifier": stored["identifier"], "patch": patch})
 
 
 def _extend(value: Any, counts: Planted) -> None:
-    for key, member in value.items() if isinstance(value, dict) else enumerate(value) if isinstance(value, list) else ():
+    for key, member in (
+        value.items() if isinstance(value, dict) else enumerate(value) if isinstance(value, list) else ()
+    ):
         if COLLECTION.search(str(key)) and member and _add(member):
             counts.secrets += 1
             counts.others += len(member) - 1

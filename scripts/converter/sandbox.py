@@ -68,7 +68,10 @@ class Emulator:
 @contextmanager
 def emulator(binaries: Path, *flags: str, account: str = ACCOUNT) -> Iterator[Emulator]:
     command = [str(binaries / "cloudcontrol-emulator"), "--show-secrets", "--default-account", account, *flags]
-    with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL) as process, secret_server() as secrets:
+    with (
+        subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL) as process,
+        secret_server() as secrets,
+    ):
         try:
             yield Emulator(json.loads(process.stdout.readline() if process.stdout else "")["url"], secrets)
         finally:
@@ -109,7 +112,9 @@ class Sandbox:
 
     def generate(self, pcl: Path) -> None:
         """Writes the project, from PCL."""
-        self.pulumi("convert", "--from", "pcl", "--language", "yaml", "--generate-only", "--out", str(self.project), cwd=pcl)
+        self.pulumi(
+            "convert", "--from", "pcl", "--language", "yaml", "--generate-only", "--out", str(self.project), cwd=pcl
+        )
 
     def init(self, config: Mapping[str, str]) -> None:
         """Creates the stack. The keys of `config` have no namespace."""
@@ -118,7 +123,9 @@ class Sandbox:
         stacks = self.work / ".pulumi/stacks" / project
         stacks.mkdir(parents=True)
         (self.work / ".pulumi/meta.yaml").write_text("version: 1\n")
-        (stacks / "dev.json").write_text(json.dumps({"version": 3, "checkpoint": {"stack": f"organization/{project}/dev"}}))
+        (stacks / "dev.json").write_text(
+            json.dumps({"version": 3, "checkpoint": {"stack": f"organization/{project}/dev"}})
+        )
         values = {f"{project}:{key}": value for key, value in config.items()}
         settings = {"secretsprovider": "hashivault://tests", "encryptedkey": DATA_KEY, "config": values}
         (self.project / "Pulumi.dev.yaml").write_text(yaml.safe_dump(settings))

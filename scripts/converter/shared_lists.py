@@ -102,14 +102,21 @@ def main() -> int:
 
 
 def has_shared_list(case: Case) -> bool:
-    resources = {name: body for name, body in load(case.template).get("Resources", {}).items() if isinstance(body, dict)}
+    resources = {
+        name: body for name, body in load(case.template).get("Resources", {}).items() if isinstance(body, dict)
+    }
 
     def values(type_name: str, name: str) -> dict[str, Any]:
-        properties = {key: body.get("Properties") or {} for key, body in resources.items() if body.get("Type") == type_name}
+        properties = {
+            key: body.get("Properties") or {} for key, body in resources.items() if body.get("Type") == type_name
+        }
         return {key: found[name] for key, found in properties.items() if name in found}
 
     for shared in SHARED_LISTS:
-        references = [*values(shared.child, shared.reference).values(), *values("AWS::IAM::Policy", shared.attached_by).values()]
+        references = [
+            *values(shared.child, shared.reference).values(),
+            *values("AWS::IAM::Policy", shared.attached_by).values(),
+        ]
         if set(values(shared.parent, shared.name)) & set(re.findall(r'"(\w+)[".]', json.dumps(references))):
             return True
     return False
@@ -183,7 +190,9 @@ def edit_program(project: Path) -> None:
                 if kind is not None and kind.value == shared.token and properties is not None:
                     name = shared.name[0].lower() + shared.name[1:]
                     extended = with_entry(field(properties, name), shared.entry)
-                    properties.value = [pair for pair in properties.value if pair[0].value != name] + [(node(name), extended)]
+                    properties.value = [pair for pair in properties.value if pair[0].value != name] + [
+                        (node(name), extended)
+                    ]
         path.write_text(yaml.serialize(root))
 
 

@@ -50,13 +50,19 @@ def adopt(sandbox: Sandbox, aws: Emulator, stack: str, known: Mapping[str, str])
     sandbox.init({})
     output, stored = import_and_store(sandbox, warnings, *source[1:])
     asked, secrets = _configure(sandbox, warnings, known)
-    texts = [warnings, output, *(path.read_text() for path in sandbox.project.rglob("*") if path.suffix in (".yaml", ".txt", ".sh"))]
+    texts = [
+        warnings,
+        output,
+        *(path.read_text() for path in sandbox.project.rglob("*") if path.suffix in (".yaml", ".txt", ".sh")),
+    ]
     release = "".join(path.read_text() for path in sandbox.project.glob("release/**/*.json"))
     for key, value in (stored | secrets).items():
         # A short value, or one that the template has too, is there by chance.
         if len(value) > 8 and value not in release and any(value in text for text in texts):
             raise Violation("a secret is in the project or the warnings", key)
-    result = Adoption(sections=_read_report((sandbox.project / "adoption.txt").read_text()), stored=len(stored), asked=asked)
+    result = Adoption(
+        sections=_read_report((sandbox.project / "adoption.txt").read_text()), stored=len(stored), asked=asked
+    )
     result.imported = {(it["type"], it["id"]) for it in sandbox.resources() if it["type"].startswith("aws-native:")}
     result.updates = up_without_writes(sandbox, aws)
     output += sandbox.pulumi("preview", "--expect-no-changes", "--diff", with_stderr=True)
@@ -69,7 +75,9 @@ def import_and_store(sandbox: Sandbox, warnings: str, *source: str) -> tuple[str
     """Returns the output of the import, and the config that it has stored: exactly the keys that `warnings` promise."""
     flags = ("--stack", "dev", "--from", "cloudformation", "--yes", "--skip-preview", "--generate-code=false")
     output = sandbox.pulumi("import", *flags, "--", "--config-stack", "dev", *source, with_stderr=True)
-    promised = {hint[2] for warning in split_warnings(warnings) if STORED in warning and (hint := CONFIG_HINT.search(warning))}
+    promised = {
+        hint[2] for warning in split_warnings(warnings) if STORED in warning and (hint := CONFIG_HINT.search(warning))
+    }
     promised |= {key for keys in WITHHELD.findall(warnings) for key in re.findall(r"\w+", keys)}
     config = json.loads(sandbox.pulumi("config", "--json", "--show-secrets")) if promised else {}
     stored = {key.partition(":")[2]: entry["value"] for key, entry in config.items() if entry["secret"]}
@@ -93,13 +101,17 @@ def requests_for_config(output: str) -> list[tuple[str, re.Match[str]]]:
 
 def require_no_planted_secret(sandbox: Sandbox, output: str) -> None:
     files = [path for path in sandbox.work.rglob("*") if path.is_file()]
-    leaks = [str(path) for path in files if has_secret(path.read_text(errors="replace"))] + ["the output"] * has_secret(output)
+    leaks = [str(path) for path in files if has_secret(path.read_text(errors="replace"))] + ["the output"] * has_secret(
+        output
+    )
     if leaks:
         raise Violation("a planted secret is in clear", leaks[0])
 
 
 def print_config(adoptions: Sequence[Adoption]) -> None:
-    print(f"Config stored by the import: {sum(it.stored for it in adoptions)}; not returned, and set by hand: {sum(it.asked for it in adoptions)}")
+    print(
+        f"Config stored by the import: {sum(it.stored for it in adoptions)}; not returned, and set by hand: {sum(it.asked for it in adoptions)}"
+    )
 
 
 def _configure(sandbox: Sandbox, warnings: str, known: Mapping[str, str]) -> tuple[int, dict[str, str]]:

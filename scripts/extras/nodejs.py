@@ -27,7 +27,11 @@ def comment(depth: int, description: str) -> str:
 def type_of(spec: Spec, takes_outputs: bool) -> str:
     reference = spec.get("$ref")
     if inner := element(spec):
-        name = f"{type_of(inner, takes_outputs)}[]" if spec["type"] == "array" else f"Record<string, {type_of(inner, takes_outputs)}>"
+        name = (
+            f"{type_of(inner, takes_outputs)}[]"
+            if spec["type"] == "array"
+            else f"Record<string, {type_of(inner, takes_outputs)}>"
+        )
     elif reference is None:
         name = PRIMITIVES[spec["type"]]
     elif reference == ANY:
@@ -55,7 +59,10 @@ def resource_declarations(resource: Member) -> list[str]:
     for each in resource.outputs:
         annotation = type_of(each.spec, False) + ("" if each.is_required else " | undefined")
         lines += [comment(1, each.description), f"    readonly {each.name}: pulumi.Output<{annotation}>;"]
-    return [interface(f"{resource.name}Args", f"The inputs of `{resource.name}`.", resource.inputs, True), "\n".join([*lines, "}"])]
+    return [
+        interface(f"{resource.name}Args", f"The inputs of `{resource.name}`.", resource.inputs, True),
+        "\n".join([*lines, "}"]),
+    ]
 
 
 def resource_code(resource: Member) -> str:
@@ -88,7 +95,9 @@ def function_declarations(function: Member) -> list[str]:
         parameters = f"opts?: pulumi.Invoke{form}Options"
         if function.inputs:
             args = f"{function.type_name}{form}Args"
-            declarations.append(interface(args, f"The arguments of `{function.name}{form}`.", function.inputs, bool(form)))
+            declarations.append(
+                interface(args, f"The arguments of `{function.name}{form}`.", function.inputs, bool(form))
+            )
             parameters = f"args{'' if function.inputs[0].is_required else '?'}: {args}, {parameters}"
         note = " The result is secret." if function.returns_secret else " Waits until the arguments are known."
         returned = f"pulumi.Output<{result}>" if form else f"Promise<{result}>"
@@ -121,7 +130,10 @@ def files(selection: Selection) -> dict[str, str]:
         declarations += function_declarations(function)
         code += function_code(function)
 
-    contents = {name: (SOURCES / "nodejs" / name).read_text(encoding="utf-8") for name in ["index.d.ts", "index.js", "provider.js"]}
+    contents = {
+        name: (SOURCES / "nodejs" / name).read_text(encoding="utf-8")
+        for name in ["index.d.ts", "index.js", "provider.js"]
+    }
     contents["index.d.ts"] += "\n\n".join([f"\n{GENERATED}", *declarations]) + "\n"
     contents["index.js"] += "\n\n".join([f"\n{GENERATED}", *code]) + "\n"
     return contents

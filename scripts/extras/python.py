@@ -70,7 +70,10 @@ def annotation_of(owned: Property, takes_outputs: bool) -> str:
 
 
 def signature(inputs: list[Property], takes_outputs: bool) -> list[str]:
-    parameters = [f"{snake(each.name)}: {annotation_of(each, takes_outputs)}{'' if each.is_required else ' = None'}" for each in inputs]
+    parameters = [
+        f"{snake(each.name)}: {annotation_of(each, takes_outputs)}{'' if each.is_required else ' = None'}"
+        for each in inputs
+    ]
     return ["*", *parameters] if inputs else []
 
 
@@ -95,17 +98,27 @@ def object_class(definition: ObjectType) -> str:
     for each in definition.properties:
         # Pulumi sends the keys of such a dict unchanged.
         if snake(each.name) != each.name or not each.is_required:
-            raise ValueError(f"{definition.name}.{each.name} is optional or in camelCase, which {__file__} does not support")
+            raise ValueError(
+                f"{definition.name}.{each.name} is optional or in camelCase, which {__file__} does not support"
+            )
         lines += [f"    {each.name}: {type_of(each.spec, True)}", docstring(1, each.description)]
     return "\n".join(lines)
 
 
 def resource_class(resource: Member) -> str:
     """The input type lets Pulumi translate the names in options such as `ignore_changes`."""
-    fields = "\n".join(f'    {snake(each.name)}: {annotation_of(each, True)} = pulumi.property("{each.name}")' for each in resource.inputs)
+    fields = "\n".join(
+        f'    {snake(each.name)}: {annotation_of(each, True)} = pulumi.property("{each.name}")'
+        for each in resource.inputs
+    )
     values = dict.fromkeys((snake(each.name) for each in resource.outputs), "None")
     values |= {snake(each.name): snake(each.name) for each in resource.inputs}
-    parameters = ["self", "resource_name: str", "opts: Optional[pulumi.ResourceOptions] = None", *signature(resource.inputs, True)]
+    parameters = [
+        "self",
+        "resource_name: str",
+        "opts: Optional[pulumi.ResourceOptions] = None",
+        *signature(resource.inputs, True),
+    ]
     getters = "".join(
         f'''
 
@@ -154,7 +167,9 @@ def function_forms(function: Member) -> dict[str, str]:
 
 
 def bucket_inputs(selection: Selection) -> str:
-    fields = "\n".join(f"    {snake(each.name)}: Optional[{type_of(each.spec, True, selection)}]" for each in selection.bucket_inputs)
+    fields = "\n".join(
+        f"    {snake(each.name)}: Optional[{type_of(each.spec, True, selection)}]" for each in selection.bucket_inputs
+    )
     return f'''"""Generated from the package schema. Only type checkers import it, so an SDK may lack these names."""
 
 from collections.abc import Sequence

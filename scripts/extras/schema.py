@@ -89,7 +89,9 @@ def element(spec: Spec) -> Spec | None:
 def properties(owner: Spec, key: str = "properties", required_key: str = "required") -> list[Property]:
     """Returns the required properties, then the others."""
     required = owner.get(required_key, [])
-    found = [Property(name, spec.get("description", ""), spec, name in required) for name, spec in owner.get(key, {}).items()]
+    found = [
+        Property(name, spec.get("description", ""), spec, name in required) for name, spec in owner.get(key, {}).items()
+    ]
     return sorted(found, key=lambda each: (not each.is_required, each.name))
 
 
@@ -123,7 +125,9 @@ def select(schema_json: bytes, version: str) -> Selection:
         spec = entry(schema, "resources", token)
         # Examples follow the first paragraph.
         summary = spec["description"].partition("\n\n")[0]
-        resources.append(Member(token, summary, properties(spec, "inputProperties", "requiredInputs"), properties(spec)))
+        resources.append(
+            Member(token, summary, properties(spec, "inputProperties", "requiredInputs"), properties(spec))
+        )
     functions = []
     for token in FUNCTIONS:
         spec = entry(schema, "functions", token)
@@ -131,7 +135,9 @@ def select(schema_json: bytes, version: str) -> Selection:
         functions.append(Member(token, summary, properties(spec.get("inputs", {})), properties(spec["outputs"])))
     objects = {}
     for member in resources + functions:
-        for found in referenced_objects(schema, member.inputs, True) + referenced_objects(schema, member.outputs, False):
+        for found in referenced_objects(schema, member.inputs, True) + referenced_objects(
+            schema, member.outputs, False
+        ):
             objects[found.name] = found
 
     table = (ROOT / "provider/compat/missing-from-published-sdk.tsv").read_text(encoding="utf-8")
@@ -143,6 +149,8 @@ def select(schema_json: bytes, version: str) -> Selection:
         functions=functions,
         objects=list(objects.values()),
         bucket_inputs=[each for each in bucket if f"{BUCKET}.{each.name}" not in lacking],
-        published_enums={f"#/types/{token}" for token, spec in schema["types"].items() if "enum" in spec and token not in lacking},
+        published_enums={
+            f"#/types/{token}" for token, spec in schema["types"].items() if "enum" in spec and token not in lacking
+        },
         missing={f"#/types/{token}" for token in lacking},
     )

@@ -115,7 +115,9 @@ def main() -> None:
             progress(f"ours: {name}")
             if preview(stack, programs[name]) != (True, True):
                 failures.append(f"{name}: our host does not run it")
-        in_plugin = [json.dumps({"resources": {"user": {"type": f"plugin:{it}"}}}) for it in ("Repeated", "Conditional")]
+        in_plugin = [
+            json.dumps({"resources": {"user": {"type": f"plugin:{it}"}}}) for it in ("Repeated", "Conditional")
+        ]
         if not all(preview(stack, text)[0] for text in in_plugin):
             failures.append("our host does not run the plugin's components")
         programs |= {f"example {index + 1} of the manual": text for index, text in enumerate(manual_examples())}

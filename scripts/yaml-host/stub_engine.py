@@ -41,7 +41,9 @@ def host_seconds(host: Path, project: Path, resources: int) -> float:
     """Returns the CPU time of the host for a program that must register `resources` and the stack."""
     monitor = Monitor()
     # By default, this server cancels calls at random once 1,000 are waiting, and the host sends 1,024 at a time.
-    engine = grpc.server(ThreadPoolExecutor(4), handlers=[monitor], options=[("grpc.server.max_pending_requests", 2048)])
+    engine = grpc.server(
+        ThreadPoolExecutor(4), handlers=[monitor], options=[("grpc.server.max_pending_requests", 2048)]
+    )
     address = f"127.0.0.1:{engine.add_insecure_port('127.0.0.1:0')}"
     engine.start()
     info = language_pb2.ProgramInfo(root_directory=str(project), program_directory=str(project))

@@ -33,7 +33,9 @@ def table() -> extras.Table:
 
 def switched() -> None:
     uploads = extras.Bucket("uploads", force_destroy=True)
-    extras.BucketObject("page", bucket=uploads.id, source=pulumi.StringAsset("hello"), content_type="text/html", tags={"team_name": "a"})
+    extras.BucketObject(
+        "page", bucket=uploads.id, source=pulumi.StringAsset("hello"), content_type="text/html", tags={"team_name": "a"}
+    )
     code = extras.function_code("code", bucket=uploads, path="./code")
     aws.lambda_.Function("handler", runtime="nodejs22.x", handler="index.run", role=ROLE, code=code)
     pulumi.export("table", table().table_name)
@@ -43,11 +45,18 @@ def switched() -> None:
 def shop() -> None:
     switched()
     shared = ResourceOptions(parent=pulumi.ComponentResource("test:index:App", "app"))
-    scratch = extras.Bucket("scratch", shared, force_destroy=True, versioning_configuration={"status": aws.s3.BucketVersioningConfigurationStatus.ENABLED})
+    scratch = extras.Bucket(
+        "scratch",
+        shared,
+        force_destroy=True,
+        versioning_configuration={"status": aws.s3.BucketVersioningConfigurationStatus.ENABLED},
+    )
     aws.s3.Bucket("sibling", opts=shared)
     audit = aws.s3.Bucket("audit", opts=ResourceOptions(parent=scratch))
     extras.Bucket("scratch", opts=ResourceOptions.merge(shared, ResourceOptions(parent=scratch)))
-    options = ResourceOptions(parent=scratch, depends_on=[audit], retain_on_delete=True, ignore_changes=["cache_control"])
+    options = ResourceOptions(
+        parent=scratch, depends_on=[audit], retain_on_delete=True, ignore_changes=["cache_control"]
+    )
     note = extras.BucketObject("note", options, bucket=scratch.id, key="note.txt", source=pulumi.StringAsset("note"))
     aws.sqs.Queue("child", opts=ResourceOptions(parent=note))
 
@@ -56,15 +65,30 @@ def shop() -> None:
     extras.BucketObject("inherited", ResourceOptions(parent=far), bucket=far.id, source=pulumi.StringAsset("far"))
     options = ResourceOptions(provider=west, delete_before_replace=True)
     code = extras.function_code("farCode", options, bucket=far.id, path=Path("code"))
-    aws.lambda_.Function("farHandler", runtime="nodejs22.x", handler="index.run", role=ROLE, code=code, opts=ResourceOptions(provider=west))
+    aws.lambda_.Function(
+        "farHandler",
+        runtime="nodejs22.x",
+        handler="index.run",
+        role=ROLE,
+        code=code,
+        opts=ResourceOptions(provider=west),
+    )
 
     image = extras.get_ami(owners=["amazon"], most_recent=True, filters=[{"name": "architecture", "values": ["arm64"]}])
     after_far = pulumi.InvokeOutputOptions(parent=far, depends_on=[far])
     pulumi.export("architecture", image.architecture)
     pulumi.export("zone", extras.get_default_vpc(opts=pulumi.InvokeOptions(provider=west)).subnets[0].availability_zone)
-    pulumi.export("inheritedZone", extras.get_default_vpc_output(opts=after_far).apply(lambda vpc: vpc.subnets[0].availability_zone))
+    pulumi.export(
+        "inheritedZone",
+        extras.get_default_vpc_output(opts=after_far).apply(lambda vpc: vpc.subnets[0].availability_zone),
+    )
     pulumi.export("files", extras.list_files(path="code").files)
-    pulumi.export("found", extras.find_resources_output(type="aws-native:s3:Bucket", properties={"bucketName": far.id}, opts=after_far).ids)
+    pulumi.export(
+        "found",
+        extras.find_resources_output(
+            type="aws-native:s3:Bucket", properties={"bucketName": far.id}, opts=after_far
+        ).ids,
+    )
     pulumi.export("actions", extras.get_permissions(types=["aws-native:ec2:getAmi"]).actions)
     pulumi.export("login", extras.get_authorization_token_output().password)
     pulumi.export("sha256", note.sha256)
@@ -76,7 +100,9 @@ def handler(code: aws.lambda_.FunctionCodeArgs, opts: ResourceOptions | None = N
 
 
 def service(protect: bool | None = None) -> None:
-    below = ResourceOptions(parent=pulumi.ComponentResource("test:index:Service", "service", opts=ResourceOptions(protect=True)))
+    below = ResourceOptions(
+        parent=pulumi.ComponentResource("test:index:Service", "service", opts=ResourceOptions(protect=True))
+    )
     bucket = extras.Bucket("artifacts", below)
     # Like the result of a build step, these are unknown in the first preview.
     built = bucket.id.apply(lambda _: Path("code"))
@@ -108,7 +134,9 @@ def type_errors() -> None:
 
 
 def explicit() -> None:
-    parent = pulumi.ComponentResource("test:index:App", "app", opts=ResourceOptions(providers=[aws.Provider("go", region=aws.Region.US_WEST2)]))
+    parent = pulumi.ComponentResource(
+        "test:index:App", "app", opts=ResourceOptions(providers=[aws.Provider("go", region=aws.Region.US_WEST2)])
+    )
     extras.Bucket("uploads", ResourceOptions(parent=parent), force_destroy=True)
 
 

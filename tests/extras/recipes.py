@@ -30,7 +30,13 @@ class Table(pulumi.CustomResource):
 
 
 uploads = aws_native.s3.Bucket("uploads", opts=pulumi.ResourceOptions(transforms=[force_destroy("uploads")]))
-BucketObject("page", bucket=uploads.bucket_name, source=pulumi.StringAsset("hello"), contentType="text/html", tags={"team_name": "a"})
+BucketObject(
+    "page",
+    bucket=uploads.bucket_name,
+    source=pulumi.StringAsset("hello"),
+    contentType="text/html",
+    tags={"team_name": "a"},
+)
 code = BucketObject("code", bucket=uploads.bucket_name, source=pulumi.FileArchive("./code"))
 aws_native.lambda_.Function(
     "handler",

@@ -36,7 +36,9 @@ class Project:
         (self.folder / "code").mkdir(parents=True)
         (self.folder / "code/index.js").write_text("exports.run = () => 1;\n")
 
-        emulator = subprocess.Popen([BINARIES / "cloudcontrol-emulator", "--port", "0"], stdout=subprocess.PIPE, text=True)
+        emulator = subprocess.Popen(
+            [BINARIES / "cloudcontrol-emulator", "--port", "0"], stdout=subprocess.PIPE, text=True
+        )
         cleanup(emulator.communicate)
         cleanup(emulator.terminate)
         self.url = re.search(r"http://127\.0\.0\.1:\d+", emulator.stdout.readline())[0]
@@ -65,13 +67,17 @@ class Project:
 
     def run(self, *arguments, status=0):
         command = [os.environ["INTERPRETER"], os.environ["PROGRAM"], *arguments]
-        result = subprocess.run(command, cwd=self.folder, env=self.env, capture_output=True, text=True, timeout=300, check=False)
+        result = subprocess.run(
+            command, cwd=self.folder, env=self.env, capture_output=True, text=True, timeout=300, check=False
+        )
         if result.returncode != status:
             raise AssertionError(f"{arguments} exited with {result.returncode}:\n{result.stdout}{result.stderr}")
         return result.stdout
 
     def request(self, method, path, body=None):
-        request = urllib.request.Request(f"{self.url}/{path}", body, {"Content-Type": "application/json"}, method=method)
+        request = urllib.request.Request(
+            f"{self.url}/{path}", body, {"Content-Type": "application/json"}, method=method
+        )
         with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request) as response:
             return response.read()
 
@@ -94,7 +100,12 @@ class Lifecycle(unittest.TestCase):
     def setUpClass(cls):
         project = Project(cls.addClassCleanup)
         project.install(BINARIES / PLUGIN)
-        secret = {"account": "123456789012", "region": "eu-west-1", "type": "AWS::SecretsManager::Secret", "model": {"Name": "db", "SecretString": "hunter2"}}
+        secret = {
+            "account": "123456789012",
+            "region": "eu-west-1",
+            "type": "AWS::SecretsManager::Secret",
+            "model": {"Name": "db", "SecretString": "hunter2"},
+        }
         project.request("POST", "_emu/resources", json.dumps(secret).encode())
 
         project.run("up", "recipes")
@@ -122,7 +133,9 @@ class Lifecycle(unittest.TestCase):
     def test_switch_from_the_recipes_changes_nothing(self):
         self.assertRegex(self.switch_log, r"Resources:\s+6 unchanged")
         for key in ["id", "inputs", "provider"]:
-            before, after = ({urn: each.get(key) for urn, each in state.items()} for state in [self.with_recipes, self.switched])
+            before, after = (
+                {urn: each.get(key) for urn, each in state.items()} for state in [self.with_recipes, self.switched]
+            )
             self.assertEqual(before, after)
 
     def test_default_provider_is_that_of_the_sdk(self):
@@ -145,7 +158,9 @@ class Lifecycle(unittest.TestCase):
         self.assertEqual(sorted(note["inputs"].keys() & {"opts", "key"}), ["key"])
         self.assertEqual((note["retainOnDelete"], note["ignoreChanges"]), (True, ["cacheControl"]))
         self.assertEqual({urn.rpartition("::")[2] for urn in note["dependencies"]}, {"audit", "scratch"})
-        self.assertEqual(self.created["test:index:App$s3:Bucket$s3:BucketObject$sqs:Queue::child"]["parent"], note["urn"])
+        self.assertEqual(
+            self.created["test:index:App$s3:Bucket$s3:BucketObject$sqs:Queue::child"]["parent"], note["urn"]
+        )
         for urn in ["s3:Bucket::far", "s3:Bucket$s3:BucketObject::inherited", "s3:BucketObject::farCode"]:
             self.assertIn("::west::", self.created[urn]["provider"])
 
@@ -171,8 +186,13 @@ class Lifecycle(unittest.TestCase):
         for function, code in [("handler", "code"), ("farHandler", "farCode")]:
             old, new = (state[f"s3:BucketObject::{code}"]["outputs"] for state in [self.created, self.updated])
             self.assertNotEqual(old["key"], new["key"])
-            self.assertEqual(self.updated[f"lambda:Function::{function}"]["inputs"]["code"], {"s3Bucket": new["bucket"], "s3Key": new["key"]})
-            self.assertLess(self.update_log.index(f" {function} updated"), self.update_log.index(f" {code} deleting original"))
+            self.assertEqual(
+                self.updated[f"lambda:Function::{function}"]["inputs"]["code"],
+                {"s3Bucket": new["bucket"], "s3Key": new["key"]},
+            )
+            self.assertLess(
+                self.update_log.index(f" {function} updated"), self.update_log.index(f" {code} deleting original")
+            )
 
 
 class Releases(unittest.TestCase):
@@ -227,7 +247,9 @@ class Releases(unittest.TestCase):
         self.assertEqual(keys, [self.states[-1][self.CODE]["outputs"]["key"]])
 
     def test_code_is_protected_only_by_its_own_option(self):
-        protected = [{urn.rpartition("::")[2] for urn, each in state.items() if each.get("protect")} for state in self.states]
+        protected = [
+            {urn.rpartition("::")[2] for urn, each in state.items() if each.get("protect")} for state in self.states
+        ]
         inherited = {"service", "artifacts", "handler"}
         self.assertEqual(protected, [inherited | {"code"}, inherited, inherited, inherited])
 
@@ -236,7 +258,9 @@ class Releases(unittest.TestCase):
 
     def test_outputs_promises_and_assets_are_uploaded(self):
         state = self.states[-1]
-        self.assertEqual(self.project.files(state["lambda:LayerVersion::layer"]["inputs"]["content"]), {"python/util.py": "shared"})
+        self.assertEqual(
+            self.project.files(state["lambda:LayerVersion::layer"]["inputs"]["content"]), {"python/util.py": "shared"}
+        )
         self.assertEqual(self.uploaded("promised"), {"util.py": "shared"})
         self.assertEqual(self.project.request("GET", state["s3:BucketObject::asset"]["id"]), b"shared")
 
@@ -255,7 +279,9 @@ class Releases(unittest.TestCase):
 @unittest.skipUnless(os.environ["INTERPRETER"] == "node", "only Node.js loops on such a stack trace")
 class FailedRegistration(unittest.TestCase):
     def test_error_is_printed_with_the_frames_of_the_program(self):
-        result = subprocess.run(["node", HERE / "failed_registration.js"], capture_output=True, text=True, timeout=120, check=False)
+        result = subprocess.run(
+            ["node", HERE / "failed_registration.js"], capture_output=True, text=True, timeout=120, check=False
+        )
         self.assertEqual(result.returncode, 1, result.stderr)
         self.assertRegex(result.stdout, r"no such folder\n +at main ")
 

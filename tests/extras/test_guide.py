@@ -51,7 +51,9 @@ class Example(Project):
             link.symlink_to(HOST)
 
     def command(self, *command, **variables):
-        result = subprocess.run(command, cwd=self.folder, env=self.env | variables, capture_output=True, text=True, timeout=300, check=False)
+        result = subprocess.run(
+            command, cwd=self.folder, env=self.env | variables, capture_output=True, text=True, timeout=300, check=False
+        )
         if result.returncode != 0:
             raise AssertionError(f"{command} exited with {result.returncode}:\n{result.stdout}{result.stderr}")
         return result.stdout
@@ -87,7 +89,11 @@ class Example(Project):
             (bucket,) = self.resources(f"type=AWS::S3::Bucket&region={region}")
             code = function["model"]["Code"]
             files = self.files({"s3Bucket": code["S3Bucket"], "s3Key": code["S3Key"]})
-            found[name] = {"arn": function["model"]["Arn"], "files": files, "is_code_local": code["S3Bucket"] == bucket["identifier"]}
+            found[name] = {
+                "arn": function["model"]["Arn"],
+                "files": files,
+                "is_code_local": code["S3Bucket"] == bucket["identifier"],
+            }
         return found
 
 

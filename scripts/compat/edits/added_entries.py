@@ -39,7 +39,9 @@ class Addition(NamedTuple):
 
 
 def trials(resource: Resource, schema: Schema, edits: list[Edit]) -> Iterator[Trial]:
-    edits = [edit for edit in shuffled(resource.recording.name, edits) if edit.path[0] not in resource.recording.before_drift]
+    edits = [
+        edit for edit in shuffled(resource.recording.name, edits) if edit.path[0] not in resource.recording.before_drift
+    ]
     for scenario, additions in ((ADDED_TAG, tags), (ADDED_ENTRY, entries)):
         if found := next(((edit, one) for edit in edits for one in additions(resource, schema, edit)), None):
             yield run(resource, schema, scenario, *found)
@@ -74,8 +76,12 @@ def entries(resource: Resource, schema: Schema, edit: Edit) -> Iterator[Addition
             continue
         known = [*live, *get(old, path), *(get(new, path) or [])]
         for entry in foreign_entries(schema, path, live):
-            if not any(is_part(other, entry) for other in known) and fits(resource, schema, edit, (*found, len(live)), entry):
-                yield Addition(path, (*found, len(live)), entry, *expectation(schema, path, live, get(new, path) is None))
+            if not any(is_part(other, entry) for other in known) and fits(
+                resource, schema, edit, (*found, len(live)), entry
+            ):
+                yield Addition(
+                    path, (*found, len(live)), entry, *expectation(schema, path, live, get(new, path) is None)
+                )
                 break
 
 
@@ -101,7 +107,8 @@ def fits(resource: Resource, schema: Schema, edit: Edit, path: Steps, entry: Any
     with_entry = put(resource.live, path, entry)
     edited = (Update(schema, resource.program, edit, live, live).reference for live in (resource.live, with_entry))
     return all(
-        schema.violations(b).keys() <= schema.violations(a).keys() for a, b in ((resource.live, with_entry), tuple(edited))
+        schema.violations(b).keys() <= schema.violations(a).keys()
+        for a, b in ((resource.live, with_entry), tuple(edited))
     )
 
 
@@ -132,7 +139,9 @@ def run(recorded: Resource, schema: Schema, scenario: str, edit: Edit, addition:
         return Finding(result in addition.expected, f"{result} {addition.kind}", where, addition.entry)
 
     if outcome.patch is None and "--refresh" in outcome.error:
-        return trial(resource, scenario, edit, outcome, [finding(STOPPED), *failed_advice(resource, state, update.new, addition)])
+        return trial(
+            resource, scenario, edit, outcome, [finding(STOPPED), *failed_advice(resource, state, update.new, addition)]
+        )
     carried = find(resource.live, outcome.model, addition)
     # The rest of the model must be what the edit gives without the entry.
     rest = without(outcome.model, carried, update.reference) if carried else outcome.model
@@ -148,7 +157,9 @@ def run(recorded: Resource, schema: Schema, scenario: str, edit: Edit, addition:
         later = resource.changed_to(outcome.model)
         is_drift = addition.collection[0] in later.plan(later.refresh(resource.updated), update.new).changed
         if is_drift != addition.is_drift:
-            result.findings.append(Finding(False, f"the next refresh {'shows' if is_drift else 'hides'} {addition.kind}", where))
+            result.findings.append(
+                Finding(False, f"the next refresh {'shows' if is_drift else 'hides'} {addition.kind}", where)
+            )
     return result
 
 
@@ -176,4 +187,6 @@ def failed_advice(resource: Resource, state: State, program: Json, addition: Add
     """After a refresh the plan shows the entry, so the update must remove it."""
     outcome = resource.update(resource.refresh(state), program)
     if outcome.error or find(resource.live, outcome.model, addition):
-        yield Finding(False, "the advised refresh does not help", pointer(addition.collection), outcome.error or outcome.patch)
+        yield Finding(
+            False, "the advised refresh does not help", pointer(addition.collection), outcome.error or outcome.patch
+        )

@@ -51,7 +51,9 @@ def trials(resource: Resource, schema: Schema, edits: list[Edit], origins: Seque
 def candidates(resource: Resource, schema: Schema) -> list[Steps]:
     """The typed scalars of the program that are write-only, or that the recorded read confirms with their whole property."""
     differing = dict(lacking(schema, resource.program, resource.live))
-    unsettled = {path[0] for path, kind in differing.items() if kind != RESPELLED and not covers(schema.write_only, path)}
+    unsettled = {
+        path[0] for path, kind in differing.items() if kind != RESPELLED and not covers(schema.write_only, path)
+    }
 
     def is_candidate(path: Steps) -> bool:
         if path[0] in unsettled or path[0] in resource.recording.before_drift or isinstance(path[-1], int):
@@ -74,7 +76,11 @@ def is_key(resource: Resource, schema: Schema, path: Steps) -> bool:
     for at, step in enumerate(path):
         if isinstance(step, int):
             shared = semantics.shared_list(schema, path[:at]) or {}
-            is_listed = pointer(path[at + 1 :])[1:] in (*shared.get("key", []), shared.get("filled-in"), shared.get("alias"))
+            is_listed = pointer(path[at + 1 :])[1:] in (
+                *shared.get("key", []),
+                shared.get("filled-in"),
+                shared.get("alias"),
+            )
             is_only = sum(is_scalar(part) for _, part in nodes(get(resource.program, path[: at + 1]))) == 1
             if is_listed or is_only or KEY_NAME.search(str(path[-1])):
                 return True
@@ -100,7 +106,11 @@ def read_with(program: Json, path: Steps, value: Any, model: Json) -> Json:
 def can_be_masked(resource: Resource, schema: Schema, path: Steps) -> bool:
     """The string must be unique, so that it can be marked as secret and found in the outputs."""
     value = get(resource.program, path)
-    if not isinstance(value, str) or value.lstrip().startswith(("{", "[")) or any("enum" in rule for rule in schema.at(path)):
+    if (
+        not isinstance(value, str)
+        or value.lstrip().startswith(("{", "["))
+        or any("enum" in rule for rule in schema.at(path))
+    ):
         return False
     elsewhere = (put(resource.program, path, None), read_with(resource.program, path, None, resource.live))
     return not any(value in str(document) for document in elsewhere)
@@ -110,7 +120,9 @@ def masked(recorded: Resource, schema: Schema, path: Steps, edit: Edit, origins:
     """Creates the resource, makes an unrelated edit, and rotates the value. Half of the programs mark the value as secret."""
     name, program, value = recorded.recording.name, recorded.program, get(recorded.program, path)
     rotations = (Edit(CHANGE, path, other) for other in others(schema, path, value))
-    rotation = next((one for one in rotations if is_valid(schema, program, one) and recorded.accepts(one.applied(program))), None)
+    rotation = next(
+        (one for one in rotations if is_valid(schema, program, one) and recorded.accepts(one.applied(program))), None
+    )
     mask, is_secret, is_go_state = shuffled(name, product(("****", "REDACTED"), (True, False), (True, False)))[0]
     secrets = (value, *([rotation.value] if rotation else [])) if is_secret else ()
     resource = recorded.reading(functools.partial(read_with, program, path, mask), secrets)
@@ -129,7 +141,9 @@ def masked(recorded: Resource, schema: Schema, path: Steps, edit: Edit, origins:
         outcome = resource.update(state, update.new)
         result = judge(resource, update, outcome, CREATED, ROTATED)
         if resource.updated:
-            result.findings.extend([*false_warnings(outcome.warnings, path), *wrong_outputs(resource, resource.updated, path)])
+            result.findings.extend(
+                [*false_warnings(outcome.warnings, path), *wrong_outputs(resource, resource.updated, path)]
+            )
             result.findings.extend(false_drift(after(resource, outcome), resource.updated, update.new, path))
         yield result
 

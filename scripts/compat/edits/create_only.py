@@ -55,7 +55,9 @@ def written_paths(resource: Resource, schema: Schema) -> set[Steps]:
     """The paths in the read at which the program has a value."""
     located = ((path, locate(resource.program, resource.live, path)) for path, _ in nodes(resource.program))
     return {
-        found for path, found in located if len(found) == len(path) and not covers(schema.write_only + schema.read_only, path)
+        found
+        for path, found in located
+        if len(found) == len(path) and not covers(schema.write_only + schema.read_only, path)
     }
 
 
@@ -104,5 +106,7 @@ def refresh(created: Resource, state: State, change: Edit, must_warn: bool) -> T
         findings.append(Finding(False, "a refresh plans a replacement", where, sorted(replaced)))
     is_warned = any(WARNING in warning for warning in outcome.warnings)
     if must_warn or is_warned:
-        findings.append(Finding(is_warned, "a refresh warns" if is_warned else "a refresh does not warn", where, change.value))
+        findings.append(
+            Finding(is_warned, "a refresh warns" if is_warned else "a refresh does not warn", where, change.value)
+        )
     return trial(resource, SCENARIO, change, outcome, findings)

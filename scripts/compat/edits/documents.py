@@ -79,11 +79,15 @@ def pairs(left: list[Any], right: list[Any]) -> dict[int, int]:
         return {index: index for index in range(len(left))}
 
     def scalars(entry: Any) -> set[tuple[str, str]]:
-        found = {(pointer(path), str(part).lower()) for path, part in nodes(entry) if not isinstance(part, (dict, list))}
+        found = {
+            (pointer(path), str(part).lower()) for path, part in nodes(entry) if not isinstance(part, (dict, list))
+        }
         return found or {("", json.dumps(entry))}
 
     ours, theirs = [scalars(entry) for entry in left], [scalars(entry) for entry in right]
-    candidates = [(-len(a & b), len(a ^ b), abs(i - j), i, j) for i, a in enumerate(ours) for j, b in enumerate(theirs) if a & b]
+    candidates = [
+        (-len(a & b), len(a ^ b), abs(i - j), i, j) for i, a in enumerate(ours) for j, b in enumerate(theirs) if a & b
+    ]
     matched: dict[int, int] = {}
     for *_, i, j in sorted(candidates):
         if i not in matched and j not in matched.values():
@@ -114,7 +118,9 @@ def differences(left: Any, right: Any, program: Any, path: Steps = ()) -> Iterat
         left_owners, right_owners = ({j: written[i] for i, j in pairs(written, side).items()} for side in (left, right))
         for i, entry in enumerate(left):
             if i in partners:
-                yield from differences(entry, right[partners[i]], right_owners.get(partners[i], left_owners.get(i)), (*path, i))
+                yield from differences(
+                    entry, right[partners[i]], right_owners.get(partners[i], left_owners.get(i)), (*path, i)
+                )
             else:
                 yield Difference((*path, i), entry, None, left_owners.get(i))
         for j in sorted(set(range(len(right))) - set(partners.values())):

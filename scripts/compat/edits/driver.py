@@ -49,11 +49,17 @@ class Resource:
         # Where the provider generates a name, the program gets the recorded one, or else the resource gets the new one.
         inputs, _ = session.check(self.token, self.inputs(recording.declared))
         generated = {
-            live_models.cfn_name(name, recording.facts): value for name, value in inputs.items() if isinstance(value, str)
+            live_models.cfn_name(name, recording.facts): value
+            for name, value in inputs.items()
+            if isinstance(value, str)
         }
-        names = {name: recording.live.get(name, value) for name, value in generated.items() if name not in recording.declared}
+        names = {
+            name: recording.live.get(name, value) for name, value in generated.items() if name not in recording.declared
+        }
         self.program: Json = recording.declared | names
-        self.live: Json = recording.live | {k: v for k, v in names.items() if not live_models.below((k,), recording.write_only)}
+        self.live: Json = recording.live | {
+            k: v for k, v in names.items() if not live_models.below((k,), recording.write_only)
+        }
         self.first_read: Json = self.live | recording.before_drift
         # The state after the last successful update.
         self.updated: State | None = None

@@ -39,7 +39,9 @@ class Ignored(NamedTuple):
 
 
 def trials(resource: Resource, schema: Schema, edits: list[Edit]) -> Iterator[Trial]:
-    edits = [edit for edit in shuffled(resource.recording.name, edits) if edit.path[0] not in resource.recording.before_drift]
+    edits = [
+        edit for edit in shuffled(resource.recording.name, edits) if edit.path[0] not in resource.recording.before_drift
+    ]
     for is_in_list in (False, True):
         candidates = (one for one in ignorable(resource, schema) if is_in_list == (outer_list(one.path) is not None))
         with_edits = ((one, found) for one in candidates if (found := edits_around(resource, one, edits)))
@@ -79,7 +81,9 @@ def edits_around(resource: Resource, ignored: Ignored, edits: list[Edit]) -> lis
     edits = [edit for edit in edits if pointer(edit.path) != pointer(ignored.path[: len(edit.path)]) or is_entry(edit)]
     if outer is None:
         return sorted(edits, key=lambda edit: edit.path[0] != ignored.path[0])[:1]
-    by_kind = {edit.kind: edit for edit in edits if starts_with(edit.path, outer) and is_distinct(program, ignored, edit)}
+    by_kind = {
+        edit.kind: edit for edit in edits if starts_with(edit.path, outer) and is_distinct(program, ignored, edit)
+    }
     added = by_kind.get(ADD_ENTRY)
     return [*by_kind.values(), *([Edit(INSERT_ENTRY, (*added.path[:-1], 0), added.value)] if added else [])]
 
@@ -91,7 +95,12 @@ def is_entry(edit: Edit) -> bool:
 def is_distinct(program: Json, ignored: Ignored, edit: Edit) -> bool:
     """Whether the entries around the ignored values differ in something else, before and after the edit."""
     documents = (ignored.removed_from(document) for document in (program, edit.applied(program)))
-    lists = (value for document in documents for _, value in nodes(get(document, ignored.path[:1])) if isinstance(value, list))
+    lists = (
+        value
+        for document in documents
+        for _, value in nodes(get(document, ignored.path[:1]))
+        if isinstance(value, list)
+    )
     return all(entries.count(entry) == 1 for entries in lists for entry in entries)
 
 
@@ -116,7 +125,11 @@ def reset(path: Steps, old: Any, new: Any) -> bool:
     step, rest = path[0], path[1:]
     if isinstance(step, int):
         are_lists = isinstance(old, list) and isinstance(new, list)
-        return are_lists and all(reset(rest, one, other) for one, other in zip(old, new, strict=False)) and len(old) == len(new)
+        return (
+            are_lists
+            and all(reset(rest, one, other) for one, other in zip(old, new, strict=False))
+            and len(old) == len(new)
+        )
     if not rest:
         has_old = isinstance(old, dict) and step in old
         if not isinstance(new, dict):
@@ -167,7 +180,9 @@ def run(recorded: Resource, scenario: str, ignored: Ignored, edit: Edit, has_dri
     yield trial(resource, scenario, edit, outcome, findings)
 
 
-def judge(ignored: Ignored, edit: Edit, programs: tuple[Json | None, Json, Json], outcome: Outcome) -> Iterator[Finding]:
+def judge(
+    ignored: Ignored, edit: Edit, programs: tuple[Json | None, Json, Json], outcome: Outcome
+) -> Iterator[Finding]:
     """An entry that stays must have AWS's ignored value, and a new one the value that the engine passed."""
     old, actual, new = programs
     where = pointer(ignored.path)
@@ -178,11 +193,16 @@ def judge(ignored: Ignored, edit: Edit, programs: tuple[Json | None, Json, Json]
         found = ignored.find(new, outcome.model, path)
         if not found or get(outcome.model, found) != expected:
             yield Finding(
-                False, "changes an ignored value" if origin else "lacks a new value that the plan shows", where, expected
+                False,
+                "changes an ignored value" if origin else "lacks a new value that the plan shows",
+                where,
+                expected,
             )
         elif old and origin and get(new, path) not in (expected, get(old, origin)):
             is_warned = any("the plan showed another" in warning for warning in outcome.warnings)
             yield Finding(
-                is_warned, f"sends another value than the plan shows, {'with' if is_warned else 'without'} a warning", where
+                is_warned,
+                f"sends another value than the plan shows, {'with' if is_warned else 'without'} a warning",
+                where,
             )
     yield from false_warnings(outcome.warnings, ignored.path)

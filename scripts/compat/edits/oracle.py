@@ -51,7 +51,9 @@ class Finding(NamedTuple):
 class Update:
     """An edit of `old`. `last_read` is the model in the state, which may also record that it was read after a write."""
 
-    def __init__(self, schema: Schema, old: Json, edit: Edit, live: Json, last_read: Json, records_write: bool = True) -> None:
+    def __init__(
+        self, schema: Schema, old: Json, edit: Edit, live: Json, last_read: Json, records_write: bool = True
+    ) -> None:
         self.schema, self.edit, self.live, self.last_read = schema, edit, live, last_read
         self.last_write = last_read if records_write else None
         self.old, self.new = old, edit.applied(old)
@@ -72,7 +74,9 @@ class Update:
             return put(self.live, found, get(self.new, path[: len(found)]))
         if self.edit.value is None and not covers(self.schema.write_only, path):
             return self.live
-        added = None if len(found) + 1 == len(path) and self.edit.value is None else get(self.new, path[: len(found) + 1])
+        added = (
+            None if len(found) + 1 == len(path) and self.edit.value is None else get(self.new, path[: len(found) + 1])
+        )
         return put(self.live, (*found, len(parent) if isinstance(step, int) else step), added)
 
     @functools.cached_property
@@ -86,7 +90,10 @@ class Update:
         for difference in differences(self.reference, result, self.new):
             is_allowed, kind = self.lost(difference, result) if difference.right is None else self.sent(difference)
             yield Finding(
-                is_allowed, kind, pointer(difference.path), difference.left if difference.right is None else difference.right
+                is_allowed,
+                kind,
+                pointer(difference.path),
+                difference.left if difference.right is None else difference.right,
             )
         if result != self.live:
             yield from self.violations(result)
@@ -105,7 +112,9 @@ class Update:
             written = [part for path, part in nodes(self.new) if pointer(path) == violation.path]
             # Reads omit required write-only values, and the program cannot be blamed for the rest of its own object.
             is_input = (
-                bool(written) if violation.keyword in ("dependentExcluded", "requiredXor", "required") else value in written
+                bool(written)
+                if violation.keyword in ("dependentExcluded", "requiredXor", "required")
+                else value in written
             )
             if violation not in live or not is_input:
                 yield Finding(
@@ -170,7 +179,8 @@ class Update:
         parent = locate(self.reference, result, path[:-1])
         restored = put(result, (*parent, len(get(result, parent)) if isinstance(path[-1], int) else path[-1]), value)
         broken = {
-            violation.keyword for violation in self.schema.violations(restored).keys() - self.schema.violations(result).keys()
+            violation.keyword
+            for violation in self.schema.violations(restored).keys() - self.schema.violations(result).keys()
         }
         if is_empty(value) and (broken or self.rows("rejected-empty", path)):
             return True, "drops an empty, invalid value"
@@ -211,7 +221,9 @@ class Update:
             return "of another property"
         if path[:-1] == self.site[:-1]:
             return "beside the change"
-        is_in_entry = any(isinstance(step, int) and not starts_with(self.site, path[: at + 1]) for at, step in enumerate(path))
+        is_in_entry = any(
+            isinstance(step, int) and not starts_with(self.site, path[: at + 1]) for at, step in enumerate(path)
+        )
         return "of an unchanged list entry" if is_in_entry else "above or below the change"
 
     def excludes(self, row: Json, siblings: Json, path: Steps) -> bool:
@@ -232,7 +244,9 @@ class Update:
 
     def is_dependent_default(self, path: Steps, value: Any) -> bool:
         """Whether AWS filled in the value, and it is a direct sibling of the change in a nested object."""
-        is_sibling = len(path) > 1 and path[:-1] == self.site[:-1] and path != self.site and self.schema.declares(path[:-1])
+        is_sibling = (
+            len(path) > 1 and path[:-1] == self.site[:-1] and path != self.site and self.schema.declares(path[:-1])
+        )
         conditional = self.schema.pointers("conditionalCreateOnlyProperties")
         changed = (get(model, self.site) for model in (self.live, self.reference))
         if touches(conditional, path, value) and not any(touches(conditional, self.site, side) for side in changed):
@@ -252,7 +266,11 @@ class Update:
         if isinstance(siblings, dict) and isinstance(written, dict) and len(found) == len(parent):
             for name in sorted(siblings.keys() - written.keys()):
                 path, value = (*parent, name), siblings[name]
-                if value is not None and get(result, (*found, name)) == value and self.is_dependent_default(path, value):
+                if (
+                    value is not None
+                    and get(result, (*found, name)) == value
+                    and self.is_dependent_default(path, value)
+                ):
                     yield Finding(False, "keeps a default beside the change", pointer(path), value)
 
     def unsent(self, result: Json) -> Iterator[Finding]:
@@ -261,7 +279,9 @@ class Update:
         for path, value in nodes(self.new):
             is_lost = pointer(path) in self.schema.write_only and len(locate(self.new, result, path)) < len(path)
             if is_lost and not touches(exempt, path, value):
-                is_listed = any(not row.get("if-ignored") for row in semantics.enclosing_rows(self.schema, "not-resent", path))
+                is_listed = any(
+                    not row.get("if-ignored") for row in semantics.enclosing_rows(self.schema, "not-resent", path)
+                )
                 yield Finding(is_listed, "omits a write-only value", pointer(path), value)
 
     def still_unconfirmed(self, result: Json) -> Iterator[Finding]:

@@ -56,7 +56,8 @@ def lacking_values(schema: Schema, ours: Trial, theirs: Trial) -> Iterator[tuple
         return
     update = Update(schema, ours.program, ours.edit, ours.live, ours.first_read)
     in_ours, in_theirs, in_read = (
-        dict(lacking(schema, update.new, model)) for model in (ours.outcome.model, theirs.outcome.model, update.reference)
+        dict(lacking(schema, update.new, model))
+        for model in (ours.outcome.model, theirs.outcome.model, update.reference)
     )
     for path in in_ours.keys() - in_theirs.keys():
         if ours.outcome.patch is None and "--refresh" in ours.outcome.error:

@@ -48,7 +48,9 @@ def is_valid(schema: Schema, program: Json, edit: Edit) -> bool:
 
 def new_inputs(schema: Schema, program: Json, live: Json) -> Iterator[Edit]:
     """A first tag, or else another value for a property that AWS filled in."""
-    for name in sorted(schema.document["properties"].keys() - program.keys(), key=lambda name: (not name.endswith("Tags"), name)):
+    for name in sorted(
+        schema.document["properties"].keys() - program.keys(), key=lambda name: (not name.endswith("Tags"), name)
+    ):
         if name.endswith("Tags"):
             yield from (Edit(SET, (name,), tags) for tags in ([{"Key": "edited", "Value": "1"}], {"edited": "1"}))
         yield from (Edit(SET, (name,), other) for other in others(schema, (name,), live.get(name)))
@@ -61,9 +63,15 @@ def alternatives(schema: Schema, path: Steps, value: Any) -> Iterator[Iterator[E
             yield iter([Edit(REMOVE_OBJECT, path, None)])
         # A new key would make a list entry another entry.
         names = sorted(value, key=lambda name: bool(KEY_NAME.search(name)))
-        yield (Edit(CHANGE, (*path, name), other) for name in names for other in others(schema, (*path, name), value[name]))
+        yield (
+            Edit(CHANGE, (*path, name), other) for name in names for other in others(schema, (*path, name), value[name])
+        )
     elif isinstance(value, list) and value:
-        yield (Edit(ADD_ENTRY, (*path, len(value)), entry) for entry in new_entries(schema, path, value) if entry not in value)
+        yield (
+            Edit(ADD_ENTRY, (*path, len(value)), entry)
+            for entry in new_entries(schema, path, value)
+            if entry not in value
+        )
         # Programs usually drop a list with its last entry.
         yield iter([Edit(REMOVE_ENTRY, path, None)] * (len(value) == 1) + [Edit(REMOVE_ENTRY, (*path, 0), None)])
 
@@ -74,7 +82,9 @@ def others(schema: Schema, path: Steps, value: Any) -> Iterator[Any]:
         yield not value
     elif isinstance(value, (str, int, float)):
         allowed = [other for rule in schema.at(path) for other in rule.get("enum", [])]
-        yield from (other for other in allowed if str(other).lower() != str(value).lower() and type(other) is type(value))
+        yield from (
+            other for other in allowed if str(other).lower() != str(value).lower() and type(other) is type(value)
+        )
         if not isinstance(value, str):
             yield from (value + 1, value - 1)
         elif value in ("true", "false"):

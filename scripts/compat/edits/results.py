@@ -31,7 +31,9 @@ class Trial(NamedTuple):
     is_extended: bool = False  # AWS added properties to the edited value.
 
 
-def judge(resource: Resource, update: Update, outcome: Outcome, origin: str = CREATED, scenario: str = RECORDED) -> Trial:
+def judge(
+    resource: Resource, update: Update, outcome: Outcome, origin: str = CREATED, scenario: str = RECORDED
+) -> Trial:
     failure = Finding(False, "fails", pointer(update.edit.path), outcome.error)
     findings = [failure] if outcome.error else list(update.findings(outcome.model))
     if origin == IMPORTED and update.edit.value is None and outcome.model == update.live and outcome.warnings:

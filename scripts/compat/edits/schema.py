@@ -93,7 +93,9 @@ class Schema:
         for name in model.keys() & self.document["properties"].keys():
             key = name, json.dumps(model[name], sort_keys=True)
             if key not in self.cache:
-                self.cache[key] = list(self.validator.descend(model[name], self.document["properties"][name], path=name))
+                self.cache[key] = list(
+                    self.validator.descend(model[name], self.document["properties"][name], path=name)
+                )
             yield from self.cache[key]
 
     def violations(self, model: Json) -> dict[Violation, Any]:
@@ -102,7 +104,9 @@ class Schema:
         if key not in self.known_violations:
             self.known_violations[key] = {
                 Violation(
-                    error.validator, pointer(tuple(error.path)), error.message * (error.validator in ("required", "dependencies"))
+                    error.validator,
+                    pointer(tuple(error.path)),
+                    error.message * (error.validator in ("required", "dependencies")),
                 ): error.instance
                 for error in self.errors(model)
             }
@@ -111,8 +115,14 @@ class Schema:
     def at(self, path: Steps) -> list[Json]:
         """The subschemas that describe a path, with references and alternatives expanded."""
         if path not in self.known_subschemas:
-            children = [child for rule in self.at(path[:-1]) for child in subschemas(rule, path[-1])] if path else [self.document]
-            self.known_subschemas[path] = [rule for child in children if isinstance(child, dict) for rule in self.expand(child)]
+            children = (
+                [child for rule in self.at(path[:-1]) for child in subschemas(rule, path[-1])]
+                if path
+                else [self.document]
+            )
+            self.known_subschemas[path] = [
+                rule for child in children if isinstance(child, dict) for rule in self.expand(child)
+            ]
         return self.known_subschemas[path]
 
     def expand(self, rule: Json) -> Iterator[Json]:

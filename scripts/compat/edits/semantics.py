@@ -59,7 +59,9 @@ def are_attributes(schema: Schema, path: Steps, entries: list[Any]) -> bool:
 
 
 def is_unordered(schema: Schema, path: Steps, entries: list[Any]) -> bool:
-    is_listed = f"{schema.name}/{path[-1]}" in SETS or (path[-1] in SETS and all(isinstance(entry, str) for entry in entries))
+    is_listed = f"{schema.name}/{path[-1]}" in SETS or (
+        path[-1] in SETS and all(isinstance(entry, str) for entry in entries)
+    )
     return is_listed or not has_insertion_order(schema, path)
 
 

@@ -32,7 +32,9 @@ def trials(resource: Resource, schema: Schema, origins: Sequence[str] = ORIGINS)
         if state is None:
             continue
         for edit in relevant:
-            update = Update(schema, resource.program, edit, resource.live, first_read, origin not in (GO_STATE, IMPORTED))
+            update = Update(
+                schema, resource.program, edit, resource.live, first_read, origin not in (GO_STATE, IMPORTED)
+            )
             outcome = resource.update(as_go_state(state) if origin == GO_STATE else state, update.new)
             results.append(judge(resource, update, outcome, origin))
     return [

@@ -48,7 +48,9 @@ def exemption(schema: Schema, path: Steps, kind: str) -> str | None:
         return "create-only or read-only"
     if kind == MASKED:
         return None
-    if covers(schema.pointers("conditionalCreateOnlyProperties"), path) and not semantics.enclosing_rows(schema, "resent", path):
+    if covers(schema.pointers("conditionalCreateOnlyProperties"), path) and not semantics.enclosing_rows(
+        schema, "resent", path
+    ):
         return "conditionally create-only"
     for section in ("actions", "not-resent", "unchangeable", "conditional", "formats"):
         if any(not row.get("if-ignored") for row in semantics.enclosing_rows(schema, section, path)):

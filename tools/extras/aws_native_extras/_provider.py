@@ -59,7 +59,9 @@ def resource_options(
     async def probe() -> list[pulumi.Resource]:
         await constructed.wait()
         target = pulumi.InvokeOptions(
-            provider=resource.get_provider(PROBE), version=merged.version, plugin_download_url=merged.plugin_download_url
+            provider=resource.get_provider(PROBE),
+            version=merged.version,
+            plugin_download_url=merged.plugin_download_url,
         )
         return await _reject_go_provider(feature, target)
 
@@ -76,12 +78,16 @@ def _invoke_options(token: str, opts: Optional[pulumi.InvokeOptions]) -> pulumi.
         version=merged.version,
         plugin_download_url=merged.plugin_download_url,
     )
-    return merged.merge(pulumi.InvokeOutputOptions(depends_on=asyncio.ensure_future(_reject_go_provider(token, target))))
+    return merged.merge(
+        pulumi.InvokeOutputOptions(depends_on=asyncio.ensure_future(_reject_go_provider(token, target)))
+    )
 
 
 def invoke(token: str, args: pulumi.Inputs, opts: Optional[pulumi.InvokeOptions], result: type[T]) -> T:
     return cast(T, pulumi.runtime.invoke(token, args, _invoke_options(token, opts), result).value)
 
 
-def invoke_output(token: str, args: pulumi.Inputs, opts: Optional[pulumi.InvokeOptions], result: type[T]) -> pulumi.Output[T]:
+def invoke_output(
+    token: str, args: pulumi.Inputs, opts: Optional[pulumi.InvokeOptions], result: type[T]
+) -> pulumi.Output[T]:
     return pulumi.runtime.invoke_output(token, args, _invoke_options(token, opts), result)

@@ -65,7 +65,9 @@ class Bucket(s3.Bucket, _AddForceDestroy):
         force_destroy: Optional[pulumi.Input[bool]] = None,
     ) -> None: ...
 
-    def __init__(self, resource_name: str, *args: Any, force_destroy: Optional[pulumi.Input[bool]] = None, **kwargs: Any) -> None:
+    def __init__(
+        self, resource_name: str, *args: Any, force_destroy: Optional[pulumi.Input[bool]] = None, **kwargs: Any
+    ) -> None:
         self._force_destroy = force_destroy
         super().__init__(resource_name, *args, **kwargs)
 
