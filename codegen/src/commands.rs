@@ -246,6 +246,7 @@ impl Cli {
     pub fn run(self) -> Result<Outcome> {
         let workspace = Workspace::find(self.root)?;
         let console = Console::new();
+
         let done = match self.command {
             Command::Fetch { input } => generate::fetch(&workspace, &console, &input),
             Command::Generate { input, schemas: Some(version), options } => {

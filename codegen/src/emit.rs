@@ -182,6 +182,7 @@ pub fn emit_with_download_url(
     let package = input.package.with_download_url(url);
     let entries = names::entries(input.resources)?;
     let mut schemas = Some(schemas);
+
     let stage = |name, render: Render<'_>| {
         let mut result = Ok(Vec::new());
         around(name, &mut || {
@@ -190,6 +191,7 @@ pub fn emit_with_download_url(
         });
         result
     };
+
     let typed_entries = if input.types { entries.as_slice() } else { &[] };
     let services = typed::services(typed_entries);
     let types = |name| stage(name, &mut || typed::emit(&services, input.package));
@@ -198,6 +200,7 @@ pub fn emit_with_download_url(
         files.extend(types("Rust: typed modules, thread 2")?);
         Ok::<_, EmitError>(files)
     };
+
     let mut print = || {
         let mut files = stage("resource schemas, compressed", &mut || {
             Ok(vec![resource_schemas(schemas.take().into_iter().flatten())?])
@@ -214,6 +217,7 @@ pub fn emit_with_download_url(
         files.extend(types("Rust: typed modules, thread 1")?);
         Ok::<_, EmitError>(files)
     };
+
     let (printed, compressed) = std::thread::scope(|scope| {
         let compressed = scope.spawn(compress);
         (print(), compressed.join())
@@ -221,6 +225,7 @@ pub fn emit_with_download_url(
     let mut files = printed?;
     files.extend(compressed.unwrap_or_else(|panic| std::panic::resume_unwind(panic))?);
     files.extend_from_slice(input.changes);
+
     let mut paths: Vec<&str> = files.iter().map(|file| file.path.as_str()).chain([LIST]).collect();
     paths.sort_unstable();
     files.push(report::json_file(LIST, &paths)?);

@@ -227,6 +227,7 @@ fn lower_in_order(
     let merges_types = baseline.is_some();
     let empty = Baseline::default();
     let baseline = baseline.unwrap_or(&empty);
+
     let mut resolver = Resolver::new(input.names.as_ref());
     let mut previous: Option<(String, String)> = None;
     for (Source { file, schema, faults }, found) in sources {
@@ -237,12 +238,14 @@ fn lower_in_order(
                 continue;
             }
         };
+
         let name = schema.type_name.to_string();
         if let Some((_, first)) = previous.as_ref().filter(|(previous, _)| *previous == name) {
             run.skip(Some(name), file, SkipReason::Duplicate { first: first.clone() });
             continue;
         }
         previous = Some((name.clone(), file.clone()));
+
         if let Some(reason) = input.supported.skip_reason(&schema) {
             run.skip(Some(name), file, reason);
             continue;
@@ -252,6 +255,7 @@ fn lower_in_order(
             run.skip(Some(name), file, SkipReason::NameTaken { name: names.token, first });
             continue;
         }
+
         unprovisionable::deprecate(&mut schema, &input.supported);
         let is_changed = retired::add_properties(&mut schema, &names.token, baseline);
         let found = found.filter(|_| !is_changed);
@@ -262,6 +266,7 @@ fn lower_in_order(
             Ok(mut resource) => {
                 let to_warning = |fault: Fault| format!("{name} ({file}) at {}: {}", fault.pointer, fault.what);
                 resource.findings.warnings.extend(faults.into_iter().map(to_warning));
+
                 resolver.reserve_tokens(std::mem::take(&mut resource.substitutes));
                 if !shares_types(&schema.type_name) {
                     resolver.reserve_tokens(resource.types.keys().cloned());

@@ -169,8 +169,10 @@ mod tests {
             "primaryIdentifier": ["/properties/Id"],
             "handlers": {"create": {}, "read": {}, "delete": {}},
         });
+
         let sources = vec![Source::from_document("ant", schema)];
         let schema = Standalone::lower("my", sources, Semantics::default()).unwrap().0.schema();
+
         let inputs = &schema["resources"]["my:zoo:Ant"]["inputProperties"];
         let nested = &schema["types"]["my:zoo:AntLeg"]["properties"]["labels"];
         for property in [&inputs["labels"], &inputs["alias"], &inputs["patterns"], &inputs["list"]["items"], nested] {

@@ -49,6 +49,7 @@ pub fn report(workspace: &Workspace, console: &Console, input: &InputArgs, optio
         Accepted::load(workspace, input)?
     };
     let exceptions = options.except.map(read_exceptions).transpose()?.unwrap_or_default();
+
     // Read the baseline first so that a wrong path fails quickly.
     let path = options.against.unwrap_or(&committed);
     let (base, before) = match &accepted.inventory {
@@ -63,8 +64,10 @@ pub fn report(workspace: &Workspace, console: &Console, input: &InputArgs, optio
             path.display()
         );
     }
+
     let run = pipeline::run_with(workspace, console, input, accepted, pipeline::Keep::default())?;
     let changes = review(workspace, base, path, &before, &run, run.inventory())?;
+
     let text = match options.json {
         true => serde_json::to_string_pretty(&changes)? + "\n",
         false => changes.markdown(),
@@ -73,6 +76,7 @@ pub fn report(workspace: &Workspace, console: &Console, input: &InputArgs, optio
         Some(file) => swap::write_file(file, text.as_bytes())?,
         None => console.result(&text).context("failed to write to standard output")?,
     }
+
     let mut outcome = Outcome::Done;
     for impact in options.fail_on {
         let (name, mut lines) = match impact {
@@ -107,6 +111,7 @@ fn read_base(path: &Path) -> Result<(Base, Inventory)> {
     if path.extension().is_some_and(|extension| extension == "lock") && path.is_file() {
         return Ok((Base::NameLock, names::read_file(path)?.unwrap_or_default().inventory()));
     }
+
     if path.is_dir() {
         let Some(inventory) = inventory::read(path)?.filter(|inventory| !inventory.resources.is_empty()) else {
             bail!("{}: no inventory: the folder has no .tsv file with resources", path.display());
@@ -120,6 +125,7 @@ fn read_base(path: &Path) -> Result<(Base, Inventory)> {
         }
         return Ok((Base::Inventory, inventory));
     }
+
     let bytes = fs::read(path).with_context(|| {
         format!(
             "{}: cannot read; --against takes a folder with an inventory, a package schema or a name lock",
@@ -131,6 +137,7 @@ fn read_base(path: &Path) -> Result<(Base, Inventory)> {
             .with_context(|| format!("{}: not compressed with zstd, or truncated; {BASELINE_HINT}", path.display()))?,
         false => bytes,
     };
+
     let document =
         serde_json::from_slice(&bytes).with_context(|| format!("{}: invalid JSON; {BASELINE_HINT}", path.display()))?;
     match package_schema::inventory(&document) {
@@ -174,6 +181,7 @@ fn review(
         || Changes::between(base, before, &after),
         || (base == Base::Inventory).then(|| accepted::constraints(path)).transpose(),
     );
+
     let mut review = Review::new(changes, &run.output.claims);
     if base == Base::Inventory
         && let Some(behavior) = accepted::behavior(path)?
@@ -181,6 +189,7 @@ fn review(
         review.add_behavior((before, &behavior), (&after, &run.behavior));
     }
     drop(after);
+
     match constraints? {
         Some(Some(constraints)) => {
             if let Some(token) = constraints.missing(before) {
@@ -191,6 +200,7 @@ fn review(
         Some(None) => review.lack_constraints(),
         None => {}
     }
+
     if base == Base::Inventory {
         review.add_rules(run.rules.changes(path)?);
     }

@@ -18,6 +18,7 @@ pub fn check(workspace: &Workspace, console: &Console, input: &InputArgs, out: O
     let generated = workspace.generated();
     let folder = out.unwrap_or(&generated);
     let mut fix_command = fix_command(input, out);
+
     // Do not create a lock file in a folder that the generator has never written to.
     let lock = || folder.join("report").is_dir().then(|| ownership::lock(folder, console)).transpose();
     let accepted = if input.is_default() && out.is_none() {
@@ -26,9 +27,11 @@ pub fn check(workspace: &Workspace, console: &Console, input: &InputArgs, out: O
     } else {
         Accepted::load(workspace, input)?
     };
+
     let mut run = pipeline::run_with(workspace, console, input, accepted, pipeline::Keep::default())?;
     let review = changes::since_accepted(workspace, &mut run)?;
     let changes = report::review(review.as_ref())?;
+
     let mut committed = Vec::new();
     if input.is_default() && out.is_none() {
         committed = accepted::files(workspace, &mut run)?;
@@ -38,6 +41,7 @@ pub fn check(workspace: &Workspace, console: &Console, input: &InputArgs, out: O
         committed.extend(run.committed(workspace)?);
     }
     let files = run.into_files(console, &Stages::start(), &changes, true, input.download_url())?;
+
     let _lock = lock()?;
     if let Some(journal) = Journal::find(folder)? {
         bail!(
@@ -46,12 +50,14 @@ pub fn check(workspace: &Workspace, console: &Console, input: &InputArgs, out: O
             counted(journal.len(), "file")
         );
     }
+
     let differences = Differences::find(&files, folder)?;
     let mut stale: Vec<String> =
         differences.paths(&files).iter().map(|path| folder.join(path).display().to_string()).collect();
     let committed_count = committed.len();
     let stale_committed = Committed::find(&committed, workspace.root())?;
     stale.extend(stale_committed.paths().iter().map(|path| workspace.root().join(path).display().to_string()));
+
     match stale.as_slice() {
         [] => console.summary(&format!("{} files are up to date", files.len() + committed_count)),
         [path] => bail!("1 file is out of date; run `{fix_command}`:\n  {path}"),

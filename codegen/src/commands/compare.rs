@@ -46,14 +46,17 @@ pub fn compare(workspace: &Workspace, console: &Console, options: Options) -> Re
     let first = InputArgs { source: Vec::from_iter(options.source), ..InputArgs::default() };
     let overlays = workspace.overlays()?;
     let first = load(workspace, console, &first, &overlays)?;
+
     let shared = Vec::from_iter(first.iter().filter_map(|(name, ours)| Some((name, ours, second.get(name)?))));
     let name = options.with.display();
     ensure!(!shared.is_empty(), "{name}: no schema of a type that the first source has; specify resource schemas");
+
     let mut found = Found::new();
     for (name, ours, theirs) in &shared {
         found.insert(name, differences(&ours.text.parse()?, &theirs.text.parse()?));
     }
     found.retain(|_, differences| !differences.is_empty());
+
     let totals = format!(
         "{} in {} of the {} that both sources have; {} only in the first, {} only in the second",
         counted(found.values().map(Vec::len).sum(), "difference"),

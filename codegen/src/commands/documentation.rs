@@ -40,6 +40,7 @@ pub fn load(workspace: &Workspace, console: &Console, input: &InputArgs) -> Resu
     let Some(package) = NpmPackage::read(&workspace.lock())? else {
         return Ok(Documentation::none("cf-schemas/lock.json names no documentation"));
     };
+
     let mut download = Download::Cached;
     let mut spinner = None;
     let contents = npm::ensure(&package, &workspace.download(), || {
@@ -49,6 +50,7 @@ pub fn load(workspace: &Workspace, console: &Console, input: &InputArgs) -> Resu
     if let Some(spinner) = spinner {
         spinner.finish_and_clear();
     }
+
     match contents {
         Ok(bytes) => {
             let docs = Docs::from_gzip(&package.file, &bytes)?;

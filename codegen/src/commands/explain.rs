@@ -11,6 +11,7 @@ pub fn explain(workspace: &Workspace, console: &Console, input: &InputArgs, name
     if name.trim().is_empty() {
         bail!("the name is empty; specify a token or a CloudFormation type, for example AWS::S3::Bucket");
     }
+
     let run = pipeline::run(workspace, console, input, pipeline::Keep { traces: true, ..pipeline::Keep::default() })?;
     let error = match explain::explain(&run.output, &run.overlays, name) {
         Ok(explanation) => {
@@ -24,6 +25,7 @@ pub fn explain(workspace: &Workspace, console: &Console, input: &InputArgs, name
         }
         Err(error) => error,
     };
+
     let similar = match &error {
         ExplainError::Unknown { name } => {
             run.require_readable().with_context(|| format!("{name} is not among the readable schemas"))?;

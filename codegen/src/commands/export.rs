@@ -19,6 +19,7 @@ pub fn export(
     file: Option<&Path>,
 ) -> Result<()> {
     ensure!(services.is_empty() || matches!(what, Export::Schema), "--services applies only to `export schema`");
+
     let run = pipeline::run(workspace, console, input, pipeline::Keep { runtime: true, ..pipeline::Keep::default() })?;
     let package = || serde_json::to_value(&run.output.package).context("failed to serialize the package schema");
     let metadata = || codegen::metadata_json(&run.output).context("failed to serialize the metadata");
@@ -32,12 +33,14 @@ pub fn export(
         }
         Export::TokenDigests => digest::tokens::write(&digest::tokens::digests(&package()?)),
     };
+
     if !services.is_empty() {
         text = String::from_utf8(select_services(text.as_bytes(), services)?)?;
     }
     if !text.ends_with('\n') {
         text.push('\n');
     }
+
     match file {
         Some(file) => swap::write_file(file, text.as_bytes()),
         None => console.result(&text).context("failed to write to standard output"),

@@ -201,6 +201,7 @@ impl Job<'_> {
         if self.workspace.is_refreshing() {
             run.require_readable().context("the new version has a malformed schema, so the pins are unchanged")?;
         }
+
         let reject = |problem: String, rule: &str| {
             run.messages(self.options.verbose).iter().for_each(|line| self.console.summary(line));
             bail!("{problem}, and {rule} forbids that; nothing was written")
@@ -209,6 +210,7 @@ impl Job<'_> {
         if self.options.strict && defects > 0 {
             return reject(format!("{} skipped as defective", counted(defects, "type")), "--strict");
         }
+
         let is_gated = self.options.strict && self.input.is_pinned_package();
         if (is_gated || self.accepts()) && run.failed_overlays > 0 {
             let rule = if is_gated { "--strict" } else { "accept" };
@@ -220,6 +222,7 @@ impl Job<'_> {
         if is_gated && run.unreachable_inputs > 0 {
             return reject(format!("the SDK types lack {}", counted(run.unreachable_inputs, "input")), "--strict");
         }
+
         let breaking = review.map(|review| review.lines(Impact::Breaking)).unwrap_or_default();
         if is_gated && !breaking.is_empty() {
             bail!(

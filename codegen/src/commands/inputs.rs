@@ -24,6 +24,7 @@ pub fn list(workspace: &Workspace, input: &InputArgs) -> Result<Option<Paths>> {
     for path in &input.add {
         files.extend(source::files_read(path)?);
     }
+
     match Selection::of(input, workspace)? {
         Selection::Pinned => {
             let download = workspace.download();
@@ -39,6 +40,7 @@ pub fn list(workspace: &Workspace, input: &InputArgs) -> Result<Option<Paths>> {
             }
         }
     }
+
     // The stamp cannot store paths that are not UTF-8.
     Ok(files.into_iter().map(|path| Some((path.to_str()?.to_owned(), path))).collect())
 }

@@ -30,6 +30,7 @@ const FOLDERS: [&str; 4] = ["src", "src/services", "src/types", "report"];
 pub fn validate_output_folder(folder: &Path, root: &Path) -> Result<()> {
     let (real, checkout) = (real_path(folder), real_path(root));
     let hint = "choose a dedicated folder with --out, or omit it to use `generated`";
+
     if let Ok(within) = real.strip_prefix(&checkout) {
         let is_crate = |folder: &Path| folder != checkout && folder.join("Cargo.toml").is_file();
         let enclosing_crate =
@@ -46,6 +47,7 @@ pub fn validate_output_folder(folder: &Path, root: &Path) -> Result<()> {
             bail!("{}: {what}; {hint}", folder.display());
         }
     }
+
     for name in FOLDERS {
         let path = folder.join(name);
         let is_link = fs::symlink_metadata(&path).is_ok_and(|found| found.file_type().is_symlink());
@@ -145,6 +147,7 @@ mod tests {
         for manifest in ["Cargo.toml", "codegen/Cargo.toml", "generated/Cargo.toml"] {
             fs::write(at(manifest), "").unwrap();
         }
+
         let link = |to: &str, from: &str| std::os::unix::fs::symlink(at(to), at(from)).unwrap();
         link("", "link-to-root");
         link("generated", "link-to-generated");
@@ -152,6 +155,7 @@ mod tests {
         link("inside/src/real", "inside/src/services");
         fs::create_dir(at("dangling")).unwrap();
         link("absent", "dangling/report");
+
         for (folder, rejected) in [
             ("", Some("is the checkout itself")),
             ("codegen/..", Some("is the checkout itself")),
@@ -196,6 +200,7 @@ mod tests {
             fs::create_dir_all(path.parent().unwrap()).unwrap();
             fs::write(path, text).unwrap();
         }
+
         let check = |path: &str, may_remove: bool, may_replace: bool| {
             let ownership = Ownership::find(folder.path());
             assert_eq!((ownership.may_remove(path), ownership.may_replace(path)), (may_remove, may_replace), "{path}");
@@ -208,6 +213,7 @@ mod tests {
         check("report/listed.json", true, true);
         check("report/notes.md", false, false);
         check("report/folder.json", false, false);
+
         fs::write(folder.path().join(INDEX), MARKER).unwrap();
         check("src/services/empty.rs", false, true);
         check("src/services/mine.rs", false, true);

@@ -148,6 +148,7 @@ fn run_stages(
     let pinned = workspace.download();
     let sources = sources(workspace, args, &selection)?;
     let (overlays, semantics) = (workspace.overlays()?, workspace.semantics()?);
+
     let bar = console.bar("reading schemas", sources.iter().map(|source| source.files.len()).sum());
     let load = || schemas::load(sources, &overlays, &bar);
     let size = |schemas: &Result<schemas::Schemas>| schemas.as_ref().map_or(0, |schemas| schemas.bytes);
@@ -156,6 +157,7 @@ fn run_stages(
     bar.finish_and_clear();
     let (Preserved { names, baseline, version: accepted_version, text: accepted }, mut schemas) =
         (preserved?, schemas?);
+
     let mut version = String::new();
     if selection.is_pinned() {
         version = Lock::read(&workspace.lock())?.version;
@@ -166,6 +168,7 @@ fn run_stages(
             bail!("{}", Vec::from_iter(schemas.stale_overlays.iter().map(ToString::to_string)).join("\n"));
         }
     }
+
     let availability = match &selection {
         Selection::Pinned => providers::availability(&pinned)?,
         Selection::Named { places, .. } => {
@@ -174,6 +177,7 @@ fn run_stages(
         }
     };
     let merge = (schemas.merge.is_of_several() && !selection.is_pinned()).then(|| schemas.merge.report());
+
     let prefix = if selection.is_pinned() { "warning: overlay not applied" } else { "not needed for this source" };
     let mut remarks: Vec<String> = schemas.stale_overlays.iter().map(|error| format!("{prefix}: {error}")).collect();
     remarks.extend(merge.as_ref().map(|merge| {
@@ -181,6 +185,7 @@ fn run_stages(
         format!("{types} types in {} sources: {differing} differ, {partial} are not in all", merge.sources.len())
     }));
     remarks.extend(documentation.warning);
+
     let (docs, docs_source) = (documentation.docs, documentation.source);
     let Keep { traces: trace, runtime } = keep;
     let mut input = Input {
@@ -197,16 +202,19 @@ fn run_stages(
     if let Some(list) = &args.supported {
         input.supported = supported(list, &schemas.documents, &mut remarks)?;
     }
+
     // A folder, an archive or `--supported` may omit types on purpose.
     let has_all_types = args.supported.is_none() && (selection.is_pinned() || !selection.aws_regions().is_empty());
     let retired = match &baseline {
         Some(baseline) if has_all_types => baseline::add_retired(baseline, &mut input, &mut schemas.documents)?,
         _ => BTreeSet::new(),
     };
+
     let generate = move || generate_with_examples(input, baseline.as_ref(), BTreeMap::new());
     let busy = console.busy("generating");
     let output = stages.stage("derive package and metadata", generate, |_| 0);
     busy.finish_and_clear();
+
     // With a subset of the types, most entries are expected to be unused.
     if args.is_pinned_package() {
         remarks.extend(output.unused.iter().map(|unused| format!("warning: {unused}")));
@@ -215,9 +223,11 @@ fn run_stages(
     remarks.extend(unreachable.iter().map(|path| {
         format!("warning: the SDK types cannot express the input {path}; give its object a definition in an overlay")
     }));
+
     let overlays = overlays.without_failed(&schemas.stale_overlays);
     let behavior =
         Behavior::new(version, &output.resources, &retired).with_getter_outputs(&output.resources, &output.package);
+
     let usable = output.resources.iter().filter(|resource| {
         let handlers = &resource.handlers;
         handlers.create.is_some() && handlers.read.is_some() && handlers.delete.is_some()
@@ -225,6 +235,7 @@ fn run_stages(
     let usable = BTreeSet::from_iter(usable.map(|resource| resource.cfn_type.as_str()));
     let mut rules = Rules::load(workspace, &selection, args.is_pinned_package().then_some(&usable))?;
     remarks.append(&mut rules.warnings);
+
     let failed_overlays = schemas.stale_overlays.len();
     let unreachable_inputs = unreachable.len();
     Ok(Run {

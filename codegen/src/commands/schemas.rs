@@ -71,6 +71,7 @@ impl Schemas {
             }
         };
         self.bytes += bytes.len();
+
         if is_type_configuration(&file.name, &bytes) {
             return Ok(());
         }
@@ -82,6 +83,7 @@ impl Schemas {
             }
         };
         drop(bytes);
+
         // The generator reports documents without a valid type name.
         let type_name = document.get("typeName").and_then(Value::as_str).and_then(TypeName::parse);
         if let Some(type_name) = type_name.map(|type_name| type_name.to_string()) {
@@ -93,11 +95,13 @@ impl Schemas {
             if !self.merge.add(source, &type_name, fingerprint) {
                 return Ok(());
             }
+
             self.stale_overlays.extend(overlays.apply(&type_name, &mut document).err());
             let text = text(&document)?;
             // The generator uses the first file of a type and reports the others.
             self.documents.entry(type_name).or_insert(Document { text });
         }
+
         self.sources.push(Source::from_document(name, document).with_faults(duplicate_keys));
         Ok(())
     }

@@ -29,6 +29,7 @@ impl Selection {
         if input.source.is_empty() && input.region.is_empty() {
             return Ok(Self::Pinned);
         }
+
         let known = data::regions();
         let known: Vec<&str> = known.iter().map(|region| region.name.as_str()).collect();
         let (mut places, mut from_aws) = (Vec::new(), Vec::new());
@@ -47,6 +48,7 @@ impl Selection {
                 }
             }
         }
+
         if from_aws.is_empty() && !input.region.is_empty() {
             bail!("--region requires --source aws");
         }

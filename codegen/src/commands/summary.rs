@@ -41,6 +41,7 @@ impl Summary {
             counted(counts.object_types + counts.enum_types, "type"),
             counted(counts.functions, "function")
         );
+
         let mut hints = Vec::new();
         if !report.warnings.is_empty() {
             hints.push(format!(

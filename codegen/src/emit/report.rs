@@ -129,10 +129,12 @@ fn summary(report: &Report, skips: &[SkipEntry<'_>]) -> String {
     ] {
         let _ = writeln!(text, "| {what} | {count} |");
     }
+
     if let Some(merge) = &report.merge {
         text.push_str(&merged(merge));
     }
     text.push_str(&descriptions(&report.coverage));
+
     if !skips.is_empty() {
         text.push_str("\n## Skipped\n\n| type | reason |\n|---|---|\n");
         for skip in skips {
@@ -199,6 +201,7 @@ mod tests {
             skip(Some("AWS::Other::Type"), SkipReason::Duplicate { first: "a.json".to_owned() }),
             skip(None, SkipReason::Duplicate { first: "a.json".to_owned() }),
         ];
+
         let files = emit(&Report::default(), &skips).unwrap();
         let text = |index: usize| String::from_utf8(files[index].bytes.clone()).unwrap();
         assert_eq!(
@@ -210,6 +213,7 @@ mod tests {
             ])
         );
         assert_eq!(text(1), "{}\n");
+
         let summary = files.iter().position(|file| file.path == "report/summary.md").map(text).unwrap_or_default();
         assert!(summary.starts_with("# Generator report\n\n| item | count |\n|---|---:|\n| resources | 0 |\n"));
         assert!(summary.contains("\n| AWS::Some::Type | not provisionable: no create \\| read handler |\n"));

@@ -212,6 +212,7 @@ fn walk<'o>(
         (None, Some(trace)) => trace.token.clone(),
         (None, None) => String::new(),
     };
+
     while let Some(wanted) = names.next() {
         let known = members(output, resource, owner.as_deref());
         let find_wanted = |known: &[(String, String, TypeSpec)]| {
@@ -224,6 +225,7 @@ fn walk<'o>(
             let known = known.into_iter().map(|(sdk, ..)| sdk).collect();
             return Err(ExplainError::UnknownMember { of: token_of(&owner), name: wanted.to_owned(), known });
         };
+
         let Some(next) = names.peek() else {
             let trace = match &owner {
                 Some(owner) => decided_by(output, owner),
@@ -231,6 +233,7 @@ fn walk<'o>(
             };
             return Ok(Subject::Property { trace, owner, name });
         };
+
         // In a union, choose the first type that has the next property.
         let tokens = objects(output, &ty);
         let has_next = |token: &&String| {
@@ -242,6 +245,7 @@ fn walk<'o>(
         };
         owner = Some(token.clone());
     }
+
     Err(ExplainError::UnknownMember { of: token_of(&owner), name: path.to_owned(), known: Vec::new() })
 }
 
@@ -297,6 +301,7 @@ fn objects(output: &Output, spec: &TypeSpec) -> Vec<String> {
 fn at_pointer<'o>(output: &'o Output, trace: &'o ResourceTrace, pointer: &str) -> Result<Subject<'o>, ExplainError> {
     let full = format!("#{pointer}");
     let is_target = |pointer: &str| pointer == full;
+
     // A definition that was lowered to an object type resolves to that type.
     let registered = trace.registered.iter().rev().find(|(_, step)| {
         let target = trace.steps.get(*step).and_then(|step| step.target.as_deref());
@@ -307,6 +312,7 @@ fn at_pointer<'o>(output: &'o Output, trace: &'o ResourceTrace, pointer: &str) -
     {
         return Ok(Subject::Object { token, object });
     }
+
     let by_step = trace.steps.iter().position(|step| is_target(&step.pointer));
     if let Some((index, step)) = by_step.and_then(|index| Some((index, trace.steps.get(index)?))) {
         let owner = match step.parent {
@@ -323,10 +329,12 @@ fn at_pointer<'o>(output: &'o Output, trace: &'o ResourceTrace, pointer: &str) -
             Some(_) | None => Subject::Node { trace, step: index },
         });
     }
+
     let by_target = trace.steps.iter().position(|step| step.target.as_deref().is_some_and(is_target));
     if let Some(step) = by_target {
         return Ok(Subject::Node { trace, step });
     }
+
     let stripped = pointer.strip_prefix("/properties/").or_else(|| pointer.strip_prefix('/')).unwrap_or(pointer);
     match walk(output, Some(trace), None, stripped, '/') {
         Err(error @ ExplainError::UnknownMember { .. }) if !stripped.contains('/') => Err(error),

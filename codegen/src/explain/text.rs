@@ -16,6 +16,7 @@ impl fmt::Display for Explanation {
         if let (Some(cfn_type), Some(file), Some(pointer)) = (&self.cfn_type, &self.file, &self.pointer) {
             writeln!(f, "  schema  {cfn_type}: {file} {pointer}")?;
         }
+
         section(f, "naming rules", &self.name, |f, rule| rule_line(f, "  ", rule))?;
         section(f, "type derivation", &self.steps, step_lines)?;
         section(f, "marks", &self.marks, |f, mark| {
@@ -26,6 +27,7 @@ impl fmt::Display for Explanation {
         section(f, "members", &self.members, |f, member| writeln!(f, "  {member}"))?;
         section(f, "shared with", &self.shared_with, |f, cfn_type| writeln!(f, "  {cfn_type}"))?;
         section(f, "remarks", &self.remarks, |f, remark| writeln!(f, "  {remark}"))?;
+
         section(f, "overlays", &self.corrections, |f, correction| {
             writeln!(f, "  {}: {}", correction.place, correction.operation)?;
             writeln!(f, "    {} ({})", correction.reason, correction.link)

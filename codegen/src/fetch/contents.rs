@@ -45,6 +45,7 @@ pub(super) fn check(lock: &Lock, folder: &Path) -> Result<Option<Need>, FetchErr
     if !is_same_package || listed.len() != lock.schemas + lock.providers + OTHER_FILES {
         return Ok(Some(Need::Absent));
     }
+
     for (file, expected) in &listed {
         let what = match fs::read(folder.join(file)) {
             Ok(bytes) if hash(&bytes) == *expected => continue,
@@ -54,6 +55,7 @@ pub(super) fn check(lock: &Lock, folder: &Path) -> Result<Option<Need>, FetchErr
         };
         return Ok(Some(Need::Damaged { file: (*file).to_owned(), what }));
     }
+
     for name in FOLDERS {
         let subfolder = folder.join(name);
         for entry in fs::read_dir(&subfolder).map_err(FetchError::file("list", &subfolder))? {

@@ -43,6 +43,7 @@ fn bad_file_does_not_affect_others() {
             "skipped AWS::Some::Thing (x.json): #/typeName: a.json describes the same type; remove one of the two files\n",
         ),
     ];
+
     for (what, contents, message) in cases {
         let checkout = checkout();
         write(&checkout.path().join("schemas/x.json"), contents);

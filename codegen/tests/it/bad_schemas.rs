@@ -45,6 +45,7 @@ fn unreadable_schemas_are_named_with_their_reason() {
             Source::from_slice("bad.json", text.as_bytes()),
             Source::from_slice("good.json", good_text.to_string().as_bytes()),
         ];
+
         let output = generate(Input::new(sources));
         let [skip] = output.skips.as_slice() else { unreachable!("one skip for {text}, not {:?}", output.skips) };
         assert_eq!((skip.file.as_str(), skip.type_name.as_deref()), ("bad.json", type_name), "{text}");

@@ -200,6 +200,7 @@ fn every_enum_has_members_that_compile() {
         let members: Vec<_> = members.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
         assert_eq!(members, expected, "{values}");
     }
+
     // Two enums, or an enum and an object, that would have one name.
     let kind = |values: Value| json!({"type": "string", "enum": values});
     let output = generate_cage(json!({"CageMode": kind(json!(["a"])), "Mode": kind(json!(["b"]))}), json!({}));
@@ -208,6 +209,7 @@ fn every_enum_has_members_that_compile() {
         (output_type(&output, "cageMode"), output_type(&output, "mode")),
         ("ref CageMode".into(), "ref CageModeEnum".into())
     );
+
     let object = json!({"type": "object", "properties": {"A": text()}});
     let output =
         generate_cage(json!({"Door": kind(json!(["a"])), "Gate": to("CageDoor")}), json!({"CageDoor": object}));

@@ -66,6 +66,7 @@ fn remove(value: &mut Value, pointer: &str, key: &str) -> Value {
 fn every_kind_of_change_is_found() {
     let seen = &mut BTreeSet::new();
     check(seen, |_| {}, &[]);
+
     // Properties.
     check(seen, |cage| cage["properties"]["New"] = json!({"type": "string"}), &[(Kind::PropertyAdded, "Cage.new")]);
     check(seen, |cage| drop(remove(cage, "/properties", "Secret")), &[(Kind::PropertyRemoved, "Cage.secret")]);
@@ -98,6 +99,7 @@ fn every_kind_of_change_is_found() {
         // The SDK name stays `size`, but the service's name does not.
         &[(Kind::PropertyRedirected, "Cage.size")],
     );
+
     // Marks, nested ones too.
     let create_only =
         |cage: &mut Value| cage["createOnlyProperties"] = json!(["/properties/Size", "/properties/Lock/Id"]);
@@ -117,6 +119,7 @@ fn every_kind_of_change_is_found() {
         |cage| drop(remove(cage, "", "readOnlyProperties")),
         &[(Kind::NoLongerAlways, "Cage.arn"), (Kind::NoLongerReadOnly, "Cage.arn")],
     );
+
     // A flag on a new property is not a separate change.
     check(
         seen,
@@ -126,6 +129,7 @@ fn every_kind_of_change_is_found() {
         },
         &[(Kind::PropertyAdded, "CageLock.brand")],
     );
+
     // Identifiers, functions, types, enum members.
     check(seen, |cage| cage["primaryIdentifier"] = json!(["/properties/Arn"]), &[(Kind::IdentifierChanged, "Cage")]);
     check(
@@ -148,6 +152,7 @@ fn every_kind_of_change_is_found() {
         |cage| cage["properties"]["Bars"] = json!({"properties": {"Count": {"type": "integer"}}}),
         &[(Kind::TypeAdded, "BarsProperties"), (Kind::PropertyAdded, "Cage.bars")],
     );
+
     // A renamed definition is one change, however many properties use it.
     check(
         seen,
@@ -163,6 +168,7 @@ fn every_kind_of_change_is_found() {
         |cage| cage["definitions"]["LockMode"] = json!({"type": "object", "properties": {"A": {"type": "string"}}}),
         &[],
     );
+
     // Resources.
     check(
         seen,
@@ -176,6 +182,7 @@ fn every_kind_of_change_is_found() {
             (Kind::TypeAdded, "PenLockMode"),
         ],
     );
+
     // The remaining kinds come from changes to the generator.
     for kind in by_rule() {
         assert!(seen.insert(kind), "{kind:?} needs no separate test");
@@ -197,6 +204,7 @@ fn by_rule() -> Vec<Kind> {
         assert_eq!(found, expected);
         kinds.extend(found);
     };
+
     check(
         &|after| {
             let facts = after.resources.remove(cage).unwrap();
@@ -236,6 +244,7 @@ fn by_rule() -> Vec<Kind> {
         &[Kind::MemberRenamed],
     );
     check(&|after| after.functions.extend(["aws-native:zoo:count".to_owned()]), &[Kind::FunctionAdded]);
+
     // Removed flags.
     let [mut marked, keeper] = zoo();
     marked["createOnlyProperties"] = json!(["/properties/Size"]);

@@ -177,6 +177,7 @@ fn invalid_type_names_are_skipped() {
     ] {
         copy_schema(checkout.path(), file, type_name);
     }
+
     let (success, _, error) = run(checkout.path(), &["generate", SOURCE[0], SOURCE[1]]);
     assert!(success, "{error}");
     for expected in [
@@ -187,14 +188,17 @@ fn invalid_type_names_are_skipped() {
     ] {
         assert!(error.contains(expected), "{error}");
     }
+
     let skips = fs::read_to_string(checkout.path().join("generated/report/skips.json")).unwrap();
     let skips: Vec<Value> = serde_json::from_str(&skips).unwrap();
     let files: Vec<&str> = skips.iter().filter_map(|skip| skip["file"].as_str()).collect();
     assert_eq!(files, ["d.json", "e.json", "f.json"]);
+
     // Of two types that differ only in case, the second is renamed, or skipped without the lock.
     let warnings = fs::read_to_string(checkout.path().join("generated/report/warnings.json")).unwrap();
     let warning = "the name aws-native:some:Thing is reserved for a type other than AWS::Some::Thing";
     assert!(warnings.contains("\"aws-native:some:Thing2\"") && warnings.contains(warning), "{warnings}");
+
     let (success, _, error) = run(checkout.path(), &["generate", "--without-lock", SOURCE[0], SOURCE[1]]);
     let skipped = "skipped AWS::Some::Thing (a.json): AWS::SOME::Thing has the name aws-native:some:Thing already\n";
     assert!(success && error.contains(skipped), "{error}");

@@ -103,17 +103,21 @@ fn deployment_section_has_a_gate_of_its_own() {
         "- Cage.lock/code: maxLength 8 → maxLength 4",
     ];
     assert_eq!(report, expected);
+
     checkout.succeed(&["report", "--fail-on", "breaking"]);
     let gate = ["report", "--fail-on", "breaking,deployment", "--except", "known.tsv"];
     checkout.write("known.tsv", "\u{feff}# Reviewed.\r\naws-native:zoo:Cage.note: removed by AWS\tunused\r\n");
     assert!(checkout.fail(&gate).starts_with("2 deployment changes, which --fail-on deployment forbids:"));
     checkout.write("known.tsv", "aws-native:zoo:Cage.note: removed by AWS\n");
     assert!(checkout.fail(&gate).contains("known.tsv:1: expected a change, a tab and the reason"));
+
     checkout.succeed(&["accept"]);
     checkout.succeed(&gate[..3]);
+
     let constraints = checkout.0.path().join("cf-schemas/inventory/_constraints.txt");
     fs::write(&constraints, fs::read_to_string(&constraints).unwrap().lines().next().unwrap()).unwrap();
     assert!(checkout.fail(&["report"]).contains("_constraints.txt lacks aws-native:zoo:Cage"));
+
     fs::remove_file(constraints).unwrap();
     assert!(checkout.succeed(&["report"]).contains("The base has no `_constraints.txt`"));
     assert!(checkout.fail(&gate[..3]).contains("needs an inventory with constraints"));

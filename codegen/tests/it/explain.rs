@@ -33,6 +33,7 @@ fn check_all(output: &Output, documents: &BTreeMap<String, Value>) -> usize {
     let mut properties = 0;
     let overlays = Overlays::default();
     let lookup = |query: &str| explain(output, &overlays, query).unwrap_or_else(|error| panic!("{query}: {error}"));
+
     for trace in &output.traces {
         assert_eq!(lookup(&trace.token).cfn_name.as_deref(), Some(trace.cfn_type.as_str()));
         let spec = &output.package.resources[&trace.token];
@@ -42,6 +43,7 @@ fn check_all(output: &Output, documents: &BTreeMap<String, Value>) -> usize {
             properties += 1;
         }
     }
+
     for (token, definition) in &output.package.types {
         let explanation = lookup(&format!("#/types/{token}"));
         if explanation.cfn_type.is_none() {
@@ -50,6 +52,7 @@ fn check_all(output: &Output, documents: &BTreeMap<String, Value>) -> usize {
         }
         check_pointers(&explanation, documents);
         assert!(!explanation.name.is_empty(), "{explanation}");
+
         match definition {
             TypeDefinition::Object(object) => {
                 for (name, property) in &object.properties {
@@ -161,8 +164,10 @@ fn names_and_pointers_lead_to_the_same_thing() {
             assert_eq!(facts(&output, query)["subject"], subject, "{query}");
         }
     };
+
     check("aws-native:zoo:Cage", &["aws-native:zoo:Cage", "AWS::Zoo::Cage", "aws::zoo::cage"]);
     check("aws-native:zoo:getCage", &["aws-native:zoo:getCage"]);
+
     let label = [
         "aws-native:zoo:Cage.label",
         "AWS::Zoo::Cage.Label",
@@ -181,6 +186,7 @@ fn names_and_pointers_lead_to_the_same_thing() {
             "AWS::Zoo::Cage/definitions/Rule/properties/VPCId",
         ],
     );
+
     check("aws-native:zoo:CageRule", &["aws-native:zoo:CageRule", "AWS::Zoo::Cage/definitions/Rule"]);
     check("aws-native:zoo:CageMode", &["aws-native:zoo:CageMode", "aws-native:zoo:cagemode"]);
     check("aws-native:zoo:CageKind.BigOne2", &["aws-native:zoo:CageKind.BigOne2", "aws-native:zoo:CageKind.big-one"]);
@@ -250,6 +256,7 @@ fn marks_have_reasons() {
         let pointer = pointer.map_or(Value::Null, Value::from);
         assert_eq!((&found["holds"], &found["reason"], &found["pointer"]), (&json!(holds), &json!(reason), &pointer));
     };
+
     let cage = |name: &str| format!("aws-native:zoo:Cage.{name}");
     let generated = "listed in required, but auto-named if omitted";
     check(&cage("cageName"), "required", false, generated, Some("#/required/0"));
@@ -268,6 +275,7 @@ fn marks_have_reasons() {
     check(&cage("awsId"), "input", false, read_only, Some("#/readOnlyProperties/0"));
     check(&cage("awsId"), "primaryIdentifier", true, "listed as /properties/Id", Some("#/primaryIdentifier/0"));
     check(&cage("kind"), "replaceOnChanges", false, "not in createOnlyProperties", None);
+
     let vpc = "aws-native:zoo:CageRule.vpcId";
     check(vpc, "required", true, "listed in required of the object", Some("#/definitions/Rule/required/0"));
     let text = "/properties/Rules/*/VPCId is create-only";

@@ -39,6 +39,7 @@ fn output_matches_goldens() {
             schema => vec![schema],
         };
         let found = facts(&run_with(semantics.clone(), schemas));
+
         let expected = golden.join("expected.txt");
         let known = fs::read_to_string(&expected).unwrap_or_default();
         if found == known {
@@ -48,10 +49,12 @@ fn output_matches_goldens() {
             fs::write(&expected, found).unwrap();
             continue;
         }
+
         let first = found.lines().zip(known.lines()).find(|(found, known)| found != known);
         let first = first.map(|(found, known)| format!("\n    expected {known}\n    found    {found}"));
         differing.push(format!("\n  tests/golden/{name}/expected.txt{}", first.unwrap_or_default()));
     }
+
     assert!(
         differing.is_empty(),
         "{} goldens differ:{}\nIf that is right, run `ACCEPT_GOLDENS=1 cargo test --workspace --test it goldens` and read the diff.",

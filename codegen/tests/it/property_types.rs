@@ -109,6 +109,7 @@ fn unions() {
     let a = json!({"properties": {"A": {"type": "string"}}});
     let b = json!({"properties": {"B": {"type": "string"}}});
     let text = json!({"type": "string"});
+
     for (schema, expected, types) in [
         (json!({"oneOf": [text, {"type": "integer"}]}), "(string|integer)", &[][..]),
         (json!({"type": "string", "anyOf": [{"pattern": "a"}, {"pattern": "b"}]}), "string", &[]),

@@ -166,6 +166,7 @@ fn one_command_moves_both_pins_with_one_download() {
 fn report_opens_with_the_worst_changes() {
     let fixture = Fixture::new();
     assert!(fixture.succeed(LATEST).contains("\n6 breaking and 4 compatible changes, and 3 deployment risks; review "));
+
     let report = fixture.read(REPORT);
     let outline: Vec<&str> = report.lines().filter(|line| line.starts_with(['#', '-'])).collect();
     let expected = [

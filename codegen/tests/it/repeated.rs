@@ -62,9 +62,11 @@ fn any_change_triggers_regeneration() {
         assert!(run(checkout.path(), &["check", SOURCE[0], SOURCE[1]]).0, "after: {what}");
         generate(checkout.path(), &[]);
     };
+
     check("--force", &["--force"], &|| {});
     check("--verbose", &["--verbose"], &|| {});
     check("--timings", &["--timings"], &|| {});
+
     check("a schema has changed, with the same size", &[], &|| {
         write(&at("schemas/b.json"), schema("AWS::Other::Thing", "Mane").as_bytes());
     });
@@ -73,6 +75,7 @@ fn any_change_triggers_regeneration() {
     check("an overlay has changed", &[], &|| {
         write(&at("cf-schemas/overlays/thing.yaml"), overlay.replace("integer", "boolean").as_bytes());
     });
+
     for (file, text) in [("name-limits.yaml", "[]"), ("sets.yaml", "rules: []"), ("equality.yaml", "[]")] {
         write(&at("cf-schemas/semantics").join(file), text.as_bytes());
     }
@@ -80,6 +83,7 @@ fn any_change_triggers_regeneration() {
     check("the semantics have changed", &[], &|| write(&at("cf-schemas/semantics/sets.yaml"), b"rules: [] # None."));
     check("the inventory has changed", &[], &|| write(&at("cf-schemas/inventory/_left-out.tsv"), b""));
     check("the documentation has changed", &[], &|| write(&at("cf-schemas/download/documentation.tgz"), b"new"));
+
     check("an output has changed", &[], &|| write(&at("generated/src/services/some.rs"), b""));
     check("an output is gone", &[], &|| fs::remove_file(at("generated/schema.json.zst")).unwrap());
     check("an output folder has a file too many", &[], &|| {

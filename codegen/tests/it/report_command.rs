@@ -48,6 +48,7 @@ fn commit_inventory(checkout: &Path) {
     fs::create_dir_all(&folder).unwrap();
     let text = "resource\tThing\tAWS::Some::Thing\tgetThing\tname\n\tname\tstring\n\tsize\tinteger\n";
     fs::write(folder.join("some.tsv"), text).unwrap();
+
     let hand_written = fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../cf-schemas/inventory/index.tsv"));
     fs::write(folder.join("index.tsv"), hand_written.unwrap()).unwrap();
     let modules = ["config", "cloudcontrol", "cloudformation", "ec2", "ecr", "s3", "secretsmanager"];
@@ -70,6 +71,7 @@ fn commit_inventory(checkout: &Path) {
         });
         fs::write(folder.join(format!("{module}.tsv")), blocks.flatten().collect::<String>()).unwrap();
     }
+
     let read = |module| (module, fs::read_to_string(folder.join(format!("{module}.tsv"))).unwrap());
     let files = Vec::from_iter(["some", "index"].into_iter().chain(modules).map(read));
     let inventory = Inventory::parse(files.iter().map(|(module, text)| (*module, text.as_str()))).unwrap();
@@ -139,6 +141,7 @@ fn invalid_baselines_are_explained() {
     fs::write(path.join("cut.zst"), &zstd::bulk::compress(&[b'x'; 5000], 9).unwrap()[..12]).unwrap();
     fs::create_dir(path.join("bad")).unwrap();
     fs::write(path.join("bad/some.tsv"), "nonsense\n").unwrap();
+
     for (base, message) in [
         (
             "absent",

@@ -32,6 +32,7 @@ fn list_inputs_come_from_the_handler_or_the_property() {
         },
         "handlers": {"create": {}, "read": {}, "delete": {}, "list": {"handlerSchema": handler_schema}}
     })]);
+
     let facts = published(&output, "aws-native:zoo:Cage");
     let expected = json!({
         "type": "object",
@@ -117,10 +118,12 @@ fn names_know_their_limits() {
         let published = published(&output, token.unwrap())["autoNamingSpec"].clone();
         (published, view(&output, type_name).auto_name.clone())
     };
+
     // A limit that the schema does not state.
     let (published, own) = of("AWS::IAM::Role", json!({"RoleName": {"type": "string"}}));
     assert_eq!(published, json!({"sdkName": "roleName", "minLength": 1, "maxLength": 64}));
     assert_eq!(own.map(|rule| (rule.min_length, rule.max_length)), Some((1, 64)));
+
     // One suffix is in the Go provider's metadata, without its limit; the other is only in ours.
     let fifo =
         |field: &str| Some(model::SuffixRule { field: field.to_owned(), equals: true, suffix: ".fifo".to_owned() });
@@ -132,24 +135,29 @@ fn names_know_their_limits() {
     let (published, own) = of("AWS::SNS::Topic", json!({"TopicName": {"type": "string"}}));
     assert_eq!(published, json!({"sdkName": "topicName"}));
     assert_eq!(own.and_then(|rule| rule.suffix_rule), fifo("fifoTopic"));
+
     // A limit behind a reference.
     let (published, own) = of("AWS::Zoo::Cage", json!({"Name": {"$ref": "#/definitions/Short"}}));
     assert_eq!(published, json!({"sdkName": "name"}));
     assert_eq!(own.map(|rule| rule.max_length), Some(9));
+
     // Limits in a pattern.
     let (published, own) = of("AWS::Zoo::Cage", json!({"Name": {"type": "string", "pattern": "^[a-z0-9_]{3,40}$"}}));
     assert_eq!(published, json!({"sdkName": "name"}));
     let own = own.unwrap();
     assert_eq!((own.min_length, own.max_length), (3, 40));
     assert_eq!(own.form, model::NameForm { lower_case: true, separator: model::Separator::Underscore });
+
     // An unanchored pattern constrains characters but not length.
     let (_, own) = of("AWS::Zoo::Cage", json!({"Name": {"type": "string", "pattern": "[a-z][a-z0-9-]{1,9}"}}));
     let own = own.unwrap();
     assert_eq!((own.min_length, own.max_length), (0, 0));
     assert_eq!(own.form, model::NameForm { lower_case: true, separator: model::Separator::Dash });
+
     // The service accepts dashes although the pattern does not.
     let (_, own) = of("AWS::RDS::DBProxy", json!({"DBProxyName": {"type": "string", "pattern": "[0-z]*"}}));
     assert_eq!(own.map(|rule| rule.form), Some(model::NameForm::default()));
+
     // Enums and read-only properties take no generated name.
     let (published, own) = of("AWS::Zoo::Cage", json!({"Name": {"type": "string", "enum": ["a"]}}));
     assert_eq!((published, own), (Value::Null, None));
@@ -259,6 +267,7 @@ fn equality_hints_apply_to_matching_inputs() {
         }, "definitions": {"Mode": {"type": "string", "enumCaseInsensitive": ["on", "off"]}},
         "readOnlyProperties": ["/properties/Seen"]})],
     );
+
     let expected = [
         ("gates/*/keyId".to_owned(), model::EqualityHint::NumberAsText),
         ("keyId".to_owned(), model::EqualityHint::ArnOrId),
@@ -266,6 +275,7 @@ fn equality_hints_apply_to_matching_inputs() {
         ("modes/*".to_owned(), model::EqualityHint::CaseInsensitive),
     ];
     assert_eq!(view(&output, "AWS::Zoo::Cage").equality, expected);
+
     let unused: Vec<String> = output.unused.iter().map(ToString::to_string).collect();
     assert_eq!(
         unused,

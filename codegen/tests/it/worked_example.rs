@@ -53,6 +53,7 @@ fn animal() -> Value {
 fn outputs_and_inputs() {
     let output = run([animal()]);
     let resource = &output.package.resources["aws-native:zoo:DbAnimal"];
+
     let outputs: Vec<_> = resource
         .properties
         .iter()
@@ -78,6 +79,7 @@ fn outputs_and_inputs() {
         "weight (integer|string)",
     ];
     assert_eq!(outputs, expected);
+
     let inputs: Vec<_> = resource.inputs.keys().map(String::as_str).collect();
     let expected =
         ["animalName", "born", "diet", "extra", "habitat", "keeperArn", "labels", "notes", "size", "tags", "weight"];

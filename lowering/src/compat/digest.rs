@@ -61,6 +61,7 @@ pub fn lines(package: &Value) -> Vec<Line> {
             properties(&mut lines, "Q", token, list, ("properties", "required"), false);
         }
     }
+
     for (token, function) in members(package, "functions") {
         for (kind, part) in [("A", "inputs"), ("B", "outputs")] {
             let part = function.get(part).unwrap_or(&Value::Null);
@@ -69,6 +70,7 @@ pub fn lines(package: &Value) -> Vec<Line> {
             }
         }
     }
+
     for (token, definition) in members(package, "types") {
         if let Some(values) = definition.get("enum").and_then(Value::as_array) {
             for (index, value) in values.iter().enumerate() {
@@ -80,6 +82,7 @@ pub fn lines(package: &Value) -> Vec<Line> {
             properties(&mut lines, "T", token, definition, ("properties", "required"), true);
         }
     }
+
     lines.sort_unstable();
     lines
 }
@@ -169,6 +172,7 @@ mod tests {
                 "aws-native:zoo:E": {"type": "string", "enum": [{"name": "A", "value": "a"}, {"value": "*"}]}
             }
         });
+
         let strings: Vec<_> = lines(&package).into_iter().map(|line| line.text).collect();
         let expected = [
             "A aws-native:zoo:getCage id string",

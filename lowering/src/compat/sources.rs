@@ -156,6 +156,7 @@ impl Comparison {
             if !visited.insert(pointer.clone()) {
                 continue;
             }
+
             self.limits(ours, theirs, &pointer, path.trim_end_matches('/'));
             for name in ours["properties"].as_object().into_iter().flat_map(|properties| properties.keys()) {
                 let Some(below) = theirs["properties"].get(name) else { continue };
@@ -176,6 +177,7 @@ impl Comparison {
                     format!("{path}{name}/"),
                 ));
             }
+
             for key in ours["patternProperties"].as_object().into_iter().flat_map(|patterns| patterns.keys()) {
                 let pointer = format!("{pointer}/patternProperties/{}", escape_token(key));
                 pending.extend(theirs["patternProperties"].get(key).map(|below| (pointer, below, format!("{path}*/"))));
@@ -185,6 +187,7 @@ impl Comparison {
                     theirs.get(keyword).map(|below| (format!("{pointer}/{keyword}"), below, format!("{path}*/"))),
                 );
             }
+
             // Arms have no names, so only lists of the same length are paired.
             for keyword in ["allOf", "anyOf", "oneOf"] {
                 let arms =

@@ -174,6 +174,7 @@ mod tests {
             },
         }))
         .unwrap();
+
         let text = |name: &str| describe(&schema, schema.properties.get(name).unwrap()).to_string();
         assert_eq!(text("Mood"), "How it feels.\n\nAllowed values: `GOOD`, \"\".");
         assert_eq!(text("Moods"), format!("{UNDESCRIBED}\n\nAllowed values: `GOOD`, \"\"."));

@@ -63,6 +63,7 @@ impl Coverage {
             coverage.inputs.add(token, &resource.inputs);
             stack.extend(resource.inputs.values().map(|input| &input.ty));
         }
+
         let mut reached: BTreeSet<&Token> = BTreeSet::new();
         while let Some(spec) = stack.pop() {
             match spec {
@@ -83,6 +84,7 @@ impl Coverage {
                 | TypeSpec::Region => {}
             }
         }
+
         for token in reached {
             if let Some(TypeDefinition::Object(object)) = package.types.get(token) {
                 coverage.nested.add(token, &object.properties);

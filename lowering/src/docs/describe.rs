@@ -101,6 +101,7 @@ pub(crate) fn describe(schema: &mut ResourceSchema, all_docs: &Docs, siblings: &
     };
     let docs = all_docs.of(schema.type_name.as_str());
     schema.description = best(docs.and_then(TypeDocs::resource), schema.description.take());
+
     let mut describer = Describer { docs, elsewhere, of_definitions: BTreeMap::new(), of_references: BTreeMap::new() };
     for (name, node) in schema.definitions.iter_mut() {
         node.description = best(docs.and_then(|docs| docs.definition(name)), node.description.take());
@@ -108,6 +109,7 @@ pub(crate) fn describe(schema: &mut ResourceSchema, all_docs: &Docs, siblings: &
             describer.of_definitions.insert(name.to_owned(), text.clone());
         }
     }
+
     let documented = without_copies(&schema.properties, |name| docs?.property(name));
     for (name, node) in schema.properties.iter_mut() {
         let text = corrections::property(schema.type_name.as_str(), name).or_else(|| documented.get(name).copied());
@@ -116,6 +118,7 @@ pub(crate) fn describe(schema: &mut ResourceSchema, all_docs: &Docs, siblings: &
     for (name, node) in schema.definitions.iter_mut() {
         describer.children(name, node);
     }
+
     // Only a property of the same name and type means the same. The name is the last resort.
     let members = schema.definitions.iter_mut().flat_map(|(_, node)| node.properties.iter_mut());
     for (name, node) in schema.properties.iter_mut().chain(members) {
@@ -125,6 +128,7 @@ pub(crate) fn describe(schema: &mut ResourceSchema, all_docs: &Docs, siblings: &
             node.description = namesake.map(|(_, text)| text.clone()).or_else(|| by_name(name));
         }
     }
+
     // An undescribed definition inherits from the first property that refers to it.
     for (name, node) in schema.definitions.iter_mut() {
         if node.description.is_none() {
@@ -266,6 +270,7 @@ mod tests {
             "usesType": {"forward": {"0": [{"$id": "1"}, {"$id": "2"}]}},
         }});
         let docs = Docs::from_reader("db.json", docs.to_string().as_bytes()).unwrap();
+
         let sibling = ResourceSchema::from_value(json!({
             "typeName": "AWS::Zoo::Aviary", "properties": {},
             "definitions": {"Perch": {"properties": {"Height": {"description": "How <b>high</b>."}}}},
@@ -292,6 +297,7 @@ mod tests {
             },
         }))
         .unwrap();
+
         let mut siblings = Siblings::default();
         siblings.add(&sibling);
         describe(&mut schema, &docs, &siblings);

@@ -40,6 +40,7 @@ fn resource(spec: &ResourceSpec, model: Option<&model::Resource>) -> ResourceFac
     let names: BTreeSet<&String> = spec.properties.keys().chain(spec.inputs.keys()).collect();
     let required: HashSet<&String> = spec.required_inputs.iter().collect();
     let always: HashSet<&String> = spec.required.iter().collect();
+
     let property = |name: &String| {
         let declared = spec.properties.get(name).or_else(|| spec.inputs.get(name));
         let facts = PropertyFacts {
@@ -52,6 +53,7 @@ fn resource(spec: &ResourceSpec, model: Option<&model::Resource>) -> ResourceFac
         };
         (name.clone(), facts)
     };
+
     let paths = |list: fn(&model::Resource) -> &Vec<String>| {
         model.map(|model| list(model).iter().cloned().collect()).unwrap_or_default()
     };

@@ -66,6 +66,7 @@ struct Document<'o> {
 pub fn metadata_json(output: &Output) -> serde_json::Result<Vec<u8>> {
     let references = crate::package::data::references();
     let mut document = Document { functions: BTreeMap::new(), resources: BTreeMap::new(), types: BTreeMap::new() };
+
     for (token, facts) in &output.runtime {
         let Some(spec) = output.package.resources.get(token) else { continue };
         document.resources.insert(
@@ -79,17 +80,20 @@ pub fn metadata_json(output: &Output) -> serde_json::Result<Vec<u8>> {
             }),
         );
     }
+
     for resource in &output.resources {
         if let Some(getter) = &resource.getter {
             document.functions.insert(&getter.token, FunctionEntry { cf: &resource.cfn_type, ids: &getter.ids });
         }
     }
+
     for (token, definition) in &output.package.types {
         // Tags are the only hand-written types needed to convert values.
         let is_tag = &**token == TAG || &**token == CREATE_ONLY_TAG;
         if !is_tag && (token.starts_with("aws-native:index:") || token.starts_with("aws-native:config:")) {
             continue;
         }
+
         let entry = match definition {
             TypeDefinition::Object(object) => TypeEntry {
                 irreversible_names: Some(&object.irreversible).filter(|names| !names.is_empty()),
@@ -103,5 +107,6 @@ pub fn metadata_json(output: &Output) -> serde_json::Result<Vec<u8>> {
         };
         document.types.insert(token, entry);
     }
+
     serde_json::to_vec(&document)
 }

@@ -42,6 +42,7 @@ pub(crate) fn assemble(
     if let Some((_, reason)) = NO_GETTER.iter().find(|(name, _)| *name == schema.type_name.as_str()) {
         return Err(NoGetter::ByDecision(reason));
     }
+
     let mut inputs = FunctionObject::default();
     for path in &schema.primary_identifier {
         let property = find(properties, path.stripped());
@@ -51,6 +52,7 @@ pub(crate) fn assemble(
         inputs.required.push(name.clone());
         inputs.properties.insert(name, property.spec.clone());
     }
+
     let mut outputs = FunctionObject::default();
     for property in properties {
         let is_omitted =
@@ -64,5 +66,6 @@ pub(crate) fn assemble(
     if outputs.properties.is_empty() {
         return Err(NoGetter::NothingToReturn);
     }
+
     Ok(FunctionSpec { description: resource.description.clone(), inputs: Some(inputs), outputs })
 }

@@ -155,6 +155,7 @@ fn without_lookarounds(pattern: &str) -> Option<String> {
     // Parenthesis depth inside a lookaround.
     let mut depth = 0_usize;
     let mut in_class = false;
+
     while let Some(character) = rest.chars().next() {
         let mut length = character.len_utf8();
         match character {
@@ -171,12 +172,14 @@ fn without_lookarounds(pattern: &str) -> Option<String> {
             }
             _ => {}
         }
+
         let (text, after) = rest.split_at_checked(length)?;
         if depth == 0 {
             stripped.push_str(text);
         }
         rest = after;
     }
+
     (depth == 0 && !in_class).then_some(stripped)
 }
 

@@ -40,9 +40,11 @@ pub(crate) fn resource(schema: &ResourceSchema, names: &Names, parts: Parts<'_, 
         })
         .collect();
     properties.sort_unstable_by(|a, b| a.name.cmp(&b.name));
+
     let tags_path = parts.tags.map(|tags| schema.understand(&tags.cfn_name).to_sdk_path());
     let unordered_tags =
         parts.tags.filter(|tags| is_unordered(tags.style)).map(|tags| top_level_sdk_name(&tags.cfn_name));
+
     model::Resource {
         token: names.token.clone(),
         cfn_type: schema.type_name.to_string(),

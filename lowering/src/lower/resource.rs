@@ -232,6 +232,7 @@ fn top_level<'a>(
         tags::property(schema).map(|name| TagsProperty { cfn_name: name.to_owned(), style: model::TagsStyle::Unknown });
     let mut properties: Vec<TopLevel<'_>> = Vec::with_capacity(schema.properties.len());
     let mut by_sdk_name: HashMap<String, &str> = HashMap::with_capacity(schema.properties.len());
+
     for (cfn_name, node) in schema.properties.iter() {
         builder.check_property(cfn_name)?;
         let sdk_name = top_level_sdk_name(cfn_name);
@@ -244,17 +245,20 @@ fn top_level<'a>(
                 sdk_name,
             });
         }
+
         let rule = if sdk_name == to_sdk(cfn_name) { Rule::PropertyName } else { Rule::AwsId };
         builder.trace_member(cfn_name, &sdk_name, rule);
         let released = builder.baseline.resource(&names.token).and_then(|facts| facts.properties.get(&sdk_name));
         let released_type = released.and_then(|facts| property_type(&names.token, &sdk_name, facts));
         let typed = builder.type_as(released_type.clone(), &lower_acronyms(cfn_name), node)?;
+
         let mut spec = PropertySpec::new(typed.spec);
         spec.description = Some(docs::constraints::describe(schema, node));
         if names.resource.eq_ignore_ascii_case(cfn_name) {
             // A C# member cannot have the name of its class.
             spec.extras_mut().csharp_name = Some(format!("{cfn_name}Value"));
         }
+
         let create_only = paths.create_only.contains(&to_sdk(cfn_name));
         let style = tags::style(&spec.ty, create_only, |token| builder.lookup(token));
         let shared = tags::shared_type(style, spec.ty.clone());
@@ -266,9 +270,11 @@ fn top_level<'a>(
         if is_tags {
             builder.trace_replaced(Rule::SharedTag, &spec.ty);
         }
+
         if spec.ty == TypeSpec::Any {
             spec.description = Some(text::with_any_note(spec.description.as_deref(), schema.type_name.as_str()));
         }
+
         let input = !is_output_only(cfn_name, paths, listed) || released.is_some_and(|facts| facts.input);
         let required = listed.required.contains(cfn_name);
         // `always`, not `required`: an auto-named property that AWS requires is not a required input.

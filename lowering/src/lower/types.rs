@@ -214,6 +214,7 @@ impl<'a> TypeBuilder<'a> {
             self.note(Rule::Alternatives);
             return self.union(parent, node);
         }
+
         let types = node.completed_types();
         if !node.enumeration.is_empty() && types.first() == Some(JsonType::String) {
             self.note(Rule::StringEnum);
@@ -223,6 +224,7 @@ impl<'a> TypeBuilder<'a> {
             self.note(Rule::Map);
             return Ok(Typed::map(self.element_type(&format!("{parent}Value"), value)?));
         }
+
         // An object-or-array without `items` is untyped.
         let is_open = types.contains(JsonType::Object) && node.items.is_empty();
         if types.contains(JsonType::Array) && !is_open {
@@ -232,6 +234,7 @@ impl<'a> TypeBuilder<'a> {
                 None => Typed::any(),
             }));
         }
+
         if let Some(ty) = types.only() {
             let typed = Typed::of(ty);
             self.note(if typed.spec == TypeSpec::Any { Rule::FreeForm } else { Rule::OneType });
@@ -253,6 +256,7 @@ impl<'a> TypeBuilder<'a> {
         };
         self.note(Rule::Reference);
         let (type_name, naming) = self.definition_type_name(parent, name);
+
         let merged = if definition.is_union() && definition.types.only() == Some(JsonType::Object) {
             match merge_object_union(definition) {
                 Some(mut merged) => {
@@ -276,6 +280,7 @@ impl<'a> TypeBuilder<'a> {
             None
         };
         let node = merged.as_ref().unwrap_or(definition);
+
         if let Some(value) = node.map_value() {
             self.note(Rule::MapDefinition);
             let value =
@@ -287,6 +292,7 @@ impl<'a> TypeBuilder<'a> {
                 value
             }));
         }
+
         let implied_object = !node.properties.is_empty() || !node.pattern_properties.is_empty();
         let is_object = match node.types.first() {
             Some(first) => first == JsonType::Object,

@@ -73,10 +73,12 @@ impl<'a> Walk<'a> {
         if self.visits > MAX_VISITS {
             return Err(LowerError::TooLarge { pointer: self.property(), limit: MAX_VISITS });
         }
+
         let mut expanded = Vec::with_capacity(branches.len());
         for branch in branches {
             self.expand(branch.node, branch.followed, &mut expanded)?;
         }
+
         let is_array = |node: &Node| node.types.contains(JsonType::Array) || !node.items.is_empty();
         let mut arrays = expanded.iter().filter(|branch| is_array(&branch.node)).peekable();
         if arrays.peek().is_some() && arrays.all(|branch| branch.node.insertion_order == Some(false)) {
@@ -86,6 +88,7 @@ impl<'a> Walk<'a> {
             self.look_up_set(&expanded);
         }
         self.look_up_equality(&expanded);
+
         let mut members: BTreeMap<&str, Vec<Branch<'_, 'a>>> = BTreeMap::new();
         for branch in &expanded {
             for (name, node) in branch.node.properties.iter() {
@@ -96,6 +99,7 @@ impl<'a> Walk<'a> {
         for (name, members) in members {
             self.descend(name, members)?;
         }
+
         let elements: Vec<_> = expanded
             .iter()
             .filter(|branch| is_array(&branch.node))
@@ -186,6 +190,7 @@ impl<'a> Walk<'a> {
         if self.visits > MAX_VISITS {
             return Err(LowerError::TooLarge { pointer: self.property(), limit: MAX_VISITS });
         }
+
         let schema = self.schema;
         if let Some(reference) = &node.reference {
             let name = reference.strip_prefix("#/definitions/").map(unescape_token);
@@ -211,6 +216,7 @@ impl<'a> Walk<'a> {
                 }
             };
         }
+
         // Next to a type, `allOf` only adds constraints.
         let is_composed = !node.all_of.is_empty() && node.completed_types().is_empty();
         if is_composed || (!node.any_of.is_empty() && !node.one_of.is_empty()) {
@@ -220,6 +226,7 @@ impl<'a> Walk<'a> {
             out.push(Branch { node, followed });
             return Ok(());
         }
+
         let base = without_union(&node);
         for alternative in node.any_of.iter().chain(&node.one_of) {
             // Each alternative copies the union's properties.

@@ -89,6 +89,7 @@ impl TypeSpec {
             | TypeSpec::Array(_)
             | TypeSpec::Union(_) => {}
         }
+
         before(map)?;
         if let TypeSpec::Array(items) = self {
             map.serialize_entry("items", items)?;

@@ -131,6 +131,7 @@ mod tests {
             "nested" => Some(&nested),
             _ => None,
         };
+
         let of = |token: &str| TypeSpec::Ref(Token::from(token));
         for (spec, create_only, expected) in [
             (TypeSpec::Any, false, TagsStyle::Untyped),

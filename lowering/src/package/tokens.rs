@@ -161,6 +161,7 @@ mod tests {
         for name in ["Name", "name", "S3Bucket", "N", "Shift_"] {
             assert!(is_identifier(name), "{name:?}");
         }
+
         for name in [
             "",
             " ",

@@ -128,6 +128,7 @@ impl Semantics {
                 unused.insert(Unused { place: entry.place(&self.name_limits.file), what });
             }
         }
+
         for (index, rule) in self.sets.rules.iter().enumerate() {
             for (position, name) in rule.value.names.iter().enumerate() {
                 if !effects.sets.contains(&(index, position)) {
@@ -136,12 +137,14 @@ impl Semantics {
                 }
             }
         }
+
         for (index, exception) in self.sets.exceptions.iter().enumerate() {
             if !effects.set_exceptions.contains(&index) {
                 let what = format!("{} of {} is not an unordered list", exception.value.path, exception.value.cfn_type);
                 unused.insert(Unused { place: exception.place(&self.sets_file), what });
             }
         }
+
         for (index, rule) in self.equality.entries.iter().enumerate() {
             let names = rule.value.names.iter().map(|name| (name.place(&self.equality.file), name.value.clone()));
             let paths = rule.value.paths.iter().map(|path| {
@@ -154,6 +157,7 @@ impl Semantics {
                 }
             }
         }
+
         unused.into_iter().collect()
     }
 }

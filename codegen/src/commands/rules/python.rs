@@ -105,6 +105,7 @@ class Cage(CfnLintJsonSchema):
             schema_details=SchemaDetails(module=aws_zoo_cage, filename="bars.json"),
         )
 "#;
+
         let expected = Declaration {
             name: "E1".to_owned(),
             title: r#"A \"cage\" has bars"#.to_owned(),
@@ -113,6 +114,7 @@ class Cage(CfnLintJsonSchema):
             ..Declaration::default()
         };
         assert_eq!(declaration(source), Some(expected));
+
         assert_eq!(declaration(&source.replace("bars.json", "bars")), None);
         assert_eq!(declaration("id = \"E1"), None);
     }

@@ -127,6 +127,7 @@ impl Normalizer {
             Value::Bool(false) => return Ok(Map::from_iter([("not".to_owned(), json!({}))])),
             _ => return Err("it has a subschema that is not an object".to_owned()),
         };
+
         let mut node = Map::new();
         for (keyword, value) in keywords.iter().filter(|(keyword, _)| !ANNOTATIONS.contains(&keyword.as_str())) {
             let value = match (keyword.as_str(), value) {
@@ -146,6 +147,7 @@ impl Normalizer {
             };
             node.insert(keyword.clone(), value);
         }
+
         if node.len() > 1
             && let Some(reference) = node.remove("$ref")
             && let Value::Array(arms) = node.entry("allOf").or_insert_with(|| json!([]))

@@ -83,6 +83,7 @@ pub fn select(files: &Files, corrections: &Corrections, warnings: &mut Vec<Strin
         if let Err(Omission::NeedsReview(reason)) = &result {
             warnings.push(format!("{name} is omitted until it is reviewed: {reason}"));
         }
+
         let rule = match result {
             Ok(lines) => {
                 // A change of the code can outdate its review.
@@ -98,6 +99,7 @@ pub fn select(files: &Files, corrections: &Corrections, warnings: &mut Vec<Strin
         };
         rules.insert(name, rule);
     }
+
     let adjusted = corrections.adjusted.iter().flat_map(|row| &row.rules);
     let named = corrections.omitted.keys().chain(&corrections.reviewed).chain(adjusted);
     warnings.extend(named.filter(|name| !rules.contains_key(*name)).map(|name| format!("there is no rule {name}")));
@@ -151,6 +153,7 @@ fn lines(rule: &Declaration, source: &str, files: &Files, corrections: &Correcti
     if !rule.name.starts_with('E') && !has_dates {
         return Err(Omission::Intended("it is not an error in cfn-lint, so AWS may accept the request".to_owned()));
     }
+
     let mut by_schema = BTreeMap::<String, Vec<String>>::new();
     for location in &rule.locations {
         let cfn_type = type_of(location);
@@ -161,10 +164,12 @@ fn lines(rule: &Declaration, source: &str, files: &Files, corrections: &Correcti
         let path = data_file(rule, source, files, &rows).map_err(Omission::NeedsReview)?;
         let mut schema = Value::from(convert(path, files, &rows)?);
         describe_patterns(&mut schema, &corrections.expected);
+
         let locations = by_schema.entry(schema.to_string()).or_default();
         let below = Vec::from_iter(rows.iter().flat_map(|row| &row.at).map(|name| format!("{location}/{name}")));
         locations.extend(if below.is_empty() { vec![location.clone()] } else { below });
     }
+
     if rule.has_code && !corrections.reviewed.contains(&rule.name) {
         return Err(Omission::NeedsReview("its own code may skip findings".to_owned()));
     }

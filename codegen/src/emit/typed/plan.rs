@@ -178,6 +178,7 @@ impl<'a> Planner<'a> {
     ) {
         let position = self.items.len();
         self.items.push(Item::Struct(Struct { name: name.clone(), doc, members: Vec::new() }));
+
         let first_pending = self.pending.len();
         let mut scope = Scope::default();
         let mut members = Vec::with_capacity(properties.len());
@@ -196,6 +197,7 @@ impl<'a> Planner<'a> {
         if let Some(Item::Struct(structure)) = self.items.get_mut(position) {
             structure.members = members;
         }
+
         // Reverse the stack so that types appear in field order.
         self.pending[first_pending..].reverse();
     }

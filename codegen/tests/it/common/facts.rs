@@ -15,6 +15,7 @@ pub fn facts(output: &Output) -> String {
     let mut text = String::new();
     let document: Value = serde_json::from_slice(&metadata_json(output).unwrap()).unwrap();
     let published = published_lines::lines(&document);
+
     for resource in &output.resources {
         let _ = writeln!(text, "resource {} of {}", short_token(&resource.token), resource.cfn_type);
         properties(&mut text, output, resource);
@@ -29,6 +30,7 @@ pub fn facts(output: &Output) -> String {
         }
         text.push('\n');
     }
+
     types(&mut text, output);
     for skip in &output.skips {
         let _ = writeln!(text, "skipped {}: {}", skip.type_name.as_deref().unwrap_or(&skip.file), skip.reason);

@@ -69,11 +69,13 @@ pub(super) fn changes(
         let Some(new_facts) = new_api.resources.get(token) else { continue };
         let (old, new) = (old_behavior.resource(token), new_behavior.resource(token));
         entries.extend(getter_changes(old_facts, new_facts, |name| old.retained_getter_outputs.contains(name)));
+
         if old.retired != new.retired {
             let kind = if new.retired { BehaviorKind::ResourceRetired } else { BehaviorKind::ResourceRestored };
             entries.push(kind.entry(token, None));
             continue;
         }
+
         // Comparing in both directions finds the breaking changes, then their compatible opposites.
         for (from, to, api, facts, handler_kind, path_kind) in [
             (&old, &new, old_api, old_facts, BehaviorKind::HandlerRemoved, BehaviorKind::MayNowReplace),
@@ -86,6 +88,7 @@ pub(super) fn changes(
             let paths = paths.filter(|path| exists(api, facts, path) && !facts.create_only.contains(*path));
             entries.extend(paths.map(|path| path_kind.entry(token, Some(path))));
         }
+
         if old.replacement_strategy != new.replacement_strategy {
             let [before, after] = [old, new].map(|side| Some(order(side.replacement_strategy).to_owned()));
             entries.push(Entry { before, after, ..BehaviorKind::ReplacementOrderChanged.entry(token, None) });

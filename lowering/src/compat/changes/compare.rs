@@ -63,6 +63,7 @@ impl Comparison<'_> {
             (Some(_), Some(_)) | (None, None) => {}
         }
         self.members(token, &old.properties, &new.properties);
+
         let marks = marks::changes(self.base, token, (self.before, old), (self.after, new));
         let is_reported =
             |name: &str, kind| marks.iter().any(|mark| mark.kind == kind && mark.path.as_deref() == Some(name));
@@ -164,6 +165,7 @@ impl Comparison<'_> {
         if old == new {
             return;
         }
+
         let renamed = match self.base {
             Base::Inventory | Base::NameLock => renamed_members(old, new),
             Base::PackageSchema => BTreeMap::new(),
@@ -174,12 +176,14 @@ impl Comparison<'_> {
                 self.record(Change::new(Kind::PropertyRemoved, token).at(name));
                 continue;
             };
+
             if new_name != name {
                 self.record(Change::new(Kind::PropertyRenamed, token).at(new_name).with_values(name, new_name));
             } else if self.base != Base::PackageSchema && old.cfn_name != new.cfn_name {
                 let redirected = Change::new(Kind::PropertyRedirected, token).at(name);
                 self.record(redirected.with_values(&old.cfn_name, &new.cfn_name));
             }
+
             if self.base == Base::NameLock {
                 continue;
             }
@@ -193,6 +197,7 @@ impl Comparison<'_> {
                 }
                 self.record(change);
             }
+
             match (old.required, new.required) {
                 (false, true) => self.record(Change::new(Kind::NewlyRequired, token).at(new_name)),
                 // The loss of an input is reported separately.
@@ -200,6 +205,7 @@ impl Comparison<'_> {
                 _ => {}
             }
         }
+
         let rename_targets: BTreeSet<&str> = renamed.into_values().collect();
         for (name, property) in new.iter().filter(|(name, _)| !old.contains_key(*name)) {
             if !rename_targets.contains(name.as_str()) {

@@ -74,12 +74,14 @@ pub(super) fn changes(inventory: &Inventory, before: &Constraints, after: &Const
         if [old, new].iter().any(|places| root_fact(places, "retired").is_some()) {
             continue;
         }
+
         let none = Place::default();
         for name in BTreeSet::from_iter(old.keys().chain(new.keys())) {
             let [old, new] = [old, new].map(|places| places.get(name).unwrap_or(&none));
             if old.text == new.text {
                 continue;
             }
+
             let [was_shared, is_shared] = [old, new].map(|place| place.fact("shared").is_some());
             let path = match name.strip_prefix('/') {
                 _ if name == ROOT => None,
@@ -94,11 +96,13 @@ pub(super) fn changes(inventory: &Inventory, before: &Constraints, after: &Const
                 None if was_shared || was_released(inventory, released, new) => Some(new.path.as_str()),
                 _ => continue,
             };
+
             for (kind, before, after) in compare(&old.facts(), &new.facts()) {
                 entries.push(Entry { before, after, ..Entry::new(Category::Deployment(kind), token, path) });
             }
         }
     }
+
     // Two arms of a union can have a property with the same path.
     let mut seen = BTreeSet::new();
     entries.retain(|it| seen.insert((it.subject(), it.kind, it.before.clone(), it.after.clone())));
@@ -137,12 +141,14 @@ fn compare(old: &Facts, new: &Facts) -> Vec<Finding> {
         [true, false] => return vec![(Kind::ConstraintRelaxed, None, Some("it is in the schema again".to_owned()))],
         _ => {}
     }
+
     let mut found = Vec::new();
     for name in BTreeSet::from_iter(old.keys().chain(new.keys())) {
         let (old, new) = (old.get(name), new.get(name));
         if old == new {
             continue;
         }
+
         let both = |kind, label: &str| {
             let [old, new] = [old, new].map(|value| match value.map(String::as_str) {
                 None => "none".to_owned(),
@@ -157,6 +163,7 @@ fn compare(old: &Facts, new: &Facts) -> Vec<Finding> {
         };
         let named = |kind| (kind, None, Some(subject.to_owned()));
         let lost = |values: String| (Kind::ValuesLost, None, Some(values));
+
         found.push(match (name.trim_start_matches("*/"), old, new) {
             ("digest" | "retired", ..) => continue,
             ("tags", _, None) => (Kind::TagStyleLost, old.cloned(), None),

@@ -21,6 +21,7 @@ pub(super) fn changes(
             old_paths.difference(new_paths).filter(|path| exists(after, new, path) && !is_implied(new_paths, path));
         changes.extend(no_longer.map(|path| Change::new(ceased, token).at(path)));
     };
+
     match base {
         Base::Inventory => {
             compare(&old.create_only, &new.create_only, Kind::NewlyCreateOnly, Kind::NoLongerCreateOnly);

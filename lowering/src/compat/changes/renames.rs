@@ -16,6 +16,7 @@ impl Renames {
     pub(super) fn find(before: &Inventory, after: &Inventory) -> Renames {
         let mut renames = Renames { resources: resources(before, after), types: BTreeMap::new() };
         let mut taken: BTreeSet<String> = BTreeSet::new();
+
         // Iterate to a fixed point, because one rename can reveal another.
         loop {
             let mut found: BTreeMap<String, String> = BTreeMap::new();
@@ -26,6 +27,7 @@ impl Renames {
                     if old.len() != new.len() {
                         continue;
                     }
+
                     for (old, new) in old.into_iter().zip(new) {
                         let is_unpaired =
                             !renames.types.contains_key(old) && !found.contains_key(old) && !taken.contains(new);
@@ -40,6 +42,7 @@ impl Renames {
                     }
                 }
             }
+
             if found.is_empty() {
                 return renames;
             }

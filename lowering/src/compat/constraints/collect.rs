@@ -64,6 +64,7 @@ impl<'a> Walk<'a> {
         let mut resource = self.resource.clone();
         let model::Handlers { create, read, update, delete, list } = &mut resource.handlers;
         [create, read, update, delete, list].into_iter().flatten().for_each(|handler| handler.permissions.clear());
+
         let tags = resource.tags.as_ref().filter(|tags| tags.style != TagsStyle::Unknown);
         let name = |name: &model::AutoName| {
             format!(
@@ -85,6 +86,7 @@ impl<'a> Walk<'a> {
         ];
         let facts = facts.into_iter().filter_map(|(name, value)| Some((name.to_owned(), value?))).collect();
         self.places.insert(ROOT.to_owned(), Place::new(&facts));
+
         let unordered = resource.unordered.iter().map(|path| (path, "unordered", String::new()));
         let transforms =
             resource.property_transforms.iter().map(|(path, it)| (path, "transform", digest(&json!(it), 3)));

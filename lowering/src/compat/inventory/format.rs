@@ -104,6 +104,7 @@ impl Inventory {
         if let Some(line) = line.strip_prefix('\t') {
             return self.read_member(module, &fields(line)?, block);
         }
+
         let fields = fields(line)?;
         let token = |name: &str| format!("{PACKAGE}:{module}:{name}");
         let (next_block, is_duplicate) = match fields.iter().map(AsRef::as_ref).collect::<Vec<&str>>().as_slice() {
@@ -128,6 +129,7 @@ impl Inventory {
             }
             _ => return Err("a block must start with function, resource, object or enum and its columns"),
         };
+
         *block = next_block;
         reject_duplicate(is_duplicate)
     }
@@ -152,6 +154,7 @@ impl Inventory {
                         _ => return Err("unknown flag for a resource property"),
                     }
                 }
+
                 let is_path = property.ty == PATH;
                 reject_duplicate(!is_path && facts.properties.insert(name, property).is_some())
             }
@@ -333,6 +336,7 @@ mod tests {
             ..PropertyFacts::default()
         };
         let set = |paths: &[&str]| paths.iter().map(|path| (*path).to_owned()).collect::<BTreeSet<_>>();
+
         let bucket = ResourceFacts {
             cfn_type: Some("AWS::S3::Bucket".to_owned()),
             getter: Some("aws-native:s3:getBucket".to_owned()),
@@ -350,12 +354,14 @@ mod tests {
             read_only: set(&["url"]),
             write_only: set(&["rules/*/id"]),
         };
+
         let rule = Members::from_iter([
             ("id".to_owned(), PropertyFacts { required: true, replaces: true, ..property("string", "id") }),
             ("status".to_owned(), property("#aws-native:s3:BucketStatus", "Status")),
         ]);
         let status = [("", "Empty"), ("a\tb", "Ab"), ("*", "")];
         let status = status.map(|(value, name)| (value.to_owned(), name.to_owned()));
+
         Inventory {
             resources: BTreeMap::from([
                 ("aws-native:s3:Bucket".to_owned(), bucket),

@@ -107,11 +107,13 @@ mod tests {
         let lock = NameLock::parse(LOCK).unwrap();
         let whole = lock.inventory();
         assert_eq!(lock.agrees_with(&whole), Ok(()));
+
         let check = |damage: &dyn Fn(&mut Inventory), expected: &str| {
             let mut inventory = whole.clone();
             damage(&mut inventory);
             assert_eq!(lock.agrees_with(&inventory).unwrap_err().to_string(), expected);
         };
+
         check(
             &|all| drop(all.functions.pop_first()),
             "the inventory lacks names that names.lock has: aws-native:index:getA",
@@ -144,6 +146,7 @@ mod tests {
             "names.lock lacks names that the inventory has: aws-native:zoo:a, aws-native:zoo:b, aws-native:zoo:c and \
              1 more",
         );
+
         let as_enum = |all: &mut Inventory| {
             all.types.insert("aws-native:index:Tag".to_owned(), TypeFacts::Enum(Default::default()));
         };

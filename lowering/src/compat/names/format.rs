@@ -319,6 +319,7 @@ impl Reader {
                     return Err("a CloudFormation type must have the form Organization::Service::Resource");
                 }
                 getter.as_deref().map(valid_name).transpose()?;
+
                 self.reserve(cfn_type.as_deref())?;
                 self.reserve(getter.as_deref())?;
                 let resource = LockedResource { cfn_type, getter, properties: LockedMembers::new(), gone };
@@ -337,6 +338,7 @@ impl Reader {
                 if claims.iter().any(is_invalid) {
                     return Err(INVALID_NAME);
                 }
+
                 let kind = if *kind == "object" { TypeKind::Object } else { TypeKind::Enum };
                 let locked = LockedType { kind, claims, members: LockedMembers::new(), gone };
                 self.block = Block::Type((*name).to_owned());
@@ -344,6 +346,7 @@ impl Reader {
             }
             _ => return Err("a block must start with module, function, resource, object or enum and its columns"),
         };
+
         if is_duplicate { Err(DUPLICATE) } else { Ok(()) }
     }
 
@@ -360,6 +363,7 @@ impl Reader {
                 (&mut locked.members, is_enum)
             }
         };
+
         let (name, text, gone) = match (fields, is_enum) {
             ([name], false) => (name, to_cfn(name), false),
             ([name, text], _) => (name, (*text).to_owned(), false),
@@ -367,12 +371,14 @@ impl Reader {
             (_, true) => return Err("a member of an enum has a value and a name, and may be gone"),
             (_, false) => return Err("a property has a name, may have a CloudFormation name, and then may be gone"),
         };
+
         // An enum value may be any string, and SDK generators name a member whose name is empty.
         let is_valid =
             if is_enum { text.is_empty() || is_name(&text) } else { is_property(name) && is_property(&text) };
         if !is_valid {
             return Err("the name is empty, or contains invalid characters");
         }
+
         let is_duplicate = members.insert((*name).to_owned(), Member { text, gone }).is_some();
         self.block = block;
         if is_duplicate { Err(DUPLICATE) } else { Ok(()) }
@@ -474,6 +480,7 @@ mod tests {
             let error = NameLock::parse(text).unwrap_err();
             assert!(error.line == line && error.reason.starts_with(reason), "{text:?}: {error}");
         }
+
         // A type may have moved to another module.
         let moved =
             "module\ta\t1\ngone\tresource\tA\tAWS::S3::Aa\t-\nmodule\tb\t1\nresource\tA\tAWS::S3::Aa\t-\nend\t2\n";

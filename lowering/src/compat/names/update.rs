@@ -25,6 +25,7 @@ impl NameLock {
             module.resources.values_mut().for_each(|resource| resource.gone = true);
             module.types.values_mut().for_each(|locked| locked.gone = true);
         }
+
         for (module, name) in inventory.functions.iter().filter_map(|token| parts(token)) {
             self.module(module).functions.insert(name.to_owned(), false);
         }
@@ -33,6 +34,7 @@ impl NameLock {
                 update_resource(self.module(module).resources.entry(name.to_owned()).or_default(), facts);
             }
         }
+
         for (token, facts) in &inventory.types {
             let Some((module, name)) = parts(token) else { continue };
             let (kind, members) = match facts {
@@ -78,6 +80,7 @@ impl NameLock {
             let token = |name: &str| format!("{PACKAGE}:{module_name}:{name}");
             let functions = module.functions.iter().filter(|(_, gone)| !**gone).map(|(name, _)| token(name));
             gone.extend(functions.filter(|token| !inventory.functions.contains(token)));
+
             for (name, locked) in module.resources.iter().filter(|(_, locked)| !locked.gone) {
                 let token = token(name);
                 match inventory.resources.get(&token) {
@@ -87,6 +90,7 @@ impl NameLock {
                     None => gone.push(token),
                 }
             }
+
             for (name, locked) in module.types.iter().filter(|(_, locked)| !locked.gone) {
                 let token = token(name);
                 match inventory.types.get(&token) {

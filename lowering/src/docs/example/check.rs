@@ -46,6 +46,7 @@ fn check_value(package: &Package, path: &str, spec: &TypeSpec, value: &Value) ->
     let expect = |is_valid: bool, what: &str| {
         if is_valid { Ok(()) } else { Err(format!("{path}: {value} is not a valid {what}")) }
     };
+
     match spec {
         TypeSpec::Any => Ok(()),
         TypeSpec::Boolean => expect(value.is_boolean(), "boolean"),

@@ -116,6 +116,7 @@ fn element(tag: &str, link: &mut Option<String>, out: &mut String) {
     let name = tag.trim_start_matches('/').trim_end_matches('/').split_whitespace().next().unwrap_or_default();
     let name = name.to_ascii_lowercase();
     let look_up = |table: &'static [(&str, &str)]| table.iter().find(|(tag, _)| *tag == name).map(|(_, text)| *text);
+
     if let Some(mark) = look_up(EMPHASIS) {
         out.push_str(mark);
     } else if let Some(label) = look_up(ADMONITIONS) {

@@ -13,6 +13,7 @@ pub(super) fn tidy(text: &str) -> String {
             Kind::Paragraph => line.trim_start(),
             Kind::Item | Kind::Line | Kind::Quote => line,
         };
+
         let begins_block = match kind {
             Kind::Blank => true,
             Kind::Plus | Kind::Item => matches!(previous, Kind::Line | Kind::Paragraph),
@@ -26,6 +27,7 @@ pub(super) fn tidy(text: &str) -> String {
             previous = kind;
             continue;
         }
+
         if kind == Kind::Plus {
             out.push_str("- ");
         }

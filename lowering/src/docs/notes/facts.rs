@@ -136,12 +136,14 @@ impl Facts {
                 "AWS would overwrite an existing resource of the same name, so the provider rejects such a create.";
             self.resource.push(text.to_owned());
         }
+
         if let Some(names) = writes.adjusted.get(cfn_type) {
             self.resource.push(format!("AWS may adjust the values of `{}`.", names.join("`, `")));
         }
         for name in writes.extended.get(cfn_type).into_iter().flatten() {
             self.add(resource, name, Note::Other("AWS adds entries of its own.".to_owned()));
         }
+
         for row in writes.delete_only.iter().filter(|row| row.r#type == cfn_type) {
             let text = if kind == PackageKind::BuiltIn && (cfn_type, row.property.as_str()) == EMPTY_ON_DELETE {
                 "The provider deletes the images, also in a replacement. Deploy a change with `pulumi up` before you \
@@ -157,6 +159,7 @@ impl Facts {
             };
             self.add(resource, &row.property, Note::Other(text));
         }
+
         for row in writes.pitfalls.iter().filter(|row| row.r#type == cfn_type) {
             self.add(resource, &row.property, Note::Other(row.note.clone()));
         }
@@ -192,6 +195,7 @@ fn sdk_path(resource: &Resource, path: &str) -> Option<String> {
     let mut segments = path.split('/');
     let first = find(&resource.properties, segments.next()?)?;
     let (mut names, mut types) = (vec![first.name.as_str()], vec![&first.ty]);
+
     for segment in segments {
         let (mut name, mut children) = (segment, Vec::new());
         while let Some(ty) = types.pop() {
@@ -216,6 +220,7 @@ fn sdk_path(resource: &Resource, path: &str) -> Option<String> {
                 children.push(child);
             }
         }
+
         names.push(name);
         types = children;
     }

@@ -38,11 +38,13 @@ impl<'a> Recorder<'a> {
         let name = member.as_ref().map(|member| member.cfn_name.as_str());
         let found = self.nodes.find(node, &near, name);
         let pointer = found.or(near.first().copied()).unwrap_or("#").to_owned();
+
         if let Some(member) = &mut member {
             let own = pointer.rsplit_once("/properties/").map(|(object, _)| object);
             let objects: Vec<&str> = own.into_iter().chain(near.iter().copied()).collect();
             member.required_at = self.nodes.required_entry(&objects, &member.cfn_name);
         }
+
         let target = node.definition().map(|definition| format!("#/definitions/{}", escape_token(definition)));
         self.stack.push(self.steps.len());
         self.steps.push(Step {

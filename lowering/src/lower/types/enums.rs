@@ -130,6 +130,7 @@ impl TypeBuilder<'_> {
                     Some(_) => rules_with_lock(strings, first_only, &members),
                     None => Vec::new(),
                 };
+
                 let definition = EnumType { description, values: members.values };
                 let definition = match self.lookup(&token) {
                     Some(TypeDefinition::Enum(existing)) => merge_shared(&token, existing, definition),
@@ -138,6 +139,7 @@ impl TypeBuilder<'_> {
                 (rules, (token, definition))
             }
         };
+
         self.claim(&wanted, &token, Rule::EnumNameTaken);
         let definition = TypeDefinition::Enum(definition);
         self.registered.insert(token.clone(), Registered { definition, inline: false });

@@ -38,6 +38,7 @@ impl<'a> TypeBuilder<'a> {
             self.note(Rule::KnownDefinition);
             return Ok(Typed::new(TypeSpec::Ref(token), model::Type::Object(index)));
         }
+
         self.check_name(name, Some(definition))?;
         let token = released.unwrap_or_else(|| self.object_token(name));
         // The first definition with this token wins.
@@ -45,16 +46,19 @@ impl<'a> TypeBuilder<'a> {
             self.note(Rule::KnownDefinition);
             return Ok(Typed::new(TypeSpec::Ref(token), model::Type::Object(index)));
         }
+
         let index = self.restored.remove(&token).unwrap_or_else(|| self.reserve(&token));
         if !self.successors.contains_key(&token) {
             self.by_definition.insert(definition, (token.clone(), index));
         }
         self.by_token.insert(token.clone(), index);
+
         // An object breaks inlining cycles.
         let outer_inlining = std::mem::take(&mut self.inlining);
         let object = self.object(&token, name, node, self.baseline.unshared_object(&token));
         self.inlining = outer_inlining;
         let (object, members) = object?;
+
         self.registered.insert(token.clone(), Registered { definition: TypeDefinition::Object(object), inline: false });
         self.trace_registered(&token);
         self.fill(index, members);
@@ -140,6 +144,7 @@ impl<'a> TypeBuilder<'a> {
         for cfn_name in retired::missing_properties(released, &node.properties, to_sdk) {
             node.to_mut().properties.insert(cfn_name, retired::placeholder());
         }
+
         let mut object =
             ObjectType { description: text::description(node.description.as_deref()), ..ObjectType::default() };
         let mut members = Vec::with_capacity(node.properties.len());
@@ -157,6 +162,7 @@ impl<'a> TypeBuilder<'a> {
                     sdk_name,
                 });
             }
+
             self.trace_member(cfn_name, &sdk_name, Rule::PropertyName);
             let facts = released.and_then(|released| released.get(&sdk_name));
             let released_type = facts.and_then(|facts| property_type(token, &sdk_name, facts));
@@ -166,18 +172,21 @@ impl<'a> TypeBuilder<'a> {
             if let Some((_, to, _)) = CSHARP_NAMES.iter().find(|(from, ..)| *from == cfn_name) {
                 spec.extras_mut().csharp_name = Some((*to).to_owned());
             }
+
             if has_acronym(cfn_name) {
                 object.irreversible.insert(sdk_name.clone(), cfn_name.to_owned());
             }
             if to_cfn(&sdk_name) != cfn_name {
                 object.cfn_names.insert(sdk_name.clone(), cfn_name.to_owned());
             }
+
             let required = all_required.contains(cfn_name) && facts.is_none_or(|facts| facts.required);
             if required {
                 object.required.push(sdk_name.clone());
             } else if all_required.contains(cfn_name) {
                 spec.prepend_notice(NOW_REQUIRED);
             }
+
             members.push(model::Property {
                 name: sdk_name.clone(),
                 cfn_name: cfn_name.to_owned(),
@@ -188,6 +197,7 @@ impl<'a> TypeBuilder<'a> {
             });
             object.properties.insert(sdk_name, spec);
         }
+
         object.required.sort_unstable();
         members.sort_unstable_by(|a, b| a.name.cmp(&b.name));
         Ok((object, members))

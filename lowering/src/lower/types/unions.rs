@@ -25,6 +25,7 @@ impl TypeBuilder<'_> {
     pub(super) fn union(&mut self, parent: &str, node: &Node) -> Result<Typed, LowerError> {
         let mut branches = self.number_branches(parent, flatten(node));
         branches.sort_by_key(|(number, _)| *number);
+
         let mut arms: Vec<Typed> = Vec::with_capacity(branches.len());
         let mut seen = HashSet::with_capacity(branches.len());
         for (number, branch) in &branches {
@@ -33,6 +34,7 @@ impl TypeBuilder<'_> {
                 arms.push(arm);
             }
         }
+
         let mut numbered_arms = arms.iter().enumerate().filter(|(index, arm)| {
             let token = arm.spec.token();
             token.is_some_and(|token| token.ends_with("Properties") || token.ends_with(&format!("{parent}{index}")))
@@ -48,6 +50,7 @@ impl TypeBuilder<'_> {
                 }
             }
         }
+
         if arms.len() == 1
             && let Some(arm) = arms.pop()
         {

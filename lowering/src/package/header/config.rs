@@ -56,6 +56,7 @@ fn settings() -> Vec<Setting> {
         provider: TypeSpec::array(reference("aws-native:index:ProviderEndpoint")),
         ..object("endpoints", "aws-native:config:Endpoints", "", "Custom service endpoints.")
     };
+
     vec![
         secret("accessKey", "The access key for API calls. It can also come from the shared credentials file."),
         setting(

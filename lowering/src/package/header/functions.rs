@@ -106,11 +106,13 @@ fn find_resources() -> (String, FunctionSpec) {
             "The maximum number of resources to examine, up to 10000. Default: 1000, or `limit` if it is higher.",
         ),
     ];
+
     let outputs = [
         ("ids", TypeSpec::array(TypeSpec::String), "The sorted ids of the matching resources, ready for import."),
         ("token", TypeSpec::String, "The type token to import them with."),
         ("truncated", TypeSpec::Boolean, "Whether the search stopped at a limit, so that more resources may match."),
     ];
+
     let spec = FunctionSpec {
         description: Some("Finds existing resources of one type by property values and tags.".into()),
         inputs: Some(object(&inputs, &["type"])),

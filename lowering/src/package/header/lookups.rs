@@ -50,6 +50,7 @@ fn ami() -> FunctionSpec {
         ("executableUsers", strings(), "Account IDs, `self` or `all`, which must have permission to launch the image."),
         ("includeDeprecated", TypeSpec::Boolean, "Whether deprecated images of other owners can match."),
     ];
+
     let outputs = [
         ("architecture", TypeSpec::String, "The architecture, such as `x86_64` or `arm64`."),
         ("creationDate", TypeSpec::String, "The time of its creation, in ISO 8601."),
@@ -66,6 +67,7 @@ fn ami() -> FunctionSpec {
         ("tags", TypeSpec::map(TypeSpec::String), "Its tags."),
         ("virtualizationType", TypeSpec::String, "`hvm` or `paravirtual`."),
     ];
+
     FunctionSpec {
         description: Some("Finds one Amazon Machine Image by its owners and by filters.".into()),
         inputs: Some(object(

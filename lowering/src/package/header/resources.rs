@@ -58,6 +58,7 @@ fn extension_resource() -> ResourceSpec {
     if let Some(ty) = inputs.get_mut("type") {
         ty.replace_on_changes = true;
     }
+
     ResourceSpec {
         description: Some(Text::from(
             "A resource of a type that is registered with CloudFormation in your account and not part of this package.",

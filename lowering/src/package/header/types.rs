@@ -48,6 +48,7 @@ fn settings() -> Vec<(Token, TypeDefinition)> {
     if let Some(length) = auto_naming.get_mut("randomSuffixMinLength") {
         length.extras_mut().default = Some(DefaultValue::Integer(1));
     }
+
     let role = |specific: &[(&str, TypeSpec, &str)]| {
         let session = [
             ("durationSeconds", TypeSpec::Integer, "The session duration in seconds."),
@@ -58,6 +59,7 @@ fn settings() -> Vec<(Token, TypeDefinition)> {
         ];
         properties(&[&session, specific].concat())
     };
+
     let pairs = [
         (
             ["aws-native:config:AssumeRole", "aws-native:index:ProviderAssumeRole"],
@@ -109,6 +111,7 @@ fn settings() -> Vec<(Token, TypeDefinition)> {
         ),
         (["aws-native:config:AutoNaming", "aws-native:index:ProviderAutoNaming"], "Auto-naming settings.", auto_naming),
     ];
+
     let mut types = Vec::with_capacity(2 * pairs.len());
     for (tokens, description, mut members) in pairs {
         // The Go provider sets this on both variants.

@@ -23,6 +23,7 @@ pub(super) fn members<'t>(values: &'t [String], publishes_first_only: bool, lock
     let values: Vec<&str> = values.iter().map(String::as_str).filter(|value| known.insert(*value)).collect();
     let mut taken: HashSet<String> = HashSet::new();
     let mut names: Vec<Option<(String, Rule)>> = vec![None; values.len()];
+
     // Current members take precedence over restored ones.
     for gone in [false, true] {
         for (name, value) in names.iter_mut().zip(&values) {
@@ -34,11 +35,13 @@ pub(super) fn members<'t>(values: &'t [String], publishes_first_only: bool, lock
     taken.extend(
         locked.iter().filter(|(value, member)| is_reserved(value, member)).map(|(_, member)| member.text.clone()),
     );
+
     // Plain names come first, so that a number never takes the name of another value.
     for (name, value) in names.iter_mut().zip(&values) {
         *name = name.take().or_else(|| Some(member_name(value)).filter(|(plain, _)| taken.insert(plain.clone())));
     }
     taken.extend(locked.values().map(|member| member.text.clone()));
+
     let mut members = Members { values: Vec::with_capacity(values.len()), rules: Vec::with_capacity(values.len()) };
     let mut next: HashMap<String, usize> = HashMap::new();
     for (name, value) in names.into_iter().zip(values) {
