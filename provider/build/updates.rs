@@ -121,6 +121,7 @@ fn literal(row: &Row, when: Option<&String>) -> TokenStream {
     });
     let entry = row.entry.iter().map(|(name, value)| quote!((#name, #value)));
     let key = row.key.as_deref().unwrap_or("Key");
+
     quote!(Row {
         cfn_type: #cfn_type,
         paths: #paths,

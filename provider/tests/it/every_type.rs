@@ -90,6 +90,7 @@ fn tags_are_a_set_in_every_type() {
         let Some(tags) = resource.tags().filter(|tags| tags.style != TagsStyle::StringMap) else { continue };
         let Some(sample) = samples_of(resource, Property::input).next() else { continue };
         let Some(Value::Array(one)) = sample.get(tags.property) else { continue };
+
         let tag = |key: &str| {
             let mut tag = one.first()?.clone();
             let name = ["key", "tagKey"].into_iter().find(|name| tag.get(name).is_some())?;
@@ -97,6 +98,7 @@ fn tags_are_a_set_in_every_type() {
             Some(tag)
         };
         let (Some(a), Some(z)) = (tag("A"), tag("Z")) else { continue };
+
         let inputs = |order: [&Value; 2]| {
             let mut inputs = sample.clone();
             inputs.insert(tags.property.to_owned(), order.into_iter().cloned().collect());
@@ -111,10 +113,12 @@ fn tags_are_a_set_in_every_type() {
             old_inputs: None,
             ignore_changes: Vec::new(),
         };
+
         let response = diff(resource, &request);
         assert!(response.detailed.is_empty() && response.replaces.is_empty(), "{}: {response:?}", resource.token());
         tagged += 1;
     }
+
     assert!(tagged > 800, "{tagged}");
 }
 

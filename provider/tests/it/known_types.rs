@@ -201,6 +201,7 @@ fn known_policies_are_compared_semantically() {
         statement.as_object_mut().unwrap().extend(extra.as_object().unwrap().clone());
         json!({ "Version": "2012-10-17", "Statement": statement })
     };
+
     for (token, name, cfn_name) in [
         ("s3:BucketPolicy", "policyDocument", "PolicyDocument"),
         ("sqs:QueueInlinePolicy", "policyDocument", "PolicyDocument"),
@@ -218,6 +219,7 @@ fn known_policies_are_compared_semantically() {
             json!({ cfn_name: held(json!({ "Action": ["a:Put*"] })) }),
         );
     }
+
     let inline = |document: Json| json!({ "policies": [{ "policyName": "p", "policyDocument": document }] });
     let held_inline = |document: Json| json!({ "Policies": [{ "PolicyName": "p", "PolicyDocument": document }] });
     assert_equivalent("iam:Role", inline(own(json!({}))), held_inline(held(json!({}))));
@@ -289,6 +291,7 @@ fn stable_outputs_of_known_types_stay_known() {
     ] {
         let mut olds = state(json!({ "arn": "known", fixed: "known" }), json!({}));
         olds.extend(other.map(|other| (other.to_owned(), "known".into())));
+
         let outputs = provider::change::predict::update(resource(token), &olds, &props(own));
         assert_eq!(outputs.get(fixed), Some(&"known".into()), "{token}");
         if let Some(other) = other {

@@ -172,6 +172,7 @@ fn detailed_diff_paths_are_valid() {
     for diff in diffs {
         let value = |json: &Json| value::json::from_json(json);
         let (old, new) = (value(diff.old_inputs.as_ref().unwrap_or(&Json::Null)), value(&diff.news));
+
         let mut replaced = BTreeSet::new();
         for (text, detail) in &diff.ours.detailed_diff {
             let path = PropertyPath::parse(text).unwrap_or_else(|error| panic!("{}: {text}: {error}", diff.id));
@@ -183,14 +184,17 @@ fn detailed_diff_paths_are_valid() {
                 Kind::Update | Kind::UpdateReplace => old || new,
             };
             assert!(fits || diff.old_inputs.is_none(), "{}: {text} {kind:?}, old {old}, new {new}", diff.id);
+
             if matches!(kind, Kind::AddReplace | Kind::DeleteReplace | Kind::UpdateReplace) {
                 let Segment::Key(name) = &path.segments()[0] else { panic!("{}: {text}", diff.id) };
                 replaced.insert(name.to_string());
             }
             paths += 1;
         }
+
         let named: BTreeSet<String> = diff.ours.replaces.iter().cloned().collect();
         assert_eq!(named, replaced, "{}", diff.id);
+
         let resource = generated::resource(diff.id.split('/').nth(1).unwrap());
         if let Some(resource) = resource.filter(|resource| resource.handler(Operation::Update).is_some()) {
             let mut create_only: BTreeSet<&str> =
@@ -204,6 +208,7 @@ fn detailed_diff_paths_are_valid() {
         }
         assert_eq!(diff.ours.has_detailed_diff, !diff.ours.detailed_diff.is_empty(), "{}", diff.id);
     }
+
     println!("{paths} paths in {} responses", diffs.len());
     assert!(paths > 10_000, "{paths}");
 }
@@ -234,6 +239,7 @@ fn mutated_requests_cause_no_internal_error() {
         r#"{"4dabf18193072939515e22adb298388d":"1b47061264138c4ac30d75fd1eb44270","value":[{}]}"#,
         r#"{"4dabf18193072939515e22adb298388d":"c44067f5952c0a294b673a41bacd8c17"}"#,
     ];
+
     let records = records("\"rpc\":\"");
     let runtime = tokio::runtime::Builder::new_current_thread().build().unwrap();
     runtime.block_on(async {
@@ -243,6 +249,7 @@ fn mutated_requests_cause_no_internal_error() {
             random = random.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
             usize::try_from(random >> 33).unwrap() % below
         };
+
         let mut sent = 0;
         for record in records {
             let mut request = record["req"].clone();
@@ -250,6 +257,7 @@ fn mutated_requests_cause_no_internal_error() {
             let Some(field) = request.get_mut(fields[next(3)]).filter(|field| field.is_object()) else { continue };
             let odd: Json = serde_json::from_str(ODD[next(ODD.len())]).unwrap();
             replace(field, odd, &mut next);
+
             let code = match record["rpc"].as_str() {
                 Some("Diff") => provider.diff(Request::new(diff_request(&request))).await.err(),
                 Some("Check") => {
@@ -269,6 +277,7 @@ fn mutated_requests_cause_no_internal_error() {
             }
             sent += 1;
         }
+
         println!("{sent} mutated requests were handled");
         assert!(sent > 10_000, "{sent}");
     });

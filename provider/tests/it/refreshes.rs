@@ -204,6 +204,7 @@ fn marks_and_limits_follow_aws_where_cfn_lint_differs() {
             };
             !diff(resource(token), &request).replaces.is_empty()
         };
+
         // An unchanged program keeps its resource, whether it sets the value or AWS has filled it in.
         assert_eq!(
             [replaces(&old, &new), replaces(&old, &old), replaces(&json!({}), &json!({}))],
@@ -211,6 +212,7 @@ fn marks_and_limits_follow_aws_where_cfn_lint_differs() {
             "{token}"
         );
     }
+
     let news = props(json!({"name": "app", "engineType": "microfocus", "definition": {"content": "a".repeat(7000)}}));
     let request = CheckRequest { urn: urn("a"), olds: value::Map::new(), news, random_seed: vec![0; 32], naming: None };
     let schema =
@@ -237,6 +239,7 @@ fn mutate(document: &mut Json, rng: &mut Random) {
         ("/definitions/Tag", "Tags/*/", "Value"),
     ]);
     let pointer = format!("/properties/{path}{name}");
+
     let toggle = |list: &mut Json, entry: &str| {
         let mut entries = list.as_array().cloned().unwrap_or_default();
         if entries.extract_if(.., |it| it == entry).count() == 0 {
@@ -250,6 +253,7 @@ fn mutate(document: &mut Json, rng: &mut Random) {
         {"default": "a"}, {"type": "integer"}, {"type": "string"}, {"const": "a"}, {"multipleOf": 2}, {"minProperties": 2},
         {"items": {"type": "string", "maxLength": 3}}, {"not": {"enum": ["a"]}},
     ]);
+
     match rng.below(16) {
         0 => remove(document, &format!("{parent}/properties"), name),
         1 | 2 => toggle(&mut document.pointer_mut(parent).unwrap()["required"], name),
@@ -289,6 +293,7 @@ mod slow {
             json!({"size": 20, "spares": [lock("a", 3.0, "AJAR")], "tags": [{"key": "a"}], "extra": "a"}),
             json!({"size": 2, "spares": [lock("a", 1.0, "OPEN")], "tags": [{"key": "a", "value": "bcd"}]}),
         ];
+
         let (mut different, mut harmful) = (0, 0);
         for seed in 0..300 {
             let (rng, mut document) = (&mut Random::new(seed), cage());
@@ -300,6 +305,7 @@ mod slow {
                 let (review, before, after) = (old.review(&new), old.observe(&inputs), new.observe(&inputs));
                 let risks = [review.lines(Impact::Breaking), review.deployment_lines()].concat();
                 let context = || format!("seed {seed}:\n{}\n{document}\n{}", old.document, review.markdown());
+
                 if before != after {
                     let names_cage =
                         |line: &String| line.strip_prefix(CAGE).is_some_and(|rest| rest.starts_with(['.', ':']));
@@ -313,6 +319,7 @@ mod slow {
                 old = new;
             }
         }
+
         assert!(different > 300 && harmful > 150, "{different} refreshes changed something, {harmful} for the worse");
     }
 }

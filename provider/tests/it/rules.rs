@@ -132,6 +132,7 @@ fn generated_names_use_allowed_characters_for_every_type() {
         if name != published {
             decided.push(format!("{} {name}", resource.cfn_type()));
         }
+
         // If the simple name is rejected, the others will be too.
         for logical_name in ["my_name", "my.name", "my name", "My:Na/me", "mein_näme"] {
             let (name, published, fits) = named(resource, &schema, logical_name).unwrap();
@@ -141,6 +142,7 @@ fn generated_names_use_allowed_characters_for_every_type() {
             }
         }
     }
+
     // These patterns require a prefix or suffix, or reject characters in a way that the metadata does not capture.
     let expected = [
         "AWS::CloudWatch::View view.myname-5a8a508",

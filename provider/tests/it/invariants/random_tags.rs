@@ -194,6 +194,7 @@ fn check_is_idempotent_with_default_and_ignored_tags() {
         BTreeMap::from([("env", "dev"), ("owner", "us"), ("zone", "")].map(|(key, value)| (key.into(), value.into())));
     let rules: &'static TagRules = TagRules::new(vec!["owner".into()], vec!["cost:".into()]).leaked();
     let settings = Settings { default_tags: defaults, ignore_tags: rules.clone(), ..Settings::default() };
+
     let mut met: BTreeMap<&str, usize> = BTreeMap::new();
     for ((style, takes), seed) in STYLES.into_iter().flat_map(|style| (0..VALUES).map(move |seed| (style, seed))) {
         let subject = ResourceType { resource: tagged(style), tags: rules };
@@ -205,6 +206,7 @@ fn check_is_idempotent_with_default_and_ignored_tags() {
                 &settings,
             )
         };
+
         let given = TagGenerator { random: Random::new(seed), style }.tags();
         let inputs: Map = given.iter().map(|tags| ("tags".to_owned(), tags.clone())).collect();
         let shown = || format!("{style:?}, seed {seed}: {given:?}");
@@ -218,6 +220,7 @@ fn check_is_idempotent_with_default_and_ignored_tags() {
             }
             Err(other) => panic!("{other:?}: {}", shown()),
         };
+
         let show = || -> Result<(), String> {
             let tags = response.inputs.get("tags").cloned().unwrap_or_default();
             let before = given.clone().unwrap_or_default();
@@ -230,11 +233,13 @@ fn check_is_idempotent_with_default_and_ignored_tags() {
                 true => same("tags that are left alone", &tags, &kept(&before))?,
                 false => extended(&before, &tags, &wanted)?,
             }
+
             let mut found = String::new();
             collect_plaintext(&tags, &mut found);
             response.warnings.iter().for_each(|warning| found.push_str(warning));
             response.failures.iter().for_each(|failure| found.push_str(&failure.reason));
             same("secrets in plaintext", found.contains(CANARY), false)?;
+
             if response.failures.is_empty() {
                 let again = run_check(response.inputs.clone()).map_err(|failure| format!("{failure:?}"))?;
                 same("checked again", &again.inputs, &response.inputs)?;
@@ -243,6 +248,7 @@ fn check_is_idempotent_with_default_and_ignored_tags() {
             Ok(())
         };
         show().unwrap_or_else(|problem| panic!("{problem}: {}", shown()));
+
         for (what, there) in [
             ("tags that were added", takes && given.as_ref().is_some_and(|tags| !has_unknown_keys(tags))),
             ("unknown tags", given.as_ref().is_some_and(has_unknown_keys)),
@@ -252,5 +258,6 @@ fn check_is_idempotent_with_default_and_ignored_tags() {
             *met.entry(what).or_default() += usize::from(there);
         }
     }
+
     assert!(met.len() == 5 && met.values().all(|count| *count > 100), "{met:?}");
 }

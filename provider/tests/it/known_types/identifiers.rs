@@ -91,6 +91,7 @@ async fn an_import_keeps_one_property_of_each_exclusive_group() {
     };
     let both = json!({ "LaunchTemplateSpecification": { "LaunchTemplateId": "lt-1", "LaunchTemplateName": "web", "Version": "1" } });
     let launch = with(&both, "Overrides", json!([both]));
+
     for (token, live, imported, other) in [
         (
             "ec2:Subnet",

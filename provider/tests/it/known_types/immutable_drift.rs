@@ -29,6 +29,7 @@ fn cases() -> [Case; 5] {
         adoption: json!({"networkInterfaces": adoption}),
         path: "networkInterfaces",
     };
+
     [
         instance(
             json!([read, {"DeviceIndex": "1", "NetworkInterfaceId": "eni-2", "SubnetId": "s"}]),

@@ -137,12 +137,14 @@ async fn imported_dns_name_matches_the_program_in_any_case_and_without_its_dot()
         let id = if token == "route53:RecordSet" { "a.test|Z|A|" } else { "id-1" };
         let mut served = Served::with(token, id, json!({})).await;
         served.read(&live).await;
+
         let mut program = served.inputs();
         *program.pointer_mut(pointer).unwrap() = "Web-1.elb.test".into();
         assert_eq!(served.plan(&program).await, NOTHING, "{token}");
         *program.pointer_mut(pointer).unwrap() = "Web-2.elb.test".into();
         assert_ne!(served.plan(&program).await, NOTHING, "{token}");
     }
+
     // This domain is not a DNS name.
     let (program, live) = (json!({ "domainName": "shop" }), json!({ "DomainName": "shop" }));
     let stack = Stack::created("customerprofiles:Domain", &program, &live).await;

@@ -101,6 +101,7 @@ fn rows() -> Vec<Row> {
     let lifecycle = |rules: Json| json!({ "LifecycleConfiguration": { "Rules": rules, "TransitionDefaultMinimumObjectSize": "all_storage_classes_128K" } });
     let criterion = |severity: Json| json!({ "FindingCriteria": { "Criterion": { "severity": severity } } });
     let policy = json!({ "Statement": [{ "Effect": "Allow", "Action": "ecr:*", "Principal": "*" }] });
+
     vec![
         Row {
             name: "a removed object takes what AWS added to it",
@@ -239,6 +240,7 @@ async fn a_value_of_unknown_origin_goes_once_aws_refuses_it() {
         "SecondsUntilAutoPause can only be specified when minimum capacity is 0. (Service: Rds, Status Code: 400)",
         "serverlessV2ScalingConfiguration.secondsUntilAutoPause",
     );
+
     for (token, [old, new], [live, expected], message, path) in [table, cluster] {
         for history in [History::Switched, History::Imported] {
             let mut deployment = Deployment::new(history, token, &old, &live).await;

@@ -38,6 +38,7 @@ fn only_an_input_that_is_create_only_as_a_whole_deletes_a_dependent() {
         if names.is_empty() {
             continue;
         }
+
         let inputs = samples_of(resource, Property::input).next().unwrap();
         for name in names.into_iter().filter(|name| inputs.contains_key(*name)) {
             let [probe, preview] = probe_and_preview(resource, &inputs, name);
@@ -47,6 +48,7 @@ fn only_an_input_that_is_create_only_as_a_whole_deletes_a_dependent() {
             probed.push(resource.token());
             partly.extend((preview.replaces == [name]).then_some(resource.token()));
         }
+
         for name in resource.create_only().iter().filter(|name| inputs.contains_key(*name)) {
             for result in probe_and_preview(resource, &inputs, name) {
                 assert_eq!(result.replaces, [name], "{}", resource.token());
@@ -54,6 +56,7 @@ fn only_an_input_that_is_create_only_as_a_whole_deletes_a_dependent() {
             wholly += 1;
         }
     }
+
     probed.dedup();
     assert!(probed.len() >= 83, "{}", probed.len());
     partly.dedup();

@@ -31,6 +31,7 @@ fn create_only_siblings_stay_out_of_patches() {
             "SubnetIds": ["subnet-1", "subnet-2"], "SecurityGroupIds": ["sg-1"], "EndpointPublicAccess": true,
         },
     });
+
     let patch =
         |version: &str, balanced: bool| patched(cluster, &inputs("1.33", false), &inputs(version, balanced), &model);
     assert_eq!(patch("1.34", false), json!([{ "op": "replace", "path": "/Version", "value": "1.34" }]));

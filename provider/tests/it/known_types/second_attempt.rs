@@ -203,6 +203,7 @@ async fn values_that_protect_stay_although_the_refusal_names_them() {
         "OwnershipControls": {"Rules": [{"ObjectOwnership": "BucketOwnerEnforced"}]},
         "BucketEncryption": {"ServerSideEncryptionConfiguration": [{"BucketKeyEnabled": false}]},
     });
+
     for (token, live, edit, message) in [
         (
             "s3:Bucket",
@@ -246,6 +247,7 @@ async fn a_value_that_states_the_absence_of_a_protection_goes() {
             |it| json!({"ExtendedS3DestinationConfiguration": {"S3BackupConfiguration": it}}),
         ),
     ];
+
     for (program, live) in destinations {
         for history in [History::Imported, History::Switched] {
             let case = Case {

@@ -64,10 +64,12 @@ impl Served {
             Reply::json(200, body.to_string())
         })
         .await;
+
         let catalog = Catalog { resource: generated::resource, package_schema: b"" };
         let provider = Provider::new(catalog, EngineClient::detached(), &CancellationToken::new(), |_| None)
             .with_knowledge(Knowledge { schema: embedded_schema, ..Knowledge::NONE })
             .with_cfn_type_index(generated::resource_by_cfn);
+
         let mut args = json!({
             "region": "us-east-1", "accessKey": "AK", "secretKey": "SK", "skipCredentialsValidation": "true",
             "endpoints": { "cloudcontrol": server.url, "cloudformation": server.url },
@@ -75,6 +77,7 @@ impl Served {
         args.as_object_mut().unwrap().extend(settings.as_object().unwrap().clone());
         let configure = pb::ConfigureRequest { args: wire(&args), accept_secrets: true, ..Default::default() };
         provider.configure(Request::new(configure)).await.unwrap();
+
         let urn = format!("urn:pulumi:dev::p::aws-native:{token}::thing");
         Self { provider, server, urn, id: id.to_owned(), live, next, state: None, inputs: None }
     }

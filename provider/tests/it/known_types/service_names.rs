@@ -153,6 +153,7 @@ fn every_type_gets_a_name_that_its_schema_and_its_api_accept() {
     for resource in generated::resources().filter(|resource| resource.auto_name().is_some()) {
         let (cfn_type, mut subject) = (resource.cfn_type(), Subject::new(resource));
         subject.settings.auto_naming = Some(AutoNamingSettings { auto_trim: true, random_suffix_min_length: 7 });
+
         let spec = resource.auto_name().unwrap();
         let pattern = subject.schema.name_pattern(resource.properties().get(spec.property).unwrap().cfn_name());
         let accepts = |name: &str| {
@@ -161,6 +162,7 @@ fn every_type_gets_a_name_that_its_schema_and_its_api_accept() {
                 && pattern.is_none_or(|pattern| pattern.matches(name))
                 && table.get(cfn_type).is_none_or(|limits| limits.accept(name))
         };
+
         let is_derived = table.contains_key(cfn_type) && !WRITTEN_RULES.iter().any(|rules| rules.contains(cfn_type));
         for logical in kinds {
             let of_go = format!("{logical}-dd5306f");
@@ -171,6 +173,7 @@ fn every_type_gets_a_name_that_its_schema_and_its_api_accept() {
             };
         }
     }
+
     let domains_and_terms =
         ["AWS::Amplify::Domain", "AWS::Cognito::Terms", "AWS::ServiceDiscovery::PublicDnsNamespace"];
     assert_eq!(Vec::from_iter(unnamed), domains_and_terms);

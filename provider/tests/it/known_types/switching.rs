@@ -97,6 +97,7 @@ async fn no_type_is_replaced_for_default_tags_that_its_state_lacks() {
         if let Some(name) = failures.find(|failure| failure.reason.contains("no generated name matches")) {
             untagged.insert(name.property, "example.com".into());
         }
+
         let mut programs = Vec::from_iter((!tags.required()).then(|| untagged.clone()));
         // A tag of the program's own, in the type's format.
         if let Some(merged) = json_of(checked(resource, Map::new(), Map::new()).inputs).get(tags.name()) {
@@ -104,6 +105,7 @@ async fn no_type_is_replaced_for_default_tags_that_its_state_lacks() {
             untagged.insert(tags.name().to_owned(), values::val(own));
             programs.push(untagged);
         }
+
         for program in programs {
             let mut state = program.clone();
             checkpoint::put(&mut state, program.clone());
@@ -113,6 +115,7 @@ async fn no_type_is_replaced_for_default_tags_that_its_state_lacks() {
             *(if plan.is_empty() { &mut withheld } else { &mut updated }) += 1;
         }
     }
+
     assert!(updated > 2_400 && (150..200).contains(&withheld), "{updated} {withheld}");
 }
 

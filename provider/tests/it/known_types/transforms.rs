@@ -19,9 +19,11 @@ fn transformed_values_of_known_types_have_no_diff() {
         json!({ "kmsKeyId": "1234abcd-12ab-34cd-56ef-1234567890ab" }),
         json!({ "KmsKeyId": key }),
     );
+
     assert_equivalent("ec2:Subnet", json!({ "cidrBlock": "10.0.1.17/24" }), json!({ "CidrBlock": "10.0.1.0/24" }));
     assert_drift("ec2:Subnet", json!({ "cidrBlock": "10.0.1.17/24" }), json!({ "CidrBlock": "10.0.2.0/24" }));
     assert_equivalent("route53:HostedZone", json!({ "name": "Example.com" }), json!({ "Name": "example.com." }));
+
     let rule = |protocol: &str, port: i32| json!({ "ipProtocol": protocol, "fromPort": port, "toPort": port, "cidrIp": "10.0.0.0/8" });
     let held = |protocol: &str, port: i32| json!({ "IpProtocol": protocol, "FromPort": port, "ToPort": port, "CidrIp": "10.0.0.0/8" });
     assert_equivalent(
@@ -62,6 +64,7 @@ fn nested_transforms_use_cloudformation_names() {
         json!({ "sseSpecification": { "kmsMasterKeyId": "0234abcd-12ab-34cd-56ef-1234567890ab" } }),
         json!({ "SSESpecification": { "KMSMasterKeyId": key } }),
     );
+
     let detail =
         |of: &str| json!({ "eventSource": "aws.config", "messageType": format!("{of}ItemChangeNotification") });
     let held = |of: &str| json!({ "EventSource": "aws.config", "MessageType": format!("{of}ItemChangeNotification") });
@@ -75,10 +78,12 @@ fn nested_transforms_use_cloudformation_names() {
     };
     assert_equivalent("configuration:ConfigRule", inputs("CUSTOM_LAMBDA"), model("CUSTOM_LAMBDA"));
     assert_drift("configuration:ConfigRule", inputs("AWS"), model("AWS"));
+
     // The transform spells the property name differently from the schema.
     let id = "1234abcd-12ab-34cd-56ef-1234567890ab";
     assert_equivalent("rds:Integration", json!({ "kmsKeyId": id }), json!({ "KMSKeyId": key }));
     assert_drift("rds:Integration", json!({ "kmsKeyId": &id[1..] }), json!({ "KMSKeyId": key }));
+
     // A look-ahead in a regular expression.
     let url = |arn: &str| json!({ "targetFunctionArn": arn });
     let function = "arn:aws:lambda:eu-west-1:111122223333:function:orders";

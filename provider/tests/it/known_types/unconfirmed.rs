@@ -32,6 +32,7 @@ async fn a_value_that_no_read_has_returned_goes_with_the_next_update() {
             deployment.refresh().await;
             assert_eq!(deployment.plan(&program), NOTHING, "{token}");
             assert!(!deployment.diff(&program).record_only, "{token}");
+
             let model = deployment.update(&with(&program, &edit)).await.unwrap();
             assert_eq!(model.pointer(pointer), Some(&expected), "{token} {history:?}");
         }

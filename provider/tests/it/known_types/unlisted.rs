@@ -66,6 +66,7 @@ async fn a_foreign_tag_survives_edits_until_a_plan_shows_it() {
             |it| json!({"Replicas": [{"Region": "r", "Tags": read_tags(it)}]}),
         ),
     ];
+
     for (token, program, live) in shapes {
         let untagged = |shape: Shape| if token.starts_with("dynamodb") { shape(&[]) } else { json!({}) };
         for is_first_tag in [false, true] {
@@ -76,11 +77,13 @@ async fn a_foreign_tag_survives_edits_until_a_plan_shows_it() {
             if is_first_tag && !token.starts_with("dynamodb") {
                 deployment.refresh().await;
             }
+
             for team in ["b", "c"] {
                 let model = deployment.update(&program(&[("team", team)])).await.unwrap();
                 assert_eq!(model, live(&[("team", team), ("backup", "daily")]), "{token} {is_first_tag}");
                 assert_eq!(deployment.warnings(), "", "{token}");
             }
+
             deployment.refresh().await;
             let program = program(&[("team", "c")]);
             assert!(deployment.plan(&program).concat().starts_with("Delete"), "{token} {is_first_tag}");
@@ -143,6 +146,7 @@ fn lists() -> [List; 4] {
     fn entries(cidrs: &[&str], [cidr, description]: [&str; 2]) -> Json {
         cidrs.iter().map(|it| json!({cidr: it, description: "access"})).collect()
     }
+
     [
         List {
             token: "wafv2:IpSet",

@@ -50,6 +50,7 @@ async fn an_identifier_once_seen_is_never_lost() {
                 assert!(message.starts_with("creating resource: did not stabilize\n  more: "), "{message}");
                 assert_eq!(inputs, props(json!({ "description": "d" })));
                 assert_eq!(properties, state(expected, json!({ "description": "d" })));
+
                 // The next refresh reads the live state.
                 cloud.with(|script| script.model = Some(json!({ "Description": "d", "Arn": "y" })));
                 let request = ReadRequest {
@@ -68,6 +69,7 @@ async fn an_identifier_once_seen_is_never_lost() {
             other => panic!("{other:?}"),
         }
     };
+
     check(partial(Some(json!({ "Description": "d", "Arn": "x" }))), json!({ "description": "d", "arn": "x" })).await;
     check(partial(None), json!({ "description": "d" })).await;
     check(partial(Some(json!("nonsense"))), json!({ "description": "d" })).await;

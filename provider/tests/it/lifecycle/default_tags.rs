@@ -90,6 +90,7 @@ fn default_tags_fit_every_shape() {
         assert_merged(style, Some(json!([{ "key": "a" }])), Some(json!([{ "key": "a" }, b])));
         assert_merged(style, Some(json!([{ "key": "a", "value": null }])), Some(json!([{ "key": "a" }, b])));
     }
+
     assert_merged(TagsStyle::StringMap, None, Some(json!({ "a": "1", "b": "2" })));
     assert_merged(TagsStyle::StringMap, Some(Json::Null), Some(json!({ "a": "1", "b": "2" })));
     assert_merged(
@@ -97,6 +98,7 @@ fn default_tags_fit_every_shape() {
         Some(json!({ "a": "9", "z": "0" })),
         Some(json!({ "a": "9", "b": "2", "z": "0" })),
     );
+
     // The service requires `propagateAtLaunch`.
     let group = TagsStyle::KeyValueArrayWithExtraProperties;
     let own = json!({ "key": "a", "value": "9", "propagateAtLaunch": false });
@@ -105,6 +107,7 @@ fn default_tags_fit_every_shape() {
         Some(json!([own])),
         Some(json!([own, { "key": "b", "value": "2", "propagateAtLaunch": true }])),
     );
+
     // This arm has a different name for the key.
     let other = json!({ "tagKey": "a", "tagValue": "9" });
     assert_merged(TagsStyle::KeyValueArrayWithAlternateType, Some(json!([other])), Some(json!([other, b])));
@@ -146,6 +149,7 @@ fn secret_and_unknown_tags_are_accepted() {
             assert_merged(style, Some(unknown.clone()), Some(unknown));
         }
     }
+
     let secret = |value: Json| json!({ "$secret": value });
     for style in LISTS {
         for unknown in [json!("$unknown"), secret(json!("$unknown"))] {
@@ -155,6 +159,7 @@ fn secret_and_unknown_tags_are_accepted() {
             let given = json!({ "key": unknown, "value": "0" });
             assert_merged(style, Some(json!([given])), Some(json!([given, a, b])));
         }
+
         // Secret lists, elements, keys and values stay secret.
         assert_merged(style, Some(secret(json!([b]))), Some(secret(json!([b, a]))));
         assert_merged(style, Some(secret(json!(null))), Some(json!([a, b])));
@@ -162,6 +167,7 @@ fn secret_and_unknown_tags_are_accepted() {
         let own = json!({ "key": secret(json!("b")), "value": secret(json!("9")) });
         assert_merged(style, Some(json!([own])), Some(json!([own, a])));
     }
+
     assert_merged(
         TagsStyle::StringMap,
         Some(secret(json!({ "a": "$unknown", "z": secret(json!("0")) }))),

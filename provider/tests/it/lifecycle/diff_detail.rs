@@ -67,6 +67,7 @@ fn paths_point_to_the_changed_value() {
     check(json!({}), json!({ "text": "b" }), &[("text", Add)]);
     check(json!({ "text": "a" }), json!({}), &[("text", Delete)]);
     check(json!({ "text": "a" }), json!({ "text": "$unknown" }), &[("text", Update)]);
+
     check(
         json!({ "nested": { "a": "1", "b": 1 } }),
         json!({ "nested": { "a": "2" } }),
@@ -78,6 +79,7 @@ fn paths_point_to_the_changed_value() {
         json!({ "labels": { "y": "1", "a.b/c": "2" } }),
         &[("labels.x", Delete), ("labels.y", Add), ("labels[\"a.b/c\"]", Update)],
     );
+
     check(
         json!({ "rules": [{ "id": "1", "inner": { "b": 1 } }, { "id": "2" }] }),
         json!({ "rules": [{ "id": "1", "inner": { "b": 2 } }] }),
@@ -88,6 +90,7 @@ fn paths_point_to_the_changed_value() {
         json!({ "free": { "Version": "1", "S": [{ "E": "D" }] } }),
         &[("free.S[0].E", Update)],
     );
+
     let tags = |values: [&str; 3]| json!({ "tags": [{ "key": "a", "value": values[0] }, { "key": "b", "value": values[1] }, { "key": "c", "value": values[2] }] });
     check(tags(["1", "2", "3"]), tags(["1", "2", "4"]), &[("tags[2].value", Update)]);
     check(json!({ "set": ["x", "y", "y"] }), json!({ "set": ["y", "z", "x"] }), &[("set[1]", Add), ("set[2]", Delete)]);

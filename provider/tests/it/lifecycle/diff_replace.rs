@@ -65,6 +65,7 @@ fn lists_objects_and_elements_replace_too() {
         model.create_only =
             paths(&["containerDefinitions", "template/templateName", "entries/*/fixed", "mapped/*/fixed"]);
     });
+
     check(
         task,
         json!({ "containerDefinitions": [{ "name": "a", "image": "1" }] }),
@@ -244,6 +245,7 @@ fn adding_a_create_only_default_does_not_replace() {
             }
         })
     };
+
     let old = json!({ "name": "n", "config": { "port": "80" } });
     for resource in [fixed(true), fixed(false)] {
         for (name, usual, other) in [
@@ -261,6 +263,7 @@ fn adding_a_create_only_default_does_not_replace() {
             assert!(quiet.detailed.is_empty() && !quiet.record_only && quiet.replaces.is_empty(), "{name}: {quiet:?}");
             assert_eq!(response(&other, &old).replaces, [name], "another value");
         }
+
         // An empty list is equivalent to no value.
         let mut new = old.clone();
         new["groups"] = json!([]);
@@ -268,6 +271,7 @@ fn adding_a_create_only_default_does_not_replace() {
         assert!(quiet.detailed.is_empty() && !quiet.record_only, "{quiet:?}");
         let quiet = difference(resource, new.clone(), new, old.clone());
         assert!(quiet.detailed.is_empty() && !quiet.record_only, "{quiet:?}");
+
         // The outputs show a different value.
         let mut outputs = old.clone();
         outputs["path"] = json!("/made/");

@@ -151,6 +151,7 @@ fn secretness_change_only_updates_state() {
         assert!(response.detailed.is_empty() && response.record_only && response.replaces.is_empty(), "{response:?}");
     };
     let secret = |json: Json| json!({ "$secret": json });
+
     check(json!({ "description": "d" }), json!({ "description": secret(json!("d")) }));
     check(json!({ "description": secret(json!("d")) }), json!({ "description": "d" }));
     check(json!({ "roleName": "r" }), json!({ "roleName": secret(json!("r")) }));
@@ -164,6 +165,7 @@ fn secretness_change_only_updates_state() {
     );
     let policies = |document: Json| json!({ "policies": [{ "policyName": "p", "policyDocument": document }] });
     check(policies(json!({ "Version": "1" })), policies(secret(json!({ "Version": "1" }))));
+
     // A value with a property transform.
     let cluster = resource(|model| {
         model.properties = vec![prop("identifier", Text)];
@@ -172,6 +174,7 @@ fn secretness_change_only_updates_state() {
     let (old, new) = (json!({ "identifier": "MyDB" }), json!({ "identifier": secret(json!("MyDB")) }));
     let response = difference(cluster, json!({ "identifier": "mydb" }), old, new);
     assert!(response.detailed.is_empty() && response.record_only && response.replaces.is_empty(), "{response:?}");
+
     // Moving a secret element is not a change.
     assert_no_diff(
         types::role(),

@@ -77,13 +77,16 @@ async fn set_elements_are_matched_by_identifying_fields() {
         ] })
     };
     let held = |region: &str, kind: &str, size: u32| json!({ "Region": region, "Class": "made", "Kind": kind, "Size": size, "AliasName": "x" });
+
     // Both changed, and moved.
     let live = json!({ "Replicas": [held("b", "o", 2), held("a", "k", 3)] });
     check(table, json!({}), inputs(json!("k"), [1, 1]), live.clone(), inputs(json!("k"), [3, 2])).await;
+
     let (old, new) = (props(inputs(json!("k"), [3, 2])), props(inputs(json!("k"), [5, 6])));
     let patch = patch(table, &old, &new, &live);
     let sent = json!([held("a", "k", 5), held("b", "o", 6)]);
     assert_eq!(Json::Array(patch), json!([{ "op": "replace", "path": "/Replicas", "value": sent }]));
+
     // A name match is too weak to decide which element is secret.
     let secret = inputs(json!({ "$secret": "k" }), [1, 1]);
     let found = refreshed(table, state(secret.clone(), secret), live).await;

@@ -45,6 +45,7 @@ async fn unapplied_inputs_of_failed_create_are_planned() {
         "Name": "n", "Versioning": { "Status": "on", "Mfa": "off" }, "Labels": { "a": "1" }, "Rules": ["r"], "Password": "p",
         "Logged": false,
     });
+
     // The live model, and the paths that remain to be applied.
     for (model, changes) in [
         (json!({ "Name": "n" }), &["labels", "rules", "versioning"][..]),
@@ -62,6 +63,7 @@ async fn unapplied_inputs_of_failed_create_are_planned() {
                 let failure = CreateFailure::Partial { identifier: "n".to_owned(), model: Some(model.clone()), error };
                 script.create_failure = Some(failure);
             });
+
             let failed = create(bucket(), creation(wanted(), reads_first), &cloud).await;
             let (mut olds, mut old_inputs) = match failed {
                 Err(Failure::InitFailed { properties, inputs, message, .. }) => {
@@ -72,6 +74,7 @@ async fn unapplied_inputs_of_failed_create_are_planned() {
             };
             assert_eq!(old_inputs, props(wanted()));
             assert!(!format!("{olds:?}").contains("\"1\""), "a secret in plaintext: {olds:?}");
+
             if reads_first {
                 let (id, properties) = ("n".to_owned(), Some(olds));
                 let inputs = Some(old_inputs);
@@ -82,6 +85,7 @@ async fn unapplied_inputs_of_failed_create_are_planned() {
                     other => panic!("{other:?}"),
                 };
             }
+
             let diff = DiffRequest {
                 id: "n".to_owned(),
                 urn: urn("thing"),
@@ -93,6 +97,7 @@ async fn unapplied_inputs_of_failed_create_are_planned() {
             let response = lifecycle::diff(bucket(), &diff);
             assert_eq!(response.detailed.keys().collect::<Vec<_>>(), changes, "{model} {reads_first}");
             assert!(response.replaces.is_empty(), "{response:?}");
+
             let update = UpdateRequest {
                 id: "n".to_owned(),
                 urn: urn("thing"),

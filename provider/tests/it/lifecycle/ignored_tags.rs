@@ -99,6 +99,7 @@ fn ignored_tags_have_no_diff() {
 fn ignored_tags_survive_list_replacement() {
     let (a, owner, cost) = (cfn_tag("a", "1"), cfn_tag("owner", "team"), cfn_tag("cost:center", "7"));
     let live = || Some(json!([owner, a, cost]));
+
     // The list is replaced whole, using the live values.
     patches(
         lists(),
@@ -121,12 +122,14 @@ fn ignored_tags_survive_list_replacement() {
         live(),
         json!([{ "op": "replace", "path": "/Tags", "value": [owner, cost] }]),
     );
+
     // A change to ignored tags alone sends nothing.
     patches(lists(), Some(json!([tag("a", "1"), tag("owner", "x")])), Some(json!([tag("a", "1")])), live(), json!([]));
     let (old, new) = (props(json!({ "tags": [tag("owner", "x")] })), props(json!({ "name": "n" })));
     let sent = patch(lists(), &old, &new, &json!({ "Tags": live() }));
     assert_eq!(sent, [json!({ "op": "add", "path": "/Name", "value": "n" })]);
     patches(lists(), None, Some(json!([tag("owner", "x")])), None, json!([]));
+
     // An update does not add an ignored tag to an untagged resource.
     patches(
         lists(),

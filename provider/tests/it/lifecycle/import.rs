@@ -51,10 +51,12 @@ async fn write_only_inputs_are_reported_and_recorded_later() {
         model.read_only = paths(&["ruleArn"]);
         model.primary_identifier = paths(&["ruleArn"]);
     });
+
     let cloud = FakeCloud::holding(json!({ "Priority": "1", "RuleArn": "r" }));
     let found = imported(rule, &cloud).await;
     assert_eq!(found.inputs, props(json!({ "priority": "1" })));
     assert_eq!(cloud.with(|script| script.warnings.clone()), ["Can't import write-only properties: listenerArn"]);
+
     let news = props(json!({ "priority": "1", "listenerArn": "arn:x" }));
     let request = UpdateRequest {
         id: "r".to_owned(),

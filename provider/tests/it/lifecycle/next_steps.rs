@@ -126,6 +126,7 @@ fn other_operations() {
     let read = |id: &str, code: &str| advice::read(thing(), id, &service(code));
     let delete = |error: &CloudError| advice::delete(thing(), "a", error);
     let kind = |kind| CloudError::new(kind, "m");
+
     for (text, expected) in [
         (read("a", "ValidationException"), Some("use an ID in the format `Name|N`")),
         (
@@ -185,6 +186,7 @@ fn other_operations() {
 fn rejected_properties_use_program_names() {
     let correct = |name: &str| format!("fix {name} in the program, then retry");
     let member = |name: &str| format!("1 validation error detected: Value at '{name}' failed to satisfy constraint: x");
+
     for (message, expected) in [
         ("Model validation failed (#/Name: failed validation constraint for keyword [pattern])", correct("`name`")),
         ("Model validation failed (#: required key [N] not found\n#/Name: too long)", correct("`name`, `n`")),
@@ -224,6 +226,7 @@ fn every_error_code_is_documented_and_is_no_reason_for_a_next_step() {
         }
     }
     groups.push((ErrorClass::Other, retry_policy("Other"), vec!["any other"]));
+
     let mut missing = Vec::new();
     for (class, policy, codes) in groups {
         let blame = match class.blame() {
@@ -244,6 +247,7 @@ fn every_error_code_is_documented_and_is_no_reason_for_a_next_step() {
                 missing.push(format!("{path}: {start}"));
             }
         }
+
         let [create, read, update, delete] = error_messages(codes[0].trim_matches('`')).map(|it| next_step(&it));
         // Cloud Control raises these itself, so they are facts about the request or the type.
         let is_open = matches!(class, ErrorClass::ClientTokenConflict | ErrorClass::RequestUnknown);
@@ -253,6 +257,7 @@ fn every_error_code_is_documented_and_is_no_reason_for_a_next_step() {
         assert_eq!(update.is_some(), is_fact, "{listed}");
         assert_eq!(delete.unwrap().contains("`pulumi state delete`"), !is_open, "{listed}");
     }
+
     assert!(missing.is_empty(), "missing rows:\n{}", missing.join("\n"));
 }
 
@@ -318,6 +323,7 @@ async fn error_kinds_map_to_grpc_codes() {
             reads_first: false,
             preview: false,
         };
+
         match create(thing(), request, &cloud).await {
             Err(Failure::Refused { code: found, message }) => {
                 assert_eq!(found, code, "{kind:?}");

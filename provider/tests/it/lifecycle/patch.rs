@@ -51,6 +51,7 @@ fn operations_target_the_narrowest_path() {
             { "op": "replace", "path": "/Version", "value": "1.34" }
         ]),
     );
+
     let balanced = json!({ "name": "c", "version": "1.33", "kubernetesNetworkConfig": {
         "serviceIpv4Cidr": "10.1.0.0/16", "elasticLoadBalancing": { "enabled": true } } });
     check(
@@ -62,6 +63,7 @@ fn operations_target_the_narrowest_path() {
             { "op": "replace", "path": "/KubernetesNetworkConfig/ElasticLoadBalancing/Enabled", "value": true }
         ]),
     );
+
     // Create-only leaves are stripped even if their parent is sent whole.
     let new = json!({ "name": "c", "version": "1.33", "accessConfig": {
         "authenticationMode": "API", "bootstrapClusterCreatorAdminPermissions": true } });
@@ -91,6 +93,7 @@ fn operations_are_decided_on_the_live_model() {
         let outer = object(model, [prop("leaf", leaf), prop("z", Text)]);
         model.properties = vec![prop("outer", outer), prop("text", Text), prop("free", Any), prop("labels", map(Text))];
     });
+
     let outer = |x: &str| json!({ "outer": { "leaf": { "x": x }, "z": "z" } });
     check(
         shapes,
@@ -120,6 +123,7 @@ fn operations_are_decided_on_the_live_model() {
         ]),
     );
     check(shapes, outer("1"), outer("2"), json!({ "Outer": { "Leaf": { "X": "2" }, "Z": "z" } }), json!([]));
+
     check(shapes, json!({ "text": "a" }), json!({}), json!({}), json!([]));
     check(
         shapes,
@@ -135,6 +139,7 @@ fn operations_are_decided_on_the_live_model() {
         json!({ "Outer": { "Leaf": { "X": "1", "Y": "made" }, "Z": "z" } }),
         json!([{ "op": "remove", "path": "/Outer" }]),
     );
+
     check(
         shapes,
         json!({ "labels": { "a": "1" } }),

@@ -54,6 +54,7 @@ fn element_with_only_defaults_can_be_removed() {
     let off = || json!({ "enabled": false });
     let held = || json!({ "Enabled": false, "Port": 443 });
     let named = || json!({ "name": "a" });
+
     check(
         json!({ "rules": [named(), off()] }),
         json!({ "rules": [named()] }),

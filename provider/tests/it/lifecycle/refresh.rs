@@ -91,6 +91,7 @@ async fn only_managed_inputs_drift() {
     let engine = |name: &str| json!({ "engine": name });
     check(database(), engine("pg"), engine("pg"), json!({ "Engine": "my" }), engine("my")).await;
     check(database(), engine("pg"), engine("pg"), json!({ "Engine": "pg", "Backup": "r" }), engine("pg")).await;
+
     let tags = |tags: Json| json!({ "tags": tags });
     check(
         database(),
@@ -108,8 +109,10 @@ async fn only_managed_inputs_drift() {
         tags(json!({ "o": "t", "x": "1" })),
     )
     .await;
+
     check(database(), json!({}), json!({ "pw": "s" }), json!({}), json!({ "pw": "s" })).await;
     check(database(), json!({ "engine": "pg" }), engine("pg"), json!({}), json!({})).await;
+
     check(
         database(),
         json!({}),
@@ -134,6 +137,7 @@ async fn only_managed_inputs_drift() {
         json!({ "ordered": ["A", "B"] }),
     )
     .await;
+
     check(
         database(),
         json!({}),

@@ -76,6 +76,7 @@ fn string_constraints() {
         json!({ "maxLength": 1 }),
         &[(json!("ab"), "text: has 2 characters, but the schema allows at most 1")],
     );
+
     rule(
         "text",
         json!({ "pattern": "^a" }),
@@ -85,6 +86,7 @@ fn string_constraints() {
             (json!({ "$secret": "ba" }), "text: the secret value does not match the pattern ^a"),
         ],
     );
+
     // Invalid and overly expensive patterns are skipped.
     rule("text", json!({ "pattern": "(" }), &[(json!("x"), "")]);
     rule("text", json!({ "pattern": "^a$" }), &[(json!("a".repeat(100_000)), "")]);
@@ -93,6 +95,7 @@ fn string_constraints() {
         json!({ "pattern": "^b" }),
         &[(json!("a".repeat(90)), &format!("text: \"{}…\" does not match the pattern ^b", "a".repeat(80)))],
     );
+
     // Type mismatches are reported separately.
     rule("text", json!({ "type": "integer", "pattern": "^b" }), &[(json!("a"), "")]);
     rule("text", json!({ "format": "date-time" }), &[(json!("yesterday"), "")]);
@@ -121,12 +124,14 @@ fn number_constraints() {
         json!({ "maximum": 2, "exclusiveMaximum": true, "minimum": 0 }),
         &[(json!(1), ""), (json!(2), "number: 2 is out of range; the schema allows at least 0 and less than 2")],
     );
+
     rule(
         "number",
         json!({ "multipleOf": 0.1 }),
         &[(json!(0.3), ""), (json!(0.25), "number: 0.25 is not a multiple of 0.1")],
     );
     rule("number", json!({ "multipleOf": 0 }), &[(json!(3), "")]);
+
     rule(
         "number",
         json!({ "maximum": 1e6 }),
@@ -183,6 +188,7 @@ fn size_constraints() {
             (json!(["$unknown", "$unknown"]), ""),
         ],
     );
+
     rule(
         "items",
         json!({ "items": { "enum": ["a"] } }),
@@ -193,6 +199,7 @@ fn size_constraints() {
         json!({ "items": [{ "enum": ["a"] }, { "enum": ["b"] }] }),
         &[(json!(["a", "b", "c"]), ""), (json!(["b"]), "items[0]: \"b\" is not one of the allowed values: \"a\"")],
     );
+
     rule(
         "map",
         json!({ "minProperties": 1, "maxProperties": 1 }),

@@ -52,6 +52,7 @@ fn echoes_of_secrets_are_secret_at_the_same_path() {
         json!({ "Config": { "Name": "n", "Header": "h", "Made": "m" } }),
         json!({ "config": { "$secret": { "name": "n", "header": "h", "made": "m" } } }),
     );
+
     // Below lists in maps.
     check(
         shapes(),
@@ -59,6 +60,7 @@ fn echoes_of_secrets_are_secret_at_the_same_path() {
         json!({ "Free": { "a": [{ "n": "1", "p": "canary" }] } }),
         json!({ "free": { "a": [{ "n": "1", "p": { "$secret": "canary" } }] } }),
     );
+
     // The service returns a string for an object.
     check(
         shapes(),
@@ -77,6 +79,7 @@ fn secret_renamed_out_of_band_stays_secret() {
         json!({ "Environment": { "Variables": { "TOKEN_2": "canary", "A": "1" } } }),
         variables(json!({ "TOKEN_2": { "$secret": "canary" }, "A": "1" })),
     );
+
     // While the secret is under its original key, other keys stay plain.
     check(
         types::function(),
@@ -84,6 +87,7 @@ fn secret_renamed_out_of_band_stays_secret() {
         json!({ "Environment": { "Variables": { "TOKEN": "canary", "B": "2" } } }),
         variables(json!({ "TOKEN": { "$secret": "canary" }, "B": "2" })),
     );
+
     // In free-form objects, at any depth, and with secrets deeper down.
     check(
         shapes(),
@@ -103,6 +107,7 @@ fn secret_renamed_out_of_band_stays_secret() {
         json!({ "Free": { "a": [{ "name": "x", "env": { "Q": "canary" } }] } }),
         json!({ "free": { "a": [{ "name": "x", "env": { "Q": { "$secret": "canary" } } }] } }),
     );
+
     // Declared properties stay plain; an undeclared one may be the missing secret.
     check(
         shapes(),

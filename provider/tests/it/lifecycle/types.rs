@@ -30,6 +30,7 @@ pub fn cluster() -> Resource {
             output("clusterSecurityGroupId", Text),
             output("status", Text),
         ];
+
         model.primary_identifier = paths(&["name"]);
         model.read_only = paths(&[
             "arn",

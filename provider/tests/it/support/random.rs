@@ -125,6 +125,7 @@ impl Builder<'_> {
         if self.random.once_in(2) {
             self.resource.auto_name = Some(models::auto_name(NAME));
         }
+
         for name in NAMES {
             if self.random.once_in(3) {
                 continue;
@@ -136,6 +137,7 @@ impl Builder<'_> {
                 self.resource.read_only.push(path);
                 continue;
             }
+
             let ty = self.ty(&path, 0, true);
             let default = match &ty {
                 Type::Boolean if self.random.once_in(2) => Some("false".to_owned()),
@@ -144,6 +146,7 @@ impl Builder<'_> {
                 _ => None,
             };
             let property = models::prop(name, ty);
+
             match self.random.below(8) {
                 0 => self.resource.write_only.push(path),
                 1 => self.resource.create_only.push(path),
@@ -154,6 +157,7 @@ impl Builder<'_> {
             let default = default.filter(|_| !self.resource.write_only.contains(&property.name));
             self.resource.properties.push(model::Property { default, ..property });
         }
+
         match self.random.below(4) {
             0 => models::tag_map(self.resource),
             1 | 2 => {

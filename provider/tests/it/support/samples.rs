@@ -63,6 +63,7 @@ impl Sampler {
                 if self.depth == MAX_DEPTH {
                     return None;
                 }
+
                 self.depth += 1;
                 let (first, wanted) = (self.visited.insert(object.index()), self.wanted);
                 let mut props = self.props(object.properties(), |field| wanted(field) && (first || field.required()));

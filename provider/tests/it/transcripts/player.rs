@@ -33,23 +33,27 @@ pub async fn play(lines: &[Json]) {
     let queue = responses.clone();
     let server =
         Server::start(move |_, _| queue.lock().unwrap().pop_front().as_ref().map_or_else(surplus, response)).await;
+
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("rpc.jsonl");
     FOLDER.set(folder.path().to_str().unwrap().to_owned());
     let (server, mut provider) = (&server, provider());
     let (mut wire, mut names) = (Names::default(), Names::with_secrets());
+
     for line in lines {
         let (id, method) = (line["id"].as_str().unwrap(), line["rpc"].as_str().unwrap());
         // Each Configure starts a new provider, which serves the lines that follow.
         if method == "Configure" {
             provider = self::provider();
         }
+
         let calls = line["aws"].as_array().cloned().unwrap_or_default();
         *responses.lock().unwrap() = calls.iter().cloned().collect();
         let before = (server.seen().len(), log(&file).len());
         let request = line["req"].to_string().replace("{endpoint}", &server.url);
         let request: Json = serde_json::from_str(&request).unwrap();
         let rpc = send(&provider, method, &request);
+
         // Completes once this RPC has made the given number of AWS calls.
         let arrived = |calls: &Json| {
             let calls = calls.as_u64().map(|calls| before.0 + usize::try_from(calls).unwrap());
@@ -75,9 +79,11 @@ pub async fn play(lines: &[Json]) {
             () = arrived(&line["drop"]) => {}
             () = cancel => {}
         }
+
         let requests: Vec<Json> = server.seen()[before.0..].iter().map(to_transcript).collect();
         let expected: Vec<Json> = calls.iter().map(without_response).collect();
         let mut differences = wire.differences(&json!({ "http": expected }), &json!({ "http": requests }));
+
         let logged = log(&file)[before.1..].iter().find(|line| line["rpc"] == method).cloned().unwrap_or_default();
         // Only Cloud Control calls are logged.
         let calls: Vec<&Json> = calls.iter().filter(|call| call.get("agent").is_none()).collect();
@@ -183,6 +189,7 @@ async fn send(provider: &Provider, method: &str, request: &Json) {
         Some(encode(&map, EncodeOptions::KEEP))
     };
     fn done<T>(_: Result<T, Status>) {}
+
     match method {
         "Configure" => done(
             provider

@@ -44,6 +44,7 @@ async fn a_replacement_with_the_old_identifier_is_not_deleted() {
         let server =
             Server::start(|target, _| Reply::json(200, if target == "getresource" { MODEL } else { DONE })).await;
         let provider = provider();
+
         for step in std::iter::once("configure").chain(steps.split(' ')) {
             let urn = if step == "delete-renamed" { format!("{URN}-old") } else { URN.to_owned() };
             let id = if step == "delete-other" { "q-0" } else { "q-1" }.to_owned();
@@ -67,6 +68,7 @@ async fn a_replacement_with_the_old_identifier_is_not_deleted() {
             }
             .unwrap();
         }
+
         assert_eq!(server.count("deleteresource"), deletions, "{provider_id:?} {steps}");
     }
 }

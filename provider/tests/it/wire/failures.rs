@@ -80,6 +80,7 @@ async fn canceled_create_reports_how_to_resume() {
     .await;
     let provider = provider();
     provider.configure(configure(&server.url, json!({}))).await.unwrap();
+
     let cancel = async {
         while server.count("getresourcerequeststatus") == 0 {
             tokio::task::yield_now().await;
@@ -89,6 +90,7 @@ async fn canceled_create_reports_how_to_resume() {
         polls
     };
     let (response, polls) = tokio::join!(provider.create(create()), cancel);
+
     let status = response.unwrap_err();
     assert_eq!(
         status.message(),
@@ -102,6 +104,7 @@ async fn canceled_create_reports_how_to_resume() {
     assert_eq!(server.count("cancelresourcerequest"), 1);
     assert_eq!(server.count("getresourcerequeststatus"), polls, "polling must stop");
     assert!(provider.inflight().shutdown_warnings().is_empty());
+
     // No new operation starts.
     let late = provider.create(create()).await.unwrap_err();
     assert!(late.message().contains("operation CREATE was canceled before it started"), "{}", late.message());

@@ -96,6 +96,7 @@ async fn malformed_responses_are_reported_with_bounded_retries() {
         json!({"ResourceDescription": {"Properties": format!("{{\"a\":{}", "[".repeat(10_000))}}).to_string();
     let html =
         |status| Reply { content_type: "text/html; charset=utf-8", ..Reply::json(status, "<html>secret page</html>") };
+
     for (response, most_requests, expected) in [
         (Reply::json(200, "{}"), 1, "GetResource failed: received no ResourceDescription"),
         (Reply::json(200, r#"{"ResourceDescription":null}"#), 1, "GetResource failed: received no ResourceDescription"),
@@ -180,6 +181,7 @@ async fn service_errors_keep_code_message_and_request_id() {
             error.message
         );
     }
+
     let server =
         Server::start(|_, _| Reply::json(400, r#"{"__type":"ResourceNotFoundException","Message":"gone"}"#)).await;
     assert_eq!(client(&configuration(&server.url, &[])).await.read(&operation(), "q-1").await.unwrap(), None);

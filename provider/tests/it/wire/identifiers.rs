@@ -68,6 +68,7 @@ async fn an_identifier_of_an_earlier_attempt_is_not_lost() {
                 cancellation.cancel();
             });
         }
+
         assert_eq!(create(&harness, Duration::from_secs(30)).await, (owned.to_owned(), text.to_owned()), "{script:?}");
         harness.calls();
     }
@@ -126,6 +127,7 @@ async fn both_identifiers_of_one_request_are_reported() {
         assert!(warnings.contains(&before), "{warnings}");
         harness.calls();
     }
+
     for (script, reported) in [
         (format!("{two}status SUCCESS@b\nget {{}}"), Some("a")),
         (format!("{two}status SUCCESS\nget {{}}"), Some("a")),

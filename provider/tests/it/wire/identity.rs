@@ -139,6 +139,7 @@ async fn a_web_identity_signs_requests() {
     std::fs::write(&file, "header.body.signature\n").unwrap();
     let role =
         |token: &str| format!(r#"{{"roleArn":"arn:aws:iam::111122223333:role/web","sessionName":"ci",{token}}}"#);
+
     for token in
         [format!(r#""webIdentityTokenFile":{file:?}"#), r#""webIdentityToken":"header.body.signature""#.to_owned()]
     {
@@ -148,6 +149,7 @@ async fn a_web_identity_signs_requests() {
             _ => xml(200, IDENTITY),
         })
         .await;
+
         let variables = [
             ("region", "eu-west-1"),
             ("profile", "absent"),
@@ -159,6 +161,7 @@ async fn a_web_identity_signs_requests() {
         let configuration = config::read(&value::Map::new(), &variables.into(), &|_| None).unwrap();
         let session = identity::connect(&configuration).await.unwrap();
         session.account().await.unwrap();
+
         let seen = server.seen();
         // The token authenticates the first request, so it is unsigned.
         assert!(!seen[0].head.contains("credential="), "{}", seen[0].head);
@@ -177,6 +180,7 @@ async fn invalid_web_identity_includes_a_hint() {
         "failed to read webIdentityTokenFile /nowhere/token: {cause}; check that the file exists and is readable; \
          STORED"
     );
+
     for (token, code, expected) in [
         (
             r#""webIdentityToken":"old""#,
@@ -209,6 +213,7 @@ async fn invalid_web_identity_includes_a_hint() {
             )
         })
         .await;
+
         let role = format!(r#"{{"roleArn":"arn:aws:iam::111122223333:role/web",{token}}}"#);
         let variables = [
             ("region", "eu-west-1"),
@@ -217,6 +222,7 @@ async fn invalid_web_identity_includes_a_hint() {
         ]
         .map(|(key, text)| (format!("aws-native:config:{key}"), text.to_owned()));
         let configuration = config::read(&value::Map::new(), &variables.into(), &|_| None).unwrap();
+
         let error = identity::connect(&configuration).await.unwrap().account().await.unwrap_err();
         assert_eq!(error.to_string(), format!("could not get AWS account ID: {expected}").replace("STORED", STORED));
     }

@@ -30,12 +30,14 @@ async fn interrupted_update_records_its_request_without_forcing_a_refresh() {
         _ => Reply::json(400, r#"{"__type":"AccessDeniedException","Message":"no"}"#),
     })
     .await;
+
     for reads_first in [true, false] {
         let provider = provider();
         let handshake =
             pb::ProviderHandshakeRequest { supports_refresh_before_update: reads_first, ..Default::default() };
         provider.handshake(Request::new(handshake)).await.unwrap();
         provider.configure(configure(&server.url, json!({}))).await.unwrap();
+
         let old = json!({"name": "q"});
         let update = pb::UpdateRequest {
             urn: URN.to_owned(),
@@ -46,6 +48,7 @@ async fn interrupted_update_records_its_request_without_forcing_a_refresh() {
             ..Default::default()
         };
         let status = provider.update(Request::new(update)).await.unwrap_err();
+
         let Some(Detail::InitFailed(detail)) = protocol::status::detail(&status) else { panic!("{status:?}") };
         assert_eq!((status.code(), detail.id.as_str(), detail.refresh_before_update), (Code::Unknown, "q", false));
         assert!(detail.reasons[0].contains("request token: t-1"), "{:?}", detail.reasons);

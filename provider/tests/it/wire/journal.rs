@@ -72,17 +72,20 @@ async fn killed_create_is_resumed() {
         let harness = Harness::with_journal("create IN_PROGRESS@q-1\nstatus SUCCESS\nget {}", folder.path());
         assert_eq!(create(&harness, &desired()).await, "created q-1", "{first:?}");
         assert_eq!(harness.client_tokens(), tokens[tokens.len() - 1..], "{first:?}");
+
         let notice = &harness.notices()[0];
         let start = "resuming a create that was interrupted at 1970-01-12T13:46:40Z";
         let token = if first.contains("\nstatus ...") || first.contains("get") { " (request token r-1)" } else { "" };
         assert_eq!(*notice, format!("{start}{token}"), "{first:?}");
         harness.calls();
+
         // Once it is answered, the entry is not resumed, and a call that carries its identifier removes it.
         assert!(!is_kept(folder.path()));
         harness.journal().settle(URN, "q-0");
         assert!(files(folder.path()) > 0);
         harness.journal().settle(URN, "q-1");
         assert_eq!(files(folder.path()), 0);
+
         let fresh = Harness::with_journal("create SUCCESS@q-1\nget {}", folder.path());
         assert_eq!(create(&fresh, &desired()).await, "created q-1");
         assert_ne!(fresh.client_tokens(), harness.client_tokens());
@@ -142,6 +145,7 @@ async fn resume_depends_on_the_earlier_outcome() {
     ] {
         let folder = folder();
         let tokens = killed("create IN_PROGRESS\nstatus ...", folder.path()).await;
+
         let harness = Harness::with_journal(&second, folder.path());
         assert_eq!(create(&harness, &desired()).await, expected, "{second:?}");
         assert_eq!((harness.distinct_tokens(), &harness.client_tokens()[0]), (requests, &tokens[0]), "{second:?}");

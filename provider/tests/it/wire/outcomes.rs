@@ -112,6 +112,7 @@ async fn update_with_unknown_outcome_is_unsettled() {
             }
             None => {}
         }
+
         let patch = json!([{"op": "add", "path": "/A", "value": 2}]);
         let failure = harness.client.update(&operation(HOUR), "q-1", &patch).await.unwrap_err();
         assert_eq!(failure.unsettled, unsettled, "script {script:?}: {failure:?}");

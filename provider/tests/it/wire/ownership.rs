@@ -117,6 +117,7 @@ async fn interrupted_create_does_not_own_an_explicit_name() {
     let not_yet = "note: orders does not exist yet; even if it appears, it is not added to the state because this \
          operation may not have created it";
     let none = "note: AWS reported the identifier orders, but no such resource exists";
+
     for (script, cancel, owned, note) in [
         // The deadline and Cancel while the handler has not begun.
         (pending("orders") + "get {}", false, "unowned orders", Some(exists)),

@@ -95,6 +95,7 @@ impl RandomService {
             "NEWER",
         ];
         let status = Status::parse(statuses[self.below(statuses.len())]);
+
         let codes = [
             "Throttling",
             "AlreadyExists",
@@ -111,6 +112,7 @@ impl RandomService {
         event.message = (self.below(2) == 0).then(|| "words".to_owned());
         event.retry_after = (self.below(4) == 0).then(|| Duration::from_secs(self.below(90) as u64));
         event.request_token = (self.below(12) > 0).then(|| "r-1".to_owned());
+
         if self.below(3) > 0 {
             let mut state = self.0.lock().unwrap();
             let identifier = format!("made-{}-by-the-service", state.count);
@@ -199,6 +201,7 @@ async fn invariants_9_and_10_hold_for_random_responses() {
         let at = cancel_at_random(&service, &cancellation);
         let operation = operation(Duration::from_secs(300));
         let mut limit = Duration::from_secs(1);
+
         // Everything that the user or the engine sees, which must include each identifier.
         let kept = match service.below(3) {
             0 => match client.create(&operation, &json!({"QueueName": "q"})).await {
@@ -216,11 +219,13 @@ async fn invariants_9_and_10_hold_for_random_responses() {
                 "made-1-by-the-service".to_owned()
             }
         };
+
         if let Some(at) = *at.lock().unwrap() {
             let took = at.elapsed();
             assert!(took < limit, "seed {seed}: Cancel took {took:?}");
             canceled += 1;
         }
+
         let state = service.0.lock().unwrap();
         if !kept.starts_with("made-1-by-the-service") || kept.contains('\n') {
             let everywhere = format!("{kept}\n{}", state.shown.join("\n"));
@@ -229,5 +234,6 @@ async fn invariants_9_and_10_hold_for_random_responses() {
             named += state.named.len();
         }
     }
+
     assert!(canceled > 100 && named > 300, "{canceled} canceled, {named} named");
 }

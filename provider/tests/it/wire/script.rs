@@ -167,10 +167,12 @@ impl Script {
         let line = line.unwrap_or_else(|| panic!("unexpected {call} after the end of the script"));
         let (expected, mut response) = line.split_once(' ').unwrap();
         assert_eq!(call, expected, "another call was expected");
+
         if let Some((pause, late)) = response.strip_prefix('~').and_then(|response| response.split_once(' ')) {
             tokio::time::sleep(Duration::from_millis(pause.parse().unwrap())).await;
             response = late;
         }
+
         let error = |kind, message: &str, transient| RequestError {
             kind,
             call: name,

@@ -33,6 +33,7 @@ async fn run_lifecycle(harness: &mut Harness, case: &Case, number: u64, count: &
     // Polling takes real time, so few cases use it.
     let seed = number + u64::from(*count);
     let scenario = |step: u64| if (seed + step) % 36 == 3 { 3 } else { [0, 1, 2, 4][((seed + step) % 4) as usize] };
+
     harness.script_responses(0, resource, &[&old]);
     let check = pb::CheckRequest { urn: urn(), news: structure(&old), ..Default::default() };
     let response = harness.provider.check(Request::new(check)).await;
@@ -41,12 +42,14 @@ async fn run_lifecycle(harness: &mut Harness, case: &Case, number: u64, count: &
         harness.responses.extend(failures);
     }
     harness.record_response("Check", response, |response| vec![response.inputs]);
+
     harness.script_responses(scenario(0), resource, &[&old]);
     let create = pb::CreateRequest { urn: urn(), properties: structure(&old), ..Default::default() };
     let response = harness.provider.create(Request::new(create)).await;
     let state = harness.record_response("Create", response, |response| vec![response.properties]);
     let checkpoint = || [("__inputs".to_owned(), Value::secret(Value::Object(old.clone())))].into();
     let state: Map = state.filter(|state| state.contains_key("__inputs")).unwrap_or_else(checkpoint);
+
     let diff = pb::DiffRequest {
         urn: urn(),
         id: "n".to_owned(),
@@ -59,6 +62,7 @@ async fn run_lifecycle(harness: &mut Harness, case: &Case, number: u64, count: &
         harness.responses.push_str(&format!("{:?}", response.get_ref()));
     }
     harness.record_response("Diff", response, |_| Vec::new());
+
     harness.script_responses(scenario(1), resource, &[&old]);
     let read = pb::ReadRequest {
         urn: urn(),
@@ -69,6 +73,7 @@ async fn run_lifecycle(harness: &mut Harness, case: &Case, number: u64, count: &
     };
     let response = harness.provider.read(Request::new(read)).await;
     harness.record_response("Read", response, |response| vec![response.properties, response.inputs]);
+
     for (step, preview) in [(2, true), (2, false), (3, false)] {
         harness.script_responses(scenario(step), resource, &[&old, &new]);
         let update = pb::UpdateRequest {
@@ -82,6 +87,7 @@ async fn run_lifecycle(harness: &mut Harness, case: &Case, number: u64, count: &
         let response = harness.provider.update(Request::new(update)).await;
         harness.record_response("Update", response, |response| vec![response.properties]);
     }
+
     harness.script_responses(scenario(4), resource, &[&new]);
     let delete = pb::DeleteRequest {
         urn: urn(),
@@ -147,6 +153,7 @@ async fn no_output_leaks_a_secret() {
         captured.into_iter().for_each(|(name, text)| everything.entry(name).or_default().push_str(&text));
     }
     assert!(found.is_empty(), "{} times:\n{}", found.len(), found[..found.len().min(8)].join("\n"));
+
     // Verify that the output did include patches, schema warnings and service messages.
     for (sink, part, min_count) in [
         ("stderr", "updating", 50),

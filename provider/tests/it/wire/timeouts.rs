@@ -19,6 +19,7 @@ async fn custom_timeout_covers_the_whole_operation() {
     });
     let named = |name: &str| value::Map::from([("name".to_owned(), value::Value::from(name))]);
     let limit = Duration::from_secs(2);
+
     for (script, expected) in [
         ("get ...", "updating resource: GetResource did not respond within 2 s"),
         (
@@ -53,6 +54,7 @@ async fn custom_timeout_covers_the_whole_operation() {
         assert!(harness.seconds() < 3.0, "script {script:?}: took {} s", harness.seconds());
         harness.calls();
     }
+
     for (script, expected) in [
         ("delete IN_PROGRESS\nstatus IN_PROGRESS\nstatus IN_PROGRESS+2\ncancel ok", "(last status IN_PROGRESS)"),
         ("delete ...", "(no response yet)"),

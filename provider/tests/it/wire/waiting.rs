@@ -158,6 +158,7 @@ async fn transient_failure_is_retried_unless_a_resource_was_created() {
         "InternalFailure+1#Connection reset",
         "InvalidRequest+1#Rate exceeded",
     ];
+
     for failure in TRANSIENT {
         let failed = |name: &str| format!("create IN_PROGRESS{name}\nstatus FAILED{name}/{failure}\n");
         let made = "create SUCCESS@q-1\nget {}";
@@ -181,6 +182,7 @@ async fn transient_failure_is_retried_unless_a_resource_was_created() {
             assert_eq!(harness.distinct_tokens(), tokens, "script {script:?}");
             harness.calls();
         }
+
         for (script, expected) in [
             (format!("delete IN_PROGRESS\nstatus FAILED/{failure}\ndelete SUCCESS"), true),
             (format!("delete IN_PROGRESS\nstatus FAILED/{failure}\ndelete IN_PROGRESS\nstatus FAILED/NotFound"), true),
@@ -285,6 +287,7 @@ async fn cancel_ends_every_wait_within_a_second_and_keeps_the_identifier() {
             tokio::time::sleep(Duration::from_millis(5_000)).await;
             cancellation.cancel();
         });
+
         assert_eq!(create(&harness, HOUR).await, expected, "script {script:?}");
         let late = harness.seconds() - 5.0;
         assert!(late < 1.0, "script {script:?}: {late} s after the cancellation");

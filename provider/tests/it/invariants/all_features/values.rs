@@ -36,6 +36,7 @@ pub(super) fn thing() -> Resource {
                 output("arn", Text),
             ];
             tag_list(model);
+
             model.auto_name = Some(auto_name("thingName"));
             model.primary_identifier = paths(&["thingName"]);
             model.create_only = paths(&["thingName"]);

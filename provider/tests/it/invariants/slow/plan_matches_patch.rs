@@ -132,6 +132,7 @@ fn only_invalid_empty_values_are_removed_beside_the_plan() {
         let Value::Object(old) = value::json::from_json(&case.inputs(0)) else { continue };
         let object = Object::of(case.resource);
         let is_plain = |place: Place| !place.marks.covered(Mark::CreateOnly) && !place.is_write_only();
+
         for new in edited_properties(&old) {
             let (plain, padded) = (Driver::of(case.resource), Driver::of(case.resource));
             let (state, _) = (plain.created(&old), padded.created(&old));
@@ -142,9 +143,11 @@ fn only_invalid_empty_values_are_removed_beside_the_plan() {
             if unset.is_empty() || !plain.diff(&state, &new).replaces.is_empty() {
                 continue;
             }
+
             let mut model = padded.cloud.model();
             unset.iter().for_each(|property| model[property.cfn_name()] = "".into());
             padded.cloud.set(model);
+
             plain.updated(&state, &new);
             padded.updated(&state, &new);
             if !plain.cloud.patches().is_empty() {
@@ -153,6 +156,7 @@ fn only_invalid_empty_values_are_removed_beside_the_plan() {
             }
         }
     }
+
     assert!(removed > 50, "{removed} values");
 }
 

@@ -32,6 +32,7 @@ fn cluster() -> Resource {
             prop("source", Text),
             prop("version", Text),
         ];
+
         model.unordered = paths(&["rules"]);
         model.property_transforms = [
             ("arnOrKey", "ArnOrKey $OR $join([\"arn:aws[-a-z]*:kms:[a-z0-9-]+:[0-9]{12}:key\\/\", ArnOrKey])"),

@@ -44,6 +44,7 @@ fn set_elements_are_matched_by_create_only_fields() {
     });
     let info = |source: &str, exclude: &str| json!({ "source": source, "target": "t", "topics": { "exclude": [exclude], "start": "s" } });
     let held = |source: &str, exclude: &str| json!({ "Source": source, "Target": "t", "Topics": { "Exclude": [exclude], "Start": "s" } });
+
     check(
         replicator,
         json!({ "infos": [info("a", "x"), info("b", "x")] }),
@@ -53,6 +54,7 @@ fn set_elements_are_matched_by_create_only_fields() {
             { "op": "replace", "path": "/Infos", "value": [held("a", "y"), held("b", "z")] },
         ]),
     );
+
     // Elements with duplicate or changed create-only fields are not matched.
     check_unplanned(
         replicator,

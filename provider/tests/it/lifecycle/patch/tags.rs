@@ -30,6 +30,7 @@ fn managed_tags_are_never_touched() {
         ]),
     );
     check(mapped, json!({ "tags": { "env": "a" } }), json!({}), live, json!([{ "op": "remove", "path": "/Tags/env" }]));
+
     let listed = resource(tag_list);
     let tags = |value: &str| json!({ "tags": [{ "key": "env", "value": value }] });
     let live = json!({ "Tags": [{ "Key": "aws:x", "Value": "1" }, { "Key": "env", "Value": "a" }] });
@@ -51,6 +52,7 @@ fn managed_tags_are_never_touched() {
             { "op": "replace", "path": "/Tags", "value": [{ "Key": "aws:x", "Value": "1" }] },
         ]),
     );
+
     let own = json!({ "Tags": [{ "Key": "env", "Value": "a" }] });
     check(listed, tags("a"), json!({}), own.clone(), json!([{ "op": "remove", "path": "/Tags" }]));
     check(listed, tags("a"), json!({ "tags": [] }), own, json!([{ "op": "remove", "path": "/Tags" }]));

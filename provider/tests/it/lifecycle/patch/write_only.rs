@@ -30,6 +30,7 @@ fn write_only_values_are_resent() {
             { "op": "add", "path": "/Code", "value": { "ImageUri": "img:2" } },
         ]),
     );
+
     // If the parent is readable, only the write-only property is sent.
     let live = json!({ "Handler": "a.h", "Role": "r", "Code": {} });
     check(
@@ -51,6 +52,7 @@ fn removed_write_only_values_only_make_the_handler_run() {
         model.properties = vec![prop("pw", Text), prop("n", Integer), prop("run", run)];
         model.write_only = paths(&["pw", "run/env"]);
     });
+
     check(
         resource,
         json!({ "pw": "s", "n": 1 }),
@@ -58,6 +60,7 @@ fn removed_write_only_values_only_make_the_handler_run() {
         json!({ "N": 1 }),
         json!([{ "op": "replace", "path": "/N", "value": 1 }]),
     );
+
     let run = |timeout: u32| json!({ "run": { "timeout": timeout, "env": { "A": "1" } } });
     check(resource, run(60), json!({ "run": { "timeout": 60 } }), json!({ "Run": { "Timeout": 60 } }), json!([]));
     check(
@@ -70,6 +73,7 @@ fn removed_write_only_values_only_make_the_handler_run() {
             { "op": "add", "path": "/Run/Env", "value": { "A": "1" } },
         ]),
     );
+
     // The service returns the value despite the schema, so nothing is lost.
     check(
         resource,
@@ -131,6 +135,7 @@ fn settable_read_only_input_is_sent() {
         model.properties = vec![prop("grants", list(grant)), prop("entry", entry), prop("models", list(model_arn))];
         model.read_only = paths(&["grants/*/permissions", "entry/domainName", "models/*/arn"]);
     });
+
     let live = json!({ "Grants": [{ "Principal": "p", "Permissions": ["ALL"] }], "Entry": { "DomainName": "d" } });
     check(
         catalog,
@@ -151,6 +156,7 @@ fn settable_read_only_input_is_sent() {
             { "op": "replace", "path": "/Entry/DomainName", "value": "e" },
         ]),
     );
+
     // A removed input is left to the service.
     check(
         catalog,

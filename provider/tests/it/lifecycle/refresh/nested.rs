@@ -39,6 +39,7 @@ async fn secret_moved_out_of_band_stays_secret() {
             json!({ "ordered": [{ "$secret": "changed" }, { "$secret": "canary" }] }),
         ),
     ];
+
     for (resource, inputs, live, expected) in cases {
         let found = refreshed(resource, state(inputs.clone(), inputs), live).await;
         assert_eq!(found.inputs, props(expected));
@@ -63,6 +64,7 @@ async fn nested_service_added_fields_are_not_drift() {
         model.unordered = paths(&["rules"]);
         model.read_only = paths(&["rules/*/ruleId", "byName/*/ruleId"]);
     });
+
     let live = json!({
         "Rules": [{ "Name": "a", "Mode": "m", "RuleId": "1" }, { "Name": "b", "Mode": "m", "RuleId": "2" }],
         "ByName": { "k": { "Name": "a", "Mode": "m", "RuleId": "1" } },
@@ -85,10 +87,12 @@ async fn nested_service_added_fields_are_not_drift() {
         "nested": { "k": [{ "name": "a" }] },
     });
     check(fleet, outputs.clone(), own.clone(), live.clone(), own.clone()).await;
+
     let secret: serde_json::Map<String, Json> =
         own.as_object().unwrap().iter().map(|(name, value)| (name.clone(), json!({ "$secret": value }))).collect();
     let secret = Json::Object(secret);
     check(fleet, outputs.clone(), secret.clone(), live.clone(), secret).await;
+
     // A changed element shows as drift and keeps its secretness.
     let mut changed = live;
     changed["Rules"][1]["Name"] = json!("c");

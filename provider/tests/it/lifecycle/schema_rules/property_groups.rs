@@ -25,6 +25,7 @@ fn property_groups_and_dependencies() {
             (json!({ "three": 1 }), "inner: at least one of one, two must be set"),
         ],
     );
+
     for keyword in ["dependentRequired", "dependencies"] {
         inner(
             json!({ keyword: { "One": ["Two"] } }),
@@ -39,6 +40,7 @@ fn property_groups_and_dependencies() {
         json!({ "dependentExcluded": { "One": ["Two"], "Two": ["One"] } }),
         &[(json!({ "one": "a" }), ""), (json!({ "one": "a", "two": "b" }), "inner: one conflicts with two")],
     );
+
     // Read-only properties are not required of the program.
     inner(json!({ "requiredOr": ["One", "Made"] }), &[(json!({}), "")]);
 }
@@ -72,6 +74,7 @@ fn alternatives() {
             ),
         ],
     );
+
     inner(
         json!({ "not": { "required": ["One", "Two"] } }),
         &[(json!({ "one": "a" }), ""), (json!({ "one": "a", "two": "b" }), "inner: one, two must not be set together")],
@@ -98,6 +101,7 @@ fn alternatives() {
     ] {
         inner(json!({ "not": not }), &[(given, expected)]);
     }
+
     for (not, value, expected) in [
         (
             json!({ "enum": ["admin", "root"] }),
@@ -114,6 +118,7 @@ fn alternatives() {
     ] {
         inner(json!({ "properties": { "One": { "not": not } } }), &[(json!({ "one": value }), expected)]);
     }
+
     let condition = json!({
         "if": { "required": ["One"] },
         "then": { "required": ["Two"] },
@@ -131,6 +136,7 @@ fn alternatives() {
             (json!({ "one": "$unknown", "three": 0 }), ""),
         ],
     );
+
     rule(
         "free",
         json!({ "anyOf": [{ "type": "string", "enum": ["ON"] }, { "pattern": "^[Oo][Nn]$" }] }),
@@ -151,6 +157,7 @@ fn alternatives() {
         json!({ "oneOf": [{ "minimum": 1 }, { "maximum": 5 }] }),
         &[(json!(0), ""), (json!(3), "number: matches more than one of the 2 alternatives in the schema")],
     );
+
     // If only one alternative can apply, its violations are reported.
     let either = json!({ "oneOf": [
         { "type": "object", "properties": { "One": { "maxLength": 1 } }, "additionalProperties": false },

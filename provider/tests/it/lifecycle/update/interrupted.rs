@@ -103,6 +103,7 @@ async fn interrupted_update_converges_on_retry_or_revert() {
         model["Labels"] = json!({ "a": "1" });
         model
     };
+
     for applied in [true, false] {
         let cloud = FakeCloud::holding(model());
         cloud.with(|script| script.hidden = vec!["/Password"]);
@@ -110,6 +111,7 @@ async fn interrupted_update_converges_on_retry_or_revert() {
         before.remove("password");
         before.insert("arn".to_owned(), "arn".into());
         checkpoint::put(&mut before, props(old()));
+
         let (properties, inputs) = match run_interrupted(&cloud, applied, true, before, new()).await {
             Failure::InitFailed { id, properties, inputs, message } => {
                 assert_eq!(id, "id-1");
@@ -123,6 +125,7 @@ async fn interrupted_update_converges_on_retry_or_revert() {
             other => panic!("{other:?}"),
         };
         assert_eq!(inputs["size"], "1".into(), "the engine keeps the old values");
+
         // The engine reads it first.
         let read = ReadRequest {
             id: "id-1".to_owned(),
@@ -132,6 +135,7 @@ async fn interrupted_update_converges_on_retry_or_revert() {
             timeout: None,
         };
         let found = lifecycle::read(mixed_type(), read, &cloud).await.unwrap().unwrap();
+
         let plan = |news: Json| {
             let request = DiffRequest {
                 id: "id-1".to_owned(),
@@ -152,6 +156,7 @@ async fn interrupted_update_converges_on_retry_or_revert() {
         };
         assert_eq!(plan(new()), same, "the same program, applied: {applied}");
         assert_eq!(plan(old()), back, "reverted, applied: {applied}");
+
         // The next update converges to the program.
         for (wanted, password) in [(new(), "new"), (old(), "old")] {
             let cloud = FakeCloud::holding(cloud.with(|script| script.model.clone()).unwrap());

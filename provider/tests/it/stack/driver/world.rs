@@ -65,6 +65,7 @@ impl World {
             type_name: type_name.to_owned(),
         };
         let serial = |key| self.resources.get(&key).map(|stored| stored.serial);
+
         match request.target.as_str() {
             operation if self.denied.contains(operation) => error("AccessDeniedException"),
             "getcalleridentity" => Reply::json(
@@ -90,6 +91,7 @@ impl World {
                 if let Some(response) = self.responses.get(text("ClientToken")) {
                     return response.clone();
                 }
+
                 let operation = operation.trim_end_matches("resource");
                 let fault = self.faults.remove(operation);
                 let response = self.write(operation, key(text("TypeName"), text("Identifier")), &body, fault);
@@ -123,6 +125,7 @@ impl World {
             };
         }
         self.writes.push(format!("{operation} {key}"));
+
         let mut event =
             json!({"OperationStatus": "SUCCESS", "RequestToken": body["ClientToken"], "Identifier": key.id});
         let rejection = match fault {
@@ -148,6 +151,7 @@ impl World {
                 None
             }
         };
+
         let halfway = (fault == Some(Fault::Halfway)).then_some(("AccessDenied", "a later call is denied"));
         if let Some((code, message)) = failure.or(halfway) {
             json_patch::merge(

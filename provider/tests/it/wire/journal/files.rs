@@ -48,6 +48,7 @@ async fn unusable_journal_is_ignored() {
         assert!(harness.notices().is_empty(), "{:?}", harness.notices());
         harness.calls();
     }
+
     // Corrupt files.
     for text in ["", "{", "null", "\u{0}\u{1}", &"[".repeat(60_000), &"x".repeat(100_000)] {
         let folder = folder();
@@ -62,6 +63,7 @@ async fn unusable_journal_is_ignored() {
         harness.journal().settle(URN, "q-1");
         assert_eq!(files(folder.path()), 0);
     }
+
     // A truncated line does not affect the others.
     let folder = folder();
     let tokens = killed("create IN_PROGRESS\nstatus ...", folder.path()).await;

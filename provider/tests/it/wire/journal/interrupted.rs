@@ -71,6 +71,7 @@ async fn delete_waits_for_a_pending_create() {
         assert_eq!(harness.notices().iter().any(|notice| notice == reported), waits, "{script:?}");
         harness.calls();
     }
+
     // Cancel stops the wait, and nothing is deleted.
     let folder = folder();
     killed("create IN_PROGRESS@q-1\nstatus ...", folder.path()).await;
@@ -83,6 +84,7 @@ async fn delete_waits_for_a_pending_create() {
     let error = harness.client.delete(&operation(HOUR), "q-1").await.unwrap_err();
     assert!(error.message.contains("operation DELETE was canceled before it started"), "{error}");
     assert_eq!((harness.seconds(), harness.calls().as_str()), (5.0, "status status"));
+
     // Another resource of that name is deleted at once.
     let next = Harness::with_journal("delete SUCCESS", folder.path());
     next.client.delete(&operation(HOUR), "q-0").await.unwrap();

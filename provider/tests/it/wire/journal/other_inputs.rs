@@ -12,6 +12,7 @@ async fn earlier_create_with_different_inputs_is_reported() {
     let import =
         "if that request created it, run `pulumi import aws-native:sqs:Queue q 'q-1'` to keep it, or delete it in AWS";
     let taken = "create !AlreadyExistsException#taken";
+
     for (first, second, reported) in [
         (
             "create IN_PROGRESS\nstatus ...",
@@ -39,6 +40,7 @@ async fn earlier_create_with_different_inputs_is_reported() {
         );
         harness.calls();
     }
+
     // Killed before the response, so only the client token is known.
     let folder = folder();
     let tokens = killed("create ...", folder.path()).await;
@@ -67,6 +69,7 @@ async fn resource_created_with_different_inputs_is_saved_to_state() {
         let harness = Harness::with_journal(second, folder.path());
         let changed = json!({"QueueName": "q", "DelaySeconds": 1});
         let failure = harness.client.create(&operation(HOUR), &changed).await.map(|_| ()).unwrap_err();
+
         let CreateFailure::Partial { identifier, model, error } = failure else { panic!("{failure:?}") };
         assert_eq!((identifier.as_str(), model), ("q-1", Some(json!({}))));
         assert_eq!(
@@ -82,6 +85,7 @@ async fn resource_created_with_different_inputs_is_saved_to_state() {
         // The engine has it now, so no later create resumes it.
         assert!(!is_kept(folder.path()));
     }
+
     // The wait stops at the deadline, without creating anything.
     let folder = folder();
     killed("create IN_PROGRESS@q-1\nstatus ...", folder.path()).await;

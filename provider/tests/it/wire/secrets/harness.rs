@@ -37,6 +37,7 @@ impl Script {
         if target == "updateresource" && ![1, 2].contains(&self.scenario) {
             self.model.clone_from(&self.next);
         }
+
         let event = |status: &str, more: Json| {
             let mut event = json!({"OperationStatus": status, "RequestToken": "t", "StatusMessage": self.message});
             more.as_object().unwrap().iter().for_each(|(name, value)| event[name] = value.clone());
@@ -45,6 +46,7 @@ impl Script {
         let failed = event("FAILED", json!({"Identifier": "n", "ErrorCode": "NotStabilized"}));
         let rejected = json!({"__type": "ValidationException", "Message": self.message});
         let progress = |event: Json| Reply::json(200, json!({"ProgressEvent": event}).to_string());
+
         match (target, self.scenario) {
             ("getresource", 4) | ("createresource" | "updateresource" | "deleteresource", 2) => {
                 Reply::json(400, rejected.to_string())
