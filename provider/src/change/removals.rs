@@ -64,6 +64,7 @@ impl Search<'_> {
             if new.is_some_and(|new| Comparison::desired(Secrecy::Ignored).matches(old, new, place)) {
                 continue;
             }
+
             let (path, pattern) = (path.join(name.as_str()), format!("{prefix}{}", property.cfn_name()));
             let row = updates::rows(&REMOVED, self.resource).find(|row| row.paths.contains(&pattern.as_str()));
             let warning = |is_partial| Remedy::Warn { advice: row.and_then(|row| row.advice), is_partial };
@@ -96,6 +97,7 @@ impl Search<'_> {
                     continue;
                 }
             };
+
             self.found.push(Removal { path, remedy, siblings });
         }
     }

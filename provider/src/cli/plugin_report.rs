@@ -73,6 +73,7 @@ pub(super) fn warnings(changed: &[Version], is_installed: bool) -> Vec<String> {
         Ok(lookup) => lookup,
         Err(error) => return vec![format!("cannot determine which plugin the engine loads here: {error:#}")],
     };
+
     let mut warnings = Vec::new();
     for version in changed.iter().chain([&OTHER_VERSION]) {
         let warning = match lookup.resolve(Some(version)) {
@@ -92,6 +93,7 @@ pub(super) fn warnings(changed: &[Version], is_installed: bool) -> Vec<String> {
     if !is_installed {
         return warnings;
     }
+
     if let Some(Plugin { origin: Origin::Cache, binary, version: Some(newest) }) = lookup.resolve(None)
         && !is_this_provider(binary).unwrap_or(false)
     {

@@ -26,9 +26,11 @@ pub(super) fn pair(
             by_feature.entry(*feature).or_default().insert(*at);
         }
     }
+
     let mut pending: Vec<_> = left.iter().map(|at| (*at, features(first[*at]))).collect();
     // An element with few scalars fits many partners, so it chooses last.
     pending.sort_by_key(|(_, features)| Reverse(features.len()));
+
     // The second pass allows for scalars that the service has rewritten to the value of another element.
     for needs_all in [true, false] {
         pending.retain(|(own, features)| {
@@ -38,6 +40,7 @@ pub(super) fn pair(
             let Some((rarest, others)) = sets.split_first() else { return true };
             let candidates = rarest.iter().filter(|at| !needs_all || others.iter().all(|set| set.contains(at)));
             let Some(found) = candidates.take(MAX_COMPARISONS).copied().find(|at| eq(*own, *at)) else { return true };
+
             partners[*own] = Some(found);
             for feature in free.remove(&found).unwrap_or_default() {
                 by_feature.entry(feature).or_default().remove(&found);
@@ -45,6 +48,7 @@ pub(super) fn pair(
             false
         });
     }
+
     left.retain(|at| partners[*at].is_none());
     right.retain(|at| free.contains_key(at));
 }

@@ -30,6 +30,7 @@ pub fn pair(
     if let ([one], [other]) = (first, second) {
         return vec![(known(one) && known(other) && eq(0, 0)).then_some(0)];
     }
+
     let mut partners = vec![None; first.len()];
     let mut free: HashMap<u64, Vec<usize>> = HashMap::with_capacity(second.len());
     for (index, item) in second.iter().enumerate().rev().filter(|(_, item)| known(item)) {
@@ -43,6 +44,7 @@ pub fn pair(
             *partner = Some(index);
         }
     }
+
     let mut left: Vec<usize> =
         (0..first.len()).filter(|index| partners[*index].is_none() && known(&first[*index])).collect();
     let mut right: Vec<usize> = free.into_values().flatten().collect();
@@ -50,8 +52,10 @@ pub fn pair(
     if left.is_empty() || right.is_empty() {
         return partners;
     }
+
     super::candidates::pair((first, &mut left), (second, &mut right), &mut partners, &eq);
     add_maximum_matching(&mut partners, (&left, &right), budget, &eq);
+
     let found = partners.iter().flatten().count();
     if found < first.len().min(second.len()) {
         // A greedy pass may have taken the wrong partner, even an equal one where absence equals a default.

@@ -57,6 +57,7 @@ mod tests {
         ] {
             assert_eq!((role_arn(arn), cloud_control_role_arn(arn)), (Ok(()), Ok(())), "{arn}");
         }
+
         for (arn, expected) in [
             ("Deploy", format!("is not an ARN; {EXAMPLE}")),
             ("arn:aws:iam::111122223333", format!("is not an ARN; {EXAMPLE}")),
@@ -75,6 +76,7 @@ mod tests {
         ] {
             assert_eq!((role_arn(arn), cloud_control_role_arn(arn)), (Err(expected.clone()), Err(expected)), "{arn}");
         }
+
         assert_eq!(role_arn("arn:aws:iam::1:role/D"), Ok(()));
         assert_eq!(
             cloud_control_role_arn("arn:aws:iam::1:role/D"),

@@ -104,6 +104,7 @@ pub fn read(
     let reader = parse::Reader::new(&values);
     let environment = |name: &str| environment(name).filter(|text| !text.is_empty());
     let expand = |path: &str| expand_home(path, home_directory(&environment).as_deref());
+
     Ok(Configuration {
         region: [reader.text("region")?, environment("AWS_REGION"), environment("AWS_DEFAULT_REGION")]
             .into_iter()
@@ -227,6 +228,7 @@ mod tests {
         ] {
             assert_eq!(configuration(&[], &[(key, text)], &[]).unwrap_err(), expected, "{key} = {text}");
         }
+
         let plain = "got a plain string; write it as JSON, or set its fields with `--path`";
         // Every compound setting that may be a JSON string.
         for (key, expected) in [

@@ -81,6 +81,7 @@ mod tests {
             let news = Map::from([(key.to_owned(), Value::from(json))]);
             assert_eq!(warnings(&news), expected, "{key} {json}");
         }
+
         let elsewhere = [("region", "local"), ("endpoints", r#"{"cloudcontrol":"http://host"}"#)];
         let news = elsewhere.map(|(key, text)| (key.to_owned(), Value::from(text))).into();
         assert_eq!(warnings(&news), [""; 0]);

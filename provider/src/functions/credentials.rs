@@ -14,6 +14,7 @@ pub(super) async fn secret_version(arguments: Arguments<'_>, context: &Context<'
     let id = arguments.required_string("secretId")?;
     let optional = |name| arguments.string(name).map(|value| value.filter(|value| !value.is_empty()));
     let (version, stage, key) = (optional("versionId")?, optional("versionStage")?, optional("jsonKey")?);
+
     // The service has the same default, but a policy's condition on the stage sees only one that the request names.
     let requested_stage = stage.or(version.is_none().then_some("AWSCURRENT"));
     let found = context.services.get_secret_value(id, version, requested_stage).await.map_err(|error| {
@@ -30,6 +31,7 @@ pub(super) async fn secret_version(arguments: Arguments<'_>, context: &Context<'
             context,
         )
     })?;
+
     let mut string = found.secret_string.unwrap_or_default();
     if let Some(key) = key {
         string = select(&string, key).map_err(|problem| Failure::Refused {
@@ -37,6 +39,7 @@ pub(super) async fn secret_version(arguments: Arguments<'_>, context: &Context<'
             message: format!("secret '{id}' {problem}; correct 'jsonKey', or remove it to read the whole value"),
         })?;
     }
+
     Ok(outputs([
         ("arn", found.arn.into()),
         ("secretBinary", Value::secret(found.secret_binary.unwrap_or_default())),

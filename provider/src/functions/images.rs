@@ -19,6 +19,7 @@ pub(super) async fn find(arguments: Arguments<'_>, context: &Context<'_>) -> Res
         })
     };
     let pattern = arguments.string("nameRegex")?.map(compile).transpose()?;
+
     // The latest first. The ID breaks a tie, so that the result does not depend on EC2's order.
     let (mut newest, mut count, mut is_undecided) = (Vec::<Image>::new(), 0, false);
     let visit = |image: Image| {
@@ -39,6 +40,7 @@ pub(super) async fn find(arguments: Arguments<'_>, context: &Context<'_>) -> Res
             "'nameRegex' takes too long to match; simplify it, or use a `name` filter",
         ));
     }
+
     let region = &context.session.region;
     if count > 1 && !takes_newest {
         let names = Vec::from_iter(newest.iter().map(|image| format!("{:?}", image.name))).join(", ");
@@ -48,6 +50,7 @@ pub(super) async fn find(arguments: Arguments<'_>, context: &Context<'_>) -> Res
         );
         return Err(Failure::Refused { code: Code::FailedPrecondition, message });
     }
+
     let message = format!(
         "no image matches in {region}; check 'owners', and remove filters until one does; a `name` filter matches the \
          whole name, so it usually ends in `*`, a deprecated image needs 'includeDeprecated', and one that is not \

@@ -43,6 +43,7 @@ pub(super) async fn default_vpc(context: &Context<'_>) -> Result<Map, Failure> {
              another VPC by its tags with aws-native:cloudcontrol:findResources"
         ),
     })?;
+
     subnets.sort_by_cached_key(|it| (!it.default_for_az, it.availability_zone.clone(), it.subnet_id.clone()));
     let ids =
         subnets.iter().filter(|subnet| subnet.default_for_az).map(|it| Value::from(it.subnet_id.as_str())).collect();
@@ -55,6 +56,7 @@ pub(super) async fn default_vpc(context: &Context<'_>) -> Result<Map, Failure> {
             ("mapPublicIpOnLaunch", subnet.map_public_ip_on_launch.into()),
         ]))
     });
+
     let arn = format!("arn:{}:ec2:{region}:{}:vpc/{}", Partition::of(region).name, vpc.owner_id, vpc.vpc_id);
     Ok(outputs([
         ("arn", arn.into()),

@@ -34,6 +34,7 @@ pub(super) fn policy(arguments: Arguments<'_>, context: &Context<'_>) -> Result<
         return Err(unknown("operation", name, &names));
     }
     let operations: Vec<_> = OPERATIONS.into_iter().filter(|(name, _)| selected.contains(name)).collect();
+
     let mut actions = BTreeSet::new();
     for name in types {
         // YAML programs omit the module `index`.
@@ -43,6 +44,7 @@ pub(super) fn policy(arguments: Arguments<'_>, context: &Context<'_>) -> Result<
             actions.extend(function_actions(function));
             continue;
         }
+
         for (_, operation) in &operations {
             let needed = match hand_written_actions(name, *operation) {
                 Some(needed) => needed.split_whitespace().collect(),
@@ -56,6 +58,7 @@ pub(super) fn policy(arguments: Arguments<'_>, context: &Context<'_>) -> Result<
             "'types' must name at least one type that supports one of the operations, or a function that needs a permission",
         ));
     }
+
     let policy =
         json!({"Version": "2012-10-17", "Statement": [{"Effect": "Allow", "Action": actions, "Resource": "*"}]});
     Ok(outputs([("actions", actions.into_iter().map(Value::from).collect()), ("policy", policy.to_string().into())]))

@@ -78,6 +78,7 @@ pub(super) fn check_inputs(
     nulls::remove_unset(resource_type.resource, &mut news);
     former::preserve(resource_type, urn, olds, &mut news);
     nested::copy_name(resource_type.resource, olds, &mut news);
+
     let (mut generated, mut missing_name) = (None, None);
     let is_required = |property| schema.is_none_or(|schema| schema.requires(resource_type.resource, property));
     // Do not name an existing unnamed resource, because that would rename or replace it.
@@ -102,15 +103,18 @@ pub(super) fn check_inputs(
             .map_err(|error| Failure::invalid_argument(format!("failed to apply auto-naming: {error}")))?
             .filter(|_| is_required(spec.property));
     }
+
     // Check the program's tags before the defaults are merged in.
     let mut warnings = tags::ignored::warnings(*resource_type, resource_type.tags, &news);
     let tag_warning = default_tags::apply(resource_type.resource, schema, &settings.default_tags, &mut news);
     warnings.extend(tag_warning.map_err(|error| Failure::invalid_argument(error.to_string()))?);
+
     let nothing = Map::new();
     let deployed = if exists { olds } else { &nothing };
     let validate =
         |news: &Map, generated| Validation::since(resource_type.resource, deployed, news, Given { schema, generated });
     let mut validation = validate(&news, generated);
+
     // A schema can forbid the name together with another input. Drop a newly generated name if that only removes
     // violations.
     if !validation.doubts.is_empty()
@@ -126,10 +130,12 @@ pub(super) fn check_inputs(
             (news, validation) = (unnamed, unnamed_validation);
         }
     }
+
     // The provider fits the names that it generates, but not one that the engine dictates.
     if generated.is_some() && naming.as_ref().is_some_and(|naming| naming.mode == EngineNamingMode::Enforce) {
         validation = validate(&news, None);
     }
+
     let Validation { mut failures, doubts } = validation;
     failures.extend(missing_name);
     warnings.extend(size::warning(&news).filter(|_| size::warning(deployed).is_none()));
@@ -147,6 +153,7 @@ pub(super) fn check_inputs(
     {
         warnings.insert(0, regions::not_offered(resource_type.cfn_type(), region, offered_in));
     }
+
     failures.sort_by(|one, other| (&one.property, &one.reason).cmp(&(&other.property, &other.reason)));
     Ok(CheckResult { inputs: news, failures, warnings })
 }

@@ -53,6 +53,7 @@ pub(super) async fn converge<E>(
         if operations.is_empty() {
             return Ok(UpdateOutcome::Nothing(model));
         }
+
         if let Err(patch_error) = verify::applied(&model, &operations) {
             if !is_first_attempt {
                 return Ok(UpdateOutcome::PatchError(patch_error));
@@ -65,6 +66,7 @@ pub(super) async fn converge<E>(
             };
             continue;
         }
+
         let document = Json::Array(operations);
         let text = log(calls, &document);
         let report = async {
@@ -75,6 +77,7 @@ pub(super) async fn converge<E>(
         // A busy engine is slow to accept a message, so the request does not wait for that.
         let operation = calls.update.since(calls.started);
         let ((), result) = tokio::join!(report, cloud.update_tracked(&operation, calls.identifier, &document));
+
         match result {
             Ok(model) => return Ok(UpdateOutcome::Updated(model)),
             Err((UpdateFailure { model: Some(current), unsettled: false, error }, _))
@@ -244,6 +247,7 @@ mod tests {
             cloud.updates.lock().unwrap().push_back(rejected(code, text, now.clone()));
             // A second conflict is reported.
             cloud.updates.lock().unwrap().push_back(rejected(code, no_path, Some(json!({"C": 1}))));
+
             let outcome = run(&cloud, json!({"A": 1}), set).await;
             assert_eq!(cloud.sent.lock().unwrap().len(), sent, "{code} {text} {now:?}");
             match outcome {
@@ -268,6 +272,7 @@ mod tests {
                 Ok(())
             }
         }
+
         let inputs = [("password".to_owned(), value::Value::secret("pw"))].into_iter().collect();
         let secrets = crate::diagnostics::redact::Secrets::of([&inputs]);
         // With only one subscriber, another test's thread can register the log call as disabled for all threads.
@@ -286,6 +291,7 @@ mod tests {
             tracing::subscriber::with_default(subscriber, || log(&calls, &document).is_some());
             String::from_utf8(lines.0.lock().unwrap().clone()).unwrap()
         };
+
         let debug = tracing::Level::DEBUG;
         let text = shown(Some(&secrets), debug);
         let operations = r#"operations=[{"op":"add","path":"/Password","value":"[secret]"}]"#;
@@ -293,6 +299,7 @@ mod tests {
             assert!(text.contains(part), "{part} in {text}");
         }
         assert!(!text.contains("pw"), "{text}");
+
         // Nothing is logged at lower verbosity or with unknown secrets.
         assert_eq!(shown(Some(&secrets), tracing::Level::INFO), "");
         assert_eq!(shown(None, debug), "");

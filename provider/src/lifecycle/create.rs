@@ -35,6 +35,7 @@ impl Lifecycle<'_> {
         for warning in advice::unseen_inputs::warnings(resource, None, &inputs) {
             cloud.warn(urn.as_str(), &warning).await;
         }
+
         let namesake = || self.journal?.steps.namesake(resource, &inputs);
         if preview {
             if let Some(warning) = namesake().and_then(|holder| advice::collision::warning(resource, &urn, &holder)) {
@@ -42,11 +43,13 @@ impl Lifecycle<'_> {
             }
             return Ok(CreateResult { id: String::new(), properties: predict::create(resource_type, &inputs) });
         }
+
         let desired = convert::to_cfn(&inputs, object).map_err(|error| unconvertible(resource, &error))?;
         let secrets = Secrets::of([&inputs]);
         let operation = operation(resource, Operation::Create, &urn, timeout, Some(&secrets));
         let cloud = ReadFallback::new(cloud, resource_type, Some(&inputs));
         let (result, receipt) = cloud.create_tracked(&operation, &desired, &Outline::of(&inputs, object)).await;
+
         let (id, live, message) = match result {
             Ok(Created { identifier, model }) => match convert::from_cfn(&model, resource.properties()) {
                 Ok(live) => {
@@ -85,6 +88,7 @@ impl Lifecycle<'_> {
                 (identifier, model.and_then(|model| convert::from_cfn(&model, resource.properties()).ok()), text)
             }
         };
+
         let properties = partial_state(resource_type, &inputs, live, receipt).serialize();
         Err(Failure::InitFailed { id, properties, inputs, message: format!("creating resource: {message}") })
     }

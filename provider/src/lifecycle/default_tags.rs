@@ -18,6 +18,7 @@ pub(super) fn apply(
     defaults::merge(resource, tags, inputs)?;
     let Some(schema) = schema.filter(|_| !tags.is_empty()) else { return Ok(None) };
     let cfn_type = resource.cfn_type();
+
     // The tags may be nested, as in `tagSpecifications/*/Tags`.
     let name = resource.tags().and_then(|tags| tags.property.split('/').next());
     let property = name.and_then(|name| resource.properties().get(name)).filter(|property| property.input());
@@ -25,6 +26,7 @@ pub(super) fn apply(
         return Ok((schema.is_taggable() == Some(true))
             .then(|| format!("defaultTags are not applied: {cfn_type} has no input for tags; tag it outside Pulumi")));
     };
+
     let is_merged = match spec.style {
         TagsStyle::Untyped => {
             schema.is_taggable() != Some(false)
@@ -37,6 +39,7 @@ pub(super) fn apply(
         | TagsStyle::KeyValueArrayWithAlternateType
         | TagsStyle::KeyValueArrayWithExtraProperties => true,
     };
+
     let name = property.name();
     if is_merged || inputs.get(name).is_some_and(|program_tags| tags.keys().all(|tag| may_have_tag(program_tags, tag)))
     {

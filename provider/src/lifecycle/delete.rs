@@ -19,6 +19,7 @@ impl Lifecycle<'_> {
         let resource_type = self.resource_type;
         let resource = resource_type.resource;
         advice::check_recorded_id(resource, &request.id)?;
+
         let state = StoredState::parse(resource_type, stored, None);
         let create = RecordedCreate {
             open_request: state.open_request().filter(|_| state.creation() == Creation::Open),
@@ -30,6 +31,7 @@ impl Lifecycle<'_> {
             state.creation() == Creation::Unread && matches!(cloud.find(&call, &request.id).await, Ok(None));
         let ineffective_inputs =
             state.inputs().map(|inputs| advice::unseen_inputs::of_delete(resource, inputs)).unwrap_or_default();
+
         if let Err(error) = cloud.delete_tracked(&call, &request.id, create).await {
             let journal = self.journal.filter(|journal| journal.claims.is_deployment());
             let is_replaced = journal.is_some_and(|it| it.steps.with(call.urn, |step| step.is_replaced(&request.id)));
@@ -37,6 +39,7 @@ impl Lifecycle<'_> {
             text.extend(ineffective_inputs.iter().map(|note| format!("\n  note: {note}")));
             return Err(advice::to_failure(&error, format!("deleting resource: {text}")));
         }
+
         for warning in ineffective_inputs {
             cloud.warn(call.urn, &warning).await;
         }

@@ -27,6 +27,7 @@ impl Lifecycle<'_> {
         if StoredState::is_current(&request.olds, &request.news) {
             return DiffResult { record_only: has_drifted, ..DiffResult::default() };
         }
+
         let name_origin = self.name_origin(&request.urn, &request.news);
         let old_inputs = request.old_inputs.as_ref();
         let sides = Sides::new(
@@ -39,6 +40,7 @@ impl Lifecycle<'_> {
             &request.ignore_changes,
         );
         let (olds, news, recorded) = (sides.state.outputs(), &*sides.news, sides.recorded());
+
         let mut plan = sides.plan();
         let classify = |step: &mut Step| step.classify(&request.news);
         let is_probe = self.journal.is_some_and(|it| it.steps.with(request.urn.as_str(), classify) == DiffKind::Probe);
@@ -46,6 +48,7 @@ impl Lifecycle<'_> {
             plan.limit_to_probe(resource_type, news);
         }
         let is_only_missing = self.replace_if_missing(&request.urn, &sides.state, &mut plan);
+
         let before = recorded.inputs.unwrap_or(olds);
         // The order of a replacement is computed for every change, because `replaceOnChanges` can turn any into one.
         let deletes_first = !plan.is_empty() && !is_only_missing && {
@@ -61,6 +64,7 @@ impl Lifecycle<'_> {
             true => Vec::new(),
             false => Stable::of(resource, recorded.inputs, news).names(olds, before, news).map(str::to_owned).collect(),
         };
+
         let mut warnings = alternatives_to_update(resource, &sides, &plan);
         warnings.extend(plan.rules_ended.then(|| report::ended(resource)));
         warnings.extend(unowned_values(&sides, &plan));
@@ -70,6 +74,7 @@ impl Lifecycle<'_> {
             warnings.clear();
         }
         let warnings_once = report::unreadable(resource, plan.unreadable);
+
         DiffResult {
             detailed: plan.detailed,
             record_only: plan.record_only || has_drifted,
@@ -134,6 +139,7 @@ fn alternatives_to_update(resource: Resource, sides: &Sides<'_>, plan: &Plan) ->
     if !plan.replaces.is_empty() {
         return warnings;
     }
+
     if !plan.conditional.is_empty() {
         let paths = plan.conditional.iter().map(String::as_str).collect::<Vec<_>>().join(", ");
         warnings.push(format!(
@@ -149,6 +155,7 @@ fn alternatives_to_update(resource: Resource, sides: &Sides<'_>, plan: &Plan) ->
             warnings.push(format!("this update may fail: {}", advice::cannot_be_patched(&unpatchable)));
         }
     }
+
     if !sides.withheld_nulls.is_empty() {
         warnings.push(format!(
             "the resource was created without the nulls in {}, which cannot be updated; remove them from the program, \
@@ -163,11 +170,13 @@ fn alternatives_to_update(resource: Resource, sides: &Sides<'_>, plan: &Plan) ->
             sides.withheld_tags.iter().map(String::as_str).collect::<Vec<_>>().join(", ")
         ));
     }
+
     warnings.extend(ambiguous(&sides.ambiguous.immutable, "replace the resource with `pulumi up --replace URN`"));
     if let Some(warning) = warnings.last_mut() {
         warning.push_str(&advice::data::cost_clause(cfn_type));
     }
     warnings.extend(ambiguous(&sides.ambiguous.updatable, "write the value in full, such as an ARN with its revision"));
+
     let mut unchangeable = Vec::new();
     for (row, path) in
         obstacles::unchangeable_rows(resource, plan).filter(|(row, _)| row.applies_to(resource, &sides.news))

@@ -82,6 +82,7 @@ async fn refresh(
     let resource_type = lifecycle.resource_type;
     let resource = resource_type.resource;
     advice::check_recorded_id(resource, &id)?;
+
     let mut may_exist = false;
     if let Some(token) = state.open_request() {
         match cloud.request_status(call, token, None).await {
@@ -100,6 +101,7 @@ async fn refresh(
             }
         }
     }
+
     let reader = ReadFallback::new(cloud, resource_type, state.inputs());
     let mut repeats = 0;
     let live = loop {
@@ -115,10 +117,12 @@ async fn refresh(
             }
         }
     };
+
     lifecycle.note_immutable_drift(call.urn, &id, &state, &live);
     lifecycle.note_new_entries(call.urn, &id, &state, &live);
     let earlier = state.shared_outputs();
     let (state, refreshed, kept) = state.refreshed(live);
+
     for warning in report::unreadable(resource, refreshed.unreadable) {
         cloud.warn_once(call.urn, &warning).await;
     }

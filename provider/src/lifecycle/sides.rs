@@ -52,11 +52,13 @@ impl<'a> Sides<'a> {
         let ambiguous =
             state.take_ambiguous(news, Earlier { checkpoint: checkpoint::inputs(olds), engine: old_inputs });
         let is_edit = old_inputs != Some(news);
+
         let outputs = state.outputs();
         let applied = state.inputs().filter(|_| state.is_unsettled()).map(|_| state.applied(outputs));
         let before = applied.as_ref().or(state.inputs()).unwrap_or(outputs);
         let reset = ignore::reset_checked(resource_type, ignore_changes, before, old_inputs, news);
         let mut news = reset.map_or(Cow::Borrowed(news), Cow::Owned);
+
         // Check cannot distinguish a new resource from an existing one without any inputs, and names both.
         if let Some(spec) = resource_type.auto_name()
             && state.inputs().is_none_or(|inputs| !inputs.contains_key(spec.property))
@@ -65,17 +67,20 @@ impl<'a> Sides<'a> {
         {
             news.to_mut().remove(spec.property);
         }
+
         let recorded = state.inputs().unwrap_or(outputs);
         let (news, withheld_tags) = match immutable::withhold(resource_type, recorded, state.default_tags(), &news) {
             Some(Withheld { news, keys }) => (Cow::Owned(news), keys),
             None => (news, BTreeSet::new()),
         };
+
         let omitted = state.omitted_entries(&news);
         let (state, adoption) = state.claimed_by(&news);
         let (news, withheld_nulls) = match withheld::nulls(resource_type, state.inputs().unwrap_or(olds), &news) {
             Some((news, names)) => (Cow::Owned(news), names),
             None => (news, Vec::new()),
         };
+
         Self {
             resource_type,
             state,

@@ -94,6 +94,7 @@ impl Marks {
         for (path, hint) in resource.equality() {
             marks.node(path).hint = Some(hint);
         }
+
         // An update cannot change the id, so an input that is part of it is create-only even if the schema omits that.
         let is_within = |path: &str, outer: &str| {
             path.strip_prefix(outer).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
@@ -103,6 +104,7 @@ impl Marks {
                 marks.node(path).here |= Mark::CreateOnly as u8;
             }
         }
+
         // The service normalizes a name in the same way wherever it is given.
         if let Some((nested, spec)) = NameRule::of(resource).and_then(|rule| rule.nested).zip(resource.auto_name()) {
             marks.node(nested).hint = marks.node(spec.property).hint;
@@ -110,6 +112,7 @@ impl Marks {
         for (path, expression) in resource.property_transforms() {
             marks.node(path).transform = Some(Rule { path, expression });
         }
+
         marks.spread_wildcards(0);
         marks.collect_marks_below(0);
         marks

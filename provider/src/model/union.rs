@@ -143,6 +143,7 @@ fn score<T: Tree>(ty: Type, value: &T, depth: usize) -> Option<Score> {
     if depth == 0 {
         return Some(Score::default());
     }
+
     match (ty, value.kind()) {
         (_, Kind::Unknown)
         | (Type::Any, _)
@@ -167,6 +168,7 @@ fn score<T: Tree>(ty: Type, value: &T, depth: usize) -> Option<Score> {
             if properties.is_empty() {
                 return Some(Score::default());
             }
+
             let members = members.map(|(name, member)| match T::property(properties, name) {
                 None => None,
                 Some(property) => score(property.ty(), member, depth - 1).map(|mut inner| {

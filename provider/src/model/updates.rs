@@ -130,17 +130,20 @@ mod tests {
                 row.cfn_type
             );
         }
+
         for row in plain.into_iter().flatten() {
             for path in row.paths.iter().chain(row.unless_changed).chain(&row.when).chain(&row.of) {
                 assert!(!target(row, path).path.contains('*'), "{} {path}", row.cfn_type);
             }
         }
+
         for row in plain.into_iter().flatten().chain(&EXCLUDED).chain(&REJECTED_EMPTY) {
             for path in row.paths {
                 let marks = target(row, path).place.marks;
                 assert!(!marks.covered(Mark::CreateOnly) && !marks.covered(Mark::ReadOnly), "{} {path}", row.cfn_type);
             }
         }
+
         for row in NOT_RESENT.iter().chain(&RESENT).chain(&REMOVED) {
             for path in row.paths {
                 let place = target(row, path).place;
@@ -151,15 +154,18 @@ mod tests {
                 );
             }
         }
+
         for (table, is_listed) in [(&CONDITIONAL[..], false), (&ACCEPTED, true)] {
             for (row, path) in table.iter().flat_map(|row| row.paths.iter().map(move |path| (row, path))) {
                 let marks = target(row, path).place.marks;
                 assert_eq!(marks.covered(Mark::Conditional), is_listed, "{} {path}", row.cfn_type);
             }
         }
+
         for row in NOT_RESENT.iter().filter(|row| row.assumed || row.one_time).chain(&FORMATS) {
             assert!(row.paths.iter().chain(&row.of).all(|path| !path.contains('/')), "{} is nested", row.cfn_type);
         }
+
         for row in EXCLUDED.iter().filter(|row| !row.entry.is_empty()).chain(&NOT_IMPORTED) {
             assert!(row.when.is_none() && row.paths.iter().all(|path| !path.contains('/')), "{}", row.cfn_type);
             for path in row.paths {
@@ -171,6 +177,7 @@ mod tests {
                 }
             }
         }
+
         for row in EXCLUDED.iter().filter(|row| row.entry.is_empty()) {
             row.if_changed.iter().for_each(|path| _ = target(row, path));
             for path in row.paths {

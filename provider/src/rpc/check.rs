@@ -28,6 +28,7 @@ impl Provider {
         let kind = self.kind(urn.type_token(), "resource")?;
         let run = self.run();
         run.packages.note_use(urn.type_token());
+
         let mut check = CheckRequest {
             urn,
             olds: match (kind, decode::field(&request.olds, decode::RECORDED, "malformed old inputs")) {
@@ -41,11 +42,13 @@ impl Provider {
             random_seed: request.random_seed.to_vec(),
             naming: request.autonaming.map(naming).transpose()?,
         };
+
         // `pulumi import` checks the inputs that Read has returned.
         let is_import = annotations::unmark_import_inputs(&mut check.news);
         // The Delete of `lumirpc` carries no state, so there the input stays unknown.
         let force_destroy = (!self.is_lumi).then(|| ForceDestroy::take(kind, &mut check.news));
         ForceDestroy::take(kind, &mut check.olds);
+
         let has_assets =
             check.news.values().any(|input| input.any(&|value| matches!(value, Value::Asset(_) | Value::Archive(_))));
         let failures = if has_assets && !matches!(kind, Kind::Object) {
@@ -53,18 +56,22 @@ impl Provider {
         } else {
             Vec::new()
         };
+
         let (configured, defaults) = (run.configured.get(), Settings::default());
         let configured = configured.as_deref();
         let settings = configured.map_or(&defaults, |configured| &configured.configuration.settings);
         let clients = configured.map(|configured| move |region: &str| self.clients(configured, region));
         let stack = configured.zip(clients.as_ref()).map(|(configured, clients)| configured.stack(&run, clients));
+
         let failed = |failure| status::failure(failure, &None, &[&request.news, &request.olds]);
         let replaced = stack.map(|stack| stack.check(&check)).transpose().map_err(failed)?.flatten();
         let urn = check.urn.clone();
+
         // A replacement's first Check has judged its changes, and a dependent may already be deleted.
         let lenient = (settings.strict && check.olds.is_empty() && stack.is_some_and(|stack| stack.has_planned(&urn)))
             .then(|| Settings { strict: false, ..settings.clone() });
         let settings = lenient.as_ref().unwrap_or(settings);
+
         let is_new = check.olds.is_empty();
         let checked = match kind {
             _ if !failures.is_empty() => Ok(CheckResult { inputs: check.news, failures, warnings: Vec::new() }),
@@ -91,10 +98,12 @@ impl Provider {
             Kind::Object => Box::pin(self.cancelable(object::check(check.clone()))).await,
         };
         let mut checked = checked.map_err(failed)?;
+
         // New content replaces an object, which the engine then checks twice.
         if matches!(kind, Kind::Object) {
             checked.warnings.retain(|warning| run.once.is_new(warning));
         }
+
         // AWS has returned the inputs of an import, so it accepts them.
         if !is_import {
             let ignored = configured.map(|configured| &configured.stack_settings.ignored_rules);
@@ -108,6 +117,7 @@ impl Provider {
             }
         }
         force_destroy.into_iter().for_each(|force_destroy| force_destroy.check(kind, &mut checked));
+
         self.warn(&request.urn, &checked.warnings).await;
         let failures: Vec<_> = checked.failures.into_iter().map(check_failure).collect();
         let inputs = failures.is_empty().then(|| encode(&checked.inputs, EncodeOptions::KEEP));

@@ -176,6 +176,7 @@ impl Provider {
         warnings.extend(stack_settings.ignored_rules.warnings(|| self.rules.names().collect()));
         self.warn_about_settings("", warnings, secrets).await;
         session.send_warnings_to(self.notices(run));
+
         // Account restrictions apply even when validation is skipped, which is the SDKs' default.
         if configuration.guard.is_active() || !configuration.skip_credentials_validation {
             let account = tokio::select! {
@@ -184,6 +185,7 @@ impl Provider {
             };
             configuration.guard.admit(account).map_err(|error| status::configuration(&error))?;
         }
+
         // The leak is small, because a run is configured once.
         let tags = configuration.settings.ignore_tags.with_defaults(&configuration.settings.default_tags).leaked();
         let journal = Arc::new(self.open_journal(&configuration, &session.region, provider).await);

@@ -165,6 +165,7 @@ mod tests {
                 "Read of urn:b was interrupted; run the command again",
             ]
         );
+
         inflight.observe("urn:a", Some("r-1"), None);
         inflight.observe("urn:b", Some("r-2"), Some("b"));
         inflight.observe("urn:c", Some("r-3"), Some("c"));
@@ -181,6 +182,7 @@ mod tests {
             warnings[1].starts_with("Update of urn:b was interrupted: request token r-2, identifier b; run `pulumi")
         );
         assert_eq!(warnings[2], "Read of urn:b was interrupted; run the command again");
+
         // A disabled or unwritable journal cannot resume the create.
         inflight.set_journal(Arc::new(Journal::off()));
         assert_eq!(inflight.shutdown_warnings(), warnings);
@@ -193,6 +195,7 @@ mod tests {
         assert!(std::fs::write(home.path().join("file"), "").is_ok());
         inflight.set_journal(journal("file"));
         assert_eq!(inflight.shutdown_warnings(), warnings);
+
         inflight.set_journal(journal("folder"));
         assert_eq!(
             inflight.shutdown_warnings()[0],

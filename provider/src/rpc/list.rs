@@ -21,12 +21,14 @@ impl Provider {
             }
             Err(unknown) => return Err(Status::invalid_argument(unknown.message())),
         };
+
         let inputs = decode::field(&request.query, decode::INPUTS, "failed to parse List query")?;
         if inputs.values().any(Value::contains_unknown)
             && resource_type.handler(metadata::view::Operation::List).is_some()
         {
             return Ok(vec![Response::Computed(list_response::Computed {})]);
         }
+
         let request = ListRequest {
             query: Query::new(resource_type.resource, inputs, |_| self.resource_schema(*resource_type))
                 .map_err(failed)?,
@@ -37,6 +39,7 @@ impl Provider {
         let run = self.run();
         let page =
             self.cancelable(list::list(request, &run.list_sessions, &configured.home.cloud)).await.map_err(failed)?;
+
         let results =
             page.ids.into_iter().map(|id| Response::Result(list_response::Result { id, name: String::new() }));
         let continuation =

@@ -26,12 +26,14 @@ impl Provider {
         let kind = self.kind(urn.type_token(), "Resource")?;
         let Sides { olds, old_inputs, news, annotations, force_destroy } =
             Sides::decode(kind, &request.olds, &request.old_inputs, &request.news)?;
+
         let run = self.run();
         let configured = run.configured.get();
         let journal = configured.as_ref().map(|configured| &*configured.journal);
         run.remember_id(kind, &urn, &request.id);
         let diff = DiffRequest { id: request.id, urn, olds, news, old_inputs, ignore_changes: request.ignore_changes };
         run.unimported.note(&diff);
+
         let failed = |failure| self.failed(failure, kind, &None, &[&request.news, &request.olds]);
         let result = match kind {
             Kind::Standard(resource_type) => Ok(self.lifecycle(resource_type, configured.as_deref()).diff(&diff)),
@@ -41,6 +43,7 @@ impl Provider {
         };
         let mut result = result.map_err(failed)?;
         force_destroy.plan(&annotations, &mut result);
+
         if let Some(configured) = &configured {
             configured.journal.settle_unless_older(&request.urn, &diff.id, StoredState::creation_time(&diff.olds));
             if let Kind::Standard(resource) = kind
@@ -53,6 +56,7 @@ impl Provider {
             let entry = stack.entry(kind, &diff.urn, &diff.id, &diff.olds, annotations).await.map_err(failed)?;
             stack.plan(entry, &diff, &mut result).await.map_err(failed)?;
         }
+
         result
             .warnings
             .extend(std::mem::take(&mut result.warnings_once).into_iter().filter(|text| run.once.is_new(text)));
@@ -69,6 +73,7 @@ impl Provider {
         let kind = self.kind(urn.type_token(), "Resource")?;
         configured.journal.steps.with(&request.urn, Step::started);
         run.unimported.check_create(&urn).map_err(|failure| status::failure(failure, &None, &[]))?;
+
         let mut create = CreateRequest {
             urn: urn.clone(),
             properties: decode::field(&request.properties, kind.input_decoding(), "malformed resource inputs")?,
@@ -77,6 +82,7 @@ impl Provider {
             preview: request.preview,
         };
         let force_destroy = ForceDestroy::take(kind, &mut create.properties);
+
         let _entry = (!request.preview).then(|| self.inflight.enter("Create", &request.urn));
         let target = Target {
             run: &run,
@@ -86,6 +92,7 @@ impl Provider {
         };
         let clients = |region: &str| self.clients(&configured, region);
         let stack = configured.stack(&run, &clients);
+
         let mut previous = Vec::new();
         let mut result = match kind {
             Kind::Standard(resource_type) => {
@@ -99,6 +106,7 @@ impl Provider {
             Kind::Custom => Box::pin(self.custom_resource(target).create(create)).await,
             Kind::Object => Box::pin(target.bucket_object().create(create)).await,
         };
+
         if !request.preview {
             stack.created(kind, &urn, previous, &force_destroy, &mut result);
         }
@@ -108,6 +116,7 @@ impl Provider {
             configured.journal.steps.with(&request.urn, Step::succeeded);
         }
         run.remember_id(kind, &urn, &result.id);
+
         Ok(pb::CreateResponse {
             id: result.id,
             properties: Some(encode(&result.properties, kind.encoding())),
@@ -127,6 +136,7 @@ impl Provider {
             timeout: decode::timeout(request.timeout),
         };
         let failed = |failure| self.failed(failure, kind, &request.inputs, &[&request.inputs, &request.properties]);
+
         let created_at = read.properties.as_ref().and_then(StoredState::creation_time);
         let is_import = imports::is_import(&read);
         let reads_entry = imports::reads_entry(&read);
@@ -134,6 +144,7 @@ impl Provider {
         if is_import_step {
             configured.journal.steps.with(&request.urn, Step::started);
         }
+
         let clients = |region: &str| self.clients(&configured, region);
         let stack = configured.stack(&run, &clients);
         let force_destroy = read.inputs.as_mut().map(|inputs| ForceDestroy::take(kind, inputs));
@@ -142,6 +153,7 @@ impl Provider {
             let annotations = imports::take_annotations(kind, outputs, read.inputs.as_mut());
             entry = Some(stack.entry(kind, &urn, &request.id, outputs, annotations).await.map_err(failed)?);
         }
+
         let region = entry.as_ref().map_or(stack.region, stack::Entry::region);
         let clients = self.clients(&configured, region);
         let _entry = self.inflight.enter("Read", &request.urn);
@@ -161,6 +173,7 @@ impl Provider {
                 .await
             }
         };
+
         if let (Kind::Standard(resource_type), Ok(Some(found))) = (kind, &mut result)
             && is_import
             && self.serves_published_sdk
@@ -175,6 +188,7 @@ impl Provider {
         {
             force_destroy.put(inputs);
         }
+
         if matches!(result, Ok(None))
             && let Some(dropped) = entry.take()
         {
@@ -182,6 +196,7 @@ impl Provider {
         } else if entry.is_some() || is_import {
             stack.read(kind, &urn, entry, &mut result);
         }
+
         if let Ok(Some(ReadFound { id, .. })) | Err(Failure::InitFailed { id, .. }) = &result {
             configured.journal.settle_unless_older(&request.urn, id, created_at);
             run.remember_id(kind, &urn, id);
@@ -192,6 +207,7 @@ impl Provider {
         if is_import_step && matches!(result, Ok(Some(_))) {
             configured.journal.steps.with(&request.urn, Step::succeeded);
         }
+
         Ok(match result.map_err(failed)? {
             // An empty response means "not found". The journal entry of an unanswered create stays, because it may
             // still be running and the engine will create the resource again.
@@ -210,6 +226,7 @@ impl Provider {
         let (run, configured) = (self.run(), self.configured()?);
         let kind = self.kind(urn.type_token(), "Resource")?;
         configured.journal.steps.with(&request.urn, Step::started);
+
         // The Update of a skipped dependent must claim its entry, although no Check has inlined the assets in its inputs.
         let sides = |news| Sides::decode(kind, &request.olds, &request.old_inputs, news);
         let (Sides { olds, old_inputs, news, annotations, force_destroy }, decoded) = match sides(&request.news) {
@@ -219,6 +236,7 @@ impl Provider {
         let failed = |failure| {
             self.failed(failure, kind, &request.old_inputs, &[&request.news, &request.old_inputs, &request.olds])
         };
+
         configured.journal.settle(&request.urn, &request.id);
         let clients = |region: &str| self.clients(&configured, region);
         let stack = configured.stack(&run, &clients);
@@ -226,6 +244,7 @@ impl Provider {
         let entry = stack.entry(kind, &urn, &request.id, &olds, annotations).await.map_err(failed)?;
         stack.claim(&entry, &olds, true);
         decoded?;
+
         let update = UpdateRequest {
             id: request.id,
             urn,
@@ -243,6 +262,7 @@ impl Provider {
             }
             Ok(pb::UpdateResponse { properties: Some(encode(outputs, kind.encoding())), refresh_before_update: false })
         };
+
         if let Kind::Standard(resource_type) = kind
             && (is_toggled || entry.has_new_region)
             && self.lifecycle(resource_type, Some(&configured)).has_nothing_to_apply(&update)
@@ -251,6 +271,7 @@ impl Provider {
             credentials::mark(resource_type.cfn_type(), &mut outputs);
             return respond(&outputs);
         }
+
         let _entry = (!request.preview).then(|| self.inflight.enter("Update", &request.urn));
         let clients = self.clients(&configured, entry.region());
         let target = Target { run: &run, configured: &configured, clients: &clients, region: entry.region() };
@@ -262,6 +283,7 @@ impl Provider {
             Kind::Custom => Box::pin(self.custom_resource(target).update(update)).await,
             Kind::Object => Box::pin(target.bucket_object().update(update)).await,
         };
+
         if !request.preview {
             stack.updated(entry, &force_destroy, &mut result);
         }
@@ -273,6 +295,7 @@ impl Provider {
         let (run, configured) = (self.run(), self.configured()?);
         let kind = self.kind(urn.type_token(), "Resource")?;
         let failed = |failure| self.failed(failure, kind, &None, &[&request.old_inputs, &request.properties]);
+
         let mut state = match (kind, decode::field(&request.properties, decode::RECORDED, "malformed recorded state")) {
             // A standard resource needs only its identifier, so malformed state does not prevent its deletion.
             (Kind::Standard(_), state) => state.unwrap_or_default(),
@@ -281,6 +304,7 @@ impl Provider {
         let inputs = || decode::field(&request.old_inputs, decode::RECORDED, "malformed recorded inputs");
         let mut supplied = if imports::needs_engine_inputs(&state) { inputs().ok() } else { None };
         let annotations = imports::take_annotations(kind, &mut state, supplied.as_mut());
+
         let clients = |region: &str| self.clients(&configured, region);
         let stack = configured.stack(&run, &clients);
         let entry = stack.entry(kind, &urn, &request.id, &state, annotations).await.map_err(failed)?;
@@ -290,6 +314,7 @@ impl Provider {
             return Ok(());
         }
         self.warn(&request.urn, stack.deletion_elsewhere(&entry).as_slice()).await;
+
         let delete = DeleteRequest {
             id: request.id.clone(),
             urn,
@@ -319,6 +344,7 @@ impl Provider {
             Kind::Object => Box::pin(target.bucket_object().delete(delete, &state)).await,
         };
         deleted.map_err(failed)?;
+
         stack.deleted(&entry);
         configured.journal.settle(&request.urn, &request.id);
         Ok(())

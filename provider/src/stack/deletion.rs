@@ -27,6 +27,7 @@ impl Stack<'_> {
             Some((key, time @ Instance::Time(_))) if !is_resumed => self.journal.claims.outranking(key, time),
             _ => None,
         };
+
         // The plan is that of the URN's current entry. It is empty if this process has not planned that entry.
         let (is_failed_or_skipped, plan) = self.step(urn, |step| (step.is_failed_or_skipped(), step.plan()));
         let plan = plan.unwrap_or_default();
@@ -42,6 +43,7 @@ impl Stack<'_> {
             is_wanted_again: reverts_inputs || reverts_region,
             is_protected: self.settings.protects_data_of(urn),
         };
+
         let kept = |reason: &str| format!("{id} was not deleted: {reason}");
         let reason = match tables::deletion(facts) {
             Deletion::Delete => return Ok(None),

@@ -98,6 +98,7 @@ impl Emptying<'_> {
         let remaining = |timeout: Duration| timeout.saturating_sub(started.elapsed()).max(Duration::from_millis(1));
         // Another provider, such as the Go one, can have dropped the input without changing the outputs.
         let is_requested = self.entry.is_to_be_emptied(outputs) && (inputs.is_empty() || requests(container, inputs));
+
         let mut emptyings = 0;
         loop {
             let attempt = DeleteRequest { timeout: request.timeout.map(remaining), ..request.clone() };
@@ -111,6 +112,7 @@ impl Emptying<'_> {
                     message: format!("{message}\n  note: {}", self.note(is_requested)),
                 });
             }
+
             emptyings += 1;
             let (code, reason) = tokio::select! {
                 biased;
@@ -157,12 +159,14 @@ impl Emptying<'_> {
                 format!("Cloud Control has a custom endpoint but {service} has none; add it to `aws-native:endpoints`");
             return Err(refused(Code::FailedPrecondition, reason));
         }
+
         let owner = self.session.account().await.map_err(|error| {
             refused(Code::Unauthenticated, format!("each request must name the owner's account: {error}"))
         })?;
         if self.container == Container::Repository {
             return services.force_delete_repository(owner, name).await.map_err(|error| error.into_failure(&context));
         }
+
         let bucket = OwnedBucket { services, name, owner };
         // Uploads go first, so that none can complete afterward. S3 deletes a bucket that still has some.
         for listing in [Listing::Uploads, Listing::Versions] {
@@ -194,6 +198,7 @@ impl Emptying<'_> {
                 (items, after) = bucket.list(listing, &key).await?;
                 let Some(item) = items.first() else { continue };
                 first.get_or_insert_with(|| item.clone());
+
                 removed += items.len();
                 let progress = match listing {
                     Listing::Uploads => {
@@ -208,6 +213,7 @@ impl Emptying<'_> {
                 };
                 self.clients.cloud.show(NoticeKind::Status, self.entry.urn.as_str(), &progress).await;
             }
+
             if first.is_none() {
                 return Ok(None);
             }

@@ -168,6 +168,7 @@ impl Stack<'_> {
         if let Kind::Object = entry.kind {
             object::vouch_for(&self.journal.uploads, &entry.urn, &entry.id, &request.olds, &request.news);
         }
+
         let mut plan = Planned {
             id: entry.id.clone(),
             earlier: std::mem::take(&mut entry.annotations.previous),
@@ -180,6 +181,7 @@ impl Stack<'_> {
         {
             self.cancelable(self.plan_revert(resource_type, &entry, request, &mut plan, result)).await?;
         }
+
         if self.is_elsewhere(&entry) && plan.take_back.is_none() && kind != DiffKind::Refresh {
             let (warning, error) = self.region_messages(&entry);
             if !result.replaces.is_empty() {
@@ -193,11 +195,13 @@ impl Stack<'_> {
             }
             plan.is_elsewhere = true;
         }
+
         self.check_data_loss(&entry, &request.olds, kind, &plan, result)?;
         let creates_first = !result.replaces.is_empty() && !result.delete_before_replace;
         if creates_first && kind == DiffKind::Program {
             result.warnings.extend(entry.late_rejection(&request.olds));
         }
+
         if kind != DiffKind::Refresh && self.is_deployment() {
             plan.may_replace = has_changes(result);
             plan.may_revert = !result.replaces.is_empty();

@@ -107,6 +107,7 @@ impl Candidate<'_> {
             }
             name => CREATION_TIMES.split(' ').any(|time| time == name),
         };
+
         let outputs = resource_type.properties().iter().filter(|property| !property.input());
         let stamps = outputs.filter_map(|property| Some((property.name(), live.get(property.name())?)));
         // For each unique id or creation time, whether it is equal. `None` if one side is unknown.
@@ -118,6 +119,7 @@ impl Candidate<'_> {
             let live = clients.services.creation_stamp(resource_type.cfn_type(), &old.id).await;
             agreement.push(live.map(|live| live == *stamp));
         }
+
         if agreement.contains(&Some(false)) {
             Original::Unproven
         } else if agreement.contains(&Some(true)) || self.has_generated_id() || self.has_generated_name() {

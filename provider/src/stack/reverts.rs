@@ -151,6 +151,7 @@ impl Stack<'_> {
             Some(plan) if !request.preview => plan,
             _ => Planned::default(),
         };
+
         if let Some(mut old) = plan.current {
             let clients = (self.clients)(&old.region);
             let stamp = Box::pin(clients.services.creation_stamp(resource_type.cfn_type(), &old.id));
@@ -162,6 +163,7 @@ impl Stack<'_> {
             let alone = std::slice::from_ref(&*old);
             old.is_superseded = !self.fitting(resource_type, &request.urn, &request.properties, alone, &[]).is_empty();
         }
+
         let Some(Predecessor { id, mut state, .. }) = plan.take_back else {
             return lifecycle.create(request, &clients.cloud).await;
         };
@@ -169,6 +171,7 @@ impl Stack<'_> {
             return Err(refused(format!("{id} cannot be taken back because {}", reason(Obstacle::Unclaimed))));
         }
         annotations::mark_claimed_at(&mut state, clock::now());
+
         let update = UpdateRequest {
             id: id.clone(),
             urn: request.urn,

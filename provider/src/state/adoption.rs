@@ -86,6 +86,7 @@ fn narrow(imported: &Value, desired: &Value, place: Place, path: InputPath<'_>, 
     if is_document || is_another_choice(actual, plain, place) {
         return imported.clone();
     }
+
     let narrowed = match (actual, plain, place.shape(plain)) {
         (Value::Object(actual), Value::Object(desired), shape) => {
             let mut members = Map::new();

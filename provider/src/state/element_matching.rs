@@ -69,6 +69,7 @@ pub fn partners(
             live.get(index).filter(|other| comparison.matches_at(own, other, element, At::live(at))).map(|_| index)
         })
         .collect();
+
     let in_place = found.iter().flatten().count();
     if in_place < inputs.len().min(live.len()) {
         // Keep matches at the same index, unless rematching everything pairs more.
@@ -85,6 +86,7 @@ pub fn partners(
         }
         found = rest;
     }
+
     if guess != Guess::Never {
         for name in KEYS {
             pair_by_key(inputs, live, name, &mut found);
@@ -280,6 +282,7 @@ fn pair_by_similarity(
     if own.len().saturating_mul(other.len()) > MAX_PAIRS {
         return;
     }
+
     let rank = |(own, other): (usize, usize)| {
         let (fields, actual) = (inputs[own].unsecret().as_object()?, live[other].unsecret());
         let is_equal = |(name, field): &(&String, &Value)| {
@@ -296,6 +299,7 @@ fn pair_by_similarity(
     let mut ranked: Vec<_> =
         own.iter().flat_map(|own| other.iter().map(|other| (*own, *other))).filter_map(rank).collect();
     ranked.sort_unstable();
+
     let mut taken = HashSet::new();
     for (_, _, own, other) in ranked {
         if found[own].is_none() && taken.insert(other) {

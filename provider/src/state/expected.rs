@@ -95,6 +95,7 @@ fn missing(input: &Value, versions: Versions<'_>, place: Place, property: Option
     if is_all_write_only(input, place) || place.marks.covered(Mark::ReadOnly) {
         return None;
     }
+
     let plain = input.unsecret();
     let is_unchanged = versions.old_input.is_some_and(|old| equal_ignoring_secrets(old, input));
     let found = match (plain, versions.live.map(Value::unsecret), place.shape(plain)) {

@@ -86,11 +86,13 @@ fn value(
     if is_same || is_damaged || !own.into_iter().chain(other).any(replaces) {
         return;
     }
+
     if let (Some(own), Some(other), false) = (target.as_mut(), other, place.is_immutable())
         && parts(own, [other.unsecret(), program.map_or(&Value::Null, Value::unsecret)], place, path, paths)
     {
         return;
     }
+
     let is_satisfied = program == other
         || program.zip(other).is_some_and(|(one, other)| Comparison::live(Hidden::Missing).matches(one, other, place));
     if is_satisfied {

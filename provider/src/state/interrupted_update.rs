@@ -147,12 +147,14 @@ mod tests {
             token: "aws-native:test:Inner".to_owned(),
             properties: vec![text("hidden"), text("seen"), text("set")],
         };
+
         let names = ["a", "b", "fixed", "hidden", "once", "set", "usual"];
         let mut properties: Vec<Property> = names.into_iter().map(text).collect();
         properties.push(property("inner", Type::Object(0)));
         properties.push(property("list", Type::Array(Box::new(Type::String))));
         properties.push(property("map", Type::Map(Box::new(Type::String))));
         properties.sort_by(|one, other| one.name.cmp(&other.name));
+
         let path = |paths: &[&str]| paths.iter().map(|path| (*path).to_owned()).collect();
         let model = Resource {
             cfn_type: "AWS::Test::Unsure".to_owned(),

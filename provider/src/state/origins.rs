@@ -91,6 +91,7 @@ impl Origins {
         if place.is_immutable() || place.marks.covered(Mark::ReadOnly) {
             return Self::Filled;
         }
+
         let (live, input) = (versions.live.unsecret(), versions.input.map(Value::unsecret));
         let earlier = versions.earlier.map(Value::unsecret).filter(|earlier| earlier.type_name() == live.type_name());
         let (origins, earlier) = match (earlier, cause) {
@@ -98,12 +99,14 @@ impl Origins {
             (None, Cause::OurWrite) => return Self::Filled,
             (None, Cause::Unknown) => (&Self::Foreign, live),
         };
+
         let is_same = || earlier == live || Comparison::desired(Secrecy::Ignored).matches(earlier, live, place);
         match origins {
             Self::Filled if cause == Cause::OurWrite || is_same() => return Self::Filled,
             Self::Foreign if input.is_none() => return Self::Foreign,
             Self::Filled | Self::Foreign | Self::Parts(_) => {}
         }
+
         match (earlier, live, input, place.shape(live)) {
             // Removing a property is a change too, and dropping its object would undo that.
             (Value::Object(earlier), Value::Object(live), None, _)

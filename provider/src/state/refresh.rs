@@ -159,6 +159,7 @@ fn differing(input: &Value, live: &Value, before: Option<&Value>, place: Place, 
         // The union was switched to another arm outside Pulumi.
         return replaced(input, live, place);
     }
+
     Some(match (input, live, place.shape(input)) {
         (Value::Object(inner), Value::Object(actual), Shape::Declared(object)) => {
             // No update can swap a create-only property, so the inputs must not take only half of that change.
@@ -167,6 +168,7 @@ fn differing(input: &Value, live: &Value, before: Option<&Value>, place: Place, 
             if is_swapped(inner, actual, before, object) && !is_partly_fixed() {
                 return replaced(input, live, place);
             }
+
             let refreshed = members(inner, object, at, |name| Observed {
                 live: present(actual.get(name)),
                 before: before.and_then(|before| present(before.get(name))),
@@ -191,6 +193,7 @@ fn differing(input: &Value, live: &Value, before: Option<&Value>, place: Place, 
                     refreshed.insert(key.clone(), member);
                 }
             }
+
             for (key, own) in inner.iter().filter(|(key, _)| !actual.contains_key(*key)) {
                 // AWS may never have returned a null.
                 let never_seen = own.unsecret().is_null() && before.is_none_or(|before| before.get(key).is_none());
@@ -198,6 +201,7 @@ fn differing(input: &Value, live: &Value, before: Option<&Value>, place: Place, 
                     refreshed.insert(key.clone(), own.clone());
                 }
             }
+
             // A null counts only under a key that the program wrote.
             for (key, own) in inner.iter().filter(|(key, _)| entries.get(actual, key).is_some_and(Value::is_null)) {
                 refreshed.insert(key.clone(), if own.unsecret().is_null() { own.clone() } else { Value::Null });
@@ -240,11 +244,13 @@ fn list(items: &[Value], actual: &[Value], before: &[Value], place: Place, eleme
         found
     });
     let input_of_live = inverse(&live_of_input, actual.len());
+
     let mut order: Vec<usize> = (0..actual.len()).collect();
     if place.is_set() {
         // Elements added outside Pulumi go last.
         order.sort_by_key(|index| (input_of_live[*index].unwrap_or(usize::MAX), *index));
     }
+
     let lost_a_secret = loses_a_secret_element(items, &actual, element, at);
     let refreshed = order.into_iter().map(|index| {
         let refreshed = match input_of_live[index].filter(|own| !items[*own].is_null()) {

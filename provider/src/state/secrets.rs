@@ -67,6 +67,7 @@ pub fn mark_value(input: &Value, live: &mut Value, place: Place) {
         wrap(live);
         return;
     }
+
     match (input, &mut *live, place.shape(input)) {
         (Value::Object(members), Value::Object(actual), Shape::Declared(object)) => mark(members, actual, object),
         (Value::Object(members), Value::Object(actual), Shape::Entries(entries)) => {
@@ -84,6 +85,7 @@ pub fn mark_value(input: &Value, live: &mut Value, place: Place) {
             if !are_secrets_paired {
                 return wrap(live);
             }
+
             for (partner, item) in found.into_iter().zip(items) {
                 if let Some(actual) = partner.and_then(|partner| actual.get_mut(partner)) {
                     mark_value(item, actual, element);

@@ -91,6 +91,7 @@ impl Unapplied {
         if is_unchanged || place.is_write_only() || place.marks.covered(Mark::ReadOnly) {
             return;
         }
+
         // The keys of a secret object stay out of messages, because it does not match these patterns.
         if let (Some(input @ Value::Object(_)), Some(Value::Object(_))) = (new.or(old), live)
             && let shape @ Shape::Declared(_) = place.shape(input)
@@ -100,12 +101,14 @@ impl Unapplied {
             let maps = [old, new, applied, live].map(|value| value.and_then(|value| value.unsecret().as_object()));
             return self.members(maps.map(|members| members.unwrap_or(&none)), shape, path);
         }
+
         self.retained_in_elements(versions, place, path);
         if let Some((new, applied)) = new.zip(applied)
             && is_sent_part_applied((old, new), applied, place)
         {
             return;
         }
+
         match (old, new, live) {
             (_, Some(new), _) if applied.is_none_or(|applied| !equal_ignoring_secrets(applied, new)) => {
                 self.ignored.push(path.to_string());
@@ -170,6 +173,7 @@ fn is_sent_part_applied((old, new): (Option<&Value>, &Value), applied: &Value, p
             let kept: HashSet<_> = news.iter().map(matching::hash).collect();
             let dropped: Vec<_> = olds.iter().filter(|old| !kept.contains(&matching::hash(old))).cloned().collect();
             let of_old = partners(&dropped, actual, element, Guess::Never, InputPath::NOWHERE);
+
             let is_applied = |(new, at): (&Value, &Option<usize>)| {
                 at.is_some_and(|at| {
                     equal_ignoring_secrets(new, &actual[at]) || is_sent_part_applied((None, new), &actual[at], element)

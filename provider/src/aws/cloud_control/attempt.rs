@@ -90,11 +90,13 @@ impl<A: Api> Client<A> {
             };
             return Err(OperationFailure { ending: Ending::Rejected, ..OperationFailure::without_event(error) });
         }
+
         if let Mutation::Create { desired } = mutation
             && submission.adopted.is_none()
         {
             self.journal_create(operation, desired, submission);
         }
+
         let sent = Instant::now();
         let mut submit = std::pin::pin!(async {
             match &submission.adopted {
@@ -124,6 +126,7 @@ impl<A: Api> Client<A> {
             request_token: error.request_token.clone(),
             ..OperationFailure::without_event(context.request(&error))
         })?;
+
         let mut awaiter = match submission.adopted {
             Some(_) => Awaiter::new(first),
             None => Awaiter::of_submission(first, sent.elapsed()),
@@ -137,6 +140,7 @@ impl<A: Api> Client<A> {
         if let Err(interrupt) = end {
             self.wind_down(&watch, submission, &mut awaiter, interrupt, deadline).await;
         }
+
         // A final status takes precedence over an interruption, for example of the poll for hook results.
         let end = end.or_else(|interrupt| End::of(&awaiter.last().status).ok_or(interrupt));
         let (event, superseded) = awaiter.into_last();
@@ -144,6 +148,7 @@ impl<A: Api> Client<A> {
             let others = superseded.into_iter().filter(|before| !is_same_resource(before, current));
             earlier.extend(others.map(|identifier| ReportedResource { identifier, ..ReportedResource::default() }));
         }
+
         let context = Context {
             identifier: event.identifier.as_deref().or(mutation.identifier()),
             request_token: event.request_token.as_deref(),
@@ -184,6 +189,7 @@ impl<A: Api> Client<A> {
             }
         };
         error.accepted = true;
+
         let failed = event.status == Status::Failed;
         let code = event.code.filter(|_| failed);
         let message = event.message.unwrap_or_default();

@@ -101,12 +101,14 @@ impl<'a, A: Api> Creator<'a, A> {
                 return Err(failure);
             }
         };
+
         // If AWS never received the request, sending it again is a first create, which can overwrite or fail halfway.
         // A taken name proves nothing, because the request may have arrived after all.
         if resumed.as_ref().is_some_and(|entry| entry.request_token.is_none()) {
             let name = self.check_name().await?;
             self.name = if name.free_identifier().is_some() { name } else { NameCheck::Unknown };
         }
+
         // Only a resumed request can cause a second iteration. The read before it is too old to prove anything.
         loop {
             if resumed.is_none() {
@@ -188,6 +190,7 @@ impl<'a, A: Api> Creator<'a, A> {
         // Cancel and read concurrently, so that an unresponsive service costs only one timeout.
         let cancel = client.cancel_request(self.operation, failure.to_cancel.as_deref(), BEST_EFFORT_TIMEOUT);
         let ((), (resource, model)) = tokio::join!(cancel, self.examine(reported.as_ref(), failure.reported.is_some()));
+
         let OperationFailure { mut error, ending, resumed, open_request, may_have_orphans, .. } = failure;
         let identifier = reported.map(|reported| reported.identifier).unwrap_or_default();
         let facts = Facts {
@@ -198,6 +201,7 @@ impl<'a, A: Api> Creator<'a, A> {
             // After a signal, the engine may be gone before it receives the state.
             is_request_stored: self.sent.is_some() && open_request.is_some() && !client.shutdown.is_cancelled(),
         };
+
         match verdict(facts) {
             Verdict::Restart => None,
             Verdict::Record { journal, creation } => {

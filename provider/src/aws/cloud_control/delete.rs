@@ -29,6 +29,7 @@ impl<A: Api> Client<A> {
             self.warn(operation.urn, &warning).await;
             return Ok(());
         }
+
         let started = Instant::now();
         let creation = self.await_creation(operation, identifier, create).await;
         // The state shows that its own create has ended, so the journal has a later one, such as that of a `--replace`.
@@ -37,6 +38,7 @@ impl<A: Api> Client<A> {
             self.report_disowned(operation, identifier, ending).await;
             return Ok(());
         }
+
         match self.run(&operation.since(started), Mutation::Delete { identifier }, Submission::new()).await {
             Ok(_) => self.verify_deletion(operation, identifier).await,
             Err(failure) if failure.is_gone() => {}
@@ -58,6 +60,7 @@ impl<A: Api> Client<A> {
                 }
             }
         }
+
         self.neighbors.deleted(operation.urn, identifier);
         self.names.freed(operation.type_name, identifier);
         Ok(())

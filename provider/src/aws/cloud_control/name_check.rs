@@ -159,10 +159,12 @@ impl<A: Api> Client<A> {
         let Some(identifier) = self.chosen_identifier(operation, desired, deadline).await else {
             return Ok(NameCheck::Unknown);
         };
+
         let type_name = operation.type_name;
         let is_protected = self.protects(type_name, &identifier)
             || (self.names.rolls_back && !self.names.freed.has(type_name, &identifier));
         let must_be_free = writes::overwrites(type_name) && is_protected;
+
         for repeats in 0.. {
             let _ = self.interruptible(deadline, self.rate_limiter.acquire(rate_limit::READ)).await;
             match self.interruptible(deadline, self.read_once(operation, &identifier)).await {
@@ -182,6 +184,7 @@ impl<A: Api> Client<A> {
                 Ok(Err(())) | Err(_) => return Ok(NameCheck::Unknown),
             }
         }
+
         let kind = CloudErrorKind::Service { code: "AlreadyExists".to_owned() };
         let text = format!("{identifier} already exists (AlreadyExists); creating it again would overwrite it");
         let mut error = self.context(operation, "CREATE", Some(&identifier)).other(kind, text);

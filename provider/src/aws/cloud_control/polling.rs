@@ -29,6 +29,7 @@ impl<A: Api> Client<A> {
         };
         let mut is_throttled = false;
         let (waits, started) = (self.waits.clone(), Instant::now());
+
         loop {
             // Every wait holds a clone of `waits`; the client's own reference is not one of them.
             let max_delay = backoff::max_poll_delay(started.elapsed(), Arc::strong_count(&waits) - 1);
@@ -36,6 +37,7 @@ impl<A: Api> Client<A> {
                 Step::Done(end) => return Ok(end),
                 Step::Poll { after } => after,
             };
+
             let line = watch.and_then(|watch| {
                 let Operation { secrets, .. } = watch.operation;
                 let line = progress.line(watch.started.elapsed(), watch.mutation.name(), awaiter.last(), *secrets)?;
@@ -58,6 +60,7 @@ impl<A: Api> Client<A> {
             if std::mem::take(&mut is_throttled) {
                 throttled_time::add(after);
             }
+
             let Some(token) = awaiter.last().request_token.clone() else { return Ok(End::NoToken) };
             let polled_at = Instant::now();
             match self.interruptible(deadline, self.api.status(&token)).await? {

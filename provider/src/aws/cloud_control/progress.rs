@@ -40,6 +40,7 @@ impl Progress {
         if elapsed < self.last.unwrap_or_default().saturating_add(MIN_INTERVAL) {
             return None;
         }
+
         let status_message =
             event.message.as_deref().map(str::trim).filter(|status_message| !status_message.is_empty());
         let new_message =
@@ -58,6 +59,7 @@ impl Progress {
                 format!("{} has been {} for {}", operation.to_lowercase(), event.status.name(), seconds(rounded_down))
             }
         };
+
         self.last = Some(elapsed);
         Some(line)
     }

@@ -47,6 +47,7 @@ impl<A: Api> Client<A> {
         let identifier = context.identifier.unwrap_or_default();
         // The write has succeeded, so its read goes ahead even if the deadline passes in the rate limiter's queue.
         let _ = self.interruptible(deadline, self.rate_limiter.acquire(rate_limit::READ)).await;
+
         let started = Instant::now();
         let deadline = deadline.max(started + MIN_READ_TIMEOUT);
         let mut pauses = backoff::READ_WINDOW.iter();
@@ -61,6 +62,7 @@ impl<A: Api> Client<A> {
                 }
                 Ok(Err(error)) => error,
             };
+
             let pause = pauses.next().filter(|_| error.is_gone());
             let Some(pause) = pause else {
                 return Err(ReadBackError { gone: error.is_gone(), error: with_read_prefix(context.request(&error)) });

@@ -55,14 +55,17 @@ impl<A: Api> Client<A> {
         {
             retry = Retry::Within(PROPAGATION_WINDOW);
         }
+
         let policy = Policy::of(retry, code, message)?;
         if policy != Policy::Wait && by_role.retry == Retry::No && self.denies_caller(message) {
             return None;
         }
+
         // A collision has created nothing, and a read may still find the resource that this run deleted.
         if failure.is_collision() && by_neighbor != Retry::No {
             return Some((policy, Precondition::None));
         }
+
         let (Mutation::Create { desired }, Some(reported)) = (mutation, failure.resource(free_identifier)) else {
             return Some((policy, Precondition::None));
         };
@@ -71,6 +74,7 @@ impl<A: Api> Client<A> {
         if retry::verdict(mutation, code, message, true) != Retry::No {
             return Some((policy, self.unless_created(operation, reported, &desired, free_identifier)));
         }
+
         // An unusable role or a busy parent fails before anything is created, and an explicit name cannot be duplicated.
         // In other cases, including a mere mention of permissions, a resource that a read does not find may only be not
         // visible yet.
@@ -119,6 +123,7 @@ impl<A: Api> Client<A> {
         if !self.new_roles.any(started) {
             return unrelated;
         }
+
         // The caller is often unknown, or handlers run as `roleArn`. In either case, only a change of the denied principal
         // or of a policy can help. The exception is the assumption of a role, which its own trust policy decides.
         if let Some(principal) = denial::named_principal(message)
@@ -132,6 +137,7 @@ impl<A: Api> Client<A> {
             // The caller can be denied a handler's later call, after the resource was created.
             return ByRole { retry, is_unusable: retry != Retry::No && is_new && !self.denies_caller(message) };
         }
+
         let mention = [(message, RoleMention::Error), (document, RoleMention::Request)]
             .into_iter()
             .find_map(|(text, mention)| self.new_roles.named_in(text, started).then_some(mention));

@@ -58,6 +58,7 @@ impl<A: Api> Client<A> {
         if let Some(entry) = self.journal.entry_of_other_provider(operation.urn) {
             self.warn(operation.urn, &decide::other_provider_warning(&entry)).await;
         }
+
         let entry = self.journal.unfinished(operation.urn);
         let account = self.location.account.as_deref();
         match decide::resume(entry, operation.type_name, account, document, self.journal.now()) {
@@ -101,6 +102,7 @@ impl<A: Api> Client<A> {
                 self.wait(&mut awaiter, deadline, None).await.map(|_| ())
             }
         };
+
         let event = awaiter.last();
         let identifier = event.identifier.as_deref().or(entry.identifier.as_deref()).filter(|id| !id.is_empty());
         let mut context = self.context(operation, "CREATE", identifier);
@@ -111,6 +113,7 @@ impl<A: Api> Client<A> {
             error.kept = self.journal.can_resume(operation.urn);
             return Ok(CreateFailure::Nothing(error));
         }
+
         if let Some(identifier) = identifier.filter(|_| Ending::of(event) == Ending::Succeeded)
             && let Ok(Some(model)) = self.read_once(operation, identifier).await
         {

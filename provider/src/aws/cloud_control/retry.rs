@@ -127,6 +127,7 @@ pub fn verdict(mutation: Mutation<'_>, code: &str, message: &str, named: bool) -
     let may_exist = is_create(mutation) && named;
     let unknown_role = || !is_delete(mutation) && contains_any(message, ROLE_NOT_PROPAGATED);
     let denied_assumption = || contains_any(message, ASSUME_ROLE_DENIED);
+
     match code {
         // The SDK retries throttling exceptions, but not throttled events.
         "Throttling" => Retry::Attempts,

@@ -61,6 +61,7 @@ impl<A: Api> Client<A> {
         let sibling = matches!(mutation, Mutation::Create { .. }).then(|| self.siblings.join());
         let clock = RetryClock::new(self.attempts);
         let mut retries = Retries { started, deadline, clock, counted: Duration::ZERO, counted_from: started, sibling };
+
         loop {
             retries.counted_from = Instant::now();
             if let Some(sibling) = &mut retries.sibling {
@@ -72,6 +73,7 @@ impl<A: Api> Client<A> {
                 throttled_time::measure(pin!(request)).await
             };
             retries.counted_from += throttled;
+
             let mut failure = match result {
                 Ok(event) => {
                     if let Some(sibling) = retries.sibling.take() {
@@ -82,10 +84,12 @@ impl<A: Api> Client<A> {
                 }
                 Err(failure) => failure,
             };
+
             // The effects of an earlier attempt remain even if the last one is rejected.
             accepted |= failure.error.accepted;
             failure.error.accepted = accepted;
             failure.resumed = submission.resumed.is_some();
+
             let is_interrupted = self.cancellation.is_cancelled() || Instant::now() >= deadline;
             let rejected = RejectedRequest {
                 type_name: operation.type_name,
@@ -122,6 +126,7 @@ impl<A: Api> Client<A> {
                 }
                 None => {}
             }
+
             // A followed request that has expired is finished. Do not retry a create, which may have succeeded.
             let expired = submission.adopted.is_some() && failure.error.kind.is_unknown_request();
             if expired
@@ -132,6 +137,7 @@ impl<A: Api> Client<A> {
                 submission = submission.next();
                 continue;
             }
+
             let retry = if is_interrupted {
                 None
             } else {
@@ -148,6 +154,7 @@ impl<A: Api> Client<A> {
                 // The original failure is more informative than the interruption.
                 return Err(failure.with_earlier_attempts(earlier));
             }
+
             if !failure.is_collision() {
                 earlier.extend(failure.reported.take());
             }

@@ -80,6 +80,7 @@ pub(super) async fn assume_with_web_identity(
         WebToken::Text(_) => Method::Token,
         WebToken::File(_) => Method::TokenFile,
     };
+
     let mut request = sts
         .assume_role_with_web_identity()
         .role_arn(&identity.role_arn)
@@ -90,6 +91,7 @@ pub(super) async fn assume_with_web_identity(
     for arn in &identity.policy_arns {
         request = request.policy_arns(PolicyDescriptorType::builder().arn(arn).build());
     }
+
     let mut delays = INVALID_TOKEN_DELAYS.into_iter();
     loop {
         match (request.clone().send().await, delays.next()) {

@@ -114,6 +114,7 @@ impl ServerCertVerifier for Verifier {
             Trust::Bundle(roots) => roots,
             Trust::Any => return Ok(ServerCertVerified::assertion()),
         };
+
         let parsed = ParsedCertificate::try_from(end_entity)?;
         match verify_server_cert_signed_by_trust_anchor(&parsed, &roots.store, intermediates, now, self.algorithms.all)
         {
@@ -123,6 +124,7 @@ impl ServerCertVerifier for Verifier {
                 if roots.certificates.contains(end_entity) => {}
             result => result?,
         }
+
         verify_server_name(&parsed, server_name)?;
         Ok(ServerCertVerified::assertion())
     }

@@ -87,14 +87,17 @@ impl Cache {
         let is_removal = |line: &&Line| line.gone.is_some() && line.answered.is_none();
         // A removal by an exited process must keep hiding the entry in a running process's file.
         let removals_elsewhere: Vec<Line> = exited.iter().filter(is_removal).filter(|_| has_running).cloned().collect();
+
         let mut lines: Vec<(Line, bool)> = exited.into_iter().map(|line| (line, false)).collect();
         lines.extend(running.into_iter().map(|line| (line, true)));
         lines.sort_by_key(|(line, _)| line.time);
         self.latest = lines.last().map_or(0, |(line, _)| line.time);
+
         // An answered line also has `gone`: it closes the open entry, but only a removal drops the answered one.
         let closed: HashSet<String> = lines.iter().filter_map(|(line, _)| line.gone.clone()).collect();
         let removals = lines.iter().map(|(line, _)| line).filter(is_removal);
         let removed: HashSet<String> = removals.filter_map(|line| line.gone.clone()).collect();
+
         let (mut open, mut answered) = (BTreeMap::new(), BTreeMap::new());
         for (line, elsewhere) in lines {
             if let Some(entry) = line.answered.clone() {
@@ -111,6 +114,7 @@ impl Cache {
                 open.insert(self.key(&entry), (line, entry, elsewhere));
             }
         }
+
         // Preserve timestamps, so that later lines of running processes still win.
         let own = open
             .values()
@@ -126,6 +130,7 @@ impl Cache {
                 let _ = file.remove();
             }
         }
+
         let tracked = |(_, entry, elsewhere)| Tracked { entry, elsewhere, written: true, inherited: true };
         self.entries = open.into_iter().map(|(key, found)| (key, tracked(found))).collect();
         answered.into_values().for_each(|found| self.answered.insert(tracked(found)));

@@ -167,6 +167,7 @@ mod tests {
             resumed_status(&reported),
             "resuming a create that was interrupted at 1970-01-12T13:46:40Z (request token r-1)"
         );
+
         assert_eq!(
             unresumable_warning(&reported, Some("q-1"), true),
             "an earlier create of this resource with different inputs was interrupted at 1970-01-12T13:46:40Z: \
@@ -178,6 +179,7 @@ mod tests {
             "an earlier create of this resource with different inputs was interrupted at 1970-01-12T13:46:40Z: \
              client token t; its outcome is unknown; check it with `aws cloudcontrol list-resource-requests`"
         );
+
         assert_eq!(
             abandoned_warning(&Entry { identifier: Some("q-1".to_owned()), ..reported.clone() }),
             "creating urn:pulumi:dev::p::aws-native:sqs:Queue::q was interrupted at 1970-01-12T13:46:40Z: \
@@ -185,6 +187,7 @@ mod tests {
              program no longer declares it, check in AWS and delete it if that request created it"
         );
         assert!(abandoned_warning(&entry()).contains("Z: client token t; the next run"));
+
         assert_eq!(
             other_provider_warning(&Entry { identifier: Some("q-1".to_owned()), ..reported.clone() }),
             "creating urn:pulumi:dev::p::aws-native:sqs:Queue::q was interrupted at 1970-01-12T13:46:40Z under \
@@ -192,6 +195,7 @@ mod tests {
              belong to a stack of the same name in another backend; if it belongs to this stack, check in AWS \
              and import or delete it"
         );
+
         let odd = Entry { urn: "nonsense".to_owned(), began: u64::MAX, ..reported };
         assert_eq!(
             unresumable_warning(&odd, Some("q"), false),

@@ -66,6 +66,7 @@ impl Files {
     fn scan(&self, now: Duration, moved: &mut bool) -> Scan {
         let mut found = Scan::default();
         let Ok(folder) = fs::read_dir(&self.folder) else { return found };
+
         // Reading a pipe or device could block forever.
         let is_file = |file: &fs::DirEntry| file.file_type().is_ok_and(|kind| kind.is_file());
         for file in folder.flatten().filter(is_file) {
@@ -79,6 +80,7 @@ impl Files {
             if key != self.key || extension != JOURNAL_EXTENSION {
                 continue;
             }
+
             let locked = Locked::acquire(&path, self.lock_target);
             match (read(&path), locked) {
                 (Ok(text), Some(locked)) if !Line::has_unknown_format(&text) => {
@@ -89,6 +91,7 @@ impl Files {
                 (Err(error), _) => *moved |= error.kind() == io::ErrorKind::NotFound,
             }
         }
+
         found.exited.sort_by_key(|line| line.time);
         found.running.sort_by_key(|line| line.time);
         found

@@ -195,6 +195,7 @@ impl Services {
                 Ok(Response { headers: response.headers().clone(), body })
             })
             .build();
+
         operation.invoke(()).await.map_err(|error| ServiceError {
             service,
             status: error.raw_response().map(|response| response.status().as_u16()),
@@ -219,6 +220,7 @@ impl Services {
             signing_options.normalize_uri_path = false;
             signing_options.content_sha256_header = true;
         }
+
         let mut layer = Layer::new("session");
         layer.store_put(AuthSchemeOptionResolverParams::new(()));
         layer.store_put(self.retry_partition.clone());
@@ -235,6 +237,7 @@ impl Services {
             signing_options,
             ..SigV4OperationSigningConfig::default()
         });
+
         let mut components = RuntimeComponentsBuilder::new("session")
             .with_http_client(self.sdk_config.http_client())
             .with_identity_cache(self.sdk_config.identity_cache())
@@ -243,6 +246,7 @@ impl Services {
         if let Some(credentials) = self.sdk_config.credentials_provider() {
             components.set_identity_resolver(SCHEME_ID, credentials);
         }
+
         StaticRuntimePlugin::new().with_config(layer.freeze()).with_runtime_components(components)
     }
 }

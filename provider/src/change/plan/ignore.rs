@@ -83,6 +83,7 @@ fn reset_at(path: &[Segment], old: &Value, new: &mut Value, [is_old_secret, is_n
         *new = secret_if(is_old_secret && !is_new_secret, old.clone());
         return true;
     };
+
     let secrets = [is_old_secret || old.is_secret(), is_new_secret || new.is_secret()];
     let is_wildcard = matches!(first, Segment::Key(key) if key == "*");
     let member = |key: &str, old: &Value, new: &mut Map| match (old.get(key), new.get_mut(key)) {
@@ -94,6 +95,7 @@ fn reset_at(path: &[Segment], old: &Value, new: &mut Value, [is_old_secret, is_n
         (old, Some(new)) => reset_at(rest, old.unwrap_or(&Value::Null), new, secrets),
         (old, None) => old.is_none(),
     };
+
     match (first, old.unsecret(), unsecret_mut(new)) {
         (_, Value::Array(old), Value::Array(new)) if is_wildcard => {
             old.iter().zip(new.iter_mut()).all(|(old, new)| reset_at(rest, old, new, secrets)) && old.len() == new.len()

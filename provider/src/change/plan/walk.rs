@@ -113,6 +113,7 @@ impl<'a> Walk<'a> {
         if place.is_document() && self.is_no_op(old, new, live, place) {
             return;
         }
+
         let same_secretness = old.is_secret() == new.is_secret();
         let (one, other) = (old.unsecret(), new.unsecret());
         match (one, other, place.shape(other)) {
@@ -152,6 +153,7 @@ impl<'a> Walk<'a> {
                     self.plan.record_only = true;
                     return;
                 }
+
                 self.plan.record_only |= !same_secretness;
                 match place.is_set() || self.in_policy {
                     true => self.sets(one, other, place, element),
@@ -246,6 +248,7 @@ impl<'a> Walk<'a> {
                 return;
             }
         }
+
         let immutable = place.is_immutable();
         let is_default_or_empty = is_default(new, place, property) || is_empty_list(new);
         if immutable && matches!(live, Live::Absent) && property.is_some() && is_default_or_empty {
@@ -258,11 +261,13 @@ impl<'a> Walk<'a> {
             self.plan.record_only = true;
             return;
         }
+
         if let Live::Present(actual) = live {
             if self.is_applied(None, new, live, place) {
                 self.record_applied(None, new, place);
                 return;
             }
+
             let (value, actual) = (new.unsecret(), actual.unsecret());
             match (value, actual, place.shape(value)) {
                 (Value::Object(members), Value::Object(_), Shape::Declared(object)) => {
@@ -284,11 +289,13 @@ impl<'a> Walk<'a> {
                 }
                 _ => {}
             }
+
             if self.unrecorded {
                 self.emit(Change::Update, place, None, Some(new));
                 return;
             }
         }
+
         self.emit(Change::Add, place, None, Some(new));
     }
 

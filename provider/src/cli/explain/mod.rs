@@ -39,12 +39,14 @@ pub(super) fn run(
     if let Some(text) = arguments.name.as_deref().and_then(manual::find) {
         return Ok(out.write_all(text?.as_bytes())?);
     }
+
     let services = arguments.pages.as_deref().unwrap_or_default().split([',', ' ']);
     let services: Vec<_> = services.filter(|service| !service.is_empty()).map(str::to_owned).collect();
     let json = decode(embedded)?;
     let json = if services.is_empty() { json } else { select_services(&json, &services)? };
     let package: Package<'_> = serde_json::from_slice(&json)?;
     let source = Source { package: &package, resource_by_token };
+
     if let Some(argument) = &arguments.name {
         let (name, path) = argument.split_once('.').unwrap_or((argument, ""));
         let (token, entry) =
@@ -58,6 +60,7 @@ pub(super) fn run(
         }
         return Ok(out.write_all(text::render(&page).as_bytes())?);
     }
+
     for (token, entry) in package.resources.iter().chain(&package.functions) {
         let spec: serde_json::Value = serde_json::from_str(entry.get())?;
         // Overlays exist only for the SDK generators.

@@ -75,9 +75,11 @@ impl Source<'_> {
             sections: Vec::new(),
             types: Vec::new(),
         };
+
         page.add("Classic", &classic_note(token).unwrap_or_default(), Vec::new());
         let example = example.split_inclusive('\n').filter(|line| !line.starts_with("{{%") && !line.starts_with("## "));
         page.add("Example", &example.map(|line| line.trim_start_matches("### ")).collect::<String>(), Vec::new());
+
         if self.package.resources.contains_key(token) {
             page.kind = "resource";
             add_resource(&mut page, spec, (self.resource_by_token)(token));
@@ -94,6 +96,7 @@ impl Source<'_> {
             page.add("Properties", "", properties(&spec["properties"], &spec["required"]));
             return page;
         }
+
         let permissions = lifecycle::permissions(token, &actions_by_operation(token, self.resource_by_token));
         page.add("Permissions", &permissions, Vec::new());
         page

@@ -155,6 +155,7 @@ fn policies_are_recognized_by_property_name() {
         ..model::Resource::default()
     };
     let resource: metadata::view::Resource = metadata::encode(&resource).expect("a well-formed model").leak().into();
+
     let object = Object::of(resource);
     let is_place = |name: &&str| object.member(name).1.may_hold_policy();
     let all: Vec<&str> = resource.properties().iter().map(|property| property.name()).filter(is_place).collect();

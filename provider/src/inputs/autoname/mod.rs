@@ -143,12 +143,14 @@ impl Naming<'_> {
         if let Some(name) = rule.and_then(|rule| news.get(rule.copy_of?)) {
             return Ok(NewName::Chosen(name.clone()));
         }
+
         let fit = Fit { naming: self, rule };
         let zonal = fit.zonal_suffix(news);
         let suffix = match &zonal {
             Some(suffix) => suffix.unsecret().as_str(),
             None => Some(self.spec.suffix_rule.filter(|rule| applies(*rule, news)).map_or("", |rule| rule.suffix)),
         };
+
         let name = match (self.engine, suffix) {
             (Some(engine), _) if engine.mode == EngineNamingMode::Enforce => Some(engine.proposed.clone()),
             (_, None) => return Ok(zonal.map_or(NewName::NotWanted, NewName::Chosen)),
@@ -160,6 +162,7 @@ impl Naming<'_> {
             }
         };
         let Some(name) = name else { return Ok(NewName::Impossible) };
+
         let is_secret = zonal.is_some_and(|suffix| suffix.is_secret());
         Ok(NewName::Chosen(if is_secret { Value::secret(name) } else { name.into() }))
     }
@@ -192,6 +195,7 @@ impl Naming<'_> {
         let min_random = settings.random_suffix_min_length.clamp(1, MAX_RANDOM_LENGTH);
         let mut prefix = normalize(self.spec.form, format!("{stem}-"));
         let mut random_length = RANDOM_LENGTH.max(min_random).max(min.saturating_sub(prefix.len() + suffix.len()));
+
         if max > 0 {
             let mut room = max.saturating_sub(prefix.len() + suffix.len());
             if room < min_random && settings.auto_trim {
@@ -217,6 +221,7 @@ impl Naming<'_> {
             }
             random_length = random_length.min(room);
         }
+
         let characters = random::hex(self.seed, random_length);
         Ok(with_suffix(prefix + &characters, suffix))
     }

@@ -307,6 +307,7 @@ fn rejected_characters_are_removed() {
         let naming = Naming { characters: schema.name_pattern("Name"), ..naming(spec(0, 0), logical_name, None) };
         assert_eq!(apply(naming, &Map::new(), &[]).unwrap(), Some(expected.into()), "{pattern} {logical_name}");
         assert!(looks_generated_by(spec(0, 0), logical_name, expected), "{expected}");
+
         // Proposed names are sanitized; enforced names are not.
         let proposed = format!("{logical_name}-dd5306f");
         for (mode, expected) in [(EngineNamingMode::Propose, expected), (EngineNamingMode::Enforce, &proposed)] {

@@ -61,6 +61,7 @@ impl Evaluator {
         if !keywords::has_type(node, instance) {
             return Validity::No;
         }
+
         let mut validity = keywords::check(node, instance, &mut Vec::new());
         match &instance.shape {
             Shape::Members(members) => {
@@ -70,6 +71,7 @@ impl Evaluator {
                 if validity == Validity::No {
                     return validity;
                 }
+
                 validity = validity.min(groups(node, members, instance.secret, &mut Vec::new()));
                 for (name, _, member) in members.iter() {
                     validity = validity.min(match node.allows_member(name) {
@@ -98,6 +100,7 @@ impl Evaluator {
             }
             Shape::Unknown | Shape::Bool(_) | Shape::Number(_) | Shape::String(_) => {}
         }
+
         if validity == Validity::No {
             return validity;
         }
@@ -183,6 +186,7 @@ pub(super) fn groups<'v>(
     let presence = |name: &str| members.presence(name, secret);
     let sdk = |name: &str| members.sdk_name(name).to_owned();
     let mut validity = Validity::Yes;
+
     for (keyword, exactly_one) in [("requiredXor", true), ("requiredOr", false)] {
         let listed = || node.names(keyword);
         if listed().next().is_none() || (!exactly_one && listed().any(|name| members.is_given(name))) {
@@ -196,6 +200,7 @@ pub(super) fn groups<'v>(
         }
         validity = validity.min(combined);
     }
+
     for keyword in ["dependentRequired", "dependencies"] {
         for (name, needed) in node.entries(keyword).filter(|(name, _)| members.is_given(name)) {
             for needed in names(Some(needed)) {
@@ -210,6 +215,7 @@ pub(super) fn groups<'v>(
             }
         }
     }
+
     for (name, excluded) in node.entries("dependentExcluded").filter(|(name, _)| members.is_given(name)) {
         for excluded in names(Some(excluded)).filter(|excluded| members.is_given(excluded)) {
             validity = Validity::No;

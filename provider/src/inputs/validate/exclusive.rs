@@ -35,6 +35,7 @@ fn prune(evaluator: &Evaluator, instance: &Instance<'_>, node: Node<'_>, value: 
     }
     let is_container = matches!(value, Value::Object(_) | Value::Array(_));
     let Some(node) = node.resolved().filter(|_| is_container && evaluator.try_step(depth)) else { return };
+
     match (&instance.shape, &mut *value) {
         (Shape::Members(members), Value::Object(inputs)) => {
             let surplus = surplus(evaluator, instance, members, node);
@@ -54,6 +55,7 @@ fn prune(evaluator: &Evaluator, instance: &Instance<'_>, node: Node<'_>, value: 
         }
         _ => {}
     }
+
     // Properties may also be declared in the arm that applies.
     let arms: Vec<_> = node.nodes("oneOf").chain(node.nodes("anyOf")).filter_map(Node::resolved).collect();
     let plausible: Vec<_> = arms.into_iter().filter(|arm| is_plausible(*arm, instance)).collect();
@@ -125,12 +127,14 @@ fn conflicts(evaluator: &Evaluator, instance: &Instance<'_>, node: Node<'_>, dep
     if !evaluator.try_step(depth) {
         return 0;
     }
+
     let is_given = |name: &&str| members.get(name).is_some();
     let conflicts_in = |arm| conflicts(evaluator, instance, arm, depth + 1);
     let mut count = node.names("requiredXor").filter(is_given).count().saturating_sub(1);
     for (_, excluded) in node.entries("dependentExcluded").filter(|(name, _)| is_given(name)) {
         count += names(Some(excluded)).filter(is_given).count();
     }
+
     count +=
         node.entries("properties").filter(|(name, schema)| is_given(name) && **schema == Json::Bool(false)).count();
     // At depth 0, an undeclared property is one that the schema does not know, not an alternative.
@@ -139,12 +143,14 @@ fn conflicts(evaluator: &Evaluator, instance: &Instance<'_>, node: Node<'_>, dep
     }
     let is_forbidden = |not| evaluator.evaluate(instance, not, depth + 1) == Validity::Yes;
     count += usize::from(node.node("not").is_some_and(is_forbidden));
+
     let valid =
         evaluator.arms(instance, node, "oneOf", depth).into_iter().filter(|validity| *validity == Validity::Yes);
     count += valid.count().saturating_sub(1);
     for keyword in ["oneOf", "anyOf"] {
         count += node.nodes(keyword).map(conflicts_in).min().unwrap_or(0);
     }
+
     let dependent_schemas = members.iter().filter_map(|(name, ..)| node.below("dependencies", name));
     count += node.nodes("allOf").chain(dependent_schemas).map(conflicts_in).sum::<usize>();
     if let Branch::Taken(branch) = evaluator.branch(instance, node, depth) {

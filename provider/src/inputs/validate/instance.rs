@@ -76,6 +76,7 @@ impl<'a> Instance<'a> {
             other => other,
         };
         let is_free_form = matches!(ty, Type::Any);
+
         let shape = match (value, ty) {
             _ if depth > MAX_DEPTH || is_keyed_list => Shape::Unknown,
             (Value::Bool(boolean), _) => Shape::Bool(*boolean),

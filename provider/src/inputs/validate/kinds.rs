@@ -104,6 +104,7 @@ impl<'a> Validator<'a> {
         if value.is_null() || value.is_unknown() {
             return;
         }
+
         match (ty, value) {
             (Type::Any, _)
             | (Type::Boolean, Value::Bool(_))

@@ -192,6 +192,7 @@ impl Violation<'_> {
             text.push_str(path);
             text.push_str(": ");
         }
+
         // Writing to a string does not fail.
         let _ = match self {
             Self::Kind { found, allowed } => {

@@ -19,12 +19,14 @@ pub(super) fn violations<'a>(
     root: Option<Resource>,
 ) -> Vec<(&'a str, Violation<'static>)> {
     let Some(properties) = members.properties() else { return Vec::new() };
+
     // Check reports a missing name itself, and leaves an existing resource without one alone.
     let generated = root.and_then(Resource::auto_name).map(|spec| spec.property);
     let missing = node.names("required").filter(|name| members.presence(name, secret) == Presence::Absent);
     let missing = missing.filter_map(|name| properties.get_cfn(name));
     let missing = missing.filter(|property| !property.required() && Some(property.name()) != generated);
     let mut found = Vec::from_iter(missing.map(|property| (property.name(), Violation::NowRequired)));
+
     let declared = node.get("properties");
     for (cfn_name, step, _) in members.iter() {
         let Step::Member(name) = step else { continue };

@@ -15,6 +15,7 @@ fn resource() -> Resource {
         default: None,
     };
     let text = || Box::new(Type::String);
+
     let model = model::Resource {
         token: "aws-native:test:Thing".to_owned(),
         cfn_type: "AWS::Test::Thing".to_owned(),

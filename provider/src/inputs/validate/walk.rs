@@ -69,6 +69,7 @@ impl<'a> Walker<'a> {
             }
             return;
         }
+
         let mut violations = Vec::new();
         keywords::check(node, instance, &mut violations);
         if let Shape::Members(members) = &instance.shape {
@@ -93,6 +94,7 @@ impl<'a> Walker<'a> {
         let has_specific_error =
             !violations.is_empty() && !matches!(instance.shape, Shape::Members(_) | Shape::Items(_));
         self.report(instance, &violations);
+
         for keyword in ["anyOf", "oneOf"] {
             if !has_specific_error {
                 self.alternatives(instance, node, keyword, depth);
@@ -107,6 +109,7 @@ impl<'a> Walker<'a> {
             self.node(instance, branch, Required::Here, depth + 1);
             self.selectors.truncate(outer);
         }
+
         let outer = self.is_conditional;
         self.is_conditional |= reported == Required::Here;
         self.parts(instance, node, depth);
@@ -145,6 +148,7 @@ impl<'a> Walker<'a> {
         if results.is_empty() || combine(&results, exactly_one) != Validity::No {
             return;
         }
+
         if let Some(names) = groups_of_names(node, keyword, instance) {
             let violation = if exactly_one { Violation::ExactlyOne(names) } else { Violation::AtLeastOne(names) };
             return self.report(instance, &[violation]);
@@ -152,6 +156,7 @@ impl<'a> Walker<'a> {
         if results.contains(&Validity::Yes) {
             return self.report(instance, &[Violation::ManyAlternatives(results.len())]);
         }
+
         // If only one arm is plausible, or else has the value's type, report its violations instead.
         let mut plausible = node.nodes(keyword).filter_map(Node::resolved).filter(|arm| is_plausible(*arm, instance));
         let mut typed = node.nodes(keyword).filter_map(Node::resolved).filter(|arm| keywords::has_type(*arm, instance));
@@ -171,6 +176,7 @@ impl<'a> Walker<'a> {
             }
             _ => {}
         }
+
         self.report(instance, &[Violation::NoAlternative(results.len())]);
     }
 

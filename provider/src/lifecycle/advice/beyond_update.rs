@@ -27,6 +27,7 @@ fn next_step(resource: Resource, plan: &Plan, urn: &Urn, error: &CloudError) -> 
     let (class, message) = (class(error)?, failure::aws_message(error));
     let is_not_updatable = class == ErrorClass::NotUpdatable;
     let replacement = format!("run {} or set `replaceOnChanges`; {}", replace(urn), data::loss(resource.cfn_type()));
+
     if is_not_updatable || error.message.contains("required key") {
         let mut unpatchable: Vec<&str> = unpatchable_properties(resource);
         // Only the error shows that a nested property, or one of several alternatives, is required.
@@ -39,19 +40,23 @@ fn next_step(resource: Resource, plan: &Plan, urn: &Urn, error: &CloudError) -> 
             return Some(format!("{}; {replacement}", cannot_be_patched(&unpatchable)));
         }
     }
+
     if !is_not_updatable && !may_need_replacement(class, message) {
         return invalid_read_only(resource, plan, urn, error);
     }
+
     // The service cannot make such a change either, and the row's remedy needs no replacement.
     let remedy = obstacles::unchangeable_rows(resource, plan)
         .find_map(|(row, path)| row.advice.map(|advice| format!("AWS cannot change {path} in place; {advice}")));
     if remedy.is_some() {
         return remedy;
     }
+
     let unchangeable = obstacles::unchangeable(resource, plan);
     if !unchangeable.is_empty() {
         return Some(format!("{}, or {replacement}", cannot_be_changed(&unchangeable)));
     }
+
     let mut causes = causes(resource, plan, message, is_not_updatable);
     causes.truncate(mentions::MAX_LISTED);
     let causes = causes.join(", ");

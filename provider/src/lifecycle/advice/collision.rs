@@ -55,11 +55,13 @@ pub(in crate::lifecycle) fn warning(resource: Resource, urn: &Urn, holder: &Name
 pub(super) fn advice(resource: Resource, urn: &Urn, error: &CloudError, facts: &Facts) -> Option<Advice> {
     const ANOTHER_NAME: &str =
         "choose another name, unless a resource of this stack has this one and must keep its data";
+
     let class = class(error)?;
     let is_known = matches!(facts.existence, Existence::Found(_)) || facts.namesake.is_some();
     if class != ErrorClass::AlreadyExists && !(is_known && error.existing.is_some() && is_about_the_resource(class)) {
         return None;
     }
+
     let step = match (&facts.existence, &facts.namesake, &facts.replaces) {
         (Existence::Absent, _, _) => format!(
             "{ANOTHER_NAME}; a read found no such resource in this account and region, so the name is probably taken \

@@ -16,6 +16,7 @@ const POINTER_PREFIXES: [&str; 2] = ["#/", "/properties/"];
 pub(super) fn properties(resource: Resource, message: &str) -> Vec<String> {
     let message = &message[..message.floor_char_boundary(MAX_SEARCHED_BYTES)];
     let mut found: Vec<String> = Vec::new();
+
     let mut rest = message;
     while let Some((at, prefix_length)) =
         POINTER_PREFIXES.iter().filter_map(|prefix| Some((rest.find(prefix)?, prefix.len()))).min()
@@ -29,6 +30,7 @@ pub(super) fn properties(resource: Resource, message: &str) -> Vec<String> {
             add(&mut found, path);
         }
     }
+
     // A missing property is named separately from its parent.
     for (before, after) in message.match_indices("required key [").map(|(at, key)| message.split_at(at + key.len())) {
         let Some((key, _)) = after.split_once(']') else { continue };
@@ -43,6 +45,7 @@ pub(super) fn properties(resource: Resource, message: &str) -> Vec<String> {
             add(&mut found, path);
         }
     }
+
     found.truncate(MAX_LISTED);
     found
 }

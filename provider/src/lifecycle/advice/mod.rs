@@ -104,6 +104,7 @@ pub(super) fn failed_create(
     if let Some(advice) = collision::advice(resource, urn, error, facts) {
         return advised(error, &advice);
     }
+
     // For a request that neither the state nor the journal has. Only its success proves whose the resource is.
     let check_outcome = |before: &str| {
         // Prefer the inputs, because the reported identifier may not be importable.
@@ -113,6 +114,7 @@ pub(super) fn failed_create(
         let import = collision::import_command(resource, urn, &id);
         Topic::UNKNOWN_OUTCOME.step(format!("{before}{CHECK_REQUESTS}; if the request succeeded, run {import}"))
     };
+
     let advice = match (class(error), &error.kind, error.kept) {
         (Some(ErrorClass::ClientTokenConflict), _, _)
         | (Some(ErrorClass::RequestUnknown), _, false)
@@ -266,6 +268,7 @@ pub(super) fn failed_delete(
     if class(error).is_none() || cause.topic == Topic::INTERRUPTED {
         return advised(error, &cause);
     }
+
     if cause.step.is_none()
         && let Some((topic, step)) = safeguard(resource, failure::aws_message(error))
     {
@@ -279,6 +282,7 @@ pub(super) fn failed_delete(
         }
         return advised(error, &topic.step(step));
     }
+
     let mut way_out = "if the delete keeps failing, delete it in the service before a `pulumi refresh`".to_owned();
     if !is_replaced {
         way_out += &format!(", or leave it in AWS with {} or a deployed `deletedWith`", state_delete(urn));

@@ -23,6 +23,7 @@ pub(super) fn advice(resource: Resource, operation: Operation, class: ErrorClass
     if access_denied::in_message(class, message) {
         return access_denied::advice(resource, operation, message);
     }
+
     let if_retired = match operation {
         Operation::Read => "; if AWS has retired the type, run `pulumi state delete`",
         Operation::Create | Operation::Update | Operation::Delete | Operation::List => "",

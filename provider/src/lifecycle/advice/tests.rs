@@ -87,6 +87,7 @@ fn advice_is_short_for_every_code_and_message() {
         CloudErrorKind::Malformed,
         CloudErrorKind::MadeBefore,
     ];
+
     let bucket = generated::resource("aws-native:s3:Bucket").unwrap();
     for (code, _) in ErrorClass::known() {
         for message in messages {

@@ -32,6 +32,7 @@ impl Query {
         if resource.handler(Operation::List).is_none() {
             return Err(unsupported(resource.token()));
         }
+
         nulls::remove_all(&mut inputs);
         let schema = schema(resource.cfn_type()).and_then(|json| ResourceSchema::from_slice(json.as_bytes()).ok());
         let Some(handler) = schema.and_then(|schema| ListHandlerSchema::of(&schema, str::to_owned)) else {
@@ -40,6 +41,7 @@ impl Query {
                 false => Err(Failure::invalid_argument("List query is not supported for this resource type")),
             };
         };
+
         let query_type = query_type(&handler)?;
         let failures = Validation::of(query_type, &inputs, Given::default()).failures;
         if !failures.is_empty() {
@@ -47,6 +49,7 @@ impl Query {
             reasons.sort_unstable();
             return Err(Failure::invalid_argument(reasons.join("; ")));
         }
+
         let mut model =
             convert::to_cfn(&inputs, Object::of(query_type)).map_err(|error| unconvertible(resource, &error))?;
         for (name, input) in model.as_object_mut().into_iter().flatten() {

@@ -65,12 +65,14 @@ fn convert(value: &Value, place: Place, select: Select, depth: usize) -> Result<
         return Ok(None);
     }
     let Some(depth) = depth.checked_sub(1) else { return Err(ConvertError::TooDeep { path: String::new() }) };
+
     let json = match (place.shape(value), value) {
         (Shape::Declared(object), Value::Object(members)) => {
             let converted = declared(members, object, select, depth)?;
             if converted.is_empty() && select == Select::Updatable && place.touches(value, Mark::CreateOnly) {
                 return Ok(None);
             }
+
             // No read supplies the create-only part of a write-only object, which would be invalid without it.
             let is_pruned = |property: Property| {
                 let is_create_only = object.place(property).marks.covered(Mark::CreateOnly);

@@ -36,14 +36,17 @@ impl Call<'_> {
         let (current, route) = (state.current(), Inputs::parse(state.inputs())?.route);
         let (confirmed, unconfirmed): (Vec<_>, Vec<_>) =
             state.leftovers().into_iter().partition(|leftover| leftover.is_confirmed);
+
         for leftover in confirmed {
             if !self.is_taken_over(&state, &leftover).await {
                 self.delete_leftover(&leftover, route).await?;
             }
         }
+
         if !self.is_taken_over(&state, &current).await {
             self.send_delete(&current, route, "failed to delete custom resource").await?;
         }
+
         for leftover in unconfirmed {
             if !self.is_taken_over(&state, &leftover).await
                 && let Err(failure) = self.delete_leftover(&leftover, route).await
@@ -51,6 +54,7 @@ impl Call<'_> {
                 self.warn_not_deleted(&leftover, &failure).await;
             }
         }
+
         for request in state.open_requests() {
             let (id, object) = (&request.id, &request.response);
             self.warn(format!(

@@ -118,10 +118,12 @@ impl<'a> Call<'a> {
                 "{problem}\n  function: {function}\n  response: {object}\n  next step: check the function's logs for request {request_id}, then retry"
             ))
         };
+
         if matches!(event, Event::Create | Event::Update { .. }) {
             self.clients.journal.begin_event(self.urn.as_str(), request_id, &self.secrets.hide(object.to_string()));
             self.journaled.lock().unwrap_or_else(PoisonError::into_inner).push(request_id.to_owned());
         }
+
         let exchange = async {
             let payload = event.to_json(self.urn, inputs, request_id, &url).to_string();
             self.send(function, &payload).await.map_err(|error| match error.last_attempt_had_no_effect() {
@@ -132,6 +134,7 @@ impl<'a> Call<'a> {
             body.map_err(|error| no_response(format!("failed to fetch custom resource response: {error}")))
         };
         let body = self.bounded(deadline, exchange).await.map_err(|failure| no_response(failure.to_string()))??;
+
         let mut response = Response::parse(&body);
         if let Some(id) = &response.physical_id {
             self.clients.journal.note_response(self.urn.as_str(), request_id, &self.secrets.hide(id.clone()));
@@ -140,6 +143,7 @@ impl<'a> Call<'a> {
             self.best_effort(self.warn_about_second_response(&object, &response)).await;
             self.discard(&object).await;
         }
+
         // Functions often quote their event, and the URL's query holds a signature and a session token.
         if let Some((_, query)) = url.split_once('?') {
             response.reason = response.reason.replace(query, "[secret]");

@@ -23,6 +23,7 @@ impl CustomResource<'_> {
                 && stored.open_requests().is_empty();
             return Ok(if only_cleans_up { olds } else { state::preview(&news) });
         }
+
         let route = Inputs::parse(&news)?.route;
         let call = Call::new(self, &urn, timeout, Secrets::of([&olds, &news].into_iter().chain(&old_inputs)));
         // An error hook retries a failed Create with Update, but a function never expects that event after such a failure.
@@ -32,12 +33,14 @@ impl CustomResource<'_> {
             call.finish();
             return result.map(|created| created.properties);
         }
+
         let mut state = stored.clone();
         let responses = call.collect_late_responses(&mut state, Some(&news)).await?;
         state.expire(clock::now().as_secs());
         let result = call.converge(&stored, &mut state, &news, route).await;
         call.discard_all(&responses).await;
         call.finish();
+
         match result {
             Ok(()) => Ok(state.to_map()),
             Err(failure) if state == stored => Err(failure),
@@ -75,6 +78,7 @@ impl Call<'_> {
             }
             self.warn(message).await;
         }
+
         // If the engine calls Update without any visible reason, it has a failure of the Go provider on record.
         if plan.update || (!stored.is_unfinished() && !stored.plan(wanted).update) {
             // A leftover of a failed update may hold a name that this update needs, so it is deleted first. Confirmed
@@ -86,6 +90,7 @@ impl Call<'_> {
             let result = self.send_update(state, &state.inputs().clone(), wanted, route).await;
             result.map_err(|error| error.to_failure("failed to update custom resource"))?;
         }
+
         self.clean_up(state, state.leftovers(), route).await;
         Ok(())
     }

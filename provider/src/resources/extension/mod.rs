@@ -99,6 +99,7 @@ impl Extension {
         if let Some(built_in) = (self.built_in)(&definition.type_name) {
             definition.create_only.extend(identifier::changed_parts(built_in, [&old_properties, &olds], &news));
         }
+
         let lifecycle = self.lifecycle(definition.metadata(&[&old_properties, &news])?, journal);
         let flat = DiffRequest {
             id: request.id.clone(),
@@ -109,6 +110,7 @@ impl Extension {
             ignore_changes: flatten_paths(&request.ignore_changes),
         };
         let diff = lifecycle.diff(&flat);
+
         let is_replacement = !diff.replaces.is_empty();
         let is_secret =
             [old_inputs, &request.news].iter().any(|inputs| field(inputs, PROPERTIES).is_some_and(Value::is_secret));
@@ -190,12 +192,14 @@ impl Extension {
         if request.preview {
             return Ok(unknown_outputs());
         }
+
         let old_inputs = inputs::recorded(&request.olds, request.old_inputs.as_ref())?;
         if !changes(&[TYPE], old_inputs, &request.news).is_empty() {
             return Err(Failure::invalid_argument(
                 "changing the type of an extension resource requires a replacement; run `pulumi up --replace`",
             ));
         }
+
         let (old_properties, news) = (flatten_inputs(old_inputs), flatten_inputs(&request.news));
         let dropped = dropped_properties(&request.olds, [&old_properties, &news]);
         let resource = Definition::parse(&request.news)?.metadata(&[&old_properties, &news, &dropped])?;
@@ -206,6 +210,7 @@ impl Extension {
             ignore_changes: flatten_paths(&request.ignore_changes),
             ..request
         };
+
         match self.lifecycle(resource, Some(journal)).update(flat, cloud).await {
             Ok(state) => Ok(nest_state(&request.news, state)),
             Err(failure) => Err(nest_failure(old_inputs, failure)),

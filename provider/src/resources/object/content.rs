@@ -211,6 +211,7 @@ fn write_zip(
         .compression_method(CompressionMethod::Deflated)
         .system(System::Unix)
         .last_modified_time(time);
+
     let (mut zip, mut manifest) = (ZipWriter::new_stream(to), Manifest::default());
     let visited = tree.visit(layout, &mut |mut file| {
         let options = match file.mode {
@@ -225,6 +226,7 @@ fn write_zip(
         manifest.add(&file, hash);
         Ok(())
     })?;
+
     zip.finish().map_err(unwritable)?;
     Ok(manifest.digest(visited.is_linked))
 }

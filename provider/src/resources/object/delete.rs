@@ -25,6 +25,7 @@ impl Call<'_> {
         self.remove_leftovers().await;
         let mut live = services.head_object(object, None).await?;
         self.clients.uploads.forget(&record.current.voucher(&self.owner(object)));
+
         let (key, mark) = (Key::new(super::TOKEN, "", &state.id()), Instance::Token(Some(record.instance.clone())));
         if live.as_ref().is_some_and(|live| record.ownership(live) != Ownership::Foreign)
             && self.clients.claims.outranking(&key, &mark).is_some()
@@ -36,6 +37,7 @@ impl Call<'_> {
             .await;
             return Ok(());
         }
+
         let is_versioned = live.as_ref().is_some_and(|live| live.revision.version.is_some())
             || record.current.version.is_some()
             || !record.earlier.is_empty();
@@ -47,6 +49,7 @@ impl Call<'_> {
                 self.show(NoticeKind::Warning, message).await;
             }
         }
+
         if record.imported {
             // Removing versions could make an older one current, so this leaves a delete marker instead.
             return match live {
@@ -54,6 +57,7 @@ impl Call<'_> {
                 None => Ok(()),
             };
         }
+
         // Oldest first, so that outdated content never becomes current.
         let current_version = live.as_ref().map(|live| Write::of(live).version);
         for write in record.earlier.iter().chain([&record.current]) {
@@ -61,6 +65,7 @@ impl Call<'_> {
                 self.unless_locked(object, self.delete_noncurrent(object, write).await).await?;
             }
         }
+
         // A request that was repeated after a lost response has left two versions, of which the state has one.
         while let Some(current) = live.take() {
             let is_deleted = self.unless_locked(object, self.delete_live(object, &current).await).await?;

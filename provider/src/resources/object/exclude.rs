@@ -103,6 +103,7 @@ impl Line {
         if line.is_empty() || line.starts_with('#') {
             return Ok(None);
         }
+
         let is_negated = line.starts_with('!');
         let has_marker = is_negated || line.starts_with("\\!");
         let line = if has_marker { &line[1..] } else { line };
@@ -110,6 +111,7 @@ impl Line {
         let line = line.strip_suffix('/').unwrap_or(line);
         let is_anchored = line.contains('/');
         let line = line.strip_prefix('/').unwrap_or(line);
+
         // Any other backslash is more likely a path of Windows than an escape.
         let line = line.replace("\\ ", " ").replace("\\#", "#");
         if line.contains('\\') {
@@ -124,6 +126,7 @@ impl Line {
         if line.split_once('{').is_some_and(|(_, rest)| rest.contains(',')) || line.contains("[:") {
             return Err("`{a,b}` and `[[:class:]]` are not supported; list each alternative");
         }
+
         let glob = Pattern::new(&line.replace("[^", "[!"))
             .map_err(|_| "close each `[` with `]`, and use `**` only as a whole name, as in `docs/**/*.md`")?;
         Ok(Some(Self { glob, place, is_negated, needs_folder, is_anchored }))

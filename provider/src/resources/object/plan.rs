@@ -23,6 +23,7 @@ pub(super) fn diff(state: &State, news: &Inputs, ignore_changes: &[String]) -> D
         detailed.insert(KEY.to_owned(), ChangeKind::UpdateReplace);
     }
     let is_at_same_key = news.key.is_some() && detailed.is_empty();
+
     // A generated key reveals the digest, so content that becomes secret needs a new one.
     let needs_new_key = news.key.is_none() && news.secrecy.content && !record.secrecy.content && !record.imported;
     let content_changed = news.digest.as_ref().is_some_and(|digest| *digest != record.digest || record.overwritten);
@@ -31,10 +32,12 @@ pub(super) fn diff(state: &State, news: &Inputs, ignore_changes: &[String]) -> D
         let kind = if news.key.is_none() { ChangeKind::UpdateReplace } else { ChangeKind::Update };
         detailed.insert(SOURCE.to_owned(), kind);
     }
+
     // Imported settings cause no upload, but the plan shows that an upload for another reason drops them.
     if !(record.unclaimed && detailed.is_empty() && record.settings.includes(&news.settings)) {
         detailed.extend(record.settings.changes(&news.settings).map(|(name, kind)| (name.to_owned(), kind)));
     }
+
     let replaces = detailed.iter().filter(|(_, kind)| **kind == ChangeKind::UpdateReplace);
     DiffResult {
         replaces: replaces.map(|(name, _)| name.clone()).collect(),

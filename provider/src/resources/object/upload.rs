@@ -55,6 +55,7 @@ impl Call<'_> {
             upload_id: None,
         };
         let mut attempt = Attempt { record: self.clients.uploads.begin(self.urn.as_str(), entry), committed: None };
+
         let failure = match self.bounded(self.transfer(upload, &mut attempt)).await {
             Ok(uploaded) => {
                 attempt.record.remove();
@@ -62,6 +63,7 @@ impl Call<'_> {
             }
             Err(failure) => failure,
         };
+
         let canceled = async {
             self.clients.cancellation.cancelled().await;
             tokio::time::sleep(CANCELED_CLEANUP_TIMEOUT).await;
@@ -71,6 +73,7 @@ impl Call<'_> {
             () = canceled => None,
             () = tokio::time::sleep(CLEANUP_TIMEOUT) => None,
         };
+
         match cleanup {
             Some(Ok(Some(uploaded))) => {
                 attempt.record.remove();
@@ -124,15 +127,18 @@ impl Call<'_> {
             let revision = services.put_object(object, &upload.attributes, &upload.condition, content).await;
             return Ok(Some(Uploaded { revision: revision.map_err(failed)?, sha256 }));
         };
+
         if upload.is_disposable {
             self.abort_earlier_uploads(object).await;
         }
         let upload_id = services.start_upload(object, &upload.attributes).await.map_err(failed)?;
         attempt.record.entry.upload_id = Some(upload_id.clone());
         attempt.record.save();
+
         let mut parts = self.send_parts(object, &upload_id, first, queue).await.map_err(failed)?;
         let Tail { content, sha256, .. } = verified(task, upload).await?;
         parts.push(services.upload_part(object, &upload_id, parts.len() + 1, content).await.map_err(failed)?);
+
         // The last read may be minutes old, and the server may ignore the condition.
         if Condition::of(self.head(object).await?.as_ref()) != upload.condition {
             return Err(concurrent_write(object));

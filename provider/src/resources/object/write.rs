@@ -42,16 +42,19 @@ impl BucketObject<'_> {
         if let Some(name) = diff.replaces.first() {
             return Err(Failure::invalid_argument(format!("this change of {name} needs a replacement of the object")));
         }
+
         state.record.secrecy = inputs.secrecy;
         if diff.detailed.is_empty() {
             return Ok(state.to_map());
         }
+
         let is_other_content = inputs.digest.as_ref() != Some(&state.record.digest);
         if inputs.digest.is_none() || (is_other_content && plan::ignores_source(&request.ignore_changes)) {
             return Err(Failure::invalid_argument(
                 "a change of settings uploads the object again; set `source`, and remove it from `ignoreChanges`",
             ));
         }
+
         let call = Call::new(self, &request.urn, request.timeout, Secrets::of([&request.news]));
         if request.preview {
             // The import of an earlier release recorded fewer settings, so the plan may lack some.
@@ -62,10 +65,12 @@ impl BucketObject<'_> {
             }
             return Ok(state::preview(&inputs, Some(&state.location.key)));
         }
+
         let recorded = state.record.clone();
         let live = call.bounded(call.prepare_update(&mut state)).await?;
         let unmanaged = call.unmanaged_settings(&recorded, &inputs, live.as_ref()).await;
         call.write(&mut state, (&inputs, unmanaged), live.as_ref(), false).await?;
+
         // An archive is usually code, which Lambda copies only when the function's own inputs change.
         let is_archive = matches!(inputs.source, Some(Source::Archive(..)));
         if is_archive && is_other_content && state.record.current.version.is_none() {
@@ -82,6 +87,7 @@ impl Call<'_> {
     async fn claim_key(&self, inputs: &Inputs) -> Result<(ObjectLocation, Option<LiveObject>), Failure> {
         let (source, digest) = content(inputs)?;
         self.remove_leftovers().await;
+
         let bucket = inputs.bucket.clone();
         let location = match &inputs.key {
             Some(key) => ObjectLocation { bucket, key: key.clone() },
@@ -97,6 +103,7 @@ impl Call<'_> {
                 location
             }
         };
+
         let owner = self.owner(&location);
         let is_ours = |live: &LiveObject| {
             live.attributes.owner.as_ref() == Some(&owner)
@@ -190,6 +197,7 @@ impl Call<'_> {
         let condition = Condition::of(live);
         let upload = Upload { object: &state.location, source, digest, attributes, condition, is_disposable };
         let uploaded = self.upload(&upload).await?;
+
         let (record, owner) = (&mut state.record, self.owner(&state.location));
         if let Some(live) = live {
             self.clients.uploads.forget(&Write::of(live).voucher(&owner));

@@ -36,6 +36,7 @@ pub(super) fn adopt(resource_type: ResourceType, olds: &Map, news: &Map) -> Adop
     let mut listed = Ownership::default().listed(resource_type, news, &live).into_owned();
     listed.retain(|key, value| !value.is_null() && writes::is_extended(resource_type.cfn_type(), key));
     live.extend(listed);
+
     let mut adoption = Adoption::new(resource_type, &live, news);
     for (key, old) in olds {
         let place = object.member(key).1;
@@ -44,6 +45,7 @@ pub(super) fn adopt(resource_type: ResourceType, olds: &Map, news: &Map) -> Adop
             adoption.inputs.insert(key.clone(), old.clone());
             continue;
         }
+
         let Some(projected) = live.get(key) else { continue };
         let is_owned = match present(news.get(key)) {
             Some(_) => {

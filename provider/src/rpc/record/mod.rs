@@ -193,6 +193,7 @@ fn learn_credentials(request: &Json, redactor: &mut Redactor) {
             }
         }
     }
+
     // External IDs are often treated as passwords.
     for (key, secret_field) in
         [("assumeRole", "externalId"), ("assumeRoles", "externalId"), ("assumeRoleWithWebIdentity", "webIdentityToken")]

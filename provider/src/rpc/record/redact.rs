@@ -156,6 +156,7 @@ mod tests {
             "list": secret(json!(["a-canary", {"b": "b-canary"}])),
             "__inputs": secret(secret(json!({"name": "visible", "key": secret(json!("deep-canary"))}))),
         }));
+
         let hidden = |mut json: Json| {
             redactor.hide(&mut json);
             // The assigned numbers do not matter here.
@@ -176,6 +177,7 @@ mod tests {
         ] {
             assert_eq!(hidden(before), after);
         }
+
         let mut pins = json!({"Pin": 47_110_815, "Other": 5});
         redactor.hide(&mut pins);
         assert!(pins["Pin"].as_u64().is_some_and(|pin| pin < 20) && pins["Other"] == json!(5), "{pins}");

@@ -159,6 +159,7 @@ fn confirmed_list(inputs: &[Value], outputs: &[Value], before: Before<'_>, eleme
     let old_live_of_output = align(outputs, old_live, element);
     let old_input_of_old_live = inverse(&align(old_inputs, old_live, element), old_live.len());
     let input_of_old_input = inverse(&old_input_of_input, old_inputs.len());
+
     let mut confirmed = Vec::new();
     let mut new_extras = 0;
     for ((output, input_index), old) in
@@ -170,6 +171,7 @@ fn confirmed_list(inputs: &[Value], outputs: &[Value], before: Before<'_>, eleme
             confirmed.push(confirmed_value(Forms { input: &inputs[at], output }, before, element));
             continue;
         }
+
         // No input accounts for this element. If an input that the update removed did, the removal had no effect, and
         // omitting the element here makes the next refresh report it.
         let survivor = old.filter(|old| is_same(&old_live[*old], output, element));
@@ -181,6 +183,7 @@ fn confirmed_list(inputs: &[Value], outputs: &[Value], before: Before<'_>, eleme
             confirmed.push(output.clone());
         }
     }
+
     // An added input that no new element accounts for has not been applied.
     let is_added =
         |at: &usize| old_input_of_input[*at].is_none_or(|old| !is_same(&old_inputs[old], &inputs[*at], element));

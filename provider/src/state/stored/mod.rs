@@ -119,6 +119,7 @@ impl StoredState {
         let engine_inputs = engine_inputs.map(|inputs| checkpoint::canonical_inputs(inputs, object));
         let stored = checkpoint::canonical(stored, object);
         let mut outputs = suppressed_edits::adopt(stored, engine_inputs.as_deref(), resource_type).into_owned();
+
         let default_tags = outputs.remove(DEFAULT_TAGS).as_ref().and_then(strings);
         let ignored = outputs.remove(IGNORED).as_ref().and_then(strings).into_iter().flatten().collect();
         let is_written = is_set(outputs.remove(WRITTEN));
@@ -127,6 +128,7 @@ impl StoredState {
         let [checkpoint, imported, unclaimed, unsent, last_write, expected, pending, created] =
             [INPUTS, IMPORTED, UNCLAIMED, UNSENT, LAST_WRITE, EXPECTED, PENDING, CREATED]
                 .map(|key| outputs.remove(key).map(Value::into_unsecret));
+
         let checkpoint = into_map(checkpoint);
         let origin = match (is_set(unclaimed), is_set(imported), &checkpoint) {
             (true, _, _) => Origin::Import,
@@ -135,6 +137,7 @@ impl StoredState {
             (false, false, None) => Origin::Engine,
         };
         let inputs = checkpoint.or_else(|| Some(engine_inputs?.into_owned()).filter(|inputs| !inputs.is_empty()));
+
         Self {
             resource_type,
             outputs,
@@ -173,6 +176,7 @@ impl StoredState {
         } = self;
         credentials::mark(resource_type.cfn_type(), &mut outputs);
         let inputs = inputs.unwrap_or_default();
+
         // A missing record is derived from the outputs, so an empty one is stored if the derived one has entries.
         let last_write = last_write
             .filter(|record| !record.is_empty() || !LastWrite::implied(resource_type, &inputs, &outputs).is_empty());
@@ -180,6 +184,7 @@ impl StoredState {
         let has_filled_value = unwritten.has_filled_value(Object::of(resource_type), &outputs, &inputs);
         // The paths can include the keys of a secret map.
         let is_secret = unwritten != Origins::Filled && outputs.values().any(Value::contains_secret);
+
         let reserved = [
             (IMPORTED, flag(is_imported && !resource_type.write_only().is_empty())),
             (UNCLAIMED, flag(origin == Origin::Import)),
@@ -194,6 +199,7 @@ impl StoredState {
             (DEFAULT_TAGS, default_tags.map(|keys| keys.into_iter().map(Value::from).collect())),
             (SHARED, ownership.serialize()),
         ];
+
         let mut stored = outputs;
         stored.extend(reserved.into_iter().filter_map(|(key, value)| Some((key.to_owned(), value?))));
         checkpoint::put(&mut stored, inputs);

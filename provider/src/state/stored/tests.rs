@@ -57,6 +57,7 @@ fn step(stored: &Map, text: &str) -> Map {
     let (name, rest) = text.split_once(' ').unwrap_or((text, ""));
     let (inputs, live) = rest.split_once("->").unwrap_or((rest, ""));
     let (news, live) = (map(inputs), map(live));
+
     let state = StoredState::parse(thing(), stored, None);
     let (state, _) = if name.contains("update") { state.claimed_by(&news) } else { (state, None) };
     let mut before = state.outputs().clone();
@@ -64,6 +65,7 @@ fn step(stored: &Map, text: &str) -> Map {
     let applied =
         if state.is_unsettled() { state.applied(&before) } else { state.inputs().cloned().unwrap_or_default() };
     let write = Write { applied: &applied, news: &news, before: &before };
+
     let token = || Some("token".to_owned());
     let next = match name {
         "create" => StoredState::created(thing(), &news, live),
@@ -149,6 +151,7 @@ fn transitions() {
         let history = if rest.is_empty() { first.to_owned() } else { format!("{first}; {rest}") };
         let stored = run(&history);
         assert_eq!(checkpoint::inputs(&stored), Some(&map(inputs)), "{history}");
+
         let reserved = stored
             .keys()
             .filter(|key| ![INPUTS, FOREIGN].contains(&key.as_str()))

@@ -264,11 +264,13 @@ impl StoredState {
         let mut state = Self::new(self.resource_type, news.clone(), after.clone());
         secrets::mark_former(applied, &self.outputs, news, &mut state.outputs);
         secrets::mark(&state.outputs, &mut after, self.object());
+
         // Changing a value that was removed in AWS adds it, so the read must return it.
         let (mut olds, returned) = (applied.clone(), self.returned(before));
         olds.retain(|name, old| {
             before.contains_key(name) || !returned.contains_key(name) || news.get(name) == Some(old)
         });
+
         let ownership = self.observed(before).updated(self.resource_type, write, &after);
         let mut reads = (self.listed(applied, before), ownership.listed(self.resource_type, news, &after));
         // An unlisted entry that has stayed is not part of AWS's form, so the next refresh reports it.
@@ -277,6 +279,7 @@ impl StoredState {
             unlisted::remove(&carried, before, reads.0.to_mut(), self.object());
             unlisted::remove(&carried, before, reads.1.to_mut(), self.object());
         }
+
         let invalidated = substitutions::invalidated(self.resource_type.resource, applied, news, |_| true);
         let previous = invalidated.as_ref().unwrap_or(applied);
         let mut state = Self {
@@ -293,6 +296,7 @@ impl StoredState {
             default_tags: self.default_tags.clone(),
             ..state
         };
+
         if !self.ignored.is_empty() {
             let confirmed = state.applied(&state.outputs);
             let differs = |path: PropertyPath| !is_same_read(value_at(news, &path), value_at(&confirmed, &path));
@@ -320,18 +324,22 @@ impl StoredState {
         let before = &*masks::filled(applied, write.before, object);
         let write = Write { before, ..write };
         masks::fill(applied, &mut after, object);
+
         let changed = write.changed();
         let mut touched = applied.clone();
         touched.retain(|name, _| !news.contains_key(name));
         touched.extend(changed.clone());
         let sent = Outline::of(&touched, object);
+
         // The update may have applied values that are secret only in the new inputs.
         secrets::mark(news, &mut after, object);
         secrets::mark_former(applied, &self.outputs, applied, &mut after);
+
         let mut inputs = applied.clone();
         sent.claim(&mut inputs, &self.listed(applied, &after), before, self.resource_type);
         let mut rewritten = changed.clone();
         rewritten.retain(|name, _| !is_same_read(before.get(name), after.get(name)));
+
         let creation = if self.creation() == Creation::Unread { Creation::Complete } else { self.creation() };
         let state = Self {
             origin: if self.origin == Origin::Engine { Origin::ClaimedImport } else { self.origin },

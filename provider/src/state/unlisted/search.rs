@@ -112,6 +112,7 @@ impl Search {
         let Versions { old, new, last_read, .. } = site.versions;
         let sides = || old.into_iter().chain(new);
         site.is_secret |= sides().chain(last_read).any(Value::is_secret);
+
         let live = live.unsecret();
         let is_document = place.may_hold_policy()
             || place.marks.hint() == Some(EqualityHint::JsonDocument)
@@ -125,6 +126,7 @@ impl Search {
         {
             return;
         }
+
         match (live, place.shape(live)) {
             (Value::Object(entries), Shape::Entries(_)) if place.holds_tags() => {
                 self.tags(place, entries.keys().map(|key| (key.as_str().into(), key.as_str())), site);

@@ -40,9 +40,11 @@ fn play(script: &str) -> (Vec<u128>, String, Option<String>) {
         transient,
         request_token: None,
     };
+
     let mut replies = script.split_whitespace().map(response);
     let Some(Reply::Event(first)) = replies.next() else { return Default::default() };
     let mut awaiter = Awaiter::new(*first);
+
     let mut pauses = Vec::new();
     let end = loop {
         match awaiter.next(0.5) {
@@ -64,6 +66,7 @@ fn play(script: &str) -> (Vec<u128>, String, Option<String>) {
             }
         }
     };
+
     let end = match end {
         End::Lost(_) => "lost".to_owned(),
         end => format!("{end:?}"),

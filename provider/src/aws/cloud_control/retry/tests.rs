@@ -31,6 +31,7 @@ fn role_propagation_messages_are_recognized() {
                 assert_eq!(found, Retry::Within(PROPAGATION_WINDOW), "{mutation:?} {code} {message}");
             }
         }
+
         for code in ["AlreadyExists", "NotUpdatable", "ServiceLimitExceeded", "UnauthorizedTaggingOperation"] {
             assert_eq!(verdict(UPDATE, code, message, false), Retry::No, "{code} {message}");
         }

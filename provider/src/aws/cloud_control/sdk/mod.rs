@@ -72,6 +72,7 @@ impl Api for SdkApi {
         let call = mutation.call();
         let client = &self.client;
         let role = || self.role_arn.clone();
+
         let response = match mutation {
             Mutation::Create { desired } => {
                 let request = CreateResourceInput::builder().type_name(type_name).desired_state(desired);
@@ -108,6 +109,7 @@ impl Api for SdkApi {
                 response.map(|response| (request_id_of(&response), response.progress_event))
             }
         };
+
         match response {
             Ok((request_id, event)) => event_of(call, event.map(with_default_status), None, request_id),
             Err(failed) => failed.event(true),
@@ -215,6 +217,7 @@ where
 {
     let request_id = error.request_id().map(str::to_owned);
     let request_token = error.raw_response().and_then(|response| conflicting_token(response.body().bytes()?));
+
     let (kind, message, transient) = match &error {
         SdkError::ServiceError(context) => {
             let status = context.raw().status().as_u16();

@@ -36,6 +36,7 @@ impl Intercept for RetryReporter {
         let (Some(Err(error)), Some(call)) = (context.output_or_error(), config.load::<Metadata>()) else {
             return Ok(());
         };
+
         let attempt = config.load::<RequestAttempts>().map_or(1, RequestAttempts::attempts);
         let max_attempts = config.load::<RetryConfig>().map_or(1, RetryConfig::max_attempts);
         if attempt >= max_attempts
@@ -43,6 +44,7 @@ impl Intercept for RetryReporter {
         {
             return Ok(());
         }
+
         match context.response() {
             Some(response) => {
                 let (code, message) = describe(error, response);

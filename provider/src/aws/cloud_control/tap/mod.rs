@@ -202,6 +202,7 @@ mod tests {
     async fn calls_are_captured_with_their_responses() {
         let observed = Observed::default();
         let cloud = Tapped(FixedApi);
+
         observing(observed.clone(), async {
             let create = Mutation::Create { desired: r#"{"N":"x"}"# };
             let _ = cloud.submit("A::B::C", create, "c-1").await;
@@ -211,6 +212,7 @@ mod tests {
             record_message("info status", "hello");
         })
         .await;
+
         let seen = observed.seen();
         assert_eq!(
             seen.calls,

@@ -47,6 +47,7 @@ impl Resolver<'_> {
                     Some((setting, name)) => return Err(self.profiles.not_found(name, setting)),
                     None => {}
                 }
+
                 match self.environment_source(warnings) {
                     Some(source) => source,
                     None => {
@@ -95,6 +96,7 @@ impl Resolver<'_> {
     /// Follows `source_profile` from the selected profile to one that has credentials.
     fn profile_chain(&self) -> Result<Chain, MissingCredentials> {
         let Some(mut profile) = self.profile() else { return Ok(self.machine_source().into()) };
+
         let mut roles = Vec::new();
         let mut visited = BTreeSet::new();
         let source = loop {
@@ -116,12 +118,14 @@ impl Resolver<'_> {
                 roles.extend(role.filter(|_| !matches!(source, Source::WebIdentity(..))));
                 break source;
             };
+
             if profile.get("credential_source").is_some() {
                 return Err(self.invalid(profile, "it has both source_profile and credential_source"));
             }
             if roles.len() == MAX_ROLES {
                 return Err(self.invalid(profile, "the chain of source profiles is too long"));
             }
+
             roles.extend(role);
             profile = self.profiles.get(source_profile).ok_or_else(|| {
                 let MissingCredentials { what, next } = self.profiles.not_found(source_profile, "source_profile");
@@ -131,6 +135,7 @@ impl Resolver<'_> {
                 )
             })?;
         };
+
         // The walk began at the role that is assumed last.
         roles.reverse();
         Ok(Chain { source, roles })

@@ -101,6 +101,7 @@ impl Sso {
         if is_successor(&current) {
             return Ok(current);
         }
+
         let Some(grant) = current.grant() else {
             return Err(self.ended(if current.is_expired(now()) { "has expired" } else { "was rejected by AWS" }));
         };
@@ -120,6 +121,7 @@ impl Sso {
             Err(error) => error,
         };
         drop(lock);
+
         // Another program may just have spent the refresh token.
         for delay in REREAD_DELAYS {
             tokio::time::sleep(delay).await;
@@ -154,6 +156,7 @@ impl Sso {
             let what = format!("the SSO role of {} cannot be used: {reason}", self.origin);
             failure(MissingCredentials::new(what, next), transient)
         };
+
         let request = portal.get_role_credentials().access_token(token.access_token());
         let response = match request.account_id(&self.account_id).role_name(&self.role_name).send().await {
             Ok(response) => response,
@@ -174,6 +177,7 @@ impl Sso {
                 return Err(failed(&reason, next, transient));
             }
         };
+
         let credentials = response.role_credentials.and_then(|role| {
             let expiry = SystemTime::try_from(DateTime::from_millis(role.expiration)).ok();
             Some(Credentials::new(role.access_key_id?, role.secret_access_key?, role.session_token, expiry, "sso"))

@@ -73,6 +73,7 @@ pub(in super::super) fn tested(node: Node<'_>) -> Vec<Test<'_>> {
 pub(super) fn describe(conditions: &[Condition<'_>], path: &str) -> Description {
     let is_object = |condition: &&Condition<'_>| matches!(condition.instance.shape, Shape::Members(_));
     let Some(innermost) = conditions.iter().rfind(is_object) else { return Description::default() };
+
     let mut facts = Vec::new();
     let conditions = conditions.iter().filter(|condition| std::ptr::eq(condition.instance, innermost.instance));
     for condition in conditions.clone() {
@@ -83,6 +84,7 @@ pub(super) fn describe(conditions: &[Condition<'_>], path: &str) -> Description 
     if facts.is_empty() {
         return Description::default();
     }
+
     let mut alternative = String::new();
     if facts.iter().any(|fact| fact.state.is_some()) {
         // Most conditions test several properties of which few are set. Those explain the finding best.
@@ -97,6 +99,7 @@ pub(super) fn describe(conditions: &[Condition<'_>], path: &str) -> Description 
         });
         alternative = format!(", or set {}", scalars::alternatives(&Vec::from_iter(settings)));
     }
+
     let facts = facts.iter().take(MAX_FACTS);
     let facts = facts.map(|Fact { name, state, .. }| format!("{name} is {}", state.as_deref().unwrap_or("not set")));
     Description { when: format!(" when {}", Vec::from_iter(facts).join(" and ")), alternative }

@@ -62,6 +62,7 @@ fn ordinary_mistakes_get_the_path_and_the_fix() {
     let lowercase = json!({"version": "2012-10-17", "statement": []});
     let renames = r#"has 2 unknown keys; rename "statement" to "Statement", rename "version" to "Version""#;
     let fargate = |cpu: &str, memory: &str| json!({"requiresCompatibilities": ["FARGATE"], "networkMode": "awsvpc", "cpu": cpu, "memory": memory});
+
     let cases = [
         ("IAM::Role", json!({"assumeRolePolicyDocument": lowercase}), &*format!("assumeRolePolicyDocument: {renames} (E3530)")),
         (
@@ -129,6 +130,7 @@ fn ordinary_mistakes_get_the_path_and_the_fix() {
     .map(|(name, inputs, expected)| (warnings(name, &inputs), vec![expected.to_owned()]));
     let wrong = Vec::from_iter(cases.iter().filter(|(found, expected)| found != expected));
     assert!(wrong.is_empty(), "{wrong:#?}");
+
     assert!(warnings("ECS::TaskDefinition", &fargate("1024", "1024"))[0].starts_with("memory: "));
     assert_eq!(warnings("ECS::TaskDefinition", &fargate("1 vCPU", "2048")), [""; 0]);
 }

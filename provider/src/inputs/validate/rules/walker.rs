@@ -149,6 +149,7 @@ impl<'a> Walker<'a> {
     ) -> Validity {
         let mut validity = self.unknown_keys(instance, members, node);
         validity = validity.min(self.required(instance, members, node));
+
         let range = Range::counts(node.count("minProperties"), node.count("maxProperties"));
         if node.get("minProperties").or(node.get("maxProperties")).is_some() {
             if members.iter().any(|(_, _, member)| matches!(member.shape, Shape::Unknown)) {
@@ -158,6 +159,7 @@ impl<'a> Walker<'a> {
                     self.report(instance, || Problem::new("has the wrong number of keys", format!("set {range}")));
             }
         }
+
         for (name, step, member) in members.iter() {
             for below in node.member(name) {
                 validity = validity.min(self.at(instance, step, |walker| {
@@ -208,6 +210,7 @@ impl<'a> Walker<'a> {
         if self.misspelled.is_some_and(|object| std::ptr::eq(object, members)) {
             return Validity::Unknown;
         }
+
         let mut violations = Vec::new();
         let mut validity = groups(node, members, false, &mut violations);
         for violation in violations {
@@ -220,6 +223,7 @@ impl<'a> Walker<'a> {
                 other => Problem::new(other.text(""), "set it"),
             });
         }
+
         let mut missing = Vec::new();
         for name in node.names("required") {
             let presence = members.presence(name, false);
@@ -270,6 +274,7 @@ impl<'a> Walker<'a> {
                 || Problem::new(format!("has the wrong number of elements ({})", items.len()), format!("list {range}"));
             return self.report(instance, problem);
         }
+
         let mut validity = Validity::Yes;
         if let Some(wanted) = node.node("contains") {
             validity = items.iter().map(|item| self.test(item, wanted, depth)).max().unwrap_or(Validity::No);
@@ -280,12 +285,14 @@ impl<'a> Walker<'a> {
                 self.at(instance, Step::Index(0), |walker| walker.node(&items[0], wanted, depth + 1));
             }
         }
+
         if let Some(below) = node.node("items") {
             for (index, item) in items.iter().enumerate() {
                 validity =
                     validity.min(self.at(instance, Step::Index(index), |walker| walker.node(item, below, depth + 1)));
             }
         }
+
         for name in node.names("uniqueKeys") {
             let mut seen = HashSet::new();
             for (index, item) in items.iter().enumerate() {
@@ -309,6 +316,7 @@ impl<'a> Walker<'a> {
         for arm in node.nodes("allOf") {
             validity = validity.min(self.node(instance, arm, depth + 1));
         }
+
         for keyword in ["anyOf", "oneOf"].into_iter().filter(|keyword| node.get(keyword).is_some()) {
             let results = Vec::from_iter(node.nodes(keyword).map(|arm| self.test(instance, arm, depth)));
             validity = validity.min(match combine(&results, keyword == "oneOf") {
@@ -319,6 +327,7 @@ impl<'a> Walker<'a> {
                 other => other,
             });
         }
+
         if let Some(not) = node.node("not") {
             validity = validity.min(match self.test(instance, not, depth) {
                 Validity::Yes => self.forbidden(instance, not),
@@ -326,6 +335,7 @@ impl<'a> Walker<'a> {
                 Validity::No => Validity::Yes,
             });
         }
+
         let Some(condition) = node.node("if") else { return validity };
         let holds = match self.test(instance, condition, depth) {
             Validity::Yes => true,

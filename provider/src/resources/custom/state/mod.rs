@@ -86,6 +86,7 @@ impl State {
         } else {
             Creation::Succeeded
         };
+
         let unanswered = part("unanswered").and_then(|requests| requests.unsecret().as_array());
         let mut state = Self {
             inputs: inputs.clone(),
@@ -98,6 +99,7 @@ impl State {
             unanswered: unanswered.into_iter().flatten().filter_map(Request::parse).collect(),
             leftovers: BTreeMap::new(),
         };
+
         for (entries, is_confirmed) in [(stored.get(REPLACED), true), (part("abandoned"), false)] {
             for (id, old_inputs) in object(entries).into_iter().flatten() {
                 state.add_leftover(id, object(Some(old_inputs)).unwrap_or(inputs), is_confirmed);
@@ -118,10 +120,12 @@ impl State {
             Creation::Failed => stored.insert(CREATE_FAILED.to_owned(), true.into()),
             Creation::Unanswered => stored.insert(UNCONFIRMED.to_owned(), true.into()),
         };
+
         let (mut replaced, mut abandoned) = (Map::new(), Map::new());
         for Physical { id, inputs, is_confirmed } in self.leftovers.values().cloned() {
             if is_confirmed { &mut replaced } else { &mut abandoned }.insert(id, inputs.into());
         }
+
         let mut unfinished = Map::new();
         if let Some(request) = &self.failed_update {
             unfinished.insert("failedUpdate".to_owned(), request.to_value());
@@ -132,6 +136,7 @@ impl State {
         if !abandoned.is_empty() {
             unfinished.insert("abandoned".to_owned(), abandoned.into());
         }
+
         for (key, content) in [(REPLACED, replaced), (UNFINISHED, unfinished)] {
             if !content.is_empty() {
                 stored.insert(key.to_owned(), Value::secret(content));
