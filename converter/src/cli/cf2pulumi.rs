@@ -2,6 +2,8 @@
 //!
 //! The generators belong to Pulumi's language plugins, so this runs `pulumi convert` on the PCL in a temporary directory.
 
+mod go;
+
 use std::ffi::OsString;
 use std::io;
 use std::path::Path;
@@ -68,6 +70,12 @@ pub(super) async fn run(arguments: Arguments, diagnostics: &mut Diagnostics) -> 
         files = diagnostics.check(generate(&files, &syntax))?;
     }
     files.retain(|file, _| file.ends_with(syntax.extension) && file != "Pulumi.yaml");
+    if arguments.language == Language::Go {
+        for text in files.values_mut() {
+            *text = go::remove_empty_inputs(text);
+        }
+    }
+
     if files.len() > 1 {
         let message = format!("the program has {} files, each printed below a comment with its name", files.len());
         diagnostics.report(warning(

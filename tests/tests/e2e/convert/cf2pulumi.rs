@@ -57,4 +57,35 @@ mod slow {
         }
         assert_eq!(std::fs::read_dir(templates.sandbox.program()).unwrap().count(), 1);
     }
+
+    #[test]
+    fn go_passes_no_map_to_functions_without_inputs() {
+        let note = "\
+Resources:
+  Note:
+    Type: AWS::SSM::Parameter
+    Properties:
+      Type: String
+      Name: !Sub '${AWS::Partition}-${AWS::Region}-${AWS::AccountId}-${AWS::URLSuffix}'
+      Description: !Select [0, !GetAZs '']
+      Value: 'f(ctx, map[string]interface{}{}, nil)'
+";
+        let templates = Templates::new(&[("app.yaml", &parent_of(&["note.yaml"])), ("note.yaml", note)]);
+        let on_path = templates.sandbox.home().with_file_name("host");
+        symlink(tools().unwrap().join("gen-sdk"), on_path.join("pulumi-language-go")).unwrap();
+
+        let program = templates.command(&["cf2pulumi", "go", "note.yaml"]);
+        assert!(program.ok, "{}", program.all());
+        assert_contains(
+            &program.out,
+            &["GetPartition(ctx)", "GetRegion(ctx)", "GetAccountId(ctx)", "GetUrlSuffix(ctx)"],
+        );
+        assert_contains(
+            &program.out,
+            &["GetAzs(ctx, &aws.GetAzsArgs{}, nil)", "\"f(ctx, map[string]interface{}{}, nil)\""],
+        );
+
+        let nested = templates.command(&["cf2pulumi", "go", "app.yaml"]);
+        assert_contains(&nested.out, &["GetRegion(ctx, pulumi.Parent(&componentResource))"]);
+    }
 }
