@@ -24,7 +24,7 @@ use metadata::view::Property;
 use value::{Map, Value};
 
 use crate::model::place::{Entries, Object, Place, Shape, present};
-use input_context::At;
+use input_context::{At, InputPath};
 
 pub use defaults::is_default;
 pub(crate) use defaults::is_redundant;
@@ -151,6 +151,19 @@ impl Comparison {
         }
         let (first, second) = (first.unsecret(), second.unsecret());
         self.parts_match(first, second, place, at) || self.equivalent(first, second, place, at)
+    }
+
+    /// Whether `live` already shows the edit from `old` to `new`.
+    pub(crate) fn finds_applied(
+        self,
+        old: Option<&Value>,
+        new: &Value,
+        live: &Value,
+        place: Place,
+        at: InputPath<'_>,
+    ) -> bool {
+        let arns_changed = old.is_some_and(|old| arn::is_dropped(old, new, live));
+        self.unless_arns_changed(arns_changed).matches_at(new, live, place, At::live(at))
     }
 
     fn parts_match(&self, first: &Value, second: &Value, place: Place, at: At<'_>) -> bool {

@@ -12,7 +12,7 @@ use super::evidence::{Live, has_readable_immutable, is_empty_list, is_unreadable
 use super::{Plan, Recorded};
 use crate::compare::input_context::{At, InputPath, Step};
 use crate::compare::transforms::{Constants, Transforms};
-use crate::compare::{Comparison, Hidden, Secrecy, arn, is_default, is_redundant};
+use crate::compare::{Comparison, Hidden, Secrecy, is_default, is_redundant};
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape};
 use crate::model::resource_type::ResourceType;
@@ -138,12 +138,7 @@ impl<'a> Walk<'a> {
                 }
                 // An exact comparison is needed to detect a property removed from an element.
                 if let Live::Present(live) = live
-                    && Comparison::exactly().unless_arns_changed(arn::is_dropped(old, new, live)).matches_at(
-                        new,
-                        live,
-                        place,
-                        At::live(self.new_position()),
-                    )
+                    && Comparison::exactly().finds_applied(Some(old), new, live, place, self.new_position())
                 {
                     self.record_applied(Some(old), new, place);
                     return;
@@ -208,14 +203,12 @@ impl<'a> Walk<'a> {
         match live {
             Live::Unknown | Live::Absent => false,
             Live::Present(live) => {
-                let arns_changed = old.is_some_and(|old| arn::is_dropped(old, new, live));
                 // An exact comparison is needed to detect a property removed from a document.
                 let comparison = match place.is_document() {
                     true => Comparison::exactly(),
                     false => Comparison::live(Hidden::Missing),
                 };
-                let comparison = comparison.unless_arns_changed(arns_changed);
-                comparison.matches_at(new, live, place, At::live(self.new_position()))
+                comparison.finds_applied(old, new, live, place, self.new_position())
             }
         }
     }

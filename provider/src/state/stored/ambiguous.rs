@@ -10,9 +10,9 @@ use value::equality::equal_ignoring_secrets;
 use value::{Map, Value};
 
 use super::{Origin, StoredState};
-use crate::compare::input_context::{At, InputPath};
+use crate::compare::input_context::InputPath;
 use crate::compare::transforms::{Constants, Transforms};
-use crate::compare::{Comparison, Hidden, Leniency, Secrecy, Tolerance, arn};
+use crate::compare::{Comparison, Hidden, Leniency, Secrecy, Tolerance};
 use crate::model::place::{Place, Shape, present, unsecret_mut};
 use crate::state::element_matching::align_at;
 use crate::state::immutable;
@@ -151,10 +151,10 @@ impl Search<'_> {
         // This is how the plan recognizes an edit that is already applied.
         let is_applied = |tolerance| {
             let comparison = match checkpoint {
-                Some(old) => Comparison::exactly().unless_arns_changed(arn::is_dropped(old, new, read)),
+                Some(_) => Comparison::exactly(),
                 None => Comparison::live(Hidden::Missing),
             };
-            comparison.tolerating(tolerance).matches_at(new, read, place, At::live(at))
+            comparison.tolerating(tolerance).finds_applied(checkpoint, new, read, place, at)
         };
         if !is_applied(tolerance) || is_applied(strict) {
             return false;
