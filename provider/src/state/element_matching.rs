@@ -172,6 +172,18 @@ pub(super) fn by_identity(first: &[Value], second: &[Value], element: Place, at:
     found
 }
 
+/// [`by_identity`], and then by position.
+pub(super) fn by_identity_or_index(
+    first: &[Value],
+    second: &[Value],
+    element: Place,
+    at: InputPath<'_>,
+) -> Vec<Option<usize>> {
+    let mut found = by_identity(first, second, element, at);
+    pair_by_index(second.len(), &mut found);
+    found
+}
+
 /// [`by_identity`], and then by similarity, for lists of any length. Positions do not count.
 pub(crate) fn by_likeness(first: &[Value], second: &[Value], element: Place) -> Vec<Option<usize>> {
     let mut found = by_identity(first, second, element, InputPath::NOWHERE);
@@ -308,7 +320,7 @@ fn pair_by_similarity(
     }
 }
 
-pub(super) fn pair_by_index(live_length: usize, found: &mut [Option<usize>]) {
+fn pair_by_index(live_length: usize, found: &mut [Option<usize>]) {
     let (own, other) = unpaired(found, live_length);
     for index in own.into_iter().filter(|index| other.binary_search(index).is_ok()) {
         found[index] = Some(index);

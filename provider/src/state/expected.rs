@@ -8,7 +8,7 @@ use metadata::view::Property;
 use value::equality::equal_ignoring_secrets;
 use value::{Map, Value};
 
-use super::element_matching::{align, by_identity, by_likeness, pair_by_index};
+use super::element_matching::{align, by_identity_or_index, by_likeness};
 use super::is_empty;
 use super::refresh::has_lost_key_alias;
 use super::secrets::secret_if;
@@ -71,11 +71,8 @@ fn restore(input: &Value, sent: &Value, returned: &mut Value, place: Place) {
             restore_members(inputs, sent, returned, shape);
         }
         (Value::Array(inputs), Value::Array(sent), Value::Array(returned), Shape::Items(element)) => {
-            let [of_inputs, of_returned] = [inputs, &*returned].map(|other| {
-                let mut found = by_identity(sent, other, element, InputPath::NOWHERE);
-                pair_by_index(other.len(), &mut found);
-                found
-            });
+            let [of_inputs, of_returned] =
+                [inputs, &*returned].map(|other| by_identity_or_index(sent, other, element, InputPath::NOWHERE));
             for (at, sent) in sent.iter().enumerate() {
                 if let (Some(input), Some(read)) = (of_inputs[at], of_returned[at]) {
                     restore(&inputs[input], sent, &mut returned[read], element);

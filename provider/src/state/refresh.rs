@@ -13,7 +13,7 @@ use metadata::model::EqualityHint;
 use metadata::view::{Property, Type};
 use value::{Map, Value};
 
-use super::element_matching::{Guess, aligned, by_identity, inverse, owned, pair_by_index, partners};
+use super::element_matching::{Guess, aligned, by_identity_or_index, inverse, owned, partners};
 use super::import::{is_placeholder, project_value, stand_in};
 use super::is_empty;
 use super::secrets::{loses_a_secret, mark_value, secret_if};
@@ -238,11 +238,7 @@ fn replaced(input: &Value, live: &Value, place: Place) -> Option<Value> {
 fn list(items: &[Value], actual: &[Value], before: &[Value], place: Place, element: Place, at: InputPath<'_>) -> Value {
     let mut actual = owned(actual, place);
     actual.retain(|item| !is_placeholder(item, element) || items.contains(item));
-    let [before_of_input, live_of_input] = [before, &actual].map(|read| {
-        let mut found = by_identity(items, read, element, at);
-        pair_by_index(read.len(), &mut found);
-        found
-    });
+    let [before_of_input, live_of_input] = [before, &actual].map(|read| by_identity_or_index(items, read, element, at));
     let input_of_live = inverse(&live_of_input, actual.len());
 
     let mut order: Vec<usize> = (0..actual.len()).collect();
