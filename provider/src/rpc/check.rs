@@ -90,12 +90,12 @@ impl Provider {
                 lifecycle.check_in_place(&mut check, settings, absent)
             }
             Kind::Extension(extension) => {
-                extension.check(check.clone(), settings, configured.map(|configured| &*configured.journal))
+                extension.check(&mut check, settings, configured.map(|configured| &*configured.journal))
             }
             // The converter's import lacks the bucket, which the first program supplies.
             Kind::Custom if is_import => Ok(CheckResult { inputs: check.news, failures, warnings: Vec::new() }),
-            Kind::Custom => Ok(custom::check(check.clone())),
-            Kind::Object => Box::pin(self.cancelable(object::check(check.clone()))).await,
+            Kind::Custom => Ok(custom::check(&mut check)),
+            Kind::Object => Box::pin(self.cancelable(object::check(&mut check))).await,
         };
         let mut checked = checked.map_err(failed)?;
 

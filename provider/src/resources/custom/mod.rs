@@ -41,8 +41,8 @@ pub(crate) struct CustomResource<'a> {
     pub region: &'a str,
 }
 
-pub(crate) fn check(request: CheckRequest) -> CheckResult {
-    let mut inputs = request.news;
+pub(crate) fn check(request: &mut CheckRequest) -> CheckResult {
+    let mut inputs = std::mem::take(&mut request.news);
     if field(&inputs, "stackId").is_none() {
         inputs.insert("stackId".to_owned(), request.urn.stack().into());
     }

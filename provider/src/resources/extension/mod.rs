@@ -49,11 +49,11 @@ impl Extension {
     /// The second step is skipped while a setting or `properties` as a whole is unknown.
     pub(crate) fn check(
         self,
-        request: CheckRequest,
+        request: &mut CheckRequest,
         settings: &Settings,
         journal: Option<&Journal>,
     ) -> Result<CheckResult, Failure> {
-        let inputs = request.news;
+        let inputs = std::mem::take(&mut request.news);
         let is_incomplete = is_unknown(&inputs, PROPERTIES)
             || SETTINGS.iter().any(|name| field(&inputs, name).is_some_and(Value::contains_unknown));
         let mut definition = match Definition::parse(&inputs) {
@@ -62,12 +62,21 @@ impl Extension {
                 return Ok(CheckResult { inputs, failures: result.err().into_iter().collect(), warnings: Vec::new() });
             }
         };
+
         let (olds, mut news) = (flatten_inputs(&request.olds), flatten_inputs(&inputs));
         nulls::remove_unset_cfn((self.built_in)(&definition.type_name), &mut news);
         // The Go provider never sent its generated names, so AWS named those resources. They keep their names.
         definition.auto_name.take_if(|name| !request.olds.is_empty() && !olds.contains_key(&name.property));
+
         let lifecycle = self.lifecycle(definition.untyped_metadata(&news)?, journal);
-        let checked = lifecycle.check(CheckRequest { olds, news, ..request }, settings, None)?;
+        let flat = CheckRequest {
+            urn: request.urn.clone(),
+            olds,
+            news,
+            random_seed: request.random_seed.clone(),
+            naming: request.naming.clone(),
+        };
+        let checked = lifecycle.check(flat, settings, None)?;
         Ok(CheckResult { inputs: nest_inputs(&inputs, checked.inputs), ..checked })
     }
 

@@ -62,15 +62,15 @@ pub(crate) struct BucketObject<'a> {
 ///
 /// Diff cannot compute it, because the engine sends Diff only its own hash of an asset. That hash ignores executable
 /// bits and linked folders.
-pub(crate) async fn check(mut request: CheckRequest) -> Result<CheckResult, Failure> {
+pub(crate) async fn check(request: &mut CheckRequest) -> Result<CheckResult, Failure> {
     request.news.remove(DIGEST);
     let mut failures = inputs::unsupported(&request.news);
     let mut warnings = Vec::new();
-    match digest(&request, &mut warnings).await {
+    match digest(request, &mut warnings).await {
         Ok(digest) => request.news.extend(digest.map(|digest| (DIGEST.to_owned(), digest))),
         Err(failure) => failures.push(failure),
     }
-    Ok(CheckResult { inputs: request.news, failures, warnings })
+    Ok(CheckResult { inputs: std::mem::take(&mut request.news), failures, warnings })
 }
 
 async fn digest(request: &CheckRequest, warnings: &mut Vec<String>) -> Result<Option<Value>, CheckFailure> {
