@@ -1,5 +1,6 @@
 //! Decides whether a link may leave its folder. A stray one could otherwise publish any file of the machine.
 
+use std::cell::OnceCell;
 use std::ffi::OsStr;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -12,25 +13,25 @@ const NODE_MODULES: &str = "node_modules";
 pub(super) enum Reach {
     /// None, for a list of files that are then published one by one.
     Folder,
-    /// Those in the project's Git repository, if it has one. The path is canonical.
-    Repository(Option<PathBuf>),
+    /// Those in the project's Git repository, if it has one. Its canonical `root` is found on first use.
+    Repository { project: PathBuf, root: OnceCell<Option<PathBuf>> },
 }
 
 impl Reach {
-    /// Finds the closest repository around a project. `.git` is a file in a worktree or a submodule.
     pub(super) fn of_project(folder: &Path) -> Self {
-        let folder = fs::canonicalize(folder).ok();
-        let mut ancestors = folder.iter().flat_map(|folder| folder.ancestors());
-        Self::Repository(ancestors.find(|ancestor| ancestor.join(".git").exists()).map(Path::to_owned))
+        Self::Repository { project: folder.to_owned(), root: OnceCell::new() }
     }
 
     /// Checks a link that leaves its folder. `name` is its path in the zip file, and `target` is canonical.
     pub(super) fn admit(&self, link: &Path, name: &str, target: &Path) -> Result<(), String> {
         let leaves = format!("the link {} leaves the folder for {}", link.display(), target.display());
-        let reason = match self {
-            Self::Folder => return Err(format!("{leaves}; replace it with a copy, or remove it")),
-            Self::Repository(None) => "and the project is not in a Git repository that has the target too",
-            Self::Repository(Some(repository)) => match target.strip_prefix(repository) {
+        let Self::Repository { project, root } = self else {
+            return Err(format!("{leaves}; replace it with a copy, or remove it"));
+        };
+
+        let reason = match root.get_or_init(|| find_repository(project)) {
+            None => "and the project is not in a Git repository that has the target too",
+            Some(repository) => match target.strip_prefix(repository) {
                 _ if is_package(link.strip_prefix(repository).unwrap_or(link)) || is_package(Path::new(name)) => {
                     "and a package that is copied into node_modules loses its dependencies"
                 }
@@ -45,6 +46,12 @@ impl Reach {
             pattern_for(name)
         ))
     }
+}
+
+/// Finds the closest repository around a project. `.git` is a file in a worktree or a submodule.
+fn find_repository(project: &Path) -> Option<PathBuf> {
+    let folder = fs::canonicalize(project).ok()?;
+    folder.ancestors().find(|ancestor| ancestor.join(".git").exists()).map(Path::to_owned)
 }
 
 pub(super) fn is_hidden(name: &OsStr) -> bool {

@@ -137,7 +137,8 @@ fn rejected_link_is_omitted_by_the_pattern_that_its_error_offers() {
 fn link_is_rejected_without_a_repository_or_if_the_folder_itself_is_node_modules() {
     let checkout = Checkout::new(&["code/a -> ../shared", "node_modules/a -> ../shared", "shared/a"]);
     let error = |archive: &Archive, reach: &Reach| checkout.walk(archive, Layout::Linked, &[], reach).unwrap_err();
-    assert!(error(&checkout.archive("code"), &Reach::Repository(None)).contains("not in a Git repository"));
+    let no_repository = Reach::Repository { project: checkout.root.clone(), root: std::cell::OnceCell::from(None) };
+    assert!(error(&checkout.archive("code"), &no_repository).contains("not in a Git repository"));
     let layer =
         Archive::members([("nodejs/node_modules".to_owned(), ArchiveMember::Archive(checkout.archive("code")))]);
     for archive in [layer, checkout.archive("node_modules")] {
