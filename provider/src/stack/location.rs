@@ -34,7 +34,11 @@ impl Stack<'_> {
         // The ARN in a composite identifier may be that of a parent which another account shares.
         let arn = arn.filter(|arn| !arn.contains('|'));
         let owner = entry.annotations.account.as_deref().or(arn.and(in_arn)).map(str::to_owned);
-        let Some((owner, caller)) = owner.zip(self.account).filter(|_| entry.is_pinned()) else { return Ok(()) };
+        let Some((owner, caller)) = owner.zip(self.account) else { return Ok(()) };
+        if !entry.is_pinned() {
+            return Ok(());
+        }
+
         if owner != caller {
             self.check_access(entry, outputs, arn, [&owner, caller]).await?;
         }
