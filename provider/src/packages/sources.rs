@@ -54,7 +54,13 @@ impl Sources {
                 return Err(self.no_schemas(path, first_warning));
             }
         }
-        paths.first().filter(|_| self.count() == 0).map_or(Ok(()), |path| Err(self.no_schemas(path, 0)))
+
+        if self.count() == 0
+            && let Some(path) = paths.first()
+        {
+            return Err(self.no_schemas(path, 0));
+        }
+        Ok(())
     }
 
     fn count(&self) -> usize {
