@@ -54,21 +54,35 @@ impl Shape {
         }
     }
 
+    /// Scores this shape as a union's arm for a value. Higher is better, and 0 means that nothing matches.
     fn fit(&self, value: &Expr) -> usize {
+        // An object that declares every key beats a map, which beats an object that declares only some, however many.
+        // Both leave room for the lists around them.
+        const ALL_KEYS_DECLARED: usize = usize::MAX / 2;
+        const ANY_KEYS: usize = usize::MAX / 4;
+        // A scalar's own type beats free-form JSON, which beats a conversion, such as that of "1" to an integer.
+        const SAME_SCALAR: usize = 3;
+        const FREE_FORM: usize = 2;
+        const CONVERTIBLE: usize = 1;
+        // Added to the score of the contents: the number of declared keys, or the fit of the first element.
+        const SAME_CONTAINER: usize = 1;
+
         match (self, &value.kind) {
             (Self::Union(arms), _) => arms.iter().map(|arm| arm.fit(value)).max().unwrap_or_default(),
             (_, ExprKind::If { then, otherwise, .. }) => self.fit(then).max(self.fit(otherwise)),
             (Self::Object(properties), ExprKind::Object(entries)) => {
                 let known = entries.iter().filter(|(key, _)| properties.get_cfn(key).is_some()).count();
-                if known == entries.len() { usize::MAX / 2 } else { 1 + known }
+                if known == entries.len() { ALL_KEYS_DECLARED } else { SAME_CONTAINER + known }
             }
-            (Self::Any | Self::Map(_), ExprKind::Object(_)) => usize::MAX / 4,
-            (Self::List(item), ExprKind::List(items)) => 1 + items.first().map_or(1, |first| item.fit(first)),
+            (Self::Any | Self::Map(_), ExprKind::Object(_)) => ANY_KEYS,
+            (Self::List(item), ExprKind::List(items)) => {
+                SAME_CONTAINER + items.first().map_or(CONVERTIBLE, |first| item.fit(first))
+            }
             (Self::Boolean, ExprKind::Boolean(_))
             | (Self::Integer | Self::Number, ExprKind::Number(_))
-            | (Self::String, ExprKind::String(_)) => 3,
-            (Self::Any, _) => 2,
-            _ => value.constant().and_then(|text| self.scalar(text)).map_or(0, |_| 1),
+            | (Self::String, ExprKind::String(_)) => SAME_SCALAR,
+            (Self::Any, _) => FREE_FORM,
+            _ => value.constant().and_then(|text| self.scalar(text)).map_or(0, |_| CONVERTIBLE),
         }
     }
 
