@@ -61,6 +61,7 @@ impl Preserved {
         if paths.is_empty() {
             return None;
         }
+
         let listed = |read: &Map| Value::from(state.listed(write.applied, read).into_owned());
         let old = Value::from(write.applied.clone());
         let last_read = listed(state.outputs());
@@ -74,6 +75,7 @@ impl Preserved {
             live: Some(&live),
             ..Site::default()
         };
+
         let patterns: Vec<_> = paths.iter().map(PropertyPath::segments).collect();
         let mut found = Self::default();
         let mut news = write.news.clone();
@@ -81,6 +83,7 @@ impl Preserved {
         if found.paths.is_empty() && found.blocking.is_empty() && found.overwritten.is_empty() {
             return None;
         }
+
         // A property that the program leaves unchanged must not become a change.
         let mut applied = write.applied.clone();
         for (name, new) in news.iter().filter(|(name, _)| write.applied.get(*name) == write.news.get(*name)) {

@@ -110,10 +110,12 @@ pub(super) fn remove(
 ) -> Result<(), ConvertError> {
     let Some(refusal) = options.refusal else { return Ok(()) };
     let object = Object::of(resource_type);
+
     let origins = &options.origins(update, live);
     // The caller reports a patch that does not apply.
     let Ok(json) = verify::applied(update.model, patch.operations()) else { return Ok(()) };
     let patched = convert::from_cfn(&json, object.properties)?.into();
+
     let [old, new, live] = [update.old, Some(update.new), Some(live)].map(|side| side.cloned().map(Value::from));
     let site = Site {
         json: &json,
@@ -129,6 +131,7 @@ pub(super) fn remove(
         is_in_named_object: false,
         protects: false,
     };
+
     let not_protective =
         updates::rows(&NOT_PROTECTIVE, resource_type.resource).flat_map(|row| row.paths).copied().collect();
     Search { patch, refusal, kept: options.kept_paths(resource_type.resource), not_protective, changed }
@@ -140,6 +143,7 @@ impl Search<'_> {
     fn members(&mut self, object: Object, site: &Site<'_>) {
         let Some(mut members) = site.json.as_object().cloned() else { return };
         let switches = switches_turned_off(object, site);
+
         for (cfn_name, json) in site.json.as_object().into_iter().flatten() {
             let Some(property) = object.properties.get_cfn(cfn_name) else {
                 if self.refusal.calls_extraneous("", cfn_name) {
@@ -147,11 +151,13 @@ impl Search<'_> {
                 }
                 continue;
             };
+
             let (name, place) = (property.name(), object.place(property));
             let Some(mut below) = site.member((name, cfn_name), json) else { continue };
             if place.marks.covered(Mark::CreateOnly) || place.marks.covered(Mark::ReadOnly) {
                 continue;
             }
+
             let is_switched_off = switches.iter().any(|stem| !stem.is_empty() && starts_with(name, stem));
             let is_feature_off =
                 is_switched_off || switches.iter().any(|stem| !site.name.is_empty() && starts_with(site.name, stem));
@@ -160,6 +166,7 @@ impl Search<'_> {
             below.is_in_named_object =
                 site.is_in_named_object || (!site.name.is_empty() && (self.refusal.names)(site.name));
             below.name = name;
+
             let is_optional = below.old.or(below.new).is_none()
                 && !property.required()
                 && is_removable(place, below.patched, json)
@@ -215,6 +222,7 @@ impl Search<'_> {
                 let owners = |side| inverse(&align(side, patched, element), patched.len());
                 let (of_old, of_new) = (owners(old), owners(new));
                 let of_live = across_edit(patched, live, (place, element));
+
                 for (index, (json, patched)) in items.iter().zip(patched).enumerate() {
                     let is_owned = of_new[index].is_some() && place.tags.is_none();
                     let origins = of_live[index].filter(|_| is_owned).map(|at| site.origins.part(&at.to_string()));

@@ -64,6 +64,7 @@ fn value(
         None if !has_resendable_value(new, place) => return Ok(()),
         Some(Verdict::Send) | None => {}
     }
+
     let Some((model, live)) = actual else {
         // Add the first missing ancestor as a whole.
         if let Some(json) = value_to_cfn(new, place, Select::Updatable)? {
@@ -75,11 +76,13 @@ fn value(
         // The read has a value, which `unconfirmed` compares with the program's.
         return Ok(());
     }
+
     let new = new.unsecret();
     if whole::is_of_another_arm(place, live, new) {
         // Values of one union arm must not be added to another.
         return Ok(());
     }
+
     match (new, place.shape(new), LiveObject::object(actual)) {
         (Value::Object(desired), Shape::Declared(object), Some(below)) => {
             members(patch, verdicts, object, desired, below, at)

@@ -73,6 +73,7 @@ pub(super) fn resend(
     if open.is_empty() {
         return Ok(());
     }
+
     let evidence = options.state.map(|state| state.evidence(actual.live));
     let evidence = evidence.as_ref();
     let tables = [&ACTIONS[..], &CONDITIONAL, &NOT_RESENT, &UNCHANGEABLE];
@@ -87,6 +88,7 @@ pub(super) fn resend(
             .copied()
             .collect(),
     };
+
     for (name, new) in open {
         let (Some(property), place) = object.member(name) else { continue };
         let site = Site {
@@ -119,14 +121,17 @@ impl Sender<'_> {
         if new.is_null() || is_fixed || is_confirmed || patch.is_set() || patch.is_removed() {
             return Ok(());
         }
+
         site.is_secret |= site.new.is_secret();
         site.is_maskable &= masks::is_maskable(place, actual.map_or(new, |(_, live)| live));
         site.was_ignored |= !self.ignored_by_aws.is_empty() && self.ignored_by_aws.contains(&site.path.to_string());
         site.is_omitted |= self.verdicts.at(patch.pointer()) == Some(Verdict::Omit);
+
         let pointer = patch.pointer().trim_start_matches('/');
         let is_exempt = site.is_omitted || self.exempt.iter().any(|path| overlap(path, pointer));
         let is_ignored = self.ignore_changes.iter().any(|path| path.contains(&site.path) || site.path.contains(path));
         let may_send = !is_exempt && !is_ignored && !place.touches(new, Mark::Conditional);
+
         let is_unconfirmed = match actual {
             None => (site.was_ignored || site.returned.is_none()) && !place.touches(new, Mark::WriteOnly),
             Some(_) => site.was_ignored && (place.is_document() || matches!(place.shape(new), Shape::Leaf)),
@@ -134,6 +139,7 @@ impl Sender<'_> {
         if may_send && is_unconfirmed {
             return walk::set(patch, place, None, new, actual, At::NOWHERE);
         }
+
         let Some((model, live)) = actual else { return Ok(()) };
         let is_masked = site.is_maskable && masks::hides(new, live);
         let is_sent = match place.shape(new) {
@@ -201,6 +207,7 @@ impl Sender<'_> {
         let [new, live, returned, form] = [Some(site.new), Some(live), site.returned, site.form]
             .map(|list| list.and_then(|list| list.unsecret().as_array()).unwrap_or_default());
         let [of_live, of_returned, of_form] = [live, returned, form].map(|other| align(new, other, element));
+
         let (mut inner, mut missing) = (Patch::default(), Vec::new());
         for (index, item) in new.iter().enumerate() {
             let Some(at) = of_live[index] else {
@@ -209,6 +216,7 @@ impl Sender<'_> {
                 }
                 continue;
             };
+
             let returned = Some(of_returned[index].map_or(item, |at| &returned[at]));
             let site = Site {
                 new: item,
@@ -219,6 +227,7 @@ impl Sender<'_> {
             };
             inner.at(&at.to_string(), |inner| self.value(inner, element, site, model.get(at).zip(live.get(at))))?;
         }
+
         // An `add` at an index would insert an element.
         let Ok(Json::Array(mut list)) = verify::applied(model, &inner.replacing(model)) else { return Ok(()) };
         for (index, json) in missing {

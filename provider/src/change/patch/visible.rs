@@ -34,9 +34,11 @@ impl<'a> Inputs<'a> {
     pub(super) fn of(resource: Resource, update: Update<'a>, ignore_changes: &[String]) -> Self {
         let mut new = Cow::Borrowed(update.new);
         let Some(stored) = update.old else { return Self { old: None, new, has_removal: false } };
+
         let is_sent = |name: &str| !is_ignored(name, ignore_changes);
         let mut old =
             substitutions::invalidated(resource, stored, update.new, is_sent).map_or(Cow::Borrowed(stored), Cow::Owned);
+
         for (row, format) in updates::targets(&FORMATS, resource) {
             let Some(content) = row.of.and_then(|of| updates::resolve(resource, of)) else { continue };
             let mut related = row.unless_changed.iter().filter_map(|path| updates::resolve(resource, path));
@@ -46,6 +48,7 @@ impl<'a> Inputs<'a> {
                 old.to_mut().retain(|name, _| *name != format.path && *name != content.path);
             }
         }
+
         let removals = removals::find(resource, stored, update.new);
         let has_removal = !removals.is_empty();
         for removal in removals {
@@ -61,6 +64,7 @@ impl<'a> Inputs<'a> {
                 parent.insert(name.clone(), reset);
             }
         }
+
         Self { old: Some(old), new, has_removal }
     }
 

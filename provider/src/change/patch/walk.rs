@@ -101,6 +101,7 @@ pub(super) fn set(
         }
         return Ok(());
     };
+
     let (old, new) = (old.map(Value::unsecret), new.unsecret());
     if is_applied(place, old, new, live, at.second) {
         return Ok(());
@@ -109,6 +110,7 @@ pub(super) fn set(
     if old.is_none() && Comparison::live(Hidden::Missing).matches_at(new, live, place, At::live(at.second)) {
         return Ok(());
     }
+
     if whole::same_arm(place, old, new)
         && !whole::is_of_another_arm(place, live, new)
         && !is_new_document(place, old, new)
@@ -129,6 +131,7 @@ pub(super) fn set(
             Shape::Items(_) | Shape::Leaf => {}
         }
     }
+
     if let Some(json) = whole::merged(place, (old, new), model, live, at.second)?
         && !same_json(&json, model, place)
     {
@@ -226,6 +229,7 @@ fn remove(
     {
         return Ok(());
     }
+
     let old = old.unsecret();
     if let Json::Array(items) = model
         && items.iter().any(|item| !place.shows_json(item))
@@ -235,6 +239,7 @@ fn remove(
         patch.replace(Json::Array(ignored_tags));
         return Ok(());
     }
+
     if let (Value::Object(own), Some(below)) = (old, LiveObject::object(actual)) {
         match place.shape(old) {
             // Its read-only values alone would be an invalid object.
@@ -267,6 +272,7 @@ fn remove(
             Shape::Declared(_) | Shape::Entries(_) | Shape::Items(_) | Shape::Leaf => {}
         }
     }
+
     patch.remove();
     Ok(())
 }

@@ -34,6 +34,7 @@ pub(super) fn merged(
     if !same_arm(place, old, new) || is_of_another_arm(place, live, new) {
         return value_to_cfn(new, place, Select::Updatable);
     }
+
     let mut merged = match (new, model, live, place.shape(new)) {
         (Value::Object(desired), Json::Object(model), Value::Object(live), Shape::Declared(object)) => {
             let none = Map::new();
@@ -53,6 +54,7 @@ pub(super) fn merged(
         }
         _ => value_to_cfn(new, place, Select::Updatable),
     }?;
+
     if let (Some(merged), Shape::Entries(_), true) = (&mut merged, place.shape(new), masks::is_maskable(place, live)) {
         keep_masks(merged, old, live);
     }
@@ -106,6 +108,7 @@ fn members(
             merged.insert(cfn_name.clone(), actual.clone());
         }
     }
+
     for (name, value) in new {
         let (Some(property), place) = object.member(name) else { continue };
         let cfn_name = property.cfn_name();
