@@ -9,6 +9,9 @@
 //!
 //! A valid empty value, such as `Block: {}`, stays. So does any other invalid value, because it may have been set
 //! outside Pulumi.
+//!
+//! The repair walks a copy of the patched model, children first, and makes each removal in both the copy and the patch.
+//! A parent is thus checked as it will be sent: `TagFilters: [null]` loses its element, and then goes as an emptied list.
 
 use metadata::view::{Resource, Type};
 use serde_json::{Map as JsonMap, Value as Json};
@@ -39,26 +42,26 @@ pub(super) fn remove_invalid_values(
     let patched = convert::from_cfn(&model, resource_type.properties())?;
 
     let resource = resource_type.resource;
-    let is_changed = |path: &&str| updates::resolve(resource, path).is_some_and(|it| omit::changes(&it, update));
-    let rows = updates::rows(&EXCLUDED, resource).filter(|row| row.entry.is_empty());
-    let excluded = rows.filter(|row| row.if_changed.is_empty() || row.if_changed.iter().any(is_changed)).collect();
+    let exclusions = exclusions(resource, update);
 
     let rules = Rules::of(schema).expanded(&model);
     let site = Site { rules, before: Some(update.model), pointer: String::new(), pattern: String::new() };
     if let Json::Object(members) = &mut model {
         let values = Values { given: Some(update.new), patched: &patched };
-        Repair { patch, resource, excluded }.members(Object::of(resource_type), &site, members, values);
+        Repair { patch, resource, exclusions }.members(Object::of(resource_type), &site, members, values);
     }
     Ok(())
 }
 
 /// A position in the patched model.
 struct Site<'a> {
+    /// The schema's constraints on the value.
     rules: Rules<'a>,
     /// The value in the live model. A list element has one only if it is unchanged.
     before: Option<&'a Json>,
+    /// The JSON pointer, such as `/Rules/0/Filter`.
     pointer: String,
-    /// The path as the tables write it, with a trailing `/`.
+    /// The path as the rows in `cf-schemas/semantics` write it, with a trailing `/`, such as `Rules/*/Filter/`.
     pattern: String,
 }
 
@@ -70,30 +73,72 @@ struct Values<'a, T: ?Sized> {
     patched: &'a T,
 }
 
+/// The result of repairing a value. The caller acts on it, because only the parent knows whether the value is required.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Outcome {
+    Keep,
+    Remove,
+}
+
+/// The value that triggers an `excluded` row, from the row's `when`.
+struct Trigger {
+    /// A sibling of the excluded properties: `A` for `A/B`.
+    cfn_name: &'static str,
+    /// The pointer inside that sibling: `/B` for `A/B`, and empty for `A`.
+    pointer: &'static str,
+}
+
 struct Repair<'a> {
     patch: &'a mut Patch,
     resource: Resource,
-    /// The `excluded` rows that this update can meet.
-    excluded: Vec<&'static Row>,
+    /// The `excluded` rows that may apply to this update.
+    exclusions: Vec<&'static Row>,
 }
 
 impl Repair<'_> {
-    /// Repairs the children of a value, and returns whether the value itself must be removed.
-    fn value(&mut self, place: Place, site: Site<'_>, json: &mut Json, values: Values<'_, Value>) -> bool {
+    /// Repairs the children of a value, and then decides on the value itself.
+    fn value(&mut self, place: Place, site: Site<'_>, json: &mut Json, values: Values<'_, Value>) -> Outcome {
         if is_fixed(place) {
-            return false;
+            return Outcome::Keep;
         }
 
-        let Values { given, patched } = values;
-        let given = given.map(Value::unsecret);
+        let given = values.given.map(Value::unsecret);
         let site = Site { rules: site.rules.expanded(json), ..site };
         let had_items = json.as_array().is_some_and(|items| !items.is_empty());
-        match (place.shape(patched), &mut *json, patched) {
+        self.children(place, &site, json, Values { given, patched: values.patched });
+
+        // Only an empty value goes, and not one that the program itself wrote as empty.
+        if !is_empty(json) || given.is_some_and(is_empty_input) {
+            return Outcome::Keep;
+        }
+        // An empty object may stand for write-only values, which its removal would reset.
+        if json.is_object() && (place.is_write_only() || place.marks.below(Mark::WriteOnly)) {
+            return Outcome::Keep;
+        }
+
+        let is_invalid = match json {
+            Json::Null => !matches!(place.ty, Type::Any | Type::Union(_)),
+            // The repair removed every element, so neither the program nor AWS had this `[]`.
+            Json::Array(items) if had_items && items.is_empty() => true,
+            _ => self.has_rejected_empty_row(&site) || site.rules.rejects(json),
+        };
+        if is_invalid { Outcome::Remove } else { Outcome::Keep }
+    }
+
+    fn has_rejected_empty_row(&self, site: &Site<'_>) -> bool {
+        let mut listed = updates::rows(&REJECTED_EMPTY, self.resource).flat_map(|row| row.paths);
+        listed.any(|path| site.pattern.strip_suffix('/') == Some(path))
+    }
+
+    /// Repairs the contents of an object, list or map. Tag lists and free-form documents are left alone.
+    fn children(&mut self, place: Place, site: &Site<'_>, json: &mut Json, values: Values<'_, Value>) {
+        let Values { given, patched } = values;
+        match (place.shape(patched), json, patched) {
             (Shape::Declared(object), Json::Object(members), Value::Object(patched)) => {
-                self.members(object, &site, members, Values { given: given.and_then(Value::as_object), patched });
+                self.members(object, site, members, Values { given: given.and_then(Value::as_object), patched });
             }
             (Shape::Items(element), Json::Array(items), Value::Array(patched)) if place.tags.is_none() => {
-                self.items(element, &site, items, Values { given: given.and_then(Value::as_array), patched });
+                self.items(element, site, items, Values { given: given.and_then(Value::as_array), patched });
             }
             (Shape::Entries(entries), Json::Object(members), _) if matches!(place.ty, Type::Map(_)) => {
                 // A key is a setting even if its value is empty, so only the values are repaired.
@@ -106,24 +151,9 @@ impl Repair<'_> {
             }
             _ => {}
         }
-
-        if !is_empty(json) || given.is_some_and(is_empty_input) {
-            return false;
-        }
-        // An empty object may stand for write-only values, which its removal would reset.
-        if json.is_object() && (place.is_write_only() || place.marks.below(Mark::WriteOnly)) {
-            return false;
-        }
-        match json {
-            Json::Null => !matches!(place.ty, Type::Any | Type::Union(_)),
-            Json::Array(items) if had_items && items.is_empty() => true,
-            _ => {
-                let mut listed = updates::rows(&REJECTED_EMPTY, self.resource).flat_map(|row| row.paths);
-                listed.any(|path| site.pattern.strip_suffix('/') == Some(path)) || site.rules.rejects(json)
-            }
-        }
     }
 
+    /// Removes the invalid empty properties of an object, and then the excluded ones.
     fn members(
         &mut self,
         object: Object,
@@ -133,62 +163,80 @@ impl Repair<'_> {
     ) {
         let none = Map::new();
         let given = values.given.unwrap_or(&none);
+
         for property in object.properties.iter() {
-            let (name, cfn_name) = (property.name(), property.cfn_name());
+            let name = property.name();
+            let cfn_name = property.cfn_name();
             let Some(json) = members.get_mut(cfn_name) else { continue };
-            let values =
-                Values { given: present(given.get(name)), patched: values.patched.get(name).unwrap_or(&Value::Null) };
+            let given = present(given.get(name));
+            let patched = values.patched.get(name).unwrap_or(&Value::Null);
+
+            let outcome = self.value(object.place(property), site.member(cfn_name), json, Values { given, patched });
             // A required value can be removed only with its parent.
-            if self.value(object.place(property), site.member(cfn_name), json, values) && !site.rules.requires(cfn_name)
-            {
+            if outcome == Outcome::Remove && !site.rules.requires(cfn_name) {
                 self.remove(site, members, cfn_name);
             }
         }
 
+        self.remove_excluded(object, site, members, given);
+    }
+
+    /// Removes the properties that a sibling excludes, first by the schema and then by the `excluded` rows.
+    fn remove_excluded(&mut self, object: Object, site: &Site<'_>, members: &mut JsonMap<String, Json>, given: &Map) {
         let written = written(object, site, members, given);
         for cfn_name in site.rules.excluded(members, &written) {
-            self.remove_filled_in(object, site, members, cfn_name, &written);
+            self.remove_unwritten(object, site, members, cfn_name, &written);
         }
 
-        // If two properties exclude each other, the one that the program sets wins.
-        let mut rows = self.excluded.clone();
-        rows.sort_by_key(|row| !written.all.contains(source_of(row).0));
+        // If two properties exclude each other, the one that the program sets wins: its row sorts first, and removes
+        // the trigger of the other row.
+        let mut rows = self.exclusions.clone();
+        rows.sort_by_key(|row| !written.all.contains(Trigger::of(row).cfn_name));
         for row in rows {
             if !applies(row, members, &written) {
                 continue;
             }
+            // A row's paths start at the root. Only those of this object's properties leave a property name.
             for cfn_name in row.paths.iter().filter_map(|path| path.strip_prefix(&site.pattern)) {
-                self.remove_filled_in(object, site, members, cfn_name, &written);
+                self.remove_unwritten(object, site, members, cfn_name, &written);
             }
         }
     }
 
+    /// Repairs each element of a list, and removes the invalid empty ones.
     fn items(&mut self, element: Place, site: &Site<'_>, items: &mut Vec<Json>, values: Values<'_, [Value]>) {
         if matches!(element.ty, Type::Any) {
             return;
         }
 
-        let (given, patched) = (values.given.unwrap_or_default(), values.patched);
-        let owners = inverse(&partners(given, patched, element, Guess::ByIndex, InputPath::NOWHERE), patched.len());
+        let given = values.given.unwrap_or_default();
+        let patched = values.patched;
+        let patched_of_given = partners(given, patched, element, Guess::ByIndex, InputPath::NOWHERE);
+        let given_of_patched = inverse(&patched_of_given, patched.len());
         let before = site.before.and_then(Json::as_array).map_or(&[][..], Vec::as_slice);
+
         // Go backward, so that a removal does not shift the elements that are left.
-        for (index, (patched, owner)) in patched.iter().zip(owners).enumerate().rev() {
+        for (index, (patched, given_index)) in patched.iter().zip(given_of_patched).enumerate().rev() {
             let Some(json) = items.get_mut(index) else { continue };
             let pointer = child(&site.pointer, &index.to_string());
             let below = Site {
                 rules: site.rules.element(index),
+                // An unchanged element may have moved. Its own index is tried first, to spare the search.
                 before: before.get(index).into_iter().chain(before).find(|item| *item == json),
                 pointer: pointer.clone(),
                 pattern: format!("{}*/", site.pattern),
             };
-            if self.value(element, below, json, Values { given: owner.and_then(|owner| given.get(owner)), patched }) {
+
+            let given = given_index.and_then(|at| given.get(at));
+            if self.value(element, below, json, Values { given, patched }) == Outcome::Remove {
                 items.remove(index);
                 self.patch.discard(&pointer);
             }
         }
     }
 
-    fn remove_filled_in(
+    /// Removes a declared property, unless the program sets it or it is create-only or read-only.
+    fn remove_unwritten(
         &mut self,
         object: Object,
         site: &Site<'_>,
@@ -202,6 +250,7 @@ impl Repair<'_> {
         }
     }
 
+    /// Removes a property from both the copy of the model and the patch.
     fn remove(&mut self, site: &Site<'_>, members: &mut JsonMap<String, Json>, cfn_name: &str) {
         if members.remove(cfn_name).is_some() {
             self.patch.discard(&child(&site.pointer, cfn_name));
@@ -220,27 +269,54 @@ impl Site<'_> {
     }
 }
 
-/// Splits a row's `when` into the sibling property and the pointer below it.
-fn source_of(row: &Row) -> (&'static str, &'static str) {
-    let when = row.when.unwrap_or_default();
-    when.split_at(when.find('/').unwrap_or(when.len()))
+impl Trigger {
+    fn of(row: &Row) -> Self {
+        let when = row.when.unwrap_or_default();
+        let (cfn_name, pointer) = when.split_at(when.find('/').unwrap_or(when.len()));
+        Self { cfn_name, pointer }
+    }
 }
 
+/// The type's `excluded` rows, without those that need a change which this update does not make.
+fn exclusions(resource: Resource, update: Update<'_>) -> Vec<&'static Row> {
+    let is_changed = |path: &&str| updates::resolve(resource, path).is_some_and(|it| omit::changes(&it, update));
+    // Rows about single entries are left to `excluded_entries`.
+    let rows = updates::rows(&EXCLUDED, resource).filter(|row| row.entry.is_empty());
+    rows.filter(|row| row.if_changed.is_empty() || row.if_changed.iter().any(is_changed)).collect()
+}
+
+/// Whether an object triggers an `excluded` row, as `VolumeType: gp2` does for the row of `Iops`.
 fn applies(row: &Row, members: &JsonMap<String, Json>, written: &Written<'_>) -> bool {
-    let (name, below) = source_of(row);
-    let Some(source) = members.get(name).and_then(|source| source.pointer(below)) else { return false };
-    let text = || source.as_str().map_or_else(|| source.to_string(), str::to_owned);
-    !is_empty(source)
-        && (!row.on_change || written.changed.contains(name))
-        && (row.is.is_empty() || row.is.iter().any(|value| value.eq_ignore_ascii_case(&text())))
+    let trigger = Trigger::of(row);
+    let Some(json) = members.get(trigger.cfn_name).and_then(|sibling| sibling.pointer(trigger.pointer)) else {
+        return false;
+    };
+    if is_empty(json) {
+        return false;
+    }
+    if row.on_change && !written.changed.contains(trigger.cfn_name) {
+        return false;
+    }
+
+    // A row that lists no values applies to every value.
+    if row.is.is_empty() {
+        return true;
+    }
+    let text = match json {
+        Json::String(text) => text.clone(),
+        other => other.to_string(),
+    };
+    row.is.iter().any(|value| value.eq_ignore_ascii_case(&text))
 }
 
+/// The properties of an object that the program sets, and those of them that differ from the live model.
 fn written(object: Object, site: &Site<'_>, members: &JsonMap<String, Json>, given: &Map) -> Written<'static> {
     let mut written = Written::default();
     for property in object.properties.iter().filter(|property| present(given.get(property.name())).is_some()) {
         let cfn_name = property.cfn_name();
         let Some(json) = members.get(cfn_name) else { continue };
         written.all.insert(cfn_name);
+
         // A write-only or masked value always differs from the live model.
         let before = site.before.and_then(|before| before.get(cfn_name));
         let is_masked = before.and_then(Json::as_str).is_some_and(|text| masks::is_mask(&text.into()));
@@ -256,9 +332,12 @@ fn is_fixed(place: Place) -> bool {
     place.marks.covered(Mark::CreateOnly) || place.marks.covered(Mark::ReadOnly)
 }
 
+/// Whether an input has only nulls, empty strings and containers of those, such as `{a: [""]}`.
 fn is_empty_input(input: &Value) -> bool {
-    !input.any(&|part| match part {
+    let is_content = |part: &Value| match part {
         Value::String(text) => !text.is_empty(),
-        other => !matches!(other, Value::Null | Value::Array(_) | Value::Object(_) | Value::Secret(_)),
-    })
+        Value::Null | Value::Array(_) | Value::Object(_) | Value::Secret(_) => false,
+        _ => true,
+    };
+    !input.any(&is_content)
 }
