@@ -27,6 +27,7 @@ pub(crate) struct Carried<'a> {
     lists: Vec<Foreign>,
 }
 
+/// The entries that were set aside from one list.
 struct Foreign {
     list: &'static SharedList,
     pointer: String,
@@ -51,15 +52,21 @@ impl<'a> Carried<'a> {
             let Some(split) = ownership.split(list, olds, news, &read).filter(|it| !it.carried.is_empty()) else {
                 continue;
             };
+
             let select = |is_carried: bool| -> Vec<Json> {
                 let selected = all.iter().enumerate().filter(|(at, _)| split.carried.contains(at) == is_carried);
                 selected.map(|(_, entry)| entry.clone()).collect()
             };
-            let (own, entries) = (select(false), select(true));
+            let own = select(false);
+            let entries = select(true);
             if let Some((parent, name)) = pointer.rsplit_once('/')
                 && let Some(Json::Object(parent)) = carried.model.to_mut().pointer_mut(parent)
             {
-                _ = if own.is_empty() { parent.remove(name) } else { parent.insert(name.to_owned(), own.into()) };
+                if own.is_empty() {
+                    parent.remove(name);
+                } else {
+                    parent.insert(name.to_owned(), own.into());
+                }
             }
             carried.lists.push(Foreign { list, pointer, entries, ambiguous: split.ambiguous });
         }
@@ -71,21 +78,27 @@ impl<'a> Carried<'a> {
         if patch.is_empty() || self.lists.is_empty() {
             return Ok(patch);
         }
+
+        // Operations on a shared list would lose its foreign entries, so the list is set as a whole instead.
         let mut operations = patch.operations().to_vec();
         let desired = verify::applied(&self.model, &operations)?;
         operations.retain(|operation| {
             let path = format!("{}/", operation["path"].as_str().unwrap_or_default());
             !self.lists.iter().any(|foreign| path.starts_with(&format!("{}/", foreign.pointer)))
         });
+
         for foreign in &self.lists {
             let pointer = foreign.pointer.as_str();
             let mut all = entries(&desired, pointer).to_vec();
             all.retain(|entry| !foreign.ambiguous.contains(foreign.list.key(&value::json::from_json(entry)).id()));
             let repaired = self.repaired(foreign, schema).unwrap_or_else(|| foreign.entries.clone());
-            match all == entries(&self.model, pointer) && repaired == foreign.entries {
-                true => all = entries(self.live, pointer).to_vec(),
-                false => all.extend(repaired),
+            if all == entries(&self.model, pointer) && repaired == foreign.entries {
+                // Nothing changes, so the list keeps its live order.
+                all = entries(self.live, pointer).to_vec();
+            } else {
+                all.extend(repaired);
             }
+
             // An operation on an object around the list may have changed the list too.
             let current = verify::applied(self.live, &operations)?;
             if all != entries(&current, pointer) {
@@ -97,7 +110,8 @@ impl<'a> Carried<'a> {
 
     /// The entries without the values that a write rejects.
     fn repaired(&self, foreign: &Foreign, schema: Option<&Schema>) -> Option<Vec<Json>> {
-        let (model, mut patch) = (nested(&foreign.pointer, foreign.entries.clone().into()), Patch::default());
+        let model = nested(&foreign.pointer, foreign.entries.clone().into());
+        let mut patch = Patch::default();
         let update = Update { old: None, new: &Map::new(), model: &model };
         repair::remove_invalid_values(&mut patch, self.resource_type, update, schema).ok()?;
         Some(entries(&verify::applied(&model, patch.operations()).ok()?, &foreign.pointer).to_vec())

@@ -11,34 +11,57 @@ use metadata::view::{Property, Type};
 use value::{Map, Value};
 
 use super::document::Patch;
-use super::walk::LiveObject;
+use super::walk::{LiveObject, LiveValue};
 use crate::compare::encodings::{has_encoded_property, is_redundant_encoding};
 use crate::compare::input_context::InputPath;
 use crate::compare::{Comparison, Hidden, arn};
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, present};
-use crate::state::element_matching::{Guess, partners};
+use crate::state::element_matching::{Guess, inverse, partners};
 
 /// Endings of properties that refer to the same thing when the rest of their names is equal. The first match counts.
 const REFERENCE_SUFFIXES: [&str; 4] = ["OwnerId", "Id", "Name", "Arn"];
 /// Endings of properties that decide which other properties are valid.
 const SELECTOR_SUFFIXES: [&str; 4] = ["Type", "Mode", "Protocol", "Field"];
 
+/// A property with its live value.
+#[derive(Clone, Copy)]
+struct LiveProperty<'a> {
+    property: Property,
+    value: &'a Value,
+}
+
 /// Whether a live property of a list element, which the program does not give, is derived from one that it gives.
 /// If a selector changes, every removable property counts as derived.
 pub(super) fn is_derived(object: Object, added: Property, given: &Map, live: &Map) -> bool {
-    let Some(value) = live.get(added.name()).filter(|_| is_removable(object.place(added))) else { return false };
-    is_redundant_encoding(added.name(), given, live)
-        || sources(object, given).any(|(source, desired)| {
-            let actual = live.get(source.name());
-            is_another_shape(source, actual.unwrap_or(desired), value)
-                || (changes(object.place(source), desired, actual)
-                    && (refer_to_one_thing(source, added)
-                        || actual
-                            .is_some_and(|actual| is_selector(source) || repeats((source, actual), (added, value)))))
-        })
+    let Some(value) = live.get(added.name()) else { return false };
+    if !is_removable(object.place(added)) {
+        return false;
+    }
+    if is_redundant_encoding(added.name(), given, live) {
+        return true;
+    }
+
+    sources(object, given).any(|(source, desired)| {
+        let actual = live.get(source.name());
+        if is_another_shape(source, actual.unwrap_or(desired), value) {
+            return true;
+        }
+
+        // A reference or default is stale only once its source changes.
+        if !changes(object.place(source), desired, actual) {
+            return false;
+        }
+        if refer_to_one_thing(source, added) {
+            return true;
+        }
+        let Some(actual) = actual else { return false };
+        is_selector(source)
+            || repeats(LiveProperty { property: source, value: actual }, LiveProperty { property: added, value })
+    })
 }
 
+/// The declared properties that the program sets, with their values.
 fn sources(object: Object, given: &Map) -> impl Iterator<Item = (Property, &Value)> {
     given.iter().filter_map(move |(name, value)| object.properties.get(name).zip(present(Some(value.unsecret()))))
 }
@@ -72,13 +95,13 @@ fn is_another_shape(source: Property, one: &Value, other: &Value) -> bool {
 }
 
 /// Whether the added value repeats the source's. Numbers coincide easily, so their names must end in the same word.
-fn repeats((source, actual): (Property, &Value), (added, value): (Property, &Value)) -> bool {
+fn repeats(source: LiveProperty<'_>, added: LiveProperty<'_>) -> bool {
     let last_word = |property: Property| property.cfn_name().rsplit(char::is_uppercase).next();
-    match actual {
-        Value::String(text) if !text.is_empty() && !matches!(source.ty(), Type::Enum(_)) => {
-            value.any(&|part| part.as_str().is_some_and(|part| part == text || arn::same_resource(part, text)))
+    match source.value {
+        Value::String(text) if !text.is_empty() && !matches!(source.property.ty(), Type::Enum(_)) => {
+            added.value.any(&|part| part.as_str().is_some_and(|part| part == text || arn::same_resource(part, text)))
         }
-        Value::Number(_) => actual == value && last_word(source) == last_word(added),
+        Value::Number(_) => source.value == added.value && last_word(source.property) == last_word(added.property),
         _ => false,
     }
 }
@@ -86,12 +109,15 @@ fn repeats((source, actual): (Property, &Value), (added, value): (Property, &Val
 /// Removes the other encodings and stale references that the operations so far leave in the model.
 pub(super) fn remove_from_model(patch: &mut Patch, object: Object, given: &Map, actual: LiveObject<'_>) {
     let is_nested = !patch.is_at_root();
-    let written: Vec<Property> = (sources(object, given).map(|(source, _)| source))
+    let written: Vec<Property> = sources(object, given)
+        .map(|(source, _)| source)
         .filter(|source| is_nested && !object.place(*source).is_write_only())
         .filter(|source| patch.at(source.cfn_name(), |patch| patch.is_set()))
         .collect();
+
     for property in actual.live.keys().filter_map(|name| object.properties.get(name)) {
-        let (name, place) = (property.name(), object.place(property));
+        let name = property.name();
+        let place = object.place(property);
         let Some(found) = actual.get(property.cfn_name(), name) else { continue };
         let is_stale = !given.contains_key(name) && written.iter().any(|source| refer_to_one_thing(*source, property));
         let is_derived = is_stale || is_redundant_encoding(name, given, actual.live);
@@ -99,25 +125,29 @@ pub(super) fn remove_from_model(patch: &mut Patch, object: Object, given: &Map, 
             if patch.is_set() || patch.is_removed() {
                 return;
             }
-            match is_derived && is_removable(place) {
-                true => patch.remove(),
-                false => descend(patch, place, given.get(name), found),
+            if is_derived && is_removable(place) {
+                patch.remove();
+            } else {
+                descend(patch, place, given.get(name), found);
             }
         });
     }
 }
 
-fn descend(patch: &mut Patch, place: Place, given: Option<&Value>, (model, live): (&serde_json::Value, &Value)) {
+/// Continues in a nested object, or in the elements of a list that has an encoded property.
+fn descend(patch: &mut Patch, place: Place, given: Option<&Value>, found: LiveValue<'_>) {
+    let LiveValue { model, live } = found;
     let given = given.map(Value::unsecret);
-    match (place.shape(live), LiveObject::object(Some((model, live))), model.as_array().zip(live.as_array())) {
+    match (place.shape(live), LiveObject::object(Some(found)), model.as_array().zip(live.as_array())) {
         (Shape::Declared(object), Some(actual), _) => {
             remove_from_model(patch, object, given.and_then(Value::as_object).unwrap_or(&Map::new()), actual);
         }
         (Shape::Items(element), _, Some((models, items))) if live.any(&has_encoded_property) => {
             let given = given.and_then(Value::as_array).unwrap_or_default();
             let pairs = partners(given, items, element, Guess::ByIndex, InputPath::NOWHERE);
-            let owners = crate::state::element_matching::inverse(&pairs, items.len());
-            for (index, (found, owner)) in models.iter().zip(items).zip(owners).enumerate() {
+            let owners = inverse(&pairs, items.len());
+            for (index, ((model, live), owner)) in models.iter().zip(items).zip(owners).enumerate() {
+                let found = LiveValue { model, live };
                 patch.at(&index.to_string(), |patch| descend(patch, element, owner.map(|at| &given[at]), found));
             }
         }

@@ -110,6 +110,8 @@ impl Preserved {
         if patterns.is_empty() || place.is_write_only() || place.is_immutable() || place.marks.covered(Mark::ReadOnly) {
             return;
         }
+
+        // A pattern ends here, so this is an ignored value.
         if patterns.iter().any(|pattern| pattern.is_empty()) {
             let value = ignored_value(present(input.as_ref()), place, &site);
             if !is_equal(value.as_ref(), present(input.as_ref())) {
@@ -119,8 +121,13 @@ impl Preserved {
             }
             return;
         }
-        let Some(input) = input.as_mut().filter(|_| site.live.is_some()) else { return };
+
+        let Some(input) = input.as_mut() else { return };
+        if site.live.is_none() {
+            return;
+        }
         site.is_secret |= input.is_secret() || site.old.into_iter().chain(site.live).any(Value::is_secret);
+
         // A policy counts as a list, because the read after the update is compared with all of it.
         if input.unsecret().as_array().is_some() || place.may_hold_policy() {
             let is_same = |old| Comparison::desired(Secrecy::Ignored).matches(old, input, place);
@@ -129,36 +136,40 @@ impl Preserved {
                 return;
             }
         }
+
         match (place.shape(input.unsecret()), unsecret_mut(input)) {
             (shape, Value::Object(members)) => self.members(members, shape, patterns, &site),
-            (Shape::Items(element), Value::Array(items)) => self.items(items, (place, element), patterns, &site),
+            (Shape::Items(element), Value::Array(items)) => self.items(items, place, element, patterns, &site),
             _ => {}
         }
     }
 
-    fn items(
-        &mut self,
-        new: &mut [Value],
-        (place, element): (Place, Place),
-        patterns: &[Pattern<'_>],
-        site: &Site<'_>,
-    ) {
+    /// Gives each element of a list the ignored values of its live partner.
+    fn items(&mut self, new: &mut [Value], place: Place, element: Place, patterns: &[Pattern<'_>], site: &Site<'_>) {
         let [old, copied, last_read, returned, live] =
             [site.old, site.copied, site.last_read, site.returned, site.live]
                 .map(|list| list.and_then(|list| list.unsecret().as_array()).unwrap_or_default());
+
+        // Elements are paired without their ignored values, which may have drifted or been copied from another element.
         let [news, olds, reads, lives] = [&*new, old, last_read, live].map(|list| Split::of(list, element, patterns));
         let pair = |first: &Split, second: &Split| pairs(&first.rest, &second.rest, element);
         let old_of_new = pair(&news, &olds);
         let live_of_old = pair(&olds, &lives);
         let read_of_live = pair(&lives, &reads);
         let returned_of_live = pair(&lives, &Split::of(returned, element, patterns));
+
         // An edited element may no longer resemble the live one, and one that repeats a change in AWS has no old version.
         let mut live_of_new: Vec<_> = old_of_new.iter().map(|old| live_of_old[(*old)?]).collect();
         let free = unmatched(&live_of_new, live.len());
         for (found, direct) in live_of_new.iter_mut().zip(pair(&news, &lives)) {
-            *found = found.or(direct.filter(|at| free.binary_search(at).is_ok()));
+            if found.is_none() {
+                *found = direct.filter(|at| free.binary_search(at).is_ok());
+            }
         }
-        let merged = whole::partners_of((place, element), (old, &*new), live, InputPath::NOWHERE);
+
+        // The patch pairs the elements again, and keeps unwritten live values only from the partner that it finds.
+        let versions = whole::ListVersions { place, element, old, new: &*new, live };
+        let merged = whole::partners_of(versions, InputPath::NOWHERE);
 
         let mut has_unpaired = false;
         for (index, item) in new.iter_mut().enumerate() {
@@ -190,7 +201,9 @@ impl Preserved {
                 let is_version = |read: usize| {
                     read_of_live[at] == Some(read) || equal_ignoring_secrets(&reads.rest[read], &lives.rest[at])
                 };
-                if !(0..last_read.len()).any(|read| is_version(read) && is_as_in(&reads, read)) {
+
+                let is_as_last_read = (0..last_read.len()).any(|read| is_version(read) && is_as_in(&reads, read));
+                if !is_as_last_read {
                     self.blocking.push(site.path.to_string());
                 } else if (0..old.len()).any(|index| live_of_old[index] == Some(at) && !is_as_in(&olds, index)) {
                     self.overwritten.push(site.path.to_string());
@@ -208,7 +221,8 @@ fn pairs(first: &[Value], second: &[Value], element: Place) -> Vec<Option<usize>
         item.unsecret().as_object().is_some_and(|members| members.values().all(|it| hints::as_text(it).is_none()))
     };
     let mut found = by_likeness(first, second, element);
-    if let ([at], true) = (unmatched(&found, second.len()).as_slice(), first.len() == second.len())
+    if let [at] = unmatched(&found, second.len()).as_slice()
+        && first.len() == second.len()
         && found[*at].is_none()
         && is_wrapper(&first[*at])
         && is_wrapper(&second[*at])
@@ -226,8 +240,11 @@ fn ignored_value(input: Option<&Value>, place: Place, site: &Site<'_>) -> Option
     // The engine passes the program's value if the old inputs lack its parent, and the plan shows it.
     let is_new = site.old.is_none() && input.is_some() && !is_equal(input, site.copied);
     let is_sent = site.is_list_changed.is_some() || input.is_some_and(is_resent_list);
+    if is_new || !is_sent || site.live.is_some_and(masks::is_mask) {
+        return input.cloned();
+    }
+
     match site.old {
-        _ if is_new || !is_sent || site.live.is_some_and(masks::is_mask) => input.cloned(),
         Some(old) => refresh::part(old, site.live, site.returned.or(site.last_read), place),
         None if site.is_replaced => project_value(site.live?, place),
         None => None,

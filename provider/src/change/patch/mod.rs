@@ -21,6 +21,10 @@
 //! list is replaced as a whole. For example, the inputs change from `{logging: {level: info}}` to `{logging: {level: debug}}`.
 //! If the model has `Logging: {Level: info}`, the patch replaces `/Logging/Level`. If the model lacks `Logging`, that
 //! operation would fail, so the patch adds `/Logging` as a whole.
+//!
+//! The passes share some names. `model` is the live value under CloudFormation names, and `live` is the same under SDK
+//! names. A `Place` is the schema's type and marks at a path, and a row is an entry of a table in `cf-schemas/semantics`.
+//! A vector such as `live_of_new` has, for each element of the new list, the index of its partner in the live one.
 
 mod carried;
 mod decision;
@@ -125,6 +129,20 @@ impl Options<'_> {
     }
 }
 
+/// The two names of a property or map entry.
+#[derive(Clone, Copy)]
+struct Names<'a> {
+    sdk: &'a str,
+    cfn: &'a str,
+}
+
+impl<'a> Names<'a> {
+    /// The key of a map entry is never renamed.
+    fn of_key(key: &'a str) -> Self {
+        Self { sdk: key, cfn: key }
+    }
+}
+
 struct Built {
     /// Empty if nothing changes.
     patch: document::Patch,
@@ -134,8 +152,11 @@ struct Built {
 
 /// Builds the patch. It fails if the model or an input cannot be converted.
 fn build(resource_type: ResourceType, update: Update<'_>, options: Options<'_>) -> Result<Built, ConvertError> {
-    let (object, none) = (Object::of(resource_type), Map::new());
+    let object = Object::of(resource_type);
+    let none = Map::new();
     let stored = update.old.unwrap_or(&none);
+
+    // Adjust the inputs, so that their difference is what the handler needs to get.
     let visible = visible::Inputs::of(resource_type.resource, update, options.ignore_changes);
     let update = visible.update(update);
     let live = convert::from_cfn(update.model, resource_type.properties())?;
@@ -199,7 +220,8 @@ struct Merged {
 impl Merge<'_> {
     fn run(self) -> Result<Merged, ConvertError> {
         let Self { resource_type, update, has_removal, unmasked, masked, options } = self;
-        let (object, none) = (Object::of(resource_type), Map::new());
+        let object = Object::of(resource_type);
+        let none = Map::new();
         let old = update.old.unwrap_or(&none);
         let old_transforms = Transforms::of(resource_type, old, Constants::Refused);
         let new_transforms = Transforms::of(resource_type, update.new, Constants::Refused).sharing(&old_transforms);

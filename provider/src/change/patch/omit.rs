@@ -28,7 +28,7 @@ impl Verdicts {
         for row in updates::rows(&NOT_RESENT, resource) {
             for path in row.paths {
                 if let Some(target) = updates::resolve(resource, path) {
-                    verdicts.push((*path, verdict(resource, (row, path, &target), update, options)));
+                    verdicts.push((*path, verdict(resource, row, path, &target, update, options)));
                 }
             }
         }
@@ -41,36 +41,44 @@ impl Verdicts {
         let pointer = pointer.strip_prefix('/')?;
         self.0.iter().find_map(|(path, verdict)| match path.strip_prefix(pointer)? {
             "" => Some(*verdict),
-            below => (below.starts_with('/') && *verdict == Verdict::Send).then_some(*verdict),
+            below if below.starts_with('/') && *verdict == Verdict::Send => Some(Verdict::Send),
+            _ => None,
         })
     }
 }
 
+/// Decides on one `path` of a `not-resent` row. `target` is that path, resolved in the schema.
 fn verdict(
     resource: Resource,
-    (row, path, target): (&Row, &str, &Target),
+    row: &Row,
+    path: &str,
+    target: &Target,
     update: Update<'_>,
     options: Options<'_>,
 ) -> Verdict {
     if changes(target, update) {
         return Verdict::Send;
     }
+
     let is_missing = target.property.required() && update.model.pointer(&format!("/{path}")).is_none();
     // Something else manages an ignored value, so the program's is a placeholder.
     if is_ignored(&target.path, options.ignore_changes) {
         return if is_missing { Verdict::SendEmpty } else { Verdict::Omit };
     }
+
     // A failed write may have changed the value, unless the handler rejects every change of it. No action is repeated.
     let is_in_doubt = options.resend == Resend::Always
         && !row.one_time
         && !updates::rows(&UNCHANGEABLE, resource).any(|row| row.paths.contains(&path));
     let mut related = row.unless_changed.iter().filter_map(|path| updates::resolve(resource, path));
-    match row.if_ignored || is_missing || is_in_doubt || related.any(|related| changes(&related, update)) {
-        true => Verdict::Send,
-        false => Verdict::Omit,
+    if row.if_ignored || is_missing || is_in_doubt || related.any(|related| changes(&related, update)) {
+        Verdict::Send
+    } else {
+        Verdict::Omit
     }
 }
 
+/// Whether the program adds, changes or removes the value at `target`.
 pub(super) fn changes(target: &Target, update: Update<'_>) -> bool {
     match (lookup(update.old.unwrap_or(&Map::new()), &target.path), lookup(update.new, &target.path)) {
         (Some(old), Some(new)) => !Comparison::desired(Secrecy::Ignored).matches(old, new, target.place),

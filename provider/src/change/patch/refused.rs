@@ -22,7 +22,7 @@ use value::{Map, PropertyPath, Value};
 
 use super::document::{Patch, child};
 use super::siblings::is_removable;
-use super::{Options, Update, verify};
+use super::{Names, Options, Update, verify};
 use crate::inputs::validate::model::Rules;
 use crate::model::convert::{self, ConvertError};
 use crate::model::marks::Mark;
@@ -57,15 +57,18 @@ impl Refusal<'_> {
             Json::Number(number) => number.to_string(),
             _ => return false,
         };
+
+        // For example, `gp3` and `STANDARD` are distinctive, but `default` and `300` are not.
         let is_distinctive = text.len() > 2
             && text.contains(char::is_alphabetic)
             && (text.contains(char::is_numeric) || !text.contains(char::is_lowercase));
         let is_word = |character: Option<char>| character.is_some_and(|it| it.is_alphanumeric() || "_-".contains(it));
         self.message.match_indices(&text).any(|(start, _)| {
-            let (before, after) =
-                (self.message[..start].chars().next_back(), self.message[start + text.len()..].chars().next());
-            matches!((before, after), (Some('\''), Some('\'')) | (Some('"'), Some('"')) | (Some('['), Some(']')))
-                || (is_distinctive && !is_word(before) && !is_word(after))
+            let before = self.message[..start].chars().next_back();
+            let after = self.message[start + text.len()..].chars().next();
+            let is_quoted =
+                matches!((before, after), (Some('\''), Some('\'')) | (Some('"'), Some('"')) | (Some('['), Some(']')));
+            is_quoted || (is_distinctive && !is_word(before) && !is_word(after))
         })
     }
 }
@@ -85,13 +88,25 @@ struct Site<'a> {
     path: PropertyPath,
     /// The name of the innermost property around it.
     name: &'a str,
+    /// Whether the refusal names an object around it.
     is_in_named_object: bool,
+    /// Whether it is a protection, such as encryption, or part of one.
     protects: bool,
+}
+
+/// The relation of a property to the switches beside it that the update turns off.
+#[derive(Clone, Copy)]
+struct Feature {
+    /// The property is named after one, as `performanceInsightsKmsKeyId` is after `enablePerformanceInsights`.
+    is_switched_off: bool,
+    /// The property or its object is named after one, or the switch is a nested object's own `enabled`.
+    is_feature_off: bool,
 }
 
 struct Search<'a> {
     patch: &'a mut Patch,
     refusal: Refusal<'a>,
+    /// The paths that are ignored or that the handler needs.
     kept: Vec<PropertyPath>,
     /// The pointers of the values that state the absence of a protection, without the leading `/`.
     not_protective: Vec<&'static str>,
@@ -134,13 +149,14 @@ pub(super) fn remove(
 
     let not_protective =
         updates::rows(&NOT_PROTECTIVE, resource_type.resource).flat_map(|row| row.paths).copied().collect();
-    Search { patch, refusal, kept: options.kept_paths(resource_type.resource), not_protective, changed }
-        .members(object, &site);
+    let kept = options.kept_paths(resource_type.resource);
+    Search { patch, refusal, kept, not_protective, changed }.members(object, &site);
     Ok(())
 }
 
 impl Search<'_> {
     fn members(&mut self, object: Object, site: &Site<'_>) {
+        // The properties that are left so far, which decide whether the schema needs the next one.
         let Some(mut members) = site.json.as_object().cloned() else { return };
         let switches = switches_turned_off(object, site);
 
@@ -152,8 +168,9 @@ impl Search<'_> {
                 continue;
             };
 
-            let (name, place) = (property.name(), object.place(property));
-            let Some(mut below) = site.member((name, cfn_name), json) else { continue };
+            let name = property.name();
+            let place = object.place(property);
+            let Some(mut below) = site.member(Names { sdk: name, cfn: cfn_name }, json) else { continue };
             if place.marks.covered(Mark::CreateOnly) || place.marks.covered(Mark::ReadOnly) {
                 continue;
             }
@@ -172,7 +189,7 @@ impl Search<'_> {
                 && is_removable(place, below.patched, json)
                 && !self.kept.iter().any(|kept| kept.contains(&below.path) || below.path.contains(kept));
             if is_optional
-                && self.is_pointed_to(property, site, &below, (is_switched_off, is_feature_off))
+                && self.is_pointed_to(property, site, &below, Feature { is_switched_off, is_feature_off })
                 && !site.rules.needs(cfn_name, &members)
             {
                 members.remove(cfn_name);
@@ -183,11 +200,13 @@ impl Search<'_> {
         }
     }
 
-    fn is_pointed_to(&self, property: Property, parent: &Site<'_>, site: &Site<'_>, feature: (bool, bool)) -> bool {
-        let (is_switched_off, is_feature_off) = feature;
+    /// Applies the module's table to a property that no program wrote.
+    fn is_pointed_to(&self, property: Property, parent: &Site<'_>, site: &Site<'_>, feature: Feature) -> bool {
+        let Feature { is_switched_off, is_feature_off } = feature;
         if self.refusal.calls_extraneous(&format!("#{}: ", parent.pointer), property.cfn_name()) {
             return true;
         }
+
         let has_protection =
             |part: &Value| part.as_object().is_some_and(|it| it.keys().any(|name| updates::protects(name)));
         // A list may hold other resources, such as the policies of a role.
@@ -195,15 +214,23 @@ impl Search<'_> {
         if site.protects || (!is_feature_off && site.patched.any(&has_protection)) || site.patched.any(&has_entries) {
             return false;
         }
+
         // Messages have words such as "name" and "type" for any reason, so those need their object too.
         let is_specific = site.name.contains(char::is_uppercase) || site.is_in_named_object || parent.old != parent.new;
         let is_named = (is_specific || parent.pointer.is_empty()) && (self.refusal.names)(site.name);
         let is_empty = site.json.as_array().is_some()
             || (matches!(property.ty(), Type::Map(_)) && *site.patched == Map::new().into());
-        (*site.origins == Origins::Filled && (is_named || is_switched_off || self.refusal.quotes(site.json)))
-            || (is_named && self.changed.contains(&parent.pointer))
-            || (is_named && !site.json.is_object() && site.rules.rejects(site.json))
-            || (is_empty && site.is_in_named_object)
+
+        if *site.origins == Origins::Filled && (is_named || is_switched_off || self.refusal.quotes(site.json)) {
+            return true;
+        }
+        if is_named && self.changed.contains(&parent.pointer) {
+            return true;
+        }
+        if is_named && !site.json.is_object() && site.rules.rejects(site.json) {
+            return true;
+        }
+        is_empty && site.is_in_named_object
     }
 
     fn value(&mut self, place: Place, site: &Site<'_>) {
@@ -211,7 +238,7 @@ impl Search<'_> {
             (Shape::Declared(object), _) => self.members(object, site),
             (Shape::Entries(entries), Json::Object(members)) if place.is_map_of_objects() => {
                 for (key, json) in members {
-                    if let Some(below) = site.member((key, key), json) {
+                    if let Some(below) = site.member(Names::of_key(key), json) {
                         self.value(entries.entry(key), &below);
                     }
                 }
@@ -220,12 +247,16 @@ impl Search<'_> {
                 let [patched, old, new, live] = [Some(site.patched), site.old, site.new, site.live]
                     .map(|list| list.and_then(|list| list.unsecret().as_array()).unwrap_or_default());
                 let owners = |side| inverse(&align(side, patched, element), patched.len());
-                let (of_old, of_new) = (owners(old), owners(new));
+                let of_old = owners(old);
+                let of_new = owners(new);
                 let of_live = across_edit(patched, live, (place, element));
 
                 for (index, (json, patched)) in items.iter().zip(patched).enumerate() {
                     let is_owned = of_new[index].is_some() && place.tags.is_none();
-                    let origins = of_live[index].filter(|_| is_owned).map(|at| site.origins.part(&at.to_string()));
+                    let origins = match of_live[index] {
+                        Some(at) if is_owned => site.origins.part(&at.to_string()),
+                        _ => &Origins::Foreign,
+                    };
                     let below = Site {
                         json,
                         patched,
@@ -233,7 +264,7 @@ impl Search<'_> {
                         // An element that was paired with none may still be the program's.
                         new: of_new[index].map(|at| &new[at]).or_else(|| new.get(index)),
                         live: of_live[index].map(|at| &live[at]),
-                        origins: origins.unwrap_or(&Origins::Foreign),
+                        origins,
                         rules: site.rules.element(index).expanded(json),
                         pointer: child(&site.pointer, &index.to_string()),
                         path: site.path.join(index),
@@ -253,8 +284,9 @@ impl Search<'_> {
 }
 
 impl<'a> Site<'a> {
-    /// Descends to a property or map entry, given by its SDK and CloudFormation names.
-    fn member(&self, (name, cfn_name): (&str, &str), json: &'a Json) -> Option<Self> {
+    /// Descends to a property or map entry.
+    fn member(&self, names: Names<'_>, json: &'a Json) -> Option<Self> {
+        let Names { sdk: name, cfn: cfn_name } = names;
         let [old, new, live] = [self.old, self.new, self.live].map(|side| present(side?.unsecret().get(name)));
         Some(Self {
             json,
@@ -279,6 +311,7 @@ fn switches_turned_off(object: Object, site: &Site<'_>) -> Vec<&'static str> {
         let new = is_on(site.new, *name);
         is_on(site.live, name) == Some(true) && new != Some(true) && new != is_on(site.old, name)
     });
+
     let stem = |name: &'static str| {
         let stem = name
             .strip_suffix("Enabled")

@@ -6,12 +6,11 @@
 //! Conditionally create-only values are not resent without a verdict for it. The handler's previous model lacks them,
 //! so it would see a change and reject the update, as for the snapshot that a database was restored from.
 
-use serde_json::Value as Json;
 use value::{Map, Value};
 
 use super::document::Patch;
 use super::omit::{Verdict, Verdicts};
-use super::walk::LiveObject;
+use super::walk::{Found, LiveObject, LiveValue};
 use super::whole;
 use crate::compare::input_context::InputPath;
 use crate::model::convert::to_cfn::empty_like;
@@ -49,7 +48,7 @@ fn value(
     verdicts: &Verdicts,
     place: Place,
     new: &Value,
-    actual: Option<(&Json, &Value)>,
+    actual: Found<'_>,
     at: InputPath<'_>,
 ) -> Result<(), ConvertError> {
     if patch.is_set() {
@@ -65,7 +64,7 @@ fn value(
         Some(Verdict::Send) | None => {}
     }
 
-    let Some((model, live)) = actual else {
+    let Some(LiveValue { model, live }) = actual else {
         // Add the first missing ancestor as a whole.
         if let Some(json) = value_to_cfn(new, place, Select::Updatable)? {
             patch.add(json);
@@ -96,7 +95,7 @@ fn value(
             Ok(())
         }
         (Value::Array(_), Shape::Items(_), _) => {
-            if let Some(json) = whole::merged(place, (Some(new), new), model, live, at)? {
+            if let Some(json) = whole::merged(place, Some(new), new, LiveValue { model, live }, at)? {
                 patch.add(json);
             }
             Ok(())

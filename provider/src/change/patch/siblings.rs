@@ -14,7 +14,7 @@ use serde_json::{Map as JsonMap, Value as Json};
 use value::{Map, PropertyPath, Value};
 
 use super::document::{Patch, child};
-use super::{Options, Update, verify, whole};
+use super::{Names, Options, Update, verify, whole};
 use crate::compare::input_context::InputPath;
 use crate::compare::{Comparison, Secrecy};
 use crate::inputs::validate::model::{Rules, is_empty};
@@ -37,9 +37,19 @@ struct Site<'a, T: ?Sized> {
     at: InputPath<'a>,
 }
 
+/// One value in the old inputs, the new inputs and the live model.
+#[derive(Clone, Copy)]
+struct Versions<'a> {
+    old: Option<&'a Value>,
+    new: Option<&'a Value>,
+    live: Option<&'a Value>,
+}
+
 struct Merge<'a> {
     patch: &'a mut Patch,
+    /// The paths whose values stay even beside a change.
     kept: Vec<PropertyPath>,
+    /// The pointers of the nested objects in which the program changes a property.
     changed: HashSet<String>,
 }
 
@@ -65,6 +75,7 @@ pub(super) fn remove(
     if !update.new.iter().any(is_nested_change) {
         return HashSet::new();
     }
+
     let origins = &options.origins(update, live);
     // The caller reports a patch that does not apply.
     let Ok(patched) = verify::applied(update.model, patch.operations()) else { return HashSet::new() };
@@ -78,6 +89,7 @@ pub(super) fn remove(
         path: PropertyPath::new(),
         at,
     };
+
     let mut merge = Merge { patch, kept: options.kept_paths(resource_type.resource), changed: HashSet::new() };
     if let Json::Object(patched) = patched {
         merge.members(object, &site, patched);
@@ -86,18 +98,22 @@ pub(super) fn remove(
 }
 
 impl Merge<'_> {
+    /// Looks for changes in an object and below it. If one of its own properties changes, the filled-in ones go.
     fn members(&mut self, object: Object, site: &Site<'_, Map>, mut patched: JsonMap<String, Json>) {
         let mut has_direct_change = false;
         let mut has_conditional_change = false;
         for property in object.properties.iter() {
-            let (name, cfn_name, place) = (property.name(), property.cfn_name(), object.place(property));
+            let name = property.name();
+            let cfn_name = property.cfn_name();
+            let place = object.place(property);
             let [old, new, live] = [site.old, Some(site.new), Some(site.live)].map(|side| present(side?.get(name)));
-            if place.marks.covered(Mark::CreateOnly) || !changes(place, (old, new), live) {
+            if place.marks.covered(Mark::CreateOnly) || !changes(place, Versions { old, new, live }) {
                 continue;
             }
+
             let mut is_direct = true;
             if let (Some(new), Some(live), Some(json)) = (new, live, patched.get(cfn_name)) {
-                let below = site.member((name, cfn_name), (new, live), json);
+                let below = site.member(Names { sdk: name, cfn: cfn_name }, new, live, json);
                 is_direct = !is_changed_inside(below.new, live);
                 self.value(place, &below, json);
             }
@@ -112,12 +128,13 @@ impl Merge<'_> {
 
         self.changed.insert(site.pointer.clone());
         for property in object.properties.iter().filter(|property| property.input() && !property.required()) {
-            let (name, cfn_name, place) = (property.name(), property.cfn_name(), object.place(property));
+            let name = property.name();
+            let cfn_name = property.cfn_name();
+            let place = object.place(property);
             let (Some(live), Some(json)) = (present(site.live.get(name)), patched.get(cfn_name)) else { continue };
             let path = site.path.join(name);
-            let is_written = [site.old, Some(site.new)]
-                .into_iter()
-                .any(|side| side.is_some_and(|side| present(side.get(name)).is_some()));
+            let is_written =
+                present(site.old.and_then(|old| old.get(name))).is_some() || present(site.new.get(name)).is_some();
             if *site.origins.part(name) == Origins::Filled
                 && !is_written
                 && (has_conditional_change || !place.touches(live, Mark::Conditional))
@@ -141,14 +158,14 @@ impl Merge<'_> {
                 // Otherwise the list is not sent, and its indexes are not the program's.
                 if place.tags.is_none() && self.patch.sets(&site.pointer) =>
             {
-                self.items((place, element), &site.with(site.old.and_then(Value::as_array), new, live), patched);
+                self.items(place, element, &site.with(site.old.and_then(Value::as_array), new, live), patched);
             }
             (Value::Object(new), Value::Object(live), _, Shape::Entries(entries)) if place.is_map_of_objects() => {
                 let site = site.with(site.old.and_then(Value::as_object), new, live);
                 for (key, new) in new {
                     let (Some(live), Some(json)) = (live.get(key), patched.get(key)) else { continue };
-                    let below = site.member((key, key), (new, live), json);
-                    if changes(entries.entry(key), (below.old, Some(below.new)), Some(live)) {
+                    let below = site.member(Names::of_key(key), new, live, json);
+                    if changes(entries.entry(key), below.versions()) {
                         self.value(entries.entry(key), &below, json);
                     }
                 }
@@ -157,9 +174,11 @@ impl Merge<'_> {
         }
     }
 
-    fn items(&mut self, (place, element): (Place, Place), site: &Site<'_, [Value]>, patched: &[Json]) {
+    fn items(&mut self, place: Place, element: Place, site: &Site<'_, [Value]>, patched: &[Json]) {
         let olds = site.old.unwrap_or_default();
-        let partners = whole::partners_of((place, element), (olds, site.new), site.live, site.at);
+        let versions = whole::ListVersions { place, element, old: olds, new: site.new, live: site.live };
+        let partners = whole::partners_of(versions, site.at);
+
         for (index, ((new, json), partner)) in site.new.iter().zip(patched).zip(partners).enumerate() {
             let Some(whole::Partner { live, old }) = partner else { continue };
             let below = Site {
@@ -172,7 +191,7 @@ impl Merge<'_> {
                 path: site.path.join(index),
                 at: site.at.index(index),
             };
-            if changes(element, (below.old, Some(below.new)), Some(below.live)) {
+            if changes(element, below.versions()) {
                 self.value(element, &below, json);
             }
         }
@@ -180,13 +199,9 @@ impl Merge<'_> {
 }
 
 impl Site<'_, Map> {
-    /// Descends to a property or map entry, given by its SDK and CloudFormation names.
-    fn member<'b>(
-        &'b self,
-        (name, cfn_name): (&'b str, &str),
-        (new, live): (&'b Value, &'b Value),
-        patched: &Json,
-    ) -> Site<'b, Value> {
+    /// Descends to a property or map entry.
+    fn member<'b>(&'b self, names: Names<'b>, new: &'b Value, live: &'b Value, patched: &Json) -> Site<'b, Value> {
+        let Names { sdk: name, cfn: cfn_name } = names;
         Site {
             old: self.old.and_then(|old| present(old.get(name))).map(Value::unsecret),
             new: new.unsecret(),
@@ -201,6 +216,11 @@ impl Site<'_, Map> {
 }
 
 impl<'a> Site<'a, Value> {
+    fn versions(&self) -> Versions<'a> {
+        Versions { old: self.old, new: Some(self.new), live: Some(self.live) }
+    }
+
+    /// The same position, with its values narrowed to maps or lists.
     fn with<T: ?Sized>(&self, old: Option<&'a T>, new: &'a T, live: &'a T) -> Site<'a, T> {
         let Self { origins, rules, pointer, path, at, .. } = self;
         Site { old, new, live, origins, rules: rules.clone(), pointer: pointer.clone(), path: path.clone(), at: *at }
@@ -208,7 +228,8 @@ impl<'a> Site<'a, Value> {
 }
 
 /// Whether the program changes a value to one that AWS does not have yet.
-fn changes(place: Place, (old, new): (Option<&Value>, Option<&Value>), live: Option<&Value>) -> bool {
+fn changes(place: Place, versions: Versions<'_>) -> bool {
+    let Versions { old, new, live } = versions;
     let is_same = |one: Option<&Value>, other: Option<&Value>| match (one, other) {
         (Some(one), Some(other)) => Comparison::desired(Secrecy::Ignored).matches(one, other, place),
         (one, other) => one.is_none() && other.is_none(),
@@ -227,6 +248,7 @@ fn is_changed_inside(new: &Value, live: &Value) -> bool {
     }
 }
 
+/// Whether a live value has no create-only or read-only part, and does not stand for write-only values.
 pub(super) fn is_removable(place: Place, live: &Value, json: &Json) -> bool {
     // An empty object may stand for write-only values, which its removal would reset.
     let hides_values =

@@ -37,7 +37,8 @@ fn members(olds: &mut Map, refreshed: &Map, news: Option<&Map>, shape: Shape) {
 }
 
 fn value(old: &mut Value, refreshed: &Value, new: Option<&Value>, place: Place) {
-    let (old, refreshed) = (unsecret_mut(old), refreshed.unsecret());
+    let old = unsecret_mut(old);
+    let refreshed = refreshed.unsecret();
     // No plan has shown the live property, so a scalar stays: it is more likely an independent setting.
     let are_alternatives = selects_an_object(old) && selects_an_object(refreshed);
 

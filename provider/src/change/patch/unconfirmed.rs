@@ -18,7 +18,7 @@ use value::{Map, PropertyPath, Value};
 
 use super::document::{Patch, child, overlap};
 use super::omit::{Verdict, Verdicts};
-use super::walk::{self, Found, LiveObject};
+use super::walk::{self, Found, LiveObject, LiveValue};
 use super::{Options, verify, whole};
 use crate::compare::input_context::At;
 use crate::compare::{Comparison, Hidden};
@@ -64,7 +64,10 @@ pub(super) fn resend(
     verdicts: &Verdicts,
     options: Options<'_>,
 ) -> Result<(), ConvertError> {
-    let (resource, object) = (resource_type.resource, Object::of(resource_type));
+    let resource = resource_type.resource;
+    let object = Object::of(resource_type);
+
+    // A property needs no visit if the patch already sets it or the read confirms it.
     let is_open = |(name, new): &(&String, &Value)| {
         let is_sent = object.member(name).0.is_some_and(|property| patch.sets(&child("", property.cfn_name())));
         !is_sent && !actual.live.get(*name).is_some_and(|live| equal_ignoring_secrets(new, live))
@@ -108,6 +111,7 @@ pub(super) fn resend(
 }
 
 impl Sender<'_> {
+    /// Applies the module's table to one value, or else to its children.
     fn value(
         &self,
         patch: &mut Patch,
@@ -117,13 +121,14 @@ impl Sender<'_> {
     ) -> Result<(), ConvertError> {
         let new = site.new.unsecret();
         let is_fixed = place.marks.covered(Mark::CreateOnly) || place.marks.covered(Mark::ReadOnly);
-        let is_confirmed = actual.is_some_and(|(_, live)| equal_ignoring_secrets(new, live));
+        let is_confirmed = actual.is_some_and(|actual| equal_ignoring_secrets(new, actual.live));
         if new.is_null() || is_fixed || is_confirmed || patch.is_set() || patch.is_removed() {
             return Ok(());
         }
 
+        // The children inherit these.
         site.is_secret |= site.new.is_secret();
-        site.is_maskable &= masks::is_maskable(place, actual.map_or(new, |(_, live)| live));
+        site.is_maskable &= masks::is_maskable(place, actual.map_or(new, |actual| actual.live));
         site.was_ignored |= !self.ignored_by_aws.is_empty() && self.ignored_by_aws.contains(&site.path.to_string());
         site.is_omitted |= self.verdicts.at(patch.pointer()) == Some(Verdict::Omit);
 
@@ -140,26 +145,25 @@ impl Sender<'_> {
             return walk::set(patch, place, None, new, actual, At::NOWHERE);
         }
 
-        let Some((model, live)) = actual else { return Ok(()) };
+        let Some(found) = actual else { return Ok(()) };
+        let live = found.live;
         let is_masked = site.is_maskable && masks::hides(new, live);
+        if is_masked && site.is_omitted {
+            // The handler would store the mask, but keeps the real value if it gets none.
+            patch.remove();
+            return Ok(());
+        }
+
+        let is_resendable_write_only =
+            place.is_write_only() && !site.is_omitted && !is_ignored && !place.marks.covered(Mark::Conditional);
         let is_sent = match place.shape(new) {
-            _ if is_masked && site.is_omitted => {
-                patch.remove();
-                false
-            }
             _ if is_masked => true,
-            _ if place.is_write_only()
-                && !site.is_omitted
-                && !is_ignored
-                && !place.marks.covered(Mark::Conditional) =>
-            {
-                !Comparison::live(Hidden::Missing).matches(new, live, place)
-            }
+            _ if is_resendable_write_only => !Comparison::live(Hidden::Missing).matches(new, live, place),
             Shape::Leaf => may_send && site.is_secret && site.form.is_some_and(|form| form.unsecret() == live),
-            Shape::Items(element) => return self.items(patch, (place, element), (&site, may_send), (model, live)),
+            Shape::Items(element) => return self.items(patch, place, element, &site, may_send, found),
             // Values of one union arm must not be added to another.
             _ if whole::is_of_another_arm(place, live, new) => false,
-            shape => return self.members(patch, (place, shape), &site, actual),
+            shape => return self.members(patch, place, shape, &site, actual),
         };
         if is_sent && let Some(json) = value_to_cfn(new, place, Select::Updatable)? {
             patch.add(json);
@@ -170,13 +174,15 @@ impl Sender<'_> {
     fn members(
         &self,
         patch: &mut Patch,
-        (place, shape): (Place, Shape),
+        place: Place,
+        shape: Shape,
         site: &Site<'_>,
         actual: Found<'_>,
     ) -> Result<(), ConvertError> {
         let (Some(members), Some(actual)) = (site.new.unsecret().as_object(), LiveObject::object(actual)) else {
             return Ok(());
         };
+
         // AWS rewrites documents, so a missing key shows nothing.
         let is_document = matches!(shape, Shape::Entries(_)) && !matches!(place.ty, Type::Map(_));
         for (name, new) in members.iter().filter(|(name, _)| place.shows(name)) {
@@ -188,6 +194,7 @@ impl Sender<'_> {
                 Shape::Entries(entries) => (name.as_str(), entries.entry(name)),
                 Shape::Items(_) | Shape::Leaf => continue,
             };
+
             let [returned, form] = [site.returned, site.form].map(|side| present(side?.unsecret().get(name)));
             let returned = if is_document { Some(new) } else { returned };
             let site = Site { new, returned, form, path: site.path.join(name.as_str()), ..*site };
@@ -200,19 +207,28 @@ impl Sender<'_> {
     fn items(
         &self,
         patch: &mut Patch,
-        (place, element): (Place, Place),
-        (site, may_send): (&Site<'_>, bool),
-        (model, live): (&Json, &Value),
+        place: Place,
+        element: Place,
+        site: &Site<'_>,
+        may_send: bool,
+        actual: LiveValue<'_>,
     ) -> Result<(), ConvertError> {
+        let LiveValue { model, live } = actual;
         let [new, live, returned, form] = [Some(site.new), Some(live), site.returned, site.form]
             .map(|list| list.and_then(|list| list.unsecret().as_array()).unwrap_or_default());
         let [of_live, of_returned, of_form] = [live, returned, form].map(|other| align(new, other, element));
 
-        let (mut inner, mut missing) = (Patch::default(), Vec::new());
+        // `inner` patches the live elements, relative to the list. `missing` has the elements that AWS ignored.
+        let mut inner = Patch::default();
+        let mut missing = Vec::new();
         for (index, item) in new.iter().enumerate() {
             let Some(at) = of_live[index] else {
-                if site.was_ignored && may_send && place.shows_item(item) {
-                    missing.extend(value_to_cfn(item, element, Select::Updatable)?.map(|json| (index, json)));
+                if site.was_ignored
+                    && may_send
+                    && place.shows_item(item)
+                    && let Some(json) = value_to_cfn(item, element, Select::Updatable)?
+                {
+                    missing.push((index, json));
                 }
                 continue;
             };
@@ -225,7 +241,8 @@ impl Sender<'_> {
                 path: site.path.join(index),
                 ..*site
             };
-            inner.at(&at.to_string(), |inner| self.value(inner, element, site, model.get(at).zip(live.get(at))))?;
+            let found = LiveValue::of(model.get(at), live.get(at));
+            inner.at(&at.to_string(), |inner| self.value(inner, element, site, found))?;
         }
 
         // An `add` at an index would insert an element.

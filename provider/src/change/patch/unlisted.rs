@@ -26,15 +26,22 @@ pub(crate) struct Entries {
 impl Entries {
     pub(crate) fn of<'e>(list: &Unlisted, entries: impl IntoIterator<Item = &'e Entry>) -> Option<Self> {
         let labels: Vec<_> = entries.into_iter().map(|entry| entry.label.clone()).collect();
-        (!labels.is_empty()).then(|| Self { path: list.path.clone(), labels })
+        if labels.is_empty() {
+            return None;
+        }
+        Some(Self { path: list.path.clone(), labels })
     }
 }
 
 /// The entries that the patch would remove from `model` without a line in the plan.
 pub(super) fn blocking(patch: &Patch, found: &[Unlisted], model: &Json) -> Vec<Entries> {
-    let mut lists = found.iter().filter(|list| !list.are_tags).peekable();
+    if found.iter().all(|list| list.are_tags) {
+        return Vec::new();
+    }
     // The caller reports a patch that does not apply.
-    let Some(Ok(result)) = lists.peek().map(|_| verify::applied(model, patch.operations())) else { return Vec::new() };
+    let Ok(result) = verify::applied(model, patch.operations()) else { return Vec::new() };
+
+    let lists = found.iter().filter(|list| !list.are_tags);
     let removed = lists.filter_map(|list| {
         let [read, sent] = [model, &result].map(|model| model.pointer(&pointer(&list.cfn_steps))?.as_array());
         // A list that the program does not change may be sent too, for its write-only values.
@@ -55,8 +62,12 @@ pub(super) fn set_aside<'m>(found: &[Unlisted], model: &'m Json) -> Cow<'m, Json
     for list in found.iter().filter(|list| list.are_tags) {
         if let Some(Json::Array(items)) = base.to_mut().pointer_mut(&pointer(&list.cfn_steps)) {
             let staying: BTreeSet<_> = list.staying().map(|entry| &entry.at).collect();
-            let mut index = 0..;
-            items.retain(|_| index.next().is_none_or(|at| !staying.contains(&Segment::Index(at))));
+            let mut index = 0;
+            items.retain(|_| {
+                let is_set_aside = staying.contains(&Segment::Index(index));
+                index += 1;
+                !is_set_aside
+            });
         }
     }
     base
@@ -89,16 +100,20 @@ pub(super) fn restore(
             lost.extend(Entries::of(list, list.staying()));
             continue;
         };
+
         // No operation may address an element, so the outermost list is sent whole.
         let is_list = |length: &usize| result.pointer(&pointer(&steps[..*length])).is_some_and(Json::is_array);
-        let outermost = pointer(&steps[..(1..steps.len()).find(is_list).unwrap_or(steps.len())]);
+        let depth = (1..steps.len()).find(is_list).unwrap_or(steps.len());
+        let outermost = pointer(&steps[..depth]);
         if current != Some(&restored) && patch.overlaps(&outermost) {
             sent.insert(outermost);
         }
+
         if let Some((name, parent)) = steps.split_last() {
-            match result.pointer_mut(&pointer(parent)) {
-                Some(Json::Object(members)) => _ = members.insert(name.clone(), restored),
-                _ => result.pointer_mut(&pointer(&steps)).into_iter().for_each(|slot| *slot = restored.clone()),
+            if let Some(Json::Object(members)) = result.pointer_mut(&pointer(parent)) {
+                members.insert(name.clone(), restored);
+            } else if let Some(slot) = result.pointer_mut(&pointer(&steps)) {
+                *slot = restored;
             }
         }
     }

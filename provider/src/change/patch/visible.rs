@@ -39,6 +39,7 @@ impl<'a> Inputs<'a> {
         let mut old =
             substitutions::invalidated(resource, stored, update.new, is_sent).map_or(Cow::Borrowed(stored), Cow::Owned);
 
+        // Content and format are sent together, because the read may return the content in another format.
         for (row, format) in updates::targets(&FORMATS, resource) {
             let Some(content) = row.of.and_then(|of| updates::resolve(resource, of)) else { continue };
             let mut related = row.unless_changed.iter().filter_map(|path| updates::resolve(resource, path));

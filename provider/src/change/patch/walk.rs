@@ -1,4 +1,7 @@
 //! Traverses old inputs, new inputs and the live model to produce patch operations.
+//!
+//! This is the first pass of the merge, and covers only what the program changes. It descends as far as the live model
+//! has objects, and leaves lists and other values that are sent whole to [`super::whole`].
 
 use metadata::view::Property;
 use serde_json::Value as Json;
@@ -20,16 +23,39 @@ pub(super) struct LiveObject<'a> {
     pub live: &'a Map,
 }
 
+/// A live value of any type. Like a [`LiveObject`], it must not be printed.
+#[derive(Clone, Copy)]
+pub(super) struct LiveValue<'a> {
+    /// Under CloudFormation names.
+    pub model: &'a Json,
+    /// Under SDK names.
+    pub live: &'a Value,
+}
+
+/// A live value, if it exists.
+pub(super) type Found<'a> = Option<LiveValue<'a>>;
+
+impl<'a> LiveValue<'a> {
+    /// Returns `None` unless the value exists under both names.
+    pub fn of(model: Option<&'a Json>, live: Option<&'a Value>) -> Option<Self> {
+        Some(Self { model: model?, live: live? })
+    }
+}
+
 impl<'a> LiveObject<'a> {
-    pub fn get(self, cfn_name: &str, sdk_name: &str) -> Option<(&'a Json, &'a Value)> {
+    /// Looks up a property or map entry. A null counts as missing.
+    pub fn get(self, cfn_name: &str, sdk_name: &str) -> Found<'a> {
         let model = self.model.get(cfn_name).filter(|model| !model.is_null())?;
-        Some((model, self.live.get(sdk_name)?))
+        Some(LiveValue { model, live: self.live.get(sdk_name)? })
     }
 
     /// Wraps a child value if it is an object.
-    pub fn object(found: Option<(&'a Json, &'a Value)>) -> Option<Self> {
-        let (model, live) = found?;
-        Some(Self { model, live: live.as_object().filter(|_| model.is_object())? })
+    pub fn object(found: Found<'a>) -> Option<Self> {
+        let LiveValue { model, live } = found?;
+        if !model.is_object() {
+            return None;
+        }
+        Some(Self { model, live: live.as_object()? })
     }
 }
 
@@ -43,8 +69,10 @@ pub(super) fn members(
     at: At<'_>,
 ) -> Result<(), ConvertError> {
     for property in object.properties.iter() {
-        let (name, cfn_name) = (property.name(), property.cfn_name());
-        let (old, new) = (present(old.get(name)), present(new.get(name)));
+        let name = property.name();
+        let cfn_name = property.cfn_name();
+        let old = present(old.get(name));
+        let new = present(new.get(name));
         if old.is_some() || new.is_some() {
             let place = object.place(property);
             let actual = actual.get(cfn_name, name);
@@ -56,9 +84,7 @@ pub(super) fn members(
     Ok(())
 }
 
-/// A live value under CloudFormation and SDK names, if it exists.
-pub(super) type Found<'a> = Option<(&'a Json, &'a Value)>;
-
+/// Sets or removes one value, if the program changes it. `property` is `None` for a map entry.
 fn value(
     patch: &mut Patch,
     place: Place,
@@ -90,19 +116,21 @@ pub(super) fn set(
     actual: Found<'_>,
     at: At<'_>,
 ) -> Result<(), ConvertError> {
-    let Some((model, live)) = actual else {
+    let Some(LiveValue { model, live }) = actual else {
         if old.is_some_and(|old| is_subset(old, new, place, at)) {
             // The change only removes parts of a value that is already missing.
             return Ok(());
         }
-        match value_to_cfn(&place.visible(new), place, Select::Updatable)? {
-            Some(json) if !(place.tags.is_some() && is_empty_list(&json)) => patch.add(json),
-            _ => {}
+        if let Some(json) = value_to_cfn(&place.visible(new), place, Select::Updatable)?
+            && !is_empty_tag_list(place, &json)
+        {
+            patch.add(json);
         }
         return Ok(());
     };
 
-    let (old, new) = (old.map(Value::unsecret), new.unsecret());
+    let old = old.map(Value::unsecret);
+    let new = new.unsecret();
     if is_applied(place, old, new, live, at.second) {
         return Ok(());
     }
@@ -111,6 +139,7 @@ pub(super) fn set(
         return Ok(());
     }
 
+    // An object of the same kind is patched by key, which preserves the live keys that the program does not have.
     if whole::same_arm(place, old, new)
         && !whole::is_of_another_arm(place, live, new)
         && !is_new_document(place, old, new)
@@ -132,14 +161,15 @@ pub(super) fn set(
         }
     }
 
-    if let Some(json) = whole::merged(place, (old, new), model, live, at.second)?
+    if let Some(json) = whole::merged(place, old, new, LiveValue { model, live }, at.second)?
         && !same_json(&json, model, place)
     {
-        match place.is_write_only() {
-            true => patch.add(json),
-            // Some types reject an empty tag list.
-            false if place.tags.is_some() && is_empty_list(&json) => patch.remove(),
-            false => patch.replace(json),
+        if place.is_write_only() {
+            patch.add(json);
+        } else if is_empty_tag_list(place, &json) {
+            patch.remove();
+        } else {
+            patch.replace(json);
         }
     }
     Ok(())
@@ -155,14 +185,20 @@ fn entry(
     actual: LiveObject<'_>,
     at: At<'_>,
 ) -> Result<(), ConvertError> {
-    let (place, old, new) = (entries.entry(key), entries.get(old, key), entries.get(new, key));
+    let place = entries.entry(key);
+    let old = entries.get(old, key);
+    let new = entries.get(new, key);
     let is_null = |value: Option<&Value>| value.is_some_and(|value| value.unsecret().is_null());
     let model = actual.model.get(key);
+
     patch.at(key, |patch| {
-        if !entries.admits_null() || !(is_null(new) || (is_null(old) && new.is_none())) {
+        let sets_or_removes_null = entries.admits_null() && (is_null(new) || (is_null(old) && new.is_none()));
+        if !sets_or_removes_null {
             let found = actual.get(key, key);
             return value(patch, place, None, old, new, found, at.key(key)).map_err(|error| error.under(key));
         }
+
+        // Here `{key: null}` differs from `{}`, whereas `value` treats a null as missing.
         match (new, model) {
             _ if place.marks.covered(Mark::CreateOnly) => {}
             (None, None) | (Some(_), Some(Json::Null)) => {}
@@ -218,7 +254,7 @@ fn remove(
     actual: Found<'_>,
     at: At<'_>,
 ) -> Result<(), ConvertError> {
-    let Some((model, live)) = actual else { return Ok(()) };
+    let Some(LiveValue { model, live }) = actual else { return Ok(()) };
     if property.is_none() {
         // A map entry is owned as a whole.
         patch.remove();
@@ -242,7 +278,7 @@ fn remove(
 
     if let (Value::Object(own), Some(below)) = (old, LiveObject::object(actual)) {
         match place.shape(old) {
-            // Its read-only values alone would be an invalid object.
+            // Its read-only values alone would be an invalid object, so it goes whole unless AWS has rejected that.
             Shape::Declared(_)
                 if place.holds_fixed_value(live)
                     && !place.touches(live, Mark::CreateOnly)
@@ -257,13 +293,7 @@ fn remove(
                 return members(patch, object, &removable_members(own, object, below), &Map::new(), below, at);
             }
             // The program owns only its own tags until a refresh has shown it the others.
-            Shape::Entries(entries)
-                if place.tags.is_some()
-                    && below
-                        .live
-                        .iter()
-                        .any(|(key, live)| !(own.contains_key(key) || live.is_null()) || !place.shows(key)) =>
-            {
+            Shape::Entries(entries) if place.tags.is_some() && has_foreign_tags(place, own, below) => {
                 for key in own.keys().filter(|key| place.shows(key)) {
                     entry(patch, entries, key, own, &Map::new(), below, at)?;
                 }
@@ -277,6 +307,14 @@ fn remove(
     Ok(())
 }
 
+/// Whether a live tag map has a tag that is ignored or that the program did not write.
+fn has_foreign_tags(place: Place, own: &Map, actual: LiveObject<'_>) -> bool {
+    actual.live.iter().any(|(key, live)| {
+        let is_unwritten = !own.contains_key(key) && !live.is_null();
+        is_unwritten || !place.shows(key)
+    })
+}
+
 /// The properties to remove from an object that must stay for its create-only values: the program's, and
 /// the optional ones that it did not write.
 fn removable_members(own: &Map, object: Object, actual: LiveObject<'_>) -> Map {
@@ -284,6 +322,11 @@ fn removable_members(own: &Map, object: Object, actual: LiveObject<'_>) -> Map {
     removable.retain(|name, live| goes_with_its_object(object, name, live));
     removable.extend(own.clone());
     removable
+}
+
+/// Some types reject an empty tag list, so callers omit or remove the property instead.
+fn is_empty_tag_list(place: Place, json: &Json) -> bool {
+    place.tags.is_some() && is_empty_list(json)
 }
 
 fn is_empty_list(json: &Json) -> bool {

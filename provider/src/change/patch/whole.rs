@@ -8,6 +8,7 @@ use serde_json::{Map as JsonMap, Value as Json};
 use value::{Map, Value};
 
 use super::derived::is_derived;
+use super::walk::{Found, LiveValue};
 use crate::compare::input_context::InputPath;
 use crate::model::convert::to_cfn::empty_like;
 use crate::model::convert::{ConvertError, Select, value_to_cfn};
@@ -17,20 +18,45 @@ use crate::model::union;
 use crate::state::element_matching::{Guess, across_edit, inverse, partners};
 use crate::state::masks;
 
+/// An object or map in the old inputs, the new inputs and the live model.
+#[derive(Clone, Copy)]
+struct ObjectVersions<'a> {
+    old: &'a Map,
+    new: &'a Map,
+    /// The live value under CloudFormation names.
+    model: &'a JsonMap<String, Json>,
+    /// The same under SDK names.
+    live: &'a Map,
+}
+
+/// A list in the old inputs, the new inputs and the live model, under SDK names.
+#[derive(Clone, Copy)]
+pub(super) struct ListVersions<'a> {
+    /// The place of the list itself.
+    pub place: Place,
+    /// The place of each element.
+    pub element: Place,
+    pub old: &'a [Value],
+    pub new: &'a [Value],
+    pub live: &'a [Value],
+}
+
 /// Merges the new value with the parts of `model` to preserve. Returns `None` if nothing can be sent.
 ///
 /// `old` is the previous input. Properties that the program removed from it are not preserved.
 pub(super) fn merged(
     place: Place,
-    (old, new): (Option<&Value>, &Value),
-    model: &Json,
-    live: &Value,
+    old: Option<&Value>,
+    new: &Value,
+    actual: LiveValue<'_>,
     at: InputPath<'_>,
 ) -> Result<Option<Json>, ConvertError> {
+    let LiveValue { model, live } = actual;
     if place.marks.covered(Mark::CreateOnly) {
         return Ok(Some(model.clone()));
     }
-    let (old, new) = (old.map(Value::unsecret), new.unsecret());
+    let old = old.map(Value::unsecret);
+    let new = new.unsecret();
     if !same_arm(place, old, new) || is_of_another_arm(place, live, new) {
         return value_to_cfn(new, place, Select::Updatable);
     }
@@ -39,23 +65,26 @@ pub(super) fn merged(
         (Value::Object(desired), Json::Object(model), Value::Object(live), Shape::Declared(object)) => {
             let none = Map::new();
             let old = old.and_then(Value::as_object).unwrap_or(&none);
-            members(object, (old, desired), model, live, at).map(|members| Some(Json::Object(members)))
+            Some(Json::Object(members(object, ObjectVersions { old, new: desired, model, live }, at)?))
         }
         (Value::Object(desired), Json::Object(model), Value::Object(live), Shape::Entries(entries))
             if matches!(place.ty, Type::Map(_)) =>
         {
             let none = Map::new();
             let old = old.and_then(Value::as_object).unwrap_or(&none);
-            self::entries(entries, (old, desired), model, live, at).map(|entries| Some(Json::Object(entries)))
+            Some(Json::Object(self::entries(entries, ObjectVersions { old, new: desired, model, live }, at)?))
         }
         (Value::Array(items), Json::Array(model), Value::Array(live), Shape::Items(element)) => {
             let old = old.and_then(Value::as_array).unwrap_or_default();
-            list((place, element), (old, items), model, live, at).map(|items| Some(Json::Array(items)))
+            Some(Json::Array(list(ListVersions { place, element, old, new: items, live }, model, at)?))
         }
-        _ => value_to_cfn(new, place, Select::Updatable),
-    }?;
+        _ => value_to_cfn(new, place, Select::Updatable)?,
+    };
 
-    if let (Some(merged), Shape::Entries(_), true) = (&mut merged, place.shape(new), masks::is_maskable(place, live)) {
+    if let Some(merged) = &mut merged
+        && matches!(place.shape(new), Shape::Entries(_))
+        && masks::is_maskable(place, live)
+    {
         keep_masks(merged, old, live);
     }
     Ok(merged)
@@ -88,13 +117,14 @@ pub(super) fn is_of_another_arm(place: Place, live: &Value, new: &Value) -> bool
     matches!(place.ty, Type::Union(arms) if union::exclude_each_other(arms, live, new))
 }
 
+/// Merges a declared object: first the live properties that stay, then the program's.
 fn members(
     object: Object,
-    (old, new): (&Map, &Map),
-    model: &JsonMap<String, Json>,
-    live: &Map,
+    versions: ObjectVersions<'_>,
     at: InputPath<'_>,
 ) -> Result<JsonMap<String, Json>, ConvertError> {
+    let ObjectVersions { old, new, model, live } = versions;
+
     let mut merged = JsonMap::new();
     for (cfn_name, actual) in model {
         let is_replaced = object.properties.get_cfn(cfn_name).is_some_and(|property| {
@@ -115,8 +145,8 @@ fn members(
         if value.is_null() || merged.contains_key(cfn_name) {
             continue;
         }
-        let actual = model.get(cfn_name).zip(live.get(name));
-        if let Some(json) = merge_or_convert(place, (old.get(name), value), actual, at.key(name))? {
+        let actual = LiveValue::of(model.get(cfn_name), live.get(name));
+        if let Some(json) = merge_or_convert(place, old.get(name), value, actual, at.key(name))? {
             merged.insert(cfn_name.to_owned(), json);
         }
     }
@@ -126,16 +156,16 @@ fn members(
 /// Merges a map. The program owns its keys, but properties that AWS added to an entry are preserved.
 fn entries(
     entries: Entries,
-    (old, new): (&Map, &Map),
-    model: &JsonMap<String, Json>,
-    live: &Map,
+    versions: ObjectVersions<'_>,
     at: InputPath<'_>,
 ) -> Result<JsonMap<String, Json>, ConvertError> {
+    let ObjectVersions { old, new, model, live } = versions;
+
     let mut merged = JsonMap::new();
     for (key, value) in new.iter().filter(|(_, value)| !value.is_null()) {
         let place = entries.entry(key);
-        let actual = model.get(key).zip(live.get(key));
-        if let Some(json) = merge_or_convert(place, (old.get(key), value), actual, at.key(key))? {
+        let actual = LiveValue::of(model.get(key), live.get(key));
+        if let Some(json) = merge_or_convert(place, old.get(key), value, actual, at.key(key))? {
             merged.insert(key.clone(), json);
         }
     }
@@ -144,35 +174,33 @@ fn entries(
 
 fn merge_or_convert(
     place: Place,
-    (old, new): (Option<&Value>, &Value),
-    actual: Option<(&Json, &Value)>,
+    old: Option<&Value>,
+    new: &Value,
+    actual: Found<'_>,
     at: InputPath<'_>,
 ) -> Result<Option<Json>, ConvertError> {
     match actual {
-        Some((model, live)) => merged(place, (old, new), model, live, at),
+        Some(actual) => merged(place, old, new, actual, at),
         None => value_to_cfn(new, place, Select::Updatable),
     }
 }
 
-fn list(
-    (place, element): (Place, Place),
-    (old, new): (&[Value], &[Value]),
-    model: &[Json],
-    live: &[Value],
-    at: InputPath<'_>,
-) -> Result<Vec<Json>, ConvertError> {
-    let visible: Vec<&Value> = new.iter().filter(|item| place.shows_item(item)).collect();
-    let desired: Vec<Value> = visible.into_iter().cloned().collect();
+/// Merges each of the program's elements with its live partner, and appends the ignored tags of `model`.
+fn list(versions: ListVersions<'_>, model: &[Json], at: InputPath<'_>) -> Result<Vec<Json>, ConvertError> {
+    let ListVersions { place, element, old, new, live } = versions;
+    let desired: Vec<Value> = new.iter().filter(|item| place.shows_item(item)).cloned().collect();
     // Removing ignored tags shifts the indexes. Tags have no property transforms, so no position is needed.
     let at = if desired.len() == new.len() { at } else { InputPath::NOWHERE };
-    let partners = partners_of((place, element), (old, &desired), live, at);
+    let partners = partners_of(ListVersions { new: &desired, ..versions }, at);
+
     let mut merged = Vec::with_capacity(desired.len());
     for (index, (item, partner)) in desired.iter().zip(partners).enumerate() {
-        let actual = partner.and_then(|partner| model.get(partner.live).zip(live.get(partner.live)));
+        let actual = partner.and_then(|partner| LiveValue::of(model.get(partner.live), live.get(partner.live)));
         let earlier = partner.and_then(|partner| old.get(partner.old?));
-        let json = merge_or_convert(element, (earlier, item), actual, at.index(index))?;
+        let json = merge_or_convert(element, earlier, item, actual, at.index(index))?;
         merged.push(json.unwrap_or_else(|| empty_like(item)));
     }
+
     merged.extend(model.iter().filter(|item| !place.shows_json(item)).cloned());
     Ok(merged)
 }
@@ -185,21 +213,21 @@ pub(super) struct Partner {
 }
 
 /// Finds the live element, if any, from which each new element takes the properties that the program does not set.
-pub(super) fn partners_of(
-    (place, element): (Place, Place),
-    (old, new): (&[Value], &[Value]),
-    live: &[Value],
-    at: InputPath<'_>,
-) -> Vec<Option<Partner>> {
+pub(super) fn partners_of(versions: ListVersions<'_>, at: InputPath<'_>) -> Vec<Option<Partner>> {
+    let ListVersions { place, element, old, new, live } = versions;
     let guess = Guess::for_patch(place);
     let old_of_new = across_edit(new, old, (place, element));
     let live_of_old = partners(old, live, element, guess, InputPath::NOWHERE);
     let mut live_of_new = partners(new, live, element, guess, at);
+
     // An edited element no longer matches the live one, but its old version does.
     let new_of_live = inverse(&live_of_new, live.len());
-    for (found, old) in live_of_new.iter_mut().zip(&old_of_new).filter(|(found, _)| found.is_none() && place.is_set()) {
-        *found = old.and_then(|old| live_of_old[old]).filter(|live| new_of_live[*live].is_none());
+    for (found, old) in live_of_new.iter_mut().zip(&old_of_new) {
+        if found.is_none() && place.is_set() {
+            *found = old.and_then(|old| live_of_old[old]).filter(|live| new_of_live[*live].is_none());
+        }
     }
+
     // Prefer the old input that matches the live element to decide which properties the program owned.
     let old_of_live = inverse(&live_of_old, live.len());
     let pairs = live_of_new.into_iter().zip(old_of_new);
