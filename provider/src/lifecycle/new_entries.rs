@@ -5,6 +5,7 @@
 use value::{Map, PropertyPath, Segment};
 
 use super::{DiffRequest, Lifecycle};
+use crate::state::shared_lists::Reads;
 use crate::state::stored::{Creation, StoredState};
 use crate::step::DiffKind;
 
@@ -17,7 +18,8 @@ impl Lifecycle<'_> {
             return;
         }
 
-        let lists = state.ownership().extended_access_lists(self.resource_type, inputs, state.outputs(), live);
+        let reads = Reads { earlier: state.outputs(), live };
+        let lists = state.ownership().extended_access_lists(self.resource_type, inputs, reads);
         if !lists.is_empty() {
             journal.steps.with(urn, |step| step.extended_lists.insert(id.to_owned(), lists));
         }

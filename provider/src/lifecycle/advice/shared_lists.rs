@@ -3,7 +3,7 @@
 use value::Map;
 
 use crate::model::resource_type::ResourceType;
-use crate::state::shared_lists::{Finding, Foreign};
+use crate::state::shared_lists::{Finding, Foreign, ListUpdate};
 use crate::state::stored::{StoredState, Write};
 
 /// A service may register hundreds of targets.
@@ -53,20 +53,21 @@ pub(in crate::lifecycle) fn omitted(findings: &[Finding]) -> Vec<String> {
 /// The warnings for an update, and its preview, about removed entries that the program may never have listed.
 pub(in crate::lifecycle) fn removed(resource_type: ResourceType, state: &StoredState, news: &Map) -> Vec<String> {
     let Some(olds) = state.inputs() else { return Vec::new() };
-    let (ownership, live) = (state.ownership(), state.outputs());
+    let ownership = state.ownership();
+    let update = ListUpdate { olds, news, live: state.outputs() };
     let remedy = match resource_type.tags.has_exclusive_lists(resource_type.cfn_type()) {
         true => {
             "remove the type from `exclusiveLists`, run `pulumi up`, and then `pulumi up --refresh` to create it again"
         }
         false => "run `pulumi up --refresh` afterward to create it again",
     };
-    let mut warnings = messages(&ownership.unverified(resource_type, olds, news, live), |list, entries| {
+    let mut warnings = messages(&ownership.unverified(resource_type, update), |list, entries| {
         format!(
             "this update removes entries of {list} that a refresh or an import may have recorded: {entries}; if another \
              resource manages one, {remedy}"
         )
     });
-    warnings.extend(messages(&ownership.replaced_defaults(resource_type, olds, news, live), |list, entries| {
+    warnings.extend(messages(&ownership.replaced_defaults(resource_type, update), |list, entries| {
         format!(
             "setting {list} removes its default entries: {entries}; to keep one, list it too; if another resource manages \
              such an entry, {remedy}"
@@ -81,7 +82,8 @@ pub(in crate::lifecycle) fn unidentified(
     state: &StoredState,
     write: Write<'_>,
 ) -> Vec<String> {
-    let findings = state.ownership().unidentified(resource_type, write.applied, write.news, write.before);
+    let update = ListUpdate { olds: write.applied, news: write.news, live: write.before };
+    let findings = state.ownership().unidentified(resource_type, update);
     messages(&findings, |list, entries| {
         format!(
             "the program dropped entries of {list} that match no single entry in AWS, so none was removed for them: \

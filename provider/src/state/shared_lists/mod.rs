@@ -20,7 +20,7 @@ use crate::model::resource_type::ResourceType;
 use crate::model::shared_lists::{self, Key, SharedList};
 use pairing::{Digests, Pairing};
 
-pub(crate) use report::{Finding, Foreign};
+pub(crate) use report::{Finding, Foreign, ListUpdate, Reads};
 
 /// The notes on each shared list of a resource, by path.
 #[derive(Clone, Default)]

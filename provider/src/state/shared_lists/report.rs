@@ -1,4 +1,7 @@
-//! Finds the entries that the user must hear about.
+//! Finds the entries of shared lists to report after a read, an import or an update.
+//!
+//! An entry is *listed* if the inputs have it, *live* if a read has it, and *foreign* if it is live and matches no listed
+//! one. Entries are passed around as indexes, into either `Compared::listed` or `Compared::live`.
 
 use std::collections::BTreeSet;
 
@@ -14,69 +17,69 @@ pub(crate) struct Finding {
     pub(crate) entries: Vec<String>,
 }
 
-impl Finding {
-    /// The entries at `indexes` of the list in `properties`, if there are any.
-    fn of(list: &SharedList, properties: &Map, indexes: impl IntoIterator<Item = usize>) -> Option<Self> {
-        let (all, is_secret) = (list.entries(properties)?, list.is_secret(properties));
-        let label = |entry| if is_secret { "[secret]".to_owned() } else { list.label(entry) };
-        let entries: Vec<_> =
-            indexes.into_iter().map(|at| &all[at]).filter(|entry| has_data(entry)).map(label).collect();
-        (!entries.is_empty()).then(|| Self { list: list.name(), entries })
-    }
-}
-
 /// A kind of foreign entry.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Foreign {
     /// It appeared when a listed entry vanished.
     Suspect,
-    /// The read before lacked it.
+    /// The earlier read lacked it.
     New,
+    /// The earlier read had it too.
     Known,
 }
 
+/// Two consecutive reads of a resource.
+#[derive(Clone, Copy)]
+pub(crate) struct Reads<'a> {
+    pub(crate) earlier: &'a Map,
+    pub(crate) live: &'a Map,
+}
+
+/// The inputs before and after an update, and the read that it starts from.
+#[derive(Clone, Copy)]
+pub(crate) struct ListUpdate<'a> {
+    pub(crate) olds: &'a Map,
+    pub(crate) news: &'a Map,
+    pub(crate) live: &'a Map,
+}
+
 impl Ownership {
-    /// The foreign entries of one kind in the read `live`, which follows the read `earlier`.
+    /// The foreign entries of one kind in the live read.
     pub(crate) fn foreign(
         &self,
         resource_type: ResourceType,
         inputs: &Map,
-        (earlier, live): (&Map, &Map),
+        reads: Reads<'_>,
         kind: Foreign,
     ) -> Vec<Finding> {
-        let find = |Compared { list, notes, listed, live: entries, pairing }: Compared<'_>| {
-            let earlier = list.keys(list.entries(earlier).unwrap_or_default());
-            let known: BTreeSet<&str> = earlier.iter().map(Key::id).collect();
-            let kind_of = |at: usize| match pairing.live[at].id() {
-                id if notes.suspects.contains(id) => Some(Foreign::Suspect),
-                _ if listed.is_empty() && list.is_default(&entries[at]) => None,
-                id if known.contains(id) => Some(Foreign::Known),
-                _ => Some(Foreign::New),
-            };
-            Finding::of(list, live, pairing.foreign().into_iter().filter(|at| kind_of(*at) == Some(kind)))
-        };
-        self.compare_all(resource_type, inputs, live).into_iter().filter_map(find).collect()
+        let mut findings = Vec::new();
+        for compared in self.compare_all(resource_type, inputs, reads.live) {
+            let earlier_keys = keys_in(compared.list, reads.earlier);
+            let earlier_ids = ids_of(&earlier_keys);
+
+            let mut foreign = compared.pairing.foreign();
+            foreign.retain(|&at| compared.foreign_kind(at, &earlier_ids) == Some(kind));
+            findings.extend(Finding::of(compared.list, reads.live, &foreign));
+        }
+        findings
     }
 
-    /// The names of the inputs that grant access and have a foreign entry in `live` that the read `earlier` lacked.
+    /// The names of the inputs that grant access and have a foreign entry that the earlier read lacked.
     pub(crate) fn extended_access_lists(
         &self,
         resource_type: ResourceType,
         inputs: &Map,
-        earlier: &Map,
-        live: &Map,
+        reads: Reads<'_>,
     ) -> Vec<String> {
         let mut names = Vec::new();
-        for list in shared_lists::of(resource_type.cfn_type()).filter(|it| it.grants_access() && it.is_set(inputs)) {
-            let Some(now) = self.compare(list, inputs, live) else { continue };
-            let earlier = list.keys(list.entries(earlier).unwrap_or_default());
-            let known: BTreeSet<&str> = earlier.iter().map(Key::id).collect();
-
-            // An ambiguous match may have taken the new entry for the program's.
-            let own = now.pairing.certain();
-            let is_new = |at: usize| !known.contains(now.pairing.live[at].id()) && has_data(&now.live[at]);
-            if (0..now.live.len()).any(|at| !own.contains(&at) && is_new(at)) {
-                names.extend(inputs.keys().find(|name| name.eq_ignore_ascii_case(list.path)).cloned());
+        for list in shared_lists::of(resource_type.cfn_type()) {
+            if list.grants_access()
+                && list.is_set(inputs)
+                && let Some(compared) = self.compare(list, inputs, reads.live)
+                && compared.is_extended_since(reads.earlier)
+            {
+                let input_name = inputs.keys().find(|name| name.eq_ignore_ascii_case(list.path));
+                names.extend(input_name.cloned());
             }
         }
         names
@@ -84,58 +87,132 @@ impl Ownership {
 
     /// The imported entries that the program omits and that stay.
     pub(crate) fn omitted(&self, resource_type: ResourceType, imported: &Map, news: &Map) -> Vec<Finding> {
+        // The imported inputs serve as the read, so the omitted entries are the foreign ones.
         let claimed = self.listed(resource_type, news, imported);
-        let find = |Compared { list, listed, live, pairing, .. }| {
-            let hides_default = listed.is_empty() || is_first_set(list, &claimed, news);
-            let stays = |at: &usize| !(hides_default && list.is_default(&live[*at]));
-            Finding::of(list, imported, pairing.foreign().into_iter().filter(stays))
-        };
-        self.compare_all(resource_type, news, imported).into_iter().filter_map(find).collect()
+
+        let mut findings = Vec::new();
+        for Compared { list, listed, live, pairing, .. } in self.compare_all(resource_type, news, imported) {
+            let mut omitted = pairing.foreign();
+            // AWS's default entries are expected while the program lists none, and removed when it first sets the list.
+            if listed.is_empty() || is_first_set(list, &claimed, news) {
+                omitted.retain(|&at| !list.is_default(&live[at]));
+            }
+            findings.extend(Finding::of(list, imported, &omitted));
+        }
+        findings
     }
 
     /// The entries that an update removes although they may have come from a refresh and not from the program.
-    pub(crate) fn unverified(&self, resource_type: ResourceType, olds: &Map, news: &Map, live: &Map) -> Vec<Finding> {
-        let find = |old: Compared<'_>| {
-            let kept = self.compare(old.list, news, live).filter(|_| !old.notes.verified)?.pairing.certain();
-            let is_removed = |at: &usize| old.pairing.partners[*at].is_some_and(|partner| !kept.contains(&partner));
-            Finding::of(old.list, olds, old.dropped(news).into_iter().filter(is_removed))
-        };
-        self.compare_all(resource_type, olds, live).into_iter().filter_map(find).collect()
+    pub(crate) fn unverified(&self, resource_type: ResourceType, update: ListUpdate<'_>) -> Vec<Finding> {
+        let mut findings = Vec::new();
+        for old in self.compare_all(resource_type, update.olds, update.live) {
+            let Some(new) = self.compare(old.list, update.news, update.live) else { continue };
+            if old.notes.verified {
+                continue;
+            }
+
+            // Dropping an entry removes nothing if AWS lacks it, or if the new inputs match it under another key.
+            let still_listed = new.pairing.certain();
+            let mut removed = old.dropped(update.news);
+            removed.retain(|&at| old.pairing.partners[at].is_some_and(|live_at| !still_listed.contains(&live_at)));
+            findings.extend(Finding::of(old.list, update.olds, &removed));
+        }
+        findings
     }
 
     /// AWS's own entries that an update removes by first setting their list. A separate resource can look the same.
-    pub(crate) fn replaced_defaults(
-        &self,
-        resource_type: ResourceType,
-        olds: &Map,
-        news: &Map,
-        live: &Map,
-    ) -> Vec<Finding> {
-        let find = |new: Compared<'_>| {
-            let is_removed = |at: &usize| is_first_set(new.list, olds, news) && new.list.is_default(&new.live[*at]);
-            Finding::of(new.list, live, new.pairing.foreign().into_iter().filter(is_removed))
-        };
-        self.compare_all(resource_type, news, live).into_iter().filter_map(find).collect()
+    pub(crate) fn replaced_defaults(&self, resource_type: ResourceType, update: ListUpdate<'_>) -> Vec<Finding> {
+        let mut findings = Vec::new();
+        for new in self.compare_all(resource_type, update.news, update.live) {
+            if is_first_set(new.list, update.olds, update.news) {
+                let mut defaults = new.pairing.foreign();
+                defaults.retain(|&at| new.list.is_default(&new.live[at]));
+                findings.extend(Finding::of(new.list, update.live, &defaults));
+            }
+        }
+        findings
     }
 
-    /// The dropped entries that an update cannot identify, although one of the entries that it carries may be theirs.
-    pub(crate) fn unidentified(&self, resource_type: ResourceType, olds: &Map, news: &Map, live: &Map) -> Vec<Finding> {
-        let find = |old: Compared<'_>| {
-            self.split(old.list, olds, news, live).filter(|split| !split.carried.is_empty())?;
-            let is_missing = |at: &usize| old.pairing.partners[*at].is_none() || old.pairing.ambiguous.contains(at);
-            Finding::of(old.list, olds, old.dropped(news).into_iter().filter(is_missing))
-        };
-        self.compare_all(resource_type, olds, live).into_iter().filter_map(find).collect()
+    /// The entries that the program dropped but that may stay in AWS, because they match no single live entry.
+    pub(crate) fn unidentified(&self, resource_type: ResourceType, update: ListUpdate<'_>) -> Vec<Finding> {
+        let mut findings = Vec::new();
+        for old in self.compare_all(resource_type, update.olds, update.live) {
+            let Some(split) = self.split(old.list, update.olds, update.news, update.live) else { continue };
+            // A dropped entry can stay only as one of the live entries that the patch carries along.
+            if split.carried.is_empty() {
+                continue;
+            }
+
+            let mut unidentified = old.dropped(update.news);
+            unidentified.retain(|&at| old.pairing.partners[at].is_none() || old.pairing.ambiguous.contains(&at));
+            findings.extend(Finding::of(old.list, update.olds, &unidentified));
+        }
+        findings
+    }
+}
+
+impl Finding {
+    /// Describes the entries at `indexes` of the list in `properties`. Returns `None` if none of them has data.
+    fn of(list: &SharedList, properties: &Map, indexes: &[usize]) -> Option<Self> {
+        let all = list.entries(properties)?;
+        let is_secret = list.is_secret(properties);
+
+        let mut entries = Vec::new();
+        for &at in indexes {
+            let entry = &all[at];
+            if has_data(entry) {
+                entries.push(if is_secret { "[secret]".to_owned() } else { list.label(entry) });
+            }
+        }
+
+        if entries.is_empty() {
+            return None;
+        }
+        Some(Self { list: list.name(), entries })
     }
 }
 
 impl Compared<'_> {
-    /// The listed entries that `news` lacks.
-    fn dropped(&self, news: &Map) -> Vec<usize> {
-        let keys = self.list.keys(self.list.entries(news).unwrap_or_default());
-        let kept: BTreeSet<&str> = keys.iter().map(Key::id).collect();
-        (0..self.listed.len()).filter(|at| !kept.contains(self.pairing.listed[*at].id())).collect()
+    /// Classifies a foreign entry. Returns `None` for a default entry of AWS while the program lists none.
+    fn foreign_kind(&self, live_at: usize, earlier_ids: &BTreeSet<&str>) -> Option<Foreign> {
+        let id = self.pairing.live[live_at].id();
+        if self.notes.suspects.contains(id) {
+            Some(Foreign::Suspect)
+        } else if self.listed.is_empty() && self.list.is_default(&self.live[live_at]) {
+            None
+        } else if earlier_ids.contains(id) {
+            Some(Foreign::Known)
+        } else {
+            Some(Foreign::New)
+        }
     }
+
+    /// Whether a live entry that the read `earlier` lacked may be foreign.
+    fn is_extended_since(&self, earlier: &Map) -> bool {
+        let earlier_keys = keys_in(self.list, earlier);
+        let earlier_ids = ids_of(&earlier_keys);
+        let is_new = |at: usize| !earlier_ids.contains(self.pairing.live[at].id()) && has_data(&self.live[at]);
+
+        // An ambiguous match may have taken the new entry for the program's.
+        let own = self.pairing.certain();
+        (0..self.live.len()).any(|at| !own.contains(&at) && is_new(at))
+    }
+
+    /// The indexes of the listed entries that `news` lacks.
+    fn dropped(&self, news: &Map) -> Vec<usize> {
+        let new_keys = keys_in(self.list, news);
+        let new_ids = ids_of(&new_keys);
+        (0..self.listed.len()).filter(|&at| !new_ids.contains(self.pairing.listed[at].id())).collect()
+    }
+}
+
+/// The keys of the list's entries in `properties`. A value that is not a list has none.
+fn keys_in(list: &SharedList, properties: &Map) -> Vec<Key> {
+    list.keys(list.entries(properties).unwrap_or_default())
+}
+
+fn ids_of(keys: &[Key]) -> BTreeSet<&str> {
+    keys.iter().map(Key::id).collect()
 }
 
 /// AWS returns nulls and empty objects in place of nothing.

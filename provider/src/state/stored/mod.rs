@@ -24,7 +24,7 @@ use value::{Map, Value};
 use super::last_write::LastWrite;
 use super::origins::{Cause, Origins};
 use super::outline::Outline;
-use super::shared_lists::{Finding, Foreign, Ownership};
+use super::shared_lists::{Finding, Foreign, Ownership, Reads};
 use super::{credentials, immutable, secrets};
 use crate::model::place::Object;
 use crate::model::resource_type::ResourceType;
@@ -270,7 +270,7 @@ impl StoredState {
         self.ownership.foreign(
             self.resource_type,
             self.inputs.as_ref().unwrap_or(&none),
-            (earlier, &self.outputs),
+            Reads { earlier, live: &self.outputs },
             kind,
         )
     }
