@@ -2,6 +2,9 @@
 //!
 //! Only a state shows what was replaced, renamed or added since `discovery.json` was written. A second entry for such a
 //! resource would be fatal, because the deletion of either deletes it. So it keeps its name in the state, or is omitted.
+//!
+//! The *home stack* is the one that has imported the program. The CLI does not pass a converter its `--stack`, so the
+//! home stack is inferred from the states.
 
 use std::collections::{HashMap, HashSet};
 use std::path::Path;
@@ -18,15 +21,34 @@ use crate::pulumi_cli;
 
 #[derive(Default)]
 pub(super) struct OwnStacks {
-    /// The stack that has imported the program. The CLI does not pass a converter its `--stack`.
     home: Stack,
     others: Vec<Stack>,
     /// The number of the home stack's resources with each name, in lower case.
     name_counts: HashMap<String, usize>,
     /// The type and name of each of them.
-    named: HashSet<(&'static str, String)>,
+    named: HashSet<TypedName>,
 }
 
+#[derive(PartialEq, Eq, Hash)]
+struct TypedName {
+    type_name: &'static str,
+    name: String,
+}
+
+/// The identity of a resource in AWS, whatever its name in a program.
+#[derive(PartialEq, Eq, Hash)]
+struct TypedId {
+    type_name: String,
+    id: String,
+}
+
+impl TypedId {
+    fn new(type_name: &str, id: &str) -> Self {
+        Self { type_name: type_name.to_owned(), id: id.to_owned() }
+    }
+}
+
+/// An element of `pulumi stack ls --json`, and the stack's state.
 #[derive(Default, Deserialize)]
 struct Stack {
     name: String,
@@ -53,43 +75,38 @@ impl OwnStacks {
         target: Option<&str>,
         diagnostics: &mut Diagnostics,
     ) -> Self {
-        let mut report = |subject: &str, cause: String| {
-            let message = format!("failed to read {subject}, so a resource could be imported twice: {cause}");
-            let help =
-                "make `pulumi stack export` work in the project and run again, unless nothing is deployed there yet";
-            diagnostics.report(warning(None, message, help));
+        let mut stacks = match list_stacks(directory, target) {
+            Ok(stacks) => stacks,
+            Err(cause) => {
+                warn_unreadable("the project's stacks", &cause, diagnostics);
+                Vec::new()
+            }
         };
-        let listed = pulumi_cli::list_stacks(directory, target)
-            .and_then(|output| serde_json::from_slice::<Vec<Stack>>(&output).map_err(|cause| cause.to_string()));
-        let mut stacks = listed.map_err(|cause| report("the project's stacks", cause)).unwrap_or_default();
-        for Stack { name, state, .. } in &mut stacks {
-            let exported = pulumi(directory, &["stack", "export", &format!("--stack={name}")]);
-            let label = format!("of the stack {name}");
-            if let Err(cause) = exported.and_then(|output| state.add(&label, &output).map_err(|it| it.message)) {
-                report(&format!("the stack {name}"), cause);
+
+        for stack in &mut stacks {
+            if let Err(cause) = stack.read_state(directory) {
+                warn_unreadable(&format!("the stack {}", stack.name), &cause, diagnostics);
             }
         }
         Self::new(stacks, manifest)
     }
 
-    /// The home stack has the most resources of the manifest, or else is selected.
-    fn new(mut others: Vec<Stack>, manifest: Option<&Manifest>) -> Self {
-        let entries = manifest.into_iter().flat_map(|it| &it.resources);
-        let keys: HashSet<_> = entries.map(|it| (it.r#type.as_str(), it.id.as_str())).collect();
-        let region = manifest.map(|it| it.region.as_str());
-        let rank = |stack: &Stack| {
-            let native = stack.state.native(region);
-            (native.filter(|(type_name, it)| keys.contains(&(*type_name, it.id.as_str()))).count(), stack.is_selected)
+    fn new(mut stacks: Vec<Stack>, manifest: Option<&Manifest>) -> Self {
+        let home = match home_position(&stacks, manifest) {
+            Some(position) => stacks.remove(position),
+            None => Stack::default(),
         };
-        let best = others.iter().enumerate().max_by_key(|(_, stack)| rank(stack)).map(|(position, _)| position);
-        let home = best.map(|position| others.remove(position)).unwrap_or_default();
+
+        let region = manifest.map(|it| it.region.as_str());
         let mut name_counts = HashMap::new();
         let mut named = HashSet::new();
-        for (type_name, listed) in home.state.native(region).filter(|(_, it)| !it.is_obsolete) {
-            *name_counts.entry(listed.name.to_lowercase()).or_default() += 1;
-            named.insert((type_name, listed.name.clone()));
+        for (type_name, listed) in home.state.native(region) {
+            if !listed.is_obsolete {
+                *name_counts.entry(listed.name.to_lowercase()).or_default() += 1;
+                named.insert(TypedName { type_name, name: listed.name.clone() });
+            }
         }
-        Self { home, others, name_counts, named }
+        Self { home, others: stacks, name_counts, named }
     }
 
     pub fn home_name(&self) -> &str {
@@ -102,12 +119,13 @@ impl OwnStacks {
 
     /// Whether the home stack has a resource with the type and name of an entry, whatever its id.
     pub fn has_name_of(&self, entry: &Entry) -> bool {
-        generated::resource_by_cfn(&entry.r#type)
-            .is_some_and(|it| self.named.contains(&(it.cfn_type(), entry.name.clone())))
+        let Some(resource) = generated::resource_by_cfn(&entry.r#type) else { return false };
+        self.named.contains(&TypedName { type_name: resource.cfn_type(), name: entry.name.clone() })
     }
 
     /// Returns the home stack's entry for a resource.
     pub fn entry_of(&self, found: &Found, scope: Scope<'_>) -> Option<&Listed> {
+        // An empty state matches nothing, so the model need not be built.
         if self.home.state.entries().is_empty() {
             return None;
         }
@@ -117,7 +135,10 @@ impl OwnStacks {
     /// Returns the label of the stack that manages a resource, unless the home stack does.
     pub fn other_owner(&self, found: &Found, model: &Json, scope: Scope<'_>) -> Option<&str> {
         let owner = self.others.iter().find_map(|it| it.state.file_of(found, model, scope.account, scope.region))?;
-        self.entry_of(found, scope).is_none().then_some(owner)
+        if self.entry_of(found, scope).is_some() {
+            return None;
+        }
+        Some(owner)
     }
 
     /// Returns the reason if the home stack manages a resource under a URN that a generated program cannot have.
@@ -125,12 +146,17 @@ impl OwnStacks {
         let listed = self.entry_of(found, scope)?;
         let is_unique = self.name_counts.get(&listed.name.to_lowercase()).is_none_or(|count| *count == 1);
         let has_same_urn = listed.is_top_level && listed.token == found.resource.token() && !listed.is_obsolete;
-        (!(has_same_urn && is_unique && names::is_plain(&listed.name))).then(|| {
-            format!("the stack {} has each under a parent, type or name that a conversion cannot keep", self.home.name)
-        })
+        if has_same_urn && is_unique && names::is_plain(&listed.name) {
+            return None;
+        }
+
+        let stack = &self.home.name;
+        Some(format!("the stack {stack} has each under a parent, type or name that a conversion cannot keep"))
     }
 
     /// Returns the entries of a manifest as the home stack has them now, with its other resources.
+    ///
+    /// `earlier` has the manifest's entries, and `kept` the resources that this search found and did not omit.
     pub fn update<'f>(&self, earlier: &[Entry], kept: impl Iterator<Item = &'f Found>, scope: Scope<'_>) -> Vec<Entry> {
         let guards: HashMap<_, _> = earlier.iter().map(|it| (it.name.as_str(), it.guard)).collect();
         let entry = |name: &str, type_name: &str, id: &str| Entry {
@@ -140,20 +166,24 @@ impl OwnStacks {
             checksum: String::new(),
             guard: guards.get(name).copied().flatten(),
         };
-        // A state may spell an id differently from a list, so the found resources come first.
-        let found = kept.filter_map(|it| Some(entry(&self.entry_of(it, scope)?.name, it.type_name(), &it.identifier)));
-        let stored = self.home.state.native(Some(scope.region)).filter(|(_, it)| !it.is_obsolete);
-        let stored = stored.map(|(type_name, it)| entry(&it.name, type_name, &it.id));
-        let mut taken = HashSet::new();
-        let mut keys = HashSet::new();
-        let mut entries = Vec::new();
-        for it in found.chain(stored).chain(earlier.iter().map(|it| entry(&it.name, &it.r#type, &it.id))) {
-            if !taken.contains(&it.name) && keys.insert((it.r#type.clone(), it.id.clone())) {
-                taken.insert(it.name.clone());
-                entries.push(it);
+
+        // The first candidate wins. A state may spell an id differently from a list, so the found resources come first.
+        let mut candidates = Vec::new();
+        for found in kept {
+            if let Some(listed) = self.entry_of(found, scope) {
+                candidates.push(entry(&listed.name, found.type_name(), &found.identifier));
             }
         }
-        entries
+
+        for (type_name, listed) in self.home.state.native(Some(scope.region)) {
+            if !listed.is_obsolete {
+                candidates.push(entry(&listed.name, type_name, &listed.id));
+            }
+        }
+
+        // The manifest comes last, because the stack may have replaced or renamed its resources since.
+        candidates.extend(earlier.iter().map(|it| entry(&it.name, &it.r#type, &it.id)));
+        without_duplicates(candidates)
     }
 
     /// Returns the highest number of an import guard in any stack.
@@ -163,9 +193,63 @@ impl OwnStacks {
     }
 }
 
-/// Without `--show-secrets`, neither the output nor an error has a secret.
-fn pulumi(directory: &Path, arguments: &[&str]) -> Result<Vec<u8>, String> {
-    pulumi_cli::run(directory, arguments, None, pulumi_cli::DEFAULT_TIMEOUT)
+impl Stack {
+    /// Without `--show-secrets`, neither the output nor an error has a secret.
+    fn read_state(&mut self, directory: &Path) -> Result<(), String> {
+        let stack_flag = format!("--stack={}", self.name);
+        let export = pulumi_cli::run(directory, &["stack", "export", &stack_flag], None, pulumi_cli::DEFAULT_TIMEOUT)?;
+
+        let label = format!("of the stack {}", self.name);
+        self.state.add(&label, &export).map_err(|diagnostic| diagnostic.message)
+    }
+
+    /// Counts the stack's resources that are among `ids`.
+    fn count_among(&self, ids: &HashSet<TypedId>, region: Option<&str>) -> usize {
+        let resources = self.state.native(region);
+        resources.filter(|(type_name, listed)| ids.contains(&TypedId::new(type_name, &listed.id))).count()
+    }
+}
+
+/// Returns the project's stacks, with empty states.
+fn list_stacks(directory: &Path, target: Option<&str>) -> Result<Vec<Stack>, String> {
+    let output = pulumi_cli::list_stacks(directory, target)?;
+    serde_json::from_slice(&output).map_err(|cause| cause.to_string())
+}
+
+fn warn_unreadable(subject: &str, cause: &str, diagnostics: &mut Diagnostics) {
+    let message = format!("failed to read {subject}, so a resource could be imported twice: {cause}");
+    let help = "make `pulumi stack export` work in the project and run again, unless nothing is deployed there yet";
+    diagnostics.report(warning(None, message, help));
+}
+
+/// The home stack has the most resources of the manifest. A tie goes to the selected stack, or else to the last.
+fn home_position(stacks: &[Stack], manifest: Option<&Manifest>) -> Option<usize> {
+    let entries = manifest.into_iter().flat_map(|it| &it.resources);
+    let ids: HashSet<_> = entries.map(|entry| TypedId::new(&entry.r#type, &entry.id)).collect();
+    let region = manifest.map(|it| it.region.as_str());
+
+    (0..stacks.len()).max_by_key(|&position| {
+        let stack = &stacks[position];
+        (stack.count_among(&ids, region), stack.is_selected)
+    })
+}
+
+/// Skips each candidate that has the name, or the type and id, of one that was accepted before it.
+fn without_duplicates(candidates: Vec<Entry>) -> Vec<Entry> {
+    let mut taken_names = HashSet::new();
+    let mut taken_ids = HashSet::new();
+    let mut entries = Vec::new();
+    for entry in candidates {
+        let id = TypedId::new(&entry.r#type, &entry.id);
+        if taken_names.contains(&entry.name) || taken_ids.contains(&id) {
+            continue;
+        }
+
+        taken_names.insert(entry.name.clone());
+        taken_ids.insert(id);
+        entries.push(entry);
+    }
+    entries
 }
 
 #[cfg(test)]
