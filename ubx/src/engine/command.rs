@@ -52,7 +52,7 @@ impl Engine<'_> {
         let mut child = command.stdout(stdout_file).stderr(stderr_file).spawn().map_err(Error::io("pulumi"))?;
         let mut interrupter = Interrupter::start(&child);
         // An engine that is refused the lock sends no event, and so is never recorded as its holder.
-        let mut unrecorded = child.id().filter(|_| locks);
+        let mut unrecorded = if locks { child.id() } else { None };
         let (mut errors, mut plugin_stderr) = (Vec::new(), Vec::new());
         let mut exit = None;
         let status = loop {
@@ -64,8 +64,12 @@ impl Engine<'_> {
                     self.record(Some(Acquisition { host, pid, after, before }));
                 }
                 for (severity, messages) in [("error", &mut errors), ("info#err", &mut plugin_stderr)] {
-                    let found = event.diagnostic.as_ref().filter(|diagnostic| diagnostic.severity == severity);
-                    messages.extend(found.filter(|_| messages.len() < MAX_ERRORS).map(|found| found.text()));
+                    if let Some(diagnostic) = &event.diagnostic
+                        && diagnostic.severity == severity
+                        && messages.len() < MAX_ERRORS
+                    {
+                        messages.push(diagnostic.text());
+                    }
                 }
                 sink(event);
             }
@@ -123,10 +127,10 @@ impl Engine<'_> {
     fn classify(&self, status: std::process::ExitStatus, stderr: &[u8]) -> Error {
         let stderr = String::from_utf8_lossy(stderr);
         // Warnings may come first.
-        let message = stderr
-            .split_once("\nerror: ")
-            .filter(|_| !stderr.starts_with("error: "))
-            .map_or(&*stderr, |(_, error)| error);
+        let message = match stderr.split_once("\nerror: ") {
+            Some((_warnings, error)) if !stderr.starts_with("error: ") => error,
+            _ => &*stderr,
+        };
         let message = message.trim().trim_start_matches("error: ");
         let connection = &self.workspace.backend.connection;
         let (stack, backend) = (self.artifact.manifest.stack.clone(), connection.url.clone());

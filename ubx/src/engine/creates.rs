@@ -6,10 +6,11 @@
 use std::fs;
 
 use super::lease::remove_file;
+use super::prepare::Prepared;
 use super::{Engine, EventSink};
 use crate::artifact::PROJECT;
 use crate::error::{Error, Result};
-use crate::report::engine_event::STACK_TYPE;
+use crate::report::engine_event::{EngineEvent, STACK_TYPE};
 use crate::stack::Stack;
 
 /// The name under which `unlock` gives up a stack's interrupted creates.
@@ -41,6 +42,28 @@ impl Engine<'_> {
             // If the mark stays, Apply still warns about each interrupted create.
             let _ = remove_file(&self.workspace.folder.join(file));
         }
+    }
+
+    /// Clears the pending creates that an Apply has resolved. Returns whether the stack is now known to have none.
+    pub(super) async fn settle_creates(&self, prepared: &Prepared, result: &Result<()>, sink: EventSink<'_>) -> bool {
+        let had_pending_create = prepared.stack.state.has_pending_create();
+        if !had_pending_create {
+            if result.is_ok() {
+                return true;
+            }
+            // The engine may have been killed during a create.
+            return matches!(self.inspect().await, Ok(Some(after)) if !after.state.has_pending_create());
+        }
+
+        // Only a successful Apply of the whole stack has created or reported each of them.
+        if result.is_err() || !prepared.targets.is_empty() {
+            return false;
+        }
+
+        let Err(error) = self.clear_pending_creates(&mut drop).await else { return true };
+        let warning = format!("the next Apply will report the interrupted creates again: {error}");
+        sink(EngineEvent::warning(warning));
+        false
     }
 
     /// Removes the pending creates from the state, where the engine would keep them forever.

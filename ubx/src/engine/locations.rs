@@ -16,19 +16,27 @@ const RESTORE_ENVIRONMENT: &str = "set AWS_REGION, AWS_PROFILE or the credential
 const RESTORE_SETTINGS: &str =
     "restore the provider's settings; to change the region or the account, destroy the stack first";
 
+/// The result of a location check that accepted the run.
+pub(super) struct CheckedLocations {
+    /// The reason, if a refresh is unsafe because a location is unknown.
+    pub unsafe_refresh: Option<String>,
+    /// The location tags that the stack has after an Apply.
+    pub tags: Tags,
+}
+
 impl Engine<'_> {
-    /// Rejects a run in another location. Returns the reason if a refresh is unsafe because the location is unknown.
+    /// Rejects a run in another location.
     ///
     /// A refresh and Destroy use the provider settings in the state, and the rest of a run uses those of the IR.
-    /// Also returns the location tags that the stack has after an Apply.
     pub(super) async fn check_locations(
         &self,
         action: Action,
         stack: &Stack,
         secrets: &Settings,
-    ) -> Result<(Option<String>, Tags)> {
+    ) -> Result<CheckedLocations> {
         let stored = stack.state.aws_providers();
-        let declared = Vec::from_iter(self.artifact.manifest.providers.iter().filter(|_| action != Action::Destroy));
+        let declared =
+            if action == Action::Destroy { Vec::new() } else { Vec::from_iter(&self.artifact.manifest.providers) };
         let stored_requests = Vec::from_iter(stored.iter().map(|it| Request::new(&it.settings, &Settings::new())));
         let declared_requests = Vec::from_iter(declared.iter().map(|it| Request::new(&it.settings, secrets)));
         let probes = self.probe_all(stored_requests.iter().chain(&declared_requests)).await?;
@@ -70,7 +78,8 @@ impl Engine<'_> {
             merge(&mut tags, location::tag(&new.name, &new.settings), probe.location.clone());
         }
         tags.retain(|_, location| *location != Location::default());
-        Ok((unsafe_refresh, tags.into_iter().map(|(tag, location)| (tag, location.to_tag())).collect()))
+        let tags = tags.into_iter().map(|(tag, location)| (tag, location.to_tag())).collect();
+        Ok(CheckedLocations { unsafe_refresh, tags })
     }
 
     /// Returns one result for each request. Equal requests share a provider process.
@@ -94,11 +103,13 @@ fn merge(tags: &mut BTreeMap<String, Location>, tag: String, location: Location)
 
 /// Fails if the probe failed and an account is recorded. Without a record, STS may never have been reachable.
 fn confirm(recorded: &Location, probe: &Probe, provider: &str) -> Result<()> {
-    match probe.failure.as_ref().filter(|_| recorded.account.is_some()) {
-        Some(cause) => Err(Error::invalid(
+    if recorded.account.is_some()
+        && let Some(cause) = &probe.failure
+    {
+        return Err(Error::invalid(
             format!("provider {provider:?}"),
             format!("cannot confirm that it still uses {recorded}: {cause}"),
-        )),
-        None => Ok(()),
+        ));
     }
+    Ok(())
 }

@@ -72,7 +72,8 @@ pub(super) struct Interrupter {
 impl Interrupter {
     pub(super) fn start(engine: &Child) -> Self {
         let start = |pid| spawn(Command::new("/bin/sh").args(["-c", &format!("read -r line; kill -INT {pid}")])).ok();
-        Self { shell: engine.id().filter(|_| cfg!(unix)).and_then(start), is_armed: false }
+        let shell = if cfg!(unix) { engine.id().and_then(start) } else { None };
+        Self { shell, is_armed: false }
     }
 
     /// Records that the engine has installed its signal handler, which its first event shows.
@@ -82,7 +83,9 @@ impl Interrupter {
 
     /// Does nothing before [`Self::arm`], when the signal would be lost, or a second time.
     pub(super) fn interrupt(&mut self) {
-        if let Some(shell) = self.shell.as_mut().filter(|_| self.is_armed) {
+        if self.is_armed
+            && let Some(shell) = &mut self.shell
+        {
             shell.stdin = None;
         }
     }
