@@ -32,6 +32,7 @@ impl Engine<'_> {
             // If the engine exits before reading, its own error is more useful than a broken pipe.
             let _ = pipe.write_all(stdin).await;
         }
+
         let output = child.wait_with_output().await.map_err(Error::io("pulumi"))?;
         // The CLI only logs this error, and prints an empty set of tags.
         let lacks_tags = String::from_utf8_lossy(&output.stderr).contains("failed to load stack tags");
@@ -51,6 +52,7 @@ impl Engine<'_> {
         let mut command = self.command(arguments)?;
         let mut child = command.stdout(stdout_file).stderr(stderr_file).spawn().map_err(Error::io("pulumi"))?;
         let mut interrupter = Interrupter::start(&child);
+
         // An engine that is refused the lock sends no event, and so is never recorded as its holder.
         let mut unrecorded = if locks { child.id() } else { None };
         let (mut errors, mut plugin_stderr) = (Vec::new(), Vec::new());
@@ -63,6 +65,7 @@ impl Engine<'_> {
                     let (host, before) = (environment::host_name(), environment::now().unix_timestamp());
                     self.record(Some(Acquisition { host, pid, after, before }));
                 }
+
                 for (severity, messages) in [("error", &mut errors), ("info#err", &mut plugin_stderr)] {
                     if let Some(diagnostic) = &event.diagnostic
                         && diagnostic.severity == severity
@@ -73,6 +76,7 @@ impl Engine<'_> {
                 }
                 sink(event);
             }
+
             if let Some(status) = exit {
                 break status;
             }
@@ -82,6 +86,7 @@ impl Engine<'_> {
             exit = tokio::time::timeout(POLL_INTERVAL, child.wait()).await.ok();
         };
         interrupter.stop().await;
+
         // A YAML host reports type errors only on stderr.
         let errors = if errors.is_empty() { plugin_stderr } else { errors };
         match status.map_err(Error::io("pulumi"))? {
@@ -132,6 +137,7 @@ impl Engine<'_> {
             _ => &*stderr,
         };
         let message = message.trim().trim_start_matches("error: ");
+
         let connection = &self.workspace.backend.connection;
         let (stack, backend) = (self.artifact.manifest.stack.clone(), connection.url.clone());
         if message.is_empty() {

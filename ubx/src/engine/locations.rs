@@ -56,14 +56,17 @@ impl Engine<'_> {
             };
             let advice = format!("{RESTORE_ENVIRONMENT}{note}");
             expected.check(&probe.location, &old.name, "the server's environment", &advice)?;
+
             match confirm(&recorded, probe, &old.name) {
                 Err(error) if action == Action::Destroy => return Err(error),
                 Err(error) => unsafe_refresh = Some(error.to_string()),
                 Ok(()) => {}
             }
+
             let known = probe.location.clone().or(&recorded);
             let expected = known.clone().or(&expected);
             merge(&mut tags, tag, known.clone());
+
             // A provider of the IR that takes over the old one's name or resources must select the same location.
             for (new, probe) in declared.iter().zip(declared_probes) {
                 let inherits = new.name == old.name || old.resource_names().any(|name| new.resources.contains(name));
@@ -74,9 +77,11 @@ impl Engine<'_> {
                 }
             }
         }
+
         for (new, probe) in declared.iter().zip(declared_probes) {
             merge(&mut tags, location::tag(&new.name, &new.settings), probe.location.clone());
         }
+
         tags.retain(|_, location| *location != Location::default());
         let tags = tags.into_iter().map(|(tag, location)| (tag, location.to_tag())).collect();
         Ok(CheckedLocations { unsafe_refresh, tags })
