@@ -1,10 +1,11 @@
 //! Locates the output of `make generate`. If there is none, as under `cargo install --git`, runs the generator into
-//! `OUT_DIR`, so that a build never writes to the source tree.
+//! `OUT_DIR`, so that a build never writes to the source tree. Warns if that output is older than its inputs.
 #![allow(clippy::print_stdout, clippy::disallowed_methods, reason = "Cargo's interface to build scripts")]
 
 use std::error::Error;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::time::SystemTime;
 use std::{env, fs, io};
 
 /// The generated modules and their declarations.
@@ -21,6 +22,11 @@ const TYPES: &str = r#"#[cfg(feature = "typed")]
 )]
 pub mod types;"#;
 const DATA_FILES: [&str; 3] = ["schema.json.zst", "resource-schemas.zst", "rules.tsv"];
+/// The generator's hand-written inputs, relative to the workspace.
+const INPUTS: [&str; 4] =
+    ["cf-schemas/lock.json", "cf-schemas/overlays", "cf-schemas/semantics", "cf-schemas/rules.yaml"];
+/// The generator touches this file after every successful run, also one that changes nothing.
+const STAMP: &str = "report/.stamp";
 
 fn main() {
     if let Err(error) = run() {
@@ -35,6 +41,7 @@ fn run() -> Result<(), Box<dyn Error>> {
 
     let generated = if outputs().all(|path| package.join(path).is_file()) {
         outputs().for_each(watch);
+        warn_if_stale(&package);
         package
     } else {
         // `src` changes when `make generate` first runs. Watching a missing file would rerun this script on every build.
@@ -53,6 +60,29 @@ fn run() -> Result<(), Box<dyn Error>> {
 
 fn watch(path: &str) {
     println!("cargo::rerun-if-changed={path}");
+}
+
+/// Never fails the build, because switching branches also changes the times of files.
+fn warn_if_stale(package: &Path) {
+    let Some(generated_at) = last_change(&package.join(STAMP)) else { return };
+
+    for input in INPUTS {
+        let path = format!("../{input}");
+        let Some(changed_at) = last_change(&package.join(&path)) else { continue };
+        watch(&path);
+
+        if changed_at > generated_at {
+            println!("cargo::warning={input} is newer than the generated code; run `make generate`");
+            // Only to clear the warning. If it were always watched, each `make generate` would rebuild the provider.
+            watch(STAMP);
+        }
+    }
+}
+
+/// The latest modification time of a path and its entries. A folder's own time shows that a file was removed.
+fn last_change(path: &Path) -> Option<SystemTime> {
+    let entries = fs::read_dir(path).into_iter().flatten().flatten().map(|entry| entry.path());
+    entries.chain([path.to_owned()]).filter_map(|path| fs::metadata(path).ok()?.modified().ok()).max()
 }
 
 /// Builds the generator, runs it on a copy of its inputs and returns its output directory.

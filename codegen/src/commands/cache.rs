@@ -61,6 +61,7 @@ impl<'a> Cache<'a> {
         }
         // Store the file metadata so that the next run can skip hashing.
         Stamp::new(last.options, inputs.clone(), outputs, last.summary.clone()).write(folder)?;
+        stamp::touch(folder)?;
         Ok(Some(last.summary))
     }
 

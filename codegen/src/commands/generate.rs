@@ -19,7 +19,7 @@ use super::summary::Summary;
 use super::swap::{self, Destination, Journal};
 use super::timing::Stages;
 use super::workspace::{NAMES, Workspace};
-use super::{InputArgs, changes, names, ownership, pipeline};
+use super::{InputArgs, changes, names, ownership, pipeline, stamp};
 
 #[derive(Debug, Default, Args)]
 pub struct Options {
@@ -191,6 +191,7 @@ impl Job<'_> {
         let write = || self.write(&files, &committed, names_digest);
         let (changed, _lock) = stages.stage("compare and replace files", write, |_| 0)?;
         cache.store(&files, &committed, &summary)?;
+        stamp::touch(dest.folder)?;
         summary.hints.extend(forgotten.into_iter().flatten());
         Summary { remarks, ..summary }.print(console, changed, stages);
         Ok(())

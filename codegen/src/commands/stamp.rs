@@ -66,6 +66,15 @@ impl Stamp {
     }
 }
 
+/// Marks the folder as current for `generated/build.rs`, which compares the stamp's time with those of the inputs.
+/// After a run that stored no stamp, this may create an empty one, which [`Stamp::read`] ignores.
+pub fn touch(folder: &Path) -> Result<()> {
+    let path = folder.join(STAMP);
+    let file = File::options().write(true).create(true).truncate(false).open(&path);
+    file.and_then(|file| file.set_modified(SystemTime::now()))
+        .with_context(|| format!("{}: cannot set its modification time", path.display()))
+}
+
 /// Fingerprints files, reusing the hashes in `known` where the metadata matches.
 pub fn scan(paths: &Paths, known: &Files) -> Files {
     let entry = |(name, path): (&String, &PathBuf)| (name.clone(), fingerprint_file(path, known.get(name)));

@@ -34,5 +34,7 @@ mod resource_facts;
 mod rules;
 mod shared_tokens;
 mod sources;
+#[cfg(unix)]
+mod stale_output;
 mod typed_modules;
 mod worked_example;
