@@ -3,6 +3,7 @@
 use std::process::Command;
 
 use tests::harness::binaries::{built, tools};
+use tests::harness::cloud::Cloud;
 use tests::harness::sandbox::Sandbox;
 
 #[test]
@@ -16,6 +17,16 @@ fn misspelled_property_fails_type_checking() {
     let output = sandbox.run(&["preview"]).unwrap();
     assert!(!output.ok);
     assert!(format!("{}{}", output.out, output.err).contains("visibilityTimeoot"), "{}\n{}", output.out, output.err);
+}
+
+#[test]
+fn pulumi_do_has_a_flag_for_the_region() {
+    let cloud = Cloud::start().unwrap();
+    let sandbox = Sandbox::of_text("name: empty\nruntime: yaml\n", cloud.url()).unwrap();
+    let plugin = built("pulumi-resource-aws-native").unwrap().display().to_string();
+
+    let command = ["do", "--package", &plugin, "aws-native:index:getRegion", "--aws-native:region", "eu-west-3"];
+    assert!(sandbox.succeed(&command).unwrap().out.contains("eu-west-3"));
 }
 
 mod slow {

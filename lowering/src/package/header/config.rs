@@ -214,6 +214,11 @@ pub(super) fn provider() -> ResourceSpec {
     for setting in settings() {
         let output = described(setting.provider, setting.description);
         let mut input = output.clone();
+        // `pulumi do` has no flag for an input whose type is missing. The output and the variable keep the reference,
+        // because TypeScript programs assign them to a `Region`.
+        if input.ty == TypeSpec::Region {
+            input.ty = TypeSpec::String;
+        }
         if !setting.environment.is_empty() {
             input.extras_mut().environment = setting.environment;
         }
