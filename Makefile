@@ -52,7 +52,7 @@ SHIPPED_BUILD = $(STATIC_BUILD) --profile dist
 STATIC_TARGET = $(TARGET)/$(shell rustc --print host-tuple)
 GENERATE_FLAGS = $(if $(SCHEMAS),--schemas "$(SCHEMAS)") $(if $(SOURCE),--source "$(SOURCE)") $(if $(ADD),--add "$(ADD)") $(if $(REGIONS),--region "$(REGIONS)") $(if $(STRICT),--strict)
 # The targets that `make help` lists.
-EVERYDAY := help help-all demo build install sdk reference live check test test-slow lint generate accept
+EVERYDAY := help help-all demo build install schema sdk reference live check test test-slow lint generate accept
 
 ##@ Users
 
@@ -116,6 +116,13 @@ install: release-generate pulumi ## Build the plugin and install it into the Pul
 	$(CARGO) build --release --workspace --bin $(PLUGIN)
 	@$(call copy_to_bin,$(PLUGIN))
 	@scripts/install.sh
+
+.PHONY: schema
+schema: generate ## Write the Pulumi package schema to schema.json [SERVICES=s3,lambda,iam]
+	@$(BUILD) $(UNOPTIMIZED) --bin $(PLUGIN)
+	@$(TARGET)/debug/$(PLUGIN) schema $(if $(SERVICES),--services "$(SERVICES)") >$(TARGET)/schema.json
+	@mv $(TARGET)/schema.json schema.json
+	@echo "wrote schema.json"
 
 .PHONY: sdk
 sdk: generate ## Generate SDKs into sdk/ [SDK=python|nodejs|go|java|dotnet|extras|all] [SERVICES=s3,lambda,iam]
