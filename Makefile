@@ -11,8 +11,8 @@ unexport TARGET
 QUIET := $(shell test -t 2 || echo --quiet)
 # Selecting the whole workspace gives every target the same dependency features, so that nothing compiles twice.
 BUILD = $(CARGO) build $(QUIET) --workspace
-# The test of the typed modules. A separate step keeps these features out of the crates that depend on `generated`.
-TYPED := --workspace --test types $(addprefix --features generated/,dynamodb iam logs s3 sqs)
+# The features for the tests of the typed modules. A separate step keeps these features out of the crates that depend on `generated`.
+TYPED := $(addprefix --features generated/,dynamodb iam logs s3 sqs)
 # Many tests mostly wait, so more run at once than there are cores.
 RUST_TEST_THREADS ?= $(shell expr `getconf _NPROCESSORS_ONLN` + 2)
 # Compiles test executables without optimization, lets the short runs of the Pulumi CLI collect less garbage, and lets
@@ -163,7 +163,8 @@ test: pulumi generate $(GRPC_PYTHON) ## Run those and the main end-to-end tests 
 	@$(call require_match,--workspace -- --skip $(SLOW))
 	$(TIER) --skip $(SLOW) $(ONLY)
 ifndef ONLY
-	$(TEST) $(TYPED)
+	$(BUILD) $(TYPED) --example queue
+	$(TEST) --workspace $(TYPED) --test types --test example
 	$(TARGET)/replay/bin/python -B -m unittest discover --quiet -s scripts/compat
 	python3 -B -m unittest discover --quiet -s scripts -p test_release.py
 endif
@@ -180,7 +181,7 @@ lint: generate ## Check formatting and run the linters
 	scripts/lint.sh
 	$(CARGO) fmt --all --check
 	$(CARGO) clippy --workspace --all-targets -- -D warnings
-	$(CARGO) clippy $(TYPED) -- -D warnings
+	$(CARGO) clippy --workspace $(TYPED) --test types --test example --example queue -- -D warnings
 	$(CARGO) fmt --manifest-path tools/public-api/Cargo.toml --check
 	$(CARGO) clippy $(API_TOOL) --all-targets -- -D warnings
 
