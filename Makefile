@@ -41,6 +41,8 @@ SDK_PYTHON := $(TARGET)/published-sdk/installed.txt
 # The service models of botocore.
 BOTOCORE := $(TARGET)/service-names/installed.txt
 API_TOOL := --locked --manifest-path tools/public-api/Cargo.toml --target-dir $(TARGET)/public-api
+# Makes rustdoc reject broken links without writing any page.
+DOC_LINKS := -Zunstable-options --check --document-hidden-items -Awarnings -Drustdoc::broken_intra_doc_links
 PLUGIN := pulumi-resource-aws-native
 TOOLS := cloudcontrol-emulator pulumi-converter-cloudformation pulumi-gen-aws-native ubx-pulumi
 BINARIES := $(PLUGIN) pulumi-language-yaml $(TOOLS)
@@ -182,6 +184,8 @@ lint: generate ## Check formatting and run the linters
 	$(CARGO) fmt --all --check
 	$(CARGO) clippy --workspace --all-targets -- -D warnings
 	$(CARGO) clippy --workspace $(TYPED) --test types --test example --example queue -- -D warnings
+	RUSTDOC="$(CURDIR)/tools/public-api/rustdoc.sh" RUSTDOCFLAGS="$(DOC_LINKS)" \
+		$(CARGO) doc $(QUIET) --workspace --no-deps --document-private-items --keep-going --features generated/typed
 	$(CARGO) fmt --manifest-path tools/public-api/Cargo.toml --check
 	$(CARGO) clippy $(API_TOOL) --all-targets -- -D warnings
 
