@@ -1,13 +1,14 @@
 #!/usr/bin/env bash
 # Builds the API reference into reference/, or tests a slim one in a temporary folder. The provider must be built.
-# usage: reference.sh build [SERVICES] | check
+# `types` only type-checks tools/reference, and needs no provider.
+# usage: reference.sh build [SERVICES] | check | types
 set -euo pipefail
 cd "$(dirname "$0")/.."
 command -v npm >/dev/null || { echo "reference: npm not found; install Node.js 20 or later" >&2; exit 1; }
 tool=tools/reference
 if ! cmp -s $tool/package-lock.json $tool/node_modules/installed.json; then
-  [ ! -t 2 ] || echo "reference: installing Eleventy and Pagefind (once)" >&2
-  (cd $tool && npm ci --ignore-scripts --no-audit --no-fund --no-update-notifier --loglevel=error >/dev/null)
+  [ ! -t 2 ] || echo "reference: installing Eleventy, Pagefind and TypeScript (once)" >&2
+  (cd $tool && npm ci --include=dev --ignore-scripts --no-audit --no-fund --no-update-notifier --loglevel=error >/dev/null)
   cp $tool/package-lock.json $tool/node_modules/installed.json
 fi
 
@@ -25,5 +26,6 @@ case ${1:-} in
   check)
     pages s3,sqs,resourceexplorer2
     PAGES=$work/pages.jsonl node --test-reporter=spec $tool/site.test.js ;;
-  *) echo "usage: reference.sh build [SERVICES] | check" >&2; exit 2 ;;
+  types) $tool/node_modules/.bin/tsc --project $tool ;;
+  *) echo "usage: reference.sh build [SERVICES] | check | types" >&2; exit 2 ;;
 esac

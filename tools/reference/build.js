@@ -4,6 +4,7 @@ import { execFileSync } from "node:child_process";
 import { cpSync, readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
+// @ts-expect-error Eleventy has no type declarations.
 import Eleventy from "@11ty/eleventy";
 import { routes } from "./templates.js";
 
@@ -17,12 +18,16 @@ const template = {
   data: {
     paths: [...site.keys()],
     pagination: { data: "paths", size: 1, alias: "path" },
+    /** @param {{ path: string }} data */
     permalink: ({ path }) => path,
     eleventyExcludeFromCollections: true,
   },
-  render: ({ path }) => site.get(path)(),
+  /** @param {{ path: string }} data */
+  render: ({ path }) => /** @type {() => string} */ (site.get(path))(),
 };
-const eleventy = new Eleventy("assets", output, { config: (config) => config.addTemplate("pages.11ty.js", template) });
+/** @param {{ addTemplate(path: string, template: object): void }} config */
+const configure = (config) => config.addTemplate("pages.11ty.js", template);
+const eleventy = new Eleventy("assets", output, { config: configure });
 eleventy.disableLogger();
 await eleventy.write();
 cpSync("assets", output, { recursive: true });
@@ -30,6 +35,7 @@ cpSync("assets", output, { recursive: true });
 progress("building the search index");
 execFileSync("node_modules/.bin/pagefind", ["--silent", "--site", output], { stdio: "inherit" });
 
+/** @param {string} message */
 function progress(message) {
   if (process.stderr.isTTY) console.error(`reference: ${message}`);
 }

@@ -3,15 +3,22 @@ import MarkdownIt from "markdown-it";
 
 const parser = new MarkdownIt({ html: false });
 parser.disable(["image", "heading", "lheading", "hr", "reference", "strikethrough", "escape"]);
+/** @param {string} url */
 parser.validateLink = (url) => /^https?:\/\//.test(url);
 parser.core.ruler.push("wildcards", ({ tokens }) => tokens.forEach((block) => restoreWildcards(block.children ?? [])));
 
 export const escape = parser.utils.escapeHtml;
 
-/** Returns HTML, without the word joiners that protect the comments of SDKs. */
+/**
+ * Returns HTML, without the word joiners that protect the comments of SDKs.
+ * @param {string} text
+ */
 export const markdown = (text) => parser.render(text).replaceAll("\u2060", "");
 
-/** Undoes emphasis that does not start a word, as in `arn:*:s3:*`, or that uses underscores. */
+/**
+ * Undoes emphasis that does not start a word, as in `arn:*:s3:*`, or that uses underscores.
+ * @param {import("markdown-it").Token[]} tokens
+ */
 function restoreWildcards(tokens) {
   const isLiteral = [];
   for (const [index, token] of tokens.entries()) {

@@ -8,14 +8,16 @@ import { runInNewContext } from "node:vm";
 import { markdown } from "./markdown.js";
 
 const input = process.env.PAGES;
+assert.ok(input, "PAGES is not set; run `make check-reference`");
 const root = new URL("site/", pathToFileURL(input));
+/** @param {string | URL} path */
 const read = (path) => readFileSync(new URL(path, root), "utf8");
 const markup = 'zebra <img src=x> {{ 6 | plus: 1 }} {% raw %} "&';
 const property = { name: markup, type: "<img>", required: true, text: markup };
 const sections = [{ title: "Inputs", text: markup, properties: [property] }];
 appendFileSync(input, JSON.stringify({ token: "aws-native:zoo:Cage", kind: "resource", text: markup, sections, types: [] }));
 execFileSync(process.execPath, [fileURLToPath(new URL("build.js", import.meta.url)), input, fileURLToPath(root)]);
-const paths = readdirSync(root, { recursive: true }).filter((path) => path.endsWith(".html"));
+const paths = readdirSync(root, { recursive: true, encoding: "utf8" }).filter((path) => path.endsWith(".html"));
 
 test("a slim site has the selected services, and a page has every section", () => {
   assert.ok(paths.includes("s3/resources/BucketObject.html") && paths.includes("sqs/functions/getQueue.html"));
@@ -52,11 +54,14 @@ test("text from AWS stays text", () => {
 
 test("search finds names and properties, and escapes excerpts", async (context) => {
   // Runs the browser's search module, with its requests served from the site's files.
-  context.mock.method(globalThis, "fetch", async (path) => new Response(readFileSync(new URL(`.${path}`, root))));
+  /** @type {typeof fetch} */
+  const serve = async (path) => new Response(readFileSync(new URL(`.${path}`, root)));
+  context.mock.method(globalThis, "fetch", serve);
   const pagefind = await import(`data:text/javascript,${encodeURIComponent(read("pagefind/pagefind.js"))}`);
   const PagefindUI = context.mock.fn();
   runInNewContext(read("search.js"), { location: { protocol: "http:" }, PagefindUI });
   await pagefind.options({ basePath: "/pagefind/", ranking: PagefindUI.mock.calls[0].arguments[0].ranking });
+  /** @param {string} query */
   const first = async (query) => (await pagefind.search(query)).results[0]?.data();
   for (const [query, title] of [
     ["AWS::S3::Bucket", "s3:Bucket"],

@@ -1,31 +1,57 @@
 // The HTML of the site. The content of a page comes from provider/src/cli/explain/page.rs.
 import { escape, markdown } from "./markdown.js";
 
-/** Maps each path to a function that renders it. Only a service's page lists its types, so the size is linear. */
+/**
+ * @typedef {{ name: string, type: string, required: boolean, text: string }} Property
+ * @typedef {{ title: string, text: string, properties: Property[] }} Section
+ * @typedef {object} Page
+ * @property {string} token
+ * @property {string} kind
+ * @property {string | null} cfn_type
+ * @property {string} text
+ * @property {Section[]} sections
+ * @property {Section[]} types
+ */
+
+/**
+ * Maps each path to a function that renders it. Only a service's page lists its types, so the size is linear.
+ * @param {Page[]} pages
+ */
 export function routes(pages) {
+  /** @type {Map<string, () => string>} */
   const site = new Map();
+  /** @type {Map<string, Page[]>} */
   const services = new Map();
   for (const page of pages) {
     const [, service] = page.token.split(":");
     if (!services.has(service)) services.set(service, []);
-    services.get(service).push(page);
+    services.get(service)?.push(page);
     site.set(`${service}/${pathOf(page)}`, () => typePage(service, page));
   }
   for (const [service, members] of services) site.set(`${service}/index.html`, () => servicePage(service, members));
   return site.set("index.html", () => homePage([...services.keys()].sort()));
 }
 
+/** @param {Page} page */
 const nameOf = (page) => page.token.split(":")[2];
 // The folder keeps a resource named `Index` apart from index.html on file systems that ignore case.
+/** @param {Page} page */
 const pathOf = (page) => `${page.kind}s/${nameOf(page)}.html`;
+/** @type {(target: string, label: string) => string} */
 const link = (target, label) => `<a href="${escape(target)}">${escape(label)}</a>`;
+/** @param {string[]} items */
 const list = (items) => `<ul class="columns">${items.map((item) => `<li>${item}</li>`).join("")}</ul>`;
 
+/** @param {string[]} services */
 function homePage(services) {
   const links = services.map((service) => link(`${service}/index.html`, service));
   return layout("Services", "./", `<h1>Services</h1>${list(links)}`);
 }
 
+/**
+ * @param {string} service
+ * @param {Page[]} pages
+ */
 function servicePage(service, pages) {
   const groups = Object.entries({ resource: "Resources", function: "Functions" }).map(([kind, title]) => {
     const links = pages.filter((page) => page.kind === kind).map((page) => link(pathOf(page), nameOf(page)));
@@ -34,6 +60,10 @@ function servicePage(service, pages) {
   return layout(service, "../", `<h1>${escape(service)}</h1>${groups.join("")}`);
 }
 
+/**
+ * @param {string} service
+ * @param {Page} page
+ */
 function typePage(service, page) {
   const contents = page.sections.map(({ title }) => link(`#${title}`, title));
   let body = page.sections.map((part) => section(part, "h2")).join("");
@@ -54,6 +84,10 @@ function typePage(service, page) {
 </article>`);
 }
 
+/**
+ * @param {Section} section
+ * @param {"h2" | "h3"} heading
+ */
 function section({ title, text, properties }, heading) {
   const rows = properties.map((property) => {
     const id = `${title}.${property.name}`;
@@ -65,6 +99,11 @@ function section({ title, text, properties }, heading) {
   return `<${heading} id="${escape(title)}">${escape(title)}</${heading}>${markdown(text)}<dl>${rows.join("\n")}</dl>`;
 }
 
+/**
+ * @param {string} title
+ * @param {string} root
+ * @param {string} main
+ */
 function layout(title, root, main) {
   return `<!doctype html>
 <html lang="en">
