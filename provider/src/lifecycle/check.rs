@@ -138,7 +138,11 @@ pub(super) fn check_inputs(
 
     let Validation { mut failures, doubts } = validation;
     failures.extend(missing_name);
-    warnings.extend(size::warning(&news).filter(|_| size::warning(deployed).is_none()));
+    if let Some(warning) = size::warning(&news)
+        && size::warning(deployed).is_none()
+    {
+        warnings.push(warning);
+    }
     // Not an error, because an existing resource must not block its stack.
     warnings.extend(schema.is_some_and(Schema::is_retired).then(|| {
         format!("{} has left Cloud Control's schemas, so AWS may reject requests for it", resource_type.cfn_type())

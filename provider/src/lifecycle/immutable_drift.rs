@@ -29,7 +29,8 @@ impl Lifecycle<'_> {
     pub(super) fn has_new_immutable_drift(self, request: &DiffRequest) -> bool {
         let versions = self.journal.and_then(|journal| {
             journal.steps.with(request.urn.as_str(), |step| {
-                step.drift.remove(&request.id).filter(|_| step.classify(&request.news) == DiffKind::Refresh)
+                let versions = step.drift.remove(&request.id)?;
+                if step.classify(&request.news) == DiffKind::Refresh { Some(versions) } else { None }
             })
         });
         let Some([before, now]) = versions else { return false };

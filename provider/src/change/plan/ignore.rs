@@ -101,7 +101,10 @@ fn reset_at(path: &[Segment], old: &Value, new: &mut Value, [is_old_secret, is_n
             old.iter().zip(new.iter_mut()).all(|(old, new)| reset_at(rest, old, new, secrets)) && old.len() == new.len()
         }
         (_, old @ Value::Object(members), Value::Object(new)) if is_wildcard => {
-            let keys: BTreeSet<_> = members.keys().chain(new.keys().filter(|_| rest.is_empty())).cloned().collect();
+            let mut keys: BTreeSet<_> = members.keys().cloned().collect();
+            if rest.is_empty() {
+                keys.extend(new.keys().cloned());
+            }
             keys.iter().all(|key| member(key, old, new))
         }
         (_, _, new) if is_wildcard => rest.is_empty() && matches!(new, Value::Array(_) | Value::Object(_)),
