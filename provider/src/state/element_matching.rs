@@ -134,7 +134,7 @@ pub(super) fn align_at(first: &[Value], second: &[Value], element: Place, at: In
 ///
 /// An edited element of a set may have no key, as a stage's method setting has none. If the length stays, it is the
 /// similar element that has no partner, unless a key or a create-only value shows it to be another one.
-pub(crate) fn across_edit(first: &[Value], second: &[Value], (place, element): (Place, Place)) -> Vec<Option<usize>> {
+pub(crate) fn across_edit(first: &[Value], second: &[Value], place: Place, element: Place) -> Vec<Option<usize>> {
     let mut found = partners(first, second, element, Guess::for_patch(place), InputPath::NOWHERE);
     if place.is_set() && first.len() == second.len() && found.contains(&None) {
         let keys = [&KEYS[..], &identifier_properties(first, element)].concat();

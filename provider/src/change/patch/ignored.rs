@@ -24,13 +24,18 @@ use crate::state::{masks, refresh};
 pub(crate) struct Preserved {
     pub(crate) applied: Map,
     pub(crate) news: Map,
-    /// The paths at which `news` differs from the engine's inputs, as far as they are not secret, and whether the engine
-    /// had changed the element's value there.
-    pub(crate) paths: Vec<(PropertyPath, bool)>,
+    /// The paths at which `news` differs from the engine's inputs, as far as they are not secret.
+    pub(crate) paths: Vec<PreservedPath>,
     /// The lists in which a live element has no partner, and an ignored value that has changed since the last read.
     pub(crate) blocking: Vec<String>,
     /// Those in which it has changed earlier, and the update overwrites it.
     pub(crate) overwritten: Vec<String>,
+}
+
+pub(crate) struct PreservedPath {
+    pub(crate) path: PropertyPath,
+    /// Whether the engine had changed the element's value there, by copying that of another element.
+    pub(crate) is_copied: bool,
 }
 
 /// The rest of an ignored path.
@@ -116,7 +121,8 @@ impl Preserved {
             let value = ignored_value(present(input.as_ref()), place, &site);
             if !is_equal(value.as_ref(), present(input.as_ref())) {
                 let is_secret = input.as_ref().is_some_and(Value::contains_secret);
-                self.paths.push((site.path, !is_equal(site.old, present(input.as_ref()))));
+                let is_copied = !is_equal(site.old, present(input.as_ref()));
+                self.paths.push(PreservedPath { path: site.path, is_copied });
                 *input = value.map(|value| secret_if(is_secret && !value.contains_secret(), value));
             }
             return;

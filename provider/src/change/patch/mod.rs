@@ -160,7 +160,7 @@ fn build(resource_type: ResourceType, update: Update<'_>, options: Options<'_>) 
     let visible = visible::Inputs::of(resource_type.resource, update, options.ignore_changes);
     let update = visible.update(update);
     let live = convert::from_cfn(update.model, resource_type.properties())?;
-    let swapped = options.state.and_then(|state| swapped::take_over(state, update.old?, update.new, &live, object));
+    let swapped = options.state.and_then(|state| swapped::take_over(state, update, &live, object));
     let update = Update { old: swapped.as_ref().or(update.old), ..update };
 
     // No rule of the merge may mistake an unlisted tag for the program's, or a mask for a value.

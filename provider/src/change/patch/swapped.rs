@@ -5,13 +5,16 @@
 
 use value::{Map, Value};
 
+use super::Update;
 use crate::compare::{Comparison, Secrecy, choices};
 use crate::model::place::{Object, Place, Shape, unsecret_mut};
 use crate::state::element_matching::aligned;
 use crate::state::stored::StoredState;
 
-/// Returns `olds` with the live alternatives in the values that the update sends, or `None` if there can be none.
-pub(super) fn take_over(state: &StoredState, olds: &Map, news: &Map, live: &Map, object: Object) -> Option<Map> {
+/// Returns the old inputs with the live alternatives in the values that the update sends, or `None` if there can be none.
+pub(super) fn take_over(state: &StoredState, update: Update<'_>, live: &Map, object: Object) -> Option<Map> {
+    let olds = update.old?;
+    let news = update.new;
     let may_be_swapped = |(name, old): (&String, &Value)| {
         news.get(name) != Some(old) && live.get(name) != Some(old) && old.any(&selects_an_object)
     };

@@ -11,7 +11,7 @@ use super::document::Patch;
 use super::whole;
 use crate::change::plan::evidence::{goes_with_its_object, removal_has_no_effect};
 use crate::compare::input_context::{At, InputPath};
-use crate::compare::{Comparison, Hidden, Secrecy, arn, is_redundant};
+use crate::compare::{Comparison, Hidden, Secrecy, is_redundant};
 use crate::model::convert::{ConvertError, Select, value_to_cfn};
 use crate::model::marks::Mark;
 use crate::model::place::{Entries, Object, Place, Shape, present};
@@ -224,8 +224,7 @@ fn is_applied(place: Place, old: Option<&Value>, new: &Value, live: &Value, at: 
         Value::Object(_) | Value::Array(_) => Comparison::exactly(),
         _ => Comparison::live(Hidden::Missing),
     };
-    let arns_changed = old.is_some_and(|old| arn::is_dropped(old, new, live));
-    comparison.unless_arns_changed(arns_changed).matches_at(new, live, place, At::live(at))
+    comparison.finds_applied(old, new, live, place, at)
 }
 
 /// Whether `new` is a subset of the readable object `old`.

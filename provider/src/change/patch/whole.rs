@@ -216,7 +216,7 @@ pub(super) struct Partner {
 pub(super) fn partners_of(versions: ListVersions<'_>, at: InputPath<'_>) -> Vec<Option<Partner>> {
     let ListVersions { place, element, old, new, live } = versions;
     let guess = Guess::for_patch(place);
-    let old_of_new = across_edit(new, old, (place, element));
+    let old_of_new = across_edit(new, old, place, element);
     let live_of_old = partners(old, live, element, guess, InputPath::NOWHERE);
     let mut live_of_new = partners(new, live, element, guess, at);
 

@@ -17,8 +17,8 @@ pub(in crate::lifecycle) fn warnings(preserved: &Preserved, plan: &Plan) -> Vec<
             .iter()
             .any(|(change, kind)| path.contains(change) || (*kind != ChangeKind::Delete && change.contains(path)))
     };
-    let shown = preserved.paths.iter().filter(|(path, is_copied)| *is_copied || is_shown(path));
-    let mut shown: Vec<_> = shown.map(|(path, _)| path.to_string()).collect();
+    let shown = preserved.paths.iter().filter(|kept| kept.is_copied || is_shown(&kept.path));
+    let mut shown: Vec<_> = shown.map(|kept| kept.path.to_string()).collect();
     shown.dedup();
     let mut warnings = Vec::new();
     if !shown.is_empty() {

@@ -75,7 +75,7 @@ impl Located<'_> {
         let (live, other, step) = match (step, shape) {
             (Segment::Index(index), Shape::Items(element)) => {
                 let (items, others) = (self.live.as_array()?, self.other?.as_array()?);
-                let partner = across_edit(items, others, (self.place, element)).get(*index).copied().flatten();
+                let partner = across_edit(items, others, self.place, element).get(*index).copied().flatten();
                 let partner = partner.or_else(|| *align(items, others, element).get(*index)?)?;
                 self.place = element;
                 (items.get(*index)?, others.get(partner), partner.into())
