@@ -25,6 +25,8 @@ SLOW := slow::
 TIER = $(if $(FACTS),FACTS="$(abspath $(FACTS))" )$(TEST) --workspace --no-fail-fast \
 	$(if $(filter 1,$(TIMES)),--config 'target."cfg(all())".runner="$(CURDIR)/scripts/timed-test.sh"') -- $(if $(FACTS),--include-ignored)
 CARGO_ONLY := --workspace --no-fail-fast --lib --bin pulumi-gen-aws-native --bin cloudcontrol-emulator --test it --test depth
+# With `--workspace`, Cargo would build every crate's `it`. This compiles some dependencies once more, with fewer features.
+PROVIDER_ONLY = --package provider --no-fail-fast --lib --test it $(UNOPTIMIZED)
 # Fails if ONLY is set and matches none of the tests that the given arguments of Cargo select.
 require_match = $(if $(ONLY),tests=$$($(TEST) $(QUIET) $(1) --list $(ONLY)) && { grep -q ': test$$' <<<"$$tests" || \
 	{ echo "$@: none of its tests has '$(ONLY)' in its name; see Tiers in docs/dev/testing.md" >&2; exit 1; }; },:)
@@ -54,7 +56,7 @@ SHIPPED_BUILD = $(STATIC_BUILD) --profile dist
 STATIC_TARGET = $(TARGET)/$(shell rustc --print host-tuple)
 GENERATE_FLAGS = $(if $(SCHEMAS),--schemas "$(SCHEMAS)") $(if $(SOURCE),--source "$(SOURCE)") $(if $(ADD),--add "$(ADD)") $(if $(REGIONS),--region "$(REGIONS)") $(if $(STRICT),--strict)
 # The targets that `make help` lists.
-EVERYDAY := help help-all demo build install schema sdk reference live check test test-slow lint generate accept
+EVERYDAY := help help-all demo build install schema sdk reference live check check-provider test test-slow lint generate accept
 
 ##@ Users
 
@@ -160,8 +162,13 @@ check: generate ## Run the unit and in-process tests, which need only Cargo [ONL
 	@$(call require_match,$(CARGO_ONLY) --)
 	$(TEST) $(QUIET) $(CARGO_ONLY) -- $(or $(ONLY),--skip $(SLOW))
 
+.PHONY: check-provider
+check-provider: generate ## Run only the provider's part of those, from an unoptimized build that compiles faster [ONLY=NAME]
+	@$(call require_match,$(PROVIDER_ONLY) --)
+	$(TEST) $(QUIET) $(PROVIDER_ONLY) -- $(or $(ONLY),--skip $(SLOW))
+
 .PHONY: test
-test: pulumi generate $(GRPC_PYTHON) ## Run those and the main end-to-end tests [FACTS=DIR adds the tests of recordings] [ONLY=NAME] [TIMES=1]
+test: pulumi generate $(GRPC_PYTHON) ## Run the tests of `check` and the main end-to-end tests [FACTS=DIR adds the tests of recordings] [ONLY=NAME] [TIMES=1]
 	@$(call require_match,--workspace -- --skip $(SLOW))
 	$(TIER) --skip $(SLOW) $(ONLY)
 ifndef ONLY
