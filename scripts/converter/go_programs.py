@@ -13,52 +13,46 @@ from corpus import ROOT, TOOLS, Case, Failure, cause_of
 from languages import VERSION, slim_schema
 
 MODULE = ROOT / "tools/check-sdk/go"
-CALL_WITHOUT_INPUTS = "(ctx, map[string]interface{}{}, nil)"
+# The command that docs/user/cloudformation.md gives for the output of `pulumi convert`.
+REMOVE_EMPTY_INPUTS = ("gofmt", "-w", "-r", "f(ctx, map[string]interface{}{}, o) -> f(ctx, o)", ".")
 # Optimizing the SDK would take minutes.
-BUILD = ("go", "build", "-trimpath", "-gcflags=github.com/pulumi/pulumi-aws-native/...=-N -l")
+BUILD = (str(ROOT / "scripts/go.sh"), "build", "-gcflags=github.com/pulumi/pulumi-aws-native/...=-N -l -dwarf=false")
 
 
-def check(cases: Sequence[Case], count: int, package_schema: Path, work: Path) -> tuple[int, list[Failure]]:
-    """Tries `cases` in order until `count` programs compile. Returns their number, and the failures before that."""
-    directory, schema = work / "go", slim_schema(cases, package_schema, work)
-    shutil.rmtree(directory / "programs", ignore_errors=True)
-    (directory / "programs").mkdir(parents=True)
-    (directory / "programs/go.mod").write_text((MODULE / "go.mod").read_text().replace("../../../sdk", "../sdk"))
-    shutil.copy(MODULE / "go.sum", directory / "programs")
-    command = [
-        str(TOOLS / "gen-sdk"),
-        "go",
-        "--schema",
-        str(schema),
-        "--out",
-        str(directory / "sdk"),
-        "--version",
-        VERSION,
-    ]
-    subprocess.run(command, env=os.environ | {"GOGC": "400"}, stdout=subprocess.DEVNULL, check=True)
+def check(cases: Sequence[Case], package_schema: Path, work: Path) -> list[Failure]:
+    """Returns the programs that are not generated or do not compile."""
+    schema = slim_schema(cases, package_schema, work)
+    module = _prepare(schema, work / "go")
     not_generated = {failure.case: failure for failure in bind.generate(cases, schema, "go")}
-    compiled, failures = 0, []
-    for case in cases:
-        if compiled == count:
-            break
-        if failure := not_generated.get(case) or _compile(case, directory / "programs"):
-            failures.append(failure)
-        else:
-            compiled += 1
-    return compiled, failures
+    return [failure for case in cases if (failure := not_generated.get(case) or _compile(case, module))]
+
+
+def _prepare(schema: Path, directory: Path) -> Path:
+    """Generates the SDK, and returns an empty module that depends on it."""
+    sdk, module = directory / "sdk", directory / "programs"
+    command = [str(TOOLS / "gen-sdk"), "go", "--schema", str(schema), "--out", str(sdk), "--version", VERSION]
+    subprocess.run(command, env=os.environ | {"GOGC": "400"}, stdout=subprocess.DEVNULL, check=True)
+
+    shutil.rmtree(module, ignore_errors=True)
+    module.mkdir()
+    (module / "go.mod").write_text((MODULE / "go.mod").read_text().replace("../../../sdk", "../sdk"))
+    shutil.copy(MODULE / "go.sum", module)
+    return module
 
 
 def _compile(case: Case, module: Path) -> Failure | None:
-    # No such program compiles, so the packages that it imports need not be built.
-    if CALL_WITHOUT_INPUTS in (case.directory / "pcl.go/main.go").read_text():
-        return Failure(case, "go: the generator passes a map to a function without inputs")
-    shutil.copytree(case.directory / "pcl.go", module / case.directory.name, ignore=shutil.ignore_patterns("go.mod"))
+    program = module / case.directory.name
+    shutil.copytree(case.directory / "pcl.go", program, ignore=shutil.ignore_patterns("go.mod"))
+    result = subprocess.run(REMOVE_EMPTY_INPUTS, cwd=program, capture_output=True, text=True, check=False)
+    if result.returncode:
+        return Failure(case, "go: syntax error", result.stderr)
+
     # A pattern with several packages is compiled but not linked.
-    command = [*BUILD, f"./{case.directory.name}", "fmt"]
-    environment = os.environ | {"CGO_ENABLED": "0", "GOGC": "400"}
-    result = subprocess.run(command, cwd=module, env=environment, capture_output=True, text=True, check=False)
+    command = [*BUILD, f"./{program.name}", "fmt"]
+    result = subprocess.run(command, cwd=module, capture_output=True, text=True, check=False)
     if result.returncode == 0:
         return None
+
     errors = re.findall(r"(?m)^\S+\.go:\d+:\d+: .*", result.stderr)
     if not errors or not errors[0].startswith(case.directory.name):
         sys.exit(f"check-converter: go failed outside the programs:\n{result.stderr[:2000]}")
