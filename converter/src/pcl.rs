@@ -14,7 +14,7 @@ pub(crate) enum Term {
     JsonNull,
     Boolean(bool),
     Number(String),
-    /// Use [`text`] for a string from a template.
+    /// Use [`text()`] for a string from a template.
     String(String),
     Interpolation(Vec<Term>),
     Name(String),

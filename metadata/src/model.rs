@@ -1,4 +1,4 @@
-//! The owned metadata model, which the generator builds and [`crate::encode`] encodes.
+//! The owned metadata model, which the generator builds and [`crate::encode()`] encodes.
 //!
 //! Each [`Resource`] has its own copy of its nested types, because two resources can share a type token yet define
 //! different properties.

@@ -1,6 +1,6 @@
 //! The provider's typed, validated configuration.
 //!
-//! [`read`] implements the parsing for Configure; [`check`] and [`diff`] implement CheckConfig and DiffConfig. This
+//! [`read`] implements the parsing for Configure; [`check`] and [`diff()`] implement CheckConfig and DiffConfig. This
 //! module performs no I/O. [`crate::aws::identity`] resolves profiles, credentials and the account.
 
 use std::collections::BTreeMap;

@@ -1,4 +1,4 @@
-//! Names and registers enum types. [`members`] names their members.
+//! Names and registers enum types. [`mod@members`] names their members.
 
 mod members;
 
