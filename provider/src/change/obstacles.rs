@@ -26,7 +26,8 @@ pub(crate) fn unchangeable_rows(resource: Resource, plan: &Plan) -> impl Iterato
     changed.map(|(row, target)| (row, target.path.replace('/', ".")))
 }
 
-/// Corrects the changes that may need a replacement, which the plan takes from the schema, by what the handler rejects.
+/// Corrects `plan.conditional`, the changes that may need a replacement according to the schema. Adds those that the
+/// handler is known to reject, and removes those that it is known to accept.
 pub(super) fn correct_conditional(resource: Resource, outputs: &Map, news: &Map, plan: &mut Plan) {
     let listed = |table| {
         let mut paths = Vec::new();
@@ -67,7 +68,7 @@ fn is_sent(resource: Resource, path: &str, kind: ChangeKind) -> bool {
 /// Control rejects such an object both without the input and with it.
 pub(crate) fn nested_unpatchable(resource: Resource, inputs: &Map) -> BTreeSet<String> {
     let (object, mut found) = (Object::of(resource), BTreeSet::new());
-    if may_have_any(object.marks()) {
+    if may_have_unpatchable(object.marks()) {
         for (name, input) in inputs {
             collect(object.member(name).1, input, name, &mut found);
         }
@@ -75,14 +76,14 @@ pub(crate) fn nested_unpatchable(resource: Resource, inputs: &Map) -> BTreeSet<S
     found
 }
 
-fn may_have_any(marks: Cursor) -> bool {
+fn may_have_unpatchable(marks: Cursor) -> bool {
     marks.below(Mark::CreateOnly)
         && !marks.covered(Mark::CreateOnly)
         && (marks.covered(Mark::WriteOnly) || marks.below(Mark::WriteOnly))
 }
 
 fn collect(place: Place, input: &Value, path: &str, found: &mut BTreeSet<String>) {
-    if !may_have_any(place.marks) {
+    if !may_have_unpatchable(place.marks) {
         return;
     }
     let input = input.unsecret();

@@ -1,6 +1,7 @@
 //! Builds the JSON patch of an update, as a three-way merge of the old inputs, the new inputs and the live model.
 //!
-//! Start reading at `decision`, which lists the passes in order.
+//! Start reading at [`decide`], which wraps [`build`]. That prepares the inputs and the model, runs [`Merge`], and repairs
+//! the result.
 //!
 //! The handler gets the live model with the patch applied, and treats every value in it as a write. What becomes of a live
 //! value depends on its origin, which [`crate::state::origins`] tracks:
@@ -15,7 +16,8 @@
 //! have added to a list, `ignored` keeps live values under `ignoreChanges`, and `refused` makes the patch of a second attempt.
 //!
 //! Create-only values are never changed. Read-only values are changed only if the program sets them, because schemas mark
-//! some writable properties read-only. Write-only values are resent with every change, unless that does harm.
+//! some writable properties read-only. Write-only values are resent with every change, except those
+//! that `omit` finds harmful, such as the code of a function.
 //!
 //! The inputs decide what to change, and the model decides how. Objects and maps are usually patched per key, and a changed
 //! list is replaced as a whole. For example, the inputs change from `{logging: {level: info}}` to `{logging: {level: debug}}`.
@@ -24,7 +26,8 @@
 //!
 //! The passes share some names. `model` is the live value under CloudFormation names, and `live` is the same under SDK
 //! names. A `Place` is the schema's type and marks at a path, and a row is an entry of a table in `cf-schemas/semantics`.
-//! A vector such as `live_of_new` has, for each element of the new list, the index of its partner in the live one.
+//! A mask is a placeholder such as `****`, which AWS returns for a secret. In the passes over lists, a vector such as
+//! `live_of_new` has, for each element of the new list, the index of its partner in the live one.
 
 mod carried;
 mod decision;
@@ -156,9 +159,11 @@ fn build(resource_type: ResourceType, update: Update<'_>, options: Options<'_>) 
     let none = Map::new();
     let stored = update.old.unwrap_or(&none);
 
-    // Adjust the inputs, so that their difference is what the handler needs to get.
+    // Restate the changes that the handler could not see, such as the removal of a write-only value.
     let visible = visible::Inputs::of(resource_type.resource, update, options.ignore_changes);
     let update = visible.update(update);
+
+    // If someone has exchanged `{block: {}}` for `{count: {}}`, treat `count` as an old input, so that the merge removes it.
     let live = convert::from_cfn(update.model, resource_type.properties())?;
     let swapped = options.state.and_then(|state| swapped::take_over(state, update, &live, object));
     let update = Update { old: swapped.as_ref().or(update.old), ..update };
@@ -171,22 +176,23 @@ fn build(resource_type: ResourceType, update: Update<'_>, options: Options<'_>) 
         Cow::Owned(model) => Cow::Owned(convert::from_cfn(model, resource_type.properties())?),
     };
     let unmasked = masks::filled_plain(stored, &masked, object);
-    let base = walk::LiveObject { model: &model, live: &unmasked };
+    let unmasked = walk::LiveObject { model: &model, live: &unmasked };
 
     let merge = Merge {
         resource_type,
         update: Update { model: &model, ..update },
         has_removal: visible.has_removal,
-        unmasked: base,
+        unmasked,
         masked: &masked,
         options,
     };
     let Merged { mut patch, changed } = merge.run()?;
 
+    // Find the entries of others that the patch would remove, and put their tags back.
     excluded_entries::exempt(&mut unlisted, resource_type.resource, &live, update.new);
     let mut blocking = unlisted::blocking(&patch, &unlisted, &model);
     if !patch.is_empty() && unlisted.iter().any(|list| list.are_tags) {
-        blocking.extend(unlisted::restore(&mut patch, &unlisted, object, base, update)?);
+        blocking.extend(unlisted::restore(&mut patch, &unlisted, object, unmasked, update)?);
     }
 
     // A value that AWS would reject is no reason for an update by itself.
@@ -223,6 +229,8 @@ impl Merge<'_> {
         let object = Object::of(resource_type);
         let none = Map::new();
         let old = update.old.unwrap_or(&none);
+
+        // The schema's transforms say how AWS rewrites an input. One with a constant result could hide an edit.
         let old_transforms = Transforms::of(resource_type, old, Constants::Refused);
         let new_transforms = Transforms::of(resource_type, update.new, Constants::Refused).sharing(&old_transforms);
         let at = At { first: InputPath::root(&old_transforms), second: InputPath::root(&new_transforms) };

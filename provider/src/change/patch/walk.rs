@@ -9,7 +9,7 @@ use value::{Map, Value};
 
 use super::document::Patch;
 use super::whole;
-use crate::change::plan::evidence::{goes_with_its_object, removal_has_no_effect};
+use crate::change::plan::evidence::{is_removable_member, removal_has_no_effect};
 use crate::compare::input_context::{At, InputPath};
 use crate::compare::{Comparison, Hidden, Secrecy, is_redundant};
 use crate::model::convert::{ConvertError, Select, value_to_cfn};
@@ -285,8 +285,10 @@ fn remove(
             {
                 if patch.spares_read_only {
                     patch.spared.push(patch.pointer().to_owned());
-                    return Ok(());
+                } else {
+                    patch.remove();
                 }
+                return Ok(());
             }
             Shape::Declared(object) if place.holds_fixed_value(live) => {
                 return members(patch, object, &removable_members(own, object, below), &Map::new(), below, at);
@@ -318,7 +320,7 @@ fn has_foreign_tags(place: Place, own: &Map, actual: LiveObject<'_>) -> bool {
 /// the optional ones that it did not write.
 fn removable_members(own: &Map, object: Object, actual: LiveObject<'_>) -> Map {
     let mut removable = actual.live.clone();
-    removable.retain(|name, live| goes_with_its_object(object, name, live));
+    removable.retain(|name, live| is_removable_member(object, name, live));
     removable.extend(own.clone());
     removable
 }

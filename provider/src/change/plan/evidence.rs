@@ -66,22 +66,17 @@ pub(super) fn is_empty_list(value: &Value) -> bool {
     value.unsecret().as_array().is_some_and(<[_]>::is_empty)
 }
 
-/// Whether removing the input `old` would leave the live object unchanged. That is so for an object in which only
-/// create-only, read-only and default values are left, and for tags that are gone already.
+/// Whether removing the input `old` would leave the live object unchanged.
 pub(crate) fn removal_has_no_effect(old: &Value, live: &Value, place: Place) -> bool {
     let old = old.unsecret();
     let (Value::Object(own), Value::Object(actual)) = (old, live.unsecret()) else { return false };
+
     match place.shape(old) {
+        // The object stays for its create-only or read-only values, so only its other properties could change.
         Shape::Declared(object) if place.holds_fixed_value(live) => {
-            actual.iter().filter(|(_, actual)| !actual.is_null()).all(|(name, actual)| {
-                let (property, place) = object.member(name);
-                let own = present(own.get(name));
-                (own.is_none() && !goes_with_its_object(object, name, actual))
-                    || place.marks.covered(Mark::ReadOnly)
-                    || is_redundant(own.unwrap_or(actual), place, property)
-                    || removal_has_no_effect(own.unwrap_or(actual), actual, place)
-            })
+            actual.iter().all(|(name, live)| live.is_null() || member_stays(object, name, present(own.get(name)), live))
         }
+        // Only the tags of others are left, and those stay. An empty map would itself be removed.
         Shape::Entries(_) if place.tags.is_some() => {
             !actual.is_empty() && own.keys().all(|key| !actual.contains_key(key))
         }
@@ -89,8 +84,22 @@ pub(crate) fn removal_has_no_effect(old: &Value, live: &Value, place: Place) -> 
     }
 }
 
+/// Whether a live property keeps its value when the program drops the object around it. `own` is its old input.
+///
+/// A create-only value that the program wrote is no exception: dropping it is a change, unless it is the default.
+fn member_stays(object: Object, name: &str, own: Option<&Value>, live: &Value) -> bool {
+    let (property, place) = object.member(name);
+    if place.marks.covered(Mark::ReadOnly) || (own.is_none() && !is_removable_member(object, name, live)) {
+        return true;
+    }
+
+    // The patch removes an unwritten value as if the program had written it.
+    let removed = own.unwrap_or(live);
+    is_redundant(removed, place, property) || removal_has_no_effect(removed, live, place)
+}
+
 /// Whether a live property that the program did not write is removed, at least in part, from an object that has to stay.
-pub(crate) fn goes_with_its_object(object: Object, name: &str, live: &Value) -> bool {
+pub(crate) fn is_removable_member(object: Object, name: &str, live: &Value) -> bool {
     let (property, place) = object.member(name);
     let is_divisible = live.unsecret().as_object().is_some() && !place.marks.covered(Mark::CreateOnly);
     property.is_some_and(|property| !property.required()) && (is_divisible || !place.holds_fixed_value(live))

@@ -19,6 +19,7 @@ impl<'a> Walk<'a> {
     pub(super) fn sets(&mut self, old: &'a [Value], new: &'a [Value], place: Place, element: Place) {
         let mut olds = Unpaired::of(old, place);
         let mut news = Unpaired::of(new, place);
+
         olds.pair_off(&mut news, element, Secrecy::Counts, self.positions());
         if olds.pair_off(&mut news, element, Secrecy::Ignored, self.positions()) {
             self.set_record_only();
@@ -33,6 +34,7 @@ impl<'a> Walk<'a> {
                 });
             }
         }
+
         let indexes: BTreeSet<usize> = olds.indexes.iter().chain(&news.indexes).copied().collect();
         for index in indexes {
             let (removed, added) = (olds.has(index), news.has(index));
@@ -69,6 +71,7 @@ impl<'a> Unpaired<'a> {
 
     /// Removes and returns the pairs whose readable values match.
     fn pair_imported(&mut self, other: &mut Self, element: Place, at: At<'_>) -> Vec<(usize, usize)> {
+        // The imported list came from a read, so it takes the side of the live value.
         let at = At { first: at.second, second: at.first };
         let partners = Comparison::live(Hidden::Assumed).pair(&other.values(), &self.values(), element, at);
         let pairs = partners.iter().zip(&other.indexes);

@@ -3,6 +3,7 @@
 //! A difference between `old` and `new` is not a change if they are equivalent or `live` shows that it is already
 //! applied. An applied edit usually still needs an update, which reads the resource and stores the input: `live` is
 //! only the last read, and a checkpoint that stays at 7 while the program says 30 would hide a later edit back to 7.
+//! `record_only` requests such an update, whether or not the plan has other changes.
 
 use metadata::view::Property;
 use value::{Map, Value};
@@ -221,6 +222,8 @@ impl<'a> Walk<'a> {
         }
     }
 
+    /// Diffs a value that only the new inputs have. The resource may have it nevertheless: as a write-only value that an
+    /// import could not read, as a default, or because someone has set it.
     fn added(&mut self, new: &'a Value, live: Live<'a>, place: Place, property: Option<Property>) {
         let may_already_be_set = self.imported || property.is_some_and(Property::required);
         let is_invisible = match live {
@@ -237,7 +240,8 @@ impl<'a> Walk<'a> {
             }
             if place.touches(new, Mark::WriteOnly) && !has_readable_immutable(new, place) {
                 // There is no evidence that the immutable parts changed, and the rest can be updated.
-                self.emit_as(Change::Add, place, false, [None, Some(new)]);
+                let replaces = false;
+                self.emit_as(Change::Add, place, replaces, [None, Some(new)]);
                 return;
             }
         }
@@ -255,43 +259,43 @@ impl<'a> Walk<'a> {
             return;
         }
 
-        if let Live::Present(actual) = live {
-            if self.is_applied(None, new, live, place) {
-                self.record_applied(None, new, place);
-                return;
-            }
-
-            let (value, actual) = (new.unsecret(), actual.unsecret());
-            match (value, actual, place.shape(value)) {
-                (Value::Object(members), Value::Object(_), Shape::Declared(object)) => {
-                    for (name, member) in members {
-                        let (property, place) = object.member(name);
-                        self.at(Step::Key(name), |walk| {
-                            walk.value(None, Some(member), live.member(name), place, property);
-                        });
-                    }
-                    return;
-                }
-                (Value::Object(members), Value::Object(_), Shape::Entries(entries)) if !place.is_document() => {
-                    for (key, member) in members.iter().filter(|(key, _)| place.shows(key)) {
-                        self.at(Step::Key(key), |walk| {
-                            walk.value(None, Some(member), live.member(key), entries.entry(key), None);
-                        });
-                    }
-                    return;
-                }
-                _ => {}
-            }
-
-            if self.unrecorded {
-                self.emit(Change::Update, place, None, Some(new));
-                return;
-            }
+        match live {
+            Live::Present(actual) => self.added_over_live(new, actual, place),
+            Live::Absent | Live::Unknown => self.emit(Change::Add, place, None, Some(new)),
         }
-
-        self.emit(Change::Add, place, None, Some(new));
     }
 
+    /// Diffs a new input against the value that AWS already has. Of an object, only the members that differ are changes.
+    fn added_over_live(&mut self, new: &'a Value, actual: &'a Value, place: Place) {
+        let live = Live::Present(actual);
+        if self.is_applied(None, new, live, place) {
+            self.record_applied(None, new, place);
+            return;
+        }
+
+        match (new.unsecret(), actual.unsecret(), place.shape(new.unsecret())) {
+            (Value::Object(members), Value::Object(_), Shape::Declared(object)) => {
+                for (name, member) in members {
+                    let (property, place) = object.member(name);
+                    self.at(Step::Key(name), |walk| {
+                        walk.value(None, Some(member), live.member(name), place, property);
+                    });
+                }
+            }
+            (Value::Object(members), Value::Object(_), Shape::Entries(entries)) if !place.is_document() => {
+                for (key, member) in members.iter().filter(|(key, _)| place.shows(key)) {
+                    self.at(Step::Key(key), |walk| {
+                        walk.value(None, Some(member), live.member(key), entries.entry(key), None);
+                    });
+                }
+            }
+            // Without stored inputs, the live value stands for the old one.
+            _ if self.unrecorded => self.emit(Change::Update, place, None, Some(new)),
+            _ => self.emit(Change::Add, place, None, Some(new)),
+        }
+    }
+
+    /// Diffs a value that only the old inputs have.
     fn removed(&mut self, old: &'a Value, live: Live<'a>, place: Place, property: Option<Property>) {
         // An omitted property takes its default. An omitted element or entry is a deletion.
         if property.is_some() && is_redundant(old, place, property) {
