@@ -171,11 +171,15 @@ fn binaries_of_make_targets_exist() {
         .into_iter()
         .flat_map(|prefix| makefile.split(prefix).skip(1))
         .map(|rest| rest.split_whitespace().next().unwrap_or_default())
-        .filter(|name| !["pulumi-gen-aws-native", "demo"].contains(name))
         .collect();
     assert!(names.contains(&"matrix") && names.contains(&"bench"), "{names:?}");
     for name in names {
-        let path = repository().join("tests/src/bin").join(name);
+        let path = match name {
+            "pulumi-gen-aws-native" => repository().join("codegen/src"),
+            "$(PLUGIN)" => repository().join("provider/src"),
+            "demo" => repository().join("demo/src"),
+            _ => repository().join("tests/src/bin").join(name),
+        };
         assert!(path.with_extension("rs").is_file() || path.join("main.rs").is_file(), "{name} has no source");
     }
 }
