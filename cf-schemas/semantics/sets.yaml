@@ -251,10 +251,6 @@ exceptions:
     path: BotLocales/*/Intents/*/Slots/*/ValueElicitationSetting/DefaultValueSpecification/DefaultValueList
     reason: Lex tries the default values in order.
     link: https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/aws-resource-lex-bot.html
-  - type: AWS::Lightsail::Container
-    path: ContainerServiceDeployment/Containers/*/Command
-    reason: The entries are a program and its arguments.
-    link: https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/aws-resource-lightsail-container.html
   - type: AWS::Logs::Transformer
     path: TransformerConfig
     reason: The processors run in order.

@@ -120,7 +120,6 @@ async fn entries_move_whole() {
             "TransformerConfig",
             json!([{"ParseJSON": {}}, {"TrimString": {"WithKeys": ["a"]}}]),
         ),
-        ("AWS::Lightsail::Container", "ContainerServiceDeployment/Containers/*/Command", json!(["cp", "a", "b"])),
         (
             "AWS::Batch::JobDefinition",
             "RetryStrategy/EvaluateOnExit",
@@ -151,5 +150,23 @@ async fn sets_beside_and_inside_an_ordered_list_stay_sets() {
         let deployment = list.deploy(History::Created, &list.model(&entries)).await;
         entries.reverse();
         assert_eq!(deployment.plan(&list.program(&list.model(&entries))), NOTHING, "{}", list.path);
+    }
+}
+
+#[tokio::test]
+async fn command_that_the_handler_reads_into_a_set_does_not_drift() {
+    let list = List::new("AWS::Lightsail::Container", "ContainerServiceDeployment/Containers/*/Command");
+    let model = |command: &str| list.model(&Vec::from_iter(command.split(' ').map(Json::from)));
+    for (written, read, edited) in [("npm run start", "start npm run", "npm run test"), ("sh -c a", "a -c sh", "sh a")]
+    {
+        let (program, read) = (list.program(&model(written)), model(read));
+        let imported = Deployment::import("lightsail:Container", &read).await;
+        let switched = Deployment::new(History::Switched, "lightsail:Container", &program, &read).await;
+
+        for mut deployment in [imported, switched] {
+            deployment.refresh().await;
+            assert_eq!(deployment.plan(&program), NOTHING, "{written}");
+            assert_ne!(deployment.plan(&list.program(&model(edited))), NOTHING, "{edited}");
+        }
     }
 }
