@@ -66,8 +66,8 @@
   reason: An event pattern is a JSON document, which the service may reformat.
   link: https://docs.aws.amazon.com/eventbridge/latest/userguide/eb-event-patterns.html
 - hint: trailing-dot
-  # Not names that are passed on as they are written, such as the host of a redirect or the subject of a private certificate.
-  names: [DomainName, DomainNames, HostedZoneName, DNSName, FullyQualifiedDomainName, CNAMEs, CertificateAlternativeNames, CertificateDomainName, CustomDomainName, DomainFqdn, PrimaryDomainName, PrivateDnsName, ServerHostname, ServiceDnsName, StagingDistributionDnsNames, SubjectAlternativeNames, TargetDomainName, VPCEndpointDNSName]
+  # Not names that are passed on as they are written, such as the host of a redirect or a health check, or the subject of a private certificate.
+  names: [DomainName, DomainNames, HostedZoneName, DNSName, CNAMEs, CertificateAlternativeNames, CertificateDomainName, CustomDomainName, DomainFqdn, PrimaryDomainName, PrivateDnsName, ServerHostname, ServiceDnsName, StagingDistributionDnsNames, SubjectAlternativeNames, TargetDomainName, VPCEndpointDNSName]
   paths:
     - { type: 'AWS::CloudFront::Distribution', path: DistributionConfig/Aliases/* }
     - { type: 'AWS::CloudFront::DistributionTenant', path: Domains/* }

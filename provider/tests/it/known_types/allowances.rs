@@ -146,6 +146,18 @@ async fn values_that_only_resemble_each_other_differ() {
 }
 
 #[tokio::test]
+async fn host_that_is_passed_on_as_written_differs_by_its_final_dot_or_case() {
+    for input in [
+        Input::new("Route53::HealthCheck", "HealthCheckConfig/FullyQualifiedDomainName"),
+        Input::new("S3::Bucket", "WebsiteConfiguration/RedirectAllRequestsTo/HostName"),
+    ] {
+        for other in [r#""example.com.""#, r#""Example.com""#] {
+            assert_eq!(input.seen(r#""example.com""#, other).await, ALWAYS, "{} {other}", input.path);
+        }
+    }
+}
+
+#[tokio::test]
 async fn edit_is_sent_although_the_old_arn_resembles_it() {
     let function = Input::new("Lambda::EventSourceMapping", "FunctionName");
     let task = Input::new("ECS::Service", "TaskDefinition");

@@ -119,11 +119,6 @@ async fn imported_dns_name_matches_the_program_in_any_case_and_without_its_dot()
             json!({ "Name": "a.test", "Type": "A", "AliasTarget": { "DNSName": "web-1.elb.test.", "HostedZoneId": "Z" } }),
         ),
         (
-            "route53:HealthCheck",
-            "/healthCheckConfig/fullyQualifiedDomainName",
-            json!({ "HealthCheckConfig": { "Type": "HTTP", "FullyQualifiedDomainName": "web-1.elb.test" } }),
-        ),
-        (
             "route53resolver:ResolverRule",
             "/domainName",
             json!({ "RuleType": "SYSTEM", "DomainName": "web-1.elb.test." }),
