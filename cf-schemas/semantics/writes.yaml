@@ -206,6 +206,27 @@ pitfalls:
       replacement, change a tag and run `pulumi up` again.
     source: "go-to-k/cdk-real-drift#620"
     evidence: seen
+  - type: AWS::RDS::DBCluster
+    property: engineVersion
+    note: >-
+      While automatic minor upgrades are on, **give only the major version**, such as `"16"`, or list this input in
+      `ignoreChanges`. Otherwise a refresh after an upgrade plans a downgrade, which AWS rejects.
+    source: RDS API reference, ModifyDBCluster
+    evidence: inferred
+  - type: AWS::RDS::DBInstance
+    property: allocatedStorage
+    note: >-
+      If you set `maxAllocatedStorage`, **list this input in `ignoreChanges`**. Otherwise a refresh after the storage has
+      grown plans a reduction, which AWS rejects.
+    source: RDS API reference, ModifyDBInstance
+    evidence: inferred
+  - type: AWS::RDS::DBInstance
+    property: engineVersion
+    note: >-
+      While automatic minor upgrades are on, **give only the major version**, such as `"16"`, or list this input in
+      `ignoreChanges`. Otherwise a refresh after an upgrade plans a downgrade, which AWS rejects.
+    source: RDS API reference, ModifyDBInstance
+    evidence: inferred
   - type: AWS::SNS::Subscription
     property: filterPolicyScope
     note: AWS rejects the removal of this input. Set it to the default, `MessageAttributes`, instead.

@@ -2,6 +2,8 @@
 
 use serde_json::{Value as Json, json};
 
+use super::deployment::{Deployment, History};
+use super::stack::NOTHING;
 use super::{planned, resource};
 
 fn warnings(token: &str, old: Json, new: Json, live: Json) -> String {
@@ -117,5 +119,19 @@ fn ttl_attribute_cannot_change_while_ttl_stays_enabled() {
             assert_eq!(!found.is_empty(), warns, "{token} {old} {new}: {found}");
             assert_eq!(found.contains("timeToLiveSpecification.attributeName in place; deploy with"), warns, "{found}");
         }
+    }
+}
+
+#[tokio::test]
+async fn major_version_ends_the_downgrade_that_a_refresh_plans_after_an_upgrade() {
+    let program = |version: &str| json!({"engineVersion": version});
+    for token in ["rds:DbInstance", "rds:DbCluster"] {
+        let live = json!({"EngineVersion": "16.3"});
+        let mut database = Deployment::new(History::Created, token, &program("16.3"), &live).await;
+        database.set("/EngineVersion", json!("16.8"));
+        database.refresh().await;
+
+        assert_eq!(database.plan(&program("16.3")), ["Update engineVersion"], "{token}");
+        assert_eq!(database.plan(&program("16")), NOTHING, "{token}");
     }
 }
