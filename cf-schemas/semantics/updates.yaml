@@ -357,6 +357,7 @@ formats:
     evidence: handler
 
 # Inputs whose change the handler rejects, although the schema allows it. The preview warns, and advises no replacement.
+# A row does not apply to a readable string that differs from AWS's only by a final newline.
 #   when, is:       as in `accepted`, with the whole path of a nested input.
 #   unless-changed: the row does not apply to an update that also changes one of these paths.
 #   advice:         the next step, if the service cannot make the change either.
@@ -364,6 +365,12 @@ unchangeable:
   - type: AWS::ApiGatewayV2::Api
     paths: [Body, BodyS3Location]
     source: https://github.com/go-to-k/cdkd/issues/5260
+    evidence: seen
+  # A replacement would fail too, because CloudFront does not delete a key that a group uses.
+  - type: AWS::CloudFront::PublicKey
+    paths: [PublicKeyConfig/CallerReference, PublicKeyConfig/EncodedKey, PublicKeyConfig/Name]
+    advice: revert the change, declare a second public key, and move the key group to it
+    source: https://github.com/aws-cloudformation/cloudformation-coverage-roadmap/issues/924
     evidence: seen
   - type: AWS::Cognito::UserPool
     paths: [UsernameConfiguration]

@@ -1,5 +1,6 @@
 //! Finds inputs for which no valid update exists, without calling AWS.
 
+use std::borrow::Cow;
 use std::collections::BTreeSet;
 
 use metadata::view::Resource;
@@ -24,6 +25,25 @@ pub(crate) fn unchangeable_rows(resource: Resource, plan: &Plan) -> impl Iterato
         is_changed(target) && !others.any(|other| is_changed(&other))
     });
     changed.map(|(row, target)| (row, target.path.replace('/', ".")))
+}
+
+/// Returns `plan` without the unchangeable inputs that differ from `outputs` only by a final newline. CloudFront appends
+/// one to a public key, so after an import the same key looks edited.
+pub(crate) fn without_final_newlines<'p>(
+    resource: Resource,
+    plan: &'p Plan,
+    outputs: &Map,
+    news: &Map,
+) -> Cow<'p, Plan> {
+    let mut plan = Cow::Borrowed(plan);
+    for (_, target) in updates::targets(&UNCHANGEABLE, resource).filter(|(_, target)| !target.place.is_write_only()) {
+        if let [Some(read), Some(new)] = [outputs, news].map(|side| lookup(side, &target.path)?.unsecret().as_str())
+            && (read.strip_suffix('\n') == Some(new) || new.strip_suffix('\n') == Some(read))
+        {
+            plan.to_mut().detailed.remove(&target.path.replace('/', "."));
+        }
+    }
+    plan
 }
 
 /// Corrects `plan.conditional`, the changes that may need a replacement according to the schema. Adds those that the

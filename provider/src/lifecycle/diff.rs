@@ -177,6 +177,7 @@ fn alternatives_to_update(resource: Resource, sides: &Sides<'_>, plan: &Plan) ->
     }
     warnings.extend(ambiguous(&sides.ambiguous.updatable, "write the value in full, such as an ARN with its revision"));
 
+    let plan = &*obstacles::without_final_newlines(resource, plan, sides.state.outputs(), &sides.news);
     let mut unchangeable = Vec::new();
     for (row, path) in
         obstacles::unchangeable_rows(resource, plan).filter(|(row, _)| row.applies_to(resource, &sides.news))

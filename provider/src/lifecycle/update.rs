@@ -23,7 +23,7 @@ use crate::aws::cloud_control::{self, CloudControl, CloudError, Model, UpdateFai
 use crate::change::patch::verify::PatchError;
 use crate::change::patch::{self, Decision, Intent, Preserved, Refusal, Stop};
 use crate::change::plan::{Plan, ignore};
-use crate::change::predict;
+use crate::change::{obstacles, predict};
 use crate::compare::transforms::report;
 use crate::diagnostics::redact::Secrets;
 use crate::inputs::validate::Schema;
@@ -298,7 +298,8 @@ impl<T: CloudControl> Updater<'_, T> {
     ) -> Result<(StoredState, String), Failure> {
         let UpdateFailure { model, unsettled, error } = failure;
         let advise = if unsettled { advice::unsettled_update } else { advice::update };
-        let text = advise(self.resource_type.resource, &self.plan, &self.request.urn, &error);
+        let plan = obstacles::without_final_newlines(self.resource_type.resource, &self.plan, write.before, write.news);
+        let text = advise(self.resource_type.resource, &plan, &self.request.urn, &error);
         let message = format!("updating resource: {text}");
         let changed = model.filter(|after| after != before);
         // A read that shows no change may be stale, and it never shows write-only values.

@@ -135,3 +135,40 @@ async fn major_version_ends_the_downgrade_that_a_refresh_plans_after_an_upgrade(
         assert_eq!(database.plan(&program("16")), NOTHING, "{token}");
     }
 }
+
+#[tokio::test]
+async fn public_key_can_change_only_its_comment_and_final_newline() {
+    const ADVICE: &str = "declare a second public key";
+    let live =
+        json!({"PublicKeyConfig": {"CallerReference": "a", "Comment": "a", "EncodedKey": "a\nb\n", "Name": "a"}});
+    for (name, value, is_rejected) in [
+        ("encodedKey", "a\nc\n", true),
+        ("encodedKey", "a\nc", true),
+        ("encodedKey", "ab\n", true),
+        ("name", "b", true),
+        ("callerReference", "b", true),
+        ("comment", "b", false),
+        ("encodedKey", "a\nb", false),
+    ] {
+        let mut key = Deployment::import("cloudfront:PublicKey", &live).await;
+        let mut program =
+            json!({"publicKeyConfig": {"callerReference": "a", "comment": "new", "encodedKey": "a\nb", "name": "a"}});
+        program["publicKeyConfig"][name] = value.into();
+
+        let diff = key.diff(&program);
+        assert_eq!(diff.replaces, NOTHING);
+        let advised = diff.warnings.iter().filter(|warning| warning.contains(ADVICE));
+        assert_eq!(advised.count(), usize::from(is_rejected), "{program}: {diff:?}");
+
+        key.refuse("InvalidRequest", "Invalid request provided: AWS::CloudFront::PublicKey");
+        let error = key.update(&program).await.unwrap_err().to_string();
+        assert_eq!(error.contains(ADVICE), is_rejected, "{program}: {error}");
+    }
+}
+
+#[test]
+fn final_newline_changes_a_password() {
+    let found =
+        warnings("connect:User", json!({"password": "a"}), json!({"password": "a\n"}), json!({"Password": "a"}));
+    assert!(found.contains("password"), "{found}");
+}
