@@ -319,8 +319,14 @@ fn preview(resource_type: ResourceType, sides: &Sides<'_>, plan: &Plan) -> Map {
         outputs.retain(|name, _| !state_keys::is_reserved(name));
         return outputs;
     }
-    if let Some(inputs) = sides.state.inputs() {
-        checkpoint::put(&mut outputs, inputs.clone());
+
+    if let Some(mut inputs) = sides.state.inputs().cloned() {
+        // An import or an earlier provider's refresh stores AWS's form of an identifier, which the plan takes for no edit.
+        let is_planned = |name: &str| plan.detailed.contains_key(name) || plan.replaces.contains(name);
+        for name in resource_type.primary_identifier().iter().filter(|name| !is_planned(name)) {
+            inputs.extend(sides.news.get(name).map(|new| (name.to_owned(), new.clone())));
+        }
+        checkpoint::put(&mut outputs, inputs);
     }
     predict::update(resource_type, &outputs, &sides.news)
 }

@@ -27,6 +27,7 @@ mod names;
 mod nulls;
 mod ordered_lists;
 mod plans;
+mod previews;
 mod probes;
 mod regressions;
 mod rejected_entries;

@@ -2,15 +2,17 @@
 //!
 //! Read-only outputs are unknown unless the program sets them or they are [`stable`] in an update. Optional values that
 //! AWS may fill in are omitted, because SDKs treat an absent output as unknown. Create-only values that AWS chose are
-//! preserved.
+//! preserved, and so is AWS's form of an unchanged identifier, such as `orders` for a database named `Orders`.
 
 pub mod stable;
 
+use value::equality::equal_ignoring_secrets;
 use value::{Map, Unknown, Value};
 
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, present};
 use crate::model::resource_type::ResourceType;
+use crate::state::secrets::secret_if;
 use crate::state::{checkpoint, credentials};
 
 /// The outputs that creating a resource with these inputs would have.
@@ -28,11 +30,17 @@ pub fn update(resource_type: impl Into<ResourceType>, olds: &Map, news: &Map) ->
     let stable = stable::Stable::of(resource_type.resource, inputs, news);
     let previous = Previous { stable: &stable, outputs: olds, inputs, path: String::new() };
     let mut outputs = members(news, Object::of(resource_type), Some(previous));
+
     for name in stable.identifiers() {
-        if let Some(old) = olds.get(name).filter(|old| !old.is_null() && !old.contains_unknown()) {
-            outputs.entry(name.to_owned()).or_insert_with(|| old.clone());
+        let Some(old) = present(olds.get(name)).filter(|old| !old.contains_unknown()) else { continue };
+        let output = outputs.entry(name.to_owned()).or_insert_with(|| old.clone());
+        if let Some(new) = present(news.get(name))
+            && inputs.and_then(|inputs| inputs.get(name)).is_some_and(|input| equal_ignoring_secrets(input, new))
+        {
+            *output = secret_if(new.contains_secret(), old.unsecret().clone());
         }
     }
+
     credentials::mark(resource_type.cfn_type(), &mut outputs);
     outputs
 }

@@ -113,6 +113,11 @@ impl Deployment {
         cloud.with(|script| script.warnings.join("\n"))
     }
 
+    /// Returns the outputs of an update's preview.
+    pub async fn predicted(&self, program: &Json) -> Map {
+        update(resource(self.token), self.request(program, true), &FakeCloud::default()).await.unwrap()
+    }
+
     fn request(&self, program: &Json, preview: bool) -> UpdateRequest {
         UpdateRequest {
             id: self.id(),
