@@ -28,12 +28,12 @@ use crate::compare::transforms::report;
 use crate::diagnostics::redact::Secrets;
 use crate::inputs::validate::Schema;
 use crate::lifecycle::advice;
+use crate::model::convert;
 use crate::model::place::Object;
 use crate::model::resource_type::ResourceType;
-use crate::model::{convert, shared_lists};
 use crate::state::stored::{Creation, StoredState, Write};
 use crate::state::unapplied::Unapplied;
-use crate::state::{self, checkpoint, credentials, unlisted};
+use crate::state::{self, checkpoint, unlisted};
 use crate::state_keys;
 
 impl Lifecycle<'_> {
@@ -213,18 +213,8 @@ impl<T: CloudControl> Updater<'_, T> {
         let Write { applied, news, before } = write;
         let ignore_changes = &self.request.ignore_changes;
 
-        // The patch may carry a credential, an ignored secret or that of another resource, which only this read has.
-        let has_secrets = !ignore_changes.is_empty()
-            || shared_lists::of(resource.cfn_type()).any(|list| !list.secret.is_empty())
-            || credentials::paths(resource.cfn_type()).next().is_some();
-        let secrets = has_secrets.then(|| {
-            let known = [news, &self.request.olds].into_iter().chain(&self.request.old_inputs);
-            Secrets::of(known.chain([&state.marked(before.clone())]))
-        });
-        let update = cloud_control::Operation {
-            secrets: secrets.as_ref().or(self.calls.update.secrets),
-            ..self.calls.update.clone()
-        };
+        let secrets = self.secrets(state, news, [before.clone()]);
+        let update = cloud_control::Operation { secrets: Some(&secrets), ..self.calls.update.clone() };
         let calls = Calls { read: self.calls.read.clone(), update, ..self.calls };
 
         let intent =
@@ -249,6 +239,18 @@ impl<T: CloudControl> Updater<'_, T> {
             self.cloud.warn_once(self.calls.update.urn, &warning).await;
         }
         Ok(Sent { outcome, preserved: sent })
+    }
+
+    /// The secrets of the request and of `reads`. AWS may quote one that only a read has, such as a credential, a value
+    /// that was rotated in AWS, or that of another resource.
+    fn secrets(&self, state: &StoredState, news: &Map, reads: impl IntoIterator<Item = Map>) -> Secrets {
+        let inputs = || self.request.old_inputs.iter().chain([news]);
+        let mut reads: Vec<_> = reads.into_iter().map(|read| state.marked(read)).collect();
+        // The Go provider's outputs lack the marks of nested secrets.
+        for read in &mut reads {
+            inputs().for_each(|inputs| state::secrets::mark(inputs, read, Object::of(self.resource_type)));
+        }
+        Secrets::of(inputs().chain([&self.request.olds]).chain(&reads))
     }
 
     fn stopped(&self, reason: &Stop) -> Failure {
@@ -300,7 +302,9 @@ impl<T: CloudControl> Updater<'_, T> {
         let advise = if unsettled { advice::unsettled_update } else { advice::update };
         let plan = obstacles::without_final_newlines(self.resource_type.resource, &self.plan, write.before, write.news);
         let text = advise(self.resource_type.resource, &plan, &self.request.urn, &error);
-        let message = format!("updating resource: {text}");
+        let reads = model.iter().chain([before]).filter_map(|model| self.live(model).ok());
+        let message = format!("updating resource: {}", self.secrets(state, write.news, reads).hide(text));
+
         let changed = model.filter(|after| after != before);
         // A read that shows no change may be stale, and it never shows write-only values.
         if changed.is_none() && !unsettled && !(error.accepted && state.must_remember(write)) {

@@ -33,6 +33,7 @@ mod regressions;
 mod rejected_entries;
 mod rejections;
 mod retained;
+mod rotated_secrets;
 mod second_attempt;
 mod sequences;
 mod served;
