@@ -36,6 +36,35 @@ extended:
   AWS::ElasticLoadBalancingV2::TargetGroup: [targetGroupAttributes]
   AWS::KinesisFirehose::DeliveryStream: [extendedS3DestinationConfiguration]
 
+# Top-level write-only inputs whose content a read returns under another name. While `input` has a secret, all of `output`
+# is secret.
+echoes:
+  - type: AWS::Bedrock::Flow
+    input: definitionString
+    output: definition
+    source: the type's resource schema
+    evidence: inferred
+  - type: AWS::Bedrock::Flow
+    input: definitionSubstitutions
+    output: definition
+    source: the type's resource schema
+    evidence: inferred
+  - type: AWS::ECS::ExpressGatewayService
+    input: primaryContainer
+    output: activeConfigurations
+    source: the type's resource schema
+    evidence: inferred
+  - type: AWS::StepFunctions::StateMachine
+    input: definition
+    output: definitionString
+    source: "aws-cloudformation/cloudformation-coverage-roadmap#2562, go-to-k/cdk-real-drift#712"
+    evidence: seen
+  - type: AWS::StepFunctions::StateMachine
+    input: definitionSubstitutions
+    output: definitionString
+    source: "aws-cloudformation/cloudformation-coverage-roadmap#2562, go-to-k/cdk-real-drift#712"
+    evidence: seen
+
 # Write-only inputs that only a delete handler uses. Cloud Control passes that handler the identifier alone, so it behaves
 # as with the value `assumed`. Any other value gets a warning with `advice`.
 delete-only:

@@ -15,6 +15,7 @@ pub struct Table {
     overwriting: Vec<OverwritingType>,
     adjusted: BTreeMap<String, Vec<String>>,
     extended: BTreeMap<String, Vec<String>>,
+    echoes: Vec<Echo>,
     delete_only: Vec<UnseenInput>,
     unreadable: Vec<UnseenInput>,
     #[serde(rename = "pitfalls")]
@@ -65,6 +66,18 @@ struct Delete {
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
+struct Echo {
+    r#type: String,
+    input: String,
+    output: String,
+    #[serde(rename = "source")]
+    _source: String,
+    #[serde(rename = "evidence")]
+    _evidence: Evidence,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
 struct OverwritingType {
     r#type: String,
     #[serde(rename = "source")]
@@ -89,10 +102,13 @@ struct UnseenInput {
 pub fn emit(table: &Table) -> TokenStream {
     let overwriting: Vec<_> = table.overwriting.iter().map(|row| row.r#type.clone()).collect();
     let deletes = table.deletes.iter().map(|Delete { r#type: cfn_type, effect, .. }| quote!((#cfn_type, #effect)));
+    let echoes =
+        table.echoes.iter().map(|Echo { r#type: cfn_type, input, output, .. }| quote!((#cfn_type, #input, #output)));
     TokenStream::from_iter([
         list("OVERWRITING", &overwriting),
         map("ADJUSTED", &table.adjusted),
         map("EXTENDED", &table.extended),
+        array("ECHOES", &quote!((&str, &str, &str)), echoes),
         unseen_inputs("DELETE_ONLY", &table.delete_only),
         unseen_inputs("UNREADABLE", &table.unreadable),
         array("DELETES", &quote!((&str, &str)), deletes),

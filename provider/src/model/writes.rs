@@ -91,6 +91,11 @@ pub(crate) fn is_extended(cfn_type: &str, property: &str) -> bool {
     has_entry(&EXTENDED, cfn_type, property)
 }
 
+/// The write-only inputs whose content a read returns under another name, each with that name.
+pub(crate) fn echoes(cfn_type: &str) -> impl Iterator<Item = (&'static str, &'static str)> {
+    ECHOES.iter().filter(move |(name, ..)| *name == cfn_type).map(|(_, input, output)| (*input, *output))
+}
+
 fn has_entry(table: &[(&str, &[&str])], cfn_type: &str, property: &str) -> bool {
     table.iter().any(|(name, properties)| *name == cfn_type && properties.contains(&property))
 }
@@ -108,6 +113,11 @@ mod tests {
             let resource = generated::resource_by_cfn(row.cfn_type).unwrap_or_else(|| unreachable!("{row:?}"));
             let (property, place) = crate::model::place::Object::of(resource).member(row.property);
             assert!(property.is_some() && place.is_write_only() == DELETE_ONLY.contains(row), "{row:?}");
+        }
+        for (name, input, output) in ECHOES {
+            let resource = generated::resource_by_cfn(name).unwrap_or_else(|| unreachable!("{name}"));
+            assert!(resource.write_only().contains(input), "{name} {input}");
+            assert!(resource.properties().get(output).is_some(), "{name} {output}");
         }
         for (name, properties) in ADJUSTED.into_iter().chain(EXTENDED) {
             let resource = generated::resource_by_cfn(name).unwrap_or_else(|| unreachable!("{name}"));

@@ -2,6 +2,7 @@
 
 pub(crate) mod adoption;
 pub(crate) mod credentials;
+pub(crate) mod echoes;
 pub mod element_matching;
 mod expected;
 mod formats;
@@ -43,18 +44,20 @@ pub fn outputs(resource_type: impl Into<ResourceType>, model: &Json, inputs: &Ma
 /// Like [`outputs`], for an already converted model.
 pub fn outputs_of(resource_type: impl Into<ResourceType>, mut live: Map, mut inputs: Map) -> Map {
     let resource_type = resource_type.into();
-    complete_read(&mut inputs, &mut live, Object::of(resource_type));
+    complete_read(&mut inputs, &mut live, resource_type);
     credentials::mark(resource_type.cfn_type(), &mut live);
     checkpoint::put(&mut live, inputs);
     live
 }
 
 /// Adds to a read what only the inputs know: masked and write-only values, and secret marks.
-fn complete_read(inputs: &mut Map, live: &mut Map, object: Object) {
+fn complete_read(inputs: &mut Map, live: &mut Map, resource_type: ResourceType) {
+    let object = Object::of(resource_type);
     checkpoint::collapse_secrets_in(inputs);
     masks::fill(inputs, live, object);
     write_only::carry(inputs, live, object);
     secrets::mark(inputs, live, object);
+    echoes::mark(resource_type.cfn_type(), inputs, live);
 }
 
 /// Whether a value is an empty list, object or string, which services omit.

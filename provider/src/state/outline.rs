@@ -48,6 +48,11 @@ impl Outline {
         self.0.contains_key(name)
     }
 
+    /// The top-level inputs that had a secret.
+    pub(super) fn secret_names(&self) -> impl Iterator<Item = &str> {
+        self.0.iter().filter(|(_, node)| has_secret(node)).map(|(name, _)| name.as_str())
+    }
+
     /// Returns the parts of `inputs` at the outline's paths.
     pub(super) fn select(&self, inputs: &Map) -> Map {
         select(&self.0, inputs)

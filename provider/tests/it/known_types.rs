@@ -12,6 +12,7 @@ mod allowances;
 mod ambiguous;
 mod create_only;
 mod deployment;
+mod echoes;
 mod exchanged;
 mod filled_in;
 mod formats;

@@ -13,12 +13,13 @@ use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, present};
 use crate::model::resource_type::ResourceType;
 use crate::state::secrets::secret_if;
-use crate::state::{checkpoint, credentials};
+use crate::state::{checkpoint, credentials, echoes};
 
 /// The outputs that creating a resource with these inputs would have.
 pub fn create(resource_type: impl Into<ResourceType>, inputs: &Map) -> Map {
     let resource_type = resource_type.into();
     let mut outputs = members(inputs, Object::of(resource_type), None);
+    echoes::mark(resource_type.cfn_type(), inputs, &mut outputs);
     credentials::mark(resource_type.cfn_type(), &mut outputs);
     outputs
 }
@@ -41,6 +42,7 @@ pub fn update(resource_type: impl Into<ResourceType>, olds: &Map, news: &Map) ->
         }
     }
 
+    echoes::mark(resource_type.cfn_type(), news, &mut outputs);
     credentials::mark(resource_type.cfn_type(), &mut outputs);
     outputs
 }

@@ -25,7 +25,7 @@ use super::last_write::LastWrite;
 use super::origins::{Cause, Origins};
 use super::outline::Outline;
 use super::shared_lists::{Finding, Foreign, Ownership, Reads};
-use super::{credentials, immutable, secrets};
+use super::{credentials, echoes, immutable, secrets};
 use crate::model::place::Object;
 use crate::model::resource_type::ResourceType;
 use crate::model::shared_lists;
@@ -136,7 +136,10 @@ impl StoredState {
             (false, false, Some(_)) => Origin::Program,
             (false, false, None) => Origin::Engine,
         };
-        let inputs = checkpoint.or_else(|| Some(engine_inputs?.into_owned()).filter(|inputs| !inputs.is_empty()));
+        let mut inputs = checkpoint.or_else(|| Some(engine_inputs?.into_owned()).filter(|inputs| !inputs.is_empty()));
+        if let Some(inputs) = &mut inputs {
+            echoes::mark_stored(resource_type.cfn_type(), inputs, &mut outputs);
+        }
 
         Self {
             resource_type,
@@ -237,6 +240,7 @@ impl StoredState {
         let object = self.object();
         if let Some(inputs) = &mut self.inputs {
             secrets::mark(&checkpoint::canonical_inputs(engine_inputs, object), inputs, object);
+            echoes::mark_stored(self.resource_type.cfn_type(), inputs, &mut self.outputs);
         }
     }
 

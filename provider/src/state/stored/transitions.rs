@@ -19,7 +19,7 @@ use crate::state::origins::{Cause, Origins};
 use crate::state::outline::Outline;
 use crate::state::refresh::{Refreshed, refresh};
 use crate::state::shared_lists::Ownership;
-use crate::state::{complete_read, expected, immutable, import, masks, secrets, unlisted};
+use crate::state::{complete_read, echoes, expected, immutable, import, masks, secrets, unlisted};
 
 /// An update from the inputs that were applied before it to the program's.
 #[derive(Clone, Copy)]
@@ -87,6 +87,7 @@ impl StoredState {
     pub(crate) fn created_from(resource_type: ResourceType, sent: &Outline, news: &Map, mut live: Map) -> Self {
         let mut inputs = sent.select(news);
         sent.mark(&mut live);
+        echoes::mark_sent(resource_type.cfn_type(), sent, &mut live);
         sent.claim(&mut inputs, &live, &Map::new(), resource_type);
         // A create-only value that differs is the earlier program's, not AWS's form of this one. It must cause a replacement.
         let object = Object::of(resource_type);
@@ -228,9 +229,14 @@ impl StoredState {
     ///
     /// Also returns the paths of the immutable inputs that AWS has changed. They keep the program's value.
     pub(crate) fn refreshed(self, live: Map) -> (Self, Refreshed, Vec<String>) {
-        let live = self.marked(live);
+        let mut live = self.marked(live);
         let none = Map::new();
         let inputs = self.inputs.as_ref().unwrap_or(&none);
+        echoes::mark(self.resource_type.cfn_type(), inputs, &mut live);
+        if let Some(sent) = &self.pending.sent {
+            echoes::mark_sent(self.resource_type.cfn_type(), sent, &mut live);
+        }
+
         let last_write = self.last_write(&live).without_resolved(self.resource_type, &self.listed(inputs, &live));
         let mut refreshed = self.compare(&last_write, &live);
         // A value that an earlier run's create has set is another program's, so it must cause a replacement.
@@ -333,6 +339,7 @@ impl StoredState {
 
         // The update may have applied values that are secret only in the new inputs.
         secrets::mark(news, &mut after, object);
+        echoes::mark(self.resource_type.cfn_type(), news, &mut after);
         secrets::mark_former(applied, &self.outputs, applied, &mut after);
 
         let mut inputs = applied.clone();
@@ -368,7 +375,7 @@ impl StoredState {
     }
 
     fn with_read(self, mut inputs: Map, mut live: Map) -> Self {
-        complete_read(&mut inputs, &mut live, self.object());
+        complete_read(&mut inputs, &mut live, self.resource_type);
         self.ownership.mark_foreign(self.resource_type, &inputs, &mut live);
         Self { unwritten: self.origins(&live, &inputs), inputs: Some(inputs), outputs: live, ..self }
     }
