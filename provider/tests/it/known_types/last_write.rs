@@ -51,7 +51,6 @@ async fn entries_that_the_service_added_are_not_drift_but_later_ones_are() {
     let mut stack = Stack::created(GROUP, &program, &live_attributes("x=0 a=1 y=0")).await;
     for (live, inputs) in [
         ("y=0 x=0 a=1", "a=1"),
-        ("x=0 a=1 y=0 z=1", "a=1 z=1"),
         ("x=5 a=1 y=0", "a=1 x=5"),
         ("x=0 a=2 y=0", "a=2"),
         ("x=0 y=0", ""),

@@ -135,11 +135,11 @@ async fn the_first_update_of_go_state_records_what_aws_adds() {
     stack.update(&program, &live).await;
     assert!(stack.warnings().starts_with("AWS keeps its own form of targetGroupAttributes"), "{}", stack.warnings());
     assert_eq!(stack.refresh(&live).await.plan(&program), NOTHING);
-    assert_eq!(stack.refresh(&live_attributes("x=0 a=1 y=0 z=1")).await.plan(&program).len(), 1);
+    assert_eq!(stack.refresh(&live_attributes("x=0 a=1 y=1")).await.plan(&program).len(), 1);
 
     // An entry that appeared after the Go provider's last write is drift, even if an update fails to remove it.
-    let drifted = live_attributes("x=0 a=1 y=0 z=1");
-    let mut stack = Stack::new("elasticloadbalancingv2:TargetGroup", written());
+    let (program, drifted) = (json!({ "layers": ["a"] }), json!({ "Layers": ["x", "a", "z"] }));
+    let mut stack = Stack::new("lambda:Function", state(json!({ "layers": ["x", "a"] }), program.clone()));
     stack.refresh(&drifted).await;
     stack.update(&program, &drifted).await;
     assert_ne!(stack.refresh(&drifted).await.plan(&program), NOTHING);
