@@ -36,6 +36,18 @@ extended:
   AWS::ElasticLoadBalancingV2::TargetGroup: [targetGroupAttributes]
   AWS::KinesisFirehose::DeliveryStream: [extendedS3DestinationConfiguration]
 
+# The `extended` lists to which only AWS can add a key. A key that a read has for the first time is not drift.
+attributes:
+  AWS::ElasticLoadBalancingV2::Listener: [listenerAttributes]
+  AWS::ElasticLoadBalancingV2::LoadBalancer: [loadBalancerAttributes]
+  AWS::ElasticLoadBalancingV2::TargetGroup: [targetGroupAttributes]
+
+# The `extended` lists in which an entry may be someone's volume or grant a role. One that outlasts its removal stays drift,
+# even in the first update after a switch from the Go provider.
+extended-by-users:
+  AWS::Cognito::UserPoolUser: [userAttributes]
+  AWS::EC2::Instance: [blockDeviceMappings, volumes]
+
 # Top-level write-only inputs whose content a read returns under another name. While `input` has a secret, all of `output`
 # is secret.
 echoes:

@@ -138,6 +138,7 @@ impl<T: CloudControl> Updater<'_, T> {
 
         let model = self.read().await?;
         let before = self.live(&model)?;
+        let state = state.with_new_attributes(&before).map_or(state, Cow::Owned);
         let none = Map::new();
         let applied = match state.is_unsettled() {
             true => {
@@ -273,7 +274,10 @@ impl<T: CloudControl> Updater<'_, T> {
             let normalized = state.last_write(write.before).confirmed_by(object, write.applied, write.news, &after);
             let updated = state.updated(write, after);
             let unapplied = Unapplied::of_update(write.applied, &updated, object);
-            let is_in_doubt = !unapplied.is_empty() || !normalized.is_empty();
+            let mut survivors = state.survivors(write, &updated);
+            survivors.retain(|found| !found.labels.is_empty() && !normalized.contains(&found.property));
+
+            let is_in_doubt = !unapplied.is_empty() || !normalized.is_empty() || !survivors.is_empty();
             if is_in_doubt
                 && self.cloud.may_read_again(repeats).await
                 && let Ok(reread) = self.read().await.and_then(|model| self.live(&model))
@@ -281,7 +285,9 @@ impl<T: CloudControl> Updater<'_, T> {
                 (after, repeats) = (reread, repeats + 1);
                 continue;
             }
-            let warnings = advice::unapplied::warnings(&unapplied);
+
+            let mut warnings = advice::unapplied::warnings(&unapplied);
+            warnings.extend(survivors.iter().filter_map(advice::survivors::warning));
             for warning in warnings.into_iter().chain(advice::unapplied::own_form(&normalized)) {
                 self.cloud.warn(self.calls.update.urn, &warning).await;
             }

@@ -21,7 +21,7 @@ pub(crate) fn excluded(resource: Resource) -> impl Iterator<Item = Selector> {
 
 /// Removes the entries that a program should not copy from `imported` inputs, unless `program` lists them.
 pub(crate) fn omit_from_import(resource: Resource, imported: &mut Map, program: &Map) {
-    for selector in excluded(resource).chain(selectors(&NOT_IMPORTED, resource)) {
+    for selector in all(resource) {
         let name = selector.property.name();
         let Some(value) = imported.get_mut(name).map(unsecret_mut) else { continue };
 
@@ -34,6 +34,16 @@ pub(crate) fn omit_from_import(resource: Resource, imported: &mut Map, program: 
             }
         }
     }
+}
+
+/// The positions of such entries in the `value` of the top-level property `name`, unless `program` lists them.
+pub(crate) fn positions(resource: Resource, name: &str, value: &Value, program: &Map) -> Vec<Segment> {
+    let selectors = all(resource).filter(|selector| selector.property.name() == name);
+    selectors.flat_map(|selector| selector.unwritten(value, program)).collect()
+}
+
+fn all(resource: Resource) -> impl Iterator<Item = Selector> {
+    excluded(resource).chain(selectors(&NOT_IMPORTED, resource))
 }
 
 fn selectors(table: &'static [Row], resource: Resource) -> impl Iterator<Item = Selector> {

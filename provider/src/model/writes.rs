@@ -91,6 +91,16 @@ pub(crate) fn is_extended(cfn_type: &str, property: &str) -> bool {
     has_entry(&EXTENDED, cfn_type, property)
 }
 
+/// Whether an unlisted entry of an [extended](is_extended) property is as likely to be a person's as AWS's.
+pub(crate) fn is_extended_by_users(cfn_type: &str, property: &str) -> bool {
+    has_entry(&EXTENDED_BY_USERS, cfn_type, property)
+}
+
+/// The top-level lists to which only AWS can add a key.
+pub(crate) fn attribute_lists(cfn_type: &str) -> &'static [&'static str] {
+    ATTRIBUTES.iter().find(|(name, _)| *name == cfn_type).map_or(&[][..], |(_, properties)| properties)
+}
+
 /// The write-only inputs whose content a read returns under another name, each with that name.
 pub(crate) fn echoes(cfn_type: &str) -> impl Iterator<Item = (&'static str, &'static str)> {
     ECHOES.iter().filter(move |(name, ..)| *name == cfn_type).map(|(_, input, output)| (*input, *output))
@@ -113,6 +123,9 @@ mod tests {
             let resource = generated::resource_by_cfn(row.cfn_type).unwrap_or_else(|| unreachable!("{row:?}"));
             let (property, place) = crate::model::place::Object::of(resource).member(row.property);
             assert!(property.is_some() && place.is_write_only() == DELETE_ONLY.contains(row), "{row:?}");
+        }
+        for (name, properties) in ATTRIBUTES.into_iter().chain(EXTENDED_BY_USERS) {
+            assert!(properties.iter().all(|property| is_extended(name, property)), "{name}");
         }
         for (name, input, output) in ECHOES {
             let resource = generated::resource_by_cfn(name).unwrap_or_else(|| unreachable!("{name}"));

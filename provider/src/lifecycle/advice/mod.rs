@@ -31,6 +31,7 @@ mod mentions;
 pub(super) mod refusal;
 mod service_errors;
 pub(super) mod shared_lists;
+pub(super) mod survivors;
 pub(super) mod unapplied;
 pub(super) mod unfinished;
 pub(super) mod unseen_inputs;

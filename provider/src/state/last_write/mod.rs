@@ -4,14 +4,16 @@
 //! affected property under [`crate::state_keys::LAST_WRITE`], and a refresh reports only what has changed since.
 //!
 //! For example, a target group is written with one attribute and reads back with thirteen. While it has those thirteen, a
-//! refresh keeps the one. If a fourteenth appears, the inputs become the program's attribute and the new one.
+//! refresh keeps the one. If another of them changes, the inputs become the program's attribute and the changed one.
 //!
 //! Outputs that the Go provider stored, or that were read after a failure, may contain drift, so the form of an
 //! updatable property is only tentative. A refresh reports it, and the update that follows decides: what that write
 //! does not change is AWS's form.
 
 mod confirm;
+mod new_attributes;
 mod respelling;
+mod survivors;
 mod translate;
 
 use value::{Map, Value};
@@ -24,6 +26,8 @@ use crate::model::place::{Object, Place, Shape};
 use crate::model::resource_type::ResourceType;
 
 pub(super) use respelling::is_another_value;
+pub(super) use survivors::Removal;
+pub(crate) use survivors::{Survivors, Verdict};
 
 const INPUTS: &str = "inputs";
 const OUTPUTS: &str = "outputs";

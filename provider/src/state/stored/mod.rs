@@ -10,6 +10,7 @@ pub(crate) mod annotations;
 mod assumed;
 pub mod checkpoint;
 mod evidence;
+mod extended;
 pub(crate) mod first_program;
 pub(crate) mod logged;
 mod suppressed_edits;

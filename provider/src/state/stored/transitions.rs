@@ -228,7 +228,8 @@ impl StoredState {
     /// A read replaces the outputs and corrects the inputs. An open or failed create and unsent values stay unsettled.
     ///
     /// Also returns the paths of the immutable inputs that AWS has changed. They keep the program's value.
-    pub(crate) fn refreshed(self, live: Map) -> (Self, Refreshed, Vec<String>) {
+    pub(crate) fn refreshed(mut self, live: Map) -> (Self, Refreshed, Vec<String>) {
+        self = self.with_new_attributes(&live).unwrap_or(self);
         let mut live = self.marked(live);
         let none = Map::new();
         let inputs = self.inputs.as_ref().unwrap_or(&none);
@@ -288,8 +289,13 @@ impl StoredState {
 
         let invalidated = substitutions::invalidated(self.resource_type.resource, applied, news, |_| true);
         let previous = invalidated.as_ref().unwrap_or(applied);
+        let last_write = self
+            .last_write(before)
+            .updated(self.resource_type, previous, news, &reads.0, &reads.1)
+            .with_new_attributes(self.resource_type, news, before, &after)
+            .with_survivors(self.removal(write, &after));
         let mut state = Self {
-            last_write: Some(self.last_write(before).updated(self.resource_type, previous, news, &reads.0, &reads.1)),
+            last_write: Some(last_write),
             ownership,
             expected: expected::after_write(&olds, news, &returned, &after, self.object()),
             unwritten: self.origins(before, applied).follow(
