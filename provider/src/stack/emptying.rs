@@ -12,7 +12,7 @@ use value::Map;
 
 use super::Entry;
 use crate::aws::Clients;
-use crate::aws::cloud_control::failure::HOOKS;
+use crate::aws::cloud_control::failure::{self, HOOKS};
 use crate::aws::cloud_control::notices::NoticeKind;
 use crate::aws::identity::Session;
 use crate::aws::services::{Item, Listing, OwnedBucket, ServiceError};
@@ -72,8 +72,8 @@ fn requests(container: Container, inputs: &Map) -> bool {
 
 /// A hook that forbids the delete can use the same message, as in "bucket is not empty", and does not guard S3 or ECR.
 fn is_due_to_contents(container: Container, message: &str) -> bool {
-    let (cause, hooks) = message.split_once(HOOKS).unwrap_or((message, ""));
-    container.is_not_empty(cause) && !cause.contains("hook(s) failed") && !hooks.contains("FailureMode: FAIL")
+    let cause = message.split_once(HOOKS).map_or(message, |(cause, _)| cause);
+    container.is_not_empty(cause) && !failure::is_blocked_by_hook(message)
 }
 
 /// One Delete of a bucket or a repository.

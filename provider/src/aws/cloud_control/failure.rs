@@ -11,6 +11,7 @@ use super::event::{Event, Hook};
 pub(super) const NO_REASON: &str = "AWS returned no error message";
 /// The separator before hook failures in a message.
 pub const HOOKS: &str = ". Hook failures: ";
+const FAILURE_MODE: &str = "FailureMode: ";
 
 /// The region and identity that the provider uses, where known.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -124,14 +125,20 @@ pub(crate) fn aws_message(error: &CloudError) -> &str {
     summary.split_once(&format!("{code:?}: ")).map_or(summary, |(_, message)| message)
 }
 
+/// Whether a message of [`Context::event`] reports a hook that stopped the operation. One in mode WARN stops nothing.
+pub(crate) fn is_blocked_by_hook(message: &str) -> bool {
+    let (cause, hooks) = message.split_once(HOOKS).unwrap_or((message, ""));
+    cause.contains("hook(s) failed") || hooks.contains(&format!("{FAILURE_MODE}FAIL"))
+}
+
 fn service_kind(code: &str) -> CloudErrorKind {
     CloudErrorKind::Service { code: code.to_owned() }
 }
 
 fn hook_clause(hook: &Hook) -> String {
     format!(
-        "HookName: {}, HookArn: {}, HookVersion: {}, Time: {}, HookMessage: {}, InvocationPoint: {}, FailureMode: {}, \
-         HookStatus: {}",
+        "HookName: {}, HookArn: {}, HookVersion: {}, Time: {}, HookMessage: {}, InvocationPoint: {}, \
+         {FAILURE_MODE}{}, HookStatus: {}",
         hook.name,
         hook.arn,
         hook.version,
