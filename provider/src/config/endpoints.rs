@@ -64,7 +64,8 @@ impl Endpoints {
     }
 }
 
-/// The SDK identifiers of the services whose endpoints can be configured.
+/// The SDK identifiers of the services for which an invalid endpoint is an error. The provider calls further services,
+/// whose endpoints can be configured too; an invalid one causes a warning.
 pub const SERVICES: [&str; 9] =
     ["cloudcontrol", "cloudformation", "ec2", "lambda", "s3", "ssm", "sso", "sso oidc", "sts"];
 
@@ -99,18 +100,24 @@ pub fn shown_url(url: &str) -> String {
 
 /// Validates the scheme, host and port.
 fn check_url(service: &str, url: &str) -> Result<(), ConfigError> {
+    let Some(problem) = url_problem(url) else { return Ok(()) };
+
     // An invalid URL has no reliable end of its password, as in `https://u:pa/ss@host`, so the last `@` counts.
     let shown = match url.rsplit_once('@') {
         Some((before, host)) => format!("{}…@{host}", before.find("://").map_or("", |at| &before[..at + 3])),
         None => url.to_owned(),
     };
-    let invalid = |what: &str| Err(shape_error(&format!("the URL of {service}, {shown:?}, {what}")));
+    Err(shape_error(&format!("the URL of {service}, {shown:?}, {problem}")))
+}
+
+/// The defect of a URL's scheme, host or port, as a clause that follows the URL in a message.
+pub(super) fn url_problem(url: &str) -> Option<&'static str> {
     let lower = url.to_ascii_lowercase();
     let Some(rest) = lower.strip_prefix("http://").or_else(|| lower.strip_prefix("https://")) else {
-        return invalid("must start with http:// or https://");
+        return Some("must start with http:// or https://");
     };
     if !url.bytes().all(|byte| byte.is_ascii_graphic()) {
-        return invalid("contains an invalid character");
+        return Some("contains an invalid character");
     }
     let authority = rest.split(['/', '?', '#']).next().unwrap_or_default();
     let host_and_port = authority.rsplit('@').next().unwrap_or_default();
@@ -119,10 +126,10 @@ fn check_url(service: &str, url: &str) -> Result<(), ConfigError> {
         None => host_and_port.split_at(host_and_port.find(':').unwrap_or(host_and_port.len())),
     };
     match port.strip_prefix(':') {
-        _ if host.is_empty() => invalid("has no host"),
-        None if port.is_empty() => Ok(()),
-        Some(port) if port.is_empty() || port.parse::<u16>().is_ok() => Ok(()),
-        _ => invalid("has an invalid port; expected 0 to 65535"),
+        _ if host.is_empty() => Some("has no host"),
+        None if port.is_empty() => None,
+        Some(port) if port.is_empty() || port.parse::<u16>().is_ok() => None,
+        _ => Some("has an invalid port; expected 0 to 65535"),
     }
 }
 

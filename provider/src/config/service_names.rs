@@ -1,6 +1,7 @@
-//! Warns about names in `endpoints` that were probably meant for a service that the provider calls.
+//! Warns about names in `endpoints` that were probably meant for a service that the provider calls, and about
+//! invalid URLs of those services.
 
-use super::Endpoints;
+use super::endpoints::{Endpoints, url_problem};
 use super::parse::Reader;
 
 /// The names in `endpoints` of all services that the provider calls.
@@ -49,7 +50,18 @@ pub(super) fn warnings(reader: &Reader<'_>) -> Vec<String> {
         let meant = intended_service(name, &names)?;
         Some(format!("endpoints: ignoring unknown service {name:?}; did you mean {meant:?}?"))
     };
-    names.iter().filter_map(warning).collect()
+    let invalid_urls = CALLED_SERVICES.into_iter().filter_map(|service| invalid_url(&endpoints, service));
+    names.iter().filter_map(warning).chain(invalid_urls).collect()
+}
+
+/// It is not an error, because a stack that never calls the service works. The URL is not quoted: it may be secret.
+fn invalid_url(endpoints: &Endpoints, service: &str) -> Option<String> {
+    let problem = url_problem(endpoints.get(service)?)?;
+    Some(format!(
+        "endpoints: the URL of {service} {problem}.\n  \
+         Requests to that service will fail.\n  \
+         next step: correct the URL in the provider setting `endpoints`."
+    ))
 }
 
 fn intended_service(name: &str, configured: &[&str]) -> Option<&'static str> {
@@ -93,6 +105,20 @@ mod tests {
                 Err(error) => error.to_string().replace("sso oidc", "ssooidc"),
             };
             assert!(message.ends_with(&format!("{typo:?}; did you mean {service:?}?")), "{service}: {message}");
+        }
+    }
+
+    #[test]
+    fn invalid_url_of_a_called_service_is_a_warning_or_an_error() {
+        for service in CALLED_SERVICES.into_iter().chain(["iam"]) {
+            let urls = Value::from(format!(r#"{{"{service}":"localhost:4566"}}"#));
+            let setting = Map::from([("endpoints".to_owned(), urls)]);
+            let is_error = service == "ssooidc" || crate::config::SERVICES.contains(&service);
+            assert_eq!(Endpoints::read(&Reader::new(&setting)).is_err(), is_error, "{service}");
+
+            let warning = crate::config::warnings(&setting).concat();
+            let expected = format!("the URL of {service} must start with http://");
+            assert_eq!(warning.contains(&expected), !is_error && service != "iam", "{service}: {warning}");
         }
     }
 
