@@ -59,7 +59,7 @@ impl StackSettings {
     ///
     /// The CLI cannot append to a list, and all errors of a run have the same index. So each command sets its own key of
     /// an object there, and the commands work in any order.
-    pub(crate) fn allowance(&self, urn: &Urn) -> String {
+    pub(crate) fn how_to_allow_loss(&self, urn: &Urn) -> String {
         let key = hex::encode(&Sha256::digest(urn.as_str())[..4]);
         let urn = shell_quote(urn.as_str());
         match self.configured_losses {

@@ -14,7 +14,7 @@ use crate::model::tags;
 use crate::resources::Kind;
 use crate::resources::custom::{self, CustomResource};
 use crate::resources::object::{self, BucketObject};
-use crate::stack::{Emptying, ForceDestroy, imports};
+use crate::stack::{DeleteAction, Emptying, ForceDestroy, imports};
 use crate::state::credentials;
 use crate::state::stored::StoredState;
 use crate::step::Step;
@@ -108,7 +108,7 @@ impl Provider {
         };
 
         if !request.preview {
-            stack.created(kind, &urn, previous, &force_destroy, &mut result);
+            stack.after_create(kind, &urn, previous, &force_destroy, &mut result);
         }
         let result =
             result.map_err(|failure| self.failed(failure, kind, &request.properties, &[&request.properties]))?;
@@ -194,7 +194,7 @@ impl Provider {
         {
             self.warn(&request.urn, &stack.dropped(dropped)).await;
         } else if entry.is_some() || is_import {
-            stack.read(kind, &urn, entry, &mut result);
+            stack.after_read(kind, &urn, entry, &mut result);
         }
 
         if let Ok(Some(ReadFound { id, .. })) | Err(Failure::InitFailed { id, .. }) = &result {
@@ -285,7 +285,7 @@ impl Provider {
         };
 
         if !request.preview {
-            stack.updated(entry, &force_destroy, &mut result);
+            stack.after_update(entry, &force_destroy, &mut result);
         }
         respond(&result.map_err(failed)?)
     }
@@ -308,7 +308,7 @@ impl Provider {
         let clients = |region: &str| self.clients(&configured, region);
         let stack = configured.stack(&run, &clients);
         let entry = stack.entry(kind, &urn, &request.id, &state, annotations).await.map_err(failed)?;
-        if let Some(warning) = stack.spare(&entry, &state).map_err(failed)? {
+        if let DeleteAction::Skip { warning } = stack.decide_delete(&entry, &state).map_err(failed)? {
             self.warn(&request.urn, &[warning]).await;
             configured.journal.settle(&request.urn, &request.id);
             return Ok(());

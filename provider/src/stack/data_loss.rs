@@ -44,7 +44,7 @@ impl Stack<'_> {
             "{action} {} {} and lose its data, which `protectData` forbids; to allow it, {}{}",
             entry.type_name.as_deref().unwrap_or_default(),
             entry.id,
-            self.settings.allowance(&entry.urn),
+            self.settings.how_to_allow_loss(&entry.urn),
             Topic::PROTECTED_DATA
         ))
     }

@@ -11,14 +11,22 @@ use crate::lifecycle::advice::collision;
 use crate::model::requests::Failure;
 use crate::resources::Kind;
 
+/// The effect of a Delete that the table does not reject.
+pub(crate) enum DeleteAction {
+    /// The resource is deleted in AWS.
+    Proceed,
+    /// The entry leaves the state, and the resource stays in AWS.
+    Skip { warning: String },
+}
+
 impl Stack<'_> {
-    /// Returns a warning if the entry must leave the state without a deletion. Objects and custom resources consult the
+    /// Decides whether the Delete of an entry reaches AWS. Objects and custom resources consult the
     /// claims themselves, because they may have versions and leftovers that must still be deleted.
     ///
     /// # Errors
     ///
     /// The table rejects the deletion.
-    pub(crate) fn spare(self, entry: &Entry, outputs: &Map) -> Result<Option<String>, Failure> {
+    pub(crate) fn decide_delete(self, entry: &Entry, outputs: &Map) -> Result<DeleteAction, Failure> {
         let Entry { urn, id, .. } = entry;
         let is_here = is_same(&entry.region, self.region);
         // The client has its own message for a create that it has resumed.
@@ -46,11 +54,16 @@ impl Stack<'_> {
 
         let kept = |reason: &str| format!("{id} was not deleted: {reason}");
         let reason = match tables::deletion(facts) {
-            Deletion::Delete => return Ok(None),
-            Deletion::Spare if claim == Some(Claim::Created) => {
-                return Ok(Some(kept("the resource that this run created has the same identifier")));
+            Deletion::Delete => return Ok(DeleteAction::Proceed),
+            Deletion::Spare => {
+                let owner = if claim == Some(Claim::Created) {
+                    "the resource that this run created"
+                } else {
+                    "its replacement in the state"
+                };
+                let warning = kept(&format!("{owner} has the same identifier"));
+                return Ok(DeleteAction::Skip { warning });
             }
-            Deletion::Spare => return Ok(Some(kept("its replacement in the state has the same identifier"))),
             Deletion::Protected => return Err(self.protected(entry, "this run would delete")),
             Deletion::FailedOrSkipped => kept(
                 "the create, update or import of this resource failed or was skipped; fix the other error and run \

@@ -41,6 +41,7 @@ use crate::state::stored::StoredState;
 use crate::state::stored::annotations::{self, Annotations, Predecessor};
 use crate::step::{DiffKind, Planned, Step};
 
+pub(crate) use deletion::DeleteAction;
 pub(crate) use emptying::Emptying;
 pub(crate) use force_destroy::ForceDestroy;
 
@@ -166,7 +167,7 @@ impl Stack<'_> {
         self.journal.claims.expect_create(entry.urn.as_str(), &entry.id);
         self.claim(&entry, &request.olds, kind == DiffKind::Program);
         if let Kind::Object = entry.kind {
-            object::vouch_for(&self.journal.uploads, &entry.urn, &entry.id, &request.olds, &request.news);
+            object::record_owned_write(&self.journal.uploads, &entry.urn, &entry.id, &request.olds, &request.news);
         }
 
         let mut plan = Planned {
@@ -222,7 +223,7 @@ impl Stack<'_> {
     }
 
     /// Annotates the result of a Create, and claims its identifier. `previous` are the resources that it replaces.
-    pub(crate) fn created(
+    pub(crate) fn after_create(
         self,
         kind: Kind,
         urn: &Urn,
@@ -248,7 +249,12 @@ impl Stack<'_> {
     }
 
     /// Annotates the result of an Update.
-    pub(crate) fn updated(self, mut entry: Entry, force_destroy: &ForceDestroy, result: &mut Result<Map, Failure>) {
+    pub(crate) fn after_update(
+        self,
+        mut entry: Entry,
+        force_destroy: &ForceDestroy,
+        result: &mut Result<Map, Failure>,
+    ) {
         entry.annotations.force_destroy = match result {
             Err(Failure::InitFailed { inputs, .. }) => {
                 let kept = force_destroy.after_failure(&entry.annotations);
@@ -291,7 +297,7 @@ impl Stack<'_> {
     }
 
     /// Annotates the result of a Read. An import has no entry yet.
-    pub(crate) fn read(
+    pub(crate) fn after_read(
         self,
         kind: Kind,
         urn: &Urn,
@@ -308,7 +314,7 @@ impl Stack<'_> {
         };
         let entry = entry.unwrap_or_else(|| self.imported_entry(kind, urn, id, properties));
         if let Kind::Object = kind {
-            object::vouch_for(&self.journal.uploads, urn, id, properties, inputs);
+            object::record_owned_write(&self.journal.uploads, urn, id, properties, inputs);
         }
         if entry.annotations.takeover.is_some() {
             annotations::mark_import_inputs(inputs);

@@ -19,8 +19,8 @@ pub(crate) struct Uploads {
     /// `None` if the journal is disabled.
     folder: Option<PathBuf>,
     place: Place,
-    /// See [`Self::vouch_for`].
-    vouched: Mutex<HashSet<String>>,
+    /// See [`Self::record_owned_write`].
+    owned_writes: Mutex<HashSet<String>>,
 }
 
 /// The object and the multipart upload that an interrupted upload may leave behind.
@@ -45,7 +45,11 @@ pub(crate) struct Record {
 
 impl Uploads {
     pub(super) fn new(journal: Option<&Path>, place: &Place) -> Self {
-        Self { folder: journal.map(|journal| journal.join("uploads")), place: place.clone(), vouched: Mutex::default() }
+        Self {
+            folder: journal.map(|journal| journal.join("uploads")),
+            place: place.clone(),
+            owned_writes: Mutex::default(),
+        }
     }
 
     /// Whether [`Self::owner`] is unique. Old engines do not send the ID of the provider resource.
@@ -61,26 +65,26 @@ impl Uploads {
     /// Records that a resource's state lists a write whose object has another owner mark, as after a rename.
     ///
     /// `--replace` shows the provider no state before its Create, so that call can learn it only from an earlier one.
-    pub(crate) fn vouch_for(&self, write: &[&str]) {
+    pub(crate) fn record_owned_write(&self, write: &[&str]) {
         let name = hash(write);
-        if let Some(folder) = self.vouchers().filter(|folder| files::create_folder(folder).is_ok()) {
+        if let Some(folder) = self.owned_writes_folder().filter(|folder| files::create_folder(folder).is_ok()) {
             let _ = files::create(&folder.join(&name));
         }
-        self.vouched.lock().unwrap_or_else(PoisonError::into_inner).insert(name);
+        self.owned_writes.lock().unwrap_or_else(PoisonError::into_inner).insert(name);
     }
 
-    pub(crate) fn is_vouched_for(&self, write: &[&str]) -> bool {
+    pub(crate) fn is_owned_write(&self, write: &[&str]) -> bool {
         let name = hash(write);
-        self.vouched.lock().unwrap_or_else(PoisonError::into_inner).contains(&name)
-            || self.vouchers().is_some_and(|folder| folder.join(name).exists())
+        self.owned_writes.lock().unwrap_or_else(PoisonError::into_inner).contains(&name)
+            || self.owned_writes_folder().is_some_and(|folder| folder.join(name).exists())
     }
 
-    /// Undoes [`Self::vouch_for`] once the write is overwritten or deleted.
+    /// Undoes [`Self::record_owned_write`] once the write is overwritten or deleted.
     pub(crate) fn forget(&self, write: &[&str]) {
-        let _ = self.vouchers().map(|folder| fs::remove_file(folder.join(hash(write))));
+        let _ = self.owned_writes_folder().map(|folder| fs::remove_file(folder.join(hash(write))));
     }
 
-    fn vouchers(&self) -> Option<PathBuf> {
+    fn owned_writes_folder(&self) -> Option<PathBuf> {
         Some(self.folder.as_ref()?.with_file_name("objects"))
     }
 

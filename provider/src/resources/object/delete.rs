@@ -24,7 +24,7 @@ impl Call<'_> {
         let (services, object, record) = (self.clients.services, &state.location, &state.record);
         self.remove_leftovers().await;
         let mut live = services.head_object(object, None).await?;
-        self.clients.uploads.forget(&record.current.voucher(&self.owner(object)));
+        self.clients.uploads.forget(&record.current.ownership_key(&self.owner(object)));
 
         let (key, mark) = (Key::new(super::TOKEN, "", &state.id()), Instance::Token(Some(record.instance.clone())));
         if live.as_ref().is_some_and(|live| record.ownership(live) != Ownership::Foreign)

@@ -122,13 +122,13 @@ pub(crate) fn mark(id: &str, outputs: &Map) -> Option<Instance> {
 }
 
 /// Lets a later forced replacement overwrite the stored object, although a new name or provider has changed its owner mark.
-pub(crate) fn vouch_for(uploads: &Uploads, urn: &Urn, id: &str, outputs: &Map, inputs: &Map) {
+pub(crate) fn record_owned_write(uploads: &Uploads, urn: &Urn, id: &str, outputs: &Map, inputs: &Map) {
     let Some(State { location, record }) = field(inputs, inputs::KEY).and_then(|_| State::parse(id, outputs).ok())
     else {
         return;
     };
     let owner = write::owner(uploads, urn, &location);
     if record.owner.as_ref() != Some(&owner) {
-        uploads.vouch_for(&record.current.voucher(&owner));
+        uploads.record_owned_write(&record.current.ownership_key(&owner));
     }
 }

@@ -80,7 +80,7 @@ impl Write {
     }
 
     /// Names this write of the resource with this owner mark.
-    pub(super) fn voucher<'a>(&'a self, owner: &'a str) -> [&'a str; 3] {
+    pub(super) fn ownership_key<'a>(&'a self, owner: &'a str) -> [&'a str; 3] {
         [owner, self.id.as_deref().unwrap_or_default(), self.etag.trim_matches('"')]
     }
 

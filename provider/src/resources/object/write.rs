@@ -107,7 +107,7 @@ impl Call<'_> {
         let owner = self.owner(&location);
         let is_ours = |live: &LiveObject| {
             live.attributes.owner.as_ref() == Some(&owner)
-                || self.clients.uploads.is_vouched_for(&Write::of(live).voucher(&owner))
+                || self.clients.uploads.is_owned_write(&Write::of(live).ownership_key(&owner))
         };
         match self.head(&location).await? {
             Some(live) if !is_ours(&live) => Err(Failure::Refused {
@@ -200,7 +200,7 @@ impl Call<'_> {
 
         let (record, owner) = (&mut state.record, self.owner(&state.location));
         if let Some(live) = live {
-            self.clients.uploads.forget(&Write::of(live).voucher(&owner));
+            self.clients.uploads.forget(&Write::of(live).ownership_key(&owner));
         }
         record.owner = Some(owner);
         record.push(Write::new(id, &uploaded.revision));

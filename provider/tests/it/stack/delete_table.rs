@@ -143,7 +143,7 @@ fn original_that_is_wanted_again_fails_with_the_import_even_if_it_is_protected()
 }
 
 #[test]
-fn protected_data_is_deleted_only_with_an_allowance() {
+fn protected_data_is_deleted_only_if_its_loss_is_allowed() {
     let orders = table("orders");
     for allowance in ["main".to_owned(), orders.urn()] {
         let mut stack = Stack::deployed(&orders);
