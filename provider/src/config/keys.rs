@@ -2,6 +2,7 @@
 
 use value::{Map, Value};
 
+use crate::diagnostics::hints::shell_quote;
 use crate::diagnostics::suggest;
 
 /// Every setting. The package schema has the same keys, for stack configuration and for explicit providers.
@@ -115,10 +116,36 @@ pub(super) fn shadowed<'m>(key: &str, object: &'m Map) -> impl Iterator<Item = (
 
 /// The message for a key that belongs to neither the provider nor the engine.
 pub(super) fn unknown(key: &str) -> Option<String> {
-    (!is_engine_key(key) && !KEYS.contains(&key)).then(|| match closest(key) {
-        Some(known) => format!("unknown configuration key {key:?}; did you mean {known:?}?"),
-        None => format!("unknown configuration key {key:?}; known keys are {}", KEYS.join(", ")),
+    if is_engine_key(key) || KEYS.contains(&key) {
+        return None;
+    }
+
+    let parent = key.split(['.', '[']).next().filter(|parent| KEYS.contains(parent));
+    Some(match (parent, closest(key)) {
+        (Some(parent), _) => set_without_path(key, parent),
+        (None, Some(known)) => format!("unknown configuration key {key:?}; did you mean {known:?}?"),
+        (None, None) => {
+            format!("unknown configuration key {key:?}; correct or remove it (configuration.md lists the keys)")
+        }
     })
+}
+
+/// Without `--path`, the CLI stores `assumeRole.roleArn` as one key instead of as a property of `parent`.
+fn set_without_path(key: &str, parent: &str) -> String {
+    let argument = shell_quote(&format!("aws-native:{key}"));
+    let caution = if parent.starts_with("assumeRole") {
+        "\n  \
+         caution: the correction can change the AWS account that a deployed stack uses. Existing resources do not \
+         move."
+    } else {
+        ""
+    };
+    format!(
+        "the configuration key {key:?} is ignored, because it was set without `--path`.\n  \
+         next step: remove it and set it again, adding `--secret` if the value is a secret:\n    \
+         pulumi config rm {argument}\n    \
+         pulumi config set --path {argument} VALUE{caution}"
+    )
 }
 
 /// Keys that belong to the engine: the version of the package, where the plugin came from, and internal ones.

@@ -86,4 +86,31 @@ mod tests {
         let news = elsewhere.map(|(key, text)| (key.to_owned(), Value::from(text))).into();
         assert_eq!(warnings(&news), [""; 0]);
     }
+
+    #[test]
+    fn nested_key_without_path_gets_the_command_and_no_failure() {
+        for (key, is_nested, is_role) in [
+            ("assumeRole.roleArn", true, true),
+            ("assumeRoles[0].roleArn", true, true),
+            ("defaultTags.tags.team", true, false),
+            ("team.name", false, false),
+        ] {
+            let settings = Map::from([(key.to_owned(), "canary".into())]);
+            let warning = warnings(&settings).concat();
+            assert!(warning.contains(key) && !warning.contains("canary"), "{warning}");
+            assert_eq!(
+                warning.contains(&format!("config set --path 'aws-native:{key}' VALUE")),
+                is_nested,
+                "{warning}"
+            );
+            assert_eq!(warning.contains("can change the AWS account"), is_role, "{warning}");
+            assert!(check::failures(&settings).is_empty(), "{key}");
+        }
+    }
+
+    #[test]
+    fn account_list_without_path_is_a_failure() {
+        let settings = Map::from([("allowedAccountIds[0]".to_owned(), "111122223333".into())]);
+        assert!(check::failures(&settings)[0].reason.contains("without `--path`"));
+    }
 }
