@@ -50,6 +50,11 @@ fn explain_delete_option(resource: Resource, failure: &mut CheckFailure) {
     }
 }
 
+/// Whether the type is that of a tag. Other providers take a map where most types here take a list of these.
+fn is_key_value_pair(ty: Type) -> bool {
+    matches!(ty, Type::Object(object) if ["key", "value"].iter().all(|name| object.properties().get(name).is_some()))
+}
+
 struct Validator<'a> {
     found: Findings,
     mistyped: Vec<Mistyped>,
@@ -145,6 +150,9 @@ impl<'a> Validator<'a> {
                 }
                 arm => self.value(value, arm, Strictness::SkipRequired),
             },
+            (Type::Array(element), Value::Object(_)) if is_key_value_pair(element.get()) => {
+                self.fail(|path| format!("{path} must be an array of the form [{{key, value}}]"));
+            }
             _ => self.fail(|path| format!("{path} must be {}", kind_name(ty))),
         }
     }

@@ -53,6 +53,18 @@ fn failures(news: Json, expected: &[(&str, &str)]) {
 }
 
 #[test]
+fn map_in_place_of_a_list_of_tags_gets_the_form_of_that_list() {
+    let tagged = resource(|model| {
+        let tag = object(model, [required("key", Text), required("value", Text)]);
+        model.properties = vec![prop("tags", list(tag))];
+    });
+    let checked = run(tagged, json!({}), json!({ "tags": { "team": "core" } })).unwrap();
+    assert_eq!(checked.failures[0].reason, "tags must be an array of the form [{key, value}]");
+
+    failures(json!({ "name": "n", "many": {} }), &[("many", "many must be an array")]);
+}
+
+#[test]
 fn failures_are_reported_in_order() {
     failures(
         json!({ "size": "big", "opts": { "zz": 1, "mode": "m" }, "list": [1, "a"] }),

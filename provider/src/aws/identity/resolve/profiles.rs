@@ -16,7 +16,9 @@ pub(super) struct Profiles {
     profiles: BTreeMap<String, Section>,
     /// The other sections, such as `sso-session` and `services`, by header.
     sections: BTreeMap<String, Section>,
+    /// The files that exist.
     paths: Vec<String>,
+    missing_paths: Vec<String>,
     /// Warnings about unreadable files and malformed lines, which were ignored.
     pub(super) problems: Vec<String>,
 }
@@ -65,7 +67,7 @@ impl Profiles {
         let bytes = match std::fs::read(path) {
             Ok(bytes) => bytes,
             Err(error) if matches!(error.kind(), ErrorKind::NotFound | ErrorKind::NotADirectory) => {
-                self.paths.push(format!("{path} (not found)"));
+                self.missing_paths.push(path.to_owned());
                 return BTreeMap::new();
             }
             Err(error) => {
@@ -93,7 +95,12 @@ impl Profiles {
 
     /// The paths of both files and their problems, for error messages.
     pub(super) fn describe(&self) -> String {
-        let paths = self.paths.join(" and ");
+        let missing = self.missing_paths.iter().map(|path| format!("{path} (not found)"));
+        self.with_problems(&Vec::from_iter(self.paths.iter().cloned().chain(missing)))
+    }
+
+    fn with_problems(&self, paths: &[String]) -> String {
+        let paths = paths.join(" and ");
         if self.problems.is_empty() { paths } else { format!("{paths} ({})", self.problems.join("; ")) }
     }
 
@@ -106,8 +113,14 @@ impl Profiles {
             1..=MAX_LISTED_PROFILES => format!("the profiles {listed}"),
             count => format!("the profiles {listed} and {} more", count - MAX_LISTED_PROFILES),
         };
+        let cause = match self.paths.len() {
+            0 => format!("there is no file {}", self.missing_paths.join(" or ")),
+            1 => format!("{} defines {available}", self.with_problems(&self.paths)),
+            _ => format!("{} define {available}", self.with_problems(&self.paths)),
+        };
+
         MissingCredentials::new(
-            format!("AWS profile `{name}` (`{setting}`) not found: {} define {available}", self.describe()),
+            format!("AWS profile `{name}` (`{setting}`) not found: {cause}"),
             match suggest::closest(name, names()) {
                 Some(closest) => {
                     format!("did you mean `{closest}`? Correct `{setting}`, or create the profile with `aws configure`")
