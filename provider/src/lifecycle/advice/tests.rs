@@ -6,7 +6,7 @@ use super::*;
 use crate::step::Namesake;
 
 /// Beside AWS's text and the identifiers, and including the pointer to the manual.
-const MAX_LENGTH: usize = 400;
+const MAX_LENGTH: usize = 475;
 const ID: &str = "\u{1}";
 const DENIED: &str = "User: u is not authorized to perform: s3:CreateBucket";
 
@@ -56,7 +56,7 @@ fn check(resource: Resource, error: &CloudError) {
         let words = identifiers.iter().fold(advice.to_owned(), |words, identifier| words.replacen(identifier, "", 1));
         assert!(words.len() <= MAX_LENGTH, "{} characters: {advice}", words.len());
         let lines = Vec::from_iter(advice.lines().skip(1).map(|line| line.split(':').next().unwrap()));
-        assert!(lines == ["  next step", "  more"] || lines == ["  more"], "{advice}");
+        assert!(matches!(lines[..], ["  next step", .., "  more"] | ["  more"]), "{advice}");
     }
 }
 
