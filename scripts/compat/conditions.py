@@ -262,14 +262,14 @@ def same_failure(it: Difference, _: ResourceType) -> bool:
 @condition
 def lists_edits(it: Difference, _: ResourceType) -> bool:
     """The request edits each input that the message lists."""
-    listed = re.search(r"(?:value for|change of) ([^:;]+?)(?: and \d+ more)?[:;]", it.ours)
+    listed = re.search(r"(?:value for|change of) ([^:;]+?)(?: and \d+ more)?(?:[:;]|\.\n)", it.ours)
     return bool(listed and all(is_edited(it, re.split(r"[.\[]", path)[0]) for path in listed[1].split(", ")))
 
 
 @condition
 def lists_replacing_edits(it: Difference, _: ResourceType) -> bool:
     """The response plans a replacement, and the request edits each input that the message lists."""
-    listed = re.match(r"if you did not edit (.+?)(?: and \d+ more)?, a refresh", it.ours)
+    listed = re.match(r"if you did not edit (.+?)(?: and \d+ more)?, this replacement", it.ours)
     is_replacement = bool(it.got["res"]["ok"].get("replaces"))
     return bool(is_replacement and listed and all(is_edited(it, path) for path in listed[1].split(", ")))
 

@@ -412,7 +412,10 @@ class Engine(EG.EngineServicer):
         self.server.start()
 
     def Log(self, r, c):
-        self.logs.append((r.severity, r.message, r.ephemeral))
+        # The logical name that starts each warning is neither a difference nor the mention of a property.
+        name = re.escape(r.urn.split("::", 3)[-1])
+        message = re.sub(rf'(?m)^(resource|provider) "{name}": ', "", r.message)
+        self.logs.append((r.severity, message, r.ephemeral))
         return empty_pb2.Empty()
 
     def GetRootResource(self, r, c):

@@ -187,7 +187,7 @@ mod tests {
         );
         assert!(arns("[]").is_empty() && arns("null").is_empty() && arns("").is_empty());
         let error = read(&format!("[{one},7]")).unwrap_err();
-        let expected = "failed to unmarshal 'assumeRole' config: expected an object or a list of objects, got a number";
+        let expected = "invalid config value for 'assumeRole': expected an object or a list of objects, got a number";
         assert_eq!(error, expected);
     }
 
@@ -265,7 +265,7 @@ mod tests {
         let found: Vec<_> = found.iter().map(|(key, value)| format!("{key}={value}")).collect();
         assert_eq!(found, ["cost=42", "empty=", "on=true"]);
         let error = read(&role(r#"{"a":[]}"#)).unwrap_err();
-        assert_eq!(error, "failed to unmarshal 'assumeRole.tags.a' config: expected a string, got a list");
+        assert_eq!(error, "invalid config value for 'assumeRole.tags.a': expected a string, got a list");
     }
 
     #[test]

@@ -95,12 +95,12 @@ mod tests {
             (
                 "ignoreTags",
                 Value::Bool(true),
-                Some("failed to unmarshal 'ignoreTags' config: expected an object, got a boolean".to_owned()),
+                Some("invalid config value for 'ignoreTags': expected an object, got a boolean".to_owned()),
             ),
             (
                 "defaultTags",
                 text(r#"{"aws:x":"1"}"#),
-                Some("defaultTags: aws:x: the aws: prefix is reserved".to_owned()),
+                Some("defaultTags: aws:x: the aws: prefix is reserved; rename or remove this tag".to_owned()),
             ),
             (
                 "roleArn",
@@ -127,7 +127,7 @@ mod tests {
                 "endpoints",
                 text(r#"{"sts":"host"}"#),
                 Some(
-                    "failed to unmarshal 'endpoints' config: the URL of sts, \"host\", must start with http:// or https://"
+                    "invalid config value for 'endpoints': the URL of sts, \"host\", must start with http:// or https://"
                         .to_owned(),
                 ),
             ),

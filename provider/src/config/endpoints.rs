@@ -208,7 +208,7 @@ mod tests {
             (r#"{"clodcontrol":"http://a"}"#, "unknown service \"clodcontrol\"; did you mean \"cloudcontrol\"?"),
             (r#"{"sts":"host:1"}"#, "the URL of sts, \"host:1\", must start with http:// or https://"),
         ] {
-            let expected = format!("failed to unmarshal 'endpoints' config: {expected}");
+            let expected = format!("invalid config value for 'endpoints': {expected}");
             assert_eq!(read(json, true).unwrap_err(), expected, "{json}");
         }
     }

@@ -9,7 +9,7 @@ pub enum ConfigError {
     #[error("no AWS region is set; {SET_REGION}")]
     MissingRegion,
     /// Invalid JSON, a value of the wrong type, or an invalid endpoint or static key.
-    #[error("failed to unmarshal '{key}' config: {reason}")]
+    #[error("invalid config value for '{key}': {reason}")]
     Shape {
         /// The path of the setting.
         key: String,

@@ -27,7 +27,10 @@ fn unknown(index: usize, name: &str) -> ConfigError {
     types.dedup();
     let next_step = match suggest::closest(&name.replacen("aws-native", "AWS", 1), types.iter().copied()) {
         Some(closest) => format!("did you mean {closest}?"),
-        None => format!("use the token or the name of one of {}", types.join(", ")),
+        None => format!("use one of {}", types.join(", ")),
     };
-    ConfigError::Form { key: format!("{KEY}[{index}]"), reason: format!("not a type with a shared list; {next_step}") }
+    ConfigError::Form {
+        key: format!("{KEY}[{index}]"),
+        reason: format!("not a resource type with a list that other resources add to; {next_step}"),
+    }
 }

@@ -53,8 +53,9 @@ impl IgnoredRules {
                 return None;
             }
             Some(format!(
-                "{KEY}[{index}] has no effect, because this version has no such rule; write the name from the rule's \
-                 warning, as in E3510 or E3510:RESOURCE"
+                "{KEY}[{index}] has no effect, because this version of the provider has no such rule.\n  \
+                 next step: copy the rule's name from the warning that you want to turn off, as in E3510, or \
+                 E3510:NAME for one resource."
             ))
         };
         self.0.iter().enumerate().filter_map(warning).collect()

@@ -217,14 +217,18 @@ mod tests {
                 r#"{"roleArn":"arn:aws:iam::111122223333:role/x","durationSeconds":1.5}"#,
                 "invalid config value for 'assumeRole.durationSeconds': \"1.5\": expected an integer",
             ),
-            ("autoNaming", "7", "failed to unmarshal 'autoNaming' config: expected an object, got a number"),
+            ("autoNaming", "7", "invalid config value for 'autoNaming': expected an object, got a number"),
             (
                 "accessKey",
                 "AK",
                 "secretKey is missing: static credentials require both accessKey and secretKey; set secretKey, \
                  or remove the other keys to use a profile or the environment",
             ),
-            ("defaultTags", "{\"tags\":{\"aws:x\":\"1\"}}", "defaultTags: aws:x: the aws: prefix is reserved"),
+            (
+                "defaultTags",
+                "{\"tags\":{\"aws:x\":\"1\"}}",
+                "defaultTags: aws:x: the aws: prefix is reserved; rename or remove this tag",
+            ),
         ] {
             assert_eq!(configuration(&[], &[(key, text)], &[]).unwrap_err(), expected, "{key} = {text}");
         }
@@ -251,7 +255,7 @@ mod tests {
                 let message = configuration(&[], &[(key, text)], &[]).unwrap_err();
                 assert_eq!(
                     message,
-                    format!("failed to unmarshal '{key}' config: expected {expected}, {found}"),
+                    format!("invalid config value for '{key}': expected {expected}, {found}"),
                     "{text}"
                 );
             }

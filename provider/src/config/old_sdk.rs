@@ -11,10 +11,12 @@ pub(crate) fn warning(args: &Map) -> Option<String> {
     let version = Version::parse(args.get("version")?.as_str()?.trim_start_matches('v')).ok()?;
     (version < FIRST_WITH_CURRENT_NAMES).then(|| {
         format!(
-            "the program or its state uses the aws-native SDK {version}, and SDKs before {FIRST_WITH_CURRENT_NAMES} \
-             spell acronyms differently, such as `websiteURL` for `websiteUrl`; after a refresh or an update such an \
-             output is empty, so `pulumi up` can remove the values that use it; upgrade the SDK and deploy it with \
-             the Go provider before you switch"
+            "the program or its state uses the aws-native SDK {version}, which is too old for this provider.\n  \
+             SDKs before {FIRST_WITH_CURRENT_NAMES} spell acronyms differently, such as `websiteURL` for \
+             `websiteUrl`. After a refresh or an update such an output is empty, so `pulumi up` can remove the \
+             values that use it.\n  \
+             next step: upgrade the SDK and deploy once with Pulumi's own aws-native provider, before you switch to \
+             this one."
         )
     })
 }

@@ -41,8 +41,10 @@ pub(crate) fn implicit_warning(inputs: &Map, implicit: impl FnOnce() -> Option<S
         return None;
     }
     Some(format!(
-        "the region {} comes from the AWS profile `default`, and no `aws:*` setting applies to aws-native; run `pulumi \
-         config set aws-native:region REGION`, or give an explicit provider the argument `region`",
+        "the region {} comes from the AWS profile `default`, because aws-native has no region setting.\n  \
+         No `aws:*` setting, such as `aws:region`, applies to aws-native.\n  \
+         next step: give an explicit provider the argument `region`, or set the region of the stack:\n    \
+         pulumi config set aws-native:region REGION",
         implicit()?
     ))
 }
@@ -55,7 +57,10 @@ pub(crate) fn change_warning(olds: &Map, news: &Map, fallback: Fallback<'_>) -> 
     let is_edit = [olds, news].into_iter().all(|inputs| matches!(configured(inputs), Ok(Some(_))));
     (!is_edit && !is_same(&old, &new)).then(|| {
         format!(
-            "in this environment, the provider's region changes from {} to {}; no existing resource moves",
+            "in this environment, the provider's region changes from {} to {}.\n  \
+             Without a `region` setting, the region comes from environment variables or the AWS profile. No existing \
+             resource moves, but new ones are created in the new region.\n  \
+             next step: if you did not intend that, set the provider's `region`.",
             Reader::new(olds).shown("region", &old),
             Reader::new(news).shown("region", &new)
         )

@@ -63,10 +63,12 @@ impl StackSettings {
         let key = hex::encode(&Sha256::digest(urn.as_str())[..4]);
         let urn = shell_quote(urn.as_str());
         match self.configured_losses {
-            Some(index) => format!("run `pulumi config set --path 'aws-native:allowDataLoss[{index}].urn{key}' {urn}`"),
+            Some(index) => {
+                format!("run:\n    pulumi config set --path 'aws-native:allowDataLoss[{index}].urn{key}' {urn}")
+            }
             None => format!(
-                "add {urn} to `allowDataLoss` of its provider in the program, which `pulumi destroy` reads only with \
-                 `--run-program`"
+                "add {urn} to `allowDataLoss` of its provider in the program.\n  \
+                 `pulumi destroy` sees that change only with `--run-program`."
             ),
         }
     }

@@ -22,7 +22,7 @@ pub(super) fn defaults(reader: &Reader<'_>) -> Result<DefaultTags, ConfigError> 
             return Err(ConfigError::Tags { key: "defaultTags", reason: "a tag key is empty".to_owned() });
         }
         if is_managed(key) {
-            let reason = format!("{key}: the aws: prefix is reserved");
+            let reason = format!("{key}: the aws: prefix is reserved; rename or remove this tag");
             return Err(ConfigError::Tags { key: "defaultTags", reason });
         }
     }
@@ -152,19 +152,23 @@ mod tests {
     #[test]
     fn invalid_tag_settings_are_rejected() {
         for (key, json, expected) in [
-            ("defaultTags", r#"{"tags":{"aws:x":"1"}}"#, "defaultTags: aws:x: the aws: prefix is reserved"),
+            (
+                "defaultTags",
+                r#"{"tags":{"aws:x":"1"}}"#,
+                "defaultTags: aws:x: the aws: prefix is reserved; rename or remove this tag",
+            ),
             ("defaultTags", r#"{"":"1"}"#, "defaultTags: a tag key is empty"),
-            ("defaultTags", "[1]", "failed to unmarshal 'defaultTags' config: expected an object, got a list"),
+            ("defaultTags", "[1]", "invalid config value for 'defaultTags': expected an object, got a list"),
             (
                 "defaultTags",
                 r#"{"tags":{"a":{}}}"#,
-                "failed to unmarshal 'defaultTags.a' config: expected a string, got an object",
+                "invalid config value for 'defaultTags.a': expected a string, got an object",
             ),
-            ("ignoreTags", "true", "failed to unmarshal 'ignoreTags' config: expected an object, got a boolean"),
+            ("ignoreTags", "true", "invalid config value for 'ignoreTags': expected an object, got a boolean"),
             (
                 "ignoreTags",
                 r#"{"keys":"a"}"#,
-                "failed to unmarshal 'ignoreTags.keys' config: expected a list of strings, got a plain string; \
+                "invalid config value for 'ignoreTags.keys': expected a list of strings, got a plain string; \
                  write it as JSON, or set its fields with `--path`",
             ),
             (

@@ -1,4 +1,6 @@
 //! Next steps shared by the errors of several modules.
+//!
+//! A command has no backticks, so that a message can put it on a line of its own, ready to copy.
 
 /// The next step when an endpoint is unreachable.
 pub const CHECK_NETWORK: &str =
@@ -14,7 +16,7 @@ pub(crate) const CHECK_SIGNATURE: &str =
 pub(crate) fn import_command(urn: &str, identifier: &str) -> String {
     match value::Urn::parse(urn) {
         Ok(urn) => import_command_for(urn.type_token(), urn.name(), identifier),
-        Err(_) => "`pulumi import`".to_owned(),
+        Err(_) => "pulumi import".to_owned(),
     }
 }
 
@@ -22,13 +24,13 @@ pub(crate) fn import_command(urn: &str, identifier: &str) -> String {
 pub(crate) fn import_command_for(token: &str, name: &str, identifier: &str) -> String {
     let is_plain = !name.is_empty() && name.chars().all(|it| it.is_alphanumeric() || "-_./:@+,".contains(it));
     let name = if is_plain { name.to_owned() } else { shell_quote(name) };
-    format!("`pulumi import {token} {name} {}`", shell_quote(identifier))
+    format!("pulumi import {token} {name} {}", shell_quote(identifier))
 }
 
 /// Formats the command that removes an entry from the state and leaves its resource in AWS.
 pub(crate) fn state_delete(urn: Option<&value::Urn>) -> String {
     let argument = urn.map(|urn| format!(" {}", shell_quote(urn.as_str()))).unwrap_or_default();
-    format!("`pulumi state delete{argument}`")
+    format!("pulumi state delete{argument}")
 }
 
 /// Encloses a string in single quotes for a POSIX shell: `it's` becomes `'it'\''s'`.
@@ -49,7 +51,7 @@ mod tests {
             ("it's", "o'clock", r"'it'\''s' 'o'\''clock'"),
         ] {
             let urn = format!("urn:pulumi:dev::shop::aws-native:sqs:Queue::{name}");
-            assert_eq!(import_command(&urn, identifier), format!("`pulumi import aws-native:sqs:Queue {expected}`"));
+            assert_eq!(import_command(&urn, identifier), format!("pulumi import aws-native:sqs:Queue {expected}"));
         }
     }
 }

@@ -158,8 +158,10 @@ mod tests {
         assert_eq!(
             inflight.shutdown_warnings(),
             [
-                "Create of urn:a was interrupted; check the outcome with `aws cloudcontrol \
-                 list-resource-requests`; if the request succeeded and the state lacks the resource, run `pulumi import`",
+                "Create of urn:a was interrupted; check the outcome with:\n    \
+                 aws cloudcontrol list-resource-requests\n  \
+                 If the request succeeded and the state lacks the resource, import it:\n    \
+                 pulumi import",
                 "Update of urn:b was interrupted; run `pulumi refresh`, then retry; the provider will wait for \
                  the request if it is still running",
                 "Read of urn:b was interrupted; run the command again",
@@ -174,9 +176,10 @@ mod tests {
         let warnings = inflight.shutdown_warnings();
         assert_eq!(
             warnings[0],
-            "Create of urn:a was interrupted: request token r-1, identifier a; check the outcome with `aws \
-             cloudcontrol get-resource-request-status --request-token r-1`; if the request succeeded and the state \
-             lacks the resource, run `pulumi import`"
+            "Create of urn:a was interrupted: request token r-1, identifier a; check the outcome with:\n    \
+             aws cloudcontrol get-resource-request-status --request-token r-1\n  \
+             If the request succeeded and the state lacks the resource, import it:\n    \
+             pulumi import"
         );
         assert!(
             warnings[1].starts_with("Update of urn:b was interrupted: request token r-2, identifier b; run `pulumi")

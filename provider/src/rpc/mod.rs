@@ -45,6 +45,7 @@ pub mod schema;
 mod service;
 mod sides;
 mod status;
+mod subject;
 
 /// The cloud of a configured provider.
 pub type Cloud = Client<Tapped<SdkApi>>;
@@ -157,7 +158,8 @@ impl Provider {
 
     /// Shows warnings on a resource, as one message: each message waits for the engine. Cancel ends the wait.
     async fn warn(&self, urn: &str, warnings: &[String]) {
-        let Some(text) = merge(warnings) else { return };
+        let warnings = Vec::from_iter(warnings.iter().map(|warning| subject::named(urn, warning)));
+        let Some(text) = merge(&warnings) else { return };
         let run = self.run();
         let text = run.configured.secrets().hide(text);
         tap::record_message("warning", &text);

@@ -6,7 +6,7 @@ use protocol::engine::EngineClient;
 use tonic::Status;
 use value::Map;
 
-use super::{Field, InFlight, Provider, decode};
+use super::{Field, InFlight, Provider, decode, subject};
 use crate::aws::cloud_control::event::Event;
 use crate::aws::cloud_control::notices::{NoticeKind, Notices};
 use crate::aws::cloud_control::{retry_status, tap};
@@ -60,7 +60,10 @@ impl Notices for EngineNotices {
         urn: &'a str,
         text: &'a str,
     ) -> Pin<Box<dyn Future<Output = ()> + Send + 'a>> {
-        let text = self.secrets.hide(text.to_owned());
+        let text = self.secrets.hide(match kind {
+            NoticeKind::Warning => subject::named(urn, text),
+            NoticeKind::Status | NoticeKind::Debug => text.to_owned(),
+        });
         match kind {
             NoticeKind::Status => tap::record_message("info status", &text),
             // Not captured: the RPC log already has the request that this message describes.
@@ -80,7 +83,7 @@ impl Notices for EngineNotices {
     }
 
     fn inform<'a>(&'a self, urn: &'a str, text: &'a str) -> Pin<Box<dyn Future<Output = ()> + Send + 'a>> {
-        let text = self.secrets.hide(text.to_owned());
+        let text = self.secrets.hide(subject::named(urn, text));
         tap::record_message("info", &text);
         Box::pin(async move { self.engine.info(urn, &text).await })
     }

@@ -31,9 +31,15 @@ impl Stack<'_> {
         }
         result.warnings.extend(entry.emptying_warning(outputs));
         if plan.take_back.is_some() {
-            result.warnings.push(format!("this revert deletes {} with whatever was written to it", entry.id));
+            result.warnings.push(format!(
+                "this revert deletes {} with whatever was written to it.\n  \
+                 The program returns to the old resource that it had replaced.\n  \
+                 next step: first copy any data that you still need.",
+                entry.id
+            ));
         } else {
-            result.warnings.extend(entry.type_name.as_deref().and_then(data::cost));
+            let cost = entry.type_name.as_deref().and_then(data::cost);
+            result.warnings.extend(cost.map(|cost| format!("{action} this resource.{cost}")));
         }
         Ok(())
     }
@@ -41,7 +47,7 @@ impl Stack<'_> {
     /// The error for an `action` that `protectData` forbids.
     pub(super) fn protected(self, entry: &Entry, action: &str) -> Failure {
         refused(format!(
-            "{action} {} {} and lose its data, which `protectData` forbids; to allow it, {}{}",
+            "{action} {} {} and lose its data, which `protectData` forbids.\n  next step: if you accept the loss, {}{}",
             entry.type_name.as_deref().unwrap_or_default(),
             entry.id,
             self.settings.how_to_allow_loss(&entry.urn),
@@ -54,15 +60,16 @@ impl Entry {
     /// Announces that AWS rejects the delete at the end of a replacement that creates first.
     pub(super) fn late_rejection(&self, outputs: &Map) -> Option<String> {
         let (condition, step) = match existence::deletion_protection(outputs) {
-            Some(name) => (format!("because of the deletion protection in `{name}`"), "turn that off in the service"),
+            Some(name) => (format!("because of the deletion protection in `{name}`"), "turn that off directly in AWS"),
             None if existence::must_be_empty(self.type_name.as_deref()?) && !self.is_to_be_emptied(outputs) => {
                 ("unless it is empty".to_owned(), "empty it")
             }
             None => return None,
         };
         Some(format!(
-            "AWS will refuse to delete {} {condition}, but only after its dependents have moved to the new resource; if it \
-             can go, first {step}",
+            "AWS will refuse to delete {} {condition}.\n  \
+             This run replaces it, and would fail only after its dependents have moved to the new resource.\n  \
+             next step: if you no longer need the old resource or its data, first {step}.",
             self.id
         ))
     }

@@ -61,16 +61,19 @@ impl Stack<'_> {
                 } else {
                     "its replacement in the state"
                 };
-                let warning = kept(&format!("{owner} has the same identifier"));
+                let warning = kept(&format!(
+                    "{owner} has the same identifier.\n  Both are the same resource in AWS, so no action is needed."
+                ));
                 return Ok(DeleteAction::Skip { warning });
             }
             Deletion::Protected => return Err(self.protected(entry, "this run would delete")),
             Deletion::FailedOrSkipped => kept(
-                "the create, update or import of this resource failed or was skipped; fix the other error and run \
-                 `pulumi up` again",
+                "the create, update or import of this resource failed or was skipped.\n  \
+                 next step: fix the other error and run `pulumi up` again.",
             ),
             Deletion::HalfReplaced => kept(
-                "its replacement failed, so other resources may still use it; fix that error and run `pulumi up` again",
+                "its replacement failed, so other resources may still use it.\n  \
+                 next step: fix that error and run `pulumi up` again.",
             ),
             Deletion::WantedAgain => {
                 let resource = if let Kind::Standard(it) = entry.kind { Some(it.resource) } else { None };
@@ -80,8 +83,10 @@ impl Stack<'_> {
                     format!("set the provider's region to {}", self.regions(entry).0)
                 };
                 kept(&format!(
-                    "it holds data, and this run looks like a revert to it; to keep it, {keep}; to give it up, deploy once \
-                     with the {} of its replacement",
+                    "it holds data, and this run looks like a revert to it.\n  \
+                     An earlier run replaced it, but did not get as far as deleting it.\n  \
+                     next step: to keep it, {keep}.\n  \
+                     To delete it with its data, deploy once with the {} of its replacement.",
                     if reverts_inputs { "inputs" } else { "region" }
                 ))
             }

@@ -48,7 +48,9 @@ impl Entry {
             return None;
         }
         Some(format!(
-            "{} will be emptied when it is deleted: its state has `{}`, which removes {}",
+            "{} will be emptied when it is deleted, because it was deployed with `{}`.\n  \
+             This run replaces it, which removes {}.\n  \
+             next step: first copy any data that you still need.",
             self.id,
             container.input(),
             container.contents()
@@ -122,7 +124,7 @@ impl Emptying<'_> {
                     continue;
                 }
                 () = tokio::time::sleep(remaining(request.timeout.unwrap_or(DEFAULT_TIMEOUT))) => {
-                    (Code::DeadlineExceeded, "timed out; stop any writer, and run the command again to continue")
+                    (Code::DeadlineExceeded, "timed out; stop anything that writes to it, and run the command again to continue")
                 }
             };
             return Err(Failure::Refused { code, message: format!("emptying {} {reason}", self.entry.id) });
@@ -136,15 +138,16 @@ impl Emptying<'_> {
         } else {
             let package = match self.container {
                 Container::Bucket => {
-                    "; the published SDKs lack that input, so in TypeScript or Python use `Bucket` from the companion \
-                     package aws-native-extras"
+                    "\n  \
+                     Pulumi's aws-native SDKs lack that input, so in TypeScript or Python use `Bucket` from the \
+                     companion package aws-native-extras."
                 }
                 Container::Repository => "",
             };
             format!(
-                "with `{input}: true`, a delete also removes {contents}; that counts only after a successful \
-                 `pulumi up` has recorded it for this resource, so a resource that is already replaced must be emptied by \
-                 hand{package}"
+                "with `{input}: true`, a delete also removes {contents}.\n  \
+                 That applies only after a successful `pulumi up` has recorded it for this resource. A resource that \
+                 is already replaced must be emptied by hand.{package}"
             )
         }
     }
@@ -161,7 +164,10 @@ impl Emptying<'_> {
         }
 
         let owner = self.session.account().await.map_err(|error| {
-            refused(Code::Unauthenticated, format!("each request must name the owner's account: {error}"))
+            refused(
+                Code::Unauthenticated,
+                format!("the ID of the owner's account is needed, but its lookup failed: {error}"),
+            )
         })?;
         if self.container == Container::Repository {
             return services.force_delete_repository(owner, name).await.map_err(|error| error.into_failure(&context));
@@ -175,7 +181,9 @@ impl Emptying<'_> {
                 Ok(Some(Item { key, .. })) => {
                     return Err(refused(
                         Code::Aborted,
-                        format!("{key:?} keeps coming back; stop any writer, then retry"),
+                        format!(
+                            "the object {key:?} keeps coming back; stop anything that writes to the bucket, then retry"
+                        ),
                     ));
                 }
                 Err(error) if error.is_not_found() || (listing == Listing::Uploads && error.is_access_denied()) => {}

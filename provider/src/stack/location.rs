@@ -57,8 +57,11 @@ impl Stack<'_> {
         let mismatch = format!("{} belongs to account {owner}, but the credentials are for account {caller}", entry.id);
         let step = format!("if the stack is meant for {owner}, use credentials of that account");
         let found = self.cancelable(self.look(entry, &entry.region)).await?.map_err(|error| {
-            let advice = Topic::OTHER_LOCATION.step(format!("{step}; otherwise fix the error of the read"));
-            advice::to_failure(&error, format!("{mismatch}, and its read failed: {error}{advice}"))
+            let advice = Topic::OTHER_LOCATION.step(format!("{step}. Otherwise fix the AWS error above."));
+            advice::to_failure(
+                &error,
+                format!("{mismatch}.\n  Reading it with these credentials failed: {error}{advice}"),
+            )
         })?;
         // An equal ARN proves identity. A bucket's has no account, but bucket names are globally unique.
         let is_found = found.as_ref().and_then(Model::as_object).is_some_and(|model| match arn {
@@ -69,7 +72,10 @@ impl Stack<'_> {
             return Ok(());
         }
         Err(refused(format!(
-            "{mismatch}; {step}; if it is meant for {caller}, remove this entry with {}, which leaves the resource in AWS{}",
+            "{mismatch}.\n  \
+             next step: {step}.\n  \
+             If it is meant for {caller}, remove the resource from the state, which leaves it in AWS:\n    \
+             {}{}",
             state_delete(Some(&entry.urn)),
             Topic::OTHER_LOCATION
         )))
@@ -138,7 +144,7 @@ impl Stack<'_> {
     /// The regions of the entry and of the provider, as a message may name them.
     pub(super) fn regions(self, entry: &Entry) -> (String, String) {
         if self.settings.is_region_secret {
-            ("the old region".to_owned(), "the provider's".to_owned())
+            ("the old region".to_owned(), "the provider's region".to_owned())
         } else {
             (entry.region.clone(), self.region.to_owned())
         }
@@ -148,13 +154,19 @@ impl Stack<'_> {
     pub(super) fn region_messages(self, entry: &Entry) -> (String, String) {
         let (old, new) = self.regions(entry);
         let warning = format!(
-            "existing resources stay in {old}, although new ones are created in {new}; to move one, run \
-             `pulumi up --replace` with its URN; if this stack is a copy of another, neither replace nor destroy it, \
-             because that deletes the other stack's resources: first empty its state with `pulumi state delete --all`"
+            "this and other existing resources stay in {old}, although new ones are created in {new}.\n  \
+             A change of the provider's region moves nothing.\n  \
+             next step: to move a resource, replace it, which deletes the old one with any data:\n    \
+             pulumi up --replace URN\n  \
+             caution: if this stack is a copy of another, neither replace nor destroy anything, because that deletes \
+             the other stack's resources. First empty the state of the copy:\n    \
+             pulumi state delete --all"
         );
         let error = format!(
-            "{} stays in {old}, but its replacement would be created in {new}; set the provider's region to {old}, or \
-             move it with {}{}{}",
+            "{} stays in {old}, but its replacement would be created in {new}.\n  \
+             An edit of the program never moves a resource to another region.\n  \
+             next step: set the provider's region to {old}, or move the resource with:\n    \
+             {}{}{}",
             entry.id,
             advice::replace(&entry.urn),
             entry.type_name.as_deref().map(advice::data::loss_clause).unwrap_or_default(),
@@ -168,8 +180,9 @@ impl Stack<'_> {
         self.is_elsewhere(entry).then(|| {
             let (old, new) = self.regions(entry);
             format!(
-                "this run deletes {} in {old}, although new resources are created in {new}; if this stack is a copy of \
-                 another, cancel the run, because that stack loses the resource",
+                "this run deletes {} in {old}, although new resources are created in {new}.\n  \
+                 next step: if this stack is a copy of another, cancel the run, because the other stack loses the \
+                 resource. Otherwise no action is needed.",
                 entry.id
             )
         })

@@ -129,8 +129,10 @@ impl Stack<'_> {
         let Some(old) = take_back else { return Ok(None) };
         // The engine replaces a `deletedWith` dependent without a Diff and skips its Delete, so the provider never sees it.
         let warning = format!(
-            "{} is taken back with its data: it was replaced but not deleted; if that run also replaced resources whose \
-             `deletedWith` names this one, their originals stay in AWS outside the state, so import or delete them",
+            "{} is taken back with its data: the stack uses it again instead of creating a new resource.\n  \
+             An earlier run replaced it but did not delete it.\n  \
+             next step: none, unless that run also replaced resources whose `deletedWith` names this one. Their old \
+             resources stay in AWS outside the state, so import or delete them.",
             old.id
         );
         (self.clients)(self.region).cloud.warn(urn.as_str(), &Secrets::of([&old.state]).hide(warning)).await;
@@ -168,7 +170,11 @@ impl Stack<'_> {
             return lifecycle.create(request, &clients.cloud).await;
         };
         if !self.journal.claims.add(Key::new(resource_type.cfn_type(), self.region, &id), Claim::Created) {
-            return Err(refused(format!("{id} cannot be taken back because {}", reason(Obstacle::Unclaimed))));
+            return Err(refused(format!(
+                "the old resource {id} cannot be taken back into the stack, because {}.\n  \
+                 next step: make one of them writable, then retry.",
+                reason(Obstacle::Unclaimed)
+            )));
         }
         annotations::mark_claimed_at(&mut state, clock::now());
 
@@ -219,13 +225,16 @@ impl Stack<'_> {
                 Revert::Refuse(obstacle) => obstacle,
             };
             let alternative = if candidate.omits_name || candidate.has_generated_id() {
-                format!("to give it up with its data, run {}", advice::replace(urn))
+                format!("To give it up with its data and create a new resource, run:\n    {}", advice::replace(urn))
             } else {
-                "otherwise choose another name, which deletes it if the state still lists it".to_owned()
+                "Otherwise choose another name, which deletes it if the state still lists it.".to_owned()
             };
             let message = format!(
-                "{} already exists, but cannot be taken back as the resource that this one replaced, because {}; if it \
-                 is yours, {}, which keeps it with its data; {alternative}{}",
+                "{} already exists, but cannot be taken back into the stack, because {}.\n  \
+                 An earlier run replaced a resource with this id, and the program now asks for that old resource \
+                 again.\n  \
+                 next step: if it is yours, {}, which keeps it with its data.\n  \
+                 {alternative}{}",
                 old.id,
                 reason(obstacle),
                 collision::import(Some(resource_type.resource), &old.id, current),
@@ -242,8 +251,9 @@ impl Stack<'_> {
         let earlier = std::mem::take(&mut entry.annotations.previous);
         let warning = |original: &Predecessor| {
             format!(
-                "this resource is gone, so the provider forgets that it replaced {0}; if {0} awaits its deletion and you \
-                 revert the program, {1}, or it may be deleted with its data",
+                "this resource is gone from AWS, so the provider forgets that it replaced {0}.\n  \
+                 If {0} still exists because that run failed, a later run may delete it with its data.\n  \
+                 next step: if you revert the program to return to {0}, also {1}.",
                 original.id,
                 collision::import(None, &original.id, "")
             )
@@ -262,9 +272,12 @@ impl Stack<'_> {
 
 fn reason(obstacle: Obstacle) -> &'static str {
     match obstacle {
-        Obstacle::Unreadable => "its read has failed, which another run may repair",
-        Obstacle::Unproven => "the provider cannot verify that it is the original",
+        Obstacle::Unreadable => "reading it from AWS failed (a retry may help)",
+        Obstacle::Unproven => "the provider cannot verify that it is the same resource",
         Obstacle::Changed => "its properties have changed since this stack last read them",
-        Obstacle::Unclaimed => "neither the journal's folder nor the temporary folder is writable",
+        Obstacle::Unclaimed => {
+            "neither the provider's folder for local records (PULUMI_AWS_NATIVE_JOURNAL) nor the temporary folder is \
+             writable"
+        }
     }
 }

@@ -14,7 +14,7 @@ RECORDED = "as recorded"
 # Warnings that are false for a value which the program sets and which the handler applied.
 FALSE_WARNINGS = {
     "does not return the program's value": "warns that a value was ignored",
-    "the program has no value there": "warns that the program lacks a masked value",
+    "The program has no value there": "warns that the program lacks a masked value",
 }
 
 

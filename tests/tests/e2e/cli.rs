@@ -234,7 +234,7 @@ fn doctor_fails_on_a_missing_stack_or_an_unreachable_endpoint() {
 
 #[test]
 fn region_of_an_unnamed_default_profile_warns() {
-    const WARNING: &str = "the region us-east-1 comes from the AWS profile `default`, and no `aws:*` setting applies";
+    const WARNING: &str = "the region us-east-1 comes from the AWS profile `default`, because aws-native has no region";
     let mut project = Project::new();
     let profiles = project.write_to_home("profiles", "[default]\nregion = us-east-1\n");
     let sandbox = &mut project.sandbox;

@@ -147,7 +147,7 @@ async fn type_unknown_to_aws_suggests_state_delete() {
         let provider = Provider::start_with(endpoint.url(), json!({}), &[]).await;
         let server = provider.resource("opsworkscm:Server");
         assert_error(server.refresh(&existing("id")).await, "`pulumi state delete`");
-        assert_error(server.delete(&existing("id")).await, "`pulumi state delete '");
+        assert_error(server.delete(&existing("id")).await, "  pulumi state delete '");
     }
 }
 

@@ -202,9 +202,9 @@ fn a_denied_read_does_not_stop_the_create() {
 fn a_resource_that_was_never_readable_does_not_leave_in_silence() {
     let missing = json!({"error": {"code": "ResourceNotFoundException"}});
     let (_cloud, sandbox) = stack(ORDERS, &[json!({"when": {"operation": ["read", "delete"]}, "then": missing})]);
-    assert!(fails(&sandbox, UP).contains("must be deleted by hand"));
+    assert!(fails(&sandbox, UP).contains("delete it by hand"));
     let output = sandbox.succeed(&["destroy", "--yes", "--skip-preview"]).unwrap().all();
-    assert!(output.contains("orders leaves the state without ever having been read"), "{output}");
+    assert!(output.contains("orders is removed from the state, but may still exist in AWS"), "{output}");
 }
 
 #[test]
@@ -213,7 +213,7 @@ fn a_forced_replacement_that_collides_succeeds_if_it_deletes_first() {
     sandbox.succeed(UP).unwrap();
     let replace = [UP, &["--replace", ORDERS_URN]].concat();
     let output = fails(&sandbox, &replace);
-    assert!(output.contains("with `--replace`, read `more` first"), "{output}");
+    assert!(output.contains("with `--replace`, a new name deletes it with its data"), "{output}");
     sandbox.edit(ORDERS, &format!("{ORDERS}    options: {{ deleteBeforeReplace: true }}\n")).unwrap();
     sandbox.succeed(&replace).unwrap();
 }

@@ -101,7 +101,8 @@ pub fn unresumable_warning(entry: &Entry, identifier: Option<&str>, exists: bool
     let import = import_command(&entry.urn, identifier);
     let existence = if exists { "which exists" } else { "which may exist" };
     format!(
-        "{summary}, identifier {identifier}, {existence}; if that request created it, run {import} to keep it, or delete it in AWS"
+        "{summary}, identifier {identifier}, {existence}; if that request created it, run `{import}` to keep it, or \
+         delete it in AWS"
     )
 }
 

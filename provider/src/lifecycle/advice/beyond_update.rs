@@ -26,7 +26,11 @@ pub(super) fn advice(resource: Resource, plan: &Plan, urn: &Urn, error: &CloudEr
 fn next_step(resource: Resource, plan: &Plan, urn: &Urn, error: &CloudError) -> Option<String> {
     let (class, message) = (class(error)?, failure::aws_message(error));
     let is_not_updatable = class == ErrorClass::NotUpdatable;
-    let replacement = format!("run {} or set `replaceOnChanges`; {}", replace(urn), data::loss(resource.cfn_type()));
+    let replacement = format!(
+        "To replace the resource, set `replaceOnChanges` or run:\n    {}{}",
+        replace(urn),
+        data::loss(resource.cfn_type())
+    );
 
     if is_not_updatable || error.message.contains("required key") {
         let mut unpatchable: Vec<&str> = unpatchable_properties(resource);
@@ -37,7 +41,7 @@ fn next_step(resource: Resource, plan: &Plan, urn: &Urn, error: &CloudError) -> 
             unpatchable.extend(named.iter().map(String::as_str));
         }
         if !unpatchable.is_empty() {
-            return Some(format!("{}; {replacement}", cannot_be_patched(&unpatchable)));
+            return Some(format!("{}\n  {replacement}", cannot_be_patched(&unpatchable)));
         }
     }
 
@@ -54,7 +58,7 @@ fn next_step(resource: Resource, plan: &Plan, urn: &Urn, error: &CloudError) -> 
 
     let unchangeable = obstacles::unchangeable(resource, plan);
     if !unchangeable.is_empty() {
-        return Some(format!("{}, or {replacement}", cannot_be_changed(&unchangeable)));
+        return Some(format!("{}\n  {replacement}", cannot_be_changed(&unchangeable)));
     }
 
     let mut causes = causes(resource, plan, message, is_not_updatable);
@@ -62,9 +66,13 @@ fn next_step(resource: Resource, plan: &Plan, urn: &Urn, error: &CloudError) -> 
     let causes = causes.join(", ");
     match (causes.is_empty(), is_not_updatable) {
         (true, _) => None,
-        (false, true) => Some(format!("AWS cannot change {causes} in place; revert the change, or {replacement}")),
+        (false, true) => Some(format!(
+            "AWS cannot change {causes} in place, so revert the change or replace the resource.\n  {replacement}"
+        )),
         (false, false) => Some(format!(
-            "if the value is valid, AWS cannot change {causes} in place; revert the change, or {replacement}"
+            "check the new value. If it is valid, AWS cannot change {causes} in place, so revert the change or \
+             replace the resource.\n  \
+             {replacement}"
         )),
     }
 }
@@ -92,7 +100,8 @@ fn causes<'p>(resource: Resource, plan: &'p Plan, message: &str, is_not_updatabl
 /// Explains [`obstacles::unchangeable`].
 pub(in crate::lifecycle) fn cannot_be_changed(paths: &[String]) -> String {
     format!(
-        "Cloud Control cannot change {} in place; make the change in the service and list it in `ignoreChanges`",
+        "Cloud Control cannot change {} in place.\n  \
+         Make the change directly in AWS, and list the property in `ignoreChanges`.",
         paths.join(", ")
     )
 }
@@ -103,8 +112,10 @@ fn invalid_read_only(resource: Resource, plan: &Plan, urn: &Urn, error: &CloudEr
     paths.retain(|path| !plan.detailed.keys().any(|changed| path.starts_with(changed) || changed.starts_with(path)));
     (!paths.is_empty() && contains_any(&error.message, INVALID_MODEL)).then(|| {
         format!(
-            "the schema rejects the value that AWS returns for {}, which blocks every update; wait until that value \
-             changes, or run {}; {}",
+            "wait until {} changes in AWS. AWS sets that value itself but rejects it as invalid, which blocks every \
+             update.\n  \
+             If you cannot wait, replace the resource:\n    \
+             {}{}",
             paths.join(", "),
             replace(urn),
             data::loss(resource.cfn_type())
@@ -132,8 +143,9 @@ pub(in crate::lifecycle) fn unapplied_create_only(
     let names: Vec<_> = unapplied.map(|property| property.name()).collect();
     (!names.is_empty() && matches!(error.kind, CloudErrorKind::Service { .. })).then(|| {
         format!(
-            "\n  note: AWS does not return {}, which an update cannot set; to start over, run `pulumi destroy --target \
-             {}` before you retry",
+            "\n  note: the resource exists, but AWS does not return {}, which an update cannot set.\n  \
+             To start over, delete the resource before you retry:\n    \
+             pulumi destroy --target {}",
             names.join(", "),
             shell_quote(urn.as_str())
         )

@@ -43,8 +43,10 @@ pub(super) fn import_command(resource: Resource, urn: &Urn, id: &str) -> String 
 pub(in crate::lifecycle) fn warning(resource: Resource, urn: &Urn, holder: &Namesake) -> Option<String> {
     (holder.replaced_by.is_none() && holder.urn != *urn).then(|| {
         format!(
-            "this create fails while the old resource of `{0}` has the same name; unless `{0}` has the resource option \
-             `deleteBeforeReplace`, it is deleted only at the end of the run{1}",
+            "this create fails while the old resource of `{0}` has the same name.\n  \
+             This run replaces `{0}`, but by default deletes its old resource only at the end of the run.\n  \
+             next step: choose another name, or make sure that `{0}` has the resource option \
+             `deleteBeforeReplace`.{1}",
             holder.urn.name(),
             data::loss_clause(resource.cfn_type())
         )
@@ -53,8 +55,8 @@ pub(in crate::lifecycle) fn warning(resource: Resource, urn: &Urn, holder: &Name
 
 /// The advice if the create has collided. Some handlers report that under another code.
 pub(super) fn advice(resource: Resource, urn: &Urn, error: &CloudError, facts: &Facts) -> Option<Advice> {
-    const ANOTHER_NAME: &str =
-        "choose another name, unless a resource of this stack has this one and must keep its data";
+    const ANOTHER_NAME: &str = "choose another name.\n  \
+         caution: do not change the name if a resource of this stack already has it and must keep its data.";
 
     let class = class(error)?;
     let is_known = matches!(facts.existence, Existence::Found(_)) || facts.namesake.is_some();
@@ -64,30 +66,35 @@ pub(super) fn advice(resource: Resource, urn: &Urn, error: &CloudError, facts: &
 
     let step = match (&facts.existence, &facts.namesake, &facts.replaces) {
         (Existence::Absent, _, _) => format!(
-            "{ANOTHER_NAME}; a read found no such resource in this account and region, so the name is probably taken \
-             elsewhere"
+            "{ANOTHER_NAME}\n  \
+             The provider found no such resource in this account and region, so the name is probably taken elsewhere."
         ),
         (_, Some(holder), _) => format!(
-            "`{}` had the name before it was replaced, and its old resource is deleted only when a run succeeds; if {} \
-             is still that one, {}, which keeps it with its data",
+            "if \"{1}\" is still the old resource of `{0}`, {2}, which keeps it with its data.\n  \
+             `{0}` had the name before it was replaced, and its old resource is deleted only when a run succeeds.",
             holder.urn.name(),
             holder.id,
             import(Some(resource), &holder.id, holder.replaced_by.as_deref().unwrap_or_default())
         ),
         (Existence::Found(id), None, Some(current)) if id == current => format!(
-            "the resource that this one replaces has the same id and still exists, as with `retainOnDelete`; to keep it, \
-             {}; with another name, the stack gives it up with its data",
+            "to keep the existing resource, {}.\n  \
+             The resource that this one replaces has the same id and still exists, as happens with \
+             `retainOnDelete`.\n  \
+             caution: with another name, the stack gives it up with its data.",
             import(Some(resource), id, current)
         ),
         (Existence::Found(id), None, Some(current)) => format!(
-            "choose another name or, if {id} is yours and no stack manages it, {}; either way, the resource that this \
-             one replaces is deleted with any data that it holds",
+            "choose another name. Or, if \"{id}\" is yours and no stack manages it, {}.\n  \
+             caution: either way, the resource that this one replaces is deleted with any data that it holds.",
             import(Some(resource), id, current)
         ),
         (Existence::Found(id), None, None) => format!(
-            "if this stack has {id}, as after a rename without `aliases` or with `--replace`, read `more` first, because a \
-             new name deletes it with its data; otherwise choose another name or, if it is yours and no stack manages \
-             it, run {}",
+            "find out who has \"{id}\".\n  \
+             If it is this resource, after a rename without `aliases` or with `--replace`, a new name deletes it \
+             with its data. Run `explain E146` (below) first.\n  \
+             If it is another resource, even in this program, choose another name.\n  \
+             If it is yours and no stack manages it, you can import it:\n    \
+             {}",
             import_command(resource, urn, id)
         ),
         (Existence::Unknown, None, _) => ANOTHER_NAME.to_owned(),

@@ -23,8 +23,8 @@ pub(in crate::lifecycle) fn of_update(resource_type: ResourceType, sides: &Sides
     for list in state.unlisted(olds, news, state.outputs()).iter().filter(|list| list.is_outer_list_changed) {
         if let Some(named) = Entries::of(list, list.entries.iter().filter(|entry| entry.fate == Fate::Named)) {
             warnings.push(format!(
-                "this update removes entries that AWS has and the program does not list, {}; add those that must stay \
-                 to the program",
+                "this update removes items that AWS has and the program does not list, {}.\n  \
+                 next step: add those that must stay to the program.",
                 describe(&named)
             ));
         }
@@ -45,8 +45,10 @@ fn masked(resource_type: ResourceType, state: &StoredState, olds: &Map, news: &M
     let paths = masks::unknown(&written, &live, object);
     (!paths.is_empty()).then(|| {
         format!(
-            "AWS returns a placeholder for {}, and the program has no value there; this update sends the placeholder \
-             back, which can overwrite the value, so set the value in the program",
+            "this update can overwrite {} with a placeholder such as ****.\n  \
+             AWS returns a placeholder instead of the real value. The program has no value there, so the update \
+             sends the placeholder back.\n  \
+             next step: set the value in the program.",
             paths.join(", ")
         )
     })
@@ -55,17 +57,21 @@ fn masked(resource_type: ResourceType, state: &StoredState, olds: &Map, news: &M
 /// The error of an update that would remove entries which no plan has shown.
 pub(in crate::lifecycle) fn blocking(lists: &[Entries], urn: &Urn) -> String {
     format!(
-        "updating resource: nothing was changed, because the update would remove entries that were added outside the \
-         program or by an interrupted run, and that the plan did not show, {}; add each entry to the program or delete \
-         it in AWS, then run `pulumi up` again; otherwise {} removes them, but it also reverts every other change to \
-         the resource, such as a scaled capacity or another tool's tags",
+        "updating resource: nothing was changed, because the update would remove items that the plan did not show, \
+         {}.\n  \
+         They were added outside the program or by an interrupted run.\n  \
+         next step: add each item to the program or delete it in AWS, then run `pulumi up` again.\n  \
+         Or let Pulumi remove them:\n    \
+         {}\n  \
+         caution: that command also reverts every other change to the resource, such as a scaled capacity or another \
+         tool's tags.",
         lists.iter().map(describe).collect::<Vec<_>>().join(" and "),
         refresh_command(urn)
     )
 }
 
 pub(super) fn refresh_command(urn: &Urn) -> String {
-    format!("`pulumi up --refresh --target {}`", shell_quote(urn.as_str()))
+    format!("pulumi up --refresh --target {}", shell_quote(urn.as_str()))
 }
 
 /// The warning of a refresh that found another value in AWS for immutable inputs.
@@ -73,8 +79,10 @@ pub(in crate::lifecycle) fn immutable_drift(paths: &[String]) -> Option<String> 
     // A preview stores no refresh, and without one the advised edit would plan a replacement.
     (!paths.is_empty()).then(|| {
         format!(
-            "{} changed in AWS, and only a replacement could change that back, so the resource stays as it is; to \
-             accept the new value, which is in the outputs, set it in the program and deploy with `pulumi up --refresh`",
+            "{} changed in AWS and now differs from the program.\n  \
+             Only a replacement could change that back, so the resource stays as it is.\n  \
+             next step: to accept the new value, copy it from the resource's outputs into the program and deploy \
+             with `pulumi up --refresh`.",
             paths.join(", ")
         )
     })
@@ -88,9 +96,10 @@ pub(in crate::lifecycle) fn earlier_refresh(resource: Resource, sides: &Sides<'_
     let names: Vec<_> = plan.replaces.iter().filter(may_be_drift).map(String::as_str).collect();
     (!names.is_empty() && sides.state.may_hold_immutable_drift()).then(|| {
         format!(
-            "if you did not edit {}, a refresh by an earlier provider has recorded a change in AWS, and that causes \
-             this replacement; to keep the resource, set the value in the program as the plan shows it before the \
-             change, or list it in `ignoreChanges`",
+            "if you did not edit {}, this replacement comes from a change that was made in AWS.\n  \
+             A refresh with an older version of the aws-native provider may have stored that change in the state.\n  \
+             next step: to keep the resource, set the property in the program to the old value that the plan shows, \
+             or list it in `ignoreChanges`.",
             names.join(", ")
         )
     })

@@ -23,15 +23,19 @@ pub(in crate::lifecycle) fn warnings(preserved: &Preserved, plan: &Plan) -> Vec<
     let mut warnings = Vec::new();
     if !shown.is_empty() {
         warnings.push(format!(
-            "the update keeps the value that AWS has for {}, although the plan showed another: `ignoreChanges` copies \
-             old values by position; to change such a value, remove its path from `ignoreChanges`",
+            "the update keeps the value that AWS has for {}, although the plan showed another.\n  \
+             The value is under `ignoreChanges`, for which the plan copies old values by their position in the \
+             list.\n  \
+             next step: none, unless you want to change the value. In that case, remove its path from \
+             `ignoreChanges`.",
             shown.join(", ")
         ));
     }
     if !preserved.overwritten.is_empty() {
         warnings.push(format!(
-            "the update replaces an entry of {} whose ignored values had changed in AWS, and the new entry does not get \
-             them; check the new entry's values in AWS",
+            "the update replaces an item of {}, and does not keep its values that `ignoreChanges` lists.\n  \
+             Those values had changed in AWS, and the new item does not get them.\n  \
+             next step: check the new item's values in AWS.",
             preserved.overwritten.join(", ")
         ));
     }
@@ -41,8 +45,10 @@ pub(in crate::lifecycle) fn warnings(preserved: &Preserved, plan: &Plan) -> Vec<
 /// The error of an update that might reset an ignored value.
 pub(in crate::lifecycle) fn blocking(lists: &[String], urn: &Urn) -> String {
     format!(
-        "updating resource: nothing was changed, because an ignored value in {} has changed in AWS, and its entry matches \
-         none in the program; run {} to plan with AWS's values",
+        "updating resource: nothing was changed, because the update could overwrite an ignored value in {}.\n  \
+         A value under `ignoreChanges` has changed in AWS, and its list item matches none in the program.\n  \
+         next step: deploy with the values that AWS has now:\n    \
+         {}",
         lists.join(", "),
         refresh_command(urn)
     )
@@ -52,8 +58,10 @@ pub(in crate::lifecycle) fn blocking(lists: &[String], urn: &Urn) -> String {
 pub(in crate::lifecycle) fn unreliable_keys(lists: &[String]) -> String {
     let lists = lists.join(", ");
     format!(
-        "updating resource: nothing was changed, because `ignoreChanges` names a value that identifies an entry of \
-         {lists}, and the update could add that entry with an outdated value or with that of another entry; ignore the \
-         whole list ({lists}) instead, or remove the path from `ignoreChanges` to deploy the program's entries"
+        "updating resource: nothing was changed, because `ignoreChanges` names a value that identifies an item of \
+         {lists}.\n  \
+         The update could add that item with an outdated value, or with the value of another item.\n  \
+         next step: ignore the whole list ({lists}) instead, or remove the path from `ignoreChanges` to deploy the \
+         program's items."
     )
 }

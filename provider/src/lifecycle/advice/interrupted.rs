@@ -12,7 +12,7 @@ pub const RESUME: &str = "run the command again; the provider will resume the re
 pub const REFRESH_FIRST: &str =
     "run `pulumi refresh`, then retry; the provider will wait for the request if it is still running";
 /// For a create that neither the state nor the journal has.
-pub const CHECK_REQUESTS: &str = "check the outcome with `aws cloudcontrol list-resource-requests`";
+pub const CHECK_REQUESTS: &str = "check the outcome with:\n    aws cloudcontrol list-resource-requests";
 
 /// Returns the next step for an interrupted RPC. `resumes` is whether the next run will resume a create.
 pub fn next_step(
@@ -28,12 +28,16 @@ pub fn next_step(
         "Create" => {
             let check_outcome = match request_token {
                 Some(token) => format!(
-                    "check the outcome with `aws cloudcontrol get-resource-request-status --request-token {token}`"
+                    "check the outcome with:\n    aws cloudcontrol get-resource-request-status --request-token {token}"
                 ),
                 None => CHECK_REQUESTS.to_owned(),
             };
             let import = import_command(urn, identifier.unwrap_or("IDENTIFIER"));
-            format!("{check_outcome}; if the request succeeded and the state lacks the resource, run {import}")
+            format!(
+                "{check_outcome}\n  \
+                 If the request succeeded and the state lacks the resource, import it:\n    \
+                 {import}"
+            )
         }
         _ => REFRESH_FIRST.to_owned(),
     }
@@ -46,7 +50,7 @@ mod tests {
     #[test]
     fn unjournaled_create_suggests_an_import() {
         const QUEUE: &str = "urn:pulumi:dev::p::aws-native:sqs:Queue::q";
-        const IF_THERE: &str = "if the request succeeded and the state lacks the resource, run";
+        const IF_THERE: &str = "\n  If the request succeeded and the state lacks the resource, import it:\n    ";
         for (urn, resumes, token, identifier, expected) in [
             (QUEUE, true, Some("r-1"), Some("a"), RESUME.to_owned()),
             (
@@ -55,8 +59,9 @@ mod tests {
                 Some("r-1"),
                 Some("a"),
                 format!(
-                    "check the outcome with `aws cloudcontrol get-resource-request-status --request-token r-1`; \
-                     {IF_THERE} `pulumi import aws-native:sqs:Queue q 'a'`"
+                    "check the outcome with:\n    \
+                     aws cloudcontrol get-resource-request-status --request-token r-1{IF_THERE}pulumi import \
+                     aws-native:sqs:Queue q 'a'"
                 ),
             ),
             (
@@ -64,9 +69,9 @@ mod tests {
                 false,
                 None,
                 None,
-                format!("{CHECK_REQUESTS}; {IF_THERE} `pulumi import aws-native:sqs:Queue q 'IDENTIFIER'`"),
+                format!("{CHECK_REQUESTS}{IF_THERE}pulumi import aws-native:sqs:Queue q 'IDENTIFIER'"),
             ),
-            ("no urn", false, None, None, format!("{CHECK_REQUESTS}; {IF_THERE} `pulumi import`")),
+            ("no urn", false, None, None, format!("{CHECK_REQUESTS}{IF_THERE}pulumi import")),
         ] {
             assert_eq!(
                 next_step("Create", urn, resumes, token, identifier),

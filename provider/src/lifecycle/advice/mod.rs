@@ -2,6 +2,9 @@
 //!
 //! The next step is added here rather than in the client, because it depends on the resource, its inputs and the plan.
 //! An error gets one step, and only if a fact supports it. The other cases belong in `docs/user/errors.md`.
+//!
+//! A message states what happened, then why, then the `next step:` and any `caution:` about data, each on its own line.
+//! A command with a URN or an id also gets its own line. `rpc` starts each warning with the resource's logical name.
 
 use metadata::view::{Operation, Resource};
 use value::{Map, Urn, Value};
@@ -79,8 +82,9 @@ fn general(resource: Resource, operation: Operation, error: &CloudError) -> Advi
         CloudErrorKind::Credentials { next } => Topic::CREDENTIALS.step(next),
         CloudErrorKind::Unreachable => Topic::UNEXPECTED_RESPONSE.step(CHECK_NETWORK),
         // The engine takes the timeout of a delete from the state.
-        CloudErrorKind::TimedOut if operation == Operation::Delete => Topic::INTERRUPTED
-            .step(format!("{retry}; a larger `customTimeouts` counts only after a `pulumi up` has recorded it")),
+        CloudErrorKind::TimedOut if operation == Operation::Delete => Topic::INTERRUPTED.step(format!(
+            "{retry}.\n  A larger `customTimeouts` applies to a delete only after a `pulumi up` has recorded it."
+        )),
         CloudErrorKind::TimedOut => Topic::INTERRUPTED.step(format!("{EXTEND_TIMEOUT}{retry}")),
         CloudErrorKind::Canceled => Topic::INTERRUPTED.step(retry),
         CloudErrorKind::NotStarted => Topic::INTERRUPTED.step(RETRY),
@@ -113,7 +117,8 @@ pub(super) fn failed_create(
             .or_else(|| error.existing.as_deref().map(str::to_owned))
             .unwrap_or_else(|| id_format(resource));
         let import = collision::import_command(resource, urn, &id);
-        Topic::UNKNOWN_OUTCOME.step(format!("{before}{CHECK_REQUESTS}; if the request succeeded, run {import}"))
+        Topic::UNKNOWN_OUTCOME
+            .step(format!("{before}{CHECK_REQUESTS}\n  If the request succeeded, import the resource:\n    {import}"))
     };
 
     let advice = match (class(error), &error.kind, error.kept) {
@@ -183,8 +188,10 @@ pub fn partly_created(resource: Resource, _urn: &Urn, _inputs: &Map, error: &Clo
 
 /// Formats the error message of a Create that succeeded but whose resource could not be read.
 pub(super) fn unread_create(resource: Resource, urn: &Urn, inputs: &Map, error: &CloudError) -> String {
-    const STEP: &str = "AWS created the resource but cannot read it; it is in the state, so run the command again, which \
-        replaces it if it is still not found; one that Cloud Control cannot reach must be deleted by hand";
+    const STEP: &str = "run the command again.\n  \
+         AWS created the resource but cannot read it. It is in the state, and the next run replaces it if it is \
+         still not found.\n  \
+         In that case, look for the old resource in AWS and delete it by hand.";
     match class(error) {
         Some(ErrorClass::NotFound) => advised(error, &Topic::UNREADABLE.step(STEP)),
         _ => partly_created(resource, urn, inputs, error),
@@ -244,8 +251,8 @@ pub fn unpatchable_properties(resource: Resource) -> Vec<&'static str> {
 /// Explains why [`unpatchable_properties`] can prevent updates.
 pub fn cannot_be_patched(unpatchable: &[&str]) -> String {
     format!(
-        "the type requires {} in every update, but these properties are write-only and create-only, so the \
-         resource may need to be replaced",
+        "the resource may need to be replaced, because AWS requires {} in every update.\n  \
+         The provider cannot send such a value: AWS accepts it only at creation and never returns it.",
         unpatchable.join(", ")
     )
 }
@@ -276,21 +283,25 @@ pub(super) fn failed_delete(
         let mut step = step.to_owned();
         if is_replaced {
             step += &format!(
-                "; it is already replaced, so the program cannot change it; to return to it, revert the program and {}, \
-                 which deletes its replacement",
+                ".\n  \
+                 This resource is already replaced, so the program cannot change it.\n  \
+                 To return to it instead, revert the program and {}, which deletes its replacement.",
                 collision::import(None, id, "")
             );
         }
         return advised(error, &topic.step(step));
     }
 
-    let mut way_out = "if the delete keeps failing, delete it in the service before a `pulumi refresh`".to_owned();
+    let mut way_out = "delete the resource directly in AWS, then run `pulumi refresh`.".to_owned();
     if !is_replaced {
-        way_out += &format!(", or leave it in AWS with {} or a deployed `deletedWith`", state_delete(urn));
+        way_out += &format!(
+            "\n  To leave it in AWS instead, deploy the resource option `deletedWith` first, or run:\n    {}",
+            state_delete(urn)
+        );
     }
     let advice = match cause.step {
-        Some(step) => cause.topic.step(format!("{step}; {way_out}")),
-        None => Topic::FAILED_DELETE.step(way_out),
+        Some(step) => cause.topic.step(format!("{step}.\n  If the delete keeps failing, {way_out}")),
+        None => Topic::FAILED_DELETE.step(format!("if the delete keeps failing, {way_out}")),
     };
     advised(error, &advice)
 }
@@ -298,9 +309,12 @@ pub(super) fn failed_delete(
 /// The step that lifts the safeguard which AWS's message names.
 fn safeguard(resource: Resource, message: &str) -> Option<(Topic, &'static str)> {
     if contains_any(message, DELETION_PROTECTED) {
-        Some((Topic::FAILED_DELETE, "if it can go, turn off its deletion protection in the service, then retry"))
+        Some((
+            Topic::FAILED_DELETE,
+            "if you mean to delete it, turn off its deletion protection directly in AWS, then retry",
+        ))
     } else if existence::must_be_empty(resource.cfn_type()) && contains_any(message, NOT_EMPTY) {
-        Some((Topic::NOT_EMPTY, "if its contents can go, empty it, then retry"))
+        Some((Topic::NOT_EMPTY, "if you no longer need its contents, empty it, then retry"))
     } else {
         None
     }
@@ -308,13 +322,15 @@ fn safeguard(resource: Resource, message: &str) -> Option<(Topic, &'static str)>
 
 /// Returns the command that forces a replacement.
 pub(crate) fn replace(urn: &Urn) -> String {
-    format!("`pulumi up --replace {}`", shell_quote(urn.as_str()))
+    format!("pulumi up --replace {}", shell_quote(urn.as_str()))
 }
 
 /// Returns the failure for updating a type that has no update handler.
 pub fn no_update(resource: Resource, urn: &Urn) -> Failure {
     let message = format!(
-        "{} cannot be updated in place: it has no update handler; run {} to replace it; {}{}",
+        "{} cannot be updated in place: Cloud Control supports no updates of this type.\n  \
+         next step: to apply the change, replace the resource:\n    \
+         {}{}{}",
         resource.cfn_type(),
         replace(urn),
         data::loss(resource.cfn_type()),
@@ -329,8 +345,8 @@ pub(super) fn needs_replacement(resource: Resource, plan: &Plan, urn: &Urn) -> F
         return no_update(resource, urn);
     }
     let message = format!(
-        "updating resource: nothing was changed, because AWS cannot change {} in place; revert that change, or replace \
-         the resource; {}{}",
+        "updating resource: nothing was changed, because AWS cannot change {} in place.\n  \
+         next step: revert that change, or replace the resource.{}{}",
         plan.replaces.iter().map(String::as_str).collect::<Vec<_>>().join(", "),
         data::loss(resource.cfn_type()),
         Topic::REPLACEMENT

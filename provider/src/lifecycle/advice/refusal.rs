@@ -25,16 +25,19 @@ pub(crate) fn retry_warnings(resource: Resource, omitted: &[String], spared: &[S
     let mut warnings = Vec::new();
     if !omitted.is_empty() {
         warnings.push(format!(
-            "AWS refused the update because of {}, which the program does not set, so it is sent again without that; \
-             to keep such a value, set it in the program",
+            "AWS rejected the update with a message that mentions or may concern {}, which the program does not \
+             set.\n  \
+             The update included the value that AWS had there, and is now sent again without it.\n  \
+             next step: to keep such a value, set it in the program.",
             omitted.join(", ")
         ));
     }
     let spared: Vec<_> = spared.iter().filter_map(|pointer| mentions::path(resource.properties(), pointer)).collect();
     if !spared.is_empty() {
         warnings.push(format!(
-            "AWS refused the removal of {} because of the read-only values in it, so it stays in effect; to turn it \
-             off, set the values that you want explicitly",
+            "AWS rejected the removal of {}, so it stays in effect.\n  \
+             It contains read-only values, which an update cannot remove.\n  \
+             next step: to turn it off, put it back in the program with the values that you want.",
             spared.join(", ")
         ));
     }

@@ -15,8 +15,10 @@ pub(in crate::lifecycle) fn new_entries(state: &StoredState, earlier: &Map) -> O
         messages(&state.foreign_entries(earlier, Foreign::New), |list, entries| format!("in {list}: {entries}"));
     (!lists.is_empty()).then(|| {
         format!(
-            "entries that the program does not list have appeared since the last read, {}; updates preserve them, so \
-             delete those that no other resource or service manages",
+            "AWS has new items that this resource does not list inline, {}.\n  \
+             Updates preserve them. They are expected if a separate resource or an AWS service manages them, and \
+             then need no action.\n  \
+             Otherwise delete them in AWS.",
             lists.join("; ")
         )
     })
@@ -25,7 +27,7 @@ pub(in crate::lifecycle) fn new_entries(state: &StoredState, earlier: &Map) -> O
 /// The information after a refresh about the other foreign entries.
 pub(in crate::lifecycle) fn foreign(state: &StoredState, earlier: &Map) -> Vec<String> {
     messages(&state.foreign_entries(earlier, Foreign::Known), |list, entries| {
-        format!("{list} also has entries that the program does not list, and updates preserve them: {entries}")
+        format!("{list} also has items that this resource does not list inline, and updates preserve them: {entries}")
     })
 }
 
@@ -33,9 +35,10 @@ pub(in crate::lifecycle) fn foreign(state: &StoredState, earlier: &Map) -> Vec<S
 pub(in crate::lifecycle) fn suspects(state: &StoredState) -> Vec<String> {
     messages(&state.foreign_entries(state.outputs(), Foreign::Suspect), |list, entries| {
         format!(
-            "{list} lost an entry of the program and gained others outside it: {entries}; an update restores the \
-             program's entry but does not remove these, so delete them in AWS or add them to the program, unless \
-             another resource manages them"
+            "{list} lost an item of the program in AWS, and gained others: {entries}.\n  \
+             The item may have been edited outside Pulumi. An update restores the program's item but does not remove \
+             the others.\n  \
+             next step: delete them in AWS or add them to the program, unless another resource manages them."
         )
     })
 }
@@ -44,8 +47,9 @@ pub(in crate::lifecycle) fn suspects(state: &StoredState) -> Vec<String> {
 pub(in crate::lifecycle) fn omitted(findings: &[Finding]) -> Vec<String> {
     messages(findings, |list, entries| {
         format!(
-            "imported entries of {list} that the program does not list stay in AWS, because other resources may manage \
-             them: {entries}; to remove one, list it in the program for one update and then drop it"
+            "imported items of {list} that the program does not list stay in AWS: {entries}.\n  \
+             They are kept because other resources may manage them.\n  \
+             next step: to remove one, add it to the program and deploy, then remove it and deploy again."
         )
     })
 }
@@ -57,20 +61,23 @@ pub(in crate::lifecycle) fn removed(resource_type: ResourceType, state: &StoredS
     let update = ListUpdate { olds, news, live: state.outputs() };
     let remedy = match resource_type.tags.has_exclusive_lists(resource_type.cfn_type()) {
         true => {
-            "remove the type from `exclusiveLists`, run `pulumi up`, and then `pulumi up --refresh` to create it again"
+            "remove the type from the provider setting `exclusiveLists`, run `pulumi up`, and then `pulumi up \
+             --refresh` to create it again"
         }
         false => "run `pulumi up --refresh` afterward to create it again",
     };
     let mut warnings = messages(&ownership.unverified(resource_type, update), |list, entries| {
         format!(
-            "this update removes entries of {list} that a refresh or an import may have recorded: {entries}; if another \
-             resource manages one, {remedy}"
+            "this update removes items of {list} that the program does not list: {entries}.\n  \
+             A refresh or an import may have recorded them for this resource although they belong to another.\n  \
+             next step: if another resource manages one, {remedy}."
         )
     });
     warnings.extend(messages(&ownership.replaced_defaults(resource_type, update), |list, entries| {
         format!(
-            "setting {list} removes its default entries: {entries}; to keep one, list it too; if another resource manages \
-             such an entry, {remedy}"
+            "setting {list} removes the default items that AWS created: {entries}.\n  \
+             next step: to keep one, list it in the program too.\n  \
+             If another resource manages such an item, {remedy}."
         )
     }));
     warnings
@@ -86,8 +93,9 @@ pub(in crate::lifecycle) fn unidentified(
     let findings = state.ownership().unidentified(resource_type, update);
     messages(&findings, |list, entries| {
         format!(
-            "the program dropped entries of {list} that match no single entry in AWS, so none was removed for them: \
-             {entries}; run `pulumi refresh` to see the entries that remain"
+            "items that you removed from {list} in the program may still be in AWS: {entries}.\n  \
+             They match no single item in AWS, so the update removed nothing for them.\n  \
+             next step: run `pulumi refresh` to see the items that remain."
         )
     })
 }

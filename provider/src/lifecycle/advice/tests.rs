@@ -57,6 +57,8 @@ fn check(resource: Resource, error: &CloudError) {
         assert!(words.len() <= MAX_LENGTH, "{} characters: {advice}", words.len());
         let lines = Vec::from_iter(advice.lines().skip(1).map(|line| line.split(':').next().unwrap()));
         assert!(matches!(lines[..], ["  next step", .., "  more"] | ["  more"]), "{advice}");
+        assert!(advice.matches("next step").count() <= 1, "{advice}");
+        assert!(advice.lines().all(|line| !line.contains(urn.as_str()) || line.starts_with("    pulumi ")), "{advice}");
     }
 }
 
@@ -144,7 +146,7 @@ fn import_is_advised_only_for_a_resource_that_is_known_to_exist() {
         for facts in all_facts(&urn) {
             let message = failed_create(bucket, &urn, &Map::new(), &error, &facts);
             let expected = matches!(facts.existence, Existence::Found(_)) && is_about_the_resource(class);
-            let needs_proof = message.contains("if the request succeeded, run");
+            let needs_proof = message.contains("If the request succeeded, import");
             assert_eq!(message.contains("import") && !needs_proof, expected, "{code}: {message}");
         }
     }

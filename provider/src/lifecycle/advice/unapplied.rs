@@ -9,14 +9,17 @@ pub(in crate::lifecycle) fn warnings(unapplied: &Unapplied) -> Vec<String> {
     let mut warnings = Vec::new();
     if !unapplied.ignored.is_empty() {
         warnings.push(format!(
-            "AWS reported success but does not return the program's value for {}; it may have ignored the value, or \
-             the read may lag; check with `pulumi refresh`",
+            "AWS reported success but does not return the program's value for {}.\n  \
+             AWS may have ignored the value, or may need more time to show it.\n  \
+             next step: check with `pulumi refresh`.",
             unapplied.ignored.join(", ")
         ));
     }
     if !unapplied.unconfirmed.is_empty() {
         warnings.push(format!(
-            "the read after the write does not confirm {}; if AWS ignored the value, no refresh will show that",
+            "AWS reported success but does not confirm {}.\n  \
+             If AWS ignored the value, no refresh will show that.\n  \
+             next step: check the value directly in AWS.",
             unapplied.unconfirmed.join(", ")
         ));
     }
@@ -26,8 +29,9 @@ pub(in crate::lifecycle) fn warnings(unapplied: &Unapplied) -> Vec<String> {
             _ => path.clone(),
         };
         warnings.push(format!(
-            "AWS still returns the former value of {} after its removal; if that is not the default, set the value \
-             that you want explicitly",
+            "AWS still returns the former value of {} after its removal from the program.\n  \
+             AWS does not always reset a property that is removed.\n  \
+             next step: if that value is not the default, set the value that you want explicitly.",
             unapplied.retained.iter().map(describe).collect::<Vec<_>>().join(", ")
         ));
     }
@@ -37,6 +41,12 @@ pub(in crate::lifecycle) fn warnings(unapplied: &Unapplied) -> Vec<String> {
 /// The warning for properties that AWS returns in the same form after an update as after an earlier write. That form is
 /// then taken to be AWS's normalization of the input.
 pub(in crate::lifecycle) fn own_form(names: &[String]) -> Option<String> {
-    (!names.is_empty())
-        .then(|| format!("AWS keeps its own form of {}, which a refresh no longer reports as drift", names.join(", ")))
+    (!names.is_empty()).then(|| {
+        format!(
+            "AWS again returns a value for {} that differs from the program's, although the update succeeded.\n  \
+             The provider assumes that AWS only rewrites the value, so a refresh no longer reports it as drift.\n  \
+             next step: check in the resource's outputs that the value means the same as yours.",
+            names.join(", ")
+        )
+    })
 }

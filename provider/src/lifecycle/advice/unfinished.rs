@@ -11,13 +11,16 @@ pub(in crate::lifecycle) const FAILED_CREATE: &str = "its create did not finish;
 
 /// The error with which a refresh preserves a resource that it cannot find.
 pub(in crate::lifecycle) fn missing(id: &str) -> String {
-    format!("AWS created {id}, but no read has found it; it stays in the state until `pulumi up` has replaced it")
+    format!(
+        "AWS reported that it created {id}, but cannot find it. It stays in the state until `pulumi up` has replaced \
+         it"
+    )
 }
 
 /// For the replacement of such a resource. An import would need the read that fails.
 pub(in crate::lifecycle) fn collided_with_missing(error: &CloudError) -> Option<String> {
-    let next =
-        "the resource in the state probably exists, although Cloud Control cannot read it; run the command again later";
+    let next = "run the command again later.\n  \
+         The resource that an earlier run created probably exists, although Cloud Control cannot read it.";
     (class(error) == Some(ErrorClass::AlreadyExists)).then(|| advised(error, &Topic::UNREADABLE.step(next)))
 }
 
@@ -29,10 +32,16 @@ pub(in crate::lifecycle) fn still_running(token: &str) -> String {
 pub(in crate::lifecycle) fn disowned(id: &str, ending: Ending) -> String {
     match ending {
         Ending::Failed(Cause::Collision) => {
-            format!("the interrupted create of {id} failed with AlreadyExists, so this stack does not own it")
+            format!(
+                "the interrupted create of {id} failed with AlreadyExists, so this stack does not own it.\n  \
+                 The existing resource stays in AWS, and is removed from the state.\n  \
+                 next step: choose another name, or import it if it is yours."
+            )
         }
         _ => format!(
-            "the interrupted create of {id} failed, so a resource of that name may be someone else's; import it if it is yours"
+            "the interrupted create of {id} failed, so it is removed from the state.\n  \
+             A resource of that name in AWS may be someone else's, and is left alone.\n  \
+             next step: import it if it is yours."
         ),
     }
 }
@@ -40,7 +49,8 @@ pub(in crate::lifecycle) fn disowned(id: &str, ending: Ending) -> String {
 /// Some handlers cannot find what they created, such as a schedule outside the default group.
 pub(in crate::lifecycle) fn never_read(id: &str) -> String {
     format!(
-        "{id} leaves the state without ever having been read, although it may have been created; check in AWS and delete \
-         it by hand if it exists"
+        "{id} is removed from the state, but may still exist in AWS.\n  \
+         An earlier run may have created it, although the provider has never been able to read it.\n  \
+         next step: check in AWS and delete it by hand if it exists."
     )
 }

@@ -33,15 +33,18 @@ pub(in crate::lifecycle) fn of_update(resource: Resource, sides: &Sides<'_>, ign
     for (template, substitutions) in substitutions::stale_templates(resource, olds, news) {
         if is_ignored(template, ignore_changes) {
             warnings.push(format!(
-                "the change of {substitutions} has no effect while `ignoreChanges` lists {template}, because AWS \
-                 stores it with the placeholders filled in"
+                "the change of {substitutions} has no effect while `ignoreChanges` lists {template}.\n  \
+                 AWS stores {template} with the placeholders filled in, so new values apply only when it is sent \
+                 again.\n  \
+                 next step: to apply such a change, remove {template} from `ignoreChanges`."
             ));
         }
     }
     if !sides.assumed.write_only.is_empty() {
         warnings.push(format!(
-            "the imported resource is assumed to have the program's {}, which is recorded but not sent; if it does \
-             not, make the change in the service",
+            "the imported resource is assumed to have the program's {}.\n  \
+             AWS never returns such a value, so it cannot be compared. It is recorded in the state but not sent.\n  \
+             next step: if the resource has another value, change it directly in AWS.",
             sides.assumed.write_only.join(", ")
         ));
     }
@@ -51,19 +54,23 @@ pub(in crate::lifecycle) fn of_update(resource: Resource, sides: &Sides<'_>, ign
 fn of_removal(removal: &Removal) -> Option<String> {
     let Remedy::Warn { advice, is_partial } = removal.remedy else { return None };
     Some(format!(
-        "removing {}{} {} no effect in AWS, because Cloud Control does not show the handler the previous value of a \
-         write-only input; {}",
-        if is_partial { "entries of " } else { "" },
+        "removing {}{} {} no effect in AWS.\n  \
+         Cloud Control cannot read this property back, so it does not notice the removal.\n  \
+         next step: {}.",
+        if is_partial { "items of " } else { "" },
         removal.path,
         if is_partial || advice.is_some() { "has" } else { "may have" },
-        advice.unwrap_or("set the value that you want explicitly, or make the change in the service")
+        advice.unwrap_or("set the value that you want explicitly, or make the change directly in AWS")
     ))
 }
 
 /// The messages for inputs that should affect a delete but cannot.
 pub(in crate::lifecycle) fn of_delete(resource: Resource, inputs: &Map) -> Vec<String> {
     let describe = |UnseenInput { property, advice, .. }| {
-        format!("{property} has no effect, because Cloud Control does not pass it to the delete handler; {advice}")
+        format!(
+            "{property} has no effect, because Cloud Control ignores it when it deletes the resource.\n  \
+             note: {advice}."
+        )
     };
     let implemented = Container::of(resource).map(Container::input);
     let unseen = writes::delete_only(resource.cfn_type(), inputs).into_iter();
@@ -74,7 +81,8 @@ fn messages(resource: Resource, inputs: &Map) -> Vec<String> {
     let mut messages = of_delete(resource, inputs);
     for UnseenInput { property, advice, .. } in writes::unreadable(resource.cfn_type(), inputs) {
         messages.push(format!(
-            "with this {property}, Cloud Control can create the resource but cannot read, update or delete it; {advice}"
+            "with this {property}, Cloud Control can create the resource but cannot read, update or delete it.\n  \
+             next step: {advice}."
         ));
     }
     messages

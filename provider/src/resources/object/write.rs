@@ -135,8 +135,8 @@ impl Call<'_> {
             Ownership::Unrecorded => state.record.push(Write::of(&live)),
             Ownership::Foreign => {
                 let message = format!(
-                    "{} was overwritten outside this resource and is left as it is; to give it up, run {} and choose \
-                     another key{}",
+                    "{} was overwritten outside this resource and is left as it is; to give it up, run `{}` and \
+                     choose another key{}",
                     state.location,
                     state_delete(Some(self.urn)),
                     Topic::FOREIGN_OBJECT

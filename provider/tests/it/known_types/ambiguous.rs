@@ -160,7 +160,8 @@ async fn one_update_settles_a_name_without_a_row_but_not_a_wildcard() {
         for mut deployment in [pair.import().await, pair.stored(History::Switched).await] {
             deployment.cloud.with(|script| script.outcome = Outcome::IsIgnored);
             assert!(input.applies(&mut deployment, written).await);
-            let warning = if is_form { "keeps its own form of value" } else { "may have ignored the value" };
+            let warning =
+                if is_form { "again returns a value for value that differs" } else { "may have ignored the value" };
             assert!(deployment.warnings().contains(warning), "{written}");
 
             deployment.refresh().await;

@@ -111,7 +111,8 @@ async fn a_value_that_the_engine_copies_to_another_entry_is_not_sent() {
             assert_eq!(deployment.update(&program).await.unwrap(), (list.live)(expected), "{}", list.ignored);
             let warnings = deployment.warnings();
             assert!(
-                warnings.contains("although the plan showed another") && warnings.lines().count() == 1,
+                warnings.contains("although the plan showed another")
+                    && warnings.replace("\n  ", " ").lines().count() == 1,
                 "{warnings}"
             );
             assert_eq!(deployment.plan(&program), NOTHING);
@@ -139,7 +140,11 @@ async fn a_renamed_entry_stops_the_update_only_until_a_read_has_its_value() {
         let tags = json!({"tags": [{"key": "k", "value": "v"}]});
         deployment.update(&with(&(list.program)(&[("a", 1), ("b", 5)]), &tags)).await.unwrap();
         deployment.update(&with(&program, &tags)).await.unwrap();
-        assert!(deployment.warnings().contains("whose ignored values had changed in AWS"), "{}", list.token);
+        assert!(
+            deployment.warnings().contains("does not keep its values that `ignoreChanges` lists"),
+            "{}",
+            list.token
+        );
     }
 }
 

@@ -159,7 +159,7 @@ async fn an_import_records_no_mask_and_the_preview_asks_for_the_value() {
         deployment.refresh().await;
         assert_eq!(deployment.plan(&imported), NOTHING);
         let program = with(&imported, &edit);
-        assert!(deployment.preview(&program).await.contains(&format!("placeholder for {path}, and")), "{path}");
+        assert!(deployment.preview(&program).await.contains(&format!("overwrite {path} with a placeholder")), "{path}");
         assert_eq!(deployment.update(&program).await.unwrap().pointer(case.pointer).unwrap(), "****");
         assert_eq!(deployment.preview(&(case.program)(secret("one"), "3")).await, "");
     }
@@ -171,7 +171,7 @@ async fn a_mask_that_an_earlier_import_printed_is_named() {
     let case = stack();
     let mut deployment = Deployment::import(case.token, &case.live).await;
     checkpoint::put(&mut deployment.state, props((case.program)("****".into(), "1")));
-    assert!(deployment.preview(&(case.program)("****".into(), "2")).await.contains("for parameters.Password"));
+    assert!(deployment.preview(&(case.program)("****".into(), "2")).await.contains("overwrite parameters.Password"));
 }
 
 #[tokio::test]

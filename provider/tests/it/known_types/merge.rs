@@ -250,8 +250,10 @@ async fn a_value_of_unknown_origin_goes_once_aws_refuses_it() {
             assert_eq!(
                 deployment.warnings(),
                 format!(
-                    "AWS refused the update because of {path}, which the program does not set, so it is sent again \
-                     without that; to keep such a value, set it in the program"
+                    "AWS rejected the update with a message that mentions or may concern {path}, which the program \
+                     does not set.\n  \
+                     The update included the value that AWS had there, and is now sent again without it.\n  \
+                     next step: to keep such a value, set it in the program."
                 )
             );
         }

@@ -71,8 +71,9 @@ fn unpatchable_types_warn() {
     // The current schema no longer requires `type`.
     assert_eq!(
         response.warnings,
-        ["this update may fail: the type requires domainIdentifier, projectIdentifier in every update, but \
-             these properties are write-only and create-only, so the resource may need to be replaced"]
+        ["this update may fail: the resource may need to be replaced, because AWS requires domainIdentifier, \
+             projectIdentifier in every update.\n  \
+             The provider cannot send such a value: AWS accepts it only at creation and never returns it."]
     );
     assert!(response.replaces.is_empty());
     assert_eq!(

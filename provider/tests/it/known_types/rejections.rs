@@ -58,7 +58,7 @@ fn change_that_needs_a_replacement_warns_even_if_the_schema_allows_it() {
             resource(token).cfn_type()
         );
         let found = warnings(token, json!({name: old}), json!({name: new}), live);
-        let (advice, cost) = found.split_once("; a replacement deletes").unwrap_or((&found, ""));
+        let (advice, cost) = found.split_once("\n  caution: a replacement deletes").unwrap_or((&found, ""));
         assert_eq!(advice, expected);
         assert_eq!(cost.contains("with its data"), token.starts_with("rds:") || token == "kms:Key", "{found}");
     }
@@ -70,8 +70,8 @@ fn change_that_the_handler_always_rejects_gets_no_advice_to_replace() {
         [("rds:DbInstance", "engineLifecycleSupport"), ("organizations:Account", "email"), ("connect:User", "password")]
     {
         let expected = format!(
-            "this update may fail: Cloud Control cannot change {name} in place; make the change in the service and list \
-             it in `ignoreChanges`"
+            "this update may fail: Cloud Control cannot change {name} in place.\n  \
+             Make the change directly in AWS, and list the property in `ignoreChanges`."
         );
         assert_eq!(warnings(token, json!({name: "a"}), json!({name: "b"}), json!({})), expected);
     }

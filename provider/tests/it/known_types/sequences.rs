@@ -81,7 +81,7 @@ async fn another_value_after_a_create_is_reported_and_stays_drift() {
         (LOGS, tags(2), json!({ "Tags": [{ "Key": "k0", "Value": "v" }] }), "tags"),
     ] {
         let mut stack = Stack::created(token, &program, &live).await;
-        assert!(stack.warnings().contains(&format!("the program's value for {path};")), "{}", stack.warnings());
+        assert!(stack.warnings().contains(&format!("the program's value for {path}.\n")), "{}", stack.warnings());
         assert!(stack.refresh(&live).await.plan(&program)[0].contains(path), "{program}");
     }
 }
@@ -119,7 +119,7 @@ async fn success_without_the_change_is_named_and_stays_a_difference() {
     let (program, live) = (json!({ "objectLockEnabled": true }), json!({}));
     let mut stack = Stack::created("s3:Bucket", &json!({}), &live).await;
     stack.update(&program, &live).await;
-    assert!(stack.warnings().contains("the program's value for objectLockEnabled;"), "{}", stack.warnings());
+    assert!(stack.warnings().contains("the program's value for objectLockEnabled.\n"), "{}", stack.warnings());
     assert_eq!(stack.refresh(&live).await.plan(&program), ["Add objectLockEnabled"]);
     stack.update(&program, &json!({ "ObjectLockEnabled": true })).await;
     assert_eq!(stack.warnings(), "");
@@ -133,7 +133,11 @@ async fn the_first_update_of_go_state_records_what_aws_adds() {
     // The entries could be drift that an update of the Go provider stored, so one update tries to remove them.
     assert_eq!(stack.refresh(&live).await.plan(&program).len(), 2);
     stack.update(&program, &live).await;
-    assert!(stack.warnings().starts_with("AWS keeps its own form of targetGroupAttributes"), "{}", stack.warnings());
+    assert!(
+        stack.warnings().starts_with("AWS again returns a value for targetGroupAttributes"),
+        "{}",
+        stack.warnings()
+    );
     assert_eq!(stack.refresh(&live).await.plan(&program), NOTHING);
     assert_eq!(stack.refresh(&live_attributes("x=0 a=1 y=1")).await.plan(&program).len(), 1);
 
@@ -165,7 +169,7 @@ async fn an_input_for_the_delete_handler_is_reported_when_it_is_set() {
     ] {
         let warnings = Stack::created(token, &program, &json!({})).await.warnings();
         assert!(
-            warnings.contains("does not pass it to the delete handler") && !warnings.contains("canary"),
+            warnings.contains("ignores it when it deletes the resource") && !warnings.contains("canary"),
             "{warnings}"
         );
     }

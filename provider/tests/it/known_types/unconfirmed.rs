@@ -144,7 +144,7 @@ async fn an_object_whose_removal_is_refused_stays_whole() {
             deployment.update(&rest).await.unwrap();
             assert_eq!(with(&deployment.model(), &json!({"Tags": null})), live, "{token}");
             assert_eq!(deployment.model().get("Tags").is_some(), rest != json!({}), "{token}");
-            assert!(deployment.warnings().contains(&format!("refused the removal of {name} because")), "{token}");
+            assert!(deployment.warnings().contains(&format!("rejected the removal of {name}, so")), "{token}");
         }
     }
 }

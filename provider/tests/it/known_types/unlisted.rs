@@ -105,8 +105,14 @@ async fn deployed_table() -> Deployment {
 async fn stopped_then_refreshed(deployment: &mut Deployment, program: &Json, named: &str) -> Json {
     let sent = deployment.cloud.patches().len();
     let Err(Failure::Refused { message, .. }) = deployment.update(program).await else { panic!("{program}") };
-    let step = "add each entry to the program or delete it in AWS, then run `pulumi up` again; otherwise `pulumi up --refresh ";
-    assert!(message.contains(&format!("in {named}; {step}")) && message.contains(urn("thing").as_str()), "{message}");
+    let step = "They were added outside the program or by an interrupted run.\n  \
+         next step: add each item to the program or delete it in AWS, then run `pulumi up` again.\n  \
+         Or let Pulumi remove them:\n    \
+         pulumi up --refresh ";
+    assert!(
+        message.contains(&format!("in {named}.\n  {step}")) && message.contains(urn("thing").as_str()),
+        "{message}"
+    );
     assert!(
         message.contains("or by an interrupted run") && message.contains("reverts every other change"),
         "{message}"
@@ -320,7 +326,7 @@ async fn the_lists_inside_a_removed_entry_are_not_named() {
     let live = json!({"CorsConfiguration": {"CorsRules": [{"Id": "theirs", "AllowedMethods": ["PUT"]}]}});
     let deployment = Deployment::new(History::Switched, "s3:Bucket", &json!({}), &live).await;
     let warnings = deployment.preview(&program).await;
-    assert!(warnings.contains("\"theirs\"") && warnings.lines().count() == 1, "{warnings}");
+    assert!(warnings.contains("\"theirs\"") && warnings.replace("\n  ", " ").lines().count() == 1, "{warnings}");
 }
 
 #[tokio::test]
@@ -393,7 +399,7 @@ async fn a_foreign_entry_of_a_shared_list_gets_one_warning() {
                 false => deployment.refresh().await,
             }
             let warnings = deployment.warnings();
-            assert!(warnings.contains(named) && warnings.lines().count() == 1, "{warnings}");
+            assert!(warnings.contains(named) && warnings.replace("\n  ", " ").lines().count() == 1, "{warnings}");
             assert_eq!(deployment.cloud.with(|script| script.information.concat()), "");
             deployment.refresh().await;
             assert_eq!(deployment.warnings(), "");

@@ -10,7 +10,14 @@ pub(super) async fn edit(token: &str, old: &Json, change: Json, live: &Json) -> 
     let patch = stack.update(&with(old, change), live).await;
     // The stub's model never changes.
     let warnings = stack.warnings();
-    let warnings = warnings.lines().filter(|line| !line.starts_with("AWS ") && !line.starts_with("the read after"));
+    let mut is_kept = true;
+    let warnings = warnings.lines().filter(|line| {
+        // An indented line continues its warning.
+        if !line.starts_with(' ') {
+            is_kept = !line.starts_with("AWS ");
+        }
+        is_kept
+    });
     (patch, warnings.collect::<Vec<_>>().join("\n"))
 }
 
@@ -30,7 +37,7 @@ fn remove(path: &str) -> Json {
 }
 
 const CAUSE: &str =
-    "no effect in AWS, because Cloud Control does not show the handler the previous value of a write-only input";
+    "no effect in AWS.\n  Cloud Control cannot read this property back, so it does not notice the removal.";
 
 #[tokio::test]
 async fn removed_replica_source_warns_and_advises_no_replacement() {
@@ -38,8 +45,9 @@ async fn removed_replica_source_warns_and_advises_no_replacement() {
     let plan = Stack::created("rds:DbInstance", &old, &live).await.diff(&json!({}));
     assert!(plan.replaces.is_empty() && plan.warnings.is_empty(), "{plan:?}");
     let warning = format!(
-        "removing sourceDbInstanceIdentifier has {CAUSE}; a read replica is not promoted and keeps replicating; promote \
-         it in RDS with `aws rds promote-read-replica`"
+        "removing sourceDbInstanceIdentifier has {CAUSE}\n  \
+         next step: a read replica is not promoted and keeps replicating; promote it in RDS with `aws rds \
+         promote-read-replica`."
     );
     let change = json!({"sourceDbInstanceIdentifier": null});
     assert_eq!(edit("rds:DbInstance", &old, change, &live).await, (json!([]), warning));
@@ -49,7 +57,8 @@ async fn removed_replica_source_warns_and_advises_no_replacement() {
 async fn removal_without_a_known_reset_warns() {
     let old = json!({"accessControl": "PublicRead"});
     let warning = format!(
-        "removing accessControl may have {CAUSE}; set the value that you want explicitly, or make the change in the service"
+        "removing accessControl may have {CAUSE}\n  \
+         next step: set the value that you want explicitly, or make the change directly in AWS."
     );
     assert_eq!(edit("s3:Bucket", &old, json!({"accessControl": null}), &json!({})).await, (json!([]), warning));
 
@@ -103,7 +112,7 @@ async fn removed_entry_warns_if_the_handler_only_adds() {
         ("cloudformation:StackSet", instances(json!(["us-east-1"])), instances(json!(["eu-west-1", "us-east-1"]))),
     ] {
         let (_, warning) = edit(token, &larger, smaller.clone(), &json!({})).await;
-        assert!(warning.starts_with("removing entries of ") && warning.contains(CAUSE), "{token}: {warning}");
+        assert!(warning.starts_with("removing items of ") && warning.contains(CAUSE), "{token}: {warning}");
         assert_eq!(edit(token, &smaller, larger, &json!({})).await.1, "", "{token}");
     }
 }
@@ -188,8 +197,10 @@ async fn value_that_acts_is_recorded_but_not_sent_after_an_import() {
         assert_eq!(
             stack.warnings(),
             format!(
-                "the imported resource is assumed to have the program's {name}, which is recorded but not sent; if it \
-                 does not, make the change in the service"
+                "the imported resource is assumed to have the program's {name}.\n  \
+                 AWS never returns such a value, so it cannot be compared. It is recorded in the state but not \
+                 sent.\n  \
+                 next step: if the resource has another value, change it directly in AWS."
             )
         );
         assert_eq!(stack.plan(&program), NOTHING);

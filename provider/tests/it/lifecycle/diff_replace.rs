@@ -183,8 +183,9 @@ fn update_that_cloud_control_may_reject_warns() {
     let warnings = |new: Json| difference(types::data_source(), json!({}), inputs("a", "GLUE"), new).warnings;
     assert_eq!(
         warnings(inputs("b", "GLUE")),
-        ["this update may fail: the type requires domainIdentifier, projectIdentifier, type in every update, \
-             but these properties are write-only and create-only, so the resource may need to be replaced"]
+        ["this update may fail: the resource may need to be replaced, because AWS requires domainIdentifier, \
+             projectIdentifier, type in every update.\n  \
+             The provider cannot send such a value: AWS accepts it only at creation and never returns it."]
     );
     assert!(warnings(inputs("a", "GLUE")).is_empty());
     assert!(warnings(inputs("b", "REDSHIFT")).is_empty(), "it is replaced anyway");

@@ -40,14 +40,17 @@ fn next_step(text: &str) -> Option<String> {
 fn creates() {
     let check = |id: &str| {
         format!(
-            "check the outcome with `aws cloudcontrol list-resource-requests`; if the request succeeded, run `pulumi \
-             import aws-native:test:Thing thing '{id}'`"
+            "check the outcome with:\n    \
+             aws cloudcontrol list-resource-requests\n  \
+             If the request succeeded, import the resource:\n    \
+             pulumi import aws-native:test:Thing thing '{id}'"
         )
     };
     let lost = || service_error("RequestTokenNotFoundException", "m");
     let reported = |existing: &str| CloudError { existing: Some(existing.into()), ..lost() };
     let named = || json!({ "name": "a", "n": 7 });
-    let taken = "choose another name, unless a resource of this stack has this one and must keep its data";
+    let taken = "choose another name.\n  \
+         caution: do not change the name if a resource of this stack already has it and must keep its data.";
     for (error, inputs, expected) in [
         (service_error("AlreadyExists", "m"), named(), taken.to_owned()),
         (service_error("AlreadyExistsException", "m"), named(), taken.to_owned()),
@@ -96,8 +99,10 @@ fn interrupted_creates() {
     let longer = "increase the resource's `customTimeouts` if it needs more time, then ";
     let read_first = "run the command again; the resource is in the state and will be refreshed first";
     let resume = "run the command again; the provider will resume the request";
-    let look = "check the outcome with `aws cloudcontrol list-resource-requests`; if the request succeeded, run `pulumi \
-         import aws-native:test:Thing thing 'a|7'`";
+    let look = "check the outcome with:\n    \
+         aws cloudcontrol list-resource-requests\n  \
+         If the request succeeded, import the resource:\n    \
+         pulumi import aws-native:test:Thing thing 'a|7'";
     for (kind, before) in [(CloudErrorKind::TimedOut, longer), (CloudErrorKind::Canceled, "")] {
         let inputs = props(json!({ "name": "a", "n": 7 }));
         let error = |kept| CloudError { kept, ..CloudError::new(kind.clone(), "m") };
@@ -167,8 +172,8 @@ fn other_operations() {
         (
             delete(&kind(CloudErrorKind::TimedOut)),
             Some(
-                "run `pulumi refresh`, then retry; the provider will wait for the request if it is still running; a larger \
-                 `customTimeouts` counts only after a `pulumi up` has recorded it",
+                "run `pulumi refresh`, then retry; the provider will wait for the request if it is still running.\n  \
+                 A larger `customTimeouts` applies to a delete only after a `pulumi up` has recorded it.",
             ),
         ),
         (advice::read(thing(), "a|7", &kind(CloudErrorKind::Canceled)), Some("run the command again")),
@@ -255,7 +260,7 @@ fn every_error_code_is_documented_and_is_no_reason_for_a_next_step() {
         assert_eq!(create.is_some(), is_fact || class == ErrorClass::AlreadyExists, "{listed}");
         assert_eq!(read.is_some(), is_fact || class == ErrorClass::Validation, "{listed}");
         assert_eq!(update.is_some(), is_fact, "{listed}");
-        assert_eq!(delete.unwrap().contains("`pulumi state delete`"), !is_open, "{listed}");
+        assert_eq!(delete.unwrap().contains("\n    pulumi state delete"), !is_open, "{listed}");
     }
 
     assert!(missing.is_empty(), "missing rows:\n{}", missing.join("\n"));

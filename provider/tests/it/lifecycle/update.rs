@@ -62,7 +62,7 @@ async fn empty_patch_is_not_sent() {
     assert!(cloud.requests().is_empty());
     match run(fixed, &cloud, json!({ "description": "d" }), json!({ "description": "e" })).await {
         Err(Failure::Refused { code: Code::Unimplemented, message }) => {
-            assert!(message.contains("no update handler"), "{message}")
+            assert!(message.contains("supports no updates"), "{message}")
         }
         other => panic!("{other:?}"),
     }
@@ -90,10 +90,13 @@ async fn rejected_conditional_change_is_explained() {
     {
         Err(Failure::Refused { message, .. }) => assert_eq!(
             message,
-            "updating resource: refused\n  next step: AWS cannot change instanceTenancy in place; revert the change, \
-             or run `pulumi up --replace 'urn:pulumi:dev::test::aws-native:test:Thing::thing'` or set \
-             `replaceOnChanges`; a replacement deletes the existing AWS::EC2::VPC and any data that it holds, unless an \
-             earlier run has deployed `retainOnDelete`\n  more: run `pulumi-resource-aws-native explain E41` (errors.md)"
+            "updating resource: refused\n  \
+             next step: AWS cannot change instanceTenancy in place, so revert the change or replace the resource.\n  \
+             To replace the resource, set `replaceOnChanges` or run:\n    \
+             pulumi up --replace 'urn:pulumi:dev::test::aws-native:test:Thing::thing'\n  \
+             caution: a replacement deletes the existing AWS::EC2::VPC and any data that it holds, unless an earlier \
+             run has deployed `retainOnDelete`.\n  \
+             more: run `pulumi-resource-aws-native explain E41` (errors.md)"
         ),
         other => panic!("{other:?}"),
     }
@@ -114,13 +117,15 @@ async fn unpatchable_type_is_explained() {
             Err(Failure::Refused { message, .. }) => assert_eq!(
                 message,
                 format!(
-                    "updating resource: {text}\n  next step: the type requires domainIdentifier, \
-                     projectIdentifier, type in every update, but these properties are write-only and \
-                     create-only, so the resource may need to be replaced; run `pulumi up --replace \
-                     'urn:pulumi:dev::test::aws-native:test:Thing::thing'` or set \
-                     `replaceOnChanges`; a replacement deletes the existing {} and any data that it holds, unless an \
-                     earlier run has deployed `retainOnDelete`\n  more: run `pulumi-resource-aws-native explain E41` \
-                     (errors.md)",
+                    "updating resource: {text}\n  \
+                     next step: the resource may need to be replaced, because AWS requires domainIdentifier, \
+                     projectIdentifier, type in every update.\n  \
+                     The provider cannot send such a value: AWS accepts it only at creation and never returns it.\n  \
+                     To replace the resource, set `replaceOnChanges` or run:\n    \
+                     pulumi up --replace 'urn:pulumi:dev::test::aws-native:test:Thing::thing'\n  \
+                     caution: a replacement deletes the existing {} and any data that it holds, unless an earlier \
+                     run has deployed `retainOnDelete`.\n  \
+                     more: run `pulumi-resource-aws-native explain E41` (errors.md)",
                     types::data_source().cfn_type()
                 )
             ),

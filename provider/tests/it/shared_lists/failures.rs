@@ -77,10 +77,10 @@ async fn removing_an_entry_that_an_earlier_refresh_may_have_recorded_warns_in_th
         let mut stack = Stack::from_go(ROLE, &role("logs data"), live_role("data logs"));
         stack.refresh().await;
         stack.update(&role(own), true).await.unwrap();
-        stack.assert_warning(&["removes entries of policies", "data; if another resource", "pulumi up --refresh"]);
+        stack.assert_warning(&["removes items of policies", "data.\n", "if another resource", "pulumi up --refresh"]);
         stack.list("/Policies").push(live_policy("late"));
         stack.up(&role(own)).await;
-        stack.assert_warnings([&["removes entries of policies"], &[super::APPEARED, "late"]]);
+        stack.assert_warnings([&["removes items of policies"], &[super::APPEARED, "late"]]);
         assert_eq!(policies(&stack), format!("late {own}").trim());
     }
 }
@@ -93,7 +93,7 @@ async fn an_ignored_list_is_not_taken_for_the_programs() {
     assert_eq!((policies(&stack).as_str(), &stack.aws.warnings), ("data logs", &Vec::new()));
     stack.ignore_changes.clear();
     stack.update(&with(role("logs"), "description", json!("d")), true).await.unwrap();
-    stack.assert_warning(&["removes entries of policies", ": data;"]);
+    stack.assert_warning(&["removes items of policies", ": data.\n"]);
 }
 
 #[tokio::test]

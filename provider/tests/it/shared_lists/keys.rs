@@ -101,7 +101,7 @@ async fn an_entry_that_fits_several_live_ones_removes_none() {
     stack.up(&ingress(json!([named_rule("app"), rule(22, "10.0.0.0/8")]))).await;
     assert_eq!(stack.list(INGRESS)[1..], live);
     stack.up(&ingress(json!([rule(22, "10.0.0.0/8")]))).await;
-    stack.assert_warning(&["match no single entry", "sourceSecurityGroupName: app"]);
+    stack.assert_warning(&["match no single item", "sourceSecurityGroupName: app"]);
     assert_eq!(stack.list(INGRESS)[1..], live);
 }
 

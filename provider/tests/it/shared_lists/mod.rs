@@ -11,7 +11,7 @@ use serde_json::{Value as Json, json};
 
 use stack::Stack;
 
-const APPEARED: &str = "have appeared since the last read";
+const APPEARED: &str = "has new items that this resource does not list inline";
 const ROLE: &str = "iam:Role";
 const GROUP: &str = "ec2:SecurityGroup";
 const INGRESS: &str = "/SecurityGroupIngress";
@@ -47,7 +47,7 @@ fn live_role(policies: &str) -> Json {
 async fn shared_role(policies: &str) -> Stack {
     let mut stack = Stack::created(ROLE, &role(policies)).await;
     stack.list("/Policies").insert(0, live_policy("data"));
-    stack.refresh().await.assert_warning(&[APPEARED, "in policies: data;"]);
+    stack.refresh().await.assert_warning(&[APPEARED, "in policies: data.\n"]);
     stack
 }
 

@@ -27,7 +27,10 @@ async fn setting_egress_rules_removes_only_the_default_one() {
         stack.assert_warning(&[super::APPEARED, "5432"]);
         stack.up(&egress(&[443])).await;
         let warnings = stack.aws.warnings.concat();
-        assert!(warnings.starts_with("setting securityGroupEgress removes its default entries: {"), "{warnings}");
+        assert!(
+            warnings.starts_with("setting securityGroupEgress removes the default items that AWS created: {"),
+            "{warnings}"
+        );
         assert!(warnings.contains("0.0.0.0/0") && !warnings.contains("5432"), "{warnings}");
         assert_eq!(*stack.list(EGRESS), [443, 5432].map(|port| live_rule(port, "10.0.0.0/8")));
     }
@@ -77,7 +80,8 @@ async fn every_refresh_lists_foreign_entries_as_information() {
         let mut stack = shared_role(own).await;
         for _ in 0..2 {
             stack.refresh().await;
-            let expected = "policies also has entries that the program does not list, and updates preserve them: data";
+            let expected = "policies also has items that this resource does not list inline, and updates preserve \
+                 stay in AWS: data";
             assert_eq!(stack.aws.information, [expected]);
             assert_eq!((stack.aws.reads, &stack.aws.warnings), (1, &Vec::new()));
         }
@@ -98,7 +102,7 @@ async fn a_rule_that_was_widened_by_hand_warns_until_it_is_repaired() {
             stack.up(&tagged).await;
         }
         for _ in 0..2 {
-            stack.refresh().await.assert_warning(&["securityGroupIngress lost an entry", "cidrIp: 0.0.0.0/0}; an"]);
+            stack.refresh().await.assert_warning(&["securityGroupIngress lost an item", "cidrIp: 0.0.0.0/0}.\n"]);
             assert!(stack.aws.information.concat().contains("sg-app"));
         }
         // Restoring the narrow rule leaves the wide one open.
@@ -124,7 +128,7 @@ async fn imported_entries_that_the_program_omits_stay_and_are_named_once() {
                 (_, true) => stack.state,
                 (state, false) => state,
             };
-            stack.assert_warning(&["imported entries of policies", "them: data"]);
+            stack.assert_warning(&["imported items of policies", "stay in AWS: data"]);
         }
         assert!(policies(&stack).ends_with("data logs"), "{own}");
         assert_eq!(stack.refresh().await.plan(&role(own)), NOTHING);
@@ -151,7 +155,7 @@ async fn exclusive_lists_lose_only_the_entries_that_the_plan_showed() {
         assert_eq!(stack.refresh().await.plan(&role("logs=s3:*")), ["Delete policies[1]"]);
         stack.list("/Policies").push(live_policy("late"));
         stack.up(&role("logs=s3:*")).await;
-        stack.assert_warnings([&["removes entries of policies", ": data;"], &[super::APPEARED, "late"]]);
+        stack.assert_warnings([&["removes items of policies", ": data.\n"], &[super::APPEARED, "late"]]);
         assert_eq!(policies(&stack), "late logs");
     }
     // The setting applies to neither another type nor a list that the program does not set.
@@ -167,13 +171,13 @@ fn exclusive_lists_must_name_types_with_a_shared_list() {
     for (setting, expected) in [
         (
             json!(["aws-native:iam:Rol"]),
-            "'exclusiveLists[0]': not a type with a shared list; did you mean AWS::IAM::Role?",
+            "'exclusiveLists[0]': not a resource type with a list that other resources add to; did you mean AWS::IAM::Role?",
         ),
         (
             json!(["AWS::IAM::Role", "AWS::Logs::LogGroup"]),
-            "'exclusiveLists[1]': not a type with a shared list; use the",
+            "'exclusiveLists[1]': not a resource type with a list that other resources add to; use one of",
         ),
-        (json!(true), "'exclusiveLists' config: expected a list of strings"),
+        (json!(true), "'exclusiveLists': expected a list of strings"),
     ] {
         let settings = props(json!({ "exclusiveLists": setting }));
         let error = provider::config::read(&settings, &BTreeMap::new(), &|_| None).unwrap_err().to_string();

@@ -28,7 +28,8 @@ fn entry_that_was_created_in_the_wrong_account_has_a_step_too() {
     stack.settings.account = OTHER_ACCOUNT;
     stack.up(&vpc()).writes(&[]).fails_with(&[
         "if the stack is meant for 123456789012, use credentials of that account",
-        "if it is meant for 210987654321, remove this entry with `pulumi state delete",
+        "If it is meant for 210987654321, remove the resource from the state, which leaves it in AWS:\n    \
+         pulumi state delete",
     ]);
 }
 

@@ -20,8 +20,9 @@ mod wanted_again;
 
 use driver::{Stack, table};
 
-const FAILED_OR_SKIPPED: &str = "was not deleted: the create, update or import of this resource failed or was skipped; \
-    fix the other error and run `pulumi up` again";
+const FAILED_OR_SKIPPED: &str = "was not deleted: the create, update or import of this resource failed or was \
+     skipped.\n  \
+     next step: fix the other error and run `pulumi up` again";
 
 /// A stack in which both the current entry and an old one list the table `orders`.
 fn after_failed_revert() -> Stack {

@@ -94,3 +94,18 @@ fn unset_lists_and_those_of_other_services_only_warn() {
     let mut stack = changed(&cluster, json!({"CapacityProviders": ["FARGATE", "spot"]}));
     stack.refresh().succeeds().warns(&["spot"]).reports_drift(&[]);
 }
+
+#[test]
+fn warning_names_each_resource_that_has_the_same_new_entry() {
+    let mut stack = Stack::new();
+    stack.run().register(&role("api-1").named("api")).register(&role("jobs-1").named("jobs")).finish().succeeds();
+    for id in ["api-1", "jobs-1"] {
+        let policies = json!([{"PolicyName": "logs", "PolicyDocument": {"Statement": []}}]);
+        stack.cloud.change(id, json!({"Policies": policies}));
+    }
+
+    let outcome = stack.refresh();
+    for name in ["api", "jobs"] {
+        outcome.warns(&[&format!("resource \"{name}\": AWS has new items"), "in policies: logs.", "need no action"]);
+    }
+}

@@ -8,7 +8,8 @@ use super::driver::{Fault, Resource, Stack, bucket, database, resource, role, ta
 type Named<'a> = &'a dyn Fn(&str) -> Resource;
 
 const ANNOUNCED: &str = "AWS will refuse to delete";
-const RETURN: &str = "to return to it, revert the program and set the resource option `import: first` for one run";
+const RETURN: &str =
+    "To return to it instead, revert the program and set the resource option `import: first` for one run";
 const PROTECTED: &str = "Cannot delete protected DB Instance, please disable deletion protection and try again.";
 
 #[test]
@@ -58,13 +59,13 @@ fn replacement_that_deletes_first_moves_nothing_before_the_refusal() {
 fn error_of_a_replaced_entry_names_no_edit_of_that_entry() {
     let vault = |name: &str| resource("backup:BackupVault", json!({"backupVaultName": name}));
     let cases: [(Named, _, _); 3] = [
-        (&database, PROTECTED, ["turn off its deletion protection in the service, then retry", RETURN]),
+        (&database, PROTECTED, ["turn off its deletion protection directly in AWS, then retry", RETURN]),
         (
             &vault,
             "Backup vault cannot be deleted because it contains recovery points",
             ["empty it, then retry", RETURN],
         ),
-        (&role, "Cannot delete entity", ["delete it in the service", "`pulumi refresh`"]),
+        (&role, "Cannot delete entity", ["delete the resource directly in AWS", "`pulumi refresh`"]),
     ];
     for (named, message, steps) in cases {
         let mut stack = Stack::deployed(&named("first"));

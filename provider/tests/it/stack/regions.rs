@@ -28,6 +28,15 @@ fn wrong_region_and_its_revert_change_nothing() {
 }
 
 #[test]
+fn warning_about_the_region_names_one_resource_and_is_not_repeated() {
+    let up = |stack: &mut Stack| stack.run().register(&log_group("app")).register(&vpc().named("network")).finish();
+    let mut stack = Stack::new();
+    up(&mut stack).succeeds();
+    stack.settings.region = OTHER_REGION;
+    up(&mut stack).warns(&[STAYS]).warns(&["resource \"main\": this and other"]);
+}
+
+#[test]
 fn update_and_delete_go_to_the_recorded_region() {
     let mut stack = Stack::deployed(&table("orders"));
     stack.settings.region = OTHER_REGION;
@@ -41,7 +50,7 @@ fn copy_of_a_stack_is_warned_before_and_during_a_delete() {
     let mut stack = Stack::new();
     up_mixed(&mut stack).succeeds();
     stack.settings.region = OTHER_REGION;
-    up_mixed(&mut stack).warns(&[STAYS, "if this stack is a copy of another, neither replace nor destroy it"]);
+    up_mixed(&mut stack).warns(&[STAYS, "if this stack is a copy of another, neither replace nor destroy anything"]);
     let outcome = stack.destroy();
     for id in ["app", "orders", "files"] {
         outcome

@@ -7,7 +7,7 @@ use super::driver::{
 };
 
 const TAKEN_BACK: &str = "is taken back with its data";
-const UNPROVEN: &str = "because the provider cannot verify that it is the original";
+const UNPROVEN: &str = "because the provider cannot verify that it is the same resource";
 const CHANGED: &str = "because its properties have changed since this stack last read them";
 
 /// Holds data. Its model has a creation time.
@@ -153,7 +153,7 @@ fn original_without_data_is_not_taken_back_without_a_claim() {
 fn unreadable_original_is_refused_until_a_read_succeeds() {
     let mut stack = failed_rename(table);
     stack.cloud.deny("first");
-    assert_refused(&mut stack, &table("first"), "because its read has failed, which another run may repair");
+    assert_refused(&mut stack, &table("first"), "because reading it from AWS failed (a retry may help)");
     stack.cloud.allow("first");
     assert_taken_back(&mut stack, &table("first"));
 }
@@ -201,11 +201,7 @@ fn original_is_refused_if_no_folder_can_hold_the_claim() {
         stack.up_until_deletions(&table("second")).succeeds();
         stack.settings.journal = journal;
         stack.settings.is_temporary_folder_writable = false;
-        assert_refused(
-            &mut stack,
-            &table("first"),
-            "neither the journal's folder nor the temporary folder is writable",
-        );
+        assert_refused(&mut stack, &table("first"), "(PULUMI_AWS_NATIVE_JOURNAL) nor the temporary folder is writable");
     }
 }
 

@@ -102,7 +102,7 @@ async fn invalid_tags_are_a_caller_error() {
     let rejected = configured(json!({ "ignoreTags": { "keys": "x" } }), true).await.err().unwrap();
     assert_eq!(rejected.code(), Code::InvalidArgument);
     let rejected = configured(json!({ "defaultTags": { "aws:x": "1" } }), false).await.err().unwrap();
-    assert_eq!(rejected.message(), "defaultTags: aws:x: the aws: prefix is reserved");
+    assert_eq!(rejected.message(), "defaultTags: aws:x: the aws: prefix is reserved; rename or remove this tag");
 }
 
 #[tokio::test]

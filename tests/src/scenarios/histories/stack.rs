@@ -132,7 +132,7 @@ impl<'a> Stack<'a> {
                 if case.selection == Selection::Included && *attempts >= MAX_ATTEMPTS {
                     let problem = if case.seen.has_error { "keeps failing" } else { "leaves a difference" };
                     case.fail((Invariant::Recovery, format!("up --refresh {problem}")));
-                } else if case.seen.messages.contains("run `pulumi up --replace") && case.seen.has_error {
+                } else if case.seen.messages.contains("pulumi up --replace '") && case.seen.has_error {
                     case.selection = Selection::Replaced;
                 } else if let Some(step) = resolve_collision(case, ledger) {
                     case.apply(&step, ledger, &world.cloud, &self.pulumi)?;

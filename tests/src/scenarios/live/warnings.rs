@@ -33,8 +33,11 @@ impl Engine for Warnings {
     async fn log(&self, request: Request<pb::LogRequest>) -> Result<Response<()>, Status> {
         let request = request.into_inner();
         if request.severity() == pb::LogSeverity::Warning {
+            // A logical name must not count as the mention of a property.
+            let name = request.urn.rsplit("::").next().unwrap_or_default();
+            let message = request.message.replace(&format!("resource \"{name}\": "), "");
             let mut warnings = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-            warnings.entry(request.urn).or_default().push(request.message);
+            warnings.entry(request.urn).or_default().push(message);
         }
         Ok(Response::new(()))
     }

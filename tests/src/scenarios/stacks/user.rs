@@ -30,7 +30,7 @@ const WORDS: [(&str, Advice); 6] = [
     ("`import: ", Advice::Import),
     ("choose another name", Advice::AnotherName),
     (RESTORE_REGION, Advice::RestoreRegion),
-    ("`pulumi up --replace ", Advice::Replace),
+    ("pulumi up --replace ", Advice::Replace),
     ("run the command again", Advice::Rerun),
 ];
 
@@ -167,7 +167,7 @@ impl User {
                 flags.retain(|flag| *flag != Flavor::Replace(slot));
             }
             Advice::RestoreRegion => {
-                let region = message.split_once(RESTORE_REGION)?.1.split([',', ';']).next().unwrap_or_default();
+                let region = message.split_once(RESTORE_REGION)?.1.split([',', '.']).next().unwrap_or_default();
                 program.advised_regions.insert(node.has(Setting::SecondProvider), region.to_owned());
             }
             Advice::Replace => flags.push(Flavor::Replace(slot)),
@@ -183,14 +183,17 @@ fn offered(message: &str) -> Vec<Advice> {
         return rows.iter().map(|(_, advice)| *advice).collect();
     }
     let mut found = Vec::from_iter(WORDS.iter().filter_map(|(words, advice)| Some((message.find(words)?, *advice))));
-    found.extend(message.find("`pulumi import ").map(|at| (at, Advice::Import)));
+    found.extend(message.find("pulumi import ").map(|at| (at, Advice::Import)));
     found.sort_unstable();
     found.into_iter().map(|(_, advice)| advice).collect()
 }
 
 /// The id in the advice to import, or else the one that AWS has reported.
 fn advised_id(message: &str) -> Option<&str> {
-    let import = message.split('`').find(|part| part.starts_with("import: ") || part.starts_with("pulumi import "));
+    let import = message
+        .split(['`', '\n'])
+        .map(str::trim)
+        .find(|part| part.starts_with("import: ") || part.starts_with("pulumi import "));
     let reported = || message.split_once(", identifier: ")?.1.split([',', '\n']).next();
     import.and_then(|import| import.rsplit(' ').next()).map(|id| id.trim_matches('\'')).or_else(reported)
 }

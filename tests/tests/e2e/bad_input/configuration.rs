@@ -11,7 +11,7 @@ use crate::bad_input::calls::{BUCKET, CANARY, Calls, assert_alive, assert_reject
 #[tokio::test]
 async fn unknown_configuration_keys_fail_strict_validation() {
     let mut provider = started(&[]).await;
-    for (key, reason) in [("regoin", "did you mean \"region\"?"), ("wat", "known keys are accessKey, ")] {
+    for (key, reason) in [("regoin", "did you mean \"region\"?"), ("wat", "configuration.md")] {
         let news = Some(structure(&json!({"region": "us-east-1", "strictValidation": true, key: "x"})));
         let urn = "urn:pulumi:dev::p::pulumi:providers:aws-native::default".to_owned();
         let request = rpc::CheckRequest { urn, news, ..Default::default() };

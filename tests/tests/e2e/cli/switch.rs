@@ -226,7 +226,7 @@ mod slow {
             for command in ["up", "refresh"] {
                 let printed =
                     output(&mut project.sandbox.command(&[command, "--yes", "--skip-preview", "--diff"]).unwrap(), 0);
-                assert_eq!(printed.matches("spell acronyms differently").count(), count, "{printed}");
+                assert_eq!(printed.matches("is too old for this provider").count(), count, "{printed}");
             }
         }
     }

@@ -68,14 +68,13 @@ impl Outcome {
         self.succeeds().writes(&[])
     }
 
-    /// Bounds the line before each pointer to the manual, so that both have about 400 characters beside the identifiers.
+    /// Bounds the step before each pointer to the manual, so that both have about 400 characters beside the identifiers.
     pub(super) fn assert_advice_is_short(&self) {
         for message in self.errors.iter().chain(&self.warnings) {
-            let lines = Vec::from_iter(message.lines());
-            for pair in lines.windows(2).filter(|pair| pair[1].contains("more: run `")) {
-                let words = pair[0].split_whitespace().filter(|word| !word.contains([':', '/']));
-                assert!(words.map(|word| word.len() + 1).sum::<usize>() <= 340, "{}", pair[0]);
-            }
+            let Some((text, _)) = message.split_once("\n  more: run `") else { continue };
+            let advice = text.split_once("\n  next step: ").map_or(text, |(_, advice)| advice);
+            let words = advice.split_whitespace().filter(|word| !word.contains([':', '/']));
+            assert!(words.map(|word| word.len() + 1).sum::<usize>() <= 340, "{advice}");
         }
     }
 }

@@ -84,8 +84,8 @@ async fn an_object_is_never_sent_without_a_required_property() {
     let resized = json!({"sourceParameters": {"dynamoDbStreamParameters": stream(5)}});
     for (change, size) in [(json!({"description": "d"}), 1), (resized, 5)] {
         let edit = pipe(stream(1), change);
-        let expected =
-            "this update may fail: the type requires sourceParameters.dynamoDbStreamParameters.startingPosition";
+        let expected = "this update may fail: the resource may need to be replaced, because AWS requires \
+             sourceParameters.dynamoDbStreamParameters.startingPosition";
         assert!(edit.warnings().starts_with(expected), "{}", edit.warnings());
         assert_eq!(
             edit.model().await["SourceParameters"],

@@ -227,7 +227,7 @@ impl Session<'_> {
         self.past.released.retain(|identity| !after.lists(identity));
         self.past.unfinished.extend(run.created().filter(|_| !has_succeeded).cloned());
         let is_forgotten = |original: &&Identity| {
-            let expected = format!("the provider forgets that it replaced {};", original.id);
+            let expected = format!("the provider forgets that it replaced {}.\n", original.id);
             output.warnings.iter().any(|(_, warning)| warning.contains(&expected))
         };
         self.past.forgotten.extend(run.before.cloud.iter().map(|found| &found.identity).filter(is_forgotten).cloned());

@@ -73,7 +73,9 @@ fn shared_code_is_deployed_with_one_warning_and_excluded_files_change_nothing() 
     symlink("../../shared/util.mjs", path("code/util.mjs")).unwrap();
     let output = sandbox.up().unwrap().out;
     assert!(output.contains("+exclude"), "{output}");
-    let warnings = Vec::from_iter(output.lines().filter(|line| line.trim_start().starts_with("warning: the link")));
+    let warnings = Vec::from_iter(
+        output.lines().filter(|line| line.trim_start().starts_with("warning: ") && line.contains("\": the link")),
+    );
     assert!(matches!(warnings[..], [warning] if warning.ends_with("/shared/util.mjs")), "{output}");
     assert_eq!(deployed(&sandbox, &cloud), ["greeting.mjs 644", "index.mjs 644", "util.mjs 644"]);
 

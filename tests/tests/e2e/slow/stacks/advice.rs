@@ -6,8 +6,8 @@ use serde_json::{Value as Json, json};
 use tests::harness::binaries::built;
 
 use super::{
-    BUCKET, DESTROY, FUNCTION, LOGS, REFRESH, Stack, TABLE, advised, assert_contains, function, log_group, resource,
-    role, table, urn, with_options,
+    BUCKET, DESTROY, FUNCTION, LOGS, REFRESH, Stack, TABLE, advised, assert_contains, code_spans, function, log_group,
+    resource, role, table, urn, with_options,
 };
 
 const PLUGIN: &str = "pulumi-resource-aws-native";
@@ -27,10 +27,10 @@ impl Stack {
     }
 }
 
-/// The first text in backticks that starts so.
+/// The first of the [`code_spans`] that starts so.
 #[track_caller]
 fn quoted<'a>(message: &'a str, start: &str) -> &'a str {
-    message.split('`').find(|part| part.starts_with(start)).expect(message)
+    code_spans(message).find(|part| part.starts_with(start)).expect(message)
 }
 
 /// The resource option, or input, that a message names as `name` or `name: value`.
@@ -80,7 +80,7 @@ fn name_of_another_account_needs_another_name() {
     let message = "The requested bucket name is not available. Please select a different name and try again.";
     stack.reject("create", BUCKET, json!({"code": "AlreadyExists", "message": message, "identifier": "ghost"}));
     let error = stack.fail(&json!({"assets": bucket("assets")}), &[]);
-    assert_contains(&error, &["next step: choose another name", "a read found no such resource"]);
+    assert_contains(&error, &["next step: choose another name", "found no such resource"]);
     assert!(!["import", "delete", "aliases", "--target"].iter().any(|word| error.contains(word)), "{error}");
 }
 
@@ -103,7 +103,7 @@ fn each_way_out_of_a_delete_that_never_succeeds_unblocks_destroy() {
         stack.reject("delete", LOGS, json!({"code": "InternalFailure"}));
         let error = stack.run(&resources, &DESTROY, false);
         if way == "pulumi refresh" {
-            assert_contains(&error, &["delete it in the service before a `pulumi refresh`"]);
+            assert_contains(&error, &["delete the resource directly in AWS, then run `pulumi refresh`"]);
             stack.delete_in_aws(LOGS, "app");
         }
         match way.strip_prefix("pulumi ") {

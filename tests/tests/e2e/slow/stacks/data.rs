@@ -27,7 +27,7 @@ fn options_keep_the_data_when_deployed_as_the_warning_says() {
     let stack = Stack::deployed(&json!({"orders": table("orders")}));
     // Added with the change, even `protect` lets the plan through.
     let warning = stack.run(&program("orders-v2", "protect"), &["preview"], true);
-    assert_contains(&warning, &["undo the change and deploy", "on its own: neither stops the delete"]);
+    assert_contains(&warning, &["undo the change and deploy", "on its own. Neither stops the delete"]);
 
     stack.up(&program("orders", "protect"), &[]);
     assert_contains(&stack.fail(&program("orders-v2", "protect"), &[]), &["marked for protection"]);
@@ -81,7 +81,7 @@ fn advised_allowances_of_several_providers_work_together_in_any_order() {
             stack.sandbox.succeed(&["config", "set", "--path", "aws-native:allowDataLoss[0]", name]).unwrap();
         }
         let errors = stack.run(&resources, &[&DESTROY[..], &["--continue-on-error"]].concat(), false);
-        let lines = errors.lines().filter(|line| line.contains("`pulumi config set"));
+        let lines = errors.lines().filter(|line| line.contains("pulumi config set"));
         let mut commands = Vec::from_iter(lines.map(|line| advised(line, "config set")));
         if earlier.is_some() {
             commands.reverse();

@@ -179,11 +179,18 @@ fn vpc() -> Json {
     resource("ec2:Vpc", json!({"cidrBlock": "10.0.0.0/16"}))
 }
 
+/// The text in backticks and the `pulumi` commands on lines of their own, in the order of the output.
+fn code_spans(output: &str) -> impl Iterator<Item = &str> {
+    output
+        .lines()
+        .map(str::trim)
+        .flat_map(|line| line.split('`').skip(usize::from(!line.starts_with("pulumi "))).step_by(2))
+}
+
 /// The arguments of the command in a message that starts with `pulumi` and these words.
 #[track_caller]
 fn advised<'a>(output: &'a str, start: &str) -> Vec<&'a str> {
-    let command = output
-        .split('`')
+    let command = code_spans(output)
         .filter_map(|part| part.strip_prefix("pulumi "))
         .find(|it| it.starts_with(start) && it.contains('\''));
     command.expect(output).split(' ').map(|argument| argument.trim_matches('\'')).collect()

@@ -4,7 +4,7 @@ use serde_json::{Value as Json, json};
 
 use super::{BUCKET, FUNCTION, Stack, TABLE, assert_contains, resource, table, used, with_options};
 
-const ANNOUNCED: &str = "but only after its dependents have moved to the new resource";
+const ANNOUNCED: &str = "would fail only after its dependents have moved to the new resource";
 
 fn bucket(name: &str) -> Json {
     resource("s3:Bucket", json!({"bucketName": name}))
@@ -24,7 +24,7 @@ fn rename(stack: &Stack, new: Json, announcement: &str) -> String {
 
 /// Reverts the program to `old`, with the option that the error names for one run.
 fn return_to(stack: &Stack, old: &Json, error: &str) {
-    assert_contains(error, &["to return to it, revert the program and set the resource option `import: "]);
+    assert_contains(error, &["To return to it instead, revert the program and set the resource option `import: "]);
     let id = error.split('`').find_map(|part| part.strip_prefix("import: ")).unwrap();
     stack.up(&used(with_options(old.clone(), json!({"import": id}))), &[]);
     assert_eq!(stack.model(FUNCTION)["Environment"]["Variables"]["ID"], id);
@@ -57,7 +57,7 @@ fn protected_table_is_kept_or_given_up_as_the_error_says() {
     assert_eq!((stack.ids(TABLE), stack.requests("CREATE", "orders")), (vec!["orders".to_owned()], 1));
 
     let error = stack.fail(&used(table("sales")), &[]);
-    assert_contains(&error, &["turn off its deletion protection in the service, then retry"]);
+    assert_contains(&error, &["turn off its deletion protection directly in AWS, then retry"]);
     let patch = json!([{"op": "replace", "path": "/DeletionProtectionEnabled", "value": false}]);
     stack.cloud.drift(TABLE, "orders", &patch).unwrap();
     stack.up(&used(table("sales")), &[]);

@@ -154,7 +154,10 @@ fn copy_of_a_stack_gets_its_own_resources_after_the_advised_command() {
     let resources = json!({"orders": table("orders")});
     let stack = Stack::deployed(&resources);
     stack.set_region("eu-west-2");
-    assert_contains(&stack.up(&resources, &[]), &[STAYS, "first empty its state with `pulumi state delete --all`"]);
+    assert_contains(
+        &stack.up(&resources, &[]),
+        &[STAYS, "First empty the state of the copy", "pulumi state delete --all"],
+    );
     stack.sandbox.succeed(&["state", "delete", "--all", "--yes"]).unwrap();
     stack.up(&resources, &[]);
     assert_eq!(stack.places(TABLE, "region"), ["eu-west-1", "eu-west-2"]);

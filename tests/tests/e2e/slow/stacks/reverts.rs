@@ -115,7 +115,10 @@ fn name_that_someone_has_created_again_is_not_taken_back() {
     let stack = Stack::deployed(&json!({"logs": log_group("app")}));
     stack.up(&json!({"logs": log_group("app-v2")}), &[]);
     stack.cloud.create_resource("eu-west-1", "AWS::Logs::LogGroup", &json!({"LogGroupName": "app"})).unwrap();
-    assert_contains(&stack.fail(&json!({"logs": log_group("app")}), &[]), &["cannot verify that it is the original"]);
+    assert_contains(
+        &stack.fail(&json!({"logs": log_group("app")}), &[]),
+        &["cannot verify that it is the same resource"],
+    );
     stack.sandbox.succeed(&["destroy", "--yes", "--skip-preview"]).unwrap();
     assert_eq!(stack.ids("AWS::Logs::LogGroup"), ["app"]);
 }

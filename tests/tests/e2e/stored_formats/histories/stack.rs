@@ -81,7 +81,7 @@ pub(in crate::stored_formats) async fn refresh_still_warns_about_a_widened_rule(
     let (_cloud, state, run) = load(release).await;
     run.refresh(&state.entry("suspects")).await;
     let warnings = run.warnings();
-    assert_contains(&warnings, "securityGroupIngress lost an entry");
+    assert_contains(&warnings, "securityGroupIngress lost an item");
     assert_contains(&warnings, "0.0.0.0/0");
 }
 
