@@ -13,7 +13,7 @@ provider=$work/bin/pulumi-resource-aws-native
 
 unset "${!AWS_@}" "${!PULUMI_@}" PYTHONDONTWRITEBYTECODE
 export PATH=$repository/bin/tools:$PATH PULUMI_HOME=$work/home PULUMI_BACKEND_URL=file://$work/state
-export PULUMI_CONFIG_PASSPHRASE=test PULUMI_SKIP_UPDATE_CHECK=true PULUMI_IGNORE_AMBIENT_PLUGINS=true
+export PULUMI_CONFIG_PASSPHRASE=test PULUMI_SKIP_UPDATE_CHECK=true PULUMI_HIDE_NOTIFICATIONS=true PULUMI_IGNORE_AMBIENT_PLUGINS=true
 export AWS_REGION=eu-west-1 AWS_ACCESS_KEY_ID=test AWS_SECRET_ACCESS_KEY=test AWS_CONFIG_FILE=/dev/null
 
 # Prints the URL that a server announces in the log file $1.

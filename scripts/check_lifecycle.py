@@ -66,6 +66,7 @@ class Sandbox:
             "PULUMI_BACKEND_URL": f"file://{(work / 'state').as_posix()}",
             "PULUMI_CONFIG_PASSPHRASE": "test",
             "PULUMI_SKIP_UPDATE_CHECK": "true",
+            "PULUMI_HIDE_NOTIFICATIONS": "true",
             "PULUMI_DISABLE_AUTOMATIC_PLUGIN_ACQUISITION": "true",
             "AWS_REGION": "eu-west-1",
             "AWS_ACCESS_KEY_ID": "test",

@@ -10,7 +10,7 @@ mkdir -p "$out"
 MIN_PULUMI=v3.175.0
 is_supported_cli() {
   local version
-  version=$(PULUMI_SKIP_UPDATE_CHECK=true "$1" version 2>/dev/null) &&
+  version=$(PULUMI_SKIP_UPDATE_CHECK=true PULUMI_HIDE_NOTIFICATIONS=true "$1" version 2>/dev/null) &&
     printf '%s\n' "$MIN_PULUMI" "v${version#v}" | sort -V -C
 }
 

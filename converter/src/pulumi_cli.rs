@@ -33,6 +33,7 @@ fn command(directory: &Path, arguments: &[&str]) -> Command {
     let mut command = Command::new("pulumi");
     command.args(arguments).arg("--non-interactive").current_dir(directory);
     command.env("PULUMI_SKIP_UPDATE_CHECK", "true");
+    command.env("PULUMI_HIDE_NOTIFICATIONS", "true");
     // The CLI could otherwise create a Pulumi Cloud account, and the user would not see its notice.
     command.env("PULUMI_ENABLE_AUTOMATIC_AGENT_SIGNUP", "false");
     command

@@ -98,6 +98,7 @@ class Sandbox:
             "VAULT_SERVER_TOKEN": "test",
             "PULUMI_STACK": "dev",
             "PULUMI_SKIP_UPDATE_CHECK": "true",
+            "PULUMI_HIDE_NOTIFICATIONS": "true",
             "PULUMI_DISABLE_AUTOMATIC_PLUGIN_ACQUISITION": "true",
             "PULUMI_DISABLE_REGISTRY_RESOLVE": "true",
             "PULUMI_SKIP_CHECKPOINTS": "true",

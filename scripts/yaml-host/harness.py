@@ -55,6 +55,7 @@ class Stack:
             "PULUMI_BACKEND_URL": work.as_uri(),
             "PULUMI_CONFIG_PASSPHRASE": "test passphrase",
             "PULUMI_SKIP_UPDATE_CHECK": "true",
+            "PULUMI_HIDE_NOTIFICATIONS": "true",
             "PULUMI_DISABLE_AUTOMATIC_PLUGIN_ACQUISITION": "true",
             "AWS_ENDPOINT_URL": endpoint,
             "AWS_REGION": "us-east-1",

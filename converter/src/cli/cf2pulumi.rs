@@ -103,7 +103,8 @@ fn generate(project: &Project, syntax: &Syntax) -> Result<Project, Diagnostic> {
     output::write(project, &pcl)?;
     let mut command = Command::new("pulumi");
     command.args(["convert", "--from", "pcl", "--generate-only", "--language", syntax.runtime, "--out", "../out"]);
-    command.current_dir(pcl).env("PULUMI_SKIP_UPDATE_CHECK", "true").envs(search_path().map(|path| ("PATH", path)));
+    command.current_dir(pcl).envs(search_path().map(|path| ("PATH", path)));
+    command.env("PULUMI_SKIP_UPDATE_CHECK", "true").env("PULUMI_HIDE_NOTIFICATIONS", "true");
     let result = command.output().map_err(|cause| {
         let help = "install the Pulumi CLI and put it on PATH, or choose the language `pcl`, which does not need it";
         error(None, format!("failed to run `pulumi`: {cause}"), help)

@@ -3,13 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::Command;
 
 use anyhow::{Context, Result, anyhow, ensure};
 use semver::Version;
 use serde::Deserialize;
 
-use super::PROGRAM;
+use super::{PROGRAM, engine};
 use crate::published_sdk;
 use crate::state::secrets::secret_if;
 
@@ -193,7 +192,7 @@ fn is_local(source: &str) -> bool {
 
 /// The decrypted `aws-native:*` settings of a stack, as the `args` of Configure.
 pub(super) fn stack_settings(stack: Option<&str>) -> Result<value::Map> {
-    let output = Command::new("pulumi")
+    let output = engine::command()
         .args(["config", "--json", "--show-secrets", "--non-interactive", "--color=never"])
         .args(stack.map(|stack| format!("--stack={stack}")))
         .output()

@@ -12,6 +12,7 @@ use serde::Deserialize;
 use serde_json::Value as Json;
 use tokio::process::Command;
 
+use super::engine;
 use super::plugin_cache::{is_this_provider, tolerant_version};
 use super::plugin_lookup::{Lookup, Origin, Plugin};
 use super::plugin_report::switch_advice;
@@ -53,11 +54,9 @@ pub(super) async fn warnings(stack: Option<&str>, lookup: &Lookup) -> Result<Vec
 }
 
 async fn export(stack: Option<&str>) -> Result<Vec<Resource>> {
-    let mut command = Command::new("pulumi");
+    let mut command = Command::from(engine::command());
     command.args(["stack", "export", "--non-interactive", "--color=never"]);
-    command.args(stack.map(|stack| format!("--stack={stack}"))).env("PULUMI_SKIP_UPDATE_CHECK", "true");
-    // Without a login, the CLI could otherwise create a Pulumi Cloud account.
-    command.env("PULUMI_ENABLE_AUTOMATIC_AGENT_SIGNUP", "false");
+    command.args(stack.map(|stack| format!("--stack={stack}")));
     let output = tokio::time::timeout(EXPORT_TIMEOUT, command.stdin(Stdio::null()).kill_on_drop(true).output())
         .await
         .ok()

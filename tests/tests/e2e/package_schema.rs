@@ -75,6 +75,8 @@ mod slow {
             .args(["schema", "check", "--allow-dangling-references"])
             .arg(&schema)
             .env("PULUMI_HOME", folder.path())
+            .env("PULUMI_SKIP_UPDATE_CHECK", "true")
+            .env("PULUMI_HIDE_NOTIFICATIONS", "true")
             .output()
             .unwrap();
         assert!(check.status.success(), "{}", String::from_utf8_lossy(&check.stderr));

@@ -31,7 +31,8 @@ endpoint=$(sed 's/.*"url":"\([^"]*\)".*/\1/' ready.json)
 # An empty environment, so that none of the user's AWS or Pulumi settings applies.
 cli() {
     env -i PATH="$PATH" HOME="$work" PULUMI_HOME="$work/home" PULUMI_BACKEND_URL="file://$work" PULUMI_CONFIG_PASSPHRASE=test \
-        PULUMI_SKIP_UPDATE_CHECK=true PULUMI_DISABLE_AUTOMATIC_PLUGIN_ACQUISITION=true AWS_EC2_METADATA_DISABLED=true \
+        PULUMI_SKIP_UPDATE_CHECK=true PULUMI_HIDE_NOTIFICATIONS=true \
+        PULUMI_DISABLE_AUTOMATIC_PLUGIN_ACQUISITION=true AWS_EC2_METADATA_DISABLED=true \
         AWS_ENDPOINT_URL="$endpoint" AWS_ACCESS_KEY_ID=test AWS_SECRET_ACCESS_KEY=test \
         pulumi --non-interactive "$@" >output 2>&1 || { cat output >&2; return 1; }
 }

@@ -122,6 +122,7 @@ impl Engine<'_> {
             .stdin(self.workspace.engine_lock.try_clone().map_err(Error::io(&self.workspace.folder))?)
             .env(backend::VARIABLE, &self.workspace.backend.connection.engine_url)
             .env("PULUMI_SKIP_UPDATE_CHECK", "true")
+            .env("PULUMI_HIDE_NOTIFICATIONS", "true")
             .env("PULUMI_ENABLE_STREAMING_JSON_PREVIEW", "true")
             // A stack that was created from another store has no settings file in this one.
             .env("PULUMI_FALLBACK_TO_STATE_SECRETS_MANAGER", "true");
