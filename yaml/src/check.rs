@@ -40,6 +40,7 @@ pub(crate) fn check(graph: &Graph<'_>, packages: &Packages<'_>, settings: Settin
         in_attempt: false,
         searched_for_nulls: RefCell::default(),
     };
+
     for &index in graph.order.iter().take_while(|_| !diagnostics.is_full()) {
         let inferred = checker.declaration(&graph.body.declarations[index]);
         checker.declarations.insert(index, inferred);
@@ -86,6 +87,7 @@ impl<'a> Checker<'a> {
         } else if !self.graph.is_supplied(declaration) {
             declaration.exprs().into_iter().for_each(|expr| self.infer_tree(expr));
         }
+
         match &declaration.kind {
             DeclarationKind::Config(config) => self.config(&declaration.name, config),
             DeclarationKind::Resource(resource) => self.resource(&declaration.name, resource).unwrap_or(ANY),
@@ -110,6 +112,7 @@ impl<'a> Checker<'a> {
     fn resource(&mut self, name: &Name, resource: &'a Resource) -> Option<Inferred<'a>> {
         let pin = self.target(&resource.target)?;
         let ty = self.diagnostics.recover(self.packages.resource(&resource.target, &pin))?;
+
         if let Some(id) = &resource.get_id {
             self.expect(id, &Ty::String, Severity::Error);
         }
@@ -122,6 +125,7 @@ impl<'a> Checker<'a> {
             (None, None) => self.warn_if_required(&ty.inputs, name),
             (None, Some(_)) => {}
         }
+
         Some(Inferred::Typed(self.instances(resource.repetition.as_ref(), Ty::Resource(ty))))
     }
 
@@ -133,6 +137,7 @@ impl<'a> Checker<'a> {
                 _ => self.expect(expr, &signatures::option(*option), Severity::Error),
             }
         }
+
         let pin = self.graph.body.pin(target);
         let Err(failure) = self.packages.candidates(target, &pin) else { return Some(pin) };
         if self.failed_packages.insert((target.package(), pin)) {

@@ -22,14 +22,17 @@ impl<'a> Translator<'a> {
                 format!("`{}` is retained, because no Pulumi option requests a final snapshot", resource.name);
             self.diagnostics.report(warning(&resource.at, message, "when you remove it, delete it in AWS yourself"));
         }
+
         let [on_delete, on_replace] = policies.map(|policy| policy.as_ref().map_or(Some("Delete"), Expr::constant));
         if !may_snapshot && on_delete == Some("Delete") && on_replace != Some("Delete") {
             let message = format!("`{}` is retained on deletion too, not only on replacement", resource.name);
             self.diagnostics.report(warning(&resource.at, message, "when you remove it, delete it in AWS yourself"));
         }
+
         if is_default_snapshot {
             return Some(Term::Boolean(true));
         }
+
         let mut reasons: Vec<_> = policies.into_iter().flatten().map(|policy| self.retains(policy)).collect();
         reasons.retain(|reason| *reason != Term::Boolean(false));
         reasons.dedup();

@@ -96,6 +96,7 @@ fn inputs(core: &Core, resource: &ResourceType, given: Option<&str>) -> Result<M
         Some(text) => json::parse(text).map_err(|error| ApiError::validation(format!("ResourceModel is {error}")))?,
         None => Value::Object(Map::new()),
     };
+
     if let Some(schema) = resource.list_schema()
         && let Some(problems) = Validator::new(resource, &core.patterns).against(schema, &given)
     {
@@ -104,6 +105,7 @@ fn inputs(core: &Core, resource: &ResourceType, given: Option<&str>) -> Result<M
             resource.name
         )));
     }
+
     match given {
         Value::Object(members) => Ok(members),
         _ => Err(ApiError::validation("ResourceModel is not an object")),
@@ -139,6 +141,7 @@ fn matches_inputs(core: &Core, resource: &ResourceType, filters: &Map<String, Va
     if filters.is_empty() {
         return true;
     }
+
     let model = json::stored(&found.model);
     let visible = read::visible(resource, &model);
     let facts = core.service_data.for_type(&resource.name);

@@ -56,6 +56,7 @@ fn delete_repository(call: &ServiceCall<'_>, request: &Value) -> Result<Value, S
     let scope = &call.request.caller.scope;
     let name =
         request["repositoryName"].as_str().ok_or_else(|| ServiceError::validation("repositoryName is required"))?;
+
     let (table, mut txn) = (call.core.table_key(scope, TYPE), call.txn());
     let is_own = request["registryId"].as_str().is_none_or(|registry| *registry == *scope.account);
     let repository = txn.resource(&table, name).filter(|_| is_own).ok_or_else(|| {
@@ -66,6 +67,7 @@ fn delete_repository(call: &ServiceCall<'_>, request: &Value) -> Result<Value, S
         let message = format!("The repository with name '{name}' cannot be deleted because it still contains images");
         return Err(ServiceError::new(400, "RepositoryNotEmptyException", message));
     }
+
     txn.remove_resource(&table, name, Cause::Service);
     Ok(json!({"repository": {"repositoryName": name, "registryId": &*scope.account}}))
 }

@@ -67,6 +67,7 @@ fn describe_named(call: &ServiceCall<'_>, kind: &str, name: &str) -> Result<Stri
         let text = format!("The {} with name {name} cannot be found.", kind.to_ascii_lowercase());
         ServiceError::new(404, "NoSuchEntity", text)
     })?;
+
     let model = json::stored(&model);
     let text = |member: &str| match model.get(member) {
         Some(Value::String(text)) => Some(text.clone()),
@@ -76,6 +77,7 @@ fn describe_named(call: &ServiceCall<'_>, kind: &str, name: &str) -> Result<Stri
     let element = |name: &str, value: Option<String>| {
         value.map_or_else(String::new, |value| format!("<{name}>{}</{name}>", xml::escape(&value)))
     };
+
     let path = text("Path").unwrap_or_else(|| "/".to_owned());
     let policy = text("AssumeRolePolicyDocument").map(|policy| form::encode(&policy));
     Ok(format!(

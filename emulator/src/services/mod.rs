@@ -177,15 +177,18 @@ pub(crate) fn serve(core: &Arc<Core>, service: &dyn Service, request: &ServiceRe
     let operation = service.operation(request);
     let trace = CallTrace::default();
     let call = ServiceCall { core, request, operation: &operation, trace: &trace };
+
     let is_supported = service.operations().contains(&&*operation);
     let (fault, outcome) =
         if is_supported { execute(&call, service) } else { (None, Err(unsupported(&call, service))) };
+
     let code = outcome.as_ref().err().map_or("", |error| &*error.code);
     let known = if is_supported { &*operation } else { "unknown" };
     tracing::debug!(service = service.name(), operation, code, "handled call");
     let labels = [("service", service.name()), ("operation", known)];
     core.metrics.count("emulator_calls_total", &[labels[0], labels[1], ("code", code)]);
     core.metrics.observe("emulator_call_seconds", &labels, began.elapsed());
+
     let required_version = trace.required_version();
     match outcome {
         Ok(Reply::Now(response)) => Reply::Now(Response { required_version, fault, ..response }),
@@ -216,10 +219,12 @@ fn execute(call: &ServiceCall<'_>, service: &dyn Service) -> (Option<ConnectionF
         digest: digest(&[&operation, target, &body]),
         now: call.core.now(),
     };
+
     let mut txn = call.core.txn_for(call.trace);
     let fault = injection::connection_fault(&mut txn, &subject);
     let admission = injection::admit(&mut txn, &subject);
     drop(txn);
+
     let outcome = match (fault, admission) {
         (_, Admission::Error(error, status)) => {
             Err(ServiceError::new(status, service.protocol().code(error.code), error.message))

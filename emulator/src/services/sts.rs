@@ -74,6 +74,7 @@ fn assume_role_with_web_identity(call: &ServiceCall<'_>) -> Result<String, Servi
         let value = claims.get(name).map(|value| value.as_array().and_then(|list| list.first()).unwrap_or(value));
         xml::escape(value.and_then(Value::as_str).unwrap_or_default())
     };
+
     let (principal, role_id) = role.principal(call)?;
     let (key, session) = Session::issue(&mut call.txn(), &role.account, &principal, seconds, Vec::new());
     Ok(format!(
@@ -124,18 +125,21 @@ impl Role {
     fn from_call(call: &ServiceCall<'_>) -> Result<Role, ServiceError> {
         let arn = call.parameter("RoleArn").ok_or_else(|| missing("roleArn"))?;
         let session = call.parameter("RoleSessionName").ok_or_else(|| missing("roleSessionName"))?;
+
         let fields: Vec<&str> = arn.splitn(6, ':').collect();
         let ["arn", _, "iam", "", account, role] = fields.as_slice() else { return Err(invalid_role(&arn)) };
         let name = role.strip_prefix("role/").and_then(|path| path.rsplit('/').next()).unwrap_or_default();
         if !is_account(account) || name.is_empty() {
             return Err(invalid_role(&arn));
         }
+
         let is_name = |byte: u8| byte.is_ascii_alphanumeric() || b"_+=,.@-".contains(&byte);
         if !(2..=64).contains(&session.len()) || !session.bytes().all(is_name) {
             let text = "Value at 'roleSessionName' failed to satisfy constraint: Member must satisfy regular expression \
                         pattern: [\\w+=,.@-]* and have length from 2 to 64";
             return Err(invalid(text));
         }
+
         let (account, name) = ((*account).to_owned(), name.to_owned());
         Ok(Role { arn, account, name, session })
     }

@@ -61,6 +61,7 @@ impl<'c, 'a> Assignment<'c, 'a> {
                 .skip(1)
                 .for_each(|branch| self.expr(branch, expected, Site { is_converted: true, ..parent }));
         }
+
         if let ExprKind::Operation(operator, arguments) = &expr.kind
             && let [Expr { kind: ExprKind::List(parts), .. }] = arguments.as_slice()
         {
@@ -74,6 +75,7 @@ impl<'c, 'a> Assignment<'c, 'a> {
                 return parts.iter().for_each(|part| self.expr(part, &ty, parent));
             }
         }
+
         let indirect = parent.indirect || matches!(expr.kind, ExprKind::Reference(_) | ExprKind::Call(..));
         let is_converted = parent.is_converted
             || matches!(&expr.kind, ExprKind::Operation(..))
@@ -89,6 +91,7 @@ impl<'c, 'a> Assignment<'c, 'a> {
         if self.matches_kind(found, expected, site) {
             return;
         }
+
         let mismatch = error(site.span, format!("expected {expected}, found {}", found.widen()));
         self.problems.push(match (found, expected) {
             (Inferred::Typed(Ty::String), Ty::Number | Ty::Boolean) => mismatch
@@ -118,6 +121,7 @@ impl<'c, 'a> Assignment<'c, 'a> {
         if self.steps > MAX_STEPS || site.depth > MAX_DEPTH {
             return true;
         }
+
         let site = Site { depth: site.depth + 1, ..site };
         let written = if let Inferred::Written(expr) = found { Some(&expr.kind) } else { None };
         let is_sent_as_written = site.is_sent && !site.is_converted;
@@ -222,6 +226,7 @@ impl<'c, 'a> Assignment<'c, 'a> {
             }
             self.problems.push(unknown.suggest(key, expected.schema.names()));
         }
+
         let is_present = |name: &str| object.fields.contains_key(name) || misspelled.contains(&name);
         self.problems.extend(missing_properties(expected, is_present, site.span));
     }

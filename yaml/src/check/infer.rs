@@ -126,6 +126,7 @@ impl<'a> Checker<'a> {
             Some(Binding::Declaration(index)) => self.declarations.get(&index).cloned().unwrap_or(ANY),
             Some(Binding::Input) | None => ANY,
         };
+
         let mut is_lenient = in_template && !access.is_local;
         for step in &access.steps {
             is_lenient |= matches!(value, Inferred::Typed(Ty::Map(_))) && !access.is_local;

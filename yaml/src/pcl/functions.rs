@@ -40,10 +40,12 @@ impl Translator<'_> {
         if let Some(term) = self.remote_call(call, None)? {
             return Ok(term);
         }
+
         let name = call.name.name.as_str();
         if call.name.is_namespaced() {
             return Err(self.unsupported(call, "a function with a namespace"));
         }
+
         let mut arguments: Vec<_> = call.args.iter().collect();
         if call.args.expand_final() {
             match (arguments.pop(), name) {
@@ -52,11 +54,13 @@ impl Translator<'_> {
                 _ => return Err(self.unsupported(call, &format!("`...` in a call of `{name}`"))),
             }
         }
+
         if name == "notImplemented" {
             let placeholder =
                 warning(self.span(call), "the source has a placeholder, which fails when the program runs");
             self.request.diagnostics.report(placeholder.help("replace `fn::pulumi:notImplemented` with a value"));
         }
+
         Ok(match (name, arguments.as_slice()) {
             ("cwd" | "organization" | "project" | "rootDirectory" | "stack", []) => {
                 Term::Path(format!("pulumi.{name}"), Kind::String)

@@ -57,6 +57,7 @@ impl Translator<'_> {
                 Element::Directive(directive) => self.directive(directive, style)?,
             });
         }
+
         Ok(self.concatenate(parts, template))
     }
 
@@ -104,6 +105,7 @@ impl Translator<'_> {
             }
         }
         items.extend(interpolate(run));
+
         match <[Term; 1]>::try_from(items) {
             Ok([only]) => only,
             Err(items) if items.is_empty() => Term::Text(String::new()),
@@ -188,6 +190,7 @@ fn interpolate(run: Vec<Term>) -> Option<Term> {
         Ok([only]) => return Some(to_string(only)),
         Err(run) => run,
     };
+
     let (mut constant, mut escaped, mut has_reference) = (String::new(), String::new(), false);
     for part in &run {
         has_reference |= !matches!(part, Term::Text(_));
@@ -201,6 +204,7 @@ fn interpolate(run: Vec<Term>) -> Option<Term> {
             Term::Scalar(..) | Term::Other(..) => {}
         }
     }
+
     (!run.is_empty()).then_some(if has_reference { Term::Template(escaped) } else { Term::Text(constant) })
 }
 

@@ -40,6 +40,7 @@ impl GrpcMonitor<'_> {
     ) -> Outcome<ResourceResponse> {
         let failed = self.failure(span, "register the resource");
         self.require_features(&request).await.map_err(&failed)?;
+
         let request = wire::RegisterResourceRequest {
             accept_secrets: true,
             accept_resources: self.accepts_resources(),
@@ -52,6 +53,7 @@ impl GrpcMonitor<'_> {
         };
         let response = self.client().register_resource(request).await.map_err(&failed)?.into_inner();
         self.require_success(response.result)?;
+
         let mut outputs = decode(response.object.as_ref()).map_err(&failed)?;
         messages::add_dependencies(&mut outputs, &response.property_dependencies);
         Ok(ResourceResponse { urn: response.urn, id: response.id, outputs, unknown: response.unknown })
@@ -155,6 +157,7 @@ impl Monitor for GrpcMonitor<'_> {
             source_position: self.position(span),
             ..messages::read(id.clone(), request)
         };
+
         Box::pin(async move {
             let failed = self.failure(Some(span), "read the resource");
             let response = self.client().read_resource(request).await.map_err(&failed)?.into_inner();
@@ -180,6 +183,7 @@ impl Monitor for GrpcMonitor<'_> {
             accept_resources: self.accepts_resources(),
             accepts_byte_string: true,
         };
+
         Box::pin(async move {
             let failed = self.failure(Some(span), "call the function");
             let response = self.client().invoke(request).await.map_err(&failed)?.into_inner();

@@ -51,6 +51,7 @@ impl SchemaSource for Loader<'_> {
         if let Some(schema) = self.direct(descriptor) {
             return Ok(schema);
         }
+
         let parameter = descriptor.parameter().cloned();
         let request = loader::GetSchemaRequest {
             package: descriptor.plugin.clone(),
@@ -62,6 +63,7 @@ impl SchemaSource for Loader<'_> {
                 value,
             }),
         };
+
         let channel = channel(self.address);
         let schema = worker::wait(async {
             get_schema(channel?, loader::loader_server::SERVICE_NAME, request, Compactor::default()).await
@@ -99,17 +101,20 @@ async fn query_plugin(
         .stderr(Stdio::null())
         .kill_on_drop(true)
         .spawn()?;
+
     let mut line = String::new();
     if let Some(stdout) = &mut plugin.stdout {
         BufReader::new(stdout).read_line(&mut line).await?;
     }
     let port: u16 = line.trim().parse().map_err(|_| Status::unavailable("the plugin did not print a port"))?;
     let channel = channel(&format!("127.0.0.1:{port}"))?;
+
     let mut request = GetSchemaRequest::default();
     if let Some(Parameter { name, version, value }) = parameter {
         (request.subpackage_name, request.subpackage_version) = (name.clone(), version.clone());
         let parameters = Some(Parameters::Value(ParametersValue { name, version, value }));
         ResourceProviderClient::new(channel.clone()).parameterize(ParameterizeRequest { parameters }).await?;
     }
+
     get_schema(channel, resource_provider_server::SERVICE_NAME, request, compactor).await
 }

@@ -66,6 +66,7 @@ fn describe(call: &ServiceCall<'_>) -> Result<String, ServiceError> {
     let resource = call.core.library().get(&name).ok_or_else(|| {
         ServiceError::new(404, "TypeNotFoundException", format!("The type '{name}' cannot be found."))
     })?;
+
     let text =
         |member: &str| resource.schema.get(member).and_then(|value| value.as_str()).unwrap_or_default().to_owned();
     let provisioning = Some(text("provisioningType")).filter(|kind| !kind.is_empty());
@@ -87,6 +88,7 @@ fn list(call: &ServiceCall<'_>) -> Result<String, ServiceError> {
         .and_then(|max| max.parse().ok())
         .map_or(MAX_PAGE_SIZE, |max: usize| max.clamp(1, MAX_PAGE_SIZE));
     let prefix = call.parameter("Filters.TypeNamePrefix").unwrap_or_default();
+
     let library = call.core.library();
     let mut names: Vec<&str> = library.type_names().filter(|name| name.starts_with(&prefix)).collect();
     names.sort_unstable();
@@ -94,6 +96,7 @@ fn list(call: &ServiceCall<'_>) -> Result<String, ServiceError> {
     let page: Vec<&str> = rest.by_ref().take(max).collect();
     let next = page.last().filter(|_| rest.next().is_some());
     let next = next.map_or_else(String::new, |last| next_token(last));
+
     let member = |name: &&str| {
         let arn = arn(call, name);
         format!("<member><Type>RESOURCE</Type><TypeName>{name}</TypeName><TypeArn>{arn}</TypeArn></member>")
@@ -108,9 +111,11 @@ fn list_exports(call: &ServiceCall<'_>) -> Result<String, ServiceError> {
     page.truncate(MAX_PAGE_SIZE);
     let Some((last, _)) = page.last() else { return Ok("<Exports/>".to_owned()) };
     let next = if has_more { next_token(last) } else { String::new() };
+
     let (partition, region, account) = (scope.partition(), &scope.region, &scope.account);
     let id = Entropy::new(&["exporting stack", account, region]).uuid();
     let stack = format!("arn:{partition}:cloudformation:{region}:{account}:stack/emulator-exports/{id}");
+
     let member = |(name, value): &(String, String)| {
         let value = xml::escape(value);
         format!(

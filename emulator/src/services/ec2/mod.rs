@@ -58,6 +58,7 @@ impl Service for Ec2 {
                 None => attributes(call),
             },
         };
+
         let (operation, id) = (call.operation, call.request.id);
         Ok(Reply::Now(xml::document(
             200,
@@ -77,6 +78,7 @@ fn zones(call: &ServiceCall<'_>) -> Result<String, ServiceError> {
     if let Some(name) = names.iter().chain(&ids).find(unknown) {
         return Err(invalid(format!("Invalid availability zone: [{name}]")));
     }
+
     let filters = Filters::read(&form);
     let mut items = String::new();
     for zone in &all {
@@ -112,6 +114,7 @@ fn regions(call: &ServiceCall<'_>) -> Result<String, ServiceError> {
     if let Some(name) = names.iter().find(|name| !all.contains(&name.as_str())) {
         return Err(invalid(format!("Invalid region name: [{name}]")));
     }
+
     let filters = Filters::read(&form);
     let mut items = String::new();
     for region in all.into_iter().filter(|it| call.core.regions.exists(it)) {
@@ -135,6 +138,7 @@ fn attributes(call: &ServiceCall<'_>) -> String {
         ("vpc-max-elastic-ips", "5"),
         ("vpc-max-security-groups-per-interface", "5"),
     ];
+
     let names = form::list(&call.form(), "AttributeName");
     let selected = all.iter().filter(|(name, _)| names.is_empty() || names.iter().any(|wanted| wanted == name));
     let item = |(name, value): &(&str, &str)| {

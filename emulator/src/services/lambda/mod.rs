@@ -70,6 +70,7 @@ fn invoke(call: &ServiceCall<'_>, function: &Function) -> Result<Reply, ServiceE
     let header = |name: &str| call.request.parts.headers.get(name).and_then(|value| value.to_str().ok());
     let kind = header("x-amz-invocation-type").unwrap_or("RequestResponse");
     let payload = call.request.body;
+
     if payload.len() > MAX_PAYLOAD_BYTES {
         let text = format!(
             "{} byte payload is too large for the {kind} invocation type (limit {MAX_PAYLOAD_BYTES} bytes)",
@@ -89,9 +90,11 @@ fn invoke(call: &ServiceCall<'_>, function: &Function) -> Result<Reply, ServiceE
         );
         return Err(ServiceError::validation(text));
     }
+
     if kind == "DryRun" {
         return Ok(Reply::Now(Response::new(204, "application/json", Vec::new())));
     }
+
     let mut txn = call.txn();
     let action = execution::next(&mut txn, &function.name);
     drop(txn);
@@ -100,6 +103,7 @@ fn invoke(call: &ServiceCall<'_>, function: &Function) -> Result<Reply, ServiceE
                     reestablish and try again.";
         return Err(ServiceError::new(502, "ResourceNotReadyException", text));
     }
+
     let core = Arc::clone(call.core);
     let invocation = Invocation {
         dispatch: call.request.dispatch,
@@ -111,6 +115,7 @@ fn invoke(call: &ServiceCall<'_>, function: &Function) -> Result<Reply, ServiceE
         let text = format!("Rate Exceeded: {MAX_CONCURRENT_INVOCATIONS} invocations are already running");
         return Err(ServiceError::new(429, "TooManyRequestsException", text));
     };
+
     if kind == "Event" {
         tokio::spawn(async move {
             let result = execution::execute(&core, action, invocation).await;
@@ -122,6 +127,7 @@ fn invoke(call: &ServiceCall<'_>, function: &Function) -> Result<Reply, ServiceE
         });
         return Ok(Reply::Now(Response::new(202, "application/json", Vec::new())));
     }
+
     let required_version = call.trace.required_version();
     Ok(Reply::Later(Box::pin(async move {
         let response = invoke_response(execution::execute(&core, action, invocation).await, required_version);
@@ -154,11 +160,13 @@ impl Function {
         let name = function_name(&name_or_arn);
         let scope = &call.request.caller.scope;
         let arn = format!("arn:{}:lambda:{}:{}:function:{name}", scope.partition(), scope.region, scope.account);
+
         let txn = call.txn();
         let table = call.core.table_key(scope, TYPE);
         let found = txn.resource(&table, name).map(|found| (found.model.clone(), found.changed / 1000));
         let has_rule = execution::rules(&txn).iter().any(|rule| rule.is_exact() && rule.applies_to(name));
         drop(txn);
+
         let name = name.to_owned();
         match found {
             Some((model, modified)) => {
@@ -183,6 +191,7 @@ impl Function {
             "Architectures",
             "Layers",
         ];
+
         let mut configuration = json!({
             "FunctionName": self.name,
             "FunctionArn": self.arn,

@@ -85,6 +85,7 @@ impl Service for S3 {
             return Err(ServiceError::new(400, "KeyTooLongError", "Your key is too long"));
         }
         let bucket = Bucket::find(call, &location.bucket)?;
+
         let response = match call.operation {
             "PutObject" => store(call, &location, &bucket, content(call)?, stored_headers(call))?,
             "CreateMultipartUpload" => multipart::create(call, &location),
@@ -117,6 +118,7 @@ impl Service for S3 {
             }
             _ => Response::new(200, "application/xml", Vec::new()).with_header("x-amz-bucket-region", &bucket.region),
         };
+
         Ok(Reply::Now(response.with_header("x-amz-request-id", call.request.id)))
     }
 }
@@ -162,6 +164,7 @@ fn content(call: &ServiceCall<'_>) -> Result<Vec<u8>, ServiceError> {
     } else {
         call.request.body.to_vec()
     };
+
     if content.len() > MAX_OBJECT_BYTES {
         let text = format!(
             "Your proposed upload exceeds the maximum allowed size; the emulator's limit is {MAX_OBJECT_BYTES} bytes"
@@ -203,6 +206,7 @@ fn store(
     for (name, value) in metadata.headers.iter().filter(|(name, _)| name.starts_with("x-amz-server-side-")) {
         response = response.with_named_header(name, value);
     }
+
     let mut txn = call.txn();
     check_conditions(call, &txn, location, bucket)?;
     object::put(&mut txn, location, &Object { metadata, content });
@@ -239,11 +243,13 @@ fn get(call: &ServiceCall<'_>, location: &ObjectLocation, bucket: &Bucket) -> Re
     let found = object::find(&call.txn(), location, bucket.since);
     let found = found.ok_or_else(no_such_key)?;
     let Object { metadata, content } = found;
+
     let header = |name: &str| call.request.parts.headers.get(name).and_then(|value| value.to_str().ok());
     let is_same = |tags: &str| tags == "*" || tags.split(',').any(|tag| tag.trim().trim_matches('"') == metadata.etag);
     if header("if-match").is_some_and(|tags| !is_same(tags)) {
         return Err(precondition_failed());
     }
+
     let is_not_modified = header("if-none-match").is_some_and(is_same);
     let (status, content, range) = match header("range").map(|range| parse_range(range, content.len())) {
         _ if is_not_modified => (304, Vec::new(), None),
@@ -256,6 +262,7 @@ fn get(call: &ServiceCall<'_>, location: &ObjectLocation, bucket: &Bucket) -> Re
             (206, content.get(from..=to).unwrap_or_default().to_vec(), Some(range))
         }
     };
+
     let mut response = Response::new(status, "binary/octet-stream", content)
         .with_header("etag", &format!("\"{}\"", metadata.etag))
         .with_header("last-modified", &date::http_date(metadata.modified))

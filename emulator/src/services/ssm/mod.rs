@@ -79,6 +79,7 @@ fn get_many(call: &ServiceCall<'_>, request: &Value) -> Result<Value, ServiceErr
              or equal to {MAX_RESULTS} and greater than or equal to 1"
         )));
     }
+
     let (mut found, mut invalid) = (Vec::new(), Vec::new());
     let txn = call.txn();
     for name in names {
@@ -98,6 +99,7 @@ fn get_by_path(call: &ServiceCall<'_>, request: &Value) -> Result<Value, Service
     if request.get("ParameterFilters").and_then(Value::as_array).is_some_and(|filters| !filters.is_empty()) {
         return Err(ServiceError::new(501, "NotImplemented", "the emulator does not support ParameterFilters"));
     }
+
     let max = request
         .get("MaxResults")
         .and_then(Value::as_u64)
@@ -109,6 +111,7 @@ fn get_by_path(call: &ServiceCall<'_>, request: &Value) -> Result<Value, Service
             name.ok_or_else(|| ServiceError::new(400, "InvalidNextToken", "The specified token isn't valid."))?
         }
     };
+
     let (scope, table) = (&call.request.caller.scope, call.core.table_key(&call.request.caller.scope, TYPE));
     let txn = call.txn();
     let names = lookup::below(&txn, scope, &table, path, is_true(request, "Recursive"));
@@ -117,6 +120,7 @@ fn get_by_path(call: &ServiceCall<'_>, request: &Value) -> Result<Value, Service
     let is_decrypted = is_true(request, "WithDecryption");
     let found = page.iter().filter_map(|name| resolve(call, &txn, name).ok());
     let found: Vec<Value> = found.map(|found| describe(call, &found, is_decrypted)).collect();
+
     let mut response = json!({"Parameters": found});
     if let (Some(last), true, Some(response)) = (page.last(), rest.next().is_some(), response.as_object_mut()) {
         response.insert("NextToken".to_owned(), json!(STANDARD.encode(last)));
@@ -127,6 +131,7 @@ fn get_by_path(call: &ServiceCall<'_>, request: &Value) -> Result<Value, Service
 fn put(call: &ServiceCall<'_>, request: &Value) -> Result<Value, ServiceError> {
     let name = member(request, "Name").ok_or_else(|| missing("name"))?;
     let value = member(request, "Value").ok_or_else(|| missing("value"))?;
+
     let normalized = name.trim_start_matches('/').to_ascii_lowercase();
     if normalized.starts_with("aws") || normalized.starts_with("ssm") {
         let text = "Parameter name: can't be prefixed with \"aws\" or \"ssm\" (case-insensitive).";
@@ -136,11 +141,13 @@ fn put(call: &ServiceCall<'_>, request: &Value) -> Result<Value, ServiceError> {
     if name.is_empty() || name.len() > 2_048 || !name.bytes().all(is_allowed) {
         return Err(ServiceError::validation("Parameter name must be made of letters, digits, and the signs _.-/"));
     }
+
     let is_advanced = member(request, "Tier") == Some("Advanced");
     let max_length = if is_advanced { MAX_ADVANCED_BYTES } else { MAX_STANDARD_BYTES };
     if value.is_empty() || value.len() > max_length {
         return Err(ServiceError::validation(format!("The value must have from 1 to {max_length} characters.")));
     }
+
     let (scope, table) = (&call.request.caller.scope, call.core.table_key(&call.request.caller.scope, TYPE));
     let mut txn = call.txn();
     let before = lookup::find(&txn, scope, &table, name);
@@ -149,6 +156,7 @@ fn put(call: &ServiceCall<'_>, request: &Value) -> Result<Value, ServiceError> {
             "The parameter already exists. To overwrite this value, set the overwrite option in the request to true.";
         return Err(ServiceError::new(400, "ParameterAlreadyExists", text));
     }
+
     let kind = member(request, "Type").or(before.as_ref().map(|before| before.kind.as_str()));
     let kind =
         kind.ok_or_else(|| ServiceError::validation("A parameter type is required when you create a parameter."))?;
@@ -159,6 +167,7 @@ fn put(call: &ServiceCall<'_>, request: &Value) -> Result<Value, ServiceError> {
             format!("{kind} is not a supported parameter type."),
         ));
     }
+
     let version = before.as_ref().map_or(1, |before| before.version + 1);
     let parameter = Parameter {
         kind: kind.to_owned(),
@@ -205,11 +214,13 @@ fn resolve(call: &ServiceCall<'_>, txn: &Txn<'_>, name_or_arn: &str) -> Result<N
             None => (name_or_arn.to_owned(), None),
         },
     };
+
     // The slash before a bare name in an ARN is not part of the name.
     let bare = name.strip_prefix('/').filter(|_| name_or_arn.starts_with("arn:"));
     let found = lookup::find(txn, scope, &table, &name).map(|found| (name.clone(), found));
     let found = found.or_else(|| Some((bare?.to_owned(), lookup::find(txn, scope, &table, bare?)?)));
     let (name, parameter) = found.ok_or_else(|| not_found(name_or_arn))?;
+
     if selector.is_some_and(|selector| selector != parameter.version.to_string()) {
         let text = format!("Systems Manager could not find version {} of {name}.", selector.unwrap_or_default());
         return Err(ServiceError::new(400, "ParameterVersionNotFound", text));
@@ -223,6 +234,7 @@ fn describe(call: &ServiceCall<'_>, named: &Named, is_decrypted: bool) -> Value 
     // Public parameters belong to no account.
     let account = if name.starts_with("/aws/service/") { "" } else { &*scope.account };
     let slash = if name.starts_with('/') { "" } else { "/" };
+
     let is_encrypted = parameter.kind == "SecureString" && !is_decrypted;
     let value = if is_encrypted {
         let digest = crate::entropy::digest_hex(&["secure", name, &parameter.value]);
@@ -230,6 +242,7 @@ fn describe(call: &ServiceCall<'_>, named: &Named, is_decrypted: bool) -> Value 
     } else {
         parameter.value.clone()
     };
+
     json!({
         "Name": name,
         "Type": parameter.kind,
