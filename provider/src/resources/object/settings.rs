@@ -23,20 +23,27 @@ const TAGS: &str = "tags";
 const METADATA_PREFIX: &str = "x-amz-meta-";
 const TAG_COUNT: &str = "x-amz-tagging-count";
 
-/// The inputs that are one header each, and whether only a write can have set that header. S3 fills in the others.
-const HEADERS: [(&str, &str, bool); 12] = [
-    (ACL, "x-amz-acl", false),
-    (BUCKET_KEY, "x-amz-server-side-encryption-bucket-key-enabled", false),
-    ("cacheControl", "cache-control", true),
-    ("contentDisposition", "content-disposition", true),
-    ("contentEncoding", "content-encoding", true),
-    ("contentLanguage", "content-language", true),
-    (CONTENT_TYPE, "content-type", false),
-    ("expires", "expires", true),
-    (KMS_KEY, "x-amz-server-side-encryption-aws-kms-key-id", false),
-    (ENCRYPTION, "x-amz-server-side-encryption", false),
-    (STORAGE_CLASS, "x-amz-storage-class", false),
-    ("websiteRedirect", "x-amz-website-redirect-location", true),
+/// An input that is one HTTP header.
+struct Header {
+    input: &'static str,
+    name: &'static str,
+    /// Whether only a write can have set the header. S3 fills in the others.
+    is_set_by_write: bool,
+}
+
+const HEADERS: [Header; 12] = [
+    Header { input: ACL, name: "x-amz-acl", is_set_by_write: false },
+    Header { input: BUCKET_KEY, name: "x-amz-server-side-encryption-bucket-key-enabled", is_set_by_write: false },
+    Header { input: "cacheControl", name: "cache-control", is_set_by_write: true },
+    Header { input: "contentDisposition", name: "content-disposition", is_set_by_write: true },
+    Header { input: "contentEncoding", name: "content-encoding", is_set_by_write: true },
+    Header { input: "contentLanguage", name: "content-language", is_set_by_write: true },
+    Header { input: CONTENT_TYPE, name: "content-type", is_set_by_write: false },
+    Header { input: "expires", name: "expires", is_set_by_write: true },
+    Header { input: KMS_KEY, name: "x-amz-server-side-encryption-aws-kms-key-id", is_set_by_write: false },
+    Header { input: ENCRYPTION, name: "x-amz-server-side-encryption", is_set_by_write: false },
+    Header { input: STORAGE_CLASS, name: "x-amz-storage-class", is_set_by_write: false },
+    Header { input: "websiteRedirect", name: "x-amz-website-redirect-location", is_set_by_write: true },
 ];
 
 const CANNED_ACLS: [&str; 7] = [
@@ -62,7 +69,7 @@ impl From<BTreeMap<String, Option<String>>> for Settings {
 }
 
 pub(super) fn input_names() -> impl Iterator<Item = &'static str> {
-    HEADERS.iter().map(|(input, ..)| *input).chain([METADATA, TAGS])
+    HEADERS.iter().map(|header| header.input).chain([METADATA, TAGS])
 }
 
 impl Settings {
@@ -178,12 +185,16 @@ impl Settings {
     pub(super) fn headers(&self, default_type: Option<&str>) -> BTreeMap<String, String> {
         let implied_encryption = self.get(KMS_KEY).map(|_| "aws:kms");
         let mut headers = BTreeMap::new();
-        for (input, header, _) in HEADERS {
-            let default =
-                [(CONTENT_TYPE, default_type), (ENCRYPTION, implied_encryption)].into_iter().find(|it| it.0 == input);
-            let value = self.get(input).or(default.and_then(|(_, value)| value));
-            headers.extend(value.map(|value| (header.to_owned(), value.to_owned())));
+        for header in HEADERS {
+            let default = match header.input {
+                CONTENT_TYPE => default_type,
+                ENCRYPTION => implied_encryption,
+                _ => None,
+            };
+            let value = self.get(header.input).or(default);
+            headers.extend(value.map(|value| (header.name.to_owned(), value.to_owned())));
         }
+
         let entries = |name| self.of_input(name).filter_map(|(path, value)| Some((path.split_once('.')?.1, value)));
         headers.extend(entries(METADATA).map(|(key, value)| (format!("{METADATA_PREFIX}{key}"), value.clone())));
         let tags = Vec::from_iter(entries(TAGS).map(|(key, value)| format!("{}={}", escape(key), escape(value))));
@@ -193,7 +204,9 @@ impl Settings {
 
     /// The headers and metadata that someone gave a live object, and that neither the state nor the program mentions.
     pub(super) fn unmanaged(live: &LiveObject, mentioned: [&Self; 2]) -> Self {
-        let is_written = |path: &str| input_of(path) == METADATA || HEADERS.iter().any(|it| it.0 == path && it.2);
+        let is_written = |path: &str| {
+            input_of(path) == METADATA || HEADERS.iter().any(|header| header.input == path && header.is_set_by_write)
+        };
         let mut found = Self::of(live, Vec::new());
         found.0.retain(|path, _| is_written(path) && mentioned.iter().all(|other| other.get(path).is_none()));
         found
@@ -256,7 +269,7 @@ fn input_of(path: &str) -> &str {
 fn path_of(header: &str) -> Option<String> {
     match header.strip_prefix(METADATA_PREFIX) {
         Some(key) => is_metadata_key(key).then(|| format!("{METADATA}.{key}")),
-        None => HEADERS.iter().find(|(_, known, _)| *known == header).map(|(input, ..)| (*input).to_owned()),
+        None => HEADERS.iter().find(|known| known.name == header).map(|known| known.input.to_owned()),
     }
 }
 
