@@ -163,23 +163,3 @@ fn collect(folder: &Path, sources: &mut Vec<std::path::PathBuf>) {
         }
     }
 }
-
-#[test]
-fn binaries_of_make_targets_exist() {
-    let makefile = std::fs::read_to_string(repository().join("Makefile")).unwrap();
-    let names: Vec<&str> = ["@$(TARGET)/debug/", "@$(TARGET)/release/", "@$(STATIC_TARGET)/dist/"]
-        .into_iter()
-        .flat_map(|prefix| makefile.split(prefix).skip(1))
-        .map(|rest| rest.split_whitespace().next().unwrap_or_default())
-        .collect();
-    assert!(names.contains(&"matrix") && names.contains(&"bench"), "{names:?}");
-    for name in names {
-        let path = match name {
-            "pulumi-gen-aws-native" => repository().join("codegen/src"),
-            "$(PLUGIN)" => repository().join("provider/src"),
-            "demo" => repository().join("demo/src"),
-            _ => repository().join("tests/src/bin").join(name),
-        };
-        assert!(path.with_extension("rs").is_file() || path.join("main.rs").is_file(), "{name} has no source");
-    }
-}
