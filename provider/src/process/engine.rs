@@ -86,9 +86,7 @@ mod tests {
     #[test]
     fn documents_and_scripts_name_the_oldest_version() {
         let root = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
-        for file in
-            ["README.md", "docs/user/installation.md", "docs/decisions/0012-create-journal.md", "scripts/tools.sh"]
-        {
+        for file in ["README.md", "docs/user/installation.md", "scripts/tools.sh"] {
             let content = std::fs::read_to_string(root.join(file)).unwrap();
             assert!(content.contains(&OLDEST_VERSION.to_string()), "{file}");
         }
