@@ -366,15 +366,10 @@ fn tracing_is_off_by_default() {
 mod slow {
     use super::*;
 
-    /// Needs the downloaded schemas, unless `WITHOUT_DOWNLOAD` is set.
     #[test]
-    #[allow(clippy::disallowed_methods, reason = "reads an explicit opt-out")]
     fn explains_every_pinned_property() {
         let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../cf-schemas/download");
-        if std::env::var_os("WITHOUT_DOWNLOAD").is_some() {
-            return;
-        }
-        assert!(folder.is_dir(), "the pinned schemas are not there; run make generate, or set WITHOUT_DOWNLOAD=1");
+        assert!(folder.is_dir(), "the pinned schemas are not there; run make generate");
         let files = schema_files(&folder).unwrap();
         let read = |bytes: Vec<u8>| serde_json::from_slice(&bytes).unwrap();
         let documents = files.iter().map(|file| (file.name.clone(), read(file.read().unwrap()))).collect();
