@@ -1,4 +1,6 @@
 //! Checks traceability tables, whose last column lists the tests that cover each row.
+//!
+//! Nothing in the workspace calls this module. It is kept only for compatibility, because its items are released.
 
 use std::collections::BTreeSet;
 use std::path::Path;
