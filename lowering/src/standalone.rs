@@ -135,7 +135,7 @@ fn without_built_ins(mut package: Package) -> Package {
     package.functions.retain(|token, _| !built_in.functions.contains_key(token));
     // `defaults` lists the required variables. The region can also come from the built-in package's configuration.
     package.config.defaults.clear();
-    for settings in [&mut package.config.variables, &mut package.provider.inputs, &mut package.provider.properties] {
+    for settings in [&mut package.config.variables, &mut package.provider.properties] {
         if let Some(region) = settings.get_mut("region") {
             region.ty = TypeSpec::String;
         }
