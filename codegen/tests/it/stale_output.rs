@@ -16,8 +16,8 @@ workspace = {}
 "#;
 const WARNING: &str = "is newer than the generated code; run `make generate`";
 
-/// A generated and built checkout, whose crate has the real build script and no dependencies.
-fn built_checkout() -> TempDir {
+/// A generated checkout, whose crate has the real build script and no dependencies.
+fn generated_checkout() -> TempDir {
     let checkout = checkout();
     let root = checkout.path();
     write(&root.join("generated/Cargo.toml"), MANIFEST.as_bytes());
@@ -25,7 +25,12 @@ fn built_checkout() -> TempDir {
     write(&root.join("generated/empty.rs"), b"");
 
     generate(root);
-    assert!(!build(root).contains(WARNING));
+    checkout
+}
+
+fn built_checkout() -> TempDir {
+    let checkout = generated_checkout();
+    assert!(!build(checkout.path()).contains(WARNING));
     checkout
 }
 
@@ -78,4 +83,22 @@ fn skipped_run_clears_the_warning_and_otherwise_rebuilds_nothing() {
 
     generate(root);
     assert!(build(root).contains("Fresh generated"));
+}
+
+#[test]
+fn table_that_only_the_provider_reads_neither_warns_nor_rebuilds() {
+    let checkout = generated_checkout();
+    let root = checkout.path();
+    let edit = |table: &str| write(&root.join("cf-schemas/semantics").join(table), b"{}");
+    edit("replacement.yaml");
+    edit("sets.yaml");
+    build(root);
+
+    edit("replacement.yaml");
+    assert!(build(root).contains("Fresh generated"));
+
+    edit("sets.yaml");
+    let messages = build(root);
+    assert!(messages.contains(&format!("sets.yaml {WARNING}")), "{messages}");
+    assert!(!messages.contains("Fresh generated") && !messages.contains("replacement.yaml"), "{messages}");
 }
