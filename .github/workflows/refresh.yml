@@ -27,6 +27,8 @@ jobs:
         with:
           python-version: "3.11"
       - uses: ./.github/actions/facts
+        id: facts
+        continue-on-error: true
         with:
           repository: ${{ vars.FACTS_REPOSITORY }}
           token: ${{ secrets.FACTS_TOKEN }}
@@ -51,12 +53,27 @@ jobs:
         id: test
         if: steps.refresh.outputs.changed
         continue-on-error: true
-        run: FULL=1 .ci/run
-      - name: Open a pull request, as a draft if tests failed
+        # Naming the shell turns on pipefail.
+        shell: bash
+        run: FULL=1 .ci/run | tee "$RUNNER_TEMP/test.log"
+      - name: Name the checks that were skipped without the recordings
+        if: steps.refresh.outputs.changed && steps.facts.outcome != 'success'
+        env:
+          OUTCOME: ${{ steps.test.outcome }}
+        run: |
+          cd "$RUNNER_TEMP"
+          {
+            echo "**The recordings were not available. Run the skipped checks before merging.**"
+            [ "$OUTCOME" = success ] || echo "Another check failed, so the list lacks the steps after it."
+            printf '\n~~~\n%s\n~~~\n\n' "$(sed -n '/^Skipped, because FACTS/,$p' test.log | head -c 4000)"
+            cat changes.md
+          } > body.md
+          mv body.md changes.md
+      - name: Open a pull request, as a draft if tests failed or were skipped
         if: steps.refresh.outputs.changed
         env:
           GH_TOKEN: ${{ github.token }}
-          DRAFT: ${{ steps.test.outcome != 'success' }}
+          DRAFT: ${{ steps.test.outcome != 'success' || steps.facts.outcome != 'success' }}
         run: |
           title="Refresh schemas to cfn-lint $(jq --raw-output .version cf-schemas/lock.json)"
           git switch --create "refresh-schemas-$GITHUB_RUN_ID"
