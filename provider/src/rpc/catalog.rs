@@ -99,8 +99,9 @@ impl Provider {
                 package.version
             ),
             None => format!(
-                "{noun} {token} not found in version {VERSION} of the aws-native plugin; check the spelling, or use \
-                 the plugin version that matches the SDK"
+                "{noun} {token} not found in version {VERSION} of the aws-native plugin; check the spelling. If the \
+                 program's SDK is newer than this provider, install a newer release of this provider. Until then, an \
+                 aws-native:index:ExtensionResource can manage a new resource type."
             ),
         })
     }

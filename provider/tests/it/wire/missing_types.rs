@@ -88,7 +88,8 @@ async fn three_reasons_why_a_type_is_missing() {
         text,
         format!(
             "resource type aws-native:test:Newer not found in version {version} of the aws-native plugin; check \
-             the spelling, or use the plugin version that matches the SDK"
+             the spelling. If the program's SDK is newer than this provider, install a newer release of this provider. \
+             Until then, an aws-native:index:ExtensionResource can manage a new resource type."
         )
     );
     // (c) Cloud Control does not have it.
