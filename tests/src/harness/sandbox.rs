@@ -97,6 +97,7 @@ impl Sandbox {
             ("VAULT_SERVER_TOKEN", "test".to_owned()),
             ("PULUMI_SKIP_UPDATE_CHECK", "true".to_owned()),
             ("PULUMI_HIDE_NOTIFICATIONS", "true".to_owned()),
+            ("PULUMI_DISABLE_HINTS", "true".to_owned()),
             ("PULUMI_DISABLE_AUTOMATIC_PLUGIN_ACQUISITION", "true".to_owned()),
             ("AWS_ENDPOINT_URL", endpoint.to_owned()),
             ("AWS_REGION", "eu-west-1".to_owned()),

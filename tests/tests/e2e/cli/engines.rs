@@ -1,12 +1,21 @@
-//! The warnings about an engine that turns the protections off.
+//! Engines other than the pinned one, and the warnings about one that turns the protections off.
 
 use std::fs;
 use std::os::unix::fs::PermissionsExt as _;
 
+use protocol::pulumirpc::CheckRequest;
+use protocol::pulumirpc::resource_provider_client::ResourceProviderClient;
+use serde_json::json;
+use tests::harness::binaries::built;
 use tests::harness::cloud::Cloud;
+use tests::harness::provider::structure;
 use tests::harness::sandbox::Sandbox;
+use tests::harness::service::Service;
+use tonic::transport::Channel;
+use tonic::{Code, Request};
+use tonic_prost::ProstCodec;
 
-use super::{assert_contains, output, provider};
+use super::{PLUGIN, assert_contains, output, provider};
 
 const LEGACY_DIFF: &str = "PULUMI_ENABLE_LEGACY_DIFF";
 const TOO_OLD: &str = "this Pulumi CLI is older than";
@@ -40,6 +49,26 @@ fn doctor_shows_the_version_and_warns_without_failing() {
         assert_contains(&report, &[shown]);
         assert_eq!(report.contains(TOO_OLD), is_too_old, "{report}");
     }
+}
+
+/// Pulumi 3.281 calls CheckConfig2 first, and fails the run on any other error than Unimplemented.
+#[tokio::test]
+async fn check_config2_is_unimplemented_so_that_the_engine_falls_back() {
+    let cloud = Cloud::start().unwrap();
+    let sandbox = Sandbox::empty(cloud.url()).unwrap();
+    let plugin = Service::start(&mut sandbox.process(&built(PLUGIN).unwrap()).unwrap()).unwrap();
+    let url = format!("http://127.0.0.1:{}", plugin.address);
+    let channel = Channel::from_shared(url).unwrap().connect().await.unwrap();
+
+    let mut client = tonic::client::Grpc::new(channel.clone());
+    client.ready().await.unwrap();
+    let method = "/pulumirpc.ResourceProvider/CheckConfig2".parse().unwrap();
+    let response = client.unary(Request::new(()), method, ProstCodec::<(), ()>::default()).await;
+    assert_eq!(response.unwrap_err().code(), Code::Unimplemented);
+
+    let request = CheckRequest { news: Some(structure(&json!({"maxRetries": "many"}))), ..Default::default() };
+    let response = ResourceProviderClient::new(channel).check_config(request).await.unwrap().into_inner();
+    assert_eq!(Vec::from_iter(response.failures.into_iter().map(|failure| failure.property)), ["maxRetries"]);
 }
 
 mod slow {
