@@ -4,16 +4,20 @@ use std::collections::BTreeMap;
 use std::io::Write;
 use std::sync::{Arc, OnceLock};
 
-use anyhow::{Result, bail, ensure};
+use anyhow::{Result, anyhow, bail, ensure};
 use aws_sdk_cloudcontrol::error::ProvideErrorMetadata;
 
 use super::plugin_lookup::Lookup;
 use super::project::{self, Project};
-use super::{plugin_report, state_versions, variable};
+use super::{home, plugin_report, state_versions, variable};
 use crate::aws::identity::{self, Resolver, Session};
 use crate::config::{self, Configuration, Connection, redaction};
+use crate::diagnostics::hints::shell_quote;
 use crate::diagnostics::redact::Secrets;
 use crate::process::engine::{self, OLDEST_VERSION};
+
+const ROLE_SETTINGS: [&str; 3] = ["assumeRole", "assumeRoleWithWebIdentity", "assumeRoles"];
+const LABEL_WIDTH: usize = 12;
 
 /// Prints each check as it finishes and remembers whether any failed.
 struct Report<W> {
@@ -24,8 +28,9 @@ struct Report<W> {
 
 impl<W: Write> Report<W> {
     fn line(&mut self, label: &str, message: &str) {
+        let message = self.secrets.hide(message.to_owned()).replace('\n', &format!("\n{:LABEL_WIDTH$} ", ""));
         // A closed pipe must not change the exit status.
-        let _ = writeln!(self.out, "{label:<12} {}", self.secrets.hide(message.to_owned()));
+        let _ = writeln!(self.out, "{label:<LABEL_WIDTH$} {message}");
     }
 
     fn check(&mut self, label: &str, result: Result<String>) {
@@ -46,6 +51,10 @@ pub(super) fn run(stack: Option<&str>, out: &mut impl Write) -> Result<()> {
     let mut report = Report { out, has_errors: false, secrets: Secrets::NONE };
     report.line("version", &super::version());
     check_engine(&mut report);
+    if let Some(warning) = home::mismatch() {
+        report.line("warning", &warning);
+    }
+
     let project = report.require("project", Project::find()).flatten();
     if let Some(version) = project.as_ref().and_then(Project::unused_copy) {
         let warning = format!(
@@ -61,15 +70,19 @@ pub(super) fn run(stack: Option<&str>, out: &mut impl Write) -> Result<()> {
         }
     }
 
-    let settings = match (&project, stack) {
-        (None, None) => None,
-        _ => report.require("stack", project::stack_settings(stack)),
-    };
+    // Unlike the state, the settings can only be read in a project.
+    let settings = project.and_then(|_| report.require("stack", project::stack_settings(stack)));
     report
         .line("settings", if settings.is_some() { "stack configuration and environment" } else { "environment only" });
     let settings = settings.unwrap_or_default();
     report.secrets = redaction::secrets(&settings);
-    let result = runtime.block_on(check_aws(&settings, &mut report));
+
+    // With an ignored role or endpoint, the remaining checks would go to the wrong account or server.
+    let ignored = Vec::from_iter(settings.iter().filter_map(|(key, value)| missing_path_flag(key, value, stack)));
+    let result = match ignored.is_empty() {
+        true => runtime.block_on(check_aws(&settings, &mut report)),
+        false => Err(anyhow!(ignored.join("\n"))),
+    };
     report.require("settings", result);
     ensure!(!report.has_errors, "some checks failed");
     Ok(())
@@ -94,6 +107,26 @@ async fn check_state(stack: Option<&str>, lookup: &Lookup, report: &mut Report<i
         Ok(warnings) => warnings.iter().for_each(|warning| report.line("warning", warning)),
         Err(error) => report.line("state", &format!("not checked, because {error:#}")),
     }
+}
+
+/// The error for a part of a role or of `endpoints` that was set without `--path`. A deployment only warns about it.
+fn missing_path_flag(key: &str, value: &value::Value, stack: Option<&str>) -> Option<String> {
+    let caution = match key.split_once(['.', '['])?.0 {
+        "endpoints" => "",
+        setting if ROLE_SETTINGS.contains(&setting) => {
+            " If the stack is already deployed, first check whether the role is in another account than its resources."
+        }
+        _ => return None,
+    };
+
+    let argument = shell_quote(&format!("aws-native:{key}"));
+    let stack = stack.map(|stack| format!(" --stack {stack}")).unwrap_or_default();
+    let secret = if value.contains_secret() { " --secret" } else { "" };
+    Some(format!(
+        "aws-native:{key} is ignored, because it was set without `--path`.{caution} To correct it, run:\n  \
+         pulumi config rm{stack} {argument}\n  \
+         pulumi config set{stack} --path{secret} {argument} VALUE"
+    ))
 }
 
 async fn check_aws(settings: &value::Map, report: &mut Report<impl Write>) -> Result<()> {

@@ -13,6 +13,7 @@ use crate::rpc::VERSION;
 mod doctor;
 mod engine;
 mod explain;
+mod home;
 mod install;
 mod plugin_cache;
 mod plugin_lookup;

@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, Result, ensure};
 use semver::Version;
 
-use super::{PROGRAM, variable};
+use super::{PROGRAM, home};
 
 pub(super) const DIRECTORY_PREFIX: &str = "resource-aws-native-v";
 /// A string that every release of this provider contains and the Go provider does not.
@@ -26,9 +26,14 @@ pub(super) enum Uninstalled {
 }
 
 impl PluginCache {
+    /// The cache that the commands change.
     pub(super) fn locate() -> Result<Self> {
-        let home = variable("PULUMI_HOME").map(PathBuf::from).or_else(|| Some(std::env::home_dir()?.join(".pulumi")));
-        Ok(Self { home: home.context("cannot determine the home directory; set PULUMI_HOME")? })
+        Ok(Self { home: home::of_environment()? })
+    }
+
+    /// The cache from which the engine loads plugins.
+    pub(super) fn of_engine() -> Result<Self> {
+        Ok(Self { home: home::of_engine()? })
     }
 
     /// The completely installed versions, oldest first.

@@ -55,7 +55,7 @@ impl Lookup {
             overrides.push(Plugin { origin, binary: executable_in(&declared.directory), version: declared.version });
         }
         overrides.extend(on_path().map(|binary| Plugin { origin: Origin::Path, binary, version: None }));
-        let cached = PluginCache::locate()?.directories()?.into_iter().map(|(version, directory)| Plugin {
+        let cached = PluginCache::of_engine()?.directories()?.into_iter().map(|(version, directory)| Plugin {
             origin: Origin::Cache,
             binary: executable_in(&directory),
             version: Some(version),

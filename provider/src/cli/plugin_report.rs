@@ -6,7 +6,7 @@ use semver::Version;
 use super::plugin_cache::is_this_provider;
 use super::plugin_lookup::{Lookup, OTHER_VERSION, Origin, Plugin, is_enabled, is_executable};
 use super::project::Project;
-use super::{PROGRAM, VERSION};
+use super::{PROGRAM, VERSION, home};
 
 /// One line for each request that the engine treats differently. A plugin that cannot start is an error.
 pub(super) fn requests(lookup: &Lookup) -> Vec<Result<String>> {
@@ -74,11 +74,13 @@ pub(super) fn warnings(changed: &[Version], is_installed: bool) -> Vec<String> {
         Err(error) => return vec![format!("cannot determine which plugin the engine loads here: {error:#}")],
     };
 
-    let mut warnings = Vec::new();
+    let mismatch = home::mismatch();
+    let is_in_engine_cache = is_installed && mismatch.is_none();
+    let mut warnings = Vec::from_iter(mismatch);
     for version in changed.iter().chain([&OTHER_VERSION]) {
         let warning = match lookup.resolve(Some(version)) {
             Some(plugin) if plugin.origin != Origin::Cache => shadowed(plugin),
-            _ if !is_installed || *version == OTHER_VERSION => continue,
+            _ if !is_in_engine_cache || *version == OTHER_VERSION => continue,
             Some(plugin) if plugin.version.as_ref() == Some(version) => continue,
             Some(Plugin { binary, .. }) => format!(
                 "the engine loads {} for {version}; unset PULUMI_ENABLE_LEGACY_PLUGIN_SEARCH or remove that plugin",
@@ -95,6 +97,7 @@ pub(super) fn warnings(changed: &[Version], is_installed: bool) -> Vec<String> {
     }
 
     if let Some(Plugin { origin: Origin::Cache, binary, version: Some(newest) }) = lookup.resolve(None)
+        && is_in_engine_cache
         && !is_this_provider(binary).unwrap_or(false)
     {
         warnings.push(format!(
@@ -107,7 +110,7 @@ pub(super) fn warnings(changed: &[Version], is_installed: bool) -> Vec<String> {
 }
 
 /// The engine compares the requested version with the one that the plugin reports.
-fn newer_than_binary(version: &Version) -> Option<String> {
+pub(super) fn newer_than_binary(version: &Version) -> Option<String> {
     Version::parse(VERSION).is_ok_and(|own| version.cmp_precedence(&own).is_gt()).then(|| {
         format!(
             "{version} is newer than this provider's {VERSION}, so the engine warns that the plugin \"is expected to \

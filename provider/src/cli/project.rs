@@ -197,9 +197,7 @@ pub(super) fn stack_settings(stack: Option<&str>) -> Result<value::Map> {
         .args(stack.map(|stack| format!("--stack={stack}")))
         .output()
         .context("failed to run `pulumi`; add it to PATH")?;
-    let stderr = String::from_utf8_lossy(&output.stderr);
-    let cause = stderr.lines().find_map(|line| line.strip_prefix("error: ")).unwrap_or("run it for details");
-    ensure!(output.status.success(), "`pulumi config` failed: {cause}");
+    ensure!(output.status.success(), "`pulumi config` failed: {}", engine::failure(&output.stderr));
 
     let entries: BTreeMap<String, ConfigEntry> =
         serde_json::from_slice(&output.stdout).ok().context("`pulumi config --json` printed unexpected output")?;

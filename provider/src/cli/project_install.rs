@@ -12,6 +12,7 @@ use serde_json::json;
 use super::PROGRAM;
 use super::install::explain_denial;
 use super::plugin_cache::{DIRECTORY_PREFIX, PluginCache, binary_in, copy_atomically};
+use super::plugin_report::newer_than_binary;
 use super::project::{INSTALL_FOLDER, PACKAGE, Project};
 use crate::published_sdk;
 
@@ -29,6 +30,9 @@ pub(super) fn run(versions: &[Version], out: &mut impl Write) -> Result<()> {
         .with_context(|| format!("failed to install {}", binary.display()))?;
     PluginCache::locate()?.remove_cached_schemas(None)?;
     writeln!(out, "Installed {}", binary.display())?;
+    if let Some(warning) = newer_than_binary(versions.first().unwrap_or(version)) {
+        writeln!(out, "warning: {warning}")?;
+    }
 
     let file = project.file.display();
     let step = match project.entry() {

@@ -63,9 +63,7 @@ async fn export(stack: Option<&str>) -> Result<Vec<Resource>> {
         .with_context(|| format!("`pulumi stack export` did not finish within {} s", EXPORT_TIMEOUT.as_secs()))?
         .context("failed to run `pulumi`")?;
 
-    let stderr = String::from_utf8_lossy(&output.stderr);
-    let cause = stderr.lines().find_map(|line| line.strip_prefix("error: ")).unwrap_or("run it for details");
-    ensure!(output.status.success(), "`pulumi stack export` failed: {cause}");
+    ensure!(output.status.success(), "`pulumi stack export` failed: {}", engine::failure(&output.stderr));
 
     let export: Export =
         serde_json::from_slice(&output.stdout).ok().context("`pulumi stack export` printed unexpected output")?;

@@ -10,6 +10,8 @@ use tests::harness::cloud::Cloud;
 use tests::harness::sandbox::Sandbox;
 
 #[cfg(unix)]
+mod doctor;
+#[cfg(unix)]
 mod earlier_versions;
 #[cfg(unix)]
 mod engines;

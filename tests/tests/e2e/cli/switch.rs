@@ -163,6 +163,17 @@ fn install_names_the_edit_that_the_project_file_needs() {
 }
 
 #[test]
+fn install_warns_about_an_sdk_that_is_newer_than_the_provider() {
+    let project = Project::new();
+    let printed = project.run(&INSTALL, 0);
+    assert!(!printed.contains("warning"), "{printed}");
+
+    project.sandbox.write_program(&format!("{PROGRAM}{}", printed_entry(&printed))).unwrap();
+    let upgraded = project.run(&["install", "--project", "--as", "1.999.0"], 0);
+    assert_contains(&upgraded, &[FOLDER, "warning: 1.999.0 is newer than this provider"]);
+}
+
+#[test]
 fn doctor_warns_about_each_version_of_the_state_that_another_provider_serves() {
     let project = Project::new();
     project.install_other_plugin("the Go plugin");

@@ -1,0 +1,73 @@
+//! The reports of `doctor` on mistakes in the setup.
+
+use super::*;
+
+#[test]
+fn plugin_below_another_home_is_not_a_switch() {
+    let project = Project::new();
+    let home = tempfile::tempdir().unwrap();
+    let cache = home.path().join(".pulumi");
+    let run = |arguments: &[&str], pulumi_home: Option<&PathBuf>| {
+        let mut command = project.sandbox.process(&built(PLUGIN).unwrap()).unwrap();
+        // No CLI is on this PATH, because it would write to the real home.
+        command.args(arguments).current_dir(&home).env("HOME", home.path()).env("PATH", home.path());
+        output(command.env_remove("PULUMI_HOME").envs(pulumi_home.map(|path| ("PULUMI_HOME", path))), 0)
+    };
+    let (install, switched) = (["install", "--as", "1.2.345"], "1.2.345: this provider");
+    let advice = format!("export PULUMI_HOME='{}'", cache.display());
+
+    let printed = run(&install, None);
+    assert!(printed.contains(&advice) && printed.matches("warning:").count() == 1, "{printed}");
+    let report = run(&["doctor"], None);
+    assert!(report.contains(&advice) && !report.contains(switched), "{report}");
+
+    let report = run(&["doctor"], Some(&cache));
+    assert!(report.contains(switched) && !report.contains("PULUMI_HOME"), "{report}");
+    assert!(!run(&install, Some(&cache)).contains("warning:"));
+    assert_contains(&run(&["uninstall"], None), &["Removed aws-native 1.2.345", &advice]);
+}
+
+#[test]
+fn role_or_endpoint_without_the_path_flag_fails_until_the_printed_commands_have_run() {
+    const ROLE: &str = "arn:aws:iam::222222222222:role/deploy";
+    let project = Project::new();
+    project.sandbox.configure("aws-native:defaultTags.tags.team", "core", false).unwrap();
+    assert_contains(&project.run(&["doctor"], 0), &["warning", "defaultTags.tags.team"]);
+
+    for (key, value, is_secret) in
+        [("endpoints.sts", project.cloud.url(), false), ("assumeRoles[0].roleArn", ROLE, true)]
+    {
+        project.sandbox.configure(&format!("aws-native:{key}"), value, is_secret).unwrap();
+        let report = project.run(&["doctor"], 1);
+        assert_contains(&report, &[&format!("FAILED: aws-native:{key} is ignored")]);
+        assert!(!report.contains(value) && !report.contains("123456789012"), "{report}");
+        assert_eq!(report.contains("--secret"), is_secret, "{report}");
+        assert_eq!(report.contains("another account"), value == ROLE, "{report}");
+
+        for command in report.lines().map(str::trim).filter(|line| line.starts_with("pulumi ")) {
+            let mut shell = project.sandbox.process("sh".as_ref()).unwrap();
+            output(shell.args(["-c", &command.replace("VALUE", value)]), 0);
+        }
+    }
+    assert_contains(&project.run(&["doctor"], 0), &["account      222222222222"]);
+}
+
+#[test]
+fn invalid_project_file_shows_the_cause() {
+    let project = Project::new();
+    project.sandbox.write_program(&format!("{PROGRAM}plugins:\nproviders:\n- name: aws-native\n  path: .\n")).unwrap();
+
+    let report = project.run(&["doctor"], 1);
+    assert_eq!(report.matches("#/plugins: expected object").count(), 2, "{report}");
+}
+
+#[test]
+fn stack_is_checked_without_a_project_file() {
+    let project = Project::new();
+    fs::remove_file(project.sandbox.program().join("Pulumi.yaml")).unwrap();
+
+    let report = project.run(&["doctor", "--stack", "organization/pinned/dev"], 0);
+    assert_contains(&report, &["no version that another provider", "environment only"]);
+    let report = project.run(&["doctor", "--stack", "organization/pinned/missing"], 0);
+    assert_contains(&report, &["state        not checked"]);
+}
