@@ -54,7 +54,8 @@ copy_to_bin = mkdir -p bin && rm -f $(addprefix bin/,$(1)) && cp $(addprefix $(T
 STATIC_BUILD = $(CARGO) build --config scripts/static.toml --workspace
 SHIPPED_BUILD = $(STATIC_BUILD) --profile dist
 STATIC_TARGET = $(TARGET)/$(shell rustc --print host-tuple)
-GENERATE_FLAGS = $(if $(SCHEMAS),--schemas "$(SCHEMAS)") $(if $(SOURCE),--source "$(SOURCE)") $(if $(ADD),--add "$(ADD)") $(if $(REGIONS),--region "$(REGIONS)") $(if $(STRICT),--strict)
+INPUT_FLAGS = $(if $(SOURCE),--source "$(SOURCE)") $(if $(ADD),--add "$(ADD)") $(if $(REGIONS),--region "$(REGIONS)")
+GENERATE_FLAGS = $(if $(SCHEMAS),--schemas "$(SCHEMAS)") $(INPUT_FLAGS) $(if $(STRICT),--strict)
 # The targets that `make help` lists.
 EVERYDAY := help help-all demo build install schema sdk reference live check check-provider test test-slow lint generate accept
 
@@ -123,9 +124,9 @@ install: release-generate pulumi ## Build the plugin and install it into the Pul
 
 .PHONY: schema
 schema: generate ## Write the Pulumi package schema to schema.json [SERVICES=s3,lambda,iam]
-	@$(BUILD) $(UNOPTIMIZED) --bin $(PLUGIN)
-	@$(TARGET)/debug/$(PLUGIN) schema $(if $(SERVICES),--services "$(SERVICES)") >$(TARGET)/schema.json
-	@mv $(TARGET)/schema.json schema.json
+	@$(TARGET)/debug/pulumi-gen-aws-native export schema $(INPUT_FLAGS) $(if $(SERVICES),--services "$(SERVICES)") -o $(TARGET)/schema.json
+	@version=$$($(TARGET)/debug/pulumi-gen-aws-native --version) && \
+		sed "s/^{/{\"version\":\"$${version##* }\",/" $(TARGET)/schema.json >schema.json
 	@echo "wrote schema.json"
 
 .PHONY: sdk
