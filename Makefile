@@ -174,7 +174,7 @@ test: pulumi generate $(GRPC_PYTHON) ## Run the tests of `check` and the main en
 	$(TIER) --skip $(SLOW) $(ONLY)
 ifndef ONLY
 	$(BUILD) $(TYPED) --example queue
-	$(TEST) --workspace $(TYPED) --test types --test example
+	$(TEST) --workspace $(TYPED) --test types
 	$(TARGET)/replay/bin/python -B -m unittest discover --quiet -s scripts/compat
 	python3 -B -m unittest discover --quiet -s scripts -p test_release.py
 endif
@@ -191,7 +191,7 @@ lint: generate ## Check formatting and run the linters
 	scripts/lint.sh
 	$(CARGO) fmt --all --check
 	$(CARGO) clippy --workspace --all-targets -- -D warnings
-	$(CARGO) clippy --workspace $(TYPED) --test types --test example --example queue -- -D warnings
+	$(CARGO) clippy --workspace $(TYPED) --test types --example queue -- -D warnings
 	RUSTDOC="$(CURDIR)/tools/public-api/rustdoc.sh" RUSTDOCFLAGS="$(DOC_LINKS)" \
 		$(CARGO) doc $(QUIET) --workspace --no-deps --document-private-items --keep-going --features generated/typed
 	$(CARGO) fmt --manifest-path tools/public-api/Cargo.toml --check

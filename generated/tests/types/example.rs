@@ -1,5 +1,4 @@
 //! Runs `examples/queue.rs` on the emulator. `make test` builds both.
-#![allow(clippy::unwrap_used, clippy::expect_used, reason = "tests panic on failure")]
 
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
@@ -18,6 +17,7 @@ impl Drop for Emulator {
     }
 }
 
+/// Repeats the harness's function, because a dependency on the harness would compile the provider again.
 fn built(name: &str) -> PathBuf {
     let test = std::env::current_exe().unwrap();
     let default_folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../target/debug");

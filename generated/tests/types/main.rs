@@ -1,5 +1,5 @@
 //! Typed resources round-trip through CloudFormation JSON.
-#![allow(clippy::unwrap_used, clippy::panic, reason = "tests panic on failure")]
+#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, reason = "tests panic on failure")]
 
 use std::collections::BTreeMap;
 use std::fmt::Debug;
@@ -15,6 +15,8 @@ use generated::types::s3::{
 use generated::types::sqs::{Queue, QueueTag, RedrivePolicyProperties};
 use serde::de::DeserializeOwned;
 use serde_json::{Number, Value, json};
+
+mod example;
 
 #[test]
 fn serializes_with_cloudformation_names() {
