@@ -330,12 +330,19 @@ real-edits: generate $(GRPC_PYTHON) ## Check that edits from the history of publ
 	@$(TARGET)/replay/bin/python -B scripts/compat/real_edits.py $(TARGET)/debug/$(PLUGIN) "$(FACTS)" \
 		$(if $(SAMPLE),--sample $(SAMPLE)) --only '$(value ONLY)' $(if $(PEER),--peer "$(PEER)") $(if $(VERBOSE),--verbose)
 
+# The script of each MODE of `make drift`, with its own options.
+DRIFT_repairs = drift_sweep.py $(if $(PEER),--peer "$(PEER)")
+DRIFT_unplanned-writes = unplanned_writes.py $(if $(SAVE),--save "$(SAVE)") $(if $(BASELINE),--baseline "$(BASELINE)")
+# Other programs use MODE too, so it counts only on the command line.
+DRIFT_MODE := $(or $(if $(filter command,$(origin MODE)),$(MODE)),repairs)
+
 .PHONY: drift
-drift: generate $(GRPC_PYTHON) ## Check that changes by hand are shown and repaired: FACTS=DIR [SEED=1] [SAMPLE=N] [ONLY=REGEX] [PEER=DIR] [VERBOSE=1]
+drift: generate $(GRPC_PYTHON) ## Check that changes by hand are shown and repaired, or survive other edits: FACTS=DIR [MODE=repairs|unplanned-writes] [SEED=1] [SAMPLE=N] [ONLY=REGEX] [PEER=DIR] [SAVE=FILE] [BASELINE=FILE] [VERBOSE=1]
 	@test -n "$(FACTS)" || { echo "drift: set FACTS=DIR, see docs/dev/testing.md" >&2; exit 1; }
+	@test -n "$(firstword $(DRIFT_$(DRIFT_MODE)))" || { echo "drift: set MODE to repairs or unplanned-writes" >&2; exit 1; }
 	@$(BUILD) --bin $(PLUGIN)
-	@$(TARGET)/replay/bin/python -B scripts/compat/drift_sweep.py $(TARGET)/debug/$(PLUGIN) "$(FACTS)" --seed $(or $(SEED),1) \
-		$(if $(SAMPLE),--sample $(SAMPLE)) --only '$(value ONLY)' $(if $(PEER),--peer "$(PEER)") $(if $(VERBOSE),--verbose)
+	@$(TARGET)/replay/bin/python -B scripts/compat/$(DRIFT_$(DRIFT_MODE)) $(TARGET)/debug/$(PLUGIN) "$(FACTS)" --seed $(or $(SEED),1) \
+		$(if $(SAMPLE),--sample $(SAMPLE)) --only '$(value ONLY)' $(if $(VERBOSE),--verbose)
 
 .PHONY: desired-states
 desired-states: generate $(GRPC_PYTHON) ## Check the provider against public templates and handler tests: FACTS=DIR

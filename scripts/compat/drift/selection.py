@@ -7,7 +7,7 @@ import re
 from collections import defaultdict
 from collections.abc import Iterator
 from pathlib import Path
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 import live_models
 
@@ -43,12 +43,18 @@ def select(facts: Path, seed: int) -> list[Trial]:
     return [trial for trial in chosen if is_possible(trial)]
 
 
-def candidates(facts: Path) -> Iterator[Trial]:
+def recordings(facts: Path) -> list[Any]:
+    """The recorded resources, without the changes by hand that some were recorded with."""
     with gzip.open(facts / "reference/live-models.jsonl.gz") as lines:
-        recordings = [live_models.Recording(json.loads(line)) for line in lines]
+        found = [live_models.Recording(json.loads(line)) for line in lines]
 
-    for recording in recordings:
+    for recording in found:
         recording.live, recording.drift = recording.live | recording.before_drift, []
+    return found
+
+
+def candidates(facts: Path) -> Iterator[Trial]:
+    for recording in recordings(facts):
         unchangeable = recording.facts["primaryIdentifier"] + recording.facts.get("readOnly", [])
         excluded = recording.write_only + [live_models.steps(path) for path in unchangeable]
         for change in changes(recording.facts, recording.declared, recording.live):
