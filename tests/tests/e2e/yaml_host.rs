@@ -38,6 +38,51 @@ fn check_uses_the_installed_plugin() {
     assert_eq!(output.status.code(), Some(1));
 }
 
+#[cfg(unix)]
+#[test]
+fn schema_comes_directly_from_the_plugin_that_the_project_selects() {
+    use std::os::unix::fs::PermissionsExt as _;
+
+    let version = env!("CARGO_PKG_VERSION");
+    let program = format!(
+        "name: host
+runtime: yaml
+plugins:
+  providers:
+    - {{name: aws-native, path: older, version: 1.0.0}}
+    - {{name: aws-native, path: selected}}
+resources:
+  files: {{type: aws-native:s3:Bucket, properties: {{forceDestroy: true}}, options: {{version: {version}}}}}
+"
+    );
+    let cloud = Cloud::start().unwrap();
+    let sandbox = Sandbox::of_text("name: host\nruntime: yaml\n", cloud.url()).unwrap();
+    sandbox.write_program(&program).unwrap();
+
+    // Each plugin records the number of its arguments. The engine passes its address, and the host passes nothing.
+    let provider = binaries::built("pulumi-resource-aws-native").unwrap();
+    let log = sandbox.program().join("starts");
+    for folder in ["older", "selected"] {
+        let plugin = sandbox.program().join(folder).join("pulumi-resource-aws-native");
+        fs::create_dir(plugin.parent().unwrap()).unwrap();
+        let script =
+            format!("#!/bin/sh\necho {folder} $# >>'{}'\nexec '{}' \"$@\"\n", log.display(), provider.display());
+        fs::write(&plugin, script).unwrap();
+        fs::set_permissions(&plugin, fs::Permissions::from_mode(0o755)).unwrap();
+    }
+
+    // Another project has filled the engine's cache from a plugin of the same version that lacks `forceDestroy`.
+    let stale =
+        serde_json::json!({"name": "aws-native", "version": version, "resources": {"aws-native:s3:Bucket": {}}});
+    fs::create_dir_all(sandbox.home().join("schemas")).unwrap();
+    fs::write(sandbox.home().join(format!("schemas/aws-native-{version}.json")), stale.to_string()).unwrap();
+
+    let output = sandbox.command(&["preview"]).unwrap().output().unwrap();
+    assert!(output.status.success(), "{output:?}");
+    let starts = fs::read_to_string(log).unwrap();
+    assert!(starts.contains("selected 0") && !starts.contains("older"), "{starts}");
+}
+
 #[test]
 fn missing_types_lead_to_their_native_equivalents() {
     let cloud = Cloud::start().unwrap();

@@ -11,17 +11,27 @@ use crate::diagnostic::Diagnostics;
 use crate::packages::descriptor::Descriptor;
 use crate::syntax::{Node, NodeKind, reader};
 
-/// Variables that change the engine's search.
-const OVERRIDES: [&str; 3] =
-    ["PULUMI_DEBUG_PROVIDERS", "PULUMI_IGNORE_AMBIENT_PLUGINS", "PULUMI_ENABLE_LEGACY_PLUGIN_SEARCH"];
+/// Variables that change the engine's search outside the project.
+const OVERRIDES: [&str; 2] = ["PULUMI_IGNORE_AMBIENT_PLUGINS", "PULUMI_ENABLE_LEGACY_PLUGIN_SEARCH"];
 
-/// Whether the engine searches like [`find`] for the project in `root`.
-pub(crate) fn uses_default_search(root: &Path) -> bool {
+/// Returns the executable that the engine starts for the project in `root`, or `None` if that is uncertain.
+pub(crate) fn find_as_engine(root: &Path, descriptor: &Descriptor) -> Option<PathBuf> {
+    // The engine attaches to such a provider, and starts none.
+    if env::var_os("PULUMI_DEBUG_PROVIDERS").is_some() {
+        return None;
+    }
+
     let discarded = Diagnostics::default();
-    let manifest = read_source(root, Path::new("Pulumi.yaml"), &discarded).and_then(|it| reader::read(&it, &discarded));
-    OVERRIDES.iter().all(|name| env::var_os(name).is_none())
-        && manifest
-            .is_ok_and(|node| node.get("plugins").and_then(|it| it.get("providers")).or(node.get("packages")).is_none())
+    let source = read_source(root, Path::new("Pulumi.yaml"), &discarded).ok()?;
+    let manifest = reader::read(&source, &discarded).ok()?;
+    if let Some(declared) = find_in_project(root, &manifest, descriptor) {
+        return Some(declared);
+    }
+
+    let is_customized = descriptor.pin.download_url.is_some()
+        || manifest.get("packages").is_some()
+        || OVERRIDES.iter().any(|name| env::var_os(name).is_some());
+    if is_customized { None } else { find(descriptor) }
 }
 
 /// Searches `plugins.providers` of the project in `root`, which the engine prefers to [`find`].

@@ -37,12 +37,14 @@ pub(super) struct Loader<'a> {
 
 impl Loader<'_> {
     /// Skips the engine's loader where it is slow and the plugin that it would start is known.
+    ///
+    /// The loader also caches a schema by version alone, so it can return that of another executable.
     fn direct(&self, descriptor: &Descriptor) -> Option<Bytes> {
-        let applies = UNVERSIONED_PLUGINS.contains(&descriptor.plugin.as_str())
-            && descriptor.pin.download_url.is_none()
-            && plugins::uses_default_search(self.project?);
-        from_plugin(applies.then(|| plugins::find(descriptor))??, descriptor.parameter().cloned(), Compactor::default())
-            .ok()
+        if !UNVERSIONED_PLUGINS.contains(&descriptor.plugin.as_str()) {
+            return None;
+        }
+        let executable = plugins::find_as_engine(self.project?, descriptor)?;
+        from_plugin(executable, descriptor.parameter().cloned(), Compactor::default()).ok()
     }
 }
 
@@ -72,7 +74,7 @@ impl SchemaSource for Loader<'_> {
     }
 
     fn may_download(&self, descriptor: &Descriptor) -> bool {
-        plugins::find(descriptor).is_none()
+        plugins::find(descriptor).or_else(|| plugins::find_as_engine(self.project?, descriptor)).is_none()
     }
 }
 
