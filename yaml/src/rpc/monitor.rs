@@ -93,8 +93,7 @@ impl GrpcMonitor<'_> {
 
     fn failure(&self, span: Option<Span>, action: &str) -> impl Fn(Status) -> Failure {
         move |status| {
-            // The engine ends pending calls this way after an error or a cancellation, which it reports itself.
-            let is_shutdown = status.message().contains("resource monitor shut down");
+            let is_shutdown = is_shutdown(&status);
             let is_disconnected = status.code() == Code::Unavailable || std::error::Error::source(&status).is_some();
             let failed = error(span, format!("failed to {action}: {}", status.message().trim_end()));
             if !is_shutdown && !is_disconnected {
@@ -113,6 +112,15 @@ impl GrpcMonitor<'_> {
         let uri = Url::from_file_path(Path::new(&self.deployment.program_directory).join(&source.name)).ok()?;
         Some(wire::SourcePosition { uri: uri.into(), line: line.try_into().ok()?, column: column.try_into().ok()? })
     }
+}
+
+/// Whether the engine ended a pending call after an error or a cancellation, which it reports itself.
+fn is_shutdown(status: &Status) -> bool {
+    // A call that waits for a default provider gets Go's bare error, behind the names of the engine's functions.
+    // The whole message must match, because a provider's own error can end in the same way.
+    let cause = status.message().trim_start_matches("Invoke: ").trim_start_matches("getProviderFromSource: ");
+    let is_canceled = status.code() == Code::Cancelled && cause == "context canceled";
+    is_canceled || status.message().contains("resource monitor shut down")
 }
 
 fn require_valid_arguments(failures: &[wire::CheckFailure]) -> Result<(), Status> {

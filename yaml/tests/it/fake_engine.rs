@@ -2,6 +2,7 @@
 //!
 //! Some resource names select a behavior: `fails`, `rejected`, `untargeted`, and `paired…`, which waits for another.
 //! A function fails or returns nothing if its `label` is `fails` or `empty`.
+//! Both return [`FakeEngine::error`] if a test has set it.
 
 use std::sync::{Arc, Mutex};
 
@@ -22,6 +23,8 @@ pub struct FakeEngine {
     pub preview: bool,
     /// Signaled when a `paired…` resource starts to wait.
     pub waiting: Notify,
+    /// The response to every function call and every registration of a custom resource.
+    pub error: Mutex<Option<Status>>,
     pair: Barrier,
     requests: Mutex<Vec<String>>,
     log: Mutex<Vec<String>>,
@@ -32,6 +35,7 @@ impl FakeEngine {
         Arc::new(Self {
             preview,
             waiting: Notify::new(),
+            error: Mutex::default(),
             pair: Barrier::new(2),
             requests: Mutex::default(),
             log: Mutex::default(),
@@ -62,6 +66,10 @@ impl ResourceMonitor for FakeEngine {
     ) -> Reply<wire::RegisterResourceResponse> {
         let request = request.into_inner();
         self.record(transcript::register(&request));
+        if let Some(error) = self.error.lock().unwrap().clone().filter(|_| request.custom) {
+            return Err(error);
+        }
+
         let name = request.name.as_str();
         let mut response = wire::RegisterResourceResponse {
             urn: format!("{URN_PREFIX}{}::{name}", request.r#type),
@@ -102,6 +110,10 @@ impl ResourceMonitor for FakeEngine {
 
     async fn invoke(&self, request: Request<wire::ResourceInvokeRequest>) -> Reply<wire::ResourceInvokeResponse> {
         self.record(transcript::invoke(request.get_ref()));
+        if let Some(error) = self.error.lock().unwrap().clone() {
+            return Err(error);
+        }
+
         let result = match transcript::decode(&request.get_ref().args).get("label").and_then(Value::as_str) {
             Some("fails") => return Err(Status::unknown("the service is busy")),
             Some("empty") => None,

@@ -3,6 +3,7 @@
 use protocol::pulumirpc as wire;
 use protocol::pulumirpc::engine_server::EngineServer;
 use tokio::net::{TcpListener, TcpStream};
+use tonic::Status;
 
 use crate::fake_engine::FakeEngine;
 use crate::host::{Host, assert_contains, serve};
@@ -42,6 +43,29 @@ async fn lost_monitor_fails_the_run_at_the_pending_resource() {
     };
     let (transcript, ()) = tokio::join!(host.run(), forward_until_blocked);
     assert_contains(&transcript, &["Pulumi.yaml:2:3", "connection to the Pulumi engine was lost", "\nfailed\n"]);
+}
+
+#[tokio::test]
+async fn call_that_the_engine_cancels_fails_the_run_without_a_second_error() {
+    let resource = "resources: {box: {type: 'store:Box'}}";
+    let function = "outputs: {found: {fn::invoke: {function: 'store:lookup', arguments: {label: a}}}}";
+    for (program, status, is_shown) in [
+        (resource, Status::cancelled("context canceled"), false),
+        (resource, Status::unavailable("resource monitor shut down while waiting on step's done channel"), false),
+        (function, Status::cancelled("Invoke: getProviderFromSource: context canceled"), false),
+        // These errors are a provider's own.
+        (resource, Status::unknown("context canceled"), true),
+        (resource, Status::cancelled("uploading the box: context canceled"), true),
+        (function, Status::cancelled("invocation of store:index:lookup returned an error: context canceled"), true),
+    ] {
+        let host = Host::with_program(program).await;
+        *host.engine.error.lock().unwrap() = Some(status.clone());
+
+        let transcript = host.run().await;
+        assert!(transcript.ends_with("\nfailed\n"), "{transcript}");
+        assert_eq!(transcript.contains("Error: "), is_shown, "{transcript}");
+        assert_eq!(transcript.contains(status.message()), is_shown, "{transcript}");
+    }
 }
 
 #[tokio::test]
