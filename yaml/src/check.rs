@@ -19,7 +19,10 @@ use std::rc::Rc;
 use assign::Assignment;
 pub(crate) use operation::never_equal;
 
-use crate::ast::{Config, ConfigType, Declaration, DeclarationKind, Expr, Name, OptionName, Pin, Resource, Target};
+use crate::ast::{
+    Config, ConfigType, Declaration, DeclarationKind, Expr, ExprKind, Name, OptionName, Pin, Resource, Target,
+};
+use crate::config::parse_number;
 use crate::diagnostic::{Diagnostics, Severity};
 use crate::graph::Graph;
 use crate::packages::Packages;
@@ -53,6 +56,8 @@ enum Inferred<'a> {
     /// A scalar, list, object or comprehension that is written in the program, so errors can point into it.
     Written(&'a Expr),
     Typed(Ty),
+    /// String config that has its default, which is a number in quotes.
+    QuotedNumber,
     /// One of several values, such as the branches of a conditional. None of them is an `Either`.
     Either(Rc<[Inferred<'a>]>),
     /// The built-in variable `pulumi`.
@@ -104,9 +109,18 @@ impl<'a> Checker<'a> {
         if let Some(default) = &config.default {
             self.expect(default, &ty, Severity::Error);
         }
+
         let inputs = self.graph.inputs;
         let has_two_readings = inputs.other_readings.contains_key(inputs.local_name(&name.text));
-        if self.settings.legacy_values || has_two_readings { ANY } else { Inferred::Typed(ty) }
+        if self.settings.legacy_values || has_two_readings {
+            return ANY;
+        }
+
+        let default = config.default.as_ref().filter(|_| inputs.get(&name.text).is_none());
+        if matches!(ty, Ty::String) && default.is_some_and(is_quoted_number) {
+            return Inferred::QuotedNumber;
+        }
+        Inferred::Typed(ty)
     }
 
     fn resource(&mut self, name: &Name, resource: &'a Resource) -> Option<Inferred<'a>> {
@@ -175,6 +189,10 @@ fn config_type(ty: &ConfigType) -> Ty {
         ConfigType::Boolean => Ty::Boolean,
         ConfigType::List(item) => config_type(item).list(),
     }
+}
+
+fn is_quoted_number(expr: &Expr) -> bool {
+    matches!(&expr.kind, ExprKind::Literal(value) if value.as_str().and_then(parse_number).is_some())
 }
 
 fn all_optional(object: &ObjectType) -> Ty {

@@ -91,10 +91,14 @@ impl<'c, 'a> Assignment<'c, 'a> {
         if self.matches_kind(found, expected, site) {
             return;
         }
+        // The host converts the inputs of a provider, and this conversion cannot fail.
+        if site.is_sent && matches!((found, expected), (Inferred::QuotedNumber, Ty::Number)) {
+            return;
+        }
 
         let mismatch = error(site.span, format!("expected {expected}, found {}", found.widen()));
         self.problems.push(match (found, expected) {
-            (Inferred::Typed(Ty::String), Ty::Number | Ty::Boolean) => mismatch
+            (Inferred::Typed(Ty::String) | Inferred::QuotedNumber, Ty::Number | Ty::Boolean) => mismatch
                 .with_severity(Severity::Warning)
                 .help(format!("this only works if the string contains a {expected}")),
             _ => mismatch.help(mismatch_help(&found.widen(), expected)),

@@ -23,6 +23,7 @@ impl Inferred<'_> {
                 let name = first.to_string();
                 if types.all(|ty| ty.to_string() == name) { first } else { Ty::Any }
             }
+            Self::QuotedNumber => Ty::String,
             Self::Pulumi => Ty::String.map(),
             Self::Written(expr) => match &expr.kind {
                 ExprKind::Literal(Value::Bool(_)) => Ty::Boolean,
