@@ -10,6 +10,7 @@ mod config;
 mod expr;
 mod functions;
 mod invoke;
+mod lines;
 mod module;
 mod names;
 mod operators;

@@ -71,6 +71,9 @@ impl Translator<'_> {
                 Term::call(name, value, kind)
             }
             ("join", [separator, list]) => {
+                if let Some(text) = self.joined_lines(call)? {
+                    return Ok(text);
+                }
                 let arguments = [self.expr(separator, &Ty::String)?, self.expr(list, &Ty::String.list())?];
                 Term::call(name, Term::list(arguments), Kind::String)
             }

@@ -86,7 +86,7 @@ impl Translator<'_> {
     }
 
     /// Interpolates references, and uses `fn::join` for the other parts if they cannot move to variables.
-    fn concatenate(&mut self, parts: Vec<Term>, origin: &Template) -> Term {
+    pub(super) fn concatenate(&mut self, parts: Vec<Term>, origin: &impl hcl_edit::Span) -> Term {
         let mut items = Vec::new();
         let mut run = Vec::new();
         let is_alone = parts.len() == 1;

@@ -166,7 +166,7 @@ fn flow_item(item: &Item) -> Option<String> {
 }
 
 /// Whether `text` has several lines that `|` or `|-` reproduces without further indicators.
-fn fits_block_scalar(text: &str) -> bool {
+pub(crate) fn fits_block_scalar(text: &str) -> bool {
     text.trim_end_matches('\n').contains('\n')
         && !text.starts_with(char::is_whitespace)
         && !text.ends_with("\n\n")

@@ -7,6 +7,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use protocol::pulumirpc as wire;
+use rand_chacha::ChaCha8Rng;
+use rand_chacha::rand_core::{Rng as _, SeedableRng as _};
 use tonic::codegen::http::uri::PathAndQuery;
 
 use crate::host::{Host, assert_contains, write};
@@ -95,6 +97,52 @@ async fn pcl_converts_to_its_golden_project() {
         }
     }
     assert!(differences.is_empty(), "unexpected results:\n{}", differences.join("\n"));
+}
+
+/// Returns the PCL of a join of random lines, and its value if `name` is `$x`.
+fn random_script(rng: &mut ChaCha8Rng) -> (String, String) {
+    const FRAGMENTS: [&str; 20] = [
+        "$", "$$", "${", "{name}", "$HOME", "%{", "\\", "\\n", "\"", "'", "\r", "\n", " ", "\t", "\ta", "  a", "#",
+        "---", "a: b", "é",
+    ];
+    let mut below = |bound: usize| rng.next_u32() as usize % bound;
+
+    let (mut items, mut lines) = (Vec::new(), Vec::new());
+    for _ in 0..2 + below(3) {
+        let (mut pieces, mut line) = (Vec::new(), String::new());
+        for _ in 0..below(5) {
+            let fragment = FRAGMENTS[below(FRAGMENTS.len())];
+            let escaped: String = fragment.chars().map(|it| format!("\\u{:04x}", u32::from(it))).collect();
+            let (piece, value) = match below(12) {
+                0 => ("name".to_owned(), "$x".to_owned()),
+                1 => (format!("\"${{name}}{escaped}\""), format!("$x{fragment}")),
+                _ => (format!("\"{escaped}\""), fragment.to_owned()),
+            };
+            pieces.push(piece);
+            line += &value;
+        }
+        items.push(format!("join(\"\", [{}])", pieces.join(", ")));
+        lines.push(line);
+    }
+    (format!("join(\"\\n\", [{}])", items.join(", ")), lines.join("\n"))
+}
+
+/// Changed user data can restart or replace an instance.
+#[tokio::test]
+async fn joined_lines_reach_the_engine_byte_for_byte() {
+    let mut rng = ChaCha8Rng::seed_from_u64(0);
+    let scripts: Vec<_> = (0..500).map(|_| random_script(&mut rng)).collect();
+    let mut case = "name = \"$x\"\n".to_owned();
+    for (index, (pcl, _)) in scripts.iter().enumerate() {
+        case += &format!("output s{index} {{ value = {pcl} }}\n");
+    }
+
+    let outcome = outcome(&case).await;
+    let (program, run) = outcome.split_once("--- run\n").unwrap_or_else(|| panic!("{outcome}"));
+    assert!(program.matches(": |").count() > 100, "too few scripts became blocks:\n{program}");
+    for (index, (_, text)) in scripts.iter().enumerate() {
+        assert_contains(run, &[&format!("  s{index} = {text:?}\n")]);
+    }
 }
 
 #[tokio::test]
