@@ -7,6 +7,7 @@ use std::collections::HashSet;
 
 use super::program::Translator;
 use super::shape::Shape;
+use crate::diagnostic::Location;
 use crate::pcl::{Body, Declaration, Operator, Term};
 use crate::template::{Condition, Expr, ExprKind, Template};
 
@@ -38,15 +39,25 @@ impl<'a> Translator<'a> {
             Condition::Equals(values) => {
                 let [left, right] = &**values;
                 let operands = vec![self.compared_value(left, right), self.compared_value(right, left)];
-                if operands.iter().any(|operand| self.has_output(operand)) {
-                    let message = "this condition is not known when the program starts".to_owned();
-                    self.note(&left.at, message, "in languages other than YAML, compare plain config instead");
-                }
+                self.note_if_eventual("condition", &operands, &left.at);
                 Term::Operation(Operator::Equal, operands)
             }
             Condition::Not(operand) => self.condition(operand).negated(),
             Condition::And(operands) => self.operation(Operator::And, operands),
             Condition::Or(operands) => self.operation(Operator::Or, operands),
+        }
+    }
+
+    /// Warns if a comparison reads an output, which generated code compares without waiting for its value.
+    pub(super) fn note_if_eventual(&mut self, subject: &str, operands: &[Term], at: &Location) {
+        // A component's input that may be secret has no wrapper here, so `has_output` does not find it.
+        let inputs = self.eventual.keys().filter_map(|name| self.parameters.get(name));
+        let inputs: HashSet<_> = inputs.map(|input| input.name.as_str()).collect();
+        let mut is_input = |term: &Term| matches!(term, Term::Name(name) if inputs.contains(name.as_str()));
+
+        if operands.iter().any(|operand| self.has_output(operand) || operand.any(&mut is_input)) {
+            let message = format!("this {subject} is not known when the program starts");
+            self.note(at, message, "in languages other than YAML, compare plain config instead");
         }
     }
 

@@ -55,9 +55,10 @@ impl<'a> Translator<'a> {
             },
             _ => {
                 self.in_condition = true;
-                let policy = self.string(policy);
+                let operands = vec![self.string(policy), Term::string("Delete")];
                 self.in_condition = false;
-                Term::Operation(Operator::NotEqual, vec![policy, Term::string("Delete")])
+                self.note_if_eventual("policy", &operands, &policy.at);
+                Term::Operation(Operator::NotEqual, operands)
             }
         }
     }

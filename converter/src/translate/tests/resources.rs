@@ -232,6 +232,46 @@ Outputs: {QueueUrl: {Value: !Ref Queue}}";
 }
 
 #[test]
+fn component_that_compares_an_output_gets_a_warning_even_if_it_is_secret() {
+    let parent = "
+Parameters: {Password: {Type: String, NoEcho: true, Default: ''}, Plain: {Type: String}}
+Resources:
+  Secret: {Type: 'AWS::SSM::Parameter', Properties: {Type: String, Value: !Ref Password}}
+  Public: {Type: 'AWS::SSM::Parameter', Properties: {Type: String, Value: !Ref Plain}}
+  Logs:
+    Type: AWS::CloudFormation::Stack
+    Properties: {TemplateURL: logs.yaml, Parameters: {Compared: ARGUMENT, Other: !Ref Password}}";
+    let child = "
+Transform: AWS::LanguageExtensions
+Parameters: {Compared: {Type: String, NoEcho: true}, Other: {Type: String}}
+Conditions: {IsProd: !Equals [!Ref Compared, prod]}
+Resources:
+  Group:
+    Type: AWS::Logs::LogGroup
+    DeletionPolicy: !Ref Compared
+    Properties: {LogGroupName: !Ref Other, RetentionInDays: !If [IsProd, 365, 1]}";
+
+    for (argument, is_output) in [
+        ("!Ref Password", true),
+        ("!GetAtt Secret.Type", true),
+        ("!GetAtt Public.Value", true),
+        ("!Ref Plain", false),
+        ("prod", false),
+    ] {
+        let mut diagnostics = Diagnostics::default();
+        let mut root = stack("t.yaml", parent.replace("ARGUMENT", argument).as_bytes(), &mut diagnostics);
+        root.nested.insert("Logs".to_owned(), stack("logs.yaml", child.as_bytes(), &mut diagnostics));
+        let (project, messages) = finish(&root, diagnostics);
+
+        let component = &project["logs-component/main.pp"];
+        for warning in ["this condition is not known", "this policy is not known"] {
+            assert_eq!(messages.contains(warning), is_output, "{argument}: {messages}");
+            assert_eq!(component.contains(&format!("TODO: {warning}")), is_output, "{argument}: {component}");
+        }
+    }
+}
+
+#[test]
 fn secret_stays_marked_on_its_way_into_a_component() {
     let parent = "
 Parameters: {Password: {Type: String, NoEcho: true}}
