@@ -64,10 +64,7 @@ impl Engine<'_> {
 
         // The settings that select a provider's account and region may be secrets.
         let secrets = self.decrypt_secrets(action)?;
-        let secret_values: Settings = match &secrets {
-            Some(json) => serde_json::from_slice(json).unwrap_or_default(),
-            None => Settings::new(),
-        };
+        let secret_values = parse_secrets(secrets.as_deref())?;
         let locations = self.check_locations(action, &stack, &secret_values).await?;
 
         let host = if action == Action::Destroy { None } else { self.inline_host().await? };
@@ -108,12 +105,12 @@ impl Engine<'_> {
 
     /// Returns `None` if the artifact has no secrets, and for Destroy, which does not run the program.
     fn decrypt_secrets(&self, action: Action) -> Result<Option<Vec<u8>>> {
-        let passphrase = environment::passphrase()?;
         if action == Action::Destroy {
             return Ok(None);
         }
 
         let Some(encrypted) = self.artifact.files.get(SECRETS_FILE) else { return Ok(None) };
+        let passphrase = environment::passphrase()?;
         let json = encryption::decrypt(&passphrase, encrypted).ok_or(Error::WrongPassphrase("the artifact"))?;
         Ok(Some(json))
     }
@@ -136,5 +133,26 @@ impl Engine<'_> {
             format!("{name}: an earlier run was killed during its create; {outcome}; {advice}")
         }));
         warnings
+    }
+}
+
+/// The error omits the parser's message, which could quote a secret.
+fn parse_secrets(json: Option<&[u8]>) -> Result<Settings> {
+    let Some(json) = json else { return Ok(Settings::new()) };
+    serde_json::from_slice(json)
+        .map_err(|_| Error::invalid("the artifact", "its secrets are damaged; run Compile again"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::parse_secrets;
+
+    #[test]
+    fn damaged_secrets_are_rejected_without_being_quoted() {
+        assert!(parse_secrets(None).unwrap().is_empty());
+        assert_eq!(parse_secrets(Some(br#"{"s0": "fake-password"}"#)).unwrap()["s0"], "fake-password");
+
+        let error = parse_secrets(Some(br#""fake-password""#)).unwrap_err().to_string();
+        assert!(error.contains("its secrets are damaged") && !error.contains("fake-password"), "{error}");
     }
 }
