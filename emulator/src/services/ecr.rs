@@ -37,7 +37,8 @@ impl Service for Ecr {
         let request = call.json()?;
         Ok(json_reply(&match call.operation {
             "GetAuthorizationToken" => token(call, &request),
-            _ => delete_repository(call, &request)?,
+            "DeleteRepository" => delete_repository(call, &request)?,
+            _ => return Err(super::unsupported(call, self)),
         }))
     }
 }

@@ -29,7 +29,7 @@ impl Service for Iam {
         let result = match (call.operation, call.parameter("UserName")) {
             ("GetUser", None) => caller(call)?,
             ("GetUser", Some(name)) => describe_named(call, "User", &name)?,
-            _ => {
+            ("GetRole", _) => {
                 let name = call.parameter("RoleName").ok_or_else(|| {
                     let text = "1 validation error detected: Value null at 'roleName' failed to satisfy constraint: Member \
                                 must not be null";
@@ -37,6 +37,7 @@ impl Service for Iam {
                 })?;
                 describe_named(call, "Role", &name)?
             }
+            _ => return Err(super::unsupported(call, self)),
         };
         Ok(Reply::Now(xml::result(call.operation, NAMESPACE, &result, call.request.id)))
     }

@@ -240,3 +240,29 @@ fn execute(call: &ServiceCall<'_>, service: &dyn Service) -> (Option<ConnectionF
     };
     (fault, outcome)
 }
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used, reason = "tests may panic")]
+
+    use super::*;
+    use crate::config::Options;
+    use crate::schema::library::SchemaSource;
+
+    /// The call skips [`serve`], as if the operation were listed in [`Service::operations`].
+    #[test]
+    fn operation_without_a_handler_does_not_run_another() {
+        let schemas = SchemaSource::Texts(vec![r#"{"typeName":"A::B::C"}"#.to_owned()]);
+        let core = &Arc::new(Core::new(&schemas, Options::default()).unwrap());
+        let parts = &axum::http::Request::new(()).into_parts().0;
+        let caller = &crate::wire::caller::of(core, parts);
+        let dispatch: Dispatch = |_, _, _| Box::pin(std::future::pending());
+        let request = &ServiceRequest { parts, body: b"{}", caller, id: "1", dispatch };
+        let call = ServiceCall { core, request, operation: "GetHistory", trace: &CallTrace::default() };
+
+        for name in ["cloudformation", "ec2", "ecr", "iam", "ssm", "sts"] {
+            let service = SERVICES.iter().find(|service| service.name() == name).unwrap();
+            assert_eq!(&*service.handle(&call).err().unwrap().code, "NotImplemented", "{name}");
+        }
+    }
+}

@@ -42,7 +42,8 @@ impl Service for Sts {
             "AssumeRole" => assume_role(call)?,
             "AssumeRoleWithWebIdentity" => assume_role_with_web_identity(call)?,
             "GetSessionToken" => session_token(call)?,
-            _ => caller_identity(call),
+            "GetCallerIdentity" => caller_identity(call),
+            _ => return Err(super::unsupported(call, self)),
         };
         Ok(Reply::Now(xml::result(call.operation, NAMESPACE, &result, call.request.id)))
     }

@@ -47,7 +47,8 @@ impl Service for CloudFormation {
             "GetTemplate" => stack_reads::get_template(call)?,
             "ListStackResources" => stack_reads::list_stack_resources(call)?,
             "ListImports" => stack_reads::list_imports(call)?,
-            _ => stack_reads::describe_stacks(call)?,
+            "DescribeStacks" => stack_reads::describe_stacks(call)?,
+            _ => return Err(super::unsupported(call, self)),
         };
         Ok(Reply::Now(xml::result(call.operation, NAMESPACE, &result, call.request.id)))
     }

@@ -49,13 +49,14 @@ impl Service for Ec2 {
         let result = match call.operation {
             "DescribeAvailabilityZones" => zones(call)?,
             "DescribeRegions" => regions(call)?,
+            "DescribeAccountAttributes" => attributes(call),
             "DescribeImages" => images::describe(call)?,
             "DescribeVpcs" => default_vpc::vpcs(call)?,
             "DescribeSubnets" => default_vpc::subnets(call)?,
             "DescribeRouteTables" => default_vpc::route_tables(call)?,
             operation => match listings::ALL.iter().find(|(name, ..)| *name == operation) {
                 Some(listing) => listings::describe(call, listing)?,
-                None => attributes(call),
+                None => return Err(super::unsupported(call, self)),
             },
         };
 

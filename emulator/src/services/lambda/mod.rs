@@ -61,7 +61,8 @@ impl Service for Lambda {
                 Ok(Reply::Now(Response::json(200, &body)))
             }
             "GetFunctionConfiguration" => Ok(Reply::Now(Response::json(200, &function.configuration()))),
-            _ => invoke(call, &function),
+            "Invoke" => invoke(call, &function),
+            _ => Err(super::unsupported(call, self)),
         }
     }
 }

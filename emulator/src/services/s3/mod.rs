@@ -116,7 +116,10 @@ impl Service for S3 {
                 let start_tag = "LocationConstraint xmlns=\"http://s3.amazonaws.com/doc/2006-03-01/\"";
                 xml::document(200, format!("<{start_tag}>{region}</LocationConstraint>"))
             }
-            _ => Response::new(200, "application/xml", Vec::new()).with_header("x-amz-bucket-region", &bucket.region),
+            "HeadBucket" => {
+                Response::new(200, "application/xml", Vec::new()).with_header("x-amz-bucket-region", &bucket.region)
+            }
+            _ => return Err(super::unsupported(call, self)),
         };
 
         Ok(Reply::Now(response.with_header("x-amz-request-id", call.request.id)))

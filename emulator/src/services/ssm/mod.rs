@@ -53,7 +53,8 @@ impl Service for Ssm {
             "GetParametersByPath" => get_by_path(call, &request)?,
             "PutParameter" => put(call, &request)?,
             "ListDocuments" => documents(call),
-            _ => delete(call, &request)?,
+            "DeleteParameter" => delete(call, &request)?,
+            _ => return Err(super::unsupported(call, self)),
         };
         Ok(Reply::Now(Response::new(200, "application/x-amz-json-1.1", result.to_string())))
     }
