@@ -11,6 +11,7 @@ use crate::api::members::Members;
 use crate::clock::unix_millis;
 use crate::codec::json;
 use crate::engine::core::Core;
+use crate::engine::injection::ReadFault;
 use crate::engine::store::Resource;
 use crate::engine::{index_keys, injection};
 use crate::model::read;
@@ -21,6 +22,15 @@ use crate::schema::{Handler, ResourceType};
 const SCAN_BATCH_SIZE: usize = 200;
 /// Lambda accepts a function's name or its ARN here, so a permission that was created with one is listed by the other.
 const NAME_OR_ARN: &str = "FunctionName";
+/// Of this many types without service data, one lists only its identifiers.
+const SPARSE_ONE_IN: u32 = 2;
+
+struct Page {
+    /// The identifier and the visible model of each resource.
+    items: Vec<(String, Value)>,
+    /// The sequence number after which the next page starts, if there is one.
+    next_after: Option<u64>,
+}
 
 pub(super) fn list(call: &Call<'_>, members: &Members<'_>) -> Result<Value, ApiError> {
     let core = call.core;
@@ -29,9 +39,8 @@ pub(super) fn list(call: &Call<'_>, members: &Members<'_>) -> Result<Value, ApiE
     if let Some(error) = injection::handler(&mut call.txn(), &subject) {
         return Err(error);
     }
-    let table = core.table_key(call.scope, &resource.name);
+
     let filters = effective_filters(&resource, inputs(core, &resource, members.optional("ResourceModel"))?);
-    let list_key = index_keys::list_key(&resource, &filters).filter(|_| !filters.contains_key(NAME_OR_ARN));
     let filter = Value::Object(filters.clone()).to_string();
     let paginator = Paginator { operation: call.operation, type_name: &resource.name, filter: &filter };
     let now = unix_millis(core.now());
@@ -39,54 +48,98 @@ pub(super) fn list(call: &Call<'_>, members: &Members<'_>) -> Result<Value, ApiE
         Some(token) => paginator.read(call, token, now)?,
         None => 0,
     };
+
     let switches = &core.options.switches;
     let page_size = members.max_results().filter(|_| switches.honour_max_results).unwrap_or(switches.page_size).max(1);
-    let is_full =
-        core.options.switches.list_model.is_full(&resource.name, core.service_data.for_type(&resource.name).list, 2);
-    let mut descriptions = Vec::new();
-    // Sequence numbers of the last returned and the last scanned resource.
-    let (mut last, mut scanned) = (after, after);
-    let has_more = 'scan: loop {
-        let (batch, is_last) = {
-            let mut txn = call.txn();
-            let batch_size = SCAN_BATCH_SIZE.min(page_size + 1);
-            let found: Vec<Resource> = txn.after(&table, scanned, list_key).take(batch_size).cloned().collect();
-            let is_last = found.len() < batch_size;
-            let mut batch = Vec::with_capacity(found.len());
-            for found in found {
-                let subject = call.subject(&resource.name, Some(&found.identifier), "");
-                let read_fault = injection::read_fault(&mut txn, &subject, &found);
-                batch.push((found, read_fault));
-            }
-            (batch, is_last)
-        };
-        for (found, read_fault) in batch {
-            scanned = found.sequence;
-            let Some(visible) = visible_model(core, &resource, &found, &read_fault)
-                .filter(|_| matches_inputs(core, &resource, &filters, &found))
-            else {
+    let page = scan_page(call, &resource, &filters, after, page_size);
+
+    let next_token = page.next_after.map(|last| paginator.token(call, last, now));
+    Ok(respond(call, &resource, &filters, page.items, next_token))
+}
+
+/// Returns the first `page_size` visible resources that match `filters`, after the sequence number `after`.
+fn scan_page(
+    call: &Call<'_>,
+    resource: &ResourceType,
+    filters: &Map<String, Value>,
+    after: u64,
+    page_size: usize,
+) -> Page {
+    // One more resource than fits shows whether another page follows.
+    let batch_size = SCAN_BATCH_SIZE.min(page_size + 1);
+    let mut items = Vec::new();
+    let (mut last_returned, mut last_scanned) = (after, after);
+
+    loop {
+        let batch = read_batch(call, resource, filters, last_scanned, batch_size);
+        for (found, read_fault) in &batch {
+            last_scanned = found.sequence;
+            let Some(visible) = visible_model(call.core, resource, found, read_fault) else { continue };
+            if !matches_inputs(call.core, resource, filters, found) {
                 continue;
-            };
-            if descriptions.len() == page_size {
-                break 'scan true;
             }
-            last = found.sequence;
-            let shown = if is_full { visible } else { read::identifier_only(&resource, &visible) };
-            descriptions.push(json!({"Identifier": found.identifier, "Properties": shown.to_string()}));
+
+            if items.len() == page_size {
+                return Page { items, next_after: Some(last_returned) };
+            }
+            last_returned = found.sequence;
+            items.push((found.identifier.to_string(), visible));
         }
-        if is_last {
-            break false;
+
+        if batch.len() < batch_size {
+            return Page { items, next_after: None };
         }
-    };
-    if !has_more && filters.is_empty() {
-        let others = also_listed::items(call, &resource, None);
-        descriptions.extend(others.iter().map(|(identifier, _)| also_listed::description(&resource, identifier)));
     }
+}
+
+/// Reads up to `size` candidates and their injected faults in one transaction.
+fn read_batch(
+    call: &Call<'_>,
+    resource: &ResourceType,
+    filters: &Map<String, Value>,
+    after: u64,
+    size: usize,
+) -> Vec<(Resource, ReadFault)> {
+    let table = call.core.table_key(call.scope, &resource.name);
+    let list_key = index_keys::list_key(resource, filters).filter(|_| !filters.contains_key(NAME_OR_ARN));
+    let mut txn = call.txn();
+    let candidates: Vec<Resource> = txn.after(&table, after, list_key).take(size).cloned().collect();
+
+    let mut batch = Vec::with_capacity(candidates.len());
+    for found in candidates {
+        let subject = call.subject(&resource.name, Some(&found.identifier), "");
+        let read_fault = injection::read_fault(&mut txn, &subject, &found);
+        batch.push((found, read_fault));
+    }
+    batch
+}
+
+/// Builds the response. The last page of an unfiltered list ends with the items of [`also_listed`].
+fn respond(
+    call: &Call<'_>,
+    resource: &ResourceType,
+    filters: &Map<String, Value>,
+    items: Vec<(String, Value)>,
+    next_token: Option<String>,
+) -> Value {
+    let known = call.core.service_data.for_type(&resource.name).list;
+    let is_full = call.core.options.switches.list_model.is_full(&resource.name, known, SPARSE_ONE_IN);
+    let mut descriptions = Vec::new();
+    for (identifier, visible) in items {
+        let shown = if is_full { visible } else { read::identifier_only(resource, &visible) };
+        descriptions.push(json!({"Identifier": identifier, "Properties": shown.to_string()}));
+    }
+
+    if next_token.is_none() && filters.is_empty() {
+        let others = also_listed::items(call, resource, None);
+        descriptions.extend(others.iter().map(|(identifier, _)| also_listed::description(resource, identifier)));
+    }
+
     let mut response = json!({"TypeName": resource.name, "ResourceDescriptions": descriptions});
-    if has_more && let Some(members) = response.as_object_mut() {
-        members.insert("NextToken".to_owned(), json!(paginator.token(call, last, now)));
+    if let Some(token) = next_token {
+        response["NextToken"] = token.into();
     }
-    Ok(response)
+    response
 }
 
 /// Parses `ResourceModel` and validates it against the list handler's schema.
