@@ -10,6 +10,7 @@ mod release_1_85_1000_second;
 mod release_1_85_1001;
 mod release_1_85_1002;
 mod release_1_85_1003;
+mod release_1_85_1004;
 mod run;
 mod stack;
 mod state;
