@@ -111,6 +111,7 @@ pub(crate) async fn convert(
 ) -> Option<Project> {
     let Source { client, mut deployed, stack, survey, program, running, mut adoption } =
         load(request, diagnostics).await?;
+
     let options = Options { project: project.to_owned(), running: Some(running) };
     let earlier = out.and_then(|out| crate::load::text_in(out, report::FILE));
     let earlier = earlier.map(|text| report::earlier_keys(&text, &adoption.entries)).unwrap_or_default();
@@ -119,6 +120,7 @@ pub(crate) async fn convert(
     if diagnostics.has_errors() {
         return None;
     }
+
     let stored = config::parameters(&stack, &deployed, &adoption.unknowns);
     let unknowns = adoption.unknowns.remove(&deployed.description.id).unwrap_or_default();
     parameters::report(&stack, &deployed, (&keys, &unknowns, &stored), diagnostics);
@@ -131,10 +133,12 @@ pub(crate) async fn convert(
             "to tag every resource, add it to Pulumi.yaml after the first `pulumi up`",
         ));
     }
+
     retain::pin(&mut deployed, &adoption.pinned);
     risks::report((&stack, &deployed, &survey), None, diagnostics);
     risks::outputs(&deployed).into_iter().for_each(|risk| diagnostics.report(risk));
     report_exports(&client, &deployed, diagnostics).await;
+
     files.insert(report::FILE.to_owned(), report::text(&deployed.description.id, &adoption.entries, &record));
     // If the script may not name any id, it still looks for a type in the Pulumi stack.
     let tokens = adoption.imports.iter().filter(|it| it.id.is_some()).map(|it| it.token.clone());
@@ -174,11 +178,13 @@ async fn load(request: &Request, diagnostics: &mut Diagnostics) -> Option<Source
     let connected = connect(region, request.profile.as_deref(), None, diagnostics);
     let (session, configuration) = diagnostics.check(connected)?;
     let client = CloudFormation::new(&session, &configuration);
+
     let mut deployed = diagnostics.check(cloudformation::read_stack(&client, &request.stack, &session.region).await)?;
     let expanded = parameters::expand_loops(&mut deployed, diagnostics);
     diagnostics.check(expanded)?;
     parameters::pin(&mut deployed);
     let stack = Some(parameters::parse(&deployed, diagnostics)).filter(|_| !diagnostics.has_errors())?;
+
     let exports = if imports_values(&stack) { cloudformation::exports(&client).await } else { Ok(BTreeMap::new()) };
     let exports = diagnostics.check(exports)?;
     let reader = cloud_control::Client::new(session.cloud_control.clone());
@@ -187,10 +193,12 @@ async fn load(request: &Request, diagnostics: &mut Diagnostics) -> Option<Source
     if diagnostics.has_errors() {
         return None;
     }
+
     let mut tags = deployed.description.tags.clone();
     // Service Catalog and other services tag stacks under this prefix, which no user may write.
     tags.retain(|key, _| !key.starts_with("aws:"));
     let (program, adoption) = reconcile::run((&stack, &deployed, &survey), &exports, &mut tags);
+
     let notification_arns = deployed.description.notification_arns.clone();
     let running = RunningStack { region: session.region, tags, notification_arns, ..RunningStack::default() };
     Some(Source { client, deployed, stack, survey, program, running, adoption })

@@ -48,6 +48,7 @@ pub(crate) async fn convert(
     diagnostics: &mut Diagnostics,
 ) -> Option<Project> {
     diagnostics.check(source.filters.require(source.discover))?;
+
     let project = match source.stack {
         None if source.discover => {
             let request = discover::Request { filters: source.filters, region: source.region, profile: source.profile };
@@ -70,5 +71,6 @@ pub(crate) async fn convert(
             translate::translate(&stack, &Options { project, ..Options::default() }, diagnostics)
         }
     };
+
     (!diagnostics.has_errors()).then_some(project)
 }

@@ -227,8 +227,10 @@ async fn walk(
         problems = evidence.gather(client, plan) => problems,
         () = &mut first_interrupt => return Ok(nothing()),
     };
+
     let walk = Walk::new(plan, selection, account, &evidence.main_associations, client.limit);
     let mut walked = walk.run(client.inventory, progress, first_interrupt).await?;
+
     progress.set_message("Reading the owners of the resources");
     let (claims, failures) = tokio::select! {
         result = claims::gather(client, &walked.found) => result,
@@ -269,12 +271,14 @@ pub(crate) async fn convert(
     let earlier = diagnostics.check(earlier.map(|text| Manifest::parse(&text)).transpose())?;
     let existing = out.filter(|out| out.join("Pulumi.yaml").is_file());
     let own = existing.map(|out| OwnStacks::read(out, earlier.as_ref(), None, diagnostics)).unwrap_or_default();
+
     let searched = search_for(own, request, directory, diagnostics).await;
     let mut discovery = diagnostics.check(searched)?;
     diagnostics.check(require_owners(&discovery))?;
     if let Some(earlier) = &earlier {
         diagnostics.check(earlier.require_place(&discovery.account, &discovery.region))?;
     }
+
     let listed = earlier.as_ref().map_or(&[][..], |it| &it.resources);
     let known = discovery.keep_names(listed);
     let names: HashSet<_> = discovery.records.iter().map(|it| &it.name).collect();
@@ -285,6 +289,7 @@ pub(crate) async fn convert(
         diagnostics.report(warning(None, message, help));
     }
     discovery.check(diagnostics)?;
+
     // A resource that the program has already keeps its guard. Any other needs an import, and so a new guard.
     let declared = earlier.as_ref().zip(out).map(|(earlier, out)| earlier.declared_in(out)).unwrap_or_default();
     let guards = known.iter().filter(|it| declared.contains(it.name.as_str()));
@@ -292,16 +297,19 @@ pub(crate) async fn convert(
     let last_guard = listed.iter().filter_map(|it| it.guard).chain(discovery.own.last_guard()).max();
     let next_guard = last_guard.unwrap_or(0).saturating_add(1);
     let guard_of = |name: &str| guards.get(name).copied().unwrap_or(next_guard);
+
     let Program { stack, options, entries, withheld } =
         Builder::new(&discovery).program(project, &guard_of, diagnostics);
     let earlier_keys = earlier.as_ref().map(|it| it.keys(&entries)).unwrap_or_default();
     let mut manifest = Manifest::new(&discovery.account, &discovery.region, discovery.flags(&request.filters), entries);
     drop(discovery);
+
     let keys = manifest.config.insert(earlier_keys.resolve(&stack, &options, &withheld));
     let mut located = Diagnostics::default();
     let (mut files, _) = crate::withheld::translate(&stack, options, &withheld, keys, &mut located);
     // There is no template that a location could point into.
     located.into_sorted().into_iter().for_each(|it| diagnostics.report(Diagnostic { location: None, ..it }));
+
     // It follows the warnings about config, so that the user does not miss it.
     let help = format!(
         "choose a name for STACK, run `pulumi stack init STACK` unless it exists, then run `{}`",

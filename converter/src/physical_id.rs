@@ -54,6 +54,7 @@ pub(crate) fn identifiers(
     if resource.cfn_type() == event_rule::TYPE {
         return vec![event_rule::arn(physical_id, property("EventBusName").as_deref(), account)];
     }
+
     let is_complete = physical_id.split('|').count() >= resource.primary_identifier().len();
     let values = Values { physical_id, is_complete, property, account };
     let candidates = match table::row(resource.cfn_type()) {
@@ -62,6 +63,7 @@ pub(crate) fn identifiers(
         }
         row => default_candidates(resource, row.and_then(table::Row::sole_property), &values),
     };
+
     let mut distinct = Vec::new();
     for candidate in candidates.into_iter().flatten() {
         if !candidate.is_empty() && !distinct.contains(&candidate) {

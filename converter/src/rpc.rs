@@ -69,6 +69,7 @@ impl Converter for Service {
         let request = request.into_inner();
         let ImportArguments { stack, discover, new_stack, config_stack, region, profile, filters } =
             arguments::parse(&request.args)?;
+
         let (imports, diagnostics) = run(async move |diagnostics| {
             diagnostics.check(filters.require(discover))?;
             diagnostics.check(engine::require_supplied_state(&request))?;
@@ -83,6 +84,7 @@ impl Converter for Service {
             if diagnostics.has_errors() {
                 return None;
             }
+
             import_file::keep_out_of_git(&resources, diagnostics);
             let stored = stack_config::store(config_stack.as_deref(), &config, diagnostics);
             if let Some(stack) = config_stack
@@ -93,6 +95,7 @@ impl Converter for Service {
             Some(resources)
         })
         .await?;
+
         let resources = imports.into_iter().flatten().map(to_wire).collect();
         Ok(Response::new(wire::ConvertStateResponse { resources, diagnostics }))
     }

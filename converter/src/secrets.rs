@@ -91,6 +91,7 @@ impl Detector<'_> {
                     Context::Destination => harmless::is_doubtful_url(text, self.is_public),
                     Context::Typed | Context::Descriptive => prose::document_has_random(text, self.is_public),
                 };
+
                 // The name of a typed property, such as `kmsKey`, is not a label.
                 let is_labeled = |name: &&str| labeled::is_pair(name, text, self.is_public);
                 let is_withheld = is_withheld

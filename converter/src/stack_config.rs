@@ -59,6 +59,7 @@ fn store_with(run: &mut Run<'_>, project: &str, stack: &str, values: &Values, di
             return 0;
         }
     };
+
     let mut missing = Vec::new();
     for (key, value) in values {
         match existing.get(format!("{project}:{key}")) {
@@ -75,6 +76,7 @@ fn store_with(run: &mut Run<'_>, project: &str, stack: &str, values: &Values, di
             }
         }
     }
+
     // `set-all` takes its values only as arguments, which other users of the machine can read.
     for (count, (key, value)) in missing.iter().enumerate() {
         let input = format!("{value}{LINE_ENDING}");

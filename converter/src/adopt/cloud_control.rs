@@ -128,10 +128,12 @@ async fn search(
     if resource.handler(Operation::List).is_none() {
         return Ok(Vec::new());
     }
+
     let mut listed = list(client, resource, None).await?;
     if listed.is_empty() && !parent.is_empty() {
         listed = list(client, resource, Some(Json::from_iter(parent).to_string())).await?;
     }
+
     if listed.len() <= MAX_LISTED_READS && !listed.iter().any(matches) {
         for summary in &mut listed {
             match read(client, resource, &summary.identifier).await {
@@ -141,6 +143,7 @@ async fn search(
             }
         }
     }
+
     let identifiers: BTreeSet<_> = listed.into_iter().filter(matches).map(|it| it.identifier).collect();
     Ok(identifiers.into_iter().collect())
 }
@@ -169,6 +172,7 @@ async fn list(client: &Client, resource: Resource, parent: Option<String>) -> Re
                 };
             }
         };
+
         for description in page.resource_descriptions.into_iter().flatten() {
             let model = description.properties.and_then(|text| serde_json::from_str(&text).ok()).unwrap_or_default();
             listed.extend(description.identifier.map(|identifier| Created { identifier, model }));

@@ -21,6 +21,7 @@ pub(super) async fn read_stack(client: &CloudFormation, name: &str, region: &str
     if name.trim().is_empty() {
         return Err(error(None, "the name of the stack is empty", "pass the name or ARN of a stack to --stack"));
     }
+
     let description =
         describe(client, name).await.map_err(|failure| match failure.message.contains("does not exist") {
             true => error(
@@ -35,8 +36,10 @@ pub(super) async fn read_stack(client: &CloudFormation, name: &str, region: &str
         let message = format!("`{}` is a nested stack, which its parent would still manage", description.name);
         return Err(error(None, message, format!("adopt the whole tree with `--stack {root}`")));
     }
+
     let file = description.name.clone();
     let stack = read_tree(client, description, &file, 0, &mut 0).await?;
+
     // The calls are not atomic, so the template and the resources may be from both sides of an update.
     let now = describe(client, &stack.description.id).await?;
     now.check_status()?;
@@ -83,10 +86,12 @@ async fn read_tree(
         let message = format!("`{path}` exceeds the limit of {MAX_STACKS} nested stacks in {MAX_NESTING} levels");
         return Err(error(None, message, "convert the template files, and import with `pulumi import --file`"));
     }
+
     let context = format!("failed to read the stack `{}`", description.name);
     let stack = ("StackName", description.id.as_str());
     let body: TemplateBody = call(client, "GetTemplate", &[stack, ("TemplateStage", "Processed")], &context).await?;
     let template = document::read(&template_file(path), body.template_body.as_bytes(), &mut Default::default())?;
+
     let (mut resources, mut nested) = (BTreeMap::new(), BTreeMap::new());
     for summary in list::<Summary>(client, "ListStackResources", &[stack], &context).await? {
         let Summary { logical_resource_id: name, physical_resource_id: physical_id, resource_type, .. } = summary;
@@ -104,6 +109,7 @@ async fn read_tree(
         }
         resources.insert(name, Member { type_name: resource_type, physical_id });
     }
+
     Ok(Deployed { description, template, resources, nested })
 }
 
@@ -116,6 +122,7 @@ async fn describe(client: &CloudFormation, name: &str) -> Result<Description, Di
     let context = format!("failed to read the stack `{name}`");
     let stacks = list::<Stack>(client, "DescribeStacks", &[("StackName", name)], &context).await?;
     let stack = stacks.into_iter().next().ok_or_else(|| malformed(&context, "DescribeStacks"))?;
+
     let mut description = Description {
         id: stack.stack_id,
         name: stack.stack_name,
@@ -127,6 +134,7 @@ async fn describe(client: &CloudFormation, name: &str) -> Result<Description, Di
         notification_arns: stack.notification_arns.member,
         ..Description::default()
     };
+
     for Parameter { parameter_key: name, parameter_value, resolved_value } in stack.parameters.member {
         description.resolved.extend(resolved_value.map(|value| (name.clone(), value)));
         description.parameters.insert(name, parameter_value);

@@ -42,6 +42,7 @@ pub(super) fn expand_loops(stack: &mut Deployed, diagnostics: &mut Diagnostics) 
 pub(super) fn pin(stack: &mut Deployed) {
     let description = &mut stack.description;
     let mut pinned = BTreeMap::new();
+
     for (name, declaration) in edit::section_mut(&mut stack.template, "Parameters") {
         let inner_type = text(declaration, "Type").and_then(|text| text.strip_prefix(SSM_TYPE));
         let (Some(inner_type), Some(value)) = (inner_type, description.resolved.remove(name)) else { continue };
@@ -54,8 +55,10 @@ pub(super) fn pin(stack: &mut Deployed) {
         edit::remove(declaration, &NAME_CONSTRAINTS);
         pinned.insert(name.clone(), value);
     }
+
     description.resolved = pinned;
     stack.nested.values_mut().for_each(pin);
+
     for (logical_id, resource) in edit::section_mut(&mut stack.template, "Resources") {
         let Some(child) = stack.nested.get(logical_id) else { continue };
         let names: Vec<&str> = child.description.resolved.keys().map(String::as_str).collect();
@@ -114,6 +117,7 @@ pub(super) fn report(
         // The program omits a parameter that nothing uses, also if AWS's values have replaced its uses.
         let Some(key) = keys.of_parameter(name) else { continue };
         let command = format!("pulumi config set --secret {key}");
+
         let hint = unknowns.hint(&Expr { at: at.clone(), kind: ExprKind::Parameter(name.clone()) });
         let value = deployed.description.parameters.get(name);
         let message = match value.is_some_and(|it| !is_masked(parameter, it) && !it.contains("{{resolve:")) {
@@ -129,6 +133,7 @@ pub(super) fn report(
         };
         diagnostics.report(warning(at, message, help));
     }
+
     report_pinned(stack, deployed, diagnostics);
 }
 

@@ -64,6 +64,7 @@ impl Patch<'_, '_> {
             Shape::Declared(object) => find_property(object.properties, key).map_or(key, |it| it.name()).to_owned(),
             _ => key.to_owned(),
         };
+
         entries.retain_mut(|(key, expr)| {
             let name = name_of(key);
             let path = path.join(name.as_str());
@@ -78,6 +79,7 @@ impl Patch<'_, '_> {
             }
             true
         });
+
         for (name, value) in new.iter().filter(|(name, _)| !old.contains_key(*name)) {
             if let Some((key, place)) = literal::member(shape, name) {
                 let path = path.join(name.as_str());
@@ -91,6 +93,7 @@ impl Patch<'_, '_> {
         if is_same(old, new, place) {
             return;
         }
+
         // Services return a policy as a string or as an object, whichever they were given.
         let document = new.unsecret().as_str().filter(|_| old.as_object().is_some());
         let document = document.and_then(|text| value::json::parse(text.as_bytes()).ok());
@@ -100,6 +103,7 @@ impl Patch<'_, '_> {
         if new.is_secret() {
             marked.each_child_mut(|part| *part = Value::secret(std::mem::take(part).into_unsecret()));
         }
+
         let is_edited = match (&mut expr.kind, old, &marked, place.shape(old)) {
             (ExprKind::If { condition, then, otherwise }, ..) => self.scope.holds(condition).is_some_and(|holds| {
                 self.value(if holds { then } else { otherwise }, old, new, place, path);
@@ -131,6 +135,7 @@ impl Patch<'_, '_> {
         if present.len() != old.len() {
             return false;
         }
+
         let pairs = partners(old, new, element, Guess::ByIndex, InputPath::NOWHERE);
         let mut sources = vec![None; new.len()];
         for (index, partner) in pairs.iter().enumerate() {
@@ -143,6 +148,7 @@ impl Patch<'_, '_> {
             let [actual, declared] = ["the items in this order", "another order"].map(str::to_owned);
             self.differences.push(Difference { path: path.clone(), actual, declared });
         }
+
         let mut edited = Vec::new();
         for (index, (value, source)) in new.iter().zip(sources).enumerate() {
             let path = path.join(index);
@@ -158,6 +164,7 @@ impl Patch<'_, '_> {
                 }
             });
         }
+
         // An item whose condition is false keeps its position.
         let (mut edited, mut present) = (edited.into_iter(), present.into_iter().peekable());
         let slots = std::mem::take(items).into_iter().enumerate();

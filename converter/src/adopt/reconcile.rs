@@ -94,12 +94,14 @@ impl Reconciler<'_> {
         let users =
             template.resources.iter().flat_map(|user| user.dependencies().into_iter().map(|it| (it, &*user.type_name)));
         let mut context = Context { scope, parent, users: users.collect() };
+
         for output in template.outputs.iter().filter(|_| self.is_learning) {
             // CloudFormation masks an attribute of a custom resource that responds with `NoEcho`.
             if let Some(text) = deployed.description.outputs.get(&output.name).filter(|text| !text.contains("*****")) {
                 context.scope.learn(&output.value, &text.as_str().into(), None);
             }
         }
+
         let (mut resources, mut nested) = (Vec::new(), BTreeMap::new());
         for declaration in &template.resources {
             let (mut resource, finding) = (declaration.clone(), survey.get(&declaration.name));
@@ -144,6 +146,7 @@ impl Reconciler<'_> {
             }
             resources.push(resource);
         }
+
         let Context { mut scope, .. } = context;
         let (mut outputs, mut values) = (template.outputs.clone(), Map::new());
         for output in &mut outputs {
@@ -153,6 +156,7 @@ impl Reconciler<'_> {
             }
             values.extend(scope.value(&output.value, &UNKNOWN).map(|value| (output.name.clone(), value)));
         }
+
         self.result.withheld.extend(config::stand_ins(&scope.unknowns, parent));
         self.result.unknowns.insert(id.clone(), scope.unknowns);
         (Stack { template: Template { resources, outputs, ..template.clone() }, nested, id: stack.id.clone() }, values)
@@ -168,13 +172,16 @@ impl Reconciler<'_> {
         for key in missing_tags.into_iter().filter(|_| self.is_learning) {
             self.result.missing_tags.entry(key).or_insert_with(|| name.clone());
         }
+
         let (mut differences, withheld) = self.patch(resource, (&declared, &actual), Object::of(native), context);
         if self.is_learning {
             return;
         }
+
         let program = evaluate(resource, &context.scope);
         self.result.withheld.extend(config::inputs(&resource.name, context.parent, &program, withheld));
         config::mark_write_only(resource, native, &program, &mut context.scope.unknowns);
+
         let mut live = found.live.clone();
         live.retain(|name, _| program.contains_key(name));
         // The items of a list may be in another order.
@@ -184,6 +191,7 @@ impl Reconciler<'_> {
             resource.comments.push(difference.comment());
             differences.push(difference);
         }
+
         let inputs = checked::inputs(native, &program, &found.live, &self.settings);
         let ignored = ignored::paths(
             native.cfn_type(),
@@ -195,8 +203,10 @@ impl Reconciler<'_> {
             resource.comments.push(ignored::comment(path, manager));
             resource.ignored.push(path.clone());
         }
+
         let imported = Imported::new(&inputs, differences, ignored);
         self.add_entry(resource, context, Outcome::Imported(imported));
+
         let region = context.scope.deployed.description.account().region;
         let live = config::marked_read(native, &found.live, &inputs, context.scope.deployed);
         let state = Adopted::resource(native, inputs, live, &region);
@@ -214,6 +224,7 @@ impl Reconciler<'_> {
         resource.values().for_each(|expr| context.scope.unknowns.mark_unverifiable(expr));
         let (scope, description) = (&context.scope, &context.scope.deployed.description);
         let Some(member) = scope.deployed.resources.get(&resource.name) else { return };
+
         let mut properties = Value::from(scope.entries(&resource.properties, &UNKNOWN));
         let token = properties.get("ServiceToken").cloned().unwrap_or_default();
         // A secret that was learned elsewhere may not be the one that the function got, and a difference would send it an event.
@@ -227,6 +238,7 @@ impl Reconciler<'_> {
             ("stackId", description.id.as_str().into()),
         ];
         let inputs: Map = inputs.into_iter().map(|(name, value)| (name.to_owned(), value)).collect();
+
         self.add_entry(resource, context, Outcome::Imported(Imported::new(&inputs, Vec::new(), Vec::new())));
         let (data, region) = (scope.unknowns.data(&resource.name), description.account().region);
         if let Some(state) = Adopted::custom_resource(inputs, &member.physical_id, data, &region) {
@@ -255,17 +267,21 @@ impl Reconciler<'_> {
             actual.extend(running.map(|running| (name.clone(), running.as_str().into())));
             running.is_some()
         });
+
         let [declared, actual] = [declared, actual].map(|values| Map::from([("parameters".to_owned(), values.into())]));
         let (differences, withheld) = generated::resource_by_cfn(&resource.type_name)
             .map(|native| self.patch(resource, (&declared, &actual), Object::of(native), context))
             .unwrap_or_default();
         let name = qualified(context.parent, &resource.name);
         self.result.withheld.extend(config::inputs(&resource.name, context.parent, &Map::new(), withheld));
+
         config::mark_arguments(resource, &mut context.scope.unknowns);
         let passed = context.scope.arguments(resource);
         self.add_entry(resource, context, Outcome::Imported(Imported::new(&passed, differences, Vec::new())));
+
         let token = self.tokens.get(&child.0.template.file).cloned().unwrap_or_default();
         self.add_import(&token, name.clone(), None, context);
+
         let (stack, outputs) = self.stack(child, &passed, Some(&name));
         context.scope.outputs.insert(resource.name.clone(), outputs);
         stack
@@ -285,6 +301,7 @@ impl Reconciler<'_> {
         let (scope, is_learning) = (&mut context.scope, self.is_learning);
         let mut patch =
             Patch { scope, names, is_learning, differences: Vec::new(), pinned: Vec::new(), withheld: Vec::new() };
+
         // The first pass must not edit a nested stack's arguments, which it evaluates afterward.
         let mut properties = resource.properties.clone();
         let (mut declared, mut actual) = (values.0.clone(), values.1.clone());
@@ -298,6 +315,7 @@ impl Reconciler<'_> {
             Shape::Declared(object),
             (&PropertyPath::new(), &resource.at),
         );
+
         let Patch { differences, pinned, withheld, .. } = patch;
         if !is_learning {
             resource.properties = properties;

@@ -35,6 +35,7 @@ impl References {
                 }
                 false => literal::string(physical_id, &resource.at),
             };
+
             match survey.get(&name) {
                 None => {}
                 Some(Finding::Custom) => {
@@ -58,6 +59,7 @@ impl References {
                 }
             }
         }
+
         Self { ids, successors: HashMap::new() }
     }
 

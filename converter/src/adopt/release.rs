@@ -51,12 +51,14 @@ pub(super) fn files(
     collect(stack, root, &format!("{host}/{BUCKET_MARKER}/{}", key_prefix(root)), "", &mut steps);
     let needs_bucket = steps.len() > 1 || steps.iter().any(|step| step.template.len() > MAX_BODY_BYTES);
     let commands = script(root, &steps, needs_bucket.then_some(&host), profile, &preconditions(root, ids));
+
     let usage = format!("sh {DIRECTORY}/release.sh{}", if needs_bucket { " BUCKET" } else { "" });
     diagnostics.report(warning(
         &root.template.at,
         format!("CloudFormation manages the resources of `{}` until you release them", root.description.name),
         format!("after `pulumi import` and `pulumi up`, run `{usage}`, which contains these commands:\n\n{commands}"),
     ));
+
     let mut import = format!("--stack {} --region {}", quote(&root.description.name), quote(&account.region));
     import.extend(profile.map(|profile| format!(" --profile {}", quote(profile))));
     diagnostics.conclude(warning(
@@ -64,6 +66,7 @@ pub(super) fn files(
         "`pulumi up` before the import would create every resource a second time",
         format!("replace STACK with the name of your Pulumi stack, and run `{IMPORT_COMMAND} {import}`"),
     ));
+
     let mut files: Project =
         steps.into_iter().map(|step| (format!("{DIRECTORY}/{}", step.path), step.template)).collect();
     files.insert(format!("{DIRECTORY}/release.sh"), format!("#!/bin/sh\n{commands}"));
@@ -95,6 +98,7 @@ fi"#,
             quote(&format!("\"{id}\""))
         )
     }));
+
     let stacks = root.tree();
     let exports: Vec<_> = stacks.iter().flat_map(|stack| &stack.description.exports).map(|name| quote(name)).collect();
     let own: String = stacks.iter().map(|stack| format!(" -e {}", quote(&stack.description.name))).collect();

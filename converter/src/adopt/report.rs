@@ -97,9 +97,11 @@ pub(super) fn text(stack_id: &str, entries: &[Entry], keys: &Record) -> String {
         Outcome::Omitted(_) => Vec::new(),
     };
     let describe = |it: &Difference| format!("{}: AWS has {}; the template has {}", it.path, it.actual, it.declared);
+
     let omitted = entries.iter().filter(|entry| matches!(entry.outcome, Outcome::Omitted(_))).count();
     let mut text =
         format!("{}\n{} of {} resources can be imported.\n", heading(stack_id), entries.len() - omitted, entries.len());
+
     text += &section("Differences. The program has AWS's value, or secret config for it.", &|outcome| {
         imported(outcome, &|it| it.differences.iter().map(describe).collect())
     });
@@ -112,8 +114,10 @@ pub(super) fn text(stack_id: &str, entries: &[Entry], keys: &Record) -> String {
         Outcome::Omitted(Obstacle { cause, help }) => vec![cause.clone(), format!("next step: {help}")],
         Outcome::Imported(_) => Vec::new(),
     });
+
     text += &format!("\n{KEYS_TITLE}\n{}", if keys.is_empty() { "  none\n" } else { "" });
     text.extend(keys.iter().map(|(variable, key)| format!("  {key} {variable}\n")));
+
     text += "\nAll resources, with a checksum of their inputs. The import stops if one has changed since.\n";
     text.extend(entries.iter().map(|entry| format!("  {}\n", entry.summary())));
     text
@@ -164,6 +168,7 @@ pub(super) fn check(report: Option<&str>, stack_id: &str, entries: &[Entry], dia
         }
         return;
     }
+
     let help = "convert this stack with `--stack`, or edit the program until `pulumi preview` is empty";
     if report.is_some() {
         let message = format!("according to {FILE}, the program was converted from another stack than {stack_id}");

@@ -25,6 +25,7 @@ pub(super) fn report(
             ));
         }
     }
+
     let declarations = deployed.template.get("Resources").and_then(|it| it.entries().ok()).unwrap_or_default();
     let declarations: std::collections::HashMap<_, _> = declarations.iter().map(|(id, it)| (id.as_str(), it)).collect();
     for resource in &stack.template.resources {
@@ -45,6 +46,7 @@ pub(super) fn report(
             }
             Some(Finding::Custom | Finding::Omitted(_)) => String::new(),
         };
+
         let properties = declarations.get(logical_id(resource)).and_then(|it| it.get("Properties"));
         if let Some(node) = properties.and_then(|properties| masks::unconfirmed(properties, &confirmed)) {
             diagnostics.report(warning(

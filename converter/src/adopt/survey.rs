@@ -70,6 +70,7 @@ impl Surveyor<'_> {
                     classify(declaration, &scope, &mut instances).unwrap_or_else(|it| Some(Finding::Omitted(it)));
                 survey.extend(finding.map(|finding| (declaration.name.clone(), finding)));
             }
+
             let reads: Vec<_> = instances.iter().map(|it| cloud_control::find(client, &it.wanted, &account)).collect();
             let mut reads = futures_util::stream::iter(reads).buffered(MAX_CONCURRENT_READS);
             for instance in &instances {
@@ -85,6 +86,7 @@ impl Surveyor<'_> {
                 }
             }
         }
+
         for resource in &stack.template.resources {
             let name = &resource.name;
             let Some((child, deployed)) = stack.nested.get(name).zip(scope.deployed.nested.get(name)) else { continue };
@@ -110,6 +112,7 @@ impl Surveyor<'_> {
                 resource.token()
             ),
         };
+
         let read = read.map_err(|miss| match miss {
             Miss::NotFound(cause) => missing(cause),
             Miss::Failed { message, help } => {
@@ -119,6 +122,7 @@ impl Surveyor<'_> {
         })?;
         let live = convert::from_cfn(&read.model, resource.properties());
         let live = live.map_err(|cause| missing(format!("its model is invalid: {cause}")))?;
+
         // Two policies on one topic are one resource in AWS, and the removal of either would delete it.
         let owner = self.owners.entry((resource.cfn_type(), read.identifier.clone())).or_insert_with(|| name.clone());
         if *owner != name {
@@ -144,6 +148,7 @@ fn classify<'r>(
         (None, _) => return Ok(None),
         (Some(member), _) => member,
     };
+
     if declaration.is_custom() {
         let token = declaration.property("ServiceToken").and_then(|token| scope.value(token, &UNKNOWN));
         let inputs = Map::from_iter(token.map(|token| ("serviceToken".to_owned(), token)));
@@ -155,6 +160,7 @@ fn classify<'r>(
             )),
         };
     }
+
     let resource = importable(declaration)?;
     let mut items = vec![None];
     if let Some(list) = &declaration.for_each {
@@ -164,6 +170,7 @@ fn classify<'r>(
         items.sort();
         items.dedup();
     }
+
     for item in items {
         let properties = scope.entries(&declaration.properties, &item.as_deref().map_or(UNKNOWN, Value::from));
         let wanted = Wanted { resource, physical_id: member.physical_id.clone(), properties };

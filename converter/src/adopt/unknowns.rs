@@ -134,6 +134,7 @@ impl Scope<'_> {
         if !self.value(expr, &UNKNOWN).is_some_and(|value| value.contains_unknown()) {
             return;
         }
+
         match (&expr.kind, scalar(actual)) {
             (ExprKind::If { condition, then, otherwise }, _) => {
                 if let Some(holds) = self.holds(condition) {
@@ -178,6 +179,7 @@ impl Scope<'_> {
         let known = self.unknowns.facts.get(&expr.to_string()).map(|fact| fact.value.clone());
         let is_credential = |text| crate::secrets::is_credential(&expr.to_string(), text);
         let is_secret = self.secrecy(expr)? || known.as_ref().and_then(Value::as_str).is_some_and(is_credential);
+
         let (name, description) = match (&expr.kind, &known) {
             (ExprKind::Parameter(_), _) | (ExprKind::Dynamic(_) | ExprKind::Supplied(_), None) => return None,
             (_, Some(value)) if !is_secret && !self.is_custom_attribute(expr) => {
@@ -196,6 +198,7 @@ impl Scope<'_> {
             }
             _ => ("attribute".to_owned(), format!("the deployed value of {expr}")),
         };
+
         let description = description + &self.unknowns.hint(expr);
         self.unknowns.config.extend(known.clone().map(|value| (description.clone(), value)));
         let config = expr.with(ExprKind::Supplied(Box::new(Supplied { name, description, is_secret })));

@@ -101,6 +101,7 @@ fn generate(project: &Project, syntax: &Syntax) -> Result<Project, Diagnostic> {
     let temporary = tempfile::tempdir().map_err(temporary_files_error)?;
     let (pcl, out) = (temporary.path().join("pcl"), temporary.path().join("out"));
     output::write(project, &pcl)?;
+
     let mut command = Command::new("pulumi");
     command.args(["convert", "--from", "pcl", "--generate-only", "--language", syntax.runtime, "--out", "../out"]);
     command.current_dir(pcl).envs(search_path().map(|path| ("PATH", path)));
@@ -109,6 +110,7 @@ fn generate(project: &Project, syntax: &Syntax) -> Result<Project, Diagnostic> {
         let help = "install the Pulumi CLI and put it on PATH, or choose the language `pcl`, which does not need it";
         error(None, format!("failed to run `pulumi`: {cause}"), help)
     })?;
+
     // Omit progress messages, such as "Converting from pcl...".
     for line in String::from_utf8_lossy(&result.stderr).lines().filter(|line| !line.starts_with("Converting ")) {
         output::print(&line);
@@ -121,6 +123,7 @@ fn generate(project: &Project, syntax: &Syntax) -> Result<Project, Diagnostic> {
         );
         return Err(error(None, format!("Pulumi failed to generate the {} program", syntax.runtime), help));
     }
+
     let mut files = Project::new();
     read_sources(&out, "", syntax.extension, &mut files).map_err(temporary_files_error)?;
     Ok(files)

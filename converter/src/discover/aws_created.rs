@@ -124,6 +124,7 @@ impl<'a> Recognizer<'a> {
     pub fn new(all: &'a [Record], network: &'a DefaultNetwork) -> Self {
         let mut ids: HashMap<_, _> = network.main_route_tables.iter().map(|id| (id.clone(), Kind::VpcPart)).collect();
         ids.extend(network.vpc.iter().chain(&network.subnets).map(|id| (id.clone(), Kind::DefaultVpc)));
+
         for Record { found, .. } in all {
             let mut add =
                 |values: Vec<&Json>, kind| ids.extend(values.into_iter().filter_map(scalar).map(|id| (id, kind)));
@@ -154,6 +155,7 @@ impl<'a> Recognizer<'a> {
                 _ => {}
             }
         }
+
         Self { all, default_vpc: network.vpc.as_deref(), ids }
     }
 
@@ -161,6 +163,7 @@ impl<'a> Recognizer<'a> {
         let name = short(found.type_name());
         let by_id = |id: &str| self.ids.get(id).copied().filter(|_| name.starts_with("EC2::"));
         let known = by_identifier(name, &found.identifier).or_else(|| by_id(&found.identifier));
+
         known.or_else(|| by_model(found, model)).or_else(|| {
             let parent = || family.parents.first().map(|parent| self.all[*parent].found.model()).unwrap_or_default();
             let property = |name: &str| model[name].as_str().unwrap_or_default();

@@ -55,6 +55,7 @@ impl Discovery {
             };
             return gap(Status::Skipped, reason, self.selection.named_types.contains(name));
         };
+
         let status = if seen.contains(name) { Status::Partly } else { Status::Skipped };
         let problems = self.problems.iter().filter(|it| it.subject == Subject::Type(name));
         if let Some(problem) = problems.max_by_key(|it| it.cause.is_permanent()) {
@@ -64,11 +65,13 @@ impl Discovery {
         if let Some(cause) = &self.stopped {
             return gap(status, &format!("the search stopped early: {cause}"), false);
         }
+
         let has_type = |types: &str| types.split(' ').any(|it| name.strip_prefix("AWS::") == Some(it));
         let mut blind_spots = found::rows(BLIND_SPOTS);
         if let Some([_, reason, _]) = blind_spots.find(|[types, _, except]| has_type(types) && *except != self.region) {
             return gap(Status::Partly, reason, true);
         }
+
         let parents = sources.iter().filter_map(|it| it.parent);
         let mut parents = parents.filter(|it| *it != name && depth < MAX_DEPTH && self.plan.sources.contains_key(it));
         match parents.find(|it| self.coverage_of(it, seen, depth + 1).status != Status::Full) {

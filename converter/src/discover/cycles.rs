@@ -24,6 +24,7 @@ pub(super) fn order(nodes: impl Iterator<Item = usize>, edges: &mut [Vec<Edge>])
         if !matches!(marks[start], Mark::New) {
             continue;
         }
+
         marks[start] = Mark::Open(0);
         // Each node, with the edge that is being followed.
         let mut path = vec![(start, 0)];
@@ -52,6 +53,7 @@ pub(super) fn order(nodes: impl Iterator<Item = usize>, edges: &mut [Vec<Edge>])
             }
         }
     }
+
     order
 }
 

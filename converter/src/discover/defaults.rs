@@ -58,6 +58,7 @@ impl Defaults {
     fn members(&self, object: &mut Json, (properties, kept): (Properties, &[&str]), path: &str) {
         let Json::Object(members) = object else { return };
         let (mut redundant, is_entry) = (Vec::new(), members.contains_key("Key"));
+
         for (name, value) in members.iter_mut() {
             let Some(property) = properties.get_cfn(name) else { continue };
             let path = format!("{path}/{name}");
@@ -65,6 +66,7 @@ impl Defaults {
             let default = self.recorded(&path, &["default", "absent"]).or_else(declared);
             let is_default = default.as_ref() == Some(value);
             let was_empty = *value == "" || value.as_array().is_some_and(Vec::is_empty);
+
             if !is_default {
                 self.within(value, property.ty(), &path, default.as_ref());
             }
@@ -77,6 +79,7 @@ impl Defaults {
                 redundant.push(name.clone());
             }
         }
+
         // The presence of an object can select a feature, so it does not become empty.
         if redundant.len() < members.len() || path.is_empty() {
             redundant.iter().for_each(|name| _ = members.remove(name));

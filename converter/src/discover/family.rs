@@ -29,12 +29,14 @@ pub(super) fn of(all: &[Found], relations: &Relations) -> Vec<Family> {
     let positions: HashMap<_, _> =
         all.iter().enumerate().map(|(at, it)| ((it.type_name(), &*it.identifier), at)).collect();
     let (linker, mut families) = (Linker { index: &index, relations }, vec![Family::default(); all.len()]);
+
     for (position, found) in all.iter().enumerate() {
         let (resource, name) = (found.resource, found.type_name());
         let listed_under = found.origin.parent.as_ref().and_then(|(name, id)| positions.get(&(*name, id.as_str())));
         let (mut parents, mut is_part) = (Vec::from_iter(listed_under.copied()), tags_property(resource).is_none());
         let mut inputs = found.to_sdk(&found.model());
         inputs.retain(|name, _| resource.properties().get(name).is_some_and(|it| it.input()));
+
         for reference in linker.references((position, resource), &inputs) {
             let (target, other) = (reference.link.target, all[reference.link.target].type_name());
             let property = match reference.path.segments() {
@@ -53,6 +55,7 @@ pub(super) fn of(all: &[Found], relations: &Relations) -> Vec<Family> {
             }
             is_part |= is_entry;
         }
+
         parents.dedup();
         (families[position].parents, families[position].is_part) = (parents, is_part);
     }

@@ -31,6 +31,7 @@ pub(crate) async fn imports(request: &Request, target: Option<&str>, diagnostics
     let own = load::project_directory().map(|it| OwnStacks::read(&it, manifest.as_ref(), target, diagnostics));
     let region = request.region.clone().or_else(|| Some(manifest.as_ref()?.region.clone()));
     let request = Request { region, ..request.clone() };
+
     let searched = search_for(own.unwrap_or_default(), &request, Path::new("."), diagnostics).await;
     let mut discovery = diagnostics.check(searched)?;
     diagnostics.check(require_owners(&discovery))?;
@@ -39,6 +40,7 @@ pub(crate) async fn imports(request: &Request, target: Option<&str>, diagnostics
         diagnostics.report(error(None, message, "run again; nothing was imported"));
         return None;
     }
+
     discovery.keep_names(manifest.as_ref().map_or(&[][..], |it| &it.resources));
     discovery.check(diagnostics)?;
     if !discovery.own.is_home_selected() && discovery.kept().any(|it| is_imported(&discovery, it)) {
@@ -47,6 +49,7 @@ pub(crate) async fn imports(request: &Request, target: Option<&str>, diagnostics
         let help = format!("import only into {stack}, or a deletion in either stack deletes them for both");
         diagnostics.report(warning(None, message, help));
     }
+
     match manifest {
         Some(manifest) => declared_imports(&discovery, &manifest, &request, diagnostics),
         None => Some(Imports { resources: all_imports(&discovery, diagnostics), config: Values::new() }),
@@ -126,6 +129,7 @@ fn declared_imports(
     };
     let mut remaining: HashMap<_, _> = discovery.kept().map(|position| (key(position), position)).collect();
     let declared = manifest.declared_in(&load::project_directory().unwrap_or_default());
+
     let mut imports = Vec::new();
     let mut withheld = Vec::new();
     let mut findings = Findings::default();
@@ -147,6 +151,7 @@ fn declared_imports(
             }
         }
     }
+
     let added = remaining.into_values().filter(|it| !is_imported(discovery, *it));
     findings.added = added.map(|it| discovery.records[it].name.as_str()).collect();
     findings.added.sort_unstable();
@@ -156,6 +161,7 @@ fn declared_imports(
         (!discovery.is_complete()).then(|| "fix the problems of the search, and import again".to_owned())
     };
     findings.report(manifest, retry.as_deref(), diagnostics);
+
     let imported: HashSet<_> = imports.iter().map(|it| it.name.as_str()).collect();
     let skipped: Vec<_> = manifest.resources.iter().filter(|it| !imported.contains(it.name.as_str())).collect();
     let mut all = guards(manifest, &skipped);
@@ -187,16 +193,19 @@ impl Findings<'_> {
     fn report(&self, manifest: &Manifest, retry: Option<&str>, diagnostics: &mut Diagnostics) {
         let Self { missing, duplicates, removed, changed, added } = self;
         let again = format!("overwrite the program with `{}`", manifest.convert_command());
+
         if !missing.is_empty() {
             let number = count(missing.len(), "resource");
             let message = format!("the program declares {number} that the search did not find: {}", examples(missing));
             let gone = format!("remove from the program what is gone or has another owner, or {again}");
             diagnostics.report(error(None, message, retry.map_or(gone, str::to_owned)));
         }
+
         if !duplicates.is_empty() {
             let message = format!("the stack has these resources under other names: {}", examples(duplicates));
             diagnostics.report(error(None, message, format!("use the stack's names in the program, or {again}")));
         }
+
         if !removed.is_empty() {
             let number = count(removed.len(), "resource");
             let message = format!("the program no longer declares {number}, so the import skips {}", examples(removed));
@@ -204,6 +213,7 @@ impl Findings<'_> {
                 format!("if you have renamed one, rename it in {FILE} too and import again, or `pulumi up` creates it");
             diagnostics.report(warning(None, message, help));
         }
+
         if !changed.is_empty() {
             let message =
                 format!("AWS has changed since the conversion, so the program may not match {}", examples(changed));
@@ -211,6 +221,7 @@ impl Findings<'_> {
                 "`pulumi preview --diff` shows each difference; edit the program, or `pulumi up` undoes the change";
             diagnostics.report(warning(None, message, help));
         }
+
         if !added.is_empty() {
             let message =
                 format!("{FILE} lacks {}, so the import skips {}", count(added.len(), "resource"), examples(added));

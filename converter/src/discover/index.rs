@@ -51,6 +51,7 @@ impl Index {
         let keys = resource.properties().iter().filter(|it| is_part(*it) || is_own(resource, it.name()));
         let keys: Vec<_> = keys.filter_map(text).collect();
         let scope: Option<Vec<_>> = scope(resource).map(|name| Some(live.get(name)?.as_str()?.to_owned())).collect();
+
         for (property, attribute, value) in outputs(resource, live) {
             let link = Link { target, attribute: attribute.into() };
             let is_key = is_own(resource, property.name()) || (is_part(property) && parts.len() == 1);
@@ -65,6 +66,7 @@ impl Index {
                     claim(&mut self.unique, value.to_owned(), &link, 2);
                 }
             }
+
             if is_key && stem(property.name()).1 == "name" && has_random_suffix(value) {
                 claim(&mut self.unique, value.to_owned(), &link, 1);
             }
@@ -93,6 +95,7 @@ impl Index {
             let run =
                 |accepts: &dyn Fn(u8) -> bool| start + bytes[start..].iter().take_while(|it| accepts(**it)).count();
             let word_end = run(&is_word);
+
             // Every boundary here is an ASCII character.
             let rest = text.get(start..).unwrap_or_default();
             let mut ends = vec![word_end];
@@ -106,6 +109,7 @@ impl Index {
                 let window = bytes[start..].iter().take(MAX_KEY_BYTES);
                 ends.push(start + window.take_while(|it| is_word(**it) || **it == b'.').count());
             }
+
             let longest =
                 ends.into_iter().rev().find_map(|end| Some((start..end, self.unique(text.get(start..end)?)?)));
             start = longest.as_ref().map_or(word_end, |(range, _)| range.end).max(start + 1);

@@ -77,6 +77,7 @@ fn attempt(found: &Found, model: &Json, is_reference: IsReference<'_>) -> (Input
             program.entry(property.name().to_owned()).or_insert_with(|| value.clone());
         }
     }
+
     let lacks_keys = remove_multiline_keys(&mut program);
     let rejected = expressible::prune(&mut program, Object::of(resource)).unwrap_or_default();
     mark_secrets(resource, &mut program, is_reference);
@@ -84,6 +85,7 @@ fn attempt(found: &Found, model: &Json, is_reference: IsReference<'_>) -> (Input
     require(&mut program, Object::of(resource));
     let mut masked = secrets::omitted_masks(&values, &program);
     masked.retain(|path| is_input(resource, path));
+
     // A password that the user adds before the first `up` counts as applied.
     let passwords: Vec<_> = passwords(resource).filter(|it| !values.contains_key(*it)).collect();
     let mut stored = program.clone();
@@ -92,6 +94,7 @@ fn attempt(found: &Found, model: &Json, is_reference: IsReference<'_>) -> (Input
         Some(result) => (result.inputs, result.failures, result.warnings.len()),
         None => (stored, Vec::new(), 0),
     };
+
     program.iter_mut().for_each(|(name, value)| expand_unknown(value, Object::of(resource).member(name).1, 0));
     let complaints = warnings + failures.len();
     (Inputs { program, checked, failures, rejected, masked, passwords, lacks_keys }, complaints)

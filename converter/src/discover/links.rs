@@ -77,6 +77,7 @@ impl Linker<'_> {
             metric_service: namespace.or(outer.metric_service),
             ..outer
         };
+
         for (name, value) in members {
             let (property, place) = match shape {
                 Shape::Declared(object) => object.member(name),
@@ -118,6 +119,7 @@ impl Linker<'_> {
                     Some(_) => Strength::Property,
                     None => Strength::Mention,
                 };
+
                 let whole = self.index.unique(text).or_else(|| self.named(text, context)).map(|link| (0, link));
                 match whole.or_else(|| self.in_collection(text, context)) {
                     Some((start, link)) => found.push(reference(start..text.len(), link, strength)),

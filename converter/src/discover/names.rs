@@ -36,15 +36,18 @@ pub(super) fn assign(records: &mut [Record]) {
                 inherited.chain(details.flat_map(|it| words(it.trim_end_matches(".amazonaws.com")))).collect()
             }
         };
+
         let mut seen = HashSet::new();
         label.retain(|word| seen.insert(word.clone()) || word.starts_with(|it: char| it.is_ascii_digit()));
         label.drain(..label.len().saturating_sub(MAX_WORDS));
+
         if verdict.is_kept() {
             *name = with_noun(&label, found.type_name());
             *counts.entry(name.to_lowercase()).or_default() += 1;
         }
         labels[position] = label;
     }
+
     for Record { name, found, .. } in records.iter_mut().filter(|it| !it.name.is_empty()) {
         if counts[&name.to_lowercase()] > 1 {
             add_hash(name, found);

@@ -41,6 +41,7 @@ impl Plan {
         let offered = offered.filter(|name| is_named(name) || generated::resource_by_cfn(name).is_some_and(is_offered));
         let (on_request, selected): (Vec<_>, Vec<_>) =
             offered.partition(|name| sources::is_on_request(name) && !is_named(name));
+
         let (mut open, mut all) = (selected.clone(), BTreeMap::<_, Vec<Source>>::new());
         open.extend(selected.iter().flat_map(|name| shared_lists::partners(name)));
         let named: Vec<_> = selection.resources.iter().map(|(name, _)| *name).collect();
@@ -53,6 +54,7 @@ impl Plan {
             open.extend(aws_created::witnesses(name).filter(|_| selection.types.contains(name)));
             all.insert(name, sources);
         }
+
         // A type is listed only if a chain of parents leads to it from one that needs none.
         let mut sources = BTreeMap::new();
         loop {

@@ -96,6 +96,7 @@ impl<'a> Builder<'a> {
     pub fn program(&self, project: &str, guard_of: &dyn Fn(&str) -> u32, diagnostics: &mut Diagnostics) -> Program {
         let Discovery { records, relations, .. } = self.discovery;
         let linker = Linker { index: &self.index, relations };
+
         let (mut drafts, mut entries) = (HashMap::new(), Vec::new());
         let mut edges: Vec<Vec<Edge>> = records.iter().map(|_| Vec::new()).collect();
         let mut users = super::scalers::of_records(records);
@@ -105,11 +106,13 @@ impl<'a> Builder<'a> {
             let Inputs { program, checked, failures, rejected, masked, passwords, lacks_keys } = self.inputs(position);
             withheld.extend(config::withheld(name, found.resource, &program, &location()));
             entries.push(manifest::Entry::new(name, found, &checked, guard_of(name)));
+
             for failure in failures {
                 let message =
                     format!("the provider will reject a value that AWS returned for `{name}`: {}", failure.reason);
                 diagnostics.report(warning(None, message, "correct or remove that input in the program"));
             }
+
             let mut comments = Vec::new();
             for path in rejected {
                 let message = format!("`{name}` omits `{path}`, because the SDK or the provider rejects AWS's value");
@@ -132,6 +135,7 @@ impl<'a> Builder<'a> {
                 let message = format!("`{name}` has a key with a line break, which a generated program cannot contain");
                 diagnostics.report(warning(None, message, "add it by hand if you want to manage it; it stays in AWS"));
             }
+
             let references = linker.references((position, found.resource), &program);
             let mut strengths = BTreeMap::new();
             for Reference { link, strength, .. } in &references {
@@ -143,6 +147,7 @@ impl<'a> Builder<'a> {
                 strengths.into_iter().map(|(target, strength)| Edge { target, strength, is_dropped: false }).collect();
             drafts.insert(position, (program, references, comments));
         }
+
         let guards: BTreeSet<_> = entries.iter().filter_map(|entry| entry.guard).collect();
         let mut resources: Vec<_> = guards.into_iter().map(|number| guard::declaration(number, location())).collect();
         for position in cycles::order(self.discovery.kept(), &mut edges) {
@@ -150,12 +155,14 @@ impl<'a> Builder<'a> {
             let dropped: Vec<_> =
                 edges[position].iter().filter(|edge| edge.is_dropped).map(|edge| edge.target).collect();
             references.retain(|reference| dropped.binary_search(&reference.link.target).is_err());
+
             let mut resource = self.declaration(position, &program, &references);
             let cycles = dropped
                 .iter()
                 .map(|it| format!("Names {} by value, because a reference would form a cycle.", records[*it].name));
             resource.comments.extend(comments.into_iter().chain(cycles));
             resource.depends_on.push(guard::name(guard_of(&resource.name)));
+
             let is_used_by = |type_name: &str| users.contains(&(position, type_name));
             for (path, manager) in ignored::paths(&resource.type_name, &program.into(), &|_| false, &is_used_by) {
                 resource.comments.push(ignored::comment(&path, manager));
@@ -163,6 +170,7 @@ impl<'a> Builder<'a> {
             }
             resources.push(resource);
         }
+
         if let Some(first) = resources.first_mut() {
             first.comments.insert(0, HEADER.to_owned());
         }
@@ -181,6 +189,7 @@ impl<'a> Builder<'a> {
             config::expression(name, found.resource, value, path, &at)
                 .or_else(|| Some(self.with_references(value.as_str()?, by_path.get(&path.to_string())?, &at)))
         };
+
         let (mut properties, mut comments) = (Vec::new(), Vec::new());
         for (key, value) in program {
             let (Some(property), place) = Object::of(found.resource).member(key) else { continue };
@@ -194,6 +203,7 @@ impl<'a> Builder<'a> {
                 ));
             }
         }
+
         // The name comes first, where a reader looks for it.
         let own = found.resource.auto_name().and_then(|name| found.resource.properties().get(name.property));
         properties.sort_by_key(|(key, _)| own.is_none_or(|own| own.cfn_name() != key));

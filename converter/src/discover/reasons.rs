@@ -105,6 +105,7 @@ impl Judge<'_> {
         let Case { found, model, .. } = case;
         let text = |detail: &str| Some(Reason::new(owner, detail));
         let is_copy = || claim.and_then(|it| it.region.as_deref()).is_some_and(|it| it != self.region);
+
         match owner {
             Owner::Pulumi => {
                 let file = self.evidence.states.file_of(found, model, self.account, self.region);

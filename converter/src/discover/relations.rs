@@ -45,17 +45,20 @@ impl Relations {
 fn by_name(own_service: &str, name: &str) -> Vec<Resource> {
     let name = name.strip_suffix('s').filter(|rest| !rest.ends_with('s')).unwrap_or(name);
     let (stem, _) = stem(name);
+
     let lower = |text: &str| text.to_ascii_lowercase();
     let siblings = || generated::resources().filter(|it| service(it.cfn_type()).eq_ignore_ascii_case(own_service));
     let is_key =
         |it: &Resource| it.properties().iter().any(|key| key.name().eq_ignore_ascii_case(name)) && is_own(*it, name);
     let named_at_end = |it: &Resource| stem.ends_with(&lower(noun(it.cfn_type())));
+
     let listed = || {
         let rows = found::rows::<3>(TABLE).filter(|[service, property, _]| {
             (*service == "*" || service.eq_ignore_ascii_case(own_service)) && property.eq_ignore_ascii_case(name)
         });
         rows.filter_map(|[.., target]| generated::resource_by_cfn(&format!("AWS::{target}"))).collect()
     };
+
     // Another service's type needs its service in the name (`S3Bucket`), or a noun of several words that only it has.
     let foreign = || {
         let candidates: Vec<_> = generated::resources().filter(named_at_end).collect();
@@ -67,6 +70,7 @@ fn by_name(own_service: &str, name: &str) -> Vec<Resource> {
         };
         candidates.iter().copied().filter(is_clear).collect()
     };
+
     let rules: [&dyn Fn() -> Vec<Resource>; 5] = [
         &|| siblings().filter(|it| lower(noun(it.cfn_type())) == stem).collect(),
         &|| siblings().filter(is_key).collect(),

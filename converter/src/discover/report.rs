@@ -58,18 +58,22 @@ impl Discovery {
         lines
             .extend(types.iter().map(|(name, names)| format!("{name:width$}  {:5}  {}", names.len(), examples(names))));
         lines.extend((!types.is_empty()).then(String::new));
+
         let (account, region) = (&self.account, &self.region);
         lines.push(format!("Found {} in account {account}, region {region}.", count(self.kept().count(), "resource")));
+
         let reasons = self.reasons();
         if !reasons.is_empty() {
             lines.push("\nLeft out:".to_owned());
             lines.extend(reasons.iter().map(|line| format!("  {line}")));
         }
+
         let unsearched = self.unsearched(true);
         if !unsearched.is_empty() {
             lines.push("\nNot searched:".to_owned());
             lines.extend(unsearched.iter().map(|line| format!("  {line}")));
         }
+
         let unused = self.problems.iter().filter(|it| it.cause == Cause::Unavailable);
         let unused =
             Vec::from_iter(unused.filter_map(|it| it.subject.type_name()).map(service).collect::<BTreeSet<_>>());
@@ -77,16 +81,19 @@ impl Discovery {
             lines.push(format!("\nNot enabled in this account: {}. `--json` has their errors.", unused.join(", ")));
         }
         lines.extend(self.denied_regions().map(|line| format!("\nNot in use: {line}.")));
+
         let gaps = self.gaps();
         if !gaps.is_empty() {
             lines.push("\nNo search finds more of these; add what is missing with `--resource TYPE=ID`:".to_owned());
             lines.extend(gaps.iter().map(|line| format!("  {line}")));
         }
+
         if !self.is_complete() {
             lines.push("\nThe result is partial:".to_owned());
             lines.extend(self.stopped.iter().map(|cause| format!("  The search stopped early: {cause}")));
             lines.extend(self.open_problems().map(|it| format!("  {}\n    next step: {}", it.summary(), it.help())));
         }
+
         lines.join("\n") + "\n"
     }
 
@@ -131,6 +138,7 @@ impl Discovery {
             let (all, inherited) = counts.entry((reason.owner, &reason.detail)).or_default();
             (*all, *inherited) = (*all + 1, *inherited + usize::from(reason.is_inherited));
         }
+
         let line = |((owner, detail), (all, inherited)): ((Owner, &String), (usize, usize))| {
             let parts =
                 if inherited > 0 { format!(", {inherited} of them as parts of its resources") } else { String::new() };
@@ -165,6 +173,7 @@ impl Discovery {
                 "to manage them here, use the flag or the command on their line",
             ));
         }
+
         let shared = self.kept().filter(|it| self.records[*it].verdict.shared_with.is_some());
         let shared: Vec<_> = shared.map(|it| self.records[it].name.as_str()).collect();
         if !shared.is_empty() {
@@ -176,11 +185,13 @@ impl Discovery {
             let help = "retain and remove them there, or a deletion in either stack deletes them for both";
             diagnostics.report(warning(None, message, help));
         }
+
         let gaps = self.gaps();
         if !gaps.is_empty() {
             let message = format!("the search may have missed resources:\n  {}", gaps.join("\n  "));
             diagnostics.report(warning(None, message, "add each with `--resource TYPE=ID`"));
         }
+
         let unsearched = self.unsearched(false);
         if !unsearched.is_empty() {
             let message = format!("some types were not searched:\n  {}", unsearched.join("\n  "));
@@ -190,12 +201,14 @@ impl Discovery {
                 "add a resource that cannot be listed with `--resource TYPE=ID`",
             ));
         }
+
         if let Some(message) = self.denied_regions()
             && self.kept().any(|it| Inventory::is_global(self.records[it].found.type_name()))
         {
             let help = "if a stack there is older than the policy, remove its global resources, such as roles, from the program";
             diagnostics.report(warning(None, message, help));
         }
+
         for problem in self.open_problems().take(MAX_WARNINGS) {
             diagnostics.report(warning(None, problem.summary(), problem.help()));
         }

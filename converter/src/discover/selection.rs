@@ -138,11 +138,13 @@ impl Selection {
             let (key, value) = parse_tag(text)?;
             selection.tags.entry(key.to_owned()).or_default().push(value.map(str::to_owned));
         }
+
         selection.is_whole = filters.types.is_empty() && filters.services.is_empty() && filters.resources.is_empty();
         if selection.is_whole {
             selection.add(all_types().map(|(name, _)| name));
         }
         selection.types.extend(&selection.named_types);
+
         for name in &filters.excluded_types {
             selection.types.remove(find_type(name)?.cfn_type());
         }
@@ -156,6 +158,7 @@ impl Selection {
             let (key, value) = parse_tag(text)?;
             selection.excluded_tags.push((key.to_owned(), value.map(str::to_owned)));
         }
+
         Ok(selection)
     }
 

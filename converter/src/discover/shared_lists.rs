@@ -101,6 +101,7 @@ pub(super) fn remove_entries(
                 );
             }
         }
+
         // The targets that a group or service has registered come and go.
         let is_own = |entry: &Json| {
             let values = list.key.iter().flat_map(|path| values_at(entry, path)).chain([entry]);

@@ -65,6 +65,7 @@ pub(super) fn of(resource: Resource, region: Option<&str>) -> Vec<Source> {
     if resource.handler(Operation::Read).is_none() {
         return Vec::new();
     }
+
     if resource.handler(Operation::List).is_none() {
         let parts = resource.primary_identifier().iter().map(|name| resource.properties().get(name));
         let names: Option<Vec<_>> = parts.map(|part| part.filter(|it| it.input()).map(|it| it.cfn_name())).collect();
@@ -72,6 +73,7 @@ pub(super) fn of(resource: Resource, region: Option<&str>) -> Vec<Source> {
         let sources = names.map(|names| infer(resource, &names, &Json::Null)).unwrap_or_default();
         return sources.into_iter().filter(|source| source.parent.is_some()).collect();
     }
+
     let schema = found::schema(resource.cfn_type());
     let handler = &schema["handlers"]["list"]["handlerSchema"];
     let alternatives = ["oneOf", "anyOf"].iter().filter_map(|keyword| handler[keyword].as_array()).flatten();
@@ -109,6 +111,7 @@ fn infer(resource: Resource, names: &[&str], schema: &Json) -> Vec<Source> {
     let fixed = |name: &str| {
         if ACCOUNT_INPUTS.contains(&name) { Some(Input::Account) } else { choices(schema, name).map(Input::Each) }
     };
+
     let source = |parent: Option<Resource>| {
         let input = |name: &&str| {
             // The `Schema` of a Glue schema version, for example, is an object with the key of its parent.
@@ -121,6 +124,7 @@ fn infer(resource: Resource, names: &[&str], schema: &Json) -> Vec<Source> {
         let inputs = names.iter().map(input).collect::<Option<_>>()?;
         Some(Source { parent: parent.map(Resource::cfn_type), is_optional: false, inputs })
     };
+
     if let Some(root) = source(None) {
         return vec![root];
     }

@@ -122,6 +122,7 @@ impl States {
                 EXPORT_HELP,
             ));
         };
+
         for entry in deployment.resources.into_iter().flatten().filter(|it| !it.external && !it.id.is_empty()) {
             let outputs = entry.outputs.unwrap_or_default();
             let [arn, region] = [&outputs.arn, &outputs.region].map(|it| it.as_str().map(str::to_owned));
@@ -130,6 +131,7 @@ impl States {
             let tails: HashSet<_> = entry.id.split('|').chain(arn.as_deref()).map(tail).collect();
             tails.into_iter().for_each(|tail| self.by_tail.entry(tail).or_default().push(self.entries.len()));
             self.by_id.entry(entry.id.clone()).or_default().push(self.entries.len());
+
             let urn = Urn::parse(&entry.urn).ok();
             self.entries.push(Listed {
                 file: file.to_owned(),

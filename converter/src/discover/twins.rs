@@ -53,6 +53,7 @@ pub(super) fn of(type_name: &'static str) -> Vec<&'static str> {
 pub(super) fn ranks(all: &[&Found], same: &[usize]) -> Vec<u8> {
     let services: Vec<_> = same.iter().map(|it| service(all[*it].type_name())).collect();
     let quoted = same.first().map(|it| format!("\"{}\"", all[*it].identifier)).unwrap_or_default();
+
     let mut engines = Vec::new();
     let mut users = Vec::new();
     // Most groups have one resource, and must not cost a pass over all others.
@@ -65,6 +66,7 @@ pub(super) fn ranks(all: &[&Found], same: &[usize]) -> Vec<u8> {
         }
     }
     let hints = if engines.is_empty() { users } else { engines };
+
     let rank = |found: &Found| {
         let own = service(found.type_name()).to_ascii_lowercase();
         match () {

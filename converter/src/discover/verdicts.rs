@@ -57,6 +57,7 @@ pub(super) fn assign(judge: &Judge<'_>, records: &mut [Record]) {
             shared_with: included.into_iter().find(|it| it.owner != Owner::Aws),
             has_secret_id: found.has_secret_id(),
         };
+
         if let Some(arn) = finding.arn
             && !record.family.is_part
         {
@@ -66,6 +67,7 @@ pub(super) fn assign(judge: &Judge<'_>, records: &mut [Record]) {
             by_id.entry((first, found.identifier.clone())).or_default().push(position);
         }
     }
+
     keep_one_type(records, by_id.into_values().chain(by_arn.into_values()));
     for record in records.iter_mut().filter(|it| it.verdict.is_kept()) {
         record.verdict.left_out = obstacle(judge, record).map(|detail| Reason::new(Owner::Unsupported, detail));

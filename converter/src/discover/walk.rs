@@ -162,10 +162,12 @@ impl<'a> Walk<'a> {
             problems: BTreeMap::new(),
             stopped: None,
         };
+
         for (name, identifier) in &selection.resources {
             let resource = generated::resource_by_cfn(name);
             resource.into_iter().for_each(|it| _ = walk.add_read(it, identifier.clone(), Origin::default()));
         }
+
         for (name, sources) in &plan.sources {
             let Some(resource) = generated::resource_by_cfn(name) else { continue };
             for source in sources {
@@ -198,11 +200,13 @@ impl<'a> Walk<'a> {
             {
                 reads.extend(self.admits(read.resource).then(|| send_read(client, read, limit)));
             }
+
             let open = self.lists.len() + self.reads.len() + lists.len() + reads.len();
             if open == 0 {
                 break;
             }
             progress.set_message(format!("Found {} resources; {open} requests to go", self.found.len()));
+
             let due = [
                 self.lists.due().filter(|_| lists.len() < MAX_LISTS),
                 self.reads.due().filter(|_| reads.len() < MAX_READS),
@@ -217,6 +221,7 @@ impl<'a> Walk<'a> {
                     break;
                 }
             };
+
             match done {
                 Done::List(list, Some(Err(error))) if is_throttled(&error) => self.requeue(list, &error),
                 Done::Read(read, Some(Err(error))) if is_throttled(&error) => self.requeue(read, &error),
@@ -224,6 +229,7 @@ impl<'a> Walk<'a> {
                 Done::Read(read, response) => self.accept_model(read, response),
             }
         }
+
         self.found.sort_by_cached_key(|it| (it.key(), !it.origin.is_named));
         self.found.dedup_by(|one, other| one.key() == other.key());
         Ok(Walked { found: self.found, problems: self.problems.into_values().collect(), stopped: self.stopped })
@@ -293,6 +299,7 @@ impl<'a> Walk<'a> {
         // A later page can fail because its token has expired.
         let attempt =
             Attempt { operation: Operation::List, may_be_absent, is_in_use, is_required: list.token.is_some() };
+
         self.lists.accepted(service(list.resource.cfn_type()));
         let is_rejection = |error: &RequestError| {
             error.code().is_some() && matches!(Cause::of(error, false), Cause::Refused | Cause::Failed)
@@ -301,6 +308,7 @@ impl<'a> Walk<'a> {
             return Ok(());
         }
         let Some((identifiers, token)) = self.check(list.resource, attempt, response) else { return Ok(()) };
+
         let before = self.listed;
         for identifier in identifiers {
             self.listed += usize::from(self.add_read(list.resource, identifier, list.origin.clone()));
@@ -314,6 +322,7 @@ impl<'a> Walk<'a> {
                 "search in several runs with `--type` or `--service`; `--tag` does not help",
             ));
         }
+
         let Some(token) = token else { return Ok(()) };
         list.idle_pages = if self.listed > before { 0 } else { list.idle_pages + 1 };
         let fault = match list.used_tokens.insert(token.clone()) {
@@ -341,6 +350,7 @@ impl<'a> Walk<'a> {
             let origin = Origin { is_redirected: true, ..origin };
             return self.found.push(Found { resource, identifier, text: "{}".into(), origin });
         }
+
         let attempt =
             Attempt { operation: Operation::Read, may_be_absent: !is_named, is_in_use: true, is_required: is_named };
         let Some((primary, text)) = self.check(resource, attempt, response) else { return };
@@ -355,6 +365,7 @@ impl<'a> Walk<'a> {
                 &message,
             ));
         }
+
         // A read by another identifier returns the primary one, which the state needs.
         let (identifier, origin) = (primary.unwrap_or(identifier), Origin { is_named, ..origin });
         let found = Found { resource, identifier, text: text.into(), origin };
@@ -368,12 +379,14 @@ impl<'a> Walk<'a> {
     fn check<T>(&mut self, resource: Resource, attempt: Attempt, response: Response<T>) -> Option<T> {
         let is_unreachable = matches!(&response, Some(Err(error)) if error.kind == CloudErrorKind::Unreachable);
         self.unreachable = if is_unreachable { self.unreachable + 1 } else { 0 };
+
         let Some(response) = response else {
             *self.stalls.entry(resource.cfn_type()).or_default() += 1;
             let message = format!("no result within {} s", self.limit.as_secs());
             self.report(Problem::of_type(resource, attempt.operation, Cause::Slow, &message));
             return None;
         };
+
         self.progressed_at = Instant::now();
         match response {
             Ok(result) => return Some(result),

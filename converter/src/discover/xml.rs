@@ -19,6 +19,7 @@ pub(super) fn parse(document: &str) -> Option<(String, Json)> {
     let mut reader = quick_xml::Reader::from_str(document);
     reader.config_mut().expand_empty_elements = true;
     let mut open = Vec::<Element>::new();
+
     while open.len() <= MAX_DEPTH {
         match (reader.read_event().ok()?, open.last_mut()) {
             (Event::Start(start), _) => {

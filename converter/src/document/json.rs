@@ -36,6 +36,7 @@ impl<'t> Reader<'t> {
         self.skip_separators();
         let at = self.at.clone();
         self.budget.count("", depth, &at)?;
+
         let kind = if self.accept('[') {
             let mut items = Vec::new();
             while !self.accept(']') {

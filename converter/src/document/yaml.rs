@@ -51,11 +51,13 @@ impl<'t> Reader<'t> {
         if !event.is_node() {
             return Ok(None);
         }
+
         let function = event.tag().filter(|tag| tag.core_suffix().is_none()).map(long_form);
         let depth_inside = depth + usize::from(function.is_some());
         let used_before = self.budget.used;
         let deepest_before = std::mem::replace(&mut self.deepest, depth_inside);
         self.budget.count(event.scalar().map_or("", |(text, _)| text), depth_inside, &at)?;
+
         let mut kind = match &event {
             Event::Scalar(text, style, _, tag) => match tag.as_deref().map(Tag::core_suffix) {
                 None if *style == ScalarStyle::Plain => scalar::resolve(text),
@@ -69,6 +71,7 @@ impl<'t> Reader<'t> {
         if let Some(function) = function {
             kind = Kind::Mapping(vec![(function, Node { at: at.clone(), kind })]);
         }
+
         if let Some(id) = event.anchor_id() {
             let size = self.budget.used - used_before;
             // The copy counts too, or anchors inside anchors would multiply the memory by the depth.
@@ -91,6 +94,7 @@ impl<'t> Reader<'t> {
             if !event.is_node() {
                 break;
             }
+
             let Some((key, style)) = event.scalar().filter(|_| event.tag().is_none_or(|it| !it.is_custom())) else {
                 let help = "write a plain key, and put a value that starts with `{{` in quotes";
                 return Err(error(&at, "expected a string as the key", help));
@@ -103,6 +107,7 @@ impl<'t> Reader<'t> {
                 _ => merged.push(value),
             }
         }
+
         let mut entries = without_duplicates(entries, self.diagnostics);
         if !merged.is_empty() {
             let mut keys: HashSet<_> = entries.iter().map(|(key, _)| key.clone()).collect();

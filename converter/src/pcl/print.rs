@@ -48,6 +48,7 @@ impl Printer {
                 }
                 self.text.push_str(" {");
                 self.attributes(attributes);
+
                 if !options.is_empty() {
                     self.depth += 1;
                     self.new_line();
@@ -56,6 +57,7 @@ impl Printer {
                     self.close('}');
                     self.depth -= 1;
                 }
+
                 self.close('}');
             }
         }

@@ -23,6 +23,7 @@ pub(crate) fn text(parts: Vec<Term>) -> Term {
     if !ends_in_quote && !needs_escapes && can_interpolate(&parts) {
         return concatenate(parts);
     }
+
     let (mut lines, mut current) = (Vec::new(), Vec::new());
     for part in parts {
         let Term::String(literal) = part else {

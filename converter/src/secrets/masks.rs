@@ -31,6 +31,7 @@ pub(crate) fn omitted_masks(live: &Map, inputs: &Map) -> Vec<PropertyPath> {
             _ => {}
         }
     }
+
     let mut found = Vec::new();
     for (name, value) in live {
         within(value, inputs.get(name), &PropertyPath::new().join(name.as_str()), &mut found);

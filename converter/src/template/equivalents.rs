@@ -137,10 +137,12 @@ fn split(resource: &Resource, taken: &mut HashSet<String>, budget: &mut Budget) 
     let mut shared = resource.clone();
     shared.properties.retain(|(name, _)| equivalents.iter().all(|it| it.list != name));
     shared.origin = Some(Origin { logical_id: resource.name.clone() });
+
     let mut size = 1 + shared.depends_on.len();
     for (_, value) in &shared.properties {
         value.walk(&mut |expr| size += 1 + expr.constant().map_or(0, str::len) / BYTES_PER_NODE);
     }
+
     let mut parts = Vec::new();
     for equivalent in &equivalents {
         let mut members = Vec::new();
@@ -157,6 +159,7 @@ fn split(resource: &Resource, taken: &mut HashSet<String>, budget: &mut Budget) 
             parts.push(part);
         }
     }
+
     if parts.is_empty() {
         let lists: Vec<_> = equivalents.iter().map(|it| it.list).collect();
         let help = format!("add an item to {}, or remove the resource", lists.join(" or "));

@@ -202,6 +202,7 @@ impl Expr {
             self.kind = kind;
             return;
         }
+
         let parts: Vec<&mut Self> = match &mut self.kind {
             ExprKind::List(items) | ExprKind::Concat(items) => items.iter_mut().collect(),
             ExprKind::Object(entries) => entries.iter_mut().map(|(_, value)| value).collect(),

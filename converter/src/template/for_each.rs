@@ -68,6 +68,7 @@ impl<'n> Expander<'n, '_> {
             },
             scalar => scalar.clone(),
         };
+
         self.budget.count(if let Kind::String(text) = &kind { text } else { "" }, 0, &node.at)?;
         Ok(Node { at: node.at.clone(), kind })
     }
@@ -166,6 +167,7 @@ impl<'n> Expander<'n, '_> {
             }
             Some(_) => None,
         };
+
         let help = "write a list, a mapping with constant keys, or a parameter that has a default";
         found.ok_or_else(|| error(&node.at, "the items of this loop are not known before the deployment", help))
     }

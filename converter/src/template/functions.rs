@@ -255,6 +255,7 @@ impl Parser<'_> {
                 "write `Fn::Equals` with two values, `Fn::Not` with one condition, `Fn::And`, `Fn::Or` or `Condition`";
             error(&node.at, "expected a condition", help)
         };
+
         let Some((name, argument)) = node.single_entry() else {
             return node.text().ok().and_then(|text| text.parse().ok()).map(Condition::Constant).ok_or_else(invalid);
         };

@@ -57,6 +57,7 @@ fn sort(declarations: &[Declaration], diagnostics: &mut Diagnostics) -> Vec<usiz
     let indices: HashMap<_, _> = declarations.iter().enumerate().map(|(index, it)| (it.name, index)).collect();
     let mut marks = vec![Mark::New; declarations.len()];
     let mut order = Vec::new();
+
     for start in 0..declarations.len() {
         if !matches!(marks[start], Mark::New) {
             continue;
@@ -70,6 +71,7 @@ fn sort(declarations: &[Declaration], diagnostics: &mut Diagnostics) -> Vec<usiz
                 path.pop();
                 continue;
             };
+
             match marks[next] {
                 Mark::New => {
                     marks[next] = Mark::Open(path.len());
@@ -89,5 +91,6 @@ fn sort(declarations: &[Declaration], diagnostics: &mut Diagnostics) -> Vec<usiz
             }
         }
     }
+
     order
 }

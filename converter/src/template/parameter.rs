@@ -31,10 +31,12 @@ pub(super) fn parse(name: &str, node: &Node) -> Result<Parameter> {
         let help = suggest(written, known, "write String, Number, CommaDelimitedList or an AWS-specific type");
         return Err(error(&type_node.at, format!("unknown parameter type `{written}`"), help));
     }
+
     let mut constraints = Vec::new();
     for (key, label) in CONSTRAINTS {
         constraints.extend(optional_text(node, key)?.map(|value| format!("{label}: {value}")));
     }
+
     let allowed_values = node.get("AllowedValues").map(Node::items).transpose()?.unwrap_or_default();
     let default = node.get("Default").filter(|default| !matches!(default.kind, Kind::Null));
     let is_optional = default.and_then(|it| it.get("Ref")).is_some_and(|name| name.text() == Ok("AWS::NoValue"));
@@ -43,6 +45,7 @@ pub(super) fn parse(name: &str, node: &Node) -> Result<Parameter> {
     let allowed_values: Vec<_> = allowed_values.iter().map(|it| Ok(it.text()?.to_owned())).collect::<Result<_>>()?;
     let minimum = optional_text(node, "MinValue")?.and_then(|text| text.parse::<f64>().ok());
     let lists_zero = allowed_values.is_empty() || allowed_values.iter().any(|value| value.parse() == Ok(0.0));
+
     Ok(Parameter {
         name: name.to_owned(),
         at: node.at.clone(),

@@ -31,6 +31,7 @@ impl Parser<'_> {
         let missing =
             || error(&node.at, format!("the resource `{name}` has no `Type`"), "add one, or check the indentation");
         let type_name = single_line(node.get("Type").ok_or_else(missing)?.text()?, &node.at)?.to_owned();
+
         let mut unsupported = Vec::new();
         for key in ["CreationPolicy", "UpdatePolicy"] {
             unsupported.extend(node.get(key).map(|policy| (key, policy.at.clone())));
@@ -38,6 +39,7 @@ impl Parser<'_> {
         for key in HELPER_METADATA {
             unsupported.extend(node.get("Metadata").and_then(|it| it.get(key)).map(|it| (key, it.at.clone())));
         }
+
         let properties = node.get("Properties").map(Node::entries).transpose()?.unwrap_or_default();
         Ok(Resource {
             name: name.to_owned(),

@@ -36,6 +36,7 @@ fn try_parse(root: &Node, diagnostics: &mut Diagnostics) -> Result<Template> {
     check_top_level(root)?;
     let root = &*for_each::expand(root, diagnostics)?;
     check_sections(root, diagnostics)?;
+
     let mut parser = Parser {
         parameters: names(root, "Parameters", diagnostics)?,
         mappings: names(root, "Mappings", diagnostics)?,
@@ -48,6 +49,7 @@ fn try_parse(root: &Node, diagnostics: &mut Diagnostics) -> Result<Template> {
     };
     let description = optional_text(root, "Description")?;
     let mut template = Template { file: root.at.file.to_string(), description, ..Template::default() };
+
     for (name, node) in section(root, "Parameters")? {
         if parser.resources.contains(name) {
             let message = format!("`{name}` is both a parameter and a resource");
@@ -59,15 +61,18 @@ fn try_parse(root: &Node, diagnostics: &mut Diagnostics) -> Result<Template> {
         template.mappings.push((name.clone(), parser.expr(node)));
     }
     template.conditions = parser.conditions(section(root, "Conditions")?);
+
     for (name, node) in section(root, "Resources")? {
         let resource = parser.resource(name, node);
         template.resources.extend(parser.diagnostics.check(resource));
     }
+
     names(root, "Outputs", parser.diagnostics)?;
     for (name, node) in section(root, "Outputs")? {
         let output = parser.output(name, node);
         template.outputs.extend(parser.diagnostics.check(output));
     }
+
     check_mappings(&template, parser.diagnostics);
     if parser.needs_all_mappings {
         let mut rows = Vec::new();
@@ -76,6 +81,7 @@ fn try_parse(root: &Node, diagnostics: &mut Diagnostics) -> Result<Template> {
         }
         template.mappings.push((ALL_MAPPINGS.to_owned(), Expr { at: root.at.clone(), kind: ExprKind::Object(rows) }));
     }
+
     let resources = equivalents::replace(template.resources, &mut parser.budget)?;
     template.resources = order::resources(resources, parser.diagnostics);
     Ok(template)

@@ -20,6 +20,7 @@ impl Parser<'_> {
             _ => (argument, [].as_slice()),
         };
         let variables: HashMap<_, _> = variables.iter().map(|(name, value)| (name.as_str(), value)).collect();
+
         let at = &argument.at;
         let mut parts = Vec::new();
         let mut rest = text.text()?;
@@ -30,6 +31,7 @@ impl Parser<'_> {
                 rest = after;
                 continue;
             }
+
             let Some((name, after)) = after.split_once('}') else { break };
             parts.push(string(at, before));
             rest = after;
@@ -47,6 +49,7 @@ impl Parser<'_> {
                 parts.push(self.recover(kind, at));
             }
         }
+
         parts.push(string(at, rest));
         concat(at, parts)
     }
@@ -65,6 +68,7 @@ pub(super) fn concat(at: &Location, parts: Vec<Expr>) -> Result<ExprKind> {
     let mut result = Vec::new();
     // The start in `result` of a reference that is not closed yet.
     let mut open = None;
+
     for part in flatten(parts) {
         let Some(mut rest) = part.constant() else {
             result.push(part);
@@ -89,6 +93,7 @@ pub(super) fn concat(at: &Location, parts: Vec<Expr>) -> Result<ExprKind> {
         }
         result.push(string(at, rest));
     }
+
     Ok(joined(at, result).kind)
 }
 
@@ -141,6 +146,7 @@ fn dynamic_reference(at: &Location, mut parts: Vec<Expr>) -> Result<DynamicRefer
     if service != "secretsmanager" {
         return Ok(DynamicReference::Parameter { name: joined(at, parts), is_secure: service == "ssm-secure" });
     }
+
     // The id can be an ARN, whose colons are not separators.
     let mut selector = Vec::new();
     let end_of_id = parts.iter().enumerate().find_map(|(index, part)| {
@@ -153,6 +159,7 @@ fn dynamic_reference(at: &Location, mut parts: Vec<Expr>) -> Result<DynamicRefer
         selector[0] = rest;
         parts.push(id);
     }
+
     let fields = split_fields(at, &selector).into_iter().skip(1).collect();
     let selector = joined(at, selector).to_string().trim_end_matches(':').to_owned();
     Ok(DynamicReference::Secret { id: joined(at, parts), selector, fields })

@@ -39,6 +39,7 @@ pub(super) fn target<'a>(
         Some(unsupported) => return Ok(Target::Unsupported(unsupported.classic.unwrap_or_default())),
         None => {}
     }
+
     let segments: Vec<_> = name.split("::").collect();
     let help = match segments.as_slice() {
         [.., "MODULE"] => {

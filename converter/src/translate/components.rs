@@ -76,6 +76,7 @@ impl<'a> Translator<'a> {
                 self.note(&value.at, format!("`{name}` of a nested stack has no equivalent"), help);
             }
         }
+
         let arguments = self.arguments(resource, nested);
         let mut inputs = Vec::new();
         for parameter in &nested.template.parameters {
@@ -89,6 +90,7 @@ impl<'a> Translator<'a> {
                 inputs.push((input.clone(), value.or_else(|| parameter.default_term(shape)).unwrap_or(Term::Null)));
             }
         }
+
         for (input, setting) in &interface.settings {
             inputs.push((input.clone(), self.inherited_setting(setting, resource, nested)));
         }

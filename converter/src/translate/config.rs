@@ -56,6 +56,7 @@ impl<'a> Translator<'a> {
         let Some(variable) = self.parameters.get_mut(name) else { return Term::Null };
         variable.is_used = true;
         self.uses.entry(name).or_default().add(expected);
+
         let parameter = variable.source;
         let mut term = Term::name(&variable.name);
         let eventual = self.eventual.get(name).copied();
@@ -66,11 +67,13 @@ impl<'a> Translator<'a> {
         } else if eventual == Some(Eventual::Public) {
             term = self.share_constant(&format!("{name} output"), term.into_output());
         }
+
         if parameter.is_ssm_name {
             let function = if parameter.is_list { "getSsmParameterList" } else { "getSsmParameterString" };
             let call = Term::invoke(function, vec![("name", term)]);
             term = self.share_call(&format!("{name} parameter"), call).attribute("value");
         }
+
         match (numbers::shape(parameter, &self.known_uses), expected) {
             // In free-form JSON, CloudFormation passes every parameter as a string.
             (Shape::Integer | Shape::Number, Shape::Any) => term.into_string(),
@@ -100,6 +103,7 @@ impl<'a> Translator<'a> {
                 }
                 continue;
             };
+
             let config = Config {
                 name: variable.name.clone(),
                 key: Some(config_key(&parameter.name)).filter(|key| !self.is_component && keys.insert(key.clone())),
@@ -111,6 +115,7 @@ impl<'a> Translator<'a> {
                     .filter(|default| !self.is_component || *default == Term::Null),
                 is_secret: self.is_secret_config(parameter),
             };
+
             if parameter.is_secret && !config.is_secret && !self.is_component {
                 let help = format!("set it with `pulumi config set --secret {}`", config_key(&parameter.name));
                 let message = format!("a condition reads `{}`, so its config is not declared secret", parameter.name);
@@ -121,10 +126,12 @@ impl<'a> Translator<'a> {
                 let message = format!("the default of `{}` is a dynamic reference", parameter.name);
                 self.diagnostics.report(warning(&parameter.at, message, help));
             }
+
             let key = config.key.as_ref().unwrap_or(&config.name).clone();
             self.keys.parameters.insert(parameter.name.clone(), (key, config.shape.clone()));
             declarations.push(config.declaration());
         }
+
         declarations
     }
 

@@ -174,12 +174,14 @@ impl<'a> Translator<'a> {
             }
             self.parameters.insert(&parameter.name, variable);
         }
+
         if let Some(running) = self.running
             && !self.is_component
         {
             let keys = running.recorded_keys.iter().map(String::as_str);
             self.reserved_keys = keys.filter(|key| self.names.reserve(key)).collect();
         }
+
         for resource in &template.resources {
             if self.diagnostics.is_full() {
                 return;
@@ -193,6 +195,7 @@ impl<'a> Translator<'a> {
             self.output_variables.insert(variable.name.clone());
             self.resources.insert(&resource.name, variable);
         }
+
         for (name, mapping) in &template.mappings {
             let variable = self.variable(name, "Mapping", mapping);
             self.mappings.insert(name, variable);
@@ -204,6 +207,7 @@ impl<'a> Translator<'a> {
         }
         let values = self.mapping_values.values().filter_map(|value| value.constant());
         self.true_spellings = values.filter(|text| matches!(*text, "True" | "TRUE")).collect();
+
         for (name, _) in &template.conditions {
             let variable = self.variable(name, "Condition", ());
             self.conditions.insert(name, variable);

@@ -153,6 +153,7 @@ impl<'a> Translator<'a> {
     fn unguarded_attribute(&mut self, name: &'a str, attribute: &str, shape: &Shape, at: &Location) -> Term {
         let Some((instance, resource, target)) = self.instance(name) else { return self.physical_id(name, at) };
         let key = pcl::text(vec![Term::string(attribute)]);
+
         match target {
             Target::Custom => instance.attribute("data").index(key),
             Target::Extension => {

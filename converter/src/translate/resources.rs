@@ -28,6 +28,7 @@ impl<'a> Translator<'a> {
         if resource.is_guard {
             return self.guard(name);
         }
+
         let (keyword, token, mut inputs) = match target {
             Target::Native(native) => {
                 let inputs = self.properties(&resource.properties, native.properties(), &resource.at);
@@ -47,11 +48,13 @@ impl<'a> Translator<'a> {
         if name != resource.name {
             inputs.insert(0, ("__logicalName".to_owned(), Term::string(&resource.name)));
         }
+
         self.note_attributes(resource, target);
         let retains = self.retention(resource);
         // The first `up` would otherwise lift the import's protection before the state has `retainOnDelete`.
         let protects = retains.clone().filter(|_| self.running.is_some());
         self.notes.extend(protects.is_some().then(|| PROTECT_NOTE.to_owned()));
+
         let ignored = resource.ignored.iter().map(|path| Term::Name(path.to_string())).collect();
         let options = [
             ("range", self.range(resource)),
@@ -101,6 +104,7 @@ impl<'a> Translator<'a> {
             self.diagnostics.report(error(&resource.at, message, "add the ARN of its function"));
             return Vec::new();
         };
+
         let is_topic = service_token
             .resources()
             .iter()
@@ -112,6 +116,7 @@ impl<'a> Translator<'a> {
         } else {
             self.string(service_token)
         };
+
         let mut inputs = vec![
             ("resourceType", Term::string(&resource.type_name)),
             ("serviceToken", service_token),
@@ -153,6 +158,7 @@ impl<'a> Translator<'a> {
     fn depends_on(&mut self, resource: &'a Resource) -> Option<Term> {
         let explicit: HashSet<_> = resource.depends_on.iter().map(String::as_str).collect();
         let (mut terms, mut listed) = (std::mem::take(&mut self.blockers), HashSet::new());
+
         // A repeated resource is a map, whose values PCL can list but cannot add to other dependencies.
         let unread: BTreeSet<_> =
             resource.dependencies().into_iter().filter(|name| !self.read.contains(name)).collect();
@@ -162,6 +168,7 @@ impl<'a> Translator<'a> {
         {
             return Some(Term::Values(Box::new(Term::name(&only.name))));
         }
+
         // Resources with the same condition share a test, because each further test doubles the list.
         let mut conditional: BTreeMap<&str, Vec<Term>> = BTreeMap::new();
         for name in resource.dependencies() {
@@ -178,6 +185,7 @@ impl<'a> Translator<'a> {
                 Some(_) => conditional.entry(&variable.name).or_default().push(term),
             }
         }
+
         for group in conditional.values().flat_map(|group| group.chunks(MAX_GROUP)) {
             // TypeScript narrows the type of a variable only after a test of that variable.
             let tests = group.iter().map(|it| Term::Operation(Operator::NotEqual, vec![it.clone(), Term::Null]));

@@ -48,6 +48,7 @@ impl<'a> Translator<'a> {
     pub(super) fn pseudo_setting(&self, pseudo: Pseudo, at: &Location) -> Setting {
         let id = self.stack.id.as_deref();
         let field = |position| id.and_then(|id| id.split(':').nth(position)).map(Term::string);
+
         let (name, description, default) = match pseudo {
             Pseudo::AccountId => ("awsAccountId", "the account of the deployment, for conditions".to_owned(), field(4)),
             Pseudo::Partition => {
@@ -75,6 +76,7 @@ impl<'a> Translator<'a> {
                 ("stackName", "the value of AWS::StackName".to_owned(), Some(default))
             }
         };
+
         let shape = if pseudo == Pseudo::NotificationArns { Shape::strings() } else { Shape::String };
         Setting { purpose: Purpose::Pseudo(pseudo), name: name.to_owned(), at: at.clone(), description, default, shape }
     }
@@ -167,6 +169,7 @@ impl<'a> Translator<'a> {
             let mut description = setting.description.clone();
             description
                 .extend(naming.and_then(|it| it.label.as_ref()).map(|label| format!(" ({})", label.escape_debug())));
+
             let mut comment = format!("Set this to {description}.");
             if naming.is_some_and(|it| it.is_stored) {
                 comment = format!("The import with `--config-stack` sets this to {description}.");
@@ -175,6 +178,7 @@ impl<'a> Translator<'a> {
                 let help = format!("run `pulumi config set {}{name}`", if is_secret { "--secret " } else { "" });
                 self.diagnostics.report(warning(&setting.at, format!("the program needs {description}"), help));
             }
+
             let config = Config {
                 name: name.clone(),
                 key: None,
@@ -185,6 +189,7 @@ impl<'a> Translator<'a> {
             };
             declarations.push(config.declaration());
         }
+
         // One warning for all, so that those which need a command of their own stand out.
         stored.sort();
         if let Some((_, at)) = stored.first() {

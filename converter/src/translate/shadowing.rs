@@ -27,6 +27,7 @@ fn search(value: &Term, outputs: &HashSet<String>, hidden: &mut BTreeSet<String>
         Term::Object(entries) => return entries.iter().for_each(|(_, entry)| search(entry, outputs, hidden)),
         _ => {}
     }
+
     let (mut variables, mut parameters) = (Vec::new(), HashSet::new());
     value.any(&mut |term| {
         match term {
@@ -47,6 +48,7 @@ fn search(value: &Term, outputs: &HashSet<String>, hidden: &mut BTreeSet<String>
         }
         false
     });
+
     hidden.extend(variables.into_iter().filter(|name| parameters.contains(&key(name))));
 }
 

@@ -18,6 +18,7 @@ impl<'a> Translator<'a> {
         if let Some(parameter) = self.stack_parameter(expr, shape) {
             return parameter;
         }
+
         match (&expr.kind, shape.arm(expr)) {
             (ExprKind::Null, Shape::Any) => Term::JsonNull,
             (ExprKind::NoValue | ExprKind::Null, _) => Term::Null,
@@ -148,6 +149,7 @@ impl<'a> Translator<'a> {
                 self.unknown_property(key, value, properties);
                 continue;
             };
+
             if property.cfn_name() != key {
                 let message = format!("`{key}` is read as `{}`", property.cfn_name());
                 self.diagnostics.report(warning(&value.at, message, "check that CloudFormation did not ignore it"));
@@ -155,6 +157,7 @@ impl<'a> Translator<'a> {
             if !matches!(property.ty(), Type::Enum(_)) {
                 self.check_literal(key, value);
             }
+
             let shape = property.ty().into();
             let term = if property.required() { self.required(value, &shape) } else { self.value(value, &shape) };
             let term = if lacks_properties(property.ty()) { term.in_branches(&untyped) } else { term };
@@ -163,6 +166,7 @@ impl<'a> Translator<'a> {
                     .then(|| (property.name().to_owned(), self.optional(term))),
             );
         }
+
         for property in properties.iter().filter(|it| it.input() && it.required()) {
             if terms.iter().all(|(name, _)| name != property.name()) {
                 let message = format!("the required property `{}` is missing", property.cfn_name());
