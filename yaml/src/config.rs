@@ -42,6 +42,7 @@ impl Inputs {
         for (key, raw) in &stack {
             inputs.insert(key, raw.mark(infer(&raw.text)), raw, settings);
         }
+
         for declaration in &body.declarations {
             let DeclarationKind::Config(config) = &declaration.kind else { continue };
             let name = inputs.local_name(&declaration.name.text);
@@ -60,6 +61,7 @@ impl Inputs {
                     Err(error(declaration.name.span, format!("missing required config `{key}`")).help(help))
                 }
             };
+
             let Some(raw) = diagnostics.recover(raw) else { continue };
             if let Some(value) = diagnostics.recover(raw.convert(config, &declaration.name)) {
                 if matches!((value.unsecret(), infer(&raw.text)), (Value::String(ours), Value::String(theirs)) if *ours != theirs)
@@ -75,6 +77,7 @@ impl Inputs {
                 }
             }
         }
+
         inputs
     }
 

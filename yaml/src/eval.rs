@@ -203,9 +203,11 @@ impl<'a> Evaluator<'a> {
                 dependents[dependency].push(index);
             }
         }
+
         let start = |index: usize| async move { (index, self.declaration(&graph.body.declarations[index]).await) };
         let ready = graph.order.iter().copied().filter(|index| waiting_for[*index] == 0);
         let mut running: FuturesUnordered<_> = ready.map(start).collect();
+
         while let Some((index, outcome)) = running.next().await {
             match outcome {
                 Ok(value) => {

@@ -150,9 +150,11 @@ impl<'a> Graph<'a> {
             OnPath(usize),
             Done,
         }
+
         let mut visits = vec![Visit::New; self.dependencies.len()];
         let mut edges: Vec<_> = self.dependencies.iter().map(BTreeMap::iter).collect();
         let mut order = Vec::new();
+
         for root in 0..visits.len() {
             let mut path = Vec::from_iter((visits[root] == Visit::New).then_some(root));
             while let Some(&index) = path.last() {

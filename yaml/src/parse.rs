@@ -66,6 +66,7 @@ impl Parser<'_> {
                 self.diagnostics.report(ignored.help(format!("did you mean `{section}`?")));
             }
         }
+
         Program {
             name: self.string_field(&root, "name"),
             description: self.string_field(&root, "description"),
@@ -113,6 +114,7 @@ impl Parser<'_> {
         if let Some(entry) = settings.and_then(|settings| settings.entry("requiredVersion")) {
             declare(&mut body, entry, DeclarationKind::RequiredVersion(self.expr(&entry.value)));
         }
+
         for entry in self.section(record, "resources").iter().filter(|entry| !repetition::is_include(entry)) {
             let kind = match self.diagnostics.recover(self.resource_entry(entry, &mut body)) {
                 Some(resource) => DeclarationKind::Resource(Box::new(resource)),
@@ -126,6 +128,7 @@ impl Parser<'_> {
         for entry in self.without_duplicates(self.section(record, "outputs")) {
             declare(&mut body, entry, DeclarationKind::Output(self.expr(&entry.value)));
         }
+
         check_default_provider_pins(&body, self.diagnostics);
         body
     }

@@ -27,6 +27,7 @@ impl<'a> Checker<'a> {
                 }
                 _ => continue,
             };
+
             match &expr.kind {
                 ExprKind::List(items) => pending.extend(items.iter().map(|item| (self.type_of(item), ty.item()))),
                 ExprKind::For(each) if each.key.is_none() => pending.push((self.type_of(&each.value), ty.item())),

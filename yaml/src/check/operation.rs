@@ -44,6 +44,7 @@ impl<'a> Checker<'a> {
             self.infer_tree(argument);
             self.in_attempt = was_in_attempt;
         }
+
         // The parser guarantees the number of arguments.
         match operator {
             Operator::And | Operator::Not | Operator::Or => self.uniform(arguments, &Ty::Boolean, Ty::Boolean),

@@ -86,6 +86,7 @@ fn record_unordered_references(graph: &Graph<'_>, index: usize, declaration: &De
         }
         _ => {}
     }
+
     let awaited: HashSet<_> = ordered.into_iter().flat_map(|expr| referenced(graph, expr)).collect();
     let is_ready = |other: &usize| {
         let is_config = matches!(graph.body.declarations[*other].kind, DeclarationKind::Config(_));

@@ -28,6 +28,7 @@ impl<'a> Checker<'a> {
                 {
                     self.diagnostics.recover(Repetition::check_count(count, header.collection.span));
                 }
+
                 if let Some(key) = key {
                     self.infer_tree(key);
                     self.expect_key(key);

@@ -43,11 +43,13 @@ fn build(arguments: &Arguments, diagnostics: &Diagnostics) -> Result<Json> {
     let manifest = read_manifest(root, diagnostics).ok().flatten();
     let schemas = LocalSchemas::new(root, manifest.as_ref(), &arguments.schema)?;
     let declared = Project::load(root, None, diagnostics).map(|project| project.packages).unwrap_or_default();
+
     let mut selections: BTreeMap<&str, Vec<Option<&str>>> = BTreeMap::new();
     for service in &arguments.services {
         let (package, module) = service.split_once(':').map_or((&**service, None), |(it, module)| (it, Some(module)));
         selections.entry(package).or_default().push(module);
     }
+
     let mut packages = Vec::new();
     for (name, modules) in selections {
         let descriptor = declared.iter().find(|it| it.name() == name).cloned();

@@ -23,13 +23,16 @@ pub(super) fn program(additions: Additions) -> Json {
         ]
         .map(|(name, schema)| (name.to_owned(), schema)),
     );
+
     let mut component = body("inputs");
     component["name"] = json!({"type": "string"});
+
     let mut root = body("config");
     root["configuration"] = section(reference("config"));
     root["components"] = section(record(component, json!([])));
     root["name"] = json!({"type": "string"});
     root["runtime"] = json!({"type": ["string", "object"], "examples": ["yaml"]});
+
     // Other keys belong to the CLI or hold anchors.
     json!({
         "$schema": "http://json-schema.org/draft-07/schema#",
@@ -142,10 +145,12 @@ fn value(mut functions: Map<String, Json>) -> Json {
     for (name, builtin) in Builtin::ALL {
         functions.insert(format!("fn::{name}"), builtin.pair().map_or_else(any, |usage| tuple(usage, 2, 2)));
     }
+
     let name = json!({"type": "string"});
     let invoke =
         json!({"function": name, "arguments": any(), "options": options(OptionName::FOR_INVOKES), "return": name});
     functions.insert("fn::invoke".to_owned(), record(invoke, json!(["function"])));
+
     let call = json!({"self": any(), "function": name, "arguments": any(), "return": name});
     let mut extensions = vec![
         ("call", record(call, json!(["self", "function"]))),
@@ -159,6 +164,7 @@ fn value(mut functions: Map<String, Json>) -> Json {
         extensions
             .push((name, arguments.map_or_else(any, |(count, usage)| tuple(usage, *count.start(), *count.end()))));
     }
+
     let known = Vec::from_iter(extensions.iter().map(|(name, _)| *name)).join("|");
     functions.extend(extensions.into_iter().map(|(name, schema)| (format!("{EXTENSION_PREFIX}{name}"), schema)));
     json!({

@@ -18,6 +18,7 @@ pub(super) fn add(selection: &Selection<'_>, additions: &mut Additions) -> Resul
         return Err(error(None, format!("package `{name}` has no module `{unknown}`"))
             .suggest(unknown.split(':').next().unwrap_or(unknown), known));
     }
+
     let is_selected = |token: &str| modules.as_ref().is_none_or(|modules| modules.contains(&module(token)));
     let mut types = Types { package: name, needed: Vec::new(), seen: BTreeSet::new() };
     let provider = format!("pulumi:providers:{name}");
@@ -30,6 +31,7 @@ pub(super) fn add(selection: &Selection<'_>, additions: &mut Additions) -> Resul
         additions.resource_rules.push(json!({"if": is_type, "then": then}));
         tokens.extend(spellings(token));
     }
+
     let prefixes = known.iter().filter(|it| modules.as_ref().is_none_or(|modules| modules.contains(it)));
     let prefixes = Vec::from_iter(prefixes.map(|module| literal(&format!("{name}:{module}:")))).join("|");
     if !prefixes.is_empty() {
@@ -38,10 +40,12 @@ pub(super) fn add(selection: &Selection<'_>, additions: &mut Additions) -> Resul
         additions.resource_rules.push(json!({"if": is_in_module, "then": {"properties": {"type": is_known}}}));
     }
     additions.resource_tokens.append(&mut tokens);
+
     for (token, function) in entries("functions").filter(|(token, _)| is_selected(token)) {
         let arguments = described(computable(types.object(&function["inputs"], "properties", "required")), function);
         additions.functions.extend(spellings(token).iter().map(|it| (format!("fn::{it}"), arguments.clone())));
     }
+
     while let Some(token) = types.needed.pop() {
         let definition = types.named(&schema["types"][&token]);
         additions.definitions.insert(types.definition_name(&token), definition);

@@ -33,6 +33,7 @@ impl Evaluator<'_> {
                 }
                 continue;
             }
+
             let mut names = vec![alias.name.clone()];
             // The name of another declaration is that one's, and the engine rejects a second claim to it.
             let is_free = |name: &String| !alias.name.is_empty() && !self.logical_names.contains(name.as_str());
@@ -45,11 +46,13 @@ impl Evaluator<'_> {
             });
             names.extend(owner.map(|parent| format!("{}-{}", parent.name(), alias.name)));
             names.dedup();
+
             let tokens = [alias.token.clone()].into_iter().chain(token);
             let pairs = tokens.flat_map(|token| names.iter().map(move |name| (token.clone(), name.clone())));
             resolved.extend(pairs.skip(1).map(|(token, name)| Alias { name, token, ..alias.clone() }));
         }
         options.aliases.extend(resolved);
+
         for name in std::mem::take(&mut options.former_names) {
             options.aliases.push(Alias { name: root.child_name(&instance.name(&name)), ..Alias::default() });
         }

@@ -35,6 +35,7 @@ impl Evaluator<'_> {
         if marks.unknown {
             return Ok(Shared::unknown().marked(marks));
         }
+
         let mut values = Vec::new();
         for ((value, ty), expr) in shared.iter().zip(signatures::builtin(builtin).0).zip(arguments) {
             values.push(if skips_items { Value::Null } else { self.read_as(value, &ty, expr.span) });
@@ -46,6 +47,7 @@ impl Evaluator<'_> {
             let path = FilePath { text: first.string()?, span: first.span, constant, secret: marks.secret };
             self.ctx.files.read(&path).inspect(|bytes| budget::spend(0, bytes.len())).map_err(Failure::Fatal)
         };
+
         let result = match builtin {
             Builtin::AssetArchive => asset_archive(first)?,
             Builtin::FileArchive => Archive::path(first.string()?).into(),

@@ -39,9 +39,11 @@ impl Evaluator<'_> {
                 }
                 _ => return Err(part.expected("an object or null in the list", argument.span).into()),
             }
+
             shape.merge(&marks.deciding());
             size.check_limits(0, 0, argument.span)?;
         }
+
         merged.values().try_for_each(|field| size.admit(field.clone(), argument.span).map(drop))?;
         Ok(collection(Kind::Object(merged), shape))
     }
@@ -70,6 +72,7 @@ impl Evaluator<'_> {
                     return Err(other.help("put a single item in a list, or use `fn::pulumi:flatten`").into());
                 }
             }
+
             shape.merge(&marks.deciding());
         }
         Ok(collection(Kind::List(joined), shape))

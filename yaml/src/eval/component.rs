@@ -30,8 +30,10 @@ impl Evaluator<'_> {
         Box::pin(async move {
             let children = body.declarations.iter().filter_map(|declaration| declaration.as_resource());
             self.reserve_instances(children.filter(|child| child.repetition.is_none()).count(), span)?;
+
             let providers = request.options.providers.clone();
             let urn = self.ctx.monitor.register(request, span).await?.urn;
+
             let parsed = Urn::parse(&urn).map_err(|cause| error(span, cause.to_string()))?;
             let root = &Root { urn: parsed, is_component: true, is_local: true, providers: providers.clone() };
             let inputs = Inputs { values: declared_inputs(body, inputs), ..Inputs::default() };
@@ -39,6 +41,7 @@ impl Evaluator<'_> {
             let inner = Evaluator::new(Context { graph, root, ..self.ctx }, Rc::clone(&self.registry));
             let outputs = inner.run_body().await?;
             self.ctx.monitor.register_outputs(&urn, &outputs).await?;
+
             let reference = Reference { urn, id: None, package_version: None };
             let pending = inner.has_pending.get();
             Ok(self.store(ResourceState {
@@ -59,6 +62,7 @@ impl Evaluator<'_> {
             let mut marks = Marks::default();
             let value = marks.flatten(value);
             let span = resource.properties.as_ref().map_or(span, |properties| properties.field_span(name));
+
             let is_opaque = |part: &Value| {
                 matches!(part, Value::Unknown(_) | Value::Reference(_) | Value::Asset(_) | Value::Archive(_))
             };

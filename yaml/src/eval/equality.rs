@@ -21,6 +21,7 @@ impl Evaluator<'_> {
             (_, Some(Value::String(_))) if right.other_reading().is_none() => (left.textual(), right),
             _ => (left.structured(), right.structured()),
         };
+
         let mut equals = |(left, right)| self.equals(left, right, span, marks);
         match (left.kind(), right.kind()) {
             (Kind::Leaf(Value::Reference(left)), Kind::Leaf(Value::Reference(right))) => left.urn == right.urn,
@@ -48,6 +49,7 @@ impl Evaluator<'_> {
         let (searched, value) = (self.share(collection).await?, self.share(sought).await?);
         let searched = searched.peel(marks);
         let searched = if searched.structured().leaf().is_some() { searched.textual() } else { searched.structured() };
+
         Ok(match searched.kind() {
             Kind::List(items) => {
                 value.peel(marks);

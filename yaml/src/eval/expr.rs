@@ -93,6 +93,7 @@ impl Evaluator<'_> {
         self.record_read(&shared);
         let shared = shared.flatten(marks);
         let mut value = shared.to_value();
+
         if let Value::Reference(reference) = value {
             value = marks.flatten(&reference.id.unwrap_or_else(|| reference.urn.as_str().into()));
             marks.dependencies.insert(reference.urn);
@@ -100,8 +101,10 @@ impl Evaluator<'_> {
         if marks.unknown {
             return Ok(String::new());
         }
+
         let text = format::text(Operand::new(&value, span), self.ctx.deployment.settings)?;
         self.warn_if_respelled(&shared, &text, span);
+
         let help = match value {
             Value::Null => "it is written as `<nil>`; check that the value is set",
             Value::Array(_) | Value::Object(_) => "use `fn::toJSON` or `fn::join` to choose a format",

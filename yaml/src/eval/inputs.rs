@@ -62,6 +62,7 @@ impl Evaluator<'_> {
         // Nothing releases this: the copy is in a request, and then in the resource's outputs.
         budget::allocate(value.size().copied_bytes());
         budget::check(expr.span)?;
+
         let mut marks = Marks::default();
         let value = value.peel(&mut marks).structured();
         let mut properties = Map::new();
@@ -79,6 +80,7 @@ impl Evaluator<'_> {
             }
             _ => return Err(value.expected("an object", expr.span).into()),
         }
+
         Ok(properties.into_iter().map(|(key, value)| (key, marks.clone().apply(value))).collect())
     }
 

@@ -36,6 +36,7 @@ impl<'a> Evaluator<'a> {
         let Comprehension { header, key, value } = comprehension;
         let mut counted = self.clone();
         counted.scope.iterations.get_or_insert_default();
+
         let mut marks = Marks { typed: true, ..Marks::default() };
         let mut size = Size::default();
         let (mut items, mut fields) = (Vec::new(), BTreeMap::new());
@@ -44,12 +45,14 @@ impl<'a> Evaluator<'a> {
                 items.push(size.admit(scope.share(value).await?, value.span)?);
                 continue;
             };
+
             let name = size.admit(scope.share(key).await?, key.span)?;
             let mut key_marks = Marks::default();
             let name = self.key_text(&name, key.span, &mut key_marks)?;
             let key_dependencies = name.is_some().then(|| std::mem::take(&mut key_marks.dependencies));
             marks.merge(&key_marks.deciding());
             let Some((name, key_dependencies)) = name.zip(key_dependencies) else { continue };
+
             if fields.contains_key(&name) {
                 let name = if marks.secret { "a secret key".to_owned() } else { format!("the key `{name}`") };
                 let duplicate = error(key.span, format!("the loop produces {name} more than once"));
@@ -58,6 +61,7 @@ impl<'a> Evaluator<'a> {
             let field = size.admit(scope.share(value).await?, value.span)?;
             fields.insert(unreserved(name, key.span)?, field.with_key(key_dependencies));
         }
+
         // A key that is still unknown cannot replace a known one, because a duplicate is an error.
         Ok(match key {
             Some(_) => collection(Kind::Object(fields), marks),
@@ -84,9 +88,11 @@ impl<'a> Evaluator<'a> {
             inherited = inherited.deciding();
         }
         let pairs = pairs(&collection).ok_or_else(|| collection.expected("a list, an object or a count", span))?;
+
         let shape = inherited.clone().deciding();
         marks.merge(&shape);
         self.count_iterations(pairs.len(), span)?;
+
         let mut iterations = Vec::new();
         for (key, item) in pairs {
             let (mut ordering, item) = item.without_key();
@@ -97,6 +103,7 @@ impl<'a> Evaluator<'a> {
                 scope = scope.with_local(&name.text, Shared::from(&key).marked(key_marks), None);
             }
             scope = scope.with_local(&header.value.text, item.marked(inherited.clone()), Some(collection.clone()));
+
             if let Some(filter) = &header.filter {
                 let mut decided = Marks::default();
                 let holds = scope.condition(filter, &mut decided).await?;
@@ -109,6 +116,7 @@ impl<'a> Evaluator<'a> {
             }
             iterations.push(Iteration { key, scope, ordering });
         }
+
         Ok(iterations)
     }
 

@@ -26,9 +26,11 @@ impl Evaluator<'_> {
         if marks.unknown {
             return Ok(marks.apply(UNKNOWN));
         }
+
         let operand = Operand::new(&receiver, method.receiver.span);
         let state = self.state(operand.resource()?, operand.span).await?;
         let function = self.ctx.packages.method(&*self.receiver_type(&state, operand)?, &method.function)?;
+
         let mut arguments = self.properties(method.arguments.as_ref(), &function.arguments).await?;
         self.conform_object(&mut arguments, &function.arguments);
         arguments.values().for_each(|argument| drop(marks.flatten(argument)));
@@ -36,6 +38,7 @@ impl Evaluator<'_> {
         if state.reference.id == Some(UNKNOWN) {
             return Ok(marks.apply(UNKNOWN));
         }
+
         let has_unknown_arguments = std::mem::take(&mut marks.unknown);
         arguments.insert(SELF.to_owned(), receiver.clone());
         // Without a route, the engine uses the provider that the resource was registered with.
@@ -74,6 +77,7 @@ impl Evaluator<'_> {
             // Any other type arrives as the only property of the response.
             Some(_) => return Ok(response.into_values().next().unwrap_or(if preview { UNKNOWN } else { Value::Null })),
         }
+
         let Some(selected) = &method.selected else { return Ok(response.into()) };
         let is_declared =
             matches!(ty, Some(Ty::Object(object)) if object.schema.properties.contains_key(&selected.text));

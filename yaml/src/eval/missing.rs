@@ -44,6 +44,7 @@ impl Evaluator<'_> {
     pub(super) fn note_missing(&self, access: &Access, position: usize, receiver: &Shared, is_secret: bool) {
         let step = &access.steps[position];
         let (Kind::Object(fields), Accessor::Key(key)) = (receiver.kind(), &step.accessor) else { return };
+
         let similar = || package_schema::closest(key, fields.keys().map(String::as_str));
         let describe = |message: String| {
             let help = similar().filter(|_| !is_secret).map(|similar| format!("did you mean `{similar}`?"));
@@ -52,6 +53,7 @@ impl Evaluator<'_> {
         let is_resource = |field: &Shared| matches!(field.unmarked().leaf(), Some(Value::Reference(_)));
         let has_instances =
             (position == 0 && self.is_repeated(access)) || fields.values().next().is_some_and(is_resource);
+
         if let Some(collection) = self.collection_of(&access.root.text).filter(|_| access.is_local) {
             let mut known = self.registry.missing_keys.0.borrow_mut();
             if known.get(&step.span).is_none_or(|it| it.as_ref().is_some_and(|it| !it.searched.is_same(collection))) {

@@ -20,6 +20,7 @@ impl Evaluator<'_> {
         let root = self.ctx.root;
         let mut options = Options { parent: root.urn.to_string(), ..Options::default() };
         let mut has_provider = false;
+
         for (name, expr) in &target.options {
             let value = self.share(expr).await?;
             // A field or resource that is missing must not select another provider, or drop an import or a protection.
@@ -33,6 +34,7 @@ impl Evaluator<'_> {
                 false => cause,
             })?;
         }
+
         // An invoke that the default provider itself depends on runs before it, and so cannot use it.
         if let Some(provider) = self.ctx.graph.body.fallback_provider(target).filter(|_| !has_provider)
             && let Some(value) = self.values[provider.declaration].get()
@@ -42,6 +44,7 @@ impl Evaluator<'_> {
         if target.component.is_some() {
             self.pass_default_providers(&mut options, target.token.span)?;
         }
+
         let parent = self.stored(&options.parent);
         let inherited = parent.as_ref().map_or(&root.providers, |parent| &parent.providers);
         for (package, provider) in options.provider.iter().map(|(package, it)| (package, it)).chain(inherited) {
@@ -67,6 +70,7 @@ impl Evaluator<'_> {
         let mut marks = Marks::default();
         let plain = marks.flatten(value);
         let operand = Operand::new(&plain, span);
+
         match name {
             OptionName::ReplacementTrigger => {
                 let mut found = Marks::default();

@@ -60,6 +60,7 @@ impl<'a> Evaluator<'a> {
             ),
         };
         let Some(Plan { shape, instances }) = plan else { return self.unknown_instances(name, span) };
+
         self.reserve_instances(instances.len(), span)?;
         let registrations = instances.iter().enumerate().map(async |(position, (own, scope))| {
             let dependencies = marks.resources().chain(&own.dependencies).cloned().collect();
@@ -67,6 +68,7 @@ impl<'a> Evaluator<'a> {
         });
         let mut outcomes = run_in_batches(registrations).await;
         outcomes.sort_unstable_by_key(|(position, _)| *position);
+
         let mut references = Vec::new();
         for (_, outcome) in outcomes {
             match outcome {
@@ -77,6 +79,7 @@ impl<'a> Evaluator<'a> {
         if references.len() < instances.len() {
             return Err(Failure::Reported);
         }
+
         Ok(match shape {
             Shape::Optional => references.pop().unwrap_or_else(Shared::missing),
             Shape::List => Shared::new(Kind::List(references)),
@@ -116,6 +119,7 @@ impl<'a> Evaluator<'a> {
                 collection = Value::Number(u8::from(exists).into()).into();
             }
         }
+
         let is_declared = |name: &str| self.ctx.graph.lookup(name).is_some();
         // The positions of another loop's instances are that loop's concern.
         let follows_loop =
@@ -125,11 +129,13 @@ impl<'a> Evaluator<'a> {
                 .into_iter()
                 .for_each(|it| self.ctx.diagnostics.report(it));
         }
+
         let mut header_marks = Marks::default();
         let iterations = self.iterate_over(header, collection.marked(marks.clone()), &mut header_marks).await?;
         if header_marks.unknown {
             return Ok(None);
         }
+
         let mut keys = HashSet::new();
         let mut instances = Vec::new();
         for Iteration { key: item_key, scope, ordering: mut dependencies } in iterations {
@@ -142,6 +148,7 @@ impl<'a> Evaluator<'a> {
                     continue;
                 }
             };
+
             let mut key_marks = Marks::default();
             let text = self.key_text(&value, span, &mut key_marks)?;
             if key_marks.secret {
@@ -149,12 +156,14 @@ impl<'a> Evaluator<'a> {
             }
             let Some(text) = text.map(|text| unreserved(text, span)).transpose()? else { return Ok(None) };
             dependencies.extend(key_marks.resources().cloned());
+
             if !keys.insert(text.clone()) {
                 let duplicate = error(span, format!("the loop produces the key `{text}` more than once"));
                 return Err(duplicate.help("make the keys unique, or skip items with `if`").into());
             }
             instances.push((Instance { key: Some(text), dependencies }, scope));
         }
+
         Ok(Some(Plan { shape: if key.is_some() { Shape::Object } else { shape }, instances }))
     }
 

@@ -23,6 +23,7 @@ impl Evaluator<'_> {
         let ty = self.ctx.packages.resource(target, &self.ctx.graph.body.pin(target))?;
         let mut inputs = self.resource_inputs(resource, &ty).await?;
         let mut options = self.options(target).await?;
+
         let id = match &resource.get_id {
             _ if ty.token() == STACK_REFERENCE => {
                 let stack = inputs.entry("name".to_owned()).or_insert_with(|| name.text.as_str().into());
@@ -31,6 +32,7 @@ impl Evaluator<'_> {
             Some(id) => Some(read_id(&self.eval(id, &Ty::String).await?, id.span, &mut options)?),
             None => None,
         };
+
         let (is_component, is_local) = (ty.schema.is_component, target.component.is_some());
         let properties = lower_properties(
             &inputs,
@@ -38,15 +40,18 @@ impl Evaluator<'_> {
         );
         let dependencies = properties.dependencies.values().chain([&properties.ordering, &instance.dependencies]);
         options.depends_on.extend(dependencies.flatten().cloned());
+
         self.resolve_aliases(&mut options, target, &ty, &instance);
         self.warn_about_component_inputs(resource, &properties.values);
         let registered_name = self.registered_name(&instance.name(&resource.logical_name), &ty, &mut options);
         self.add_schema_options(&ty, &mut options);
+
         let route = match is_local {
             true => Route { token: ty.token().to_owned(), ..Route::default() },
             false => self.route(target, &ty.inputs, &options),
         };
         let request = ResourceRequest { route, name: registered_name, is_component, is_local, properties, options };
+
         let state = match target.component {
             Some(index) => {
                 let body = &self.ctx.components[index].body;
@@ -91,6 +96,7 @@ impl Evaluator<'_> {
             Some(id) => self.ctx.monitor.read(id, request, span).await?,
             None => self.ctx.monitor.register(request, span).await?,
         };
+
         let is_known = !response.id.is_empty() && Unknown::from_sentinel(&response.id).is_none();
         let id = has_id.then(|| if is_known { response.id.into() } else { UNKNOWN });
         let pending = id == Some(UNKNOWN);

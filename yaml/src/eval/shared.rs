@@ -83,6 +83,7 @@ impl Shared {
         if let Kind::Marked(marks, _) = &kind {
             contents = Contents { marks: true, secret: marks.secret, typed: marks.typed, ..contents };
         }
+
         let mut include = |part: &Self, key_bytes: usize| {
             size.include(part.size(), key_bytes);
             contents.unknown |= part.contents().unknown;
@@ -91,6 +92,7 @@ impl Shared {
             contents.typed |= part.contents().typed;
             contents.other_readings |= part.contents().other_readings;
         };
+
         match &kind {
             Kind::Leaf(value) => {
                 let contents = Contents { unknown: value.is_unknown(), ..contents };

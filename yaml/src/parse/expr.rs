@@ -74,6 +74,7 @@ impl Parser<'_> {
     fn call(&self, entries: &[Entry]) -> Option<Result<ExprKind>> {
         let [entry] = entries else { return None };
         let (_, name) = entry.key.split_once("::").filter(|(prefix, _)| prefix.eq_ignore_ascii_case("fn"))?;
+
         if name.eq_ignore_ascii_case("invoke") {
             self.check_case(entry, "fn::invoke");
             return Some(self.invoke(entry));
@@ -94,6 +95,7 @@ impl Parser<'_> {
         if name.contains(':') && !name.contains("::") {
             return Some(self.short_invoke(name, entry));
         }
+
         let unknown = warning(entry.key_span, format!("unknown function `{}` is treated as data", entry.key));
         self.diagnostics.report(match extension_names().find(|known| known.eq_ignore_ascii_case(name)) {
             Some(extension) => unknown.help(format!("did you mean `{EXTENSION_PREFIX}{extension}`?")),

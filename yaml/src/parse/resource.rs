@@ -60,12 +60,14 @@ impl Parser<'_> {
             let ignored = warning(entry.key_span, "`metadata` has no effect");
             self.diagnostics.report(ignored.help("remove it, or move it under `properties`"));
         }
+
         let target = &resource.target;
         let is_stack_reference = target.token.text == "pulumi:pulumi:StackReference";
         if let Some(id) = resource.get_id.as_ref().filter(|_| is_stack_reference) {
             let ignored = warning(id.span, "`get.id` has no effect on a stack reference");
             self.diagnostics.report(ignored.help("name the stack in `properties.name`"));
         }
+
         for (option, expr) in &target.options {
             let place = match option {
                 _ if resource.get_id.is_some() && !option.applies_to_reads() => "with `get`",

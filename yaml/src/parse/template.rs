@@ -20,6 +20,7 @@ pub(crate) fn parse(text: &str, span: Span, source: &Source) -> Result<ExprKind>
     let mut parts = Vec::new();
     let mut literal = String::new();
     let mut rest = text;
+
     while let Some(offset) = rest.find('$') {
         literal.push_str(&rest[..offset]);
         rest = &rest[offset..];
@@ -37,6 +38,7 @@ pub(crate) fn parse(text: &str, span: Span, source: &Source) -> Result<ExprKind>
         rest = &rest[length..];
     }
     literal.push_str(rest);
+
     if parts.is_empty() {
         return Ok(ExprKind::Literal(Value::String(literal)));
     }

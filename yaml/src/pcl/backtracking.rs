@@ -20,6 +20,7 @@ pub(super) fn find_excess(text: &str) -> Option<usize> {
     let mut outer = Vec::new();
     let (mut context, mut chains) = (Context::Code(0), 0);
     let mut rest = text;
+
     while let Some(first) = rest.chars().next() {
         let (length, step) = match &mut context {
             Context::Code(operators) => scan_code(rest, first, operators),
@@ -32,6 +33,7 @@ pub(super) fn find_excess(text: &str) -> Option<usize> {
             }
             _ => (first.len_utf8(), Step::Stay),
         };
+
         match step {
             Step::Stay => {}
             Step::Leave => (context, chains) = outer.pop().unwrap_or((Context::Code(0), 0)),
@@ -41,6 +43,7 @@ pub(super) fn find_excess(text: &str) -> Option<usize> {
                 context = inner;
             }
         }
+
         if chains > MAX_NESTED_CHAINS {
             return Some(text.len() - rest.len());
         }

@@ -66,6 +66,7 @@ impl Translator<'_> {
         let directory = resolve(self.directory, path.as_str()).ok_or_else(|| {
             self.error(path, "the component is outside the project").help("move it below the program's directory")
         })?;
+
         let mut components = self.components.borrow_mut();
         if directory.is_empty() || components.open.contains(&directory) {
             return Err(self.error(path, "the component includes itself").help("remove this instance"));
@@ -77,6 +78,7 @@ impl Translator<'_> {
             let message = format!("more than {MAX_COMPONENTS} components, or more than {MAX_NESTING} levels of them");
             return Err(self.error(path, message).help("check for a link to an enclosing directory"));
         }
+
         let name = components.add(&directory);
         let files = self.request.tree.read(&directory).map_err(|cause| Diagnostic {
             span: cause.span.or(Some(self.span(path))),
@@ -86,9 +88,11 @@ impl Translator<'_> {
         if files.is_empty() {
             return Err(self.error(path, format!("`{directory}` has no `.pp` files")).help("check the path"));
         }
+
         components.open.push(directory.clone());
         drop(components);
         let (sections, comment) = module::translate(self.request, self.components, &directory, &files);
+
         let mut components = self.components.borrow_mut();
         components.open.pop();
         let definition = Item { spaced: true, ..self.item(path, Yaml::Mapping(sections), comment) };

@@ -21,6 +21,7 @@ impl Translator<'_> {
                 format!("the expression has more than {MAX_DEPTH} levels of nesting, operators and accessors");
             return Err(self.error(expr, message).help("move parts of it to variables"));
         }
+
         let term = match expr {
             Expression::Null(_) => Term::null(),
             Expression::Bool(value) => Term::Scalar(value.value().to_string(), Kind::Boolean),

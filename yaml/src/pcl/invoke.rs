@@ -63,6 +63,7 @@ impl Translator<'_> {
             }
             _ => return Ok(None),
         };
+
         fields.extend(selected.map(|name| ("return", Term::Text(name.to_owned()))));
         Ok(Some(Term::call(name, Term::mapping(fields), Kind::Remote)))
     }
@@ -83,6 +84,7 @@ impl Translator<'_> {
                 .error(call, format!("cannot match the arguments to the parameters of `{token}`"))
                 .help("pass one object, or install the provider if the function has positional parameters"));
         }
+
         let mut fields = vec![("function", Term::Text(token))];
         if let Some(parameters) = parameters {
             let mut named = Vec::new();
@@ -93,6 +95,7 @@ impl Translator<'_> {
         } else if let Some(arguments) = arguments.first().filter(|arguments| !is_empty(arguments)) {
             fields.push(("arguments", self.expr(arguments, &ty)?));
         }
+
         if let Some(options) = options.first().filter(|options| !is_empty(options)) {
             fields.push(("options", self.invoke_options(options)?));
         }

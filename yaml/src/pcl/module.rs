@@ -35,6 +35,7 @@ pub(super) fn translate(
 ) -> (Entries, String) {
     let mut names = declare(files, !directory.is_empty());
     let (mut sections, mut variables) = (Sections::default(), Entries::new());
+
     for File { source, body } in files {
         for structure in body {
             let name = name_of(structure).unwrap_or_default();
@@ -54,6 +55,7 @@ pub(super) fn translate(
             request.diagnostics.recover(translator.declaration(structure, &mut sections));
         }
     }
+
     let sections = [
         section("pulumi", sections.settings),
         section(if directory.is_empty() { "config" } else { "inputs" }, sections.config),
@@ -108,12 +110,14 @@ impl Translator<'_> {
         if is_referable(structure) && !sections.declared.insert(name.to_owned()) {
             return Err(self.error(structure, format!("`{name}` is declared twice")).help("rename one"));
         }
+
         let block = match structure {
             Structure::Attribute(attribute) => return self.local_variable(attribute),
             Structure::Block(block) => block,
         };
         let key = self.names.key(name).to_owned();
         let mut comment = comments::around(block) + &comments::around(&block.body);
+
         match (block.ident.as_str(), block.labels.len()) {
             ("config", 1 | 2) => {
                 let config = self.config(block, &key, &mut comment)?;

@@ -39,6 +39,7 @@ impl Translator<'_> {
             Op::Div => ("pulumi:divide", Ty::Number, Kind::Number),
             Op::Mod => ("pulumi:modulo", Ty::Number, Kind::Number),
         };
+
         // `a + b + c` becomes one call. The parser nests it to the left.
         let (mut first, mut rest) = (&operation.lhs_expr, vec![&operation.rhs_expr]);
         while let Expression::BinaryOp(left) = first
@@ -48,6 +49,7 @@ impl Translator<'_> {
             rest.push(&left.rhs_expr);
             first = &left.lhs_expr;
         }
+
         let mut operands = vec![self.expr(first, &operand_type)?];
         for operand in rest.into_iter().rev() {
             operands.push(match operator {

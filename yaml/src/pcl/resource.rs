@@ -27,10 +27,12 @@ impl Translator<'_> {
             }
             options.extend(child.body.attributes());
         }
+
         let Some(range) = options.iter().find(|option| option.has_key("range") && option.value.as_bool() != Some(true))
         else {
             return self.single_resource(block, name, key, &options);
         };
+
         let collection = self.expr(&range.value, &Ty::Any)?;
         self.push_local("range.key", "key");
         self.push_local("range.value", "item");
@@ -54,11 +56,13 @@ impl Translator<'_> {
             }
             (_, None) => (self.component_without_source(block)?, Ty::Any, "token"),
         };
+
         let mut fields = vec![("type", Term::Text(token.clone()).into_yaml())];
         let logical_name = self.constant_attribute(block, LOGICAL_NAME)?.unwrap_or_else(|| name.to_owned());
         if logical_name != key {
             fields.push(("name", Term::Text(logical_name).into_yaml()));
         }
+
         let mut properties = Entries::new();
         for attribute in block.body.attributes().filter(|it| !it.has_key(LOGICAL_NAME) && !it.has_key(reserved_field)) {
             let property = attribute.key.as_str();
@@ -69,12 +73,14 @@ impl Translator<'_> {
             properties.push((property.to_owned(), self.item(attribute, value, comments::around(attribute))));
         }
         let properties = (!properties.is_empty()).then_some(Yaml::Mapping(properties));
+
         if block.has_ident("read") {
             let id = self.expr(&self.required(block, "id")?.value, &Ty::String)?.into_yaml();
             fields.push(("get", Yaml::mapping([("id", id)].into_iter().chain(properties.map(|it| ("state", it))))));
         } else {
             fields.extend(properties.map(|properties| ("properties", properties)));
         }
+
         let mut translated = Entries::new();
         for option in options.iter().filter(|option| !option.has_key("range") && !option.value.is_null()) {
             self.name_hint = camel_case(name, option.key.as_str());

@@ -64,6 +64,7 @@ impl Translator<'_> {
                     continue;
                 }
             };
+
             // The reference host checks types past the key of a schema's map only if it is in brackets.
             if let (Operator::Index(_), Term::Path(path, Kind::Remote), Term::Text(name)) =
                 (operator.value(), &mut value, &key)
@@ -72,6 +73,7 @@ impl Translator<'_> {
                 *path += &subscript;
                 continue;
             }
+
             // A missing last attribute is an unset optional property, whereas a missing key is an error.
             let is_optional = operators.is_empty()
                 && matches!(operator.value(), Operator::GetAttr(name) if !matches!(name.as_str(), "id" | "urn"));
@@ -109,6 +111,7 @@ impl Translator<'_> {
                 _ => {}
             }
         }
+
         if is_optional && !self.guarded {
             let arguments = [index(value, std::mem::take(keys)), key, Term::null()];
             return Term::call("pulumi:lookup", Term::list(arguments), Kind::Unknown);

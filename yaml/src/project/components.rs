@@ -56,6 +56,7 @@ impl Nesting<'_> {
         if let Some(depth) = self.depths.get(&index) {
             return Ok(*depth);
         }
+
         let components = self.components;
         let mut depth = 1;
         self.path.push(index);
@@ -75,6 +76,7 @@ impl Nesting<'_> {
                 return Err(deep.help("merge some of them"));
             }
         }
+
         self.path.pop();
         self.depths.insert(index, depth);
         Ok(depth)

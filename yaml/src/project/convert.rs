@@ -71,6 +71,7 @@ impl Conversion<'_> {
             declared.push(parse_declaration(&reader::read(&source, diagnostics)?)?);
             output.push((directory.join(&source.name), source.text.clone()));
         }
+
         for package in pcl::packages::declared(files)? {
             if declared.iter().any(|other| other.name() == package.name()) {
                 continue;

@@ -45,6 +45,7 @@ pub(super) fn registration(request: ResourceRequest) -> wire::RegisterResourceRe
         .dependencies
         .into_iter()
         .map(|(key, urns)| (key, PropertyDependencies { urns: Vec::from_iter(urns) }));
+
     wire::RegisterResourceRequest {
         r#type: route.token,
         provider: route.provider.unwrap_or_default(),

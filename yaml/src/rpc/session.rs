@@ -162,6 +162,7 @@ impl Session {
             address: &self.loader_address,
             project: (!is_component).then_some(Path::new(&deployment.root_directory)),
         };
+
         let graph = &Graph::build(body, inputs, diagnostics);
         let components = &project.program.local_components;
         let packages =
@@ -176,10 +177,12 @@ impl Session {
                 diagnostics,
             );
         }
+
         show(diagnostics, engine_address).await;
         if diagnostics.has_errors() {
             return Err(Failure::Reported);
         }
+
         let monitor = &GrpcMonitor {
             channel: self.monitor.clone(),
             engine_address,
@@ -194,6 +197,7 @@ impl Session {
             is_local: false,
             providers,
         };
+
         // The engine starts the host in the directory of the program, also when it serves a plugin.
         let files = &ProjectFiles { deployment, consumer: is_component.then(|| ".".into()), diagnostics };
         let outputs =

@@ -64,6 +64,7 @@ impl Repaired {
     fn edit_for(&self, failure: &ScanError, replace_tabs: bool) -> Option<(Range<usize>, String)> {
         let at = failure.marker().byte_offset()?;
         let (before, rest) = self.text.split_at_checked(at)?;
+
         match failure.kind() {
             ErrorKind::CommentNotSeparated if rest.starts_with('#') => Some((at..at, " ".to_owned())),
             ErrorKind::PlainScalarStartsWithDashFlowIndicator if rest.starts_with('-') => {
@@ -93,6 +94,7 @@ impl Repaired {
 fn scan(text: &str, options: &Options) -> (Vec<Range<usize>>, Option<ScanError>) {
     let mut flows: Vec<Range<usize>> = Vec::new();
     let mut depth = 0_usize;
+
     for next in Parser::new_from_str_with_options(text, options.clone()) {
         let (event, span) = match next {
             Ok(next) => next,

@@ -81,10 +81,12 @@ impl<'a> Reader<'a> {
                 "instead of `!Ref`, `!GetAtt` or `!Sub`, write `${name.property}`; quote a string that starts with `!`";
             self.diagnostics.report(warning(span, "the YAML tag before this value is ignored").help(help));
         }
+
         let anchor_id = event.anchor_id();
         let nodes_before = self.nodes;
         let deepest_before = std::mem::take(&mut self.deepest);
         self.count(1 + event.scalar().map_or(0, |(text, _)| text.len() / BYTES_PER_NODE), depth, span)?;
+
         let kind = match event {
             Event::Scalar(text, style, _, tag) => scalar_kind(&text, style, tag.as_deref()),
             Event::Alias(id) => self.alias(id, depth, span)?,
@@ -92,6 +94,7 @@ impl<'a> Reader<'a> {
             _ => self.children(depth, &mut span).and_then(|children| self.mapping(&children))?,
         };
         let node = Node { span, kind };
+
         if let Some(id) = anchor_id {
             let anchor = Anchor { node: node.clone(), nodes: self.nodes - nodes_before, height: self.deepest - depth };
             self.anchors.insert(id, anchor);
@@ -118,6 +121,7 @@ impl<'a> Reader<'a> {
             let NodeKind::String(name) = &key.kind else {
                 return Err(key.expected("a string key").help("put the key in quotes"));
             };
+
             let written = self.source.text.get(key.span.start..key.span.end);
             if written == Some("<<") {
                 self.diagnostics.extension(key.span, "a merge key");
@@ -129,6 +133,7 @@ impl<'a> Reader<'a> {
                 _ => entries.push(Entry { key: name.clone(), key_span: key.span, value: value.clone() }),
             }
         }
+
         if !merged.is_empty() {
             let mut keys: HashSet<_> = entries.iter().map(|entry| entry.key.clone()).collect();
             for mapping in merged {
