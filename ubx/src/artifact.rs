@@ -106,9 +106,11 @@ impl Manifest {
         if targets.is_empty() {
             return Ok(Vec::new());
         }
+
         let in_state = BTreeSet::from_iter(in_state.map(String::from));
         let declared = self.resources.iter().map(|(name, token)| self.urn(name, token));
         let known: BTreeSet<_> = declared.chain(in_state.iter().cloned()).collect();
+
         let mut urns = Vec::new();
         for target in targets {
             let is_named = |urn: &&String| cloud_resource(urn).is_some_and(|urn| urn.name() == target);
@@ -120,6 +122,7 @@ impl Manifest {
             }
             urns.extend(found.into_iter().cloned());
         }
+
         self.check_dependencies(&urns, &in_state)?;
         Ok(urns)
     }

@@ -66,6 +66,7 @@ impl Connection {
             let url = file_url(VARIABLE, Path::new(&resolve(&percent_decode_str(path).decode_utf8_lossy())))?;
             return Ok(Self { engine_url: format!("{url}{options}"), ..Self::new(url) });
         }
+
         let complete = parse_remote(VARIABLE, value)?;
         let mut url = complete.clone();
         let mut secrets = Vec::from_iter(complete.password().map(String::from));
@@ -74,12 +75,14 @@ impl Connection {
         if has_credentials(&url) {
             let _ = url.set_username("");
         }
+
         let options = complete.query().unwrap_or_default().split('&');
         let is_public = |option: &&str| {
             form_urlencoded::parse(option.as_bytes()).all(|(name, value)| is_public_option(&complete, &name, &value))
         };
         let (public, private): (Vec<_>, Vec<_>) = options.partition(is_public);
         url.set_query(Some(public.join("&").as_str()).filter(|query| !query.is_empty()));
+
         secrets.extend(private.iter().filter_map(|option| Some(option.split_once('=')?.1.to_owned())));
         secrets.extend(secrets.clone().iter().map(|secret| percent_decode_str(secret).decode_utf8_lossy().into()));
         secrets.retain(|secret| !secret.is_empty());
@@ -112,6 +115,7 @@ pub(crate) fn from_ir(backend: &Backend, stack_dir: &Path) -> Result<Option<Stri
             ("azblob", container, key, vec![("storage_account", storage_account.as_deref())])
         }
     };
+
     let mut url = Url::parse(&format!("{scheme}://{bucket}"))
         .ok()
         .filter(|url| url.host_str() == Some(bucket))

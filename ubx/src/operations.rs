@@ -45,6 +45,7 @@ pub(crate) fn build(store: &Store, source: &Source, ir: &Ir, packages: &Packages
     backend::reject_parent_segments("stack_dir", &source.stack_dir)?;
     let stack_dir = std::path::absolute(&source.stack_dir).unwrap_or_default();
     let configured = ir.backend.as_ref().map(|backend| backend::from_ir(backend, &stack_dir));
+
     let folder = environment::canonical_folder(&source.stack_dir);
     if folder.contains('\0') {
         return Err(Error::invalid("stack_dir", "the path contains NUL; remove it"));
@@ -62,6 +63,7 @@ pub(crate) fn build(store: &Store, source: &Source, ir: &Ir, packages: &Packages
         moved_from: ir.moved_from.as_ref().map(resolve),
         ..Manifest::default()
     };
+
     let program = compile::compile(ir, packages)?;
     let mut artifact = emit::emit(&program, manifest);
     if !program.secrets.is_empty() {
@@ -96,6 +98,7 @@ pub(crate) async fn deploy(
     let start = Instant::now();
     let now_ms = || i64::try_from(start.elapsed().as_millis()).unwrap_or(i64::MAX);
     let mut progress = Progress::default();
+
     let run = async {
         send(Event::phase("prepare", "verifying the artifact and locking the stack"));
         let artifact = block_in_place(|| load(store, &request.artifact_uri, &request.meta))?;
@@ -110,6 +113,7 @@ pub(crate) async fn deploy(
         let mut sink = |event| progress.record(event, now_ms()).into_iter().for_each(&send);
         engine.run(request.action, &targets, &mut sink).await
     };
+
     let error = run.await.err().map(|error| error.to_string());
     progress.finish(error, now_ms()).into_iter().for_each(send);
 }

@@ -58,11 +58,13 @@ pub(crate) fn claim(owner: Option<Owner<'_>>, manifest: &Manifest) -> Result<Cla
     let caller = manifest.folder.as_deref().map(|folder| Owner { folder, repository: manifest.repository.as_deref() });
     let take_over = |warning| Ok(Claim { tags: caller.and_then(Owner::to_tags), warning });
     let Some(owner) = owner else { return take_over(None) };
+
     let owned = format!("stack {:?} was deployed from {:?}", manifest.stack, owner.name());
     let Some(caller) = caller else {
         let warning = format!("{owned}, and this artifact is too old to name its folder; run Compile again");
         return Ok(Claim { tags: None, warning: Some(warning) });
     };
+
     match manifest.moved_from.as_deref() {
         _ if owner.is(caller) && owner.repository.is_some() => Ok(Claim::default()),
         moved_from if owner.is(caller) || moved_from == Some(ANY_FOLDER) => take_over(None),

@@ -100,11 +100,13 @@ async fn with_server(
         let is_local = tokio::net::lookup_host(address).await.with_context(failure)?.all(|it| it.ip().is_loopback());
         ensure!(is_local, "other machines can reach {address}; set {TOKEN_VARIABLE} or --token-file");
     }
+
     let listener = Listener::bind(Some(address), &access).await.with_context(failure)?;
     if let Some(notice) = access.notice(&listener) {
         writeln!(io::stderr(), "{notice}")?;
     }
     let address = listener.target();
+
     let shutdown = CancellationToken::new();
     on_signals(shutdown.clone())?;
     let server = server::serve(
@@ -118,6 +120,7 @@ async fn with_server(
         let _stop_server = shutdown.clone().drop_guard();
         task(&address, &shutdown).await
     };
+
     tokio::select! {
         (result, ()) = async { tokio::join!(task, server) } => result,
         result = second_signal(&shutdown) => result,

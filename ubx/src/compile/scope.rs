@@ -75,12 +75,14 @@ impl<'a> Scope<'a> {
                 )?;
             }
         }
+
         for provider in ir.providers.iter().flatten() {
             let package = package(packages, &provider.name, &Namespace::Provider.location(&provider.name))?;
             let token = format!("{PROVIDER_PREFIX}{}", package.header.name);
             let source = Source::Provider(provider, ResourceType { token, package, schema: package.provider.clone() });
             scope.declare(Namespace::Provider, qualified(&package.header.name, provider.alias.as_deref()), source)?;
         }
+
         for resource in &ir.resources {
             let source = Source::Resource(resource, resource_type(resource, packages)?);
             scope.declare(Namespace::Resource, resource.name.clone(), source)?;

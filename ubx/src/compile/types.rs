@@ -99,6 +99,7 @@ impl Checker<'_> {
         }
         let named = definition(ty, package)?;
         let expected = value_type(ty, named.as_deref());
+
         self.depth += 1;
         match (value, ty, named.as_deref()) {
             (Expr::Secret(inner), ..) => self.value(inner, ty, package, at)?,
@@ -190,6 +191,7 @@ impl Checker<'_> {
         else {
             return Err(Error::invalid(at, "expected `attr` to start with a property name, such as `id`"));
         };
+
         let select = |object: &Object, key: &mut String| -> Result<Type> {
             let (name, property) = property(object, key, at)?;
             key.clone_from(name);
@@ -197,6 +199,7 @@ impl Checker<'_> {
         };
         let mut ty =
             if first == "id" || first == "urn" { Type::String } else { select(&resource.schema.outputs, first)? };
+
         for segment in rest {
             ty = match (definition(&ty, resource.package)?.as_deref(), ty, segment) {
                 (Some(NamedType::Object(object)), _, Segment::Key(key)) => select(object, key)?,

@@ -18,14 +18,17 @@ pub(crate) fn emit(program: &Program, manifest: Manifest) -> Artifact {
             (Runtime::Yaml, "yaml", vec![("Main.yaml", yaml::emit(program))])
         }
     };
+
     let mut warnings = program.warnings.clone();
     if runtime != manifest.runtime {
         let requested = serde_json::json!(manifest.runtime);
         warnings
             .push(format!("runtime {requested} is deployed through the YAML host, which creates the same resources"));
     }
+
     let mut project = format!("{HEADER}name: {PROJECT}\nruntime: {language}\n");
     project.extend(manifest.backend.iter().map(|url| format!("backend:\n  url: {}\n", quote(url))));
+
     let resources = program
         .nodes
         .iter()
@@ -34,6 +37,7 @@ pub(crate) fn emit(program: &Program, manifest: Manifest) -> Artifact {
         .collect();
     let (providers, graph) = (providers::describe(program), program.nodes.iter().map(vertex).collect());
     let manifest = Manifest { format: FORMAT, runtime, resources, warnings, providers, graph, ..manifest };
+
     files.extend([("Pulumi.yaml", project), (MANIFEST_FILE, format!("{:#}\n", serde_json::json!(manifest)))]);
     Artifact { manifest, files: files.into_iter().map(|(name, content)| (name.to_owned(), content)).collect::<Files>() }
 }

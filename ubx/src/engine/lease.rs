@@ -97,6 +97,7 @@ impl Engine<'_> {
             Some(folder) => create_file(&folder, name)?,
             None => drop(self.in_lease_project(&["stack", "init", "--no-select", "--stack", name]).await?),
         }
+
         let start = Instant::now();
         loop {
             let mut others = self.leases().await?;
@@ -107,6 +108,7 @@ impl Engine<'_> {
                      `pulumi stack ls --all` lists every stack"
                 )));
             }
+
             for old in std::mem::take(&mut dead) {
                 if others.remove(&old) {
                     self.remove_lease(&old).await?;
@@ -114,6 +116,7 @@ impl Engine<'_> {
                 }
                 remove_file(&self.workspace.folder.join(RECORDS).join(old))?;
             }
+
             let Some(oldest) = others.first() else { return Ok(()) };
             if oldest.as_str() < name || start.elapsed() > WITHDRAWAL_TIMEOUT {
                 let locks = Vec::from_iter(others.iter().map(|name| lock::describe_lease(name))).join("\n");

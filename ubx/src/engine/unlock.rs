@@ -18,6 +18,7 @@ impl Engine<'_> {
                 sink(EngineEvent::warning(format!("removed the lock {name}")));
             }
         }
+
         let result = match self.acquire(sink).await {
             Ok(lease) => {
                 let mut result = self.unlock_engines(&lease, &mut pending, sink).await;
@@ -29,6 +30,7 @@ impl Engine<'_> {
             }
             Err(error) => Err(error),
         };
+
         let stack = &self.artifact.manifest.stack;
         let remaining = match result {
             Ok(()) => format!("stack {stack:?} is not locked"),
@@ -65,6 +67,7 @@ impl Engine<'_> {
         let exists = self.inspect().await?.is_some();
         let result = if exists { self.check_access(sink).await } else { self.check_absent_stack(sink).await };
         let Err(Error::BackendLocked { stack, locks }) = result else { return result };
+
         let named = |line| Some(lock::parse(line)?.0).filter(|name| pending.contains(name));
         let (names, others): (Vec<_>, Vec<_>) =
             (locks.lines().filter_map(named).collect(), locks.lines().filter(|line| named(line).is_none()).collect());
@@ -74,6 +77,7 @@ impl Engine<'_> {
                 if names.is_empty() { "" } else { "\nthis backend can only remove them together; name them all" };
             return Err(Error::BackendLocked { stack, locks: format!("{locks}{note}") });
         }
+
         if !is_folder && !exists {
             // `cancel` needs the stack, and only a rename creates one despite its lock.
             for arguments in [CREATE_STACK.as_slice(), &["stack", "rename", &stack]] {
@@ -81,6 +85,7 @@ impl Engine<'_> {
                 self.capture(&mut command, &[]).await?;
             }
         }
+
         self.remove_locks(&names).await?;
         for name in names {
             pending.remove(name);

@@ -30,6 +30,7 @@ impl Store {
             let connection = Connection::new(self.default_backend()?);
             Ok(Binding { connection, is_own: true, warning, record: None })
         };
+
         let (stack, inherited) = (&manifest.stack, environment::backend());
         if let Some(url) = named {
             // The variable may have the password of the same backend.
@@ -39,6 +40,7 @@ impl Store {
         if !manifest.inherits_backend {
             return own(None);
         }
+
         let record = self.root.join(format!("backends/{stack}.url"));
         let recorded = match fs::read_to_string(&record) {
             Err(error) if error.kind() == io::ErrorKind::NotFound => None,
@@ -54,6 +56,7 @@ impl Store {
                 )
             }));
         }
+
         match (recorded, inherited?) {
             (None, None) => own(None),
             (Some(url), None) => shared(Connection::new(url), Some(record)),

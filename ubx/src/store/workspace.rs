@@ -49,6 +49,7 @@ impl Store {
             self.folder(&format!("stacks/{stack}-{:.16}", digest([stack.as_str(), &backend.connection.url])))?;
         let lock = File::create(folder.join("lock")).map_err(Error::io(&folder))?;
         let engine_lock = File::create(folder.join("engine.lock")).map_err(Error::io(&folder))?;
+
         let try_lock = || {
             let mut holders = self.holders.lock();
             match lock.try_lock() {
@@ -67,6 +68,7 @@ impl Store {
             pause(cancel).await?;
         }
         let workspace = Workspace { folder, backend, engine_lock, lock, holders: &self.holders };
+
         let start = Instant::now();
         loop {
             match workspace.engine_lock.try_lock() {
@@ -76,6 +78,7 @@ impl Store {
                 Err(TryLockError::Error(error)) => return Err(Error::io(&workspace.folder)(error)),
             }
         }
+
         write_files(&workspace.folder, &artifact.files)?;
         Ok(workspace)
     }
