@@ -67,11 +67,13 @@ impl Admin {
         let is_regionless = location.region.is_empty() && core.service_data.is_global(&location.type_name);
         let region = if is_regionless { &core.options.region } else { &location.region };
         scope::check(&location.account, region).map_err(invalid)?;
+
         let desired = model.map_or_else(|| self.generate(&location.type_name, Size::Minimal), Ok)?;
         Validator::new(&resource, &core.patterns).model(&desired).map_err(invalid)?;
         if let Some((code, message)) = core.handler_rules(&resource.name).rejection(Write::Create, &desired) {
             return Err(invalid(message.unwrap_or_else(|| code.name().to_owned())));
         }
+
         let is_global = core.service_data.is_global(&location.type_name);
         let region = match location.region.as_str() {
             "" | "-" if is_global => &core.options.region,
@@ -80,12 +82,14 @@ impl Admin {
         };
         let scope = Scope::new(location.account.clone(), region.to_owned());
         let key = core.table_key(&scope, &location.type_name);
+
         let document = desired.to_string();
         // CreateResource counts in the same place, so that two resources with one model never get one generated identifier.
         let content = content_digest(&scope, Operation::Create, &resource.name, "", &document);
         // State that an earlier release stored has its count here.
         let former = digest(&["drift", &location.account, &location.region, &location.type_name, &document]);
         let count = |txn: &Txn<'_>| txn.occurrence(content).max(txn.occurrence(former));
+
         for _ in 0..MAX_ATTEMPTS {
             let occurrence = count(&core.txn());
             let entropy_key = (core.options.seed, &desired, occurrence);
@@ -94,6 +98,7 @@ impl Admin {
             complete(core, &resource, &context, None, &mut model);
             let record = core.record(&resource, &model).map_err(invalid)?;
             let identifier = record.identifier.clone();
+
             let mut txn = core.txn();
             if count(&txn) != occurrence {
                 continue;
@@ -102,6 +107,7 @@ impl Admin {
             if let Some(taken) = txn.find_conflict(&key, &record, everywhere) {
                 return Err(AdminError::Taken { reason: format!("{} {taken} already exists", location.type_name) });
             }
+
             shared_lists::put(&mut txn, &key, record, Cause::Admin);
             txn.import_occurrence(content, occurrence.saturating_add(1));
             let stored = txn.resource(&key, &identifier).cloned().ok_or_else(unknown)?;
@@ -120,6 +126,7 @@ impl Admin {
             self.propose(&found, seed, &mut proposals);
         }
         proposals.sort_by(|(a, _), (b, _)| a.cmp(b));
+
         let mut applied: Vec<DriftChange> = Vec::new();
         for (_, proposal) in proposals {
             if applied.len() >= count {
@@ -153,6 +160,7 @@ impl Admin {
                 [&found.account, &found.region, &found.type_name, &found.identifier].map(String::clone);
             proposals.push((sort_key, DriftChange { account, region, type_name, identifier, op, path, before, after }));
         };
+
         let mut leaves = Vec::new();
         scalars(&visible, &mut String::new(), &mut leaves);
         for (pointer, value) in leaves {
@@ -166,10 +174,12 @@ impl Admin {
                 propose("replace", pointer.clone(), value.clone(), other);
             }
         }
+
         let Some(fields) = visible.as_object() else { return };
         for (name, value) in fields {
             propose("remove", format!("/{}", cfn::escape_token(name)), value.clone(), Value::Null);
         }
+
         let sample = self.generate(&found.type_name, Size::Maximal).unwrap_or_default();
         for (name, value) in sample.as_object().into_iter().flatten() {
             let starts_at_property =

@@ -51,6 +51,7 @@ impl Admin {
             if changed.identifier != found.identifier {
                 return Err(invalid(format!("the patch changes the identifier of {}", found.identifier)));
             }
+
             let mut txn = core.txn();
             let is_unchanged =
                 txn.resource(&key, &found.identifier).is_some_and(|resource| resource.version == found.version);

@@ -58,6 +58,7 @@ impl Admin {
     pub fn export(&self, scope: Option<(&str, &str)>) -> Value {
         let scope = scope.map(|(account, region)| Scope::new(account, region));
         let scope = scope.as_ref();
+
         let txn = self.core.txn();
         let tables = txn.tables().filter(|(key, _)| is_within(scope, &key.account, &key.region));
         let mut resources: Vec<ResourceEntry> = tables
@@ -66,9 +67,11 @@ impl Admin {
             })
             .map(|entry| ResourceEntry { resource: Resource { sequence: 0, version: 0, ..entry.resource }, ..entry })
             .collect();
+
         let requests = txn.requests().filter(|request| is_within(scope, &request.scope.account, &request.scope.region));
         let mut requests: Vec<Request> =
             requests.map(|request| Request { sequence: 0, version: 0, polls: 0, ..request.clone() }).collect();
+
         let tokens =
             txn.client_tokens().filter(|(token_scope, ..)| is_within(scope, &token_scope.account, &token_scope.region));
         let mut client_tokens: Vec<ClientTokenEntry> = tokens
@@ -80,6 +83,7 @@ impl Admin {
             .collect();
         let occurrences = txn.occurrences().map(|(key, count)| (key.to_string(), count)).collect();
         drop(txn);
+
         // Sort by creation time; sequence numbers depend on call order.
         resources.sort_by(|a, b| {
             let key = |entry: &ResourceEntry| (entry.resource.created, entry.resource.identifier.clone());
@@ -87,6 +91,7 @@ impl Admin {
         });
         requests.sort_by_key(|request| (request.accepted, request.token));
         client_tokens.sort_by(|a, b| (&a.scope, &a.token).cmp(&(&b.scope, &b.token)));
+
         let snapshot = Snapshot { format: FORMAT, resources, requests, client_tokens, occurrences };
         serde_json::to_value(snapshot).unwrap_or_default()
     }
@@ -112,11 +117,13 @@ impl Admin {
         if snapshot.format != FORMAT {
             return Err(invalid(format!("unsupported format {}; this version reads format {FORMAT}", snapshot.format)));
         }
+
         let occurrence = |(key, count): (String, u64)| {
             Digest::parse(&key).map(|key| (key, count)).ok_or_else(|| invalid(format!("{key} is not a digest")))
         };
         let occurrences: Vec<_> =
             std::mem::take(&mut snapshot.occurrences).into_iter().map(occurrence).collect::<Result<_, _>>()?;
+
         let scope = scope.map(|(account, region)| Scope::new(account, region));
         let scope = scope.as_ref();
         snapshot.resources.retain(|entry| is_within(scope, &entry.location.account, &entry.location.region));
@@ -126,6 +133,7 @@ impl Admin {
             .retain(|token_entry| is_within(scope, &token_entry.scope.account, &token_entry.scope.region));
         validate_snapshot::check(&self.core, &mut snapshot).map_err(invalid)?;
         let imported = Imported { resources: snapshot.resources.len(), requests: snapshot.requests.len() };
+
         let mut txn = self.core.txn();
         for ResourceEntry { location, resource } in &snapshot.resources {
             // Resources inside the scope are about to be removed and cannot conflict.
@@ -138,6 +146,7 @@ impl Admin {
                 return Err(AdminError::Taken { reason });
             }
         }
+
         txn.reset(scope);
         for ResourceEntry { location, resource } in snapshot.resources {
             txn.import_resource(&location, resource);

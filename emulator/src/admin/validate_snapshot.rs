@@ -25,10 +25,12 @@ pub(super) fn check(core: &Core, snapshot: &mut Snapshot) -> Result<(), String> 
                 return Err(with_context("another resource has the same identifier".to_owned()));
             }
         }
+
         resource.model = record.model;
         resource.additional = record.additional;
         resource.list_key = record.list_key;
     }
+
     let mut tokens = HashSet::new();
     for request in &mut snapshot.requests {
         let token = request.token;
@@ -37,6 +39,7 @@ pub(super) fn check(core: &Core, snapshot: &mut Snapshot) -> Result<(), String> 
             check_request(core, request).and(if is_new { Ok(()) } else { Err("duplicate request token".to_owned()) });
         checked.map_err(|reason| format!("request {token}: {reason}"))?;
     }
+
     for token_entry in &snapshot.client_tokens {
         scope::check(&token_entry.scope.account, &token_entry.scope.region)
             .map_err(|reason| format!("client token: {reason}"))?;
@@ -98,6 +101,7 @@ fn check_request(core: &Core, request: &mut Request) -> Result<(), String> {
         object(event_model)?;
     }
     check_read_lag(request.plan.read_lag.as_ref())?;
+
     let table = request.table.clone();
     let rebuild = |resource: &mut NewResource| -> Result<(), String> {
         check_read_lag(resource.read_lag.as_deref())?;

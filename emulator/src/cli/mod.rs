@@ -67,6 +67,7 @@ pub(crate) fn run() -> ExitCode {
         }
         _ => Ok(command),
     });
+
     let command = match parsed {
         Ok(command) => command,
         Err(error) => {
@@ -76,6 +77,7 @@ pub(crate) fn run() -> ExitCode {
             return if is_help { ExitCode::SUCCESS } else { ExitCode::from(USAGE) };
         }
     };
+
     match command.subcommand {
         Some(Action::Check { schemas }) => check(SchemaSource::of_paths(schemas)),
         Some(Action::JsonSchemas { folder }) => json_schemas(&folder),

@@ -13,6 +13,7 @@ use super::{USAGE, fail, print_line, write_atomically};
 /// Starts an emulator, prints the ready line and returns after shutdown.
 pub(super) fn serve(serve: Serve) -> ExitCode {
     tracing_subscriber::fmt().with_env_filter(EnvFilter::from(serve.log)).with_writer(std::io::stderr).init();
+
     let mut profile = serve.profile;
     profile.switches.extend(serve.switches.0);
     let mut switches = Switches::default();
@@ -20,6 +21,7 @@ pub(super) fn serve(serve: Serve) -> ExitCode {
         let _ = writeln!(std::io::stderr(), "cloudcontrol-emulator: {reason}");
         return ExitCode::from(USAGE);
     }
+
     let credentials = match serve.credentials.as_deref().map(Credentials::read).transpose() {
         Ok(credentials) => credentials.unwrap_or_default(),
         Err(reason) => return fail(&EmulatorError::Options { reason: format!("--credentials {reason}") }),
@@ -35,6 +37,7 @@ pub(super) fn serve(serve: Serve) -> ExitCode {
             return fail(&EmulatorError::Options { reason: "--tls-key requires --tls-cert".to_owned() });
         }
     };
+
     let options = Options {
         seed: serve.seed.or(profile.seed).unwrap_or(1),
         is_seed_kept: serve.seed.or(profile.seed).is_none(),
@@ -53,6 +56,7 @@ pub(super) fn serve(serve: Serve) -> ExitCode {
         log_limit: LogLimit { bytes: serve.log_limit, ..LogLimit::default() },
         ..Options::default()
     };
+
     let runtime = match tokio::runtime::Builder::new_current_thread().enable_all().build() {
         Ok(runtime) => runtime,
         Err(source) => return fail(&EmulatorError::Runtime { source }),
@@ -73,6 +77,7 @@ pub(super) fn serve(serve: Serve) -> ExitCode {
             Ok(emulator) => emulator,
             Err(error) => return fail(&error),
         };
+
         if let Some(file) = &serve.ready_file
             && let Err(source) = write_atomically(file, &ready_line(&emulator, true))
         {
@@ -80,6 +85,7 @@ pub(super) fn serve(serve: Serve) -> ExitCode {
             return fail(&EmulatorError::Options { reason: format!("--ready-file {}: {source}", file.display()) });
         }
         print_line(&ready_line(&emulator, serve.json || !std::io::stdout().is_terminal()));
+
         stop.received().await;
         if let Some(file) = &serve.ready_file {
             // The file may already have been removed.

@@ -83,12 +83,14 @@ impl ModelFacts {
         let [type_name, path, kind, rest @ ..] = cells.as_slice() else {
             return Err("expected tab-separated columns: type, path, kind, value, condition".into());
         };
+
         let cell = |index: usize| rest.get(index).copied().filter(|cell| !cell.is_empty()).unwrap_or("null");
         let behavior = self.0.entry((*type_name).to_owned()).or_default();
         let pointer = format!("/properties{path}");
         let parse_path = || {
             InstancePath::parse(&pointer).filter(|_| path.starts_with('/')).ok_or("expected a path like /Rules/*/Name")
         };
+
         match *kind {
             "omits" => behavior.covered.extend(serde_json::from_str::<Vec<String>>(cell(0))?),
             "unordered" => behavior.unordered.push(parse_path()?),

@@ -78,6 +78,7 @@ impl Core {
         backend
             .load(&mut |table, key, value| state.restore(table, key, value, &is_globally_unique))
             .map_err(|error| EmulatorError::State { reason: error.to_string() })?;
+
         if let Some(clock) = state.clock() {
             options.clock.resume(clock);
         }
@@ -87,6 +88,7 @@ impl Core {
         } else if let Some(seed) = stored_seed {
             tracing::warn!(before = seed, now = options.seed, "the state was created with a different seed");
         }
+
         let library = load(source, &options)?;
         let core = Core {
             library: RwLock::new(Arc::new(library)),
@@ -105,6 +107,7 @@ impl Core {
             invocations: Arc::new(Semaphore::new(MAX_CONCURRENT_INVOCATIONS)),
             port: OnceLock::new(),
         };
+
         core.persist_seed();
         core.install_rules();
         Ok(core)

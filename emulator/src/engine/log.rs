@@ -59,6 +59,7 @@ impl Entry {
         set("operation", json!(self.operation));
         set("account", json!(&*self.account));
         set("region", json!(&*self.region));
+
         if let Ok(Value::Object(members)) = json::parse(&self.request) {
             let resource = library.and_then(|library| library.get(&self.type_name()?));
             let is_rejected = self.status >= 400;
@@ -70,6 +71,7 @@ impl Entry {
                 set(&lower_first(&name), shown);
             }
         }
+
         set("status", json!(self.status));
         set("outcome", json!(if self.status < 400 { "ok" } else { "error" }));
         set("result", if self.result.is_empty() { json!({}) } else { json::stored(&self.result) });

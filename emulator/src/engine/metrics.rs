@@ -97,10 +97,12 @@ impl Metrics {
                 line(&mut text, name, &labels(label_pairs), value);
             }
         }
+
         for ((name, labels), counter) in self.counters.read().unwrap_or_else(PoisonError::into_inner).iter() {
             begin(&mut text, &mut last, name, "counter");
             line(&mut text, name, labels, counter.load(Ordering::Relaxed));
         }
+
         for ((name, labels), histogram) in self.durations.read().unwrap_or_else(PoisonError::into_inner).iter() {
             begin(&mut text, &mut last, name, "histogram");
             let with_upper_bound = |bound: &str| match labels.is_empty() {
@@ -117,6 +119,7 @@ impl Metrics {
             line(&mut text, &format!("{name}_sum"), labels, seconds);
             line(&mut text, &format!("{name}_count"), labels, count);
         }
+
         text
     }
 }

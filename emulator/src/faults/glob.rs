@@ -26,6 +26,7 @@ impl Glob {
         let (mut in_pattern, mut in_text) = (0, 0);
         // The backtracking point: the position of the last `*` and the end of its match.
         let mut star: Option<(usize, usize)> = None;
+
         while in_text < text.len() {
             match pattern.get(in_pattern) {
                 Some('*') => {
@@ -44,6 +45,7 @@ impl Glob {
                 }
             }
         }
+
         pattern.iter().skip(in_pattern).all(|character| *character == '*')
     }
 }

@@ -55,6 +55,7 @@ fn scalar(types: &Value, value: &Value) -> Option<Value> {
         Value::Array(names) => names.iter().filter_map(Value::as_str).collect(),
         _ => return None,
     };
+
     let is = |name: &str| match (name, value) {
         ("string", Value::String(_)) | ("boolean", Value::Bool(_)) | ("number", Value::Number(_)) => true,
         ("integer", Value::Number(number)) => !number.is_f64(),
@@ -63,6 +64,7 @@ fn scalar(types: &Value, value: &Value) -> Option<Value> {
     if types.iter().any(|name| is(name)) {
         return None;
     }
+
     types.iter().find_map(|name| match (*name, value) {
         ("string", Value::Bool(boolean)) => Some(Value::from(boolean.to_string())),
         ("string", Value::Number(number)) => Some(Value::from(number.to_string())),

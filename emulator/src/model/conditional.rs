@@ -21,6 +21,7 @@ pub(crate) fn rejected(
         let (before, after) = (path.find(current), path.find(updated));
         before.len() != after.len() || before.iter().zip(&after).any(|((_, a), (_, b))| !json::equal(a, b))
     };
+
     match mode {
         Conditional::Accept => Vec::new(),
         Conditional::Reject => {

@@ -99,12 +99,14 @@ pub(crate) fn parse(
                 return Ok(ParsedIdentifier::Primary(if names_other_resource { given.to_owned() } else { joined }));
             }
         }
+
         for (index, paths) in resource.additional_identifiers.iter().enumerate() {
             if let Some(values) = pick(paths, &fields) {
                 return Ok(ParsedIdentifier::Additional(index, values));
             }
         }
     }
+
     let wanted = resource.primary_identifier.len();
     let parts = if wanted == 1 { 1 } else { given.split('|').count() };
     if parts == wanted || (parts > wanted && model_of(given).is_some()) {

@@ -85,6 +85,7 @@ fn convert(normalizer: &Normalizer<'_>, conversion: &Conversion, value: &Value, 
             Value::from(expand(normalizer, &template, text, model)?)
         }
     };
+
     (new != *value).then_some(new)
 }
 

@@ -96,6 +96,7 @@ impl Patched {
                 self.credit_removal(from);
             }
         }
+
         json_patch::patch(&mut self.model, &[operation]).map_err(|error| format!("cannot be applied: {}", error.kind))
     }
 

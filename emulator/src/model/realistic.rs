@@ -33,6 +33,7 @@ pub(crate) fn apply(facts: &ModelFacts, generator: &Generator<'_>, before: Optio
                 .iter()
                 .any(|write_only| path.segments().starts_with(write_only.segments()))
     });
+
     let mut try_add = |additions: &[(InstancePath, Addition)]| {
         let mut candidate = model.clone();
         additions.iter().for_each(|(path, addition)| add(generator, path, addition, &mut candidate));
@@ -103,12 +104,14 @@ fn from_schema(generator: &Generator<'_>, name: &str, node: &Value) -> Option<Ad
 fn add(generator: &Generator<'_>, path: &InstancePath, addition: &Addition, model: &mut Value) {
     let mut entropy = generator.context.entropy.within(path.pointer());
     let node = generator.resource.node(path);
+
     // AWS returns some elements that its own schema rejects; the rest of such a list still applies.
     let mut valid_elements = |elements: &[Value], model: &Value| -> Vec<Value> {
         let item = node.and_then(|node| generator.resource.child(node, None));
         let expanded = elements.iter().filter_map(|element| expand(generator, element, model, &mut entropy));
         expanded.filter(|element| item.is_none_or(|item| generator.validator.accepts(item, element))).collect()
     };
+
     let value = match addition {
         Addition::Default(Value::Array(elements)) => Some(valid_elements(elements, model).into()),
         Addition::Default(value) => expand(generator, value, model, &mut entropy),
@@ -125,6 +128,7 @@ fn add(generator: &Generator<'_>, path: &InstancePath, addition: &Addition, mode
             None
         }
     };
+
     let Some(value) = value else { return };
     let parents: Vec<String> = path.parent_objects(model).into_iter().map(|(pointer, _)| pointer).collect();
     for pointer in parents {

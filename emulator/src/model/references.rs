@@ -110,6 +110,7 @@ impl<'f> Finder<'f> {
             return;
         }
         location.declared.extend(nodes.iter().copied().flat_map(declared_types));
+
         match value {
             Value::String(text) => found.extend(self.reference(&location, text)),
             Value::Array(elements) => {
@@ -165,6 +166,7 @@ impl<'f> Finder<'f> {
         if value.is_empty() || is_pattern || !rules.checks_property(&property) {
             return None;
         }
+
         let link = rules.link(&property);
         let stems: Vec<&str> =
             SUFFIXES.iter().filter_map(|suffix| name.strip_suffix(suffix)).filter(|stem| !stem.is_empty()).collect();
@@ -175,6 +177,7 @@ impl<'f> Finder<'f> {
         if is_own {
             return None;
         }
+
         let declared: Vec<&str> = link.into_iter().chain(location.declared.iter().copied()).collect();
         let (form, types) = if let Some(arn) = Arn::parse(value) {
             let is_here = arn.account == &*self.scope.account && ["", &*self.scope.region].contains(&arn.region);
@@ -187,6 +190,7 @@ impl<'f> Finder<'f> {
             let sibling = || self.sibling(&declared, &stems).filter(|_| is_top_level);
             if types.is_empty() { (Form::Name, vec![link.or_else(sibling)?]) } else { (Form::PrefixedId, types) }
         };
+
         let is_exempt = |part: &str| {
             rules.is_built_in(part) || (form == Form::Name && is_account(part) && part != &*self.scope.account)
         };

@@ -45,6 +45,7 @@ impl Walk<'_> {
         if location.len() > MAX_DEPTH {
             return;
         }
+
         match value {
             Value::Object(fields) => {
                 for (name, field) in fields {

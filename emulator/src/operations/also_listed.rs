@@ -29,6 +29,7 @@ pub(super) fn items(
             Some(prefix) => Entropy::derived_id(prefix, &found.identifier),
             None => found.identifier.to_string(),
         };
+
         let own = call.core.table_key(call.scope, &resource.name);
         let txn = call.txn();
         for found in txn.tables().filter(|(key, _)| is_source(key)).flat_map(|(_, resources)| resources) {
@@ -39,6 +40,7 @@ pub(super) fn items(
             }
         }
     }
+
     items.sort_by(|one, other| one.0.cmp(&other.0));
     items.dedup_by(|one, other| one.0 == other.0);
     items

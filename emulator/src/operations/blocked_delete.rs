@@ -27,17 +27,20 @@ pub(super) fn rejection(
         let message = Some("The bucket you tried to delete is not empty (Service: S3, Status Code: 409)".to_owned());
         return Some(HandlerError { code: HandlerErrorCode::GeneralServiceException, message });
     }
+
     let text = resource.model.clone();
     let rules = call.core.handler_rules(&table.type_name);
     if rules.is_not_found(|| json::stored(&text)) {
         return Some(HandlerError { code: HandlerErrorCode::NotFound, message: None });
     }
+
     for rule in rules.rules.iter().filter(|rule| matches!(rule.then, Action::Blocks { .. })) {
         // A finished delete has no model, so its references are recorded as counters, which are persisted.
         for target in targets(rule, &json::stored(&text)) {
             txn.count_occurrence(reference(identifier, target));
         }
     }
+
     let message = match rules.contents_message(|| json::stored(&text)) {
         Some(message) => message.to_owned(),
         None => blocked_message(call, txn, table, identifier)?,

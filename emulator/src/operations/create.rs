@@ -29,6 +29,7 @@ pub(super) fn create(call: &Call<'_>, members: &Members<'_>) -> Result<Value, Ap
     if let Some(previous_response) = idempotency_key.previous_response(call, &call.txn())? {
         return Ok(previous_response);
     }
+
     let Desired { model: desired, rejection } = desired_state(core, &resource, members.text("DesiredState"))?;
     let rejection = authorization::rejection(call, members, &resource, Handler::Create).or(rejection);
     let is_named_by_caller =
@@ -36,6 +37,7 @@ pub(super) fn create(call: &Call<'_>, members: &Members<'_>) -> Result<Value, Ap
     let references = missing_reference::added(call, &resource, &desired, &[]);
     let prepared = prepare(core, call.scope, &resource, None, &desired);
     let digest = content_digest(call.scope, Operation::Create, &resource.name, "", &desired.to_string());
+
     loop {
         let occurrence = call.txn().occurrence(digest);
         let key = (core.options.seed, &desired, occurrence);
@@ -48,6 +50,7 @@ pub(super) fn create(call: &Call<'_>, members: &Members<'_>) -> Result<Value, Ap
         complete(core, &resource, &context, None, &mut model);
         let record = core.record(&resource, &model).map_err(ApiError::validation)?;
         let event_model = Some(event_model(call, &resource, &model));
+
         let txn = call.txn();
         if txn.occurrence(digest) != occurrence {
             // An identical call won the race. Retry to generate different identifiers.
@@ -56,6 +59,7 @@ pub(super) fn create(call: &Call<'_>, members: &Members<'_>) -> Result<Value, Ap
         if let Some(previous_response) = idempotency_key.previous_response(call, &txn)? {
             return Ok(previous_response);
         }
+
         let table = core.table_key(call.scope, &resource.name);
         let everywhere = core.service_data.is_globally_unique(&resource.name);
         if core.options.switches.already_exists == ConflictReporting::Sync
@@ -63,6 +67,7 @@ pub(super) fn create(call: &Call<'_>, members: &Members<'_>) -> Result<Value, Ap
         {
             return Err(already_exists(core, &resource, &identifier));
         }
+
         let rejection =
             rejection.clone().or_else(|| missing_reference::rejection(call, &txn, &table, &model, &references));
         let submission = Submission {
@@ -101,6 +106,7 @@ struct Desired {
 fn desired_state(core: &Core, resource: &ResourceType, text: &str) -> Result<Desired, ApiError> {
     let switches = &core.options.switches;
     let mut desired = json::parse(text).map_err(|error| ApiError::validation(format!("DesiredState is {error}")))?;
+
     let given = protection::read_only_inputs(resource, &desired);
     if !given.is_empty() && switches.readonly_on_create == OnReadOnly::Reject {
         return Err(ApiError::validation(format!(
@@ -110,6 +116,7 @@ fn desired_state(core: &Core, resource: &ResourceType, text: &str) -> Result<Des
     }
     let paths: Vec<InstancePath> = given.iter().filter_map(|pointer| InstancePath::parse(pointer)).collect();
     paths.iter().for_each(|path| path.remove(&mut desired));
+
     let mut rejection = None;
     if switches.nulls != Nulls::Reject {
         let with_nulls = desired.clone();
@@ -118,11 +125,13 @@ fn desired_state(core: &Core, resource: &ResourceType, text: &str) -> Result<Des
             rejection = Some(HandlerError { code: HandlerErrorCode::InternalFailure, message: None });
         }
     }
+
     if switches.coerce == Coerce::Cfn {
         coerce::apply(resource, &mut desired);
     }
     Validator::new(resource, &core.patterns).model(&desired).map_err(ApiError::validation)?;
     identifier::remove_empty_parts(resource, &mut desired).map_err(ApiError::validation)?;
+
     if rejection.is_none() && tags::sets_reserved(resource, &Value::Null, &desired) {
         let message = Some(tags::RESERVED_TAG_MESSAGE.to_owned());
         rejection = Some(HandlerError { code: HandlerErrorCode::InvalidRequest, message });

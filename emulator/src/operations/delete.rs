@@ -21,6 +21,7 @@ pub(super) fn delete(call: &Call<'_>, members: &Members<'_>) -> Result<Value, Ap
     if let Some(previous_response) = idempotency_key.previous_response(call, &txn)? {
         return Ok(previous_response);
     }
+
     let table = call.core.table_key(call.scope, &resource.name);
     let identifier = resolve(&txn, &resource, &table, members.text("Identifier"))?;
     if call.core.options.switches.delete_missing == ConflictReporting::Sync
@@ -28,6 +29,7 @@ pub(super) fn delete(call: &Call<'_>, members: &Members<'_>) -> Result<Value, Ap
     {
         return Err(ApiError::not_found(&resource.name, &identifier, &call.core.next_request_id()));
     }
+
     let digest = content_digest(call.scope, Operation::Delete, &resource.name, &identifier, "");
     let rejection = authorization::rejection(call, members, &resource, Handler::Delete)
         .or_else(|| blocked_delete::rejection(call, &mut txn, &table, &identifier));

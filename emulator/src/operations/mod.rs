@@ -71,6 +71,7 @@ pub(crate) fn call(call: &Call<'_>, body: &Value) -> Result<Value, ApiError> {
             return Err(ApiError::new(Code::UnknownOperation, text));
         }
     };
+
     let members = Members::check(call.operation, body)?;
     if !call.core.regions.exists(&call.scope.region) {
         // AWS returns this error for a region that is not enabled.
@@ -78,8 +79,10 @@ pub(crate) fn call(call: &Call<'_>, body: &Value) -> Result<Value, ApiError> {
         return Err(ApiError::new(Code::UnrecognizedClient, text));
     }
     authorization::check_call(call)?;
+
     let acting = roles::acting_scope(call.scope, &members, call.core.options.switches.role_switches_account);
     let call = &Call { scope: acting.as_ref().unwrap_or(call.scope), ..*call };
+
     match inject_faults(call, &members) {
         (_, Admission::Error(error, status)) => Err(error.with_status(status)),
         // The connection is reset before execution, so this response is never sent.

@@ -33,9 +33,11 @@ pub(crate) fn prepare(
         service_data: &core.service_data,
         transform_scope: &transform_scope,
     };
+
     // Identifiers are always normalized on write. Lookups do not normalize them.
     normalize::apply(&normalizer, &facts.normalize, Part::Identifiers, &mut prepared);
     normalize::apply(&normalizer, rewrites, Part::Identifiers, &mut prepared);
+
     if core.options.switches.defaults == Defaults::Full {
         // An empty shared list counts as omitted, so `SecurityGroupEgress: []` gets the default rule.
         for name in core.service_data.shared_lists.names(&resource.name) {
@@ -43,6 +45,7 @@ pub(crate) fn prepare(
         }
     }
     add_defaults(core, resource, &validator, &mut prepared);
+
     if core.options.switches.transforms {
         let failures = resource.transforms().apply(&validator, resource, &transform_scope, before, &mut prepared);
         for _ in 0..failures {
@@ -51,6 +54,7 @@ pub(crate) fn prepare(
         normalize::apply(&normalizer, &facts.normalize, Part::Others, &mut prepared);
         normalize::apply(&normalizer, rewrites, Part::Others, &mut prepared);
     }
+
     if core.options.switches.reorder {
         reorder::apply(resource, unordered, core.options.seed, before, &mut prepared);
     }

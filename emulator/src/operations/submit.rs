@@ -58,6 +58,7 @@ pub(super) fn submit(
     if core.backend.backlog() > MAX_BACKLOG {
         return Err(ApiError::new(Code::Throttling, "Rate exceeded"));
     }
+
     let mut plan = plan(core, &submission);
     let subject = injection::Subject {
         operation: submission.operation.call(),
@@ -69,6 +70,7 @@ pub(super) fn submit(
     };
     injection::modify_plan(&mut txn, &subject, &mut plan);
     apply_timeout(&mut plan, submission.operation, latency::limit(core, submission.resource, submission.operation));
+
     let token = submission.token(core.options.seed);
     let now = txn.now_ms();
     if !queue::has_worker(&txn, submission.scope, now) {
@@ -81,6 +83,7 @@ pub(super) fn submit(
         (true, Some(event_model)) => Some(sparse(submission.resource, &event_model)),
         (_, event_model) => event_model,
     };
+
     let request = Request {
         token,
         scope: submission.scope.clone(),
@@ -102,6 +105,7 @@ pub(super) fn submit(
         sequence: 0,
         version: 0,
     };
+
     let first = submission_event(&request, txn.now(), &core.options.switches);
     txn.accept(request)?;
     txn.count_occurrence(submission.digest);

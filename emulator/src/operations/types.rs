@@ -29,6 +29,7 @@ pub(super) fn resource_type(
     if !call.core.regions.has(&call.scope.region, type_name) {
         return Err(ApiError::type_not_found(type_name));
     }
+
     let resource = call.core.resource_type(type_name, handler)?;
     if is_private(type_name)
         && needs_configuration(&resource)
@@ -37,6 +38,7 @@ pub(super) fn resource_type(
         let text = format!("Invalid request provided: the type configuration of {type_name} is not set");
         return Err(ApiError::new(Code::InvalidRequest, text));
     }
+
     // Mutating handlers fail asynchronously instead.
     if matches!(handler, Handler::Read | Handler::List) {
         authorization::check_read_handler(call, members, &resource, handler)?;

@@ -38,6 +38,7 @@ pub(super) fn update(call: &Call<'_>, members: &Members<'_>) -> Result<Value, Ap
     if let Some(previous_response) = idempotency_key.previous_response(call, &call.txn())? {
         return Ok(previous_response);
     }
+
     // An update starts by calling the read handler.
     authorization::check_read_handler(call, members, &resource, Handler::Read)?;
     let table = core.table_key(call.scope, &resource.name);
@@ -45,6 +46,7 @@ pub(super) fn update(call: &Call<'_>, members: &Members<'_>) -> Result<Value, Ap
         let found = find(call, &call.txn(), &resource, &table, members.text("Identifier"))?.clone();
         let Patched { resource: updated, model, rejection, references } = patched(call, &resource, &found, members)?;
         let rejection = authorization::rejection(call, members, &resource, Handler::Update).or(rejection);
+
         let txn = call.txn();
         if txn.resource(&table, &found.identifier).map(|resource| resource.version) != Some(found.version) {
             continue;
@@ -52,6 +54,7 @@ pub(super) fn update(call: &Call<'_>, members: &Members<'_>) -> Result<Value, Ap
         if let Some(previous_response) = idempotency_key.previous_response(call, &txn)? {
             return Ok(previous_response);
         }
+
         let rejection = rejection.or_else(|| missing_reference::rejection(call, &txn, &table, &model, &references));
         let digest = content_digest(call.scope, Operation::Update, &resource.name, &found.identifier, &body);
         let submission = Submission {
@@ -69,6 +72,7 @@ pub(super) fn update(call: &Call<'_>, members: &Members<'_>) -> Result<Value, Ap
         };
         return submit(call, txn, submission, idempotency_key);
     }
+
     Err(ApiError::new(
         Code::ConcurrentOperation,
         format!(
@@ -101,6 +105,7 @@ fn patched(
     let rules = core.handler_rules(&resource.name);
     let stored = json::stored(&found.model);
     let current = rules.read(resource, &stored);
+
     let mut patched = patch::apply(members.text("PatchDocument"), &current).map_err(ApiError::validation)?;
     protection::check(resource, &current, &patched).map_err(|violation| match violation {
         Violation::ReadOnly(text) => ApiError::validation(text),
@@ -108,6 +113,7 @@ fn patched(
     })?;
     // Before write-only values are restored: the handler gets only those that the patch sends.
     let by_rule = rules.rejection(Write::Update, &patched).map(|(code, message)| HandlerError { code, message });
+
     if switches.writeonly_merge {
         restore_write_only(resource, &stored, &mut patched);
     }
@@ -115,9 +121,11 @@ fn patched(
         coerce::apply(resource, &mut patched);
     }
     Validator::new(resource, &core.patterns).model(&patched).map_err(ApiError::validation)?;
+
     let facts = core.service_data.for_type(&resource.name);
     let rejection = rejection(&facts, switches.conditional, resource, &current, &patched).or(by_rule);
     tags::restore_reserved(resource, &stored, &mut patched);
+
     let subject = call.subject(&resource.name, Some(&found.identifier), members.text("PatchDocument"));
     if let Some(pointer) = injection::rejected_readback(&mut call.txn(), &subject, &patched) {
         let path = pointer.strip_prefix("/properties").unwrap_or(&pointer);
@@ -125,6 +133,7 @@ fn patched(
             "Model validation failed (#{path}: failed validation constraint for keyword [pattern])"
         )));
     }
+
     let mut model = prepare(core, call.scope, resource, Some(&stored), &patched);
     let identity = Value::from(&*found.identifier);
     let context =
@@ -138,6 +147,7 @@ fn patched(
     }
     rules.restore(&stored, &patched, &mut model);
     crate::model::synthesize::refresh(resource, &core.patterns, &context, &mut model);
+
     let updated = core.record(resource, &model).map_err(ApiError::validation)?;
     if updated.identifier != found.identifier {
         // Reachable because some schemas have identifier parts that are neither read-only nor create-only.

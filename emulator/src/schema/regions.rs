@@ -41,6 +41,7 @@ fn read(path: &Path) -> Result<BTreeMap<String, BTreeSet<String>>, EmulatorError
         let table = crate::codec::yaml::read(&path.display().to_string(), &text(path)?);
         return table.map_err(|error| EmulatorError::Options { reason: format!("--region-types: {error}") });
     }
+
     let mut table = BTreeMap::new();
     let entries = std::fs::read_dir(path).map_err(|error| failed(path, error.to_string()))?;
     for entry in entries {
@@ -48,6 +49,7 @@ fn read(path: &Path) -> Result<BTreeMap<String, BTreeSet<String>>, EmulatorError
         if file.extension().is_none_or(|extension| extension != "json") {
             continue;
         }
+
         let value = json::parse(&text(&file)?).map_err(|error| failed(&file, format!("it is {error}")))?;
         let names: BTreeSet<String> = match &value {
             serde_json::Value::Object(fields) => fields.keys().cloned().collect(),
@@ -58,6 +60,7 @@ fn read(path: &Path) -> Result<BTreeMap<String, BTreeSet<String>>, EmulatorError
         };
         table.insert(file.file_stem().unwrap_or_default().to_string_lossy().into_owned(), names);
     }
+
     if table.is_empty() {
         return Err(failed(path, "the directory contains no REGION.json file".to_owned()));
     }

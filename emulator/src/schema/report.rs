@@ -160,6 +160,7 @@ fn walk(resource: &ResourceType, value: &Value, at: &mut String, report: &mut Ty
                         .push(format!("{at}/$ref does not resolve: {}", fields.get("$ref").unwrap_or(&Value::Null)));
                 }
             }
+
             for (name, field) in fields {
                 at.push('/');
                 at.push_str(&cfn::escape_token(name));

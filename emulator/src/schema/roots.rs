@@ -59,6 +59,7 @@ impl Root {
             // The caller has already expanded the outer layers.
             SchemaSource::Layers(_) => return Err(root.error("schema layers cannot be nested")),
         }
+
         if root.bundled.is_empty() && root.files.is_empty() {
             let first = root.skipped.first().map_or_else(String::new, |(file, reason)| format!("; {file}: {reason}"));
             return Err(root.error(format!("no resource type schema found{first}")));
@@ -76,6 +77,7 @@ impl Root {
                 self.error(format!("{} is nested more than {MAX_DIRECTORY_DEPTH} directories deep", folder.display()))
             );
         }
+
         let failed =
             |error: std::io::Error| EmulatorError::SchemaSource { path: folder.to_owned(), reason: error.to_string() };
         let mut paths = Vec::new();
@@ -83,6 +85,7 @@ impl Root {
             paths.push(entry.map_err(failed)?.path());
         }
         paths.sort();
+
         for path in paths {
             if path.is_dir() {
                 self.add_folder(&path, depth + 1)?;
@@ -108,6 +111,7 @@ impl Root {
             if !name.ends_with(".json") {
                 continue;
             }
+
             let mut bytes = Vec::new();
             file.take(MAX_FILE_BYTES + 1)
                 .read_to_end(&mut bytes)
@@ -116,6 +120,7 @@ impl Root {
             if unpacked > MAX_ARCHIVE_BYTES {
                 return Err(self.error(format!("it unpacks to more than {MAX_ARCHIVE_BYTES} bytes")));
             }
+
             if bytes.len() as u64 > MAX_FILE_BYTES {
                 self.skip(name, format!("the file exceeds {MAX_FILE_BYTES} bytes"));
             } else {

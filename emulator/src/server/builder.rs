@@ -123,8 +123,10 @@ impl EmulatorBuilder {
             let reason = "auth=verify requires secret keys: pass --credentials FILE".to_owned();
             return Err(EmulatorError::Options { reason });
         }
+
         let tls = self.options.tls.as_ref().map(tls::acceptor).transpose()?;
         let scheme = if tls.is_some() { "https" } else { "http" };
+
         check_access(&self.options)?;
         Options::read_region(&self.options.region).map_err(|reason| EmulatorError::Options { reason })?;
         let (region, regions) = (&self.options.region, &self.options.switches.regions);
@@ -134,10 +136,12 @@ impl EmulatorBuilder {
                 "unsigned calls will be rejected: the default region {region} is not among the enabled regions ({regions})"
             );
         }
+
         let (listen, access) = (self.options.listen, self.options.admin);
         let core = Arc::new(Core::new(&self.schemas, self.options)?);
         let type_count = core.library().type_names().count();
         let admin = Admin::new(Arc::clone(&core));
+
         let (listener, address) = bind(SocketAddr::from((listen, self.port)))?;
         let admin_listener = match access {
             AdminAccess::Port(port) => Some(bind(SocketAddr::from((listen, port)))?),
@@ -145,6 +149,7 @@ impl EmulatorBuilder {
         };
         core.set_port(address.port());
         let admin_address = admin_listener.as_ref().map(|(_, address)| *address);
+
         let runtime = tokio::runtime::Builder::new_multi_thread()
             .worker_threads(2)
             .thread_name("emulator")
@@ -162,6 +167,7 @@ impl EmulatorBuilder {
             let admin = admin_listener.map(|(listener, address)| into_async(listener, address)).transpose()?;
             (into_async(listener, address)?, admin)
         };
+
         let (stop, stopped) = oneshot::channel();
         let server = std::thread::Builder::new()
             .name("emulator-server".to_owned())

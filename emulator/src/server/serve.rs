@@ -33,6 +33,7 @@ pub(super) fn run(
     if let Some(listener) = admin_listener {
         runtime.spawn(serve(listener, http::admin_router(Arc::clone(core)), Arc::clone(core)));
     }
+
     let (end, ended) = channel();
     let (router, server_core) = (http::router(Arc::clone(core)), Arc::clone(core));
     runtime.spawn(async move {
@@ -42,6 +43,7 @@ pub(super) fn run(
         // The receiver is gone after the timeout.
         let _ = end.send(());
     });
+
     // A dropped sender also stops the server.
     let _ = stopped.blocking_recv();
     core.stopping.send_replace(true);

@@ -36,6 +36,7 @@ impl Service for SecretsManager {
             let secrets: Value = secrets.map(|(arn, model)| json!({"ARN": arn, "Name": model["Name"]})).collect();
             return Ok(json_reply(&json!({"SecretList": secrets})));
         }
+
         let id = request["SecretId"].as_str().ok_or_else(|| ServiceError::validation("SecretId is required"))?;
         let not_found = |what: &str| {
             ServiceError::new(
@@ -48,12 +49,14 @@ impl Service for SecretsManager {
         let mut secrets = txn.after(&table, 0, None).map(|secret| (&*secret.identifier, json::stored(&secret.model)));
         let (arn, model) =
             secrets.find(|(arn, model)| *arn == id || model["Name"] == id).ok_or_else(|| not_found("secret"))?;
+
         let value = value(arn, &model).ok_or_else(|| not_found("secret value"))?;
         let version = Entropy::new(&["secret version", arn, &value]).uuid();
         let is_other = |field: &str, current: &str| request[field].as_str().is_some_and(|wanted| wanted != current);
         if is_other("VersionId", &version) || is_other("VersionStage", STAGE) {
             return Err(not_found("secret value"));
         }
+
         Ok(json_reply(&json!({
             "ARN": arn, "Name": model["Name"], "SecretString": value, "VersionId": version, "VersionStages": [STAGE],
         })))

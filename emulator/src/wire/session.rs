@@ -57,6 +57,7 @@ impl Session {
     ) -> (String, Session) {
         let now = txn.now_ms() / 1000;
         expire(txn, now);
+
         let seed = txn.core().options.seed;
         let content = digest(&["session", account, &principal.arn]);
         let count = txn.occurrence(content);
@@ -64,6 +65,7 @@ impl Session {
         let parts = [&seed.to_string(), "session", account, &principal.arn, &count.to_string()];
         let mut entropy = Entropy::new(&parts);
         let key = key_of(account, entropy.below(65_536) as u32 * 128 + entropy.below(128) as u32, seed);
+
         let expires = now.saturating_add(seconds);
         let session = Session {
             account: account.to_owned(),
@@ -74,6 +76,7 @@ impl Session {
             expires,
             tags,
         };
+
         let mut record = format!("{expires:0EXPIRY_DIGITS$}").into_bytes();
         record.extend(serde_json::to_vec(&session).unwrap_or_default());
         txn.put_blob(Table::Sessions, &key, Some(record));

@@ -75,6 +75,7 @@ fn check_member(operation: &str, name: &str, value: &Value, problems: &mut Vec<S
         problems
             .push(format!("Value at '{}' failed to satisfy constraint: Member must {constraint}", lower_first(name)));
     };
+
     match (name, value) {
         ("MaxResults", Value::Number(number)) => match number.as_i64() {
             Some(count) if count < 1 => failed("have value greater than or equal to 1".to_owned()),
@@ -93,6 +94,7 @@ fn check_member(operation: &str, name: &str, value: &Value, problems: &mut Vec<S
                 ("NextToken", 1, max_length, pattern)
             };
             let (_, min_length, max_length, pattern) = limits.copied().unwrap_or_else(next_token_limits);
+
             let length = text.chars().take(max_length + 1).count();
             if length < min_length {
                 failed(format!("have length greater than or equal to {min_length}"));

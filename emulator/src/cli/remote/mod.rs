@@ -151,6 +151,7 @@ pub(crate) fn drift(subcommand: Drift) -> Result<String, String> {
             (remote, (Method::POST, "drift/random".to_owned(), body.to_string()))
         }
     };
+
     call(&remote, request)
 }
 

@@ -63,6 +63,7 @@ async fn send(remote: &Remote, (method, endpoint, body): AdminRequest) -> Result
         }
         _ => return Err(format!("{url}: expected http://HOST:PORT or https://HOST:PORT")),
     };
+
     let stream = TcpStream::connect(authority).await.map_err(|error| unreachable(&error))?;
     let stream: Box<dyn Stream> = match connector {
         None => Box::new(stream),
@@ -74,11 +75,13 @@ async fn send(remote: &Remote, (method, endpoint, body): AdminRequest) -> Result
     let handshake = hyper::client::conn::http1::handshake(TokioIo::new(stream)).await;
     let (mut sender, connection) = handshake.map_err(|error| unreachable(&error))?;
     tokio::spawn(connection);
+
     let mut request = Request::builder().method(method).uri(format!("/_emu/{endpoint}")).header("host", authority);
     if let Some(token) = &remote.token {
         request = request.header("authorization", format!("Bearer {token}"));
     }
     let request = request.body(Body::from(body)).map_err(|error| error.to_string())?;
+
     let response = sender.send_request(request).await.map_err(|error| unreachable(&error))?;
     let status = response.status().as_u16();
     let bytes = to_bytes(Body::new(response.into_body()), usize::MAX).await.map_err(|error| unreachable(&error))?;

@@ -67,6 +67,7 @@ impl ServiceData {
             .map_err(|error| EmulatorError::Data { file: "shared-lists.yaml", reason: error.to_string() })?;
         let references = yaml::read("references.yaml", include_str!("../../../data/references.yaml"))
             .map_err(|error| EmulatorError::Data { file: "references.yaml", reason: error.to_string() })?;
+
         let mut services: BTreeMap<&'static str, Service> = BTreeMap::new();
         for (namespace, text) in SERVICES {
             services.entry(namespace).or_default().text = Some(text);
@@ -74,6 +75,7 @@ impl ServiceData {
         for (namespace, text) in forms::files() {
             services.entry(namespace).or_default().forms = Some(text);
         }
+
         Ok(ServiceData {
             services,
             common,

@@ -147,11 +147,13 @@ pub(super) fn evaluate(txn: &mut Txn<'_>, stage: Stage, subject: &Subject<'_>) -
     if txn.rules().list.is_empty() {
         return Vec::new();
     }
+
     // Move the list out temporarily, so that the transaction can be borrowed mutably.
     let mut list = std::mem::take(&mut txn.rules().list);
     let key = subject.key(stage);
     let matching: Vec<&mut ActiveRule> =
         list.iter_mut().filter(|active| active.matches_call(stage, subject, key)).collect();
+
     let mut fired = Vec::new();
     if !matching.is_empty() {
         let occurrence = txn.count_subject(key);
@@ -169,6 +171,7 @@ pub(super) fn evaluate(txn: &mut Txn<'_>, stage: Stage, subject: &Subject<'_>) -
             }
         }
     }
+
     txn.rules().list = list;
     fired
 }
@@ -203,6 +206,7 @@ fn try_fire(
     {
         return None;
     }
+
     active.count.matched += 1;
     txn.persist_rule_counters(&active.id);
     let fires_of_subject = crate::entropy::digest(&["fired", active.id.as_str(), &key.to_string()]);
@@ -217,11 +221,13 @@ fn try_fire(
     if !is_turn {
         return None;
     }
+
     let seed = txn.core().options.seed.to_string();
     let entropy = Entropy::new(&["fault", &seed, active.id.as_str(), &key.to_string(), &occurrence.to_string()]);
     if !entropy.within("chance").chance(when.probability) || take_token(txn, subject, active) {
         return None;
     }
+
     if when.per == Per::Subject && when.times.is_some() {
         txn.count_subject(fires_of_subject);
     }

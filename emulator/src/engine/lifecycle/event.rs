@@ -26,11 +26,13 @@ pub(crate) fn event(request: &Request, now: SystemTime, switches: &Switches) -> 
     let now = unix_millis(now);
     let mut event = Map::new();
     let mut set = |name: &str, value: Value| event.insert(name.to_owned(), value);
+
     set("TypeName", json!(&*request.table.type_name));
     set("RequestToken", json!(request.token.to_string()));
     set("Operation", json!(request.operation.name()));
     set("OperationStatus", json!(request.status.name()));
     set("EventTime", timestamp(from_unix_millis(request.event_time)));
+
     if let Some(token) = request.hooks_token {
         set("HooksRequestToken", json!(token.to_string()));
     }
@@ -44,6 +46,7 @@ pub(crate) fn event(request: &Request, now: SystemTime, switches: &Switches) -> 
         set("ErrorCode", json!(code.name()));
         set("StatusMessage", json!(message));
     }
+
     if !request.status.is_final() && switches.retry_after == RetryAfter::Past {
         set("RetryAfter", timestamp(from_unix_millis(now.saturating_sub(1_000))));
     } else if !request.status.is_final() && switches.retry_after == RetryAfter::On {
@@ -74,6 +77,7 @@ pub(crate) fn hooks(request: &Request) -> Value {
             (true, true) => "HOOK_IN_PROGRESS",
             (true, false) => &run.status,
         };
+
         let (scope, name) = (&request.scope, run.type_name.replace("::", "-"));
         let mut event = json!({
             "HookTypeName": run.type_name,
@@ -91,6 +95,7 @@ pub(crate) fn hooks(request: &Request) -> Value {
         }
         event
     };
+
     request.plan.hooks.iter().map(format).collect()
 }
 

@@ -151,6 +151,7 @@ fn end(txn: &mut Txn<'_>, token: Token, at: u64) {
     } else {
         take_effect(txn, &request, effect, at)
     };
+
     txn.change_at(token, |request| {
         request.event_time = at;
         match end {
@@ -168,6 +169,7 @@ fn end(txn: &mut Txn<'_>, token: Token, at: u64) {
                     (None, EventIdentifier::Nobody) => request.identifier = "".into(),
                     (None, EventIdentifier::AsReal) => {}
                 }
+
                 let action = request.operation.name();
                 let message_context =
                     MessageContext { type_name: &request.table.type_name, identifier: &request.identifier, action };
@@ -202,6 +204,7 @@ fn take_effect(txn: &mut Txn<'_>, request: &Request, effect: Option<Effect>, at:
     {
         read_lag.stale.get_or_insert_with(|| before.clone());
     }
+
     match &request.plan.outcome {
         Outcome::Success => apply(txn, request, effect).map_or_else(End::Failed, |()| End::Succeeded),
         Outcome::Dropped { paths } => {
@@ -234,6 +237,7 @@ fn apply(txn: &mut Txn<'_>, request: &Request, effect: Effect) -> Result<(), Fai
             if matches!(effect, Effect::Create { .. }) { EventIdentifier::Nobody } else { EventIdentifier::AsReal };
         return Err(Failure { visibility, ..Failure::new(HandlerErrorCode::AlreadyExists, Some(message)) });
     }
+
     match effect {
         Effect::Create { resource, everywhere } => create(txn, table, resource, everywhere, cause),
         Effect::Update { resource, before } => {
@@ -251,6 +255,7 @@ fn apply(txn: &mut Txn<'_>, request: &Request, effect: Effect) -> Result<(), Fai
                     format!("Invalid request provided: {identifier} cannot be deleted while {name} is {value}");
                 return Err(Failure::new(HandlerErrorCode::InvalidRequest, Some(message)));
             }
+
             let model = stored.model.clone();
             references::check(txn, request, &model)
                 .map_err(|message| Failure::new(HandlerErrorCode::ResourceConflict, Some(message)))?;

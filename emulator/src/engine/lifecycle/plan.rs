@@ -171,6 +171,7 @@ pub(crate) fn plan(core: &Core, submission: &Submission<'_>) -> Plan {
         FirstStatus::Pending => true,
         FirstStatus::Mixed => entropy.within("first").chance(0.5),
     };
+
     let outcome = match &submission.rejection {
         None => Outcome::Success,
         Some(HandlerError { code, message }) => Outcome::Failed {
@@ -182,6 +183,7 @@ pub(crate) fn plan(core: &Core, submission: &Submission<'_>) -> Plan {
             identifier: if submission.is_named_by_caller { EventIdentifier::AsReal } else { EventIdentifier::Nobody },
         },
     };
+
     Plan {
         first: if is_pending { Status::Pending } else { Status::InProgress },
         duration: timing.duration,

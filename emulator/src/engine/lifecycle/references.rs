@@ -35,6 +35,7 @@ pub(super) fn check(txn: &Txn<'_>, request: &Request, model: &str) -> Result<(),
     if mode == References::Off {
         return Ok(());
     }
+
     let type_name = &*request.table.type_name;
     let identifier = &*request.identifier;
     let deleted = Node { table: &request.table, identifier, model };
@@ -42,6 +43,7 @@ pub(super) fn check(txn: &Txn<'_>, request: &Request, model: &str) -> Result<(),
     let Some(other) = referrers(txn, deleted).into_iter().find(|other| !depends_on(txn, deleted, *other)) else {
         return Ok(());
     };
+
     if mode == References::Warn {
         tracing::warn!(
             type_name,
@@ -52,6 +54,7 @@ pub(super) fn check(txn: &Txn<'_>, request: &Request, model: &str) -> Result<(),
         );
         return Ok(());
     }
+
     let message_context = MessageContext { type_name, identifier, action: request.operation.name() };
     let reason = format!(
         "it is used by the resource of type '{}' with identifier '{}'",

@@ -132,6 +132,7 @@ impl StateDirectory {
             }
             None => &[],
         };
+
         let mut transaction = self.database.begin_write().map_err(storage_error)?;
         transaction.set_quick_repair(true);
         for migration in todo {

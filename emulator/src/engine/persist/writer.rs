@@ -49,15 +49,18 @@ impl Writer {
                 Err(RecvTimeoutError::Timeout) => None,
                 Err(RecvTimeoutError::Disconnected) => break,
             };
+
             let is_flush = flushed.elapsed() >= FLUSH_INTERVAL;
             let (version, count, writes) = collect_batch(first, receiver);
             let began = Instant::now();
             let outcome =
                 catch_corruption(|| self.commit(writes, is_flush)).unwrap_or_else(|error| Err(error.to_string()));
+
             self.commits.count.fetch_add(1, Ordering::Relaxed);
             let micros = u64::try_from(began.elapsed().as_micros()).unwrap_or(u64::MAX);
             self.commits.micros.fetch_add(micros, Ordering::Relaxed);
             self.waiting.fetch_sub(count, Ordering::Relaxed);
+
             if let Err(reason) = outcome {
                 tracing::error!(reason, "failed to write to the state directory");
                 fail(&self.durable, reason.into());
@@ -70,6 +73,7 @@ impl Writer {
                 self.durable.send_modify(|durable| durable.version = version);
             }
         }
+
         if self.has_unflushed
             && let Err(reason) =
                 catch_corruption(|| self.commit(BTreeMap::new(), true)).unwrap_or_else(|error| Err(error.to_string()))

@@ -66,6 +66,7 @@ pub(super) fn encode(key: &Key, state: &State) -> Write {
             (*table, key.as_bytes().to_vec(), value)
         }
     };
+
     Write { table, key: key.into(), value: value.map(Vec::into_boxed_slice) }
 }
 

@@ -151,6 +151,7 @@ impl State {
         if self.busy.get(&slot) == Some(&request.token) {
             self.busy.remove(&slot);
         }
+
         if let Some(until) = request.works_until()
             && let Some(working) = self.working.get_mut(&request.scope)
         {

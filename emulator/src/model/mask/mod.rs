@@ -60,6 +60,7 @@ fn mask_unknown(resource: &ResourceType, node: Option<&Value>, segments: &[Segme
                 }
                 return;
             }
+
             for (key, field) in fields {
                 let field_schema = node.and_then(|node| member_node(resource, node, key, 0));
                 if field_schema.is_none() {
@@ -119,6 +120,7 @@ fn mask_patch_value(resource: &ResourceType, path: &str, value: &mut Value) {
     if steps.is_empty() {
         return client_model(Some(resource), value);
     }
+
     // Wrap the value in a minimal model, so that the rules for models apply.
     let mut whole = std::mem::take(value);
     for step in steps.iter().rev() {
@@ -127,6 +129,7 @@ fn mask_patch_value(resource: &ResourceType, path: &str, value: &mut Value) {
             false => Value::Object([(step.clone(), whole)].into_iter().collect()),
         };
     }
+
     let is_below = |write_only: &&InstancePath| {
         (1..steps.len()).any(|count| write_only.matches(steps.get(..count).unwrap_or_default()))
     };
@@ -134,6 +137,7 @@ fn mask_patch_value(resource: &ResourceType, path: &str, value: &mut Value) {
         *value = Value::from(MASK);
         return;
     }
+
     client_model(Some(resource), &mut whole);
     for step in &steps {
         whole = match whole {

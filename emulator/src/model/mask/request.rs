@@ -54,6 +54,7 @@ impl CallContext<'_> {
                 ("MaxResults", count) => count.is_number(),
                 (_, text) => text.is_string(),
             };
+
         if is_safe { member } else { Value::from(MASK) }
     }
 }

@@ -102,6 +102,7 @@ fn segment(generator: &Generator<'_>, fields: &Map<String, Value>, placeholder: 
         // A parent may be referenced by ARN, but the format needs its name.
         Some(if text.starts_with("arn:") { last(&text).to_owned() } else { text })
     };
+
     let word = placeholder.word;
     let kind = generator.context.kind;
     if let Some(stem) = word.strip_suffix("NameWithPath") {
@@ -113,6 +114,7 @@ fn segment(generator: &Generator<'_>, fields: &Map<String, Value>, placeholder: 
         let name = property(word).or_else(|| property("Name")).unwrap_or_else(|| generator.own_name.clone());
         return Some(name.trim_start_matches('/').to_owned());
     }
+
     let stem = ["Identifier", "Name", "Id"].iter().find_map(|ending| word.strip_suffix(ending)).unwrap_or(word);
     let by_word = || {
         let others = ["Name", "Id", "Identifier", "Arn", ""].map(|ending| format!("{stem}{ending}"));
@@ -126,6 +128,7 @@ fn segment(generator: &Generator<'_>, fields: &Map<String, Value>, placeholder: 
         // An ARN in the identifier may be the value being generated.
         property(part.short_name()).filter(|_| !part.short_name().to_ascii_lowercase().ends_with("arn"))
     };
+
     // The last placeholder stands for the resource itself, and earlier ones for its parents.
     let is_last = placeholder.index + 1 == placeholder.count;
     let own = || {
@@ -134,6 +137,7 @@ fn segment(generator: &Generator<'_>, fields: &Map<String, Value>, placeholder: 
         typed_names.into_iter().find_map(|name| property(&name))
     };
     let by_word = || by_word().filter(|_| !stem.is_empty() || !word.ends_with("Name"));
+
     if stem.is_empty() || word == "ResourceId" || word == "ResourcePath" {
         return own().or_else(by_position).or_else(|| named(generator, word));
     }

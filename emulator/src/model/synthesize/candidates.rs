@@ -50,6 +50,7 @@ pub(super) fn strings(
     let mut strings = Vec::new();
     let from_pattern = node_pattern.map(|pattern| from_pattern(pattern, min, entropy)).unwrap_or_default();
     let ends = |suffixes: &[&str]| suffixes.iter().any(|suffix| name.to_ascii_lowercase().ends_with(suffix));
+
     if let Some(prefix) = context.service_data.id_prefix(context.namespace, context.kind, name) {
         strings.push(format!("{prefix}-{}", source.hex(17)));
     }
@@ -96,6 +97,7 @@ pub(super) fn strings(
     } else if ends(&["name"]) {
         strings.push(own_name.to_owned());
     }
+
     strings.extend(from_pattern);
     if let Some(format) = format.filter(|format| format.ends_with(".Id")) {
         let kind = format.rsplit("::").next().and_then(|tail| tail.split('.').next()).unwrap_or_default();
@@ -103,6 +105,7 @@ pub(super) fn strings(
             context.service_data.id_prefix("EC2", kind, "Id").map(|prefix| format!("{prefix}-{}", source.hex(17))),
         );
     }
+
     let mut fallback = entropy.within("fallback");
     if min > 4 {
         let mut exact = entropy.within("exact");

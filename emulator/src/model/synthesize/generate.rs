@@ -38,6 +38,7 @@ impl Generator<'_> {
         if depth > MAX_DEPTH {
             return None;
         }
+
         let keyword = |keyword: &str| self.resource.keyword(node, keyword);
         if let Some(only) = keyword("const") {
             return Some(only.clone());
@@ -53,6 +54,7 @@ impl Generator<'_> {
         {
             return Some(default.clone());
         }
+
         for kind in self.kinds(node) {
             let generated = match kind {
                 "string" => self.text(node, name, entropy),
@@ -66,6 +68,7 @@ impl Generator<'_> {
                 return generated;
             }
         }
+
         self.branches(node).find_map(|branch| {
             let generated = self.value_at(branch, name, entropy, depth + 1)?;
             self.validator.accepts(node, &generated).then_some(generated)
@@ -139,6 +142,7 @@ impl Generator<'_> {
         } else {
             0.0
         };
+
         let min = bound("minimum").or_else(|| bound("exclusiveMinimum").map(|min| min + 1.0));
         let unit = bound("multipleOf");
         let proposals = [
@@ -150,6 +154,7 @@ impl Generator<'_> {
             Some(0.0),
             Some(1.0),
         ];
+
         let as_value = |number: f64| {
             if number.fract() == 0.0 && (is_integer || number.abs() < 1e15) {
                 Value::from(number as i64)
@@ -166,6 +171,7 @@ impl Generator<'_> {
         if adds_optional_element && self.resource.keyword(node, "maxItems").and_then(Value::as_u64) != Some(0) {
             min = 1;
         }
+
         let each = self.resource.keyword(node, "items");
         let singular = name.strip_suffix('s').unwrap_or(name);
         let mut items = Vec::new();
@@ -184,6 +190,7 @@ impl Generator<'_> {
             };
             items.push(item);
         }
+
         Some(Value::Array(items))
     }
 

@@ -46,9 +46,11 @@ pub(crate) fn complete(resource: &ResourceType, patterns: &Patterns, context: &C
             path.set(model, value);
         }
     }
+
     add_templated_inputs(&generator, model);
     name_by_arn(&generator, model);
     generator.own_name = own_name(resource, context, model);
+
     // Generate IDs and names first, because ARNs and endpoints contain them.
     let is_arn = |path: &InstancePath| path.short_name().to_ascii_lowercase().ends_with("arn");
     for path in
@@ -60,6 +62,7 @@ pub(crate) fn complete(resource: &ResourceType, patterns: &Patterns, context: &C
     for path in resource.read_only.iter().filter(|path| path.segments().len() == 1 && is_arn(path)) {
         add(&generator, path, model, false);
     }
+
     // Two passes, because one template may use the result of another.
     for _ in 0..2 {
         add_templated_fields(&generator, model);
@@ -207,12 +210,14 @@ fn add(generator: &Generator<'_>, path: &InstancePath, model: &mut Value, is_las
         path.remove(model);
         return;
     }
+
     if is_identifier && path.get(model).is_none() {
         let entropy = generator.context.entropy.within(path.pointer());
         let generated = resource.node(path).and_then(|node| generator.value(node, path.short_name(), &entropy));
         path.set(model, generated.unwrap_or_else(|| Value::String(entropy.clone().lower(20))));
         return;
     }
+
     if is_failure_detail(path.short_name()) {
         return;
     }
@@ -228,11 +233,13 @@ fn add(generator: &Generator<'_>, path: &InstancePath, model: &mut Value, is_las
     if is_inside_read_only {
         return;
     }
+
     let counted = counts::count(path.short_name(), model).map(Value::from);
     let counted = counted.filter(|count| generator.validator.accepts(node, count));
     let nested_id = nested_ids::find(resource, path, model).filter(|value| generator.validator.accepts(node, value));
     // Prefer the caller's value to a generic template.
     let derived = nested_id.or_else(|| by_common_rule(generator, path, model).filter(|_| !path.has_wildcard()));
+
     let base_entropy = base_entropy(generator, path, model);
     let last = path.short_name();
     elements::parents(resource, path, model, &base_entropy, &mut |entropy, fields: &mut Map<String, Value>| {

@@ -31,10 +31,12 @@ impl Generator<'_> {
             let more = more.iter().map(String::as_str);
             accepted(holder, &required.iter().copied().chain(more).collect::<Vec<_>>())
         };
+
         let options = self.options(node, 0);
         if let Some(generated) = options.iter().find_map(|option| and_more(option, node)) {
             return Some(generated);
         }
+
         let holders = std::iter::once(node).chain(self.branches(node));
         for holder in holders {
             let properties = self.resource.keyword(holder, "properties").and_then(Value::as_object);

@@ -53,6 +53,7 @@ fn refreshed(
     if let Some(counted) = count(path.short_name(), model) {
         return Some(with_type_of(before, counted));
     }
+
     if name.contains("updat") || name.contains("modif") || name.contains("lastchange") {
         let is_date_time = |text: &str| text.contains('T') && text.ends_with('Z');
         let is_epoch = ["time", "date", "at", "timestamp", "on"].iter().any(|ending| name.ends_with(ending));
@@ -62,15 +63,18 @@ fn refreshed(
             _ => None,
         };
     }
+
     let own_version = format!("{}version", context.kind.to_ascii_lowercase());
     if VERSIONS.contains(&name.as_str()) || name == own_version {
         let number = before.as_u64().or_else(|| before.as_str()?.parse().ok())?;
         return Some(with_type_of(before, number + 1));
     }
+
     if CHANGE_TOKENS.contains(&name.as_str()) {
         let entropy = context.entropy.within(path.pointer()).within(digest);
         return generator.value(generator.resource.node(path)?, path.short_name(), &entropy);
     }
+
     match by_rule(generator, path, model, is_fixed) {
         RuleResult::Value(value) => Some(value),
         RuleResult::NoRule | RuleResult::Absent | RuleResult::Invalid => None,

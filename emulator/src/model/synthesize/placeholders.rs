@@ -31,6 +31,7 @@ impl Context<'_> {
         if let Some((name, substitute)) = placeholder.split_once('|') {
             return Some(self.placeholder(name, model, entropy).unwrap_or_else(|| substitute.to_owned()));
         }
+
         if let Some((function, argument)) = placeholder.split_once(':') {
             return match function {
                 "ref" => scalar_string(at(model, argument)?),
@@ -57,6 +58,7 @@ impl Context<'_> {
                 _ => random(entropy, function, argument),
             };
         }
+
         match placeholder {
             "partition" => Some(self.scope.partition().to_owned()),
             "region" => Some(self.scope.region.to_string()),

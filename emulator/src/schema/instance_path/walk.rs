@@ -16,6 +16,7 @@ pub(super) fn find_at<'v>(
         found.push((at.clone(), value));
         return;
     };
+
     let length = at.len();
     let mut descend = |key: &str, value: &'v Value, rest: &[Segment]| {
         at.push('/');
@@ -23,6 +24,7 @@ pub(super) fn find_at<'v>(
         find_at(value, rest, at, found);
         at.truncate(length);
     };
+
     match (value, segment) {
         (Value::Array(items), Segment::Each) => {
             items.iter().enumerate().for_each(|(index, item)| descend(&index.to_string(), item, rest));
@@ -79,6 +81,7 @@ pub(super) fn remove_at(value: &mut Value, segments: &[Segment]) -> bool {
                     removed
                 };
             };
+
             let removed = remove_at(field, rest);
             if removed && json::is_empty(field) {
                 fields.remove(name);

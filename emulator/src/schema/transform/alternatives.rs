@@ -57,6 +57,7 @@ impl Alternative {
             (false, true) => &[root],
             (false, false) => &[parent, root],
         };
+
         let mut failure = None;
         for context in contexts {
             match evaluate(&self.expression, context.value) {

@@ -87,6 +87,7 @@ impl Transforms {
             let Ok(alternatives) = &entry.alternatives else { continue };
             let (Some(node), name) = (resource.node(&entry.path), entry.path.short_name()) else { continue };
             let stored: Vec<Option<&Value>> = before.map_or_else(Vec::new, |before| values(&entry.path, before));
+
             for (pointer, parent) in entry.path.parent_objects(&given) {
                 let value = parent.get(name);
                 if stored.contains(&value) {
@@ -112,6 +113,7 @@ impl Transforms {
                 }
             }
         }
+
         failures
     }
 }
@@ -171,6 +173,7 @@ impl Leaf<'_> {
             |node: Option<&Value>, name: &str| node.and_then(|node| self.resource.child(node, Some(name))).is_some();
         let parent = Context { value: &parent, has_field: &|name| is_field(node, name) };
         let root = Context { value: root, has_field: &|name| is_field(Some(&self.resource.schema), name) };
+
         let text = self.value.map(Value::to_string).unwrap_or_default();
         let entropy = Entropy::new(&[
             "transform",
@@ -181,6 +184,7 @@ impl Leaf<'_> {
             self.entry.path.pointer(),
             &text,
         ]);
+
         let mut candidates: Vec<Value> = Vec::new();
         let mut failure = None;
         for alternative in alternatives {
@@ -201,6 +205,7 @@ impl Leaf<'_> {
             let candidate = candidate.filter(|candidate| !is_for_another_format(self.value, candidate));
             candidates.extend(candidate.filter(|candidate| self.validator.accepts(self.node, candidate)));
         }
+
         if let (Some(reason), true) = (failure, candidates.is_empty()) {
             return Err(reason);
         }

@@ -104,6 +104,7 @@ impl Parser {
             Token::Name(name) => name.as_str(),
             _ => "",
         };
+
         let left = Box::new(left);
         let operator = match symbol {
             "." => {
@@ -160,6 +161,7 @@ impl Parser {
             "or" => Operator::Or,
             _ => return Err(format!("{} was not expected", describe(token))),
         };
+
         Ok(Expression::Binary(operator, left, Box::new(self.expression(precedence)?)))
     }
 

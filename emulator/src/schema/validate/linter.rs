@@ -22,6 +22,7 @@ pub(super) fn check(
     if count("requiredOr") == Some(0) {
         violations.keyword(location, "requiredOr");
     }
+
     let by_member = |keyword: &str| keywords.get(keyword).and_then(Value::as_object).into_iter().flatten();
     for (_, needed) in by_member("dependentRequired").filter(|(name, _)| fields.contains_key(*name)) {
         for name in names(needed).iter().filter(|name| !fields.contains_key(*name)) {

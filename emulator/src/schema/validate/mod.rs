@@ -94,6 +94,7 @@ impl<'t> Validator<'t> {
             }
             return;
         };
+
         if let Some(target) = self.resource.reference(schema) {
             self.check(target, value, location, indirections + 1, violations);
         }
@@ -105,6 +106,7 @@ impl<'t> Validator<'t> {
             Value::Number(number) => scalar::check_number(keywords, number, location, violations),
             Value::Null | Value::Bool(_) => {}
         }
+
         let one_of =
             |allowed: &Value| allowed.as_array().is_some_and(|all| all.iter().any(|one| json::equal(one, value)));
         if keywords.get("enum").is_some_and(|allowed| !one_of(allowed)) {
@@ -119,6 +121,7 @@ impl<'t> Validator<'t> {
         if keywords.get("const").is_some_and(|only| !json::equal(only, value)) {
             violations.keyword(location, "const");
         }
+
         self.check_combinations(keywords, value, location, indirections, violations);
     }
 
@@ -155,6 +158,7 @@ impl<'t> Validator<'t> {
                 self.check(branch, value, location, indirections + 1, &mut failures);
                 matching += usize::from(failures.len() == before);
             }
+
             match keyword {
                 "allOf" if matching < branches.len() => violations.some_of(location, matching, branches.len()),
                 "anyOf" if matching == 0 => violations.none_of(location, branches.len()),
@@ -167,6 +171,7 @@ impl<'t> Validator<'t> {
             }
             violations.append(failures);
         }
+
         let as_condition = Validator { is_condition: true, ..*self };
         if let Some(excluded) = keywords.get("not")
             && as_condition.is_valid(excluded, value, location, indirections + 1)

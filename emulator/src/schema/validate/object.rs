@@ -22,6 +22,7 @@ impl Validator<'_> {
                 violations.add(location, format_args!("required key [{name}] not found"));
             }
         }
+
         let size = fields.len() as u64;
         if let Some(min) = scalar::bound(keywords, "minProperties").filter(|min| size < *min) {
             violations.add(location, format_args!("minimum size: [{min}], found: [{size}]"));
@@ -29,10 +30,12 @@ impl Validator<'_> {
         if let Some(max) = scalar::bound(keywords, "maxProperties").filter(|max| size > *max) {
             violations.add(location, format_args!("maximum size: [{max}], found: [{size}]"));
         }
+
         self.check_dependencies(keywords, fields, location, indirections, violations);
         if self.resource.is_linted {
             linter::check(keywords, fields, location, violations);
         }
+
         let properties = keywords.get("properties").and_then(Value::as_object);
         let by_pattern = keywords.get("patternProperties").and_then(Value::as_object);
         let is_known = |key: &str| {
@@ -52,6 +55,7 @@ impl Validator<'_> {
             }
             _ => {}
         }
+
         for (pattern, schema) in by_pattern.into_iter().flatten() {
             for (key, field) in fields.iter().filter(|(key, _)| self.patterns.is_found(pattern, key)) {
                 location.within(key, |location| self.check(schema, field, location, 0, violations));
@@ -109,6 +113,7 @@ impl Validator<'_> {
         if let Some(max) = scalar::bound(keywords, "maxItems").filter(|max| count > *max) {
             violations.add(location, format_args!("expected maximum item count: {max}, found: {count}"));
         }
+
         if keywords.get("uniqueItems") == Some(&Value::Bool(true)) {
             let mut seen = HashSet::new();
             if !items.iter().all(|item| seen.insert(item.to_string())) {
@@ -120,6 +125,7 @@ impl Validator<'_> {
         {
             violations.add(location, format_args!("expected at least one array item to match 'contains' schema"));
         }
+
         match keywords.get("items") {
             Some(Value::Array(each)) => {
                 for (index, (schema, item)) in each.iter().zip(items).enumerate() {

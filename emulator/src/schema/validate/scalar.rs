@@ -58,11 +58,13 @@ pub(super) fn check_string(
             violations.add(location, format_args!("expected maxLength: {max}, actual: {length}"));
         }
     }
+
     if let Some(pattern) = keywords.get("pattern").and_then(Value::as_str)
         && !patterns.is_found(pattern, text)
     {
         violations.keyword(location, "pattern");
     }
+
     let is_well_formed = match keywords.get("format").and_then(Value::as_str) {
         Some("date-time") => is_date_time(text),
         Some("uri") => is_uri(text),
@@ -102,12 +104,14 @@ fn is_date_time(text: &str) -> bool {
     };
     let is = |at: usize, expected: u8| text.as_bytes().get(at) == Some(&expected);
     let within = |from: usize, min: u32, max: u32| number(from, 2).is_some_and(|number| (min..=max).contains(&number));
+
     let date = number(0, 4).is_some() && is(4, b'-') && within(5, 1, 12) && is(7, b'-') && within(8, 1, 31);
     let time =
         is(10, b'T') && within(11, 0, 23) && is(13, b':') && within(14, 0, 59) && is(16, b':') && within(17, 0, 59);
     if !date || !time {
         return false;
     }
+
     let rest = text.get(19..).unwrap_or_default();
     let offset = match rest.strip_prefix('.') {
         None => rest,

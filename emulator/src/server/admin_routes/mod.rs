@@ -88,6 +88,7 @@ fn handle_json(core: &Arc<Core>, parts: &Parts, endpoint: &str, body: &[u8]) -> 
     let is_on = |name: &str| parameters::is_on(name, parameter(name).as_deref());
     let check = || is_on("check").map(|is_on| if is_on { Check::On } else { Check::Off });
     let mut status = 200;
+
     let value = match (method.as_str(), endpoint) {
         ("GET", "health") => Ok(json!({"status": "ok"})),
         ("GET", "info") => Ok(info(core)),
@@ -151,6 +152,7 @@ fn handle_json(core: &Arc<Core>, parts: &Parts, endpoint: &str, body: &[u8]) -> 
         }
         _ => Err(AdminError::NotFound { what: format!("{method} /_emu/{endpoint}") }),
     };
+
     value.map(|value| (status, value))
 }
 

@@ -29,6 +29,7 @@ pub(super) fn handle(core: &Core, caller: &Caller, operation: &str, body: &[u8])
     let parsed = text.and_then(|text| Ok((text, json::parse(text).map_err(|error| error.to_string())?)));
     let type_name = parsed.as_ref().ok().and_then(|(_, request)| request.get("TypeName")?.as_str());
     let type_name = type_name.unwrap_or_default().to_owned();
+
     let (request, outcome) = match parsed {
         Ok((text, _)) if core.backend.backlog() > MAX_BACKLOG && MUTATING.contains(&operation) => {
             (text, Err(ApiError::new(Code::Throttling, "Rate exceeded")))
@@ -40,6 +41,7 @@ pub(super) fn handle(core: &Core, caller: &Caller, operation: &str, body: &[u8])
         }
         Err(reason) => ("", Err(ApiError::new(Code::Serialization, format!("the request body is {reason}")))),
     };
+
     let status = outcome.as_ref().map_or_else(|error| error.status, |_| 200);
     let entry = Entry {
         id: 0,
@@ -56,6 +58,7 @@ pub(super) fn handle(core: &Core, caller: &Caller, operation: &str, body: &[u8])
         millis: began.elapsed().as_secs_f64() * 1000.0,
     };
     record(core, entry, &type_name, &outcome, began);
+
     let response = match outcome {
         Ok(value) => Response::new(200, CONTENT_TYPE, value.to_string()),
         Err(error) => aws_json::failure(&error),

@@ -44,6 +44,7 @@ pub(super) async fn respond(
             // Collecting an in-memory body cannot fail.
             let whole = axum::body::to_bytes(whole, usize::MAX).await.unwrap_or_default();
             let part = whole.slice(..bytes.min(whole.len().saturating_sub(1)));
+
             if let Ok(length) = HeaderValue::from_str(&length.to_string()) {
                 response.headers_mut().insert("content-length", length);
             }

@@ -80,6 +80,7 @@ async fn handle(
         Err((BodyError::TooLarge, limit)) => return aws_json::too_large(limit),
         Err((BodyError::Broken, _)) => return aws_json::aborted(),
     };
+
     let reply = catch_unwind(AssertUnwindSafe(|| reply(core, parts, &body, id))).unwrap_or_else(|_| {
         tracing::error!(request_id = %id, "a handler panicked; please report this");
         Reply::Now(aws_json::internal_failure(id))
@@ -92,6 +93,7 @@ async fn handle(
             aws_json::internal_failure(id)
         }),
     };
+
     match persist::committed(&*core.backend, response.required_version).await {
         Ok(()) => response,
         Err(reason) => aws_json::unavailable(&reason),
@@ -134,6 +136,7 @@ fn reply(core: &Arc<Core>, parts: &Parts, body: &[u8], id: &str) -> Reply {
     {
         return Reply::Now(signature_error(&target, &rejection, id));
     }
+
     Reply::Now(match target {
         Target::CloudControl(operation) => cloud_control::handle(core, &caller, &operation, body),
         Target::Service(service) => {

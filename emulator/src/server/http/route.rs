@@ -33,6 +33,7 @@ pub(crate) fn route(parts: &Parts, caller: &Caller, body: &[u8]) -> Target {
     if let Some(target) = target {
         return by_target(target);
     }
+
     let action = action(parts, body);
     let known = match (caller.service.as_deref(), &action) {
         (Some(service), _) => services::named(service),
@@ -41,6 +42,7 @@ pub(crate) fn route(parts: &Parts, caller: &Caller, body: &[u8]) -> Target {
         }
         (None, None) => services::with_path(&parts.method, path),
     };
+
     let service = || caller.service.as_deref().unwrap_or("an unknown service").to_owned();
     match (known, action) {
         (Some(service), _) => Target::Service(service),

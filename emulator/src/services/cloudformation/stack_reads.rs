@@ -89,6 +89,7 @@ fn describe(scope: &Scope, all: &Stacks, name: &str, stack: &Stack) -> String {
         strings("NotificationARNs", &stack.notification_arns),
         list("Tags", tags),
     ];
+
     // CloudFormation omits these three lists when they are empty.
     if !stack.parameters.is_empty() {
         fields.push(list("Parameters", stack.parameters.iter().map(|(key, value)| parameter(key, value))));
@@ -99,6 +100,7 @@ fn describe(scope: &Scope, all: &Stacks, name: &str, stack: &Stack) -> String {
     if !stack.capabilities.is_empty() {
         fields.push(strings("Capabilities", &stack.capabilities));
     }
+
     let ancestors = stacks::ancestors(all, name);
     if let (Some(parent), Some(root)) = (ancestors.first(), ancestors.last()) {
         fields.push(element("ParentId", &stacks::arn(scope, parent)));

@@ -22,6 +22,7 @@ const RELEASES: [&str; 2] = ["2025-11-10", "2025-12-08"];
 pub(super) fn describe(call: &ServiceCall<'_>) -> Result<String, ServiceError> {
     let form = call.form();
     let (owners, ids, filters) = (form::list(&form, "Owner"), form::list(&form, "ImageId"), Filters::read(&form));
+
     let mut items = String::new();
     for ((owner, name, architecture), date) in IMAGES.into_iter().flat_map(|image| RELEASES.map(|date| (image, date))) {
         let name = name.replace("DATE", &date.replace('-', ""));
@@ -36,6 +37,7 @@ pub(super) fn describe(call: &ServiceCall<'_>) -> Result<String, ServiceError> {
             ("root-device-type", "ebs"),
             ("virtualization-type", "hvm"),
         ];
+
         let is_owned = owners.is_empty() || owners.iter().any(|wanted| wanted == owner || wanted == "amazon");
         if filters.pass(&values)? && is_owned && (ids.is_empty() || ids.contains(&id)) {
             items += &format!(

@@ -113,6 +113,7 @@ async fn forward(core: &Arc<Core>, url: &str, invocation: Invocation) -> Invocat
     if target.is_function_of(core.port()) {
         return InvocationResult::error("Emulator.Forward", FORWARD_LOOP_MESSAGE);
     }
+
     match outbound::call(&target, Method::POST, &headers, invocation.payload).await {
         Ok(response) if (200..300).contains(&response.status) => {
             let is_error = response.headers.contains_key("x-amz-function-error");

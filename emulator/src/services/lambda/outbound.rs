@@ -38,6 +38,7 @@ pub(super) async fn call(
         let stream = TcpStream::connect((target.address, target.port)).await.map_err(|error| describe(&error))?;
         let connection = hyper::client::conn::http1::handshake::<_, Body>(TokioIo::new(stream)).await;
         let (mut sender, connection) = connection.map_err(|error| describe(&error))?;
+
         let path = target.uri.path_and_query().map_or("/", |path| path.as_str());
         let authority = target.uri.authority().map_or("", |authority| authority.as_str());
         let mut request = Request::builder().method(method).uri(path).header("host", authority);
@@ -49,6 +50,7 @@ pub(super) async fn call(
             request = request.header("content-length", "0");
         }
         let request = request.body(Body::from(body)).map_err(|error| describe(&error))?;
+
         let response = async {
             let response = sender.send_request(request).await.map_err(|error| describe(&error))?;
             let (parts, body) = response.into_parts();
@@ -66,6 +68,7 @@ pub(super) async fn call(
             },
         }
     };
+
     tokio::time::timeout(FORWARD_TIMEOUT, work).await.map_err(|_| describe(&"timed out"))?
 }
 

@@ -39,6 +39,7 @@ impl ListQuery {
 /// Renders one page from the sorted keys that match the prefix.
 pub(super) fn document(bucket: &str, options: &ListQuery, keys: Vec<(String, Metadata)>) -> String {
     let text = |key: &str| if options.is_encoded { form::encode_path(key) } else { xml::escape(key) };
+
     let (mut items, mut folders, mut count) = (String::new(), BTreeSet::new(), 0);
     let (mut last, mut is_truncated) = (String::new(), false);
     for (key, metadata) in keys {
@@ -50,6 +51,7 @@ pub(super) fn document(bucket: &str, options: &ListQuery, keys: Vec<(String, Met
         if is_past || folder.is_some_and(|folder| folders.contains(folder)) {
             continue;
         }
+
         if count == options.max_keys {
             is_truncated = true;
             break;
@@ -73,6 +75,7 @@ pub(super) fn document(bucket: &str, options: &ListQuery, keys: Vec<(String, Met
             }
         }
     }
+
     let folders: String = folders
         .iter()
         .map(|folder| format!("<CommonPrefixes><Prefix>{}</Prefix></CommonPrefixes>", text(folder)))

@@ -111,6 +111,7 @@ pub(super) fn list(call: &ServiceCall<'_>, bucket: &str) -> Response {
 fn assemble(txn: &Txn<'_>, upload: &Upload, request: &str) -> Result<Vec<u8>, ServiceError> {
     let invalid = |code, message: &str| Err(ServiceError::new(400, code, message));
     let (mut content, mut last_number, mut last_size) = (Vec::new(), 0, MIN_PART_BYTES);
+
     for listed in request.split("<Part>").skip(1) {
         let number: u32 = element(listed, "PartNumber").parse().unwrap_or_default();
         let part = object::find(txn, &upload.part(number), 0);
@@ -123,12 +124,14 @@ fn assemble(txn: &Txn<'_>, upload: &Upload, request: &str) -> Result<Vec<u8>, Se
         if last_size < MIN_PART_BYTES {
             return invalid("EntityTooSmall", "Your proposed upload is smaller than the minimum allowed size");
         }
+
         (last_number, last_size) = (number, part.metadata.size);
         content.extend(part.content);
         if content.len() > MAX_TOTAL_BYTES {
             return invalid("EntityTooLarge", &format!("the emulator's limit is {MAX_TOTAL_BYTES} bytes"));
         }
     }
+
     if last_number == 0 {
         return invalid("MalformedXML", "The XML you provided was not well-formed");
     }

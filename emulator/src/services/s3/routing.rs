@@ -54,6 +54,7 @@ pub(super) fn operation(parts: &Parts) -> String {
     let ObjectLocation { bucket, key } = ObjectLocation::of(parts);
     let method = parts.method.as_str();
     let is_copy = parts.headers.contains_key("x-amz-copy-source");
+
     let name = match (method, bucket.is_empty(), key.is_empty(), other.as_deref()) {
         ("GET", false, true, Some("location")) => "GetBucketLocation",
         ("GET", false, true, Some("uploads")) => "ListMultipartUploads",

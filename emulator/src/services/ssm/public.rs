@@ -36,6 +36,7 @@ pub(super) fn value(regions: &Regions, scope: &Scope, seed: u64, name: &str) -> 
     if let Some(region) = name.strip_prefix(REGIONS).and_then(|rest| rest.strip_prefix('/')) {
         return regions.in_partition(scope).contains(&region).then(|| region.to_owned());
     }
+
     let image = |name: &str| {
         let parts = ["image", &seed.to_string(), &scope.region, name];
         format!("ami-{}", Entropy::new(&parts).hex(17))
@@ -43,6 +44,7 @@ pub(super) fn value(regions: &Regions, scope: &Scope, seed: u64, name: &str) -> 
     if PUBLIC.images.iter().any(|known| matches_pattern(name, known)) {
         return Some(image(name));
     }
+
     let is_recommended = |name: &str| PUBLIC.recommended.iter().any(|known| matches_pattern(name, known));
     let (folder, last) = name.rsplit_once('/')?;
     match last {

@@ -84,6 +84,7 @@ fn verify(core: &Core, parts: &Parts, body: &[u8], signed: &Signature) -> Result
         }
     };
     check_time(signed, now)?;
+
     let service = signed.scope.split('/').nth(2).unwrap_or_default();
     let options = CanonicalOptions { is_s3: service == "s3", is_presigned: signed.expires.is_some() };
     let canonical = canonical::request(parts, &signed.headers, body, &options).ok_or(SignatureError::Mismatch)?;

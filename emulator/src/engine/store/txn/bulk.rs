@@ -73,6 +73,7 @@ impl Txn<'_> {
             self.state.remove_request(token);
             self.touch(|| Key::Request(token));
         }
+
         let tables = self.state.tables.iter().filter(|(key, _)| is_within(scope, &key.account, &key.region));
         let resources: Vec<(TableKey, Box<str>)> = tables
             .flat_map(|(key, table)| table.all().map(|resource| (key.clone(), resource.identifier.clone())))
@@ -80,6 +81,7 @@ impl Txn<'_> {
         for (key, identifier) in resources {
             self.remove_resource(&key, &identifier, Cause::Admin);
         }
+
         let tokens = self.state.client_tokens.keys();
         let tokens: Vec<_> = tokens.filter(|(of, _)| is_within(scope, &of.account, &of.region)).cloned().collect();
         for (of, token) in tokens {
@@ -87,6 +89,7 @@ impl Txn<'_> {
             self.state.remove_client_token(&of, &token);
             self.touch(|| Key::ClientToken(of.clone(), token.clone()));
         }
+
         self.clear_companion_data(scope);
         if scope.is_none() {
             let counted: Vec<Digest> = self.state.occurrences.drain().map(|(key, _)| key).collect();

@@ -126,6 +126,7 @@ impl Txn<'_> {
     pub(crate) fn expire(&mut self, request_ttl: Duration, client_token_ttl: Duration) {
         const MAX_EXPIRED_PER_TXN: usize = 1_000;
         let is_old = |at: u64, now: u64, ttl: Duration| Duration::from_millis(now.saturating_sub(at)) > ttl;
+
         for _ in 0..MAX_EXPIRED_PER_TXN {
             let Some(token) = self.state.order.first_key_value().map(|(_, token)| *token) else { break };
             let stays = self.state.requests.get(&token).is_some_and(|request| {
@@ -138,6 +139,7 @@ impl Txn<'_> {
             self.state.remove_request(token);
             self.touch(|| Key::Request(token));
         }
+
         for _ in 0..MAX_EXPIRED_PER_TXN {
             let Some((first_used, scope, token)) = self.state.client_token_ages.first().cloned() else { break };
             if !is_old(first_used, self.now, client_token_ttl) {

@@ -21,6 +21,7 @@ impl<'e> Evaluation<'e> {
     ) -> Evaluated<'e> {
         let callee = self.run(function, input, frame)?;
         let mut given: Vec<Operand<'e>> = first.into_iter().collect();
+
         if let Operand::Function(built_in) = &callee
             && let Function::BuiltIn(name) = **built_in
         {
@@ -37,6 +38,7 @@ impl<'e> Evaluation<'e> {
             }
             return functions::call(self, name, given, pattern, input);
         }
+
         for argument in arguments {
             given.push(self.run(argument, input, frame)?);
         }
@@ -91,6 +93,7 @@ impl<'e> Evaluation<'e> {
         if let Value::Array(items) = value {
             return items.iter_mut().try_for_each(|item| self.transform(item, steps, update, frame));
         }
+
         match steps.split_first() {
             None => {
                 let Value::Object(fields) = value else { return Ok(()) };

@@ -259,6 +259,7 @@ impl<'e> Evaluation<'e> {
                 }
                 continue;
             }
+
             let value = self.run(part, input, frame)?;
             match value {
                 Operand::Undefined => self.is_partial.set(true),

@@ -23,6 +23,7 @@ impl<'e> Evaluation<'e> {
             Operator::Or if left.is_true() => return Ok(Value::Bool(true).into()),
             _ => {}
         }
+
         let right = self.run(right, input, frame)?;
         let boolean = |boolean: bool| Ok(Value::Bool(boolean).into());
         match operator {

@@ -70,6 +70,7 @@ pub(super) fn call<'e>(
         given.insert(0, input.clone());
         pattern = pattern.map(|(at, regex)| (at + 1, regex));
     }
+
     let regex = |at: usize| pattern.filter(|(position, _)| *position == at).map(|(_, regex)| regex);
     let arguments = Arguments { evaluation, name, given };
     match name {

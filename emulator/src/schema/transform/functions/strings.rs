@@ -138,6 +138,7 @@ fn expand_groups(new: &str, characters: &[char], found: &Match) -> String {
             rest = literal;
             continue;
         }
+
         // Use the longest digit prefix that names an existing group.
         let group = (1..=digits).rev().find_map(|length| {
             let (number, rest) = after.split_at_checked(length)?;
@@ -157,6 +158,7 @@ fn expand_groups(new: &str, characters: &[char], found: &Match) -> String {
             None => text.push('$'),
         }
     }
+
     text + rest
 }
 

@@ -99,6 +99,7 @@ impl Reader<'_> {
         } else {
             None
         };
+
         let program = if let Some(is_positive) = ahead {
             let mut program = self.alternatives()?;
             program.push(Step::Done);
@@ -116,6 +117,7 @@ impl Reader<'_> {
             program.push(Step::Save(slot + 1));
             program
         };
+
         if self.eat(")") { Ok(program) } else { Err(self.error("has a group that is not closed")) }
     }
 
@@ -133,6 +135,7 @@ impl Reader<'_> {
         if max.is_some_and(|max| max < min) || copies.saturating_mul(part.len() + 2) > MAX_PROGRAM_LENGTH {
             return Err(self.error("has an invalid or excessive repetition"));
         }
+
         let either = |go: usize, stop: usize| if is_lazy { Step::Either(stop, go) } else { Step::Either(go, stop) };
         let mut program = Vec::new();
         (0..min).for_each(|_| append(&mut program, &part));
@@ -201,6 +204,7 @@ impl Reader<'_> {
     fn escape(&mut self) -> Result<Vec<(char, char)>, String> {
         let character = self.peek().ok_or_else(|| self.error("ends with a backslash"))?;
         self.at += 1;
+
         let one = |character: char| vec![(character, character)];
         let digits = vec![('0', '9')];
         let word_characters = vec![('0', '9'), ('A', 'Z'), ('_', '_'), ('a', 'z')];
@@ -213,6 +217,7 @@ impl Reader<'_> {
             ('\u{3000}', '\u{3000}'),
             ('\u{feff}', '\u{feff}'),
         ];
+
         Ok(match character {
             'd' => digits,
             'w' => word_characters,
