@@ -106,8 +106,13 @@ async fn drifted_definition_is_secret_in_the_refreshed_inputs() {
 
 #[tokio::test]
 async fn refresh_encrypts_what_an_earlier_provider_stored_in_clear_but_not_the_template() {
+    let program = machine(secret("canary"));
+    let mut stack = Stack::created(MACHINE, &program, &live_machine("canary")).await;
+    stack.state.extend(props(json!({"definitionString": definition("canary")})));
+    assert_hidden(stack.refresh(&live_machine("canary")).await);
+    assert_eq!(stack.inputs(), props(program));
+
     for (input, stored, read, is_input_secret) in [
-        ("${key}", "canary", "canary", false),
         ("${key}", "canary", "edited canary", true),
         ("edited canary", "edited canary", "edited canary", true),
         ("constant", "constant", "constant", false),
