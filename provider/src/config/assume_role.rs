@@ -150,7 +150,7 @@ impl WebIdentity {
             (Some(text), None) => WebToken::Text(Secret::new(text.trim().to_owned())),
             (None, Some(path)) => WebToken::File(expand(&path)),
             _ => {
-                let reason = "set either webIdentityToken or webIdentityTokenFile".to_owned();
+                let reason = "set exactly one of webIdentityToken and webIdentityTokenFile".to_owned();
                 return Err(ConfigError::AssumeRole { key: Self::KEY, reason });
             }
         };
@@ -197,10 +197,10 @@ mod tests {
         for (rest, expected) in [
             (r#","webIdentityToken":"e.y.J\n""#, Ok(WebToken::Text(Secret::new("e.y.J".to_owned())))),
             (r#","webIdentityTokenFile":"~/token""#, Ok(WebToken::File("/home/u/token".to_owned()))),
-            ("", Err("assumeRoleWithWebIdentity: set either webIdentityToken or webIdentityTokenFile")),
+            ("", Err("assumeRoleWithWebIdentity: set exactly one of webIdentityToken and webIdentityTokenFile")),
             (
                 r#","webIdentityToken":"a","webIdentityTokenFile":"b""#,
-                Err("assumeRoleWithWebIdentity: set either webIdentityToken or webIdentityTokenFile"),
+                Err("assumeRoleWithWebIdentity: set exactly one of webIdentityToken and webIdentityTokenFile"),
             ),
             (
                 r#","webIdentityToken":"a","durationSeconds":1"#,

@@ -57,9 +57,9 @@ pub(crate) fn change_warning(olds: &Map, news: &Map, fallback: Fallback<'_>) -> 
     let is_edit = [olds, news].into_iter().all(|inputs| matches!(configured(inputs), Ok(Some(_))));
     (!is_edit && !is_same(&old, &new)).then(|| {
         format!(
-            "in this environment, the provider's region changes from {} to {}.\n  \
-             Without a `region` setting, the region comes from environment variables or the AWS profile. No existing \
-             resource moves, but new ones are created in the new region.\n  \
+            "the provider's region changes from {} to {}.\n  \
+             Without a `region` setting, the region comes from environment variables or the AWS profile. Existing \
+             resources are still managed where they are, but new ones are created in the new region.\n  \
              next step: if you did not intend that, set the provider's `region`.",
             Reader::new(olds).shown("region", &old),
             Reader::new(news).shown("region", &new)

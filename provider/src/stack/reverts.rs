@@ -225,15 +225,20 @@ impl Stack<'_> {
                 Revert::Refuse(obstacle) => obstacle,
             };
             let alternative = if candidate.omits_name || candidate.has_generated_id() {
-                format!("To give it up with its data and create a new resource, run:\n    {}", advice::replace(urn))
+                format!(
+                    "Or create a new resource, which deletes the old one with its data if the state still lists it:\n    {}",
+                    advice::replace(urn)
+                )
             } else {
-                "Otherwise choose another name, which deletes it if the state still lists it.".to_owned()
+                "Otherwise choose another name.\n  \
+                 caution: that deletes the old resource with its data if `pulumi stack export` still lists it."
+                    .to_owned()
             };
             let message = format!(
                 "{} already exists, but cannot be taken back into the stack, because {}.\n  \
                  An earlier run replaced a resource with this id, and the program now asks for that old resource \
                  again.\n  \
-                 next step: if it is yours, {}, which keeps it with its data.\n  \
+                 next step: if it is yours, {}, which keeps it with its data. The newer resource is then deleted.\n  \
                  {alternative}{}",
                 old.id,
                 reason(obstacle),

@@ -80,7 +80,8 @@ pub(super) fn advice(resource: Resource, urn: &Urn, error: &CloudError, facts: &
             "to keep the existing resource, {}.\n  \
              The resource that this one replaces has the same id and still exists, as happens with \
              `retainOnDelete`.\n  \
-             caution: with another name, the stack gives it up with its data.",
+             caution: with another name, the stack gets a new, empty resource. The existing one is deleted \
+             with its data, or left unmanaged under `retainOnDelete`.",
             import(Some(resource), id, current)
         ),
         (Existence::Found(id), None, Some(current)) => format!(

@@ -60,17 +60,18 @@ pub(in crate::lifecycle) fn removed(resource_type: ResourceType, state: &StoredS
     let ownership = state.ownership();
     let update = ListUpdate { olds, news, live: state.outputs() };
     let remedy = match resource_type.tags.has_exclusive_lists(resource_type.cfn_type()) {
-        true => {
-            "remove the type from the provider setting `exclusiveLists`, run `pulumi up`, and then `pulumi up \
-             --refresh` to create it again"
-        }
-        false => "run `pulumi up --refresh` afterward to create it again",
+        true => format!(
+            "remove {} from the provider setting `exclusiveLists` and run `pulumi up`. Then run `pulumi up --refresh` \
+             to create the item again",
+            resource_type.resource.token()
+        ),
+        false => "run `pulumi up --refresh` afterward to create it again".to_owned(),
     };
     let mut warnings = messages(&ownership.unverified(resource_type, update), |list, entries| {
         format!(
             "this update removes items of {list} that the program does not list: {entries}.\n  \
              A refresh or an import may have recorded them for this resource although they belong to another.\n  \
-             next step: if another resource manages one, {remedy}."
+             next step: if another resource manages such an item, {remedy}."
         )
     });
     warnings.extend(messages(&ownership.replaced_defaults(resource_type, update), |list, entries| {
