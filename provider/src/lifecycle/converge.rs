@@ -40,16 +40,30 @@ pub(super) struct Calls<'a> {
     pub(super) started: Instant,
 }
 
+/// A patch that is ready to be sent.
+pub(super) struct Prepared {
+    pub(super) operations: Vec<Json>,
+    /// It is shown before the write, so that it survives an interrupted run.
+    pub(super) warning: Option<String>,
+}
+
+impl From<Vec<Json>> for Prepared {
+    fn from(operations: Vec<Json>) -> Self {
+        Self { operations, warning: None }
+    }
+}
+
 /// Sends the patch that `patch` computes from the live model, which is initially `model`.
 pub(super) async fn converge<E>(
     cloud: &impl CloudControl,
     calls: &Calls<'_>,
     mut model: Model,
-    mut patch: impl FnMut(&Model) -> Result<Vec<Json>, E>,
+    mut patch: impl FnMut(&Model) -> Result<Prepared, E>,
 ) -> Result<UpdateOutcome, E> {
     let mut is_first_attempt = true;
+    let mut shown = None;
     loop {
-        let operations = patch(&model)?;
+        let Prepared { operations, warning } = patch(&model)?;
         if operations.is_empty() {
             return Ok(UpdateOutcome::Nothing(model));
         }
@@ -65,6 +79,10 @@ pub(super) async fn converge<E>(
                 Err(error) => return Ok(UpdateOutcome::ReadFailed(error)),
             };
             continue;
+        }
+
+        if let Some(warning) = warning.filter(|warning| shown.as_ref() != Some(warning)) {
+            cloud.warn(calls.update.urn, shown.insert(warning)).await;
         }
 
         let document = Json::Array(operations);
@@ -165,7 +183,7 @@ mod tests {
     async fn run(cloud: &Script, model: Model, patch: impl Fn(&Model) -> Vec<Json>) -> UpdateOutcome {
         let call = || Operation { urn: "u", type_name: "T", deadline: Duration::from_secs(60), secrets: None };
         let calls = Calls { read: call(), update: call(), identifier: "i", started: Instant::now() };
-        converge(cloud, &calls, model, |model| Ok::<_, Infallible>(patch(model))).await.unwrap()
+        converge(cloud, &calls, model, |model| Ok::<_, Infallible>(patch(model).into())).await.unwrap()
     }
 
     /// Removes `/A` unconditionally, which a real patch never does.
@@ -202,7 +220,8 @@ mod tests {
     async fn reported_patch_operations_redact_secrets() {
         let inputs = [("p".to_owned(), value::Value::secret(value::Value::from("hunter22")))].into_iter().collect();
         let secrets = crate::diagnostics::redact::Secrets::of([&inputs]);
-        let patch = |_: &Model| Ok::<_, Infallible>(vec![json!({"op": "add", "path": "/A", "value": "x hunter22"})]);
+        let patch =
+            |_: &Model| Ok::<_, Infallible>(vec![json!({"op": "add", "path": "/A", "value": "x hunter22"})].into());
         for (secrets, logged) in [
             (Some(&secrets), &[r#"u updating i: [{"op":"add","path":"/A","value":"x [secret]"}]"#][..]),
             // The secrets are unknown.

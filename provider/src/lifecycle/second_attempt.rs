@@ -6,19 +6,21 @@
 use metadata::view::Resource;
 
 use super::advice::refusal;
-use super::converge::{Calls, UpdateOutcome, converge};
+use super::converge::{Calls, Prepared, UpdateOutcome, converge};
 use crate::aws::cloud_control::{CloudControl, Model};
 use crate::change::patch::document::Patch;
 
-/// [`converge`] with a second attempt. `patch` also gets AWS's message from the first one.
+/// [`converge`] with a second attempt. `patch` also gets AWS's message from the first one, and returns the warning
+/// to show before the write.
 pub(super) async fn converge_or_omit<E>(
     cloud: &impl CloudControl,
     resource: Resource,
     calls: &Calls<'_>,
     model: Model,
-    mut patch: impl FnMut(&Model, Option<&str>) -> Result<Patch, E>,
+    mut patch: impl FnMut(&Model, Option<&str>) -> Result<(Patch, Option<String>), E>,
 ) -> Result<UpdateOutcome, E> {
-    let first = converge(cloud, calls, model, |model| Ok(patch(model, None)?.into_operations())).await?;
+    let prepared = |(patch, warning): (Patch, _)| Prepared { operations: patch.into_operations(), warning };
+    let first = converge(cloud, calls, model, |model| patch(model, None).map(prepared)).await?;
     let UpdateOutcome::Failed { before, failure: refused, open_request: None } = &first else { return Ok(first) };
     let Some(message) = refusal::message(refused) else { return Ok(first) };
 
@@ -26,7 +28,7 @@ pub(super) async fn converge_or_omit<E>(
     let current = refused.model.as_ref().unwrap_or(before);
     // An error from here on must not displace the first attempt's failure, which may come with partial state.
     let (omitted, spared) =
-        patch(current, Some(message)).map(|patch| (patch.refused, patch.spared)).unwrap_or_default();
+        patch(current, Some(message)).map(|(patch, _)| (patch.refused, patch.spared)).unwrap_or_default();
     if omitted.is_empty() && spared.is_empty() {
         return Ok(first);
     }
@@ -34,8 +36,9 @@ pub(super) async fn converge_or_omit<E>(
         cloud.warn(calls.update.urn, &warning).await;
     }
 
-    let second =
-        converge(cloud, calls, current.clone(), |model| patch(model, Some(message)).map(Patch::into_operations));
+    let second = converge(cloud, calls, current.clone(), |model| {
+        patch(model, Some(message)).map(|(patch, _)| patch.into_operations().into())
+    });
     let Ok(second) = second.await else { return Ok(first) };
     Ok(match second {
         updated @ UpdateOutcome::Updated(_) => updated,

@@ -226,10 +226,10 @@ impl<T: CloudControl> Updater<'_, T> {
             let names = |name: &str| message.is_some_and(|message| advice::refusal::names(message, resource, name));
             let refusal = message.map(|message| Refusal { message, names: &names });
             match patch::decide(intent, model, refusal).map_err(|error| unconvertible(resource, &error))? {
-                Decision::Send { patch, preserved } => {
+                Decision::Send { patch, preserved, overwritten } => {
                     unreadable.extend(patch.unreadable().iter().copied());
                     sent = preserved;
-                    Ok(*patch)
+                    Ok((*patch, advice::changed_lists::overwritten(&overwritten)))
                 }
                 Decision::Stop(reason) => Err(self.stopped(&reason)),
             }
@@ -261,6 +261,7 @@ impl<T: CloudControl> Updater<'_, T> {
             Stop::UnlistedEntries(lists) => refused(advice::hidden::blocking(lists, urn)),
             Stop::IgnoredValues(lists) => refused(advice::ignored::blocking(lists, urn)),
             Stop::IgnoredKeys(lists) => refused(advice::ignored::unreliable_keys(lists)),
+            Stop::Conflict(it) => refused(advice::changed_lists::conflict(it, urn, &self.request.ignore_changes)),
             Stop::NoUpdateHandler => advice::no_update(resource, urn),
             Stop::Inapplicable(error) => patch_failure(resource, error),
         }

@@ -6,6 +6,7 @@ pub(crate) mod echoes;
 pub mod element_matching;
 mod expected;
 mod formats;
+mod ignored_writes;
 pub(crate) mod immutable;
 pub mod import;
 pub mod interrupted_update;
@@ -13,6 +14,7 @@ pub(crate) mod last_write;
 pub(crate) mod masks;
 pub(crate) mod origins;
 pub(crate) mod outline;
+pub(crate) mod reads;
 pub mod refresh;
 pub mod secrets;
 pub(crate) mod shared_lists;
@@ -61,7 +63,7 @@ fn complete_read(inputs: &mut Map, live: &mut Map, resource_type: ResourceType) 
 }
 
 /// Whether a value is an empty list, object or string, which services omit.
-fn is_empty(value: &Value) -> bool {
+pub(crate) fn is_empty(value: &Value) -> bool {
     match value {
         Value::Array(items) => items.is_empty(),
         Value::Object(members) => members.is_empty(),

@@ -13,10 +13,10 @@ use metadata::model::EqualityHint;
 use metadata::view::{Property, Type};
 use value::{Map, Value};
 
-use super::element_matching::{Guess, aligned, by_identity_or_index, inverse, owned, partners};
+use super::element_matching::{Guess, aligned, by_identity_or_index, has_another_key, inverse, owned, partners};
 use super::import::{is_placeholder, project_value, stand_in};
-use super::is_empty;
 use super::secrets::{loses_a_secret, mark_value, secret_if};
+use super::{is_empty, write_only};
 use crate::compare::input_context::{At, InputPath};
 use crate::compare::transforms::{Constants, Transforms};
 use crate::compare::{Comparison, Hidden, arn, choices, is_default};
@@ -55,8 +55,14 @@ pub fn refresh(resource_type: impl Into<ResourceType>, inputs: &Map, live: &Map,
 }
 
 /// Refreshes one value inside the inputs. Returns `None` if it was removed in AWS.
-pub(crate) fn part(input: &Value, live: Option<&Value>, before: Option<&Value>, place: Place) -> Option<Value> {
-    value(input, Observed { live, before }, place, None, InputPath::NOWHERE)
+pub(crate) fn part(
+    input: &Value,
+    live: Option<&Value>,
+    before: Option<&Value>,
+    place: Place,
+    at: InputPath<'_>,
+) -> Option<Value> {
+    value(input, Observed { live, before }, place, None, at)
 }
 
 fn members<'a>(inputs: &Map, object: Object, at: InputPath<'_>, observed: impl Fn(&str) -> Observed<'a>) -> Map {
@@ -255,7 +261,12 @@ fn list(items: &[Value], actual: &[Value], before: &[Value], place: Place, eleme
                     live: Some(&actual[index]),
                     before: before_of_input[own].map(|partner| &before[partner]),
                 };
-                value(&items[own], observed, element, None, at.index(own))
+                let mut refreshed = value(&items[own], observed, element, None, at.index(own));
+                // Under `ignoreChanges`, an update would send the write-only values to this other element.
+                if let Some(other) = refreshed.as_mut().filter(|refreshed| has_another_key(&items[own], refreshed)) {
+                    write_only::remove_updatable(other, element);
+                }
+                refreshed
             }
             None => project_value(&actual[index], element),
         };

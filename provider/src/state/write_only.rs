@@ -5,7 +5,7 @@ use value::{Map, Value};
 use super::element_matching::{Guess, partners};
 use crate::compare::input_context::InputPath;
 use crate::model::marks::Mark;
-use crate::model::place::{Object, Place, Shape};
+use crate::model::place::{Object, Place, Shape, unsecret_mut};
 
 /// Copies the write-only values of `inputs` that `live` lacks.
 ///
@@ -57,6 +57,24 @@ fn carry_value(input: &Value, live: &mut Value, place: Place) {
                     carry_value(&items[index], actual, element);
                 }
             }
+        }
+        _ => {}
+    }
+}
+
+/// Removes the write-only properties of an input, except those whose absence would plan a replacement.
+pub(super) fn remove_updatable(input: &mut Value, place: Place) {
+    if !place.marks.below(Mark::WriteOnly) {
+        return;
+    }
+    match (place.shape(input.unsecret()), unsecret_mut(input)) {
+        (shape, Value::Object(members)) => members.retain(|name, member| {
+            let Some(place) = shape.part(name) else { return true };
+            remove_updatable(member, place);
+            !place.is_write_only() || place.is_immutable() || place.touches(member, Mark::CreateOnly)
+        }),
+        (Shape::Items(element), Value::Array(items)) => {
+            items.iter_mut().for_each(|item| remove_updatable(item, element));
         }
         _ => {}
     }

@@ -10,6 +10,7 @@ use value::Map;
 
 mod allowances;
 mod ambiguous;
+mod by_hand;
 mod create_only;
 mod deployment;
 mod echoes;

@@ -4,15 +4,18 @@ use metadata::view::Operation;
 use serde_json::Value as Json;
 use value::Map;
 
+use super::audit::{Audit, Overwritten, Reporter, Versions};
 use super::carried::Carried;
+use super::conflict::Conflict;
 use super::document::Patch;
-use super::verify::PatchError;
+use super::verify::{self, PatchError};
 use super::{Built, Entries, Options, Preserved, Refusal, Resend, Update, build};
 use crate::change::plan::Plan;
 use crate::inputs::validate::Schema;
 use crate::model::convert::{self, ConvertError};
 use crate::model::place::Object;
 use crate::model::resource_type::ResourceType;
+use crate::state::masks;
 use crate::state::stored::{StoredState, Write};
 
 /// The parts of an update that are the same in each attempt.
@@ -33,6 +36,7 @@ pub(crate) enum Decision {
     Send {
         patch: Box<Patch>,
         preserved: Option<Preserved>,
+        overwritten: Overwritten,
     },
     Stop(Stop),
 }
@@ -45,6 +49,8 @@ pub(crate) enum Stop {
     IgnoredValues(Vec<String>),
     /// The patch would add an entry to these shared lists whose key has a stale or copied ignored value.
     IgnoredKeys(Vec<String>),
+    /// The patch would misplace or remove a value in a list that someone has changed. The path is printable.
+    Conflict(Conflict),
     NoUpdateHandler,
     /// The patch does not apply to the model that it was built on, which is a bug.
     Inapplicable(PatchError),
@@ -97,8 +103,45 @@ pub(crate) fn decide(intent: Intent<'_>, model: &Json, refusal: Option<Refusal<'
     }
 
     // 5. Put the foreign entries back.
-    Ok(match carried.restore(patch, schema) {
-        Ok(patch) => Decision::Send { patch: Box::new(patch), preserved },
-        Err(error) => Decision::Stop(Stop::Inapplicable(error)),
+    let patch = match carried.restore(patch, schema) {
+        Ok(patch) => Box::new(patch),
+        Err(error) => return Ok(Decision::Stop(Stop::Inapplicable(error))),
+    };
+
+    // 6. Check what the result does to the changes of others.
+    Ok(match audit(intent, model, &patch)? {
+        Ok(overwritten) => Decision::Send { patch, preserved, overwritten },
+        Err(conflict) => Decision::Stop(Stop::Conflict(conflict)),
+    })
+}
+
+/// Returns the changes in lists that the patch overwrites, or the first conflict with one.
+fn audit(intent: Intent<'_>, model: &Json, patch: &Patch) -> Result<Result<Overwritten, Conflict>, ConvertError> {
+    let Intent { resource_type, state, applied, news, .. } = intent;
+    let may_send_list = patch.operations().iter().any(|it| it["value"].is_array() || it["value"].is_object());
+    // The caller reports a patch that does not apply.
+    let Some(Ok(patched)) = may_send_list.then(|| verify::applied(model, patch.operations())) else {
+        return Ok(Ok(Overwritten::default()));
+    };
+
+    let live = state.marked(convert::from_cfn(model, resource_type.properties())?);
+    let mut patched = convert::from_cfn(&patched, resource_type.properties())?;
+    masks::fill(news, &mut patched, Object::of(resource_type));
+    let origins = state.origins(&live, applied);
+    let drifted = state.with_certain_drift(applied, &live);
+    let versions = Versions {
+        old: applied,
+        new: news,
+        stored: state.outputs(),
+        live: &live,
+        patched: &patched,
+        drifted: &drifted,
+    };
+    let audit = Audit::of(resource_type, state, versions, &origins);
+
+    let reporter = Reporter { resource_type, known: &[applied, news, state.outputs(), &live] };
+    Ok(match patch.conflicts.iter().chain(&audit.conflicts).next() {
+        Some(Conflict { kind, path }) => Err(Conflict { kind: *kind, path: reporter.printable(path) }),
+        None => Ok(reporter.overwritten(&audit.losses)),
     })
 }

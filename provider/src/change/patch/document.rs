@@ -6,6 +6,7 @@ use std::fmt;
 use json_patch::jsonptr::Token;
 use serde_json::{Value as Json, json};
 
+use super::conflict::Conflict;
 use crate::model::marks::Rule;
 
 /// A JSON patch under construction. `Debug` omits the values, which may be plaintext secrets.
@@ -24,6 +25,8 @@ pub struct Patch {
     pub(super) spares_read_only: bool,
     /// The pointers of the objects that stay for that reason.
     pub(crate) spared: Vec<String>,
+    /// The reasons why the patch must not be sent.
+    pub(super) conflicts: Vec<Conflict>,
 }
 
 impl Patch {

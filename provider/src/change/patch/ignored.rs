@@ -1,4 +1,4 @@
-//! Keeps the live values of ignored paths in the lists that a patch sends whole.
+//! Keeps the live values of ignored paths in the lists that the program changes.
 //!
 //! Outside lists, a patch does not touch an ignored value, because its input is unchanged. A list is sent with all of its
 //! inputs, which the engine has copied from the old ones by position. The patch is therefore built from inputs in which
@@ -8,7 +8,7 @@
 use value::equality::equal_ignoring_secrets;
 use value::{Map, PropertyPath, Segment, Value};
 
-use super::whole;
+use super::pairing::{ListVersions, Pairing};
 use crate::compare::input_context::InputPath;
 use crate::compare::{Comparison, Secrecy, hints};
 use crate::model::marks::Mark;
@@ -53,8 +53,8 @@ struct Site<'a> {
     live: Option<&'a Value>,
     path: PropertyPath,
     is_secret: bool,
-    /// Whether the program changes the outermost list on the path. `None` outside lists.
-    is_list_changed: Option<bool>,
+    /// Whether the program changes a list on the path.
+    is_in_changed_list: bool,
     /// Whether the patch would not keep a live value here that the inputs lack.
     is_replaced: bool,
 }
@@ -137,10 +137,10 @@ impl Preserved {
         // A policy counts as a list, because the read after the update is compared with all of it.
         if input.unsecret().as_array().is_some() || place.may_hold_policy() {
             let is_same = |old| Comparison::desired(Secrecy::Ignored).matches(old, input, place);
-            let is_changed = *site.is_list_changed.get_or_insert(!site.old.is_some_and(is_same));
-            if !is_changed && !place.touches(input, Mark::WriteOnly) {
+            if !site.is_in_changed_list && site.old.is_some_and(is_same) {
                 return;
             }
+            site.is_in_changed_list = true;
         }
 
         match (place.shape(input.unsecret()), unsecret_mut(input)) {
@@ -174,8 +174,8 @@ impl Preserved {
         }
 
         // The patch pairs the elements again, and keeps unwritten live values only from the partner that it finds.
-        let versions = whole::ListVersions { place, element, old, new: &*new, live };
-        let merged = whole::partners_of(versions, InputPath::NOWHERE);
+        let versions = ListVersions { place, element, old, new: &*new, live };
+        let merged = Pairing::of(versions, InputPath::NOWHERE).partners;
 
         let mut has_unpaired = false;
         for (index, item) in new.iter_mut().enumerate() {
@@ -199,7 +199,7 @@ impl Preserved {
         }
 
         // A live element without a partner may be one that the program has renamed. A tag with another key never is.
-        if has_unpaired && site.is_list_changed == Some(true) && !place.holds_tags() {
+        if has_unpaired && !place.holds_tags() {
             let has_ignored = |at: &usize| lives.ignored[*at].as_array().is_some_and(|values| !values.is_empty());
             for at in unmatched(&live_of_new, live.len()).into_iter().filter(has_ignored) {
                 let is_as_in =
@@ -240,18 +240,14 @@ fn pairs(first: &[Value], second: &[Value], element: Place) -> Vec<Option<usize>
 
 /// The value to send at an ignored path.
 fn ignored_value(input: Option<&Value>, place: Place, site: &Site<'_>) -> Option<Value> {
-    let is_resent_list = |input: &Value| {
-        site.old == Some(input) && place.touches(input, Mark::WriteOnly) && input.any(&|part| part.as_array().is_some())
-    };
     // The engine passes the program's value if the old inputs lack its parent, and the plan shows it.
     let is_new = site.old.is_none() && input.is_some() && !is_equal(input, site.copied);
-    let is_sent = site.is_list_changed.is_some() || input.is_some_and(is_resent_list);
-    if is_new || !is_sent || site.live.is_some_and(masks::is_mask) {
+    if is_new || !site.is_in_changed_list || site.live.is_some_and(masks::is_mask) {
         return input.cloned();
     }
 
     match site.old {
-        Some(old) => refresh::part(old, site.live, site.returned.or(site.last_read), place),
+        Some(old) => refresh::part(old, site.live, site.returned.or(site.last_read), place, InputPath::NOWHERE),
         None if site.is_replaced => project_value(site.live?, place),
         None => None,
     }

@@ -14,6 +14,7 @@
 //!
 //! `unconfirmed` adds the program's values that the model lacks or masks, `unlisted` protects the entries that others
 //! have added to a list, `ignored` keeps live values under `ignoreChanges`, and `refused` makes the patch of a second attempt.
+//! `audit` then finds the changes of others in lists that the result still undoes.
 //!
 //! Create-only values are never changed. Read-only values are changed only if the program sets them, because schemas mark
 //! some writable properties read-only. Write-only values are resent with every change, except those
@@ -29,17 +30,21 @@
 //! A mask is a placeholder such as `****`, which AWS returns for a secret. In the passes over lists, a vector such as
 //! `live_of_new` has, for each element of the new list, the index of its partner in the live one.
 
+mod audit;
 mod carried;
+mod conflict;
 mod decision;
 mod derived;
 pub mod document;
 mod excluded_entries;
 mod ignored;
 mod omit;
+mod pairing;
 mod refused;
 mod released;
 mod repair;
 mod resend;
+mod resent_list;
 mod siblings;
 mod swapped;
 mod unconfirmed;
@@ -62,13 +67,15 @@ use crate::compare::transforms::{Constants, Transforms};
 use crate::inputs::validate::Schema;
 use crate::model::convert::{self, ConvertError};
 use crate::model::marks::{Cursor, Mark};
-use crate::model::place::Object;
+use crate::model::place::{Object, Place, Shape};
 use crate::model::resource_type::ResourceType;
 use crate::model::updates::{self, KEPT};
 use crate::state::masks;
 use crate::state::origins::Origins;
 use crate::state::stored::StoredState;
 
+pub(crate) use audit::{Overwritten, OverwrittenValue};
+pub(crate) use conflict::{Conflict, ConflictKind};
 pub(crate) use decision::{Decision, Intent, Stop, decide};
 pub(crate) use ignored::Preserved;
 pub(crate) use omit::is_ignored;
@@ -146,6 +153,15 @@ impl<'a> Names<'a> {
     }
 }
 
+/// The CloudFormation name and the place of a declared property or a map entry.
+fn cfn_member(shape: Shape, name: &str) -> Option<(&str, Place)> {
+    match shape {
+        Shape::Declared(object) => object.properties.get(name).map(|it| (it.cfn_name(), object.place(it))),
+        Shape::Entries(entries) => Some((name, entries.entry(name))),
+        Shape::Items(_) | Shape::Leaf => None,
+    }
+}
+
 struct Built {
     /// Empty if nothing changes.
     patch: document::Patch,
@@ -154,19 +170,19 @@ struct Built {
 }
 
 /// Builds the patch. It fails if the model or an input cannot be converted.
-fn build(resource_type: ResourceType, update: Update<'_>, options: Options<'_>) -> Result<Built, ConvertError> {
+fn build(resource_type: ResourceType, requested: Update<'_>, options: Options<'_>) -> Result<Built, ConvertError> {
     let object = Object::of(resource_type);
     let none = Map::new();
-    let stored = update.old.unwrap_or(&none);
+    let stored = requested.old.unwrap_or(&none);
 
     // Restate the changes that the handler could not see, such as the removal of a write-only value.
-    let visible = visible::Inputs::of(resource_type.resource, update, options.ignore_changes);
-    let update = visible.update(update);
+    let visible = visible::Inputs::of(resource_type.resource, requested, options.ignore_changes);
+    let restated = visible.update(requested);
 
     // If someone has exchanged `{block: {}}` for `{count: {}}`, treat `count` as an old input, so that the merge removes it.
-    let live = convert::from_cfn(update.model, resource_type.properties())?;
-    let swapped = options.state.and_then(|state| swapped::take_over(state, update, &live, object));
-    let update = Update { old: swapped.as_ref().or(update.old), ..update };
+    let live = convert::from_cfn(restated.model, resource_type.properties())?;
+    let swapped = options.state.and_then(|state| swapped::take_over(state, restated, &live, object));
+    let update = Update { old: swapped.as_ref().or(restated.old), ..restated };
 
     // No rule of the merge may mistake an unlisted tag for the program's, or a mask for a value.
     let mut unlisted = options.state.map(|state| state.unlisted(stored, update.new, &live)).unwrap_or_default();
@@ -175,8 +191,8 @@ fn build(resource_type: ResourceType, update: Update<'_>, options: Options<'_>) 
         Cow::Borrowed(_) => Cow::Borrowed(&live),
         Cow::Owned(model) => Cow::Owned(convert::from_cfn(model, resource_type.properties())?),
     };
-    let unmasked = masks::filled_plain(stored, &masked, object);
-    let unmasked = walk::LiveObject { model: &model, live: &unmasked };
+    let filled = masks::filled_plain(stored, &masked, object);
+    let unmasked = walk::LiveObject { model: &model, live: &filled };
 
     let merge = Merge {
         resource_type,
@@ -243,7 +259,7 @@ impl Merge<'_> {
         // The unchanged values that the handler would otherwise lose.
         if !patch.is_empty() || options.resend == Resend::Always || has_removal {
             let verdicts = omit::Verdicts::of(resource_type.resource, update, options);
-            resend::members(&mut patch, &verdicts, object, update.new, unmasked, at.second)?;
+            resend::add(&mut patch, &verdicts, object, (update, options), unmasked, at.second)?;
             let read = walk::LiveObject { live: masked, ..unmasked };
             unconfirmed::resend(&mut patch, resource_type, update.new, read, &verdicts, options)?;
         }

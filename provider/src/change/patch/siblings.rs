@@ -14,7 +14,8 @@ use serde_json::{Map as JsonMap, Value as Json};
 use value::{Map, PropertyPath, Value};
 
 use super::document::{Patch, child};
-use super::{Names, Options, Update, verify, whole};
+use super::pairing::{ListVersions, Pairing, Partner};
+use super::{Names, Options, Update, verify};
 use crate::compare::input_context::InputPath;
 use crate::compare::{Comparison, Secrecy};
 use crate::inputs::validate::model::{Rules, is_empty};
@@ -176,11 +177,11 @@ impl Merge<'_> {
 
     fn items(&mut self, place: Place, element: Place, site: &Site<'_, [Value]>, patched: &[Json]) {
         let olds = site.old.unwrap_or_default();
-        let versions = whole::ListVersions { place, element, old: olds, new: site.new, live: site.live };
-        let partners = whole::partners_of(versions, site.at);
+        let versions = ListVersions { place, element, old: olds, new: site.new, live: site.live };
+        let partners = Pairing::of(versions, site.at).partners;
 
         for (index, ((new, json), partner)) in site.new.iter().zip(patched).zip(partners).enumerate() {
-            let Some(whole::Partner { live, old }) = partner else { continue };
+            let Some(Partner { live, old }) = partner else { continue };
             let below = Site {
                 old: old.map(|at| olds[at].unsecret()),
                 new: new.unsecret(),

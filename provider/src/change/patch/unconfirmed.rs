@@ -6,9 +6,9 @@
 //! | has AWS's spelling of a secret | a digest | unless it is under `ignoreChanges` |
 //! | has another value at a write-only path | `HIDDEN_DUE_TO_SECURITY_REASONS` | the same |
 //! | has never had the value | `DestinationRegion`, which only the update handler applies | the same |
-//! | showed that our write was ignored | `State: ENABLED` of a workgroup that was created as disabled | the same |
+//! | showed that our write was ignored | `State: ENABLED` of a workgroup that was created as disabled | the same, until it reads differently |
 //!
-//! A value that a read confirmed and that has changed since is drift, and stays. A create-only value is never sent. One
+//! A value that has changed since the read after our write is drift, and stays. A create-only value is never sent. One
 //! that is conditionally create-only, or that has a row against sending it, is sent only in place of a mask.
 
 use metadata::view::Type;
@@ -29,6 +29,7 @@ use crate::model::resource_type::ResourceType;
 use crate::model::updates::{self, ACTIONS, CONDITIONAL, NOT_RESENT, UNCHANGEABLE};
 use crate::state::element_matching::align;
 use crate::state::masks;
+use crate::state::stored::Evidence;
 
 /// A value of the new program.
 #[derive(Clone)]
@@ -41,15 +42,13 @@ struct Site<'a> {
     path: PropertyPath,
     is_secret: bool,
     is_maskable: bool,
-    /// AWS ignored this value, or one around it, in one of our writes.
-    was_ignored: bool,
     /// A row says that the handler keeps this value, or one around it, if it does not get it.
     is_omitted: bool,
 }
 
 struct Sender<'a> {
     verdicts: &'a Verdicts,
-    ignored_by_aws: &'a [String],
+    evidence: Option<&'a Evidence>,
     ignore_changes: Vec<PropertyPath>,
     /// The pointers of the values that are not sent again, without the leading `/`.
     exempt: Vec<&'static str>,
@@ -82,7 +81,7 @@ pub(super) fn resend(
     let tables = [&ACTIONS[..], &CONDITIONAL, &NOT_RESENT, &UNCHANGEABLE];
     let sender = Sender {
         verdicts,
-        ignored_by_aws: evidence.map_or(&[], |evidence| evidence.ignored),
+        evidence,
         ignore_changes: options.ignored_paths(),
         exempt: tables
             .into_iter()
@@ -101,7 +100,6 @@ pub(super) fn resend(
             path: PropertyPath::new().join(name.as_str()),
             is_secret: false,
             is_maskable: true,
-            was_ignored: false,
             is_omitted: false,
         };
         let found = actual.get(property.cfn_name(), name);
@@ -111,6 +109,10 @@ pub(super) fn resend(
 }
 
 impl Sender<'_> {
+    fn was_ignored(&self, path: &PropertyPath) -> bool {
+        self.evidence.is_some_and(|evidence| evidence.was_ignored(path))
+    }
+
     /// Applies the module's table to one value, or else to its children.
     fn value(
         &self,
@@ -129,7 +131,6 @@ impl Sender<'_> {
         // The children inherit these.
         site.is_secret |= site.new.is_secret();
         site.is_maskable &= masks::is_maskable(place, actual.map_or(new, |actual| actual.live));
-        site.was_ignored |= !self.ignored_by_aws.is_empty() && self.ignored_by_aws.contains(&site.path.to_string());
         site.is_omitted |= self.verdicts.at(patch.pointer()) == Some(Verdict::Omit);
 
         let pointer = patch.pointer().trim_start_matches('/');
@@ -137,9 +138,10 @@ impl Sender<'_> {
         let is_ignored = self.ignore_changes.iter().any(|path| path.contains(&site.path) || site.path.contains(path));
         let may_send = !is_exempt && !is_ignored && !place.touches(new, Mark::Conditional);
 
+        let was_ignored = self.was_ignored(&site.path);
         let is_unconfirmed = match actual {
-            None => (site.was_ignored || site.returned.is_none()) && !place.touches(new, Mark::WriteOnly),
-            Some(_) => site.was_ignored && (place.is_document() || matches!(place.shape(new), Shape::Leaf)),
+            None => (was_ignored || site.returned.is_none()) && !place.touches(new, Mark::WriteOnly),
+            Some(_) => was_ignored && (place.is_document() || matches!(place.shape(new), Shape::Leaf)),
         };
         if may_send && is_unconfirmed {
             return walk::set(patch, place, None, new, actual, At::NOWHERE);
@@ -186,14 +188,7 @@ impl Sender<'_> {
         // AWS rewrites documents, so a missing key shows nothing.
         let is_document = matches!(shape, Shape::Entries(_)) && !matches!(place.ty, Type::Map(_));
         for (name, new) in members.iter().filter(|(name, _)| place.shows(name)) {
-            let (step, below) = match shape {
-                Shape::Declared(object) => match object.member(name) {
-                    (Some(property), below) => (property.cfn_name(), below),
-                    (None, _) => continue,
-                },
-                Shape::Entries(entries) => (name.as_str(), entries.entry(name)),
-                Shape::Items(_) | Shape::Leaf => continue,
-            };
+            let Some((step, below)) = super::cfn_member(shape, name) else { continue };
 
             let [returned, form] = [site.returned, site.form].map(|side| present(side?.unsecret().get(name)));
             let returned = if is_document { Some(new) } else { returned };
@@ -223,7 +218,7 @@ impl Sender<'_> {
         let mut missing = Vec::new();
         for (index, item) in new.iter().enumerate() {
             let Some(at) = of_live[index] else {
-                if site.was_ignored
+                if self.was_ignored(&site.path.join(index))
                     && may_send
                     && place.shows_item(item)
                     && let Some(json) = value_to_cfn(item, element, Select::Updatable)?

@@ -8,6 +8,7 @@ use serde_json::{Map as JsonMap, Value as Json};
 use value::{Map, Value};
 
 use super::derived::is_derived;
+use super::pairing::{ListVersions, Pairing};
 use super::walk::{Found, LiveValue};
 use crate::compare::input_context::InputPath;
 use crate::model::convert::to_cfn::empty_like;
@@ -15,7 +16,6 @@ use crate::model::convert::{ConvertError, Select, value_to_cfn};
 use crate::model::marks::Mark;
 use crate::model::place::{Entries, Object, Place, Shape, present};
 use crate::model::union;
-use crate::state::element_matching::{Guess, across_edit, inverse, partners};
 use crate::state::masks;
 
 /// An object or map in the old inputs, the new inputs and the live model.
@@ -27,18 +27,6 @@ struct ObjectVersions<'a> {
     model: &'a JsonMap<String, Json>,
     /// The same under SDK names.
     live: &'a Map,
-}
-
-/// A list in the old inputs, the new inputs and the live model, under SDK names.
-#[derive(Clone, Copy)]
-pub(super) struct ListVersions<'a> {
-    /// The place of the list itself.
-    pub place: Place,
-    /// The place of each element.
-    pub element: Place,
-    pub old: &'a [Value],
-    pub new: &'a [Value],
-    pub live: &'a [Value],
 }
 
 /// Merges the new value with the parts of `model` to preserve. Returns `None` if nothing can be sent.
@@ -191,7 +179,7 @@ fn list(versions: ListVersions<'_>, model: &[Json], at: InputPath<'_>) -> Result
     let desired: Vec<Value> = new.iter().filter(|item| place.shows_item(item)).cloned().collect();
     // Removing ignored tags shifts the indexes. Tags have no property transforms, so no position is needed.
     let at = if desired.len() == new.len() { at } else { InputPath::NOWHERE };
-    let partners = partners_of(ListVersions { new: &desired, ..versions }, at);
+    let partners = Pairing::of(ListVersions { new: &desired, ..versions }, at).partners;
 
     let mut merged = Vec::with_capacity(desired.len());
     for (index, (item, partner)) in desired.iter().zip(partners).enumerate() {
@@ -203,33 +191,4 @@ fn list(versions: ListVersions<'_>, model: &[Json], at: InputPath<'_>) -> Result
 
     merged.extend(model.iter().filter(|item| !place.shows_json(item)).cloned());
     Ok(merged)
-}
-
-/// The indexes of a new element in the live list and in the old input.
-#[derive(Clone, Copy)]
-pub(super) struct Partner {
-    pub live: usize,
-    pub old: Option<usize>,
-}
-
-/// Finds the live element, if any, from which each new element takes the properties that the program does not set.
-pub(super) fn partners_of(versions: ListVersions<'_>, at: InputPath<'_>) -> Vec<Option<Partner>> {
-    let ListVersions { place, element, old, new, live } = versions;
-    let guess = Guess::for_patch(place);
-    let old_of_new = across_edit(new, old, place, element);
-    let live_of_old = partners(old, live, element, guess, InputPath::NOWHERE);
-    let mut live_of_new = partners(new, live, element, guess, at);
-
-    // An edited element no longer matches the live one, but its old version does.
-    let new_of_live = inverse(&live_of_new, live.len());
-    for (found, old) in live_of_new.iter_mut().zip(&old_of_new) {
-        if found.is_none() && place.is_set() {
-            *found = old.and_then(|old| live_of_old[old]).filter(|live| new_of_live[*live].is_none());
-        }
-    }
-
-    // Prefer the old input that matches the live element to decide which properties the program owned.
-    let old_of_live = inverse(&live_of_old, live.len());
-    let pairs = live_of_new.into_iter().zip(old_of_new);
-    pairs.map(|(live, old)| live.map(|live| Partner { live, old: old_of_live[live].or(old) })).collect()
 }

@@ -25,6 +25,7 @@ use crate::model::requests::{Code, Failure};
 
 mod access_denied;
 pub(super) mod beyond_update;
+pub(super) mod changed_lists;
 pub(crate) mod collision;
 pub(crate) mod data;
 pub(super) mod hidden;

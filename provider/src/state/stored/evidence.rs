@@ -2,31 +2,60 @@
 
 use std::borrow::Cow;
 
-use value::Map;
+use value::{Map, PropertyPath};
 
 use super::{Creation, Origin, StoredState};
 use crate::model::tags;
 use crate::state::interrupted_update::{InterruptedUpdate, add_missing};
 use crate::state::last_write::LastWrite;
+use crate::state::origins::Origins;
 use crate::state::outline::Outline;
 use crate::state::refresh::{Refreshed, refresh};
 use crate::state::shared_lists::Ownership;
 use crate::state::unlisted::{self, Unlisted, Versions};
-use crate::state::{credentials, expected, formats, immutable, masks, secrets};
+use crate::state::{credentials, expected, formats, ignored_writes, immutable, masks, secrets};
 
 /// The reads so far, with respect to the stored inputs.
-pub(crate) struct Evidence<'a> {
+pub(crate) struct Evidence {
     /// The values that a read has returned, or should have returned.
     pub(crate) returned: Map,
     /// AWS's confirmed form of the inputs, where it differs.
     pub(crate) form: Map,
-    /// The paths of the values that AWS ignored in one of our writes.
-    pub(crate) ignored: &'a [String],
+    /// The forms that may contain drift.
+    pub(crate) tentative_form: Map,
+    /// The paths of the values that AWS ignored in one of our writes, and that have not moved since.
+    ignored: Vec<PropertyPath>,
+}
+
+impl Evidence {
+    /// Whether AWS ignored the value at `path`, or one around it.
+    pub(crate) fn was_ignored(&self, path: &PropertyPath) -> bool {
+        self.ignored.iter().any(|ignored| ignored.contains(path))
+    }
 }
 
 impl StoredState {
-    pub(crate) fn evidence(&self, live: &Map) -> Evidence<'_> {
-        Evidence { returned: self.returned(live), form: self.last_write(live).into_forms().0, ignored: &self.ignored }
+    /// `live` and the result lack the foreign entries of shared lists.
+    pub(crate) fn evidence(&self, live: &Map) -> Evidence {
+        let (form, tentative_form) = self.last_write(live).into_forms();
+        let ignored = ignored_writes::parsed(&self.still_ignored(&[live]));
+        let returned = self.listed(self.inputs.as_ref().unwrap_or(&Map::new()), &self.returned(live)).into_owned();
+        Evidence { returned, form, tentative_form, ignored }
+    }
+
+    /// The marks of the ignored values that have not moved in any of these later reads.
+    pub(super) fn still_ignored(&self, reads: &[&Map]) -> Vec<String> {
+        let Some(inputs) = self.inputs.as_ref().filter(|_| !self.ignored.is_empty()) else { return Vec::new() };
+        let earlier = self.listed(inputs, &self.outputs);
+        reads.iter().fold(self.ignored.clone(), |marks, read| {
+            let read = masks::filled(inputs, read, self.object());
+            ignored_writes::follow(&marks, inputs, (&earlier, &self.listed(inputs, &read)), self.object())
+        })
+    }
+
+    /// Whether a failed or unfinished write of ours may have changed a top-level property since the stored read.
+    pub(crate) fn may_still_change(&self, name: &str) -> bool {
+        self.creation() != Creation::Complete || self.pending.sent.as_ref().is_some_and(|sent| sent.has(name))
     }
 
     /// The entries of `live` that an update from `olds` to `news` has in neither.
@@ -68,6 +97,25 @@ impl StoredState {
     pub(crate) fn drifted(&self, live: &Map) -> Map {
         let live = self.marked(live.clone());
         self.compare(&self.last_write(&live), &live).inputs
+    }
+
+    /// `applied` with the drift in `live` that cannot be AWS's own answer to a write. Only a state that has followed the
+    /// resource since one of our writes can tell.
+    pub(crate) fn with_certain_drift<'m>(&self, applied: &'m Map, live: &Map) -> Cow<'m, Map> {
+        let is_repeated = applied.iter().all(|(name, input)| live.get(name) == Some(input));
+        if is_repeated || self.is_unsettled() || self.unwritten == Origins::Foreign {
+            return Cow::Borrowed(applied);
+        }
+
+        let Evidence { tentative_form, ignored, .. } = self.evidence(live);
+        let mut drifted = self.drifted(live);
+        for (name, input) in applied {
+            let property = PropertyPath::new().join(name.as_str());
+            if tentative_form.contains_key(name) || ignored.iter().any(|path| property.contains(path)) {
+                drifted.insert(name.clone(), input.clone());
+            }
+        }
+        Cow::Owned(drifted)
     }
 
     /// AWS's form of the inputs. `live` matters only while the create is not complete.

@@ -26,7 +26,7 @@ use super::last_write::LastWrite;
 use super::origins::{Cause, Origins};
 use super::outline::Outline;
 use super::shared_lists::{Finding, Foreign, Ownership, Reads};
-use super::{credentials, echoes, immutable, secrets};
+use super::{credentials, echoes, ignored_writes, immutable, secrets};
 use crate::model::place::Object;
 use crate::model::resource_type::ResourceType;
 use crate::model::shared_lists;
@@ -37,6 +37,7 @@ use crate::state_keys::{
 
 pub(crate) use ambiguous::{Ambiguous, Earlier};
 pub(crate) use assumed::TakenOver;
+pub(crate) use evidence::Evidence;
 pub(crate) use transitions::Write;
 
 /// The fields of [`PENDING`].
@@ -59,7 +60,7 @@ pub(crate) struct StoredState {
     last_write: Option<LastWrite>,
     /// Values whose absence from a read is drift, although `outputs` lacks them too.
     expected: Map,
-    /// The paths of the inputs that AWS ignored in a write, until a read confirms them or a refresh reports them.
+    /// The paths of the inputs that AWS ignored in a write, until a read shows another value or a refresh reports them.
     ignored: Vec<String>,
     /// No refresh has changed an immutable value in `inputs`.
     is_written: bool,
@@ -188,6 +189,7 @@ impl StoredState {
         let has_filled_value = unwritten.has_filled_value(Object::of(resource_type), &outputs, &inputs);
         // The paths can include the keys of a secret map.
         let is_secret = unwritten != Origins::Filled && outputs.values().any(Value::contains_secret);
+        let has_secret_path = ignored_writes::enters_a_secret(&ignored, &inputs);
 
         let reserved = [
             (IMPORTED, flag(is_imported && !resource_type.write_only().is_empty())),
@@ -195,7 +197,11 @@ impl StoredState {
             (UNSENT, flag(unsent)),
             (LAST_WRITE, last_write.map(|record| Value::secret(record.serialize()))),
             (EXPECTED, (!expected.is_empty()).then(|| Value::secret(Value::Object(expected)))),
-            (IGNORED, (!ignored.is_empty()).then(|| ignored.into_iter().map(Value::from).collect())),
+            (
+                IGNORED,
+                (!ignored.is_empty())
+                    .then(|| secrets::secret_if(has_secret_path, ignored.into_iter().map(Value::from).collect())),
+            ),
             (WRITTEN, flag(is_written && immutable::any_can_drift(resource_type.resource))),
             (FOREIGN, has_filled_value.then(|| secrets::secret_if(is_secret, unwritten.serialize()))),
             (PENDING, pending.serialize()),

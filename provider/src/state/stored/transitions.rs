@@ -4,7 +4,7 @@
 //! is interrupted, they lack the key and `sent` names it. If a later read has the key, it joins the inputs, so
 //! reverting the program removes it. If not, the program's value is still a difference.
 
-use value::{Map, PropertyPath, Segment, Value};
+use value::{Map, PropertyPath, Value};
 
 use super::{Creation, Origin, Pending, StoredState};
 use crate::inputs::validate::{Schema, exclusive};
@@ -17,9 +17,10 @@ use crate::state::adoption::{Adoption, Gap};
 use crate::state::last_write::LastWrite;
 use crate::state::origins::{Cause, Origins};
 use crate::state::outline::Outline;
+use crate::state::reads::value_at;
 use crate::state::refresh::{Refreshed, refresh};
 use crate::state::shared_lists::Ownership;
-use crate::state::{complete_read, echoes, expected, immutable, import, masks, secrets, unlisted};
+use crate::state::{complete_read, echoes, expected, ignored_writes, immutable, import, masks, secrets, unlisted};
 
 /// An update from the inputs that were applied before it to the program's.
 #[derive(Clone, Copy)]
@@ -311,9 +312,15 @@ impl StoredState {
 
         if !self.ignored.is_empty() {
             let confirmed = state.applied(&state.outputs);
-            let differs = |path: PropertyPath| !is_same_read(value_at(news, &path), value_at(&confirmed, &path));
-            state.ignored = self.ignored.clone();
-            state.ignored.retain(|path| PropertyPath::parse(path).is_ok_and(differs));
+            let holds = |path: PropertyPath| {
+                let outer = ignored_writes::outside_lists(&path);
+                let new = value_at(news, &outer);
+                // An edit of a list sends all of it, and may shift the indexes.
+                let is_addressable = outer == path || is_same_read(value_at(applied, &outer), new);
+                is_addressable && !is_same_read(new, value_at(&confirmed, &outer))
+            };
+            state.ignored = self.still_ignored(&[before, &after]);
+            state.ignored.retain(|path| PropertyPath::parse(path).is_ok_and(holds));
         }
         state
     }
@@ -360,6 +367,7 @@ impl StoredState {
             expected: expected::after_write(applied, applied, &self.returned(before), &after, object),
             pending: Pending { creation, is_missing: false, request, sent: Some(sent) },
             unsent,
+            ignored: self.still_ignored(&[before, &after]),
             ownership: self.observed(before).update_failed(self.resource_type, write, &after),
             ..self.clone()
         };
@@ -393,13 +401,6 @@ impl Write<'_> {
         let changed = self.news.iter().filter(|(name, value)| self.applied.get(*name) != Some(value));
         changed.map(|(name, value)| (name.clone(), value.clone())).collect()
     }
-}
-
-/// The value at a path of keys, also inside secrets.
-fn value_at<'m>(members: &'m Map, path: &PropertyPath) -> Option<&'m Value> {
-    let mut keys = path.segments().iter().map(|step| if let Segment::Key(key) = step { key.as_str() } else { "" });
-    let top = members.get(keys.next()?)?;
-    keys.try_fold(top, |value, key| value.unsecret().get(key))
 }
 
 fn is_same_read(one: Option<&Value>, other: Option<&Value>) -> bool {

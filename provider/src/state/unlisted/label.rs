@@ -10,7 +10,7 @@ use crate::model::shared_lists::without_credentials;
 use crate::state::credentials;
 use crate::state::element_matching::identifier_of;
 
-const HIDDEN: &str = "[secret]";
+pub(crate) const HIDDEN: &str = "[secret]";
 const CREDENTIAL_WORDS: [&str; 10] = [
     "accesskey",
     "apikey",
@@ -29,17 +29,17 @@ const MAX_STRING_LENGTH: usize = 200;
 const MAX_LABEL_LENGTH: usize = 400;
 
 /// The names for the entries of one list.
-pub(super) struct Labels<'a> {
-    pub(super) cfn_type: &'a str,
-    pub(super) element: Place,
+pub(crate) struct Labels<'a> {
+    pub(crate) cfn_type: &'a str,
+    pub(crate) element: Place,
     /// The entries in the programs and in the last read, which have secret marks.
-    pub(super) known: Vec<&'a Value>,
+    pub(crate) known: Vec<&'a Value>,
     /// Whether the list as a whole is secret.
-    pub(super) is_secret: bool,
+    pub(crate) is_secret: bool,
 }
 
 impl Labels<'_> {
-    pub(super) fn of(&self, entry: &Value, index: usize) -> String {
+    pub(crate) fn of(&self, entry: &Value, index: usize) -> String {
         if self.is_secret || self.known.iter().any(|known| known.is_secret()) {
             return format!("{HIDDEN} (AWS's entry {index})");
         }
@@ -51,6 +51,11 @@ impl Labels<'_> {
             return format!("{key:?}");
         }
 
+        self.in_full(entry)
+    }
+
+    /// All values of an entry, as far as they are not secret.
+    pub(crate) fn in_full(&self, entry: &Value) -> String {
         let mut label = String::new();
         self.write(&mut label, entry, self.element, &self.known);
         label
@@ -95,10 +100,15 @@ impl Labels<'_> {
     }
 
     fn is_credential(&self, name: &str) -> bool {
-        let name = name.to_ascii_lowercase().replace(['_', '-'], "");
+        let name = name.replace(['_', '-'], "");
         let mut generated = credentials::paths(self.cfn_type).filter_map(|path| path.rsplit('/').find(|it| *it != "*"));
-        CREDENTIAL_WORDS.iter().any(|word| name.contains(word)) || generated.any(|it| it.eq_ignore_ascii_case(&name))
+        is_named_like_a_credential(&name) || generated.any(|it| it.eq_ignore_ascii_case(&name))
     }
+}
+
+pub(crate) fn is_named_like_a_credential(name: &str) -> bool {
+    let name = name.to_ascii_lowercase().replace(['_', '-'], "");
+    CREDENTIAL_WORDS.iter().any(|word| name.contains(word))
 }
 
 fn join<T>(label: &mut String, parts: impl Iterator<Item = T>, write: impl Fn(&mut String, T)) {

@@ -18,6 +18,7 @@ use crate::model::{shared_lists, tags, writes};
 use crate::state::element_matching::{Guess, align, by_identity, by_likeness, identifier_of, inverse, partners};
 use crate::state::import::is_placeholder;
 use crate::state::origins::Origins;
+use crate::state::reads::items;
 
 /// The other versions of the live value at one path.
 pub(crate) struct Versions<'a, T> {
@@ -257,8 +258,4 @@ impl Site<'_> {
         let steps = self.steps.iter().cloned().chain([step]).collect();
         Site { versions, steps, cfn_steps, path, is_secret, is_outer_list_changed, is_extended }
     }
-}
-
-fn items(list: Option<&Value>) -> &[Value] {
-    list.and_then(|list| list.unsecret().as_array()).unwrap_or_default()
 }

@@ -8,6 +8,8 @@
 //! {key: a, value: 9}]`. Content pairs only `b`, which gives `[None, Some(0)]`. [`Guess::ByKey`] also pairs `a`, which
 //! gives `[Some(1), Some(0)]`.
 
+pub(crate) mod clues;
+
 use std::cmp::Reverse;
 use std::collections::{BTreeSet, HashMap, HashSet};
 
@@ -16,12 +18,15 @@ use value::Value;
 use value::equality::equal_ignoring_secrets;
 
 use crate::compare::input_context::{At, InputPath};
-use crate::compare::{Comparison, Hidden, Item, Tolerance};
+use crate::compare::{Comparison, Hidden, Item, Tolerance, matching};
 use crate::model::marks::Mark;
 use crate::model::place::{Place, Shape, present};
 
 /// Properties that identify an element, in order of preference.
-const KEYS: [&str; 6] = ["key", "Key", "id", "name", "arn", "type"];
+const KEYS: [&str; 7] = ["pathPattern", "key", "Key", "id", "name", "arn", "type"];
+
+/// [`KEYS`] without `type`, which may only be a setting.
+const SURE_KEYS: &[&str] = KEYS.as_slice().split_at(KEYS.len() - 1).0;
 
 /// Suffixes of properties that may identify an element, such as `indexName`.
 const KEY_SUFFIXES: [&str; 6] = ["name", "identifier", "id", "arn", "key", "region"];
@@ -191,6 +196,94 @@ pub(crate) fn by_likeness(first: &[Value], second: &[Value], element: Place) -> 
     found
 }
 
+/// Pairs equal elements, at the same index if possible.
+pub(crate) fn by_equality(first: &[Value], second: &[Value]) -> Vec<Option<usize>> {
+    let is_equal =
+        |own: usize, other: usize| second.get(other).is_some_and(|it| equal_ignoring_secrets(&first[own], it));
+    let mut found: Vec<_> = (0..first.len()).map(|index| is_equal(index, index).then_some(index)).collect();
+
+    let (own, other) = unpaired(&found, second.len());
+    let mut free: HashMap<u64, Vec<usize>> = HashMap::new();
+    for index in other.into_iter().rev() {
+        free.entry(matching::hash(&second[index])).or_default().push(index);
+    }
+    for index in own {
+        let alike = free.get_mut(&matching::hash(&first[index]));
+        found[index] = alike.and_then(|alike| alike.pop_if(|other| is_equal(index, *other)));
+    }
+    found
+}
+
+/// [`partners`] by name, without the pairs that differ in a key. This is safe enough for write-only values.
+pub(crate) fn by_content_or_key(
+    first: &[Value],
+    second: &[Value],
+    element: Place,
+    at: InputPath<'_>,
+) -> Vec<Option<usize>> {
+    let mut found = partners(first, second, element, Guess::Never, at);
+    pair_by_sure_keys(first, second, &mut found);
+    pair_by_create_only(first, second, element, &mut found);
+
+    let mut guessed = found.clone();
+    let names: BTreeSet<&str> = first.iter().flat_map(|item| key_properties(item, element)).collect();
+    for name in names {
+        pair_by_key(first, second, name, &mut guessed);
+        for (index, guess) in guessed.iter_mut().enumerate().filter(|(index, _)| found[*index].is_none()) {
+            guess.take_if(|other| are_distinct(&first[index], &second[*other], element));
+        }
+    }
+    guessed
+}
+
+/// The most generous pairing, for callers that only compare the partners: [`by_equality`], [`by_likeness`], and then the
+/// remaining objects in order, if as many remain on both sides.
+pub(crate) fn by_resemblance(first: &[Value], second: &[Value], element: Place) -> Vec<Option<usize>> {
+    let mut found = by_equality(first, second);
+    pair_by_sure_keys(first, second, &mut found);
+
+    let (own, other) = unpaired(&found, second.len());
+    let [own_items, other_items] =
+        [(first, &own), (second, &other)].map(|(items, rest)| Vec::from_iter(rest.iter().map(|at| items[*at].clone())));
+    for (index, partner) in own.iter().zip(by_likeness(&own_items, &other_items, element)) {
+        found[*index] = partner.map(|at| other[at]);
+    }
+
+    let (own, other) = unpaired(&found, second.len());
+    if own.len() == other.len() {
+        for (own, other) in own.into_iter().zip(other) {
+            let is_object = first[own].unsecret().as_object().is_some();
+            found[own] = Some(other).filter(|_| is_object && !has_another_key(&first[own], &second[other]));
+        }
+    }
+    found
+}
+
+/// Whether the first key that both elements have differs in more than its case.
+pub(crate) fn has_another_key(one: &Value, other: &Value) -> bool {
+    let keys = SURE_KEYS.iter().find_map(|name| string_at(one, name).zip(string_at(other, name)));
+    keys.is_some_and(|(one, other)| !one.eq_ignore_ascii_case(other))
+}
+
+fn string_at<'v>(item: &'v Value, name: &str) -> Option<&'v str> {
+    item.unsecret().get(name)?.unsecret().as_str()
+}
+
+/// Pairs by [`SURE_KEYS`], and then by those in lower case, as Glue returns the names of columns.
+fn pair_by_sure_keys(first: &[Value], second: &[Value], found: &mut [Option<usize>]) {
+    for name in SURE_KEYS {
+        if !found.contains(&None) {
+            return;
+        }
+        pair_by_key(first, second, name, found);
+
+        let folded =
+            |item| Value::from_iter(string_at(item, name).map(|key| (String::new(), Value::from(key.to_lowercase()))));
+        let [first, second] = [first, second].map(|items| Vec::from_iter(items.iter().map(folded)));
+        pair_by_key(&first, &second, "", found);
+    }
+}
+
 /// Whether an identifier or a create-only value shows two elements to be different ones.
 fn are_distinct(one: &Value, other: &Value, element: Place) -> bool {
     let differs = |name: &str| {
@@ -233,7 +326,7 @@ fn pair_rest(
 }
 
 /// The value that tells an element from the others, if it has one. A `type` may only be a setting.
-pub(super) fn identifier_of(item: &Value, element: Place) -> Option<&Value> {
+pub(crate) fn identifier_of(item: &Value, element: Place) -> Option<&Value> {
     let mut names = key_properties(item, element).filter(|name| *name != "type");
     names.find_map(|name| item.unsecret().get(name).filter(|key| key.unsecret().as_str().is_some()))
 }
@@ -379,8 +472,7 @@ fn create_only_matches(own: &Value, live: &Value, place: Place) -> Option<bool> 
 fn by_key<'v>(items: &'v [Value], indexes: &[usize], name: &str) -> HashMap<&'v str, Vec<usize>> {
     let mut found: HashMap<&str, Vec<usize>> = HashMap::new();
     for index in indexes {
-        let key = items[*index].unsecret().get(name).and_then(|key| key.unsecret().as_str());
-        if let Some(key) = key {
+        if let Some(key) = string_at(&items[*index], name) {
             found.entry(key).or_default().push(*index);
         }
     }

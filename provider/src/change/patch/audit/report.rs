@@ -1,0 +1,112 @@
+//! Describes the findings of an audit without their secrets.
+//!
+//! No program has marked a value that someone has set in AWS. It therefore counts as secret if any entry of its list has a
+//! secret in the same place, or if a name on its path suggests a credential.
+
+use value::{Map, PropertyPath, Segment, Value};
+
+use super::{Entry, Loss};
+use crate::diagnostics::redact::Secrets;
+use crate::model::place::{Object, Place, Shape};
+use crate::model::resource_type::ResourceType;
+use crate::state::element_matching::identifier_of;
+use crate::state::reads;
+use crate::state::unlisted::{HIDDEN, Labels, is_named_like_a_credential};
+
+const MAX_NAMED_VALUES: usize = 10;
+
+/// The changes in AWS that an update undoes.
+#[derive(Default)]
+pub(crate) struct Overwritten {
+    pub(crate) named: Vec<OverwrittenValue>,
+    pub(crate) unnamed: usize,
+}
+
+pub(crate) struct OverwrittenValue {
+    pub(crate) path: String,
+    /// The key of its list entry, as in `id "logs"`, because the index may differ between AWS and the program.
+    pub(crate) entry: Option<String>,
+    /// `None` if someone had removed the value.
+    pub(crate) value: Option<String>,
+}
+
+pub(in crate::change::patch) struct Reporter<'a> {
+    pub(in crate::change::patch) resource_type: ResourceType,
+    /// The programs and the reads, which have secret marks.
+    pub(in crate::change::patch) known: &'a [&'a Map],
+}
+
+/// What the known versions have at a path, in any entry of the lists and maps on it.
+struct Peers<'a> {
+    values: Vec<&'a Value>,
+    is_secret: bool,
+    /// The path up to the first key of a secret map.
+    printable: PropertyPath,
+}
+
+impl<'a> Reporter<'a> {
+    pub(in crate::change::patch) fn overwritten(&self, losses: &[Loss<'_>]) -> Overwritten {
+        if losses.is_empty() {
+            return Overwritten::default();
+        }
+
+        // A value may also repeat a secret of another property.
+        let secrets = Secrets::of(self.known.iter().copied());
+        let named = losses.iter().take(MAX_NAMED_VALUES).map(|loss| OverwrittenValue {
+            path: self.printable(&loss.path).to_string(),
+            entry: loss.entry.as_ref().and_then(|entry| self.key(entry)).map(|key| secrets.hide(key)),
+            value: loss.live.map(|live| secrets.hide(self.value(live, loss.place, &loss.path))),
+        });
+        Overwritten { named: named.collect(), unnamed: losses.len().saturating_sub(MAX_NAMED_VALUES) }
+    }
+
+    pub(in crate::change::patch) fn printable(&self, path: &PropertyPath) -> PropertyPath {
+        self.peers(path).printable
+    }
+
+    fn key(&self, entry: &Entry<'_>) -> Option<String> {
+        let Peers { values, is_secret, .. } = self.peers(&entry.path);
+        let key = identifier_of(entry.value, entry.place).unwrap_or(entry.value);
+        let mut members = entry.value.as_object().into_iter().flatten();
+        let name = members.find(|(_, member)| std::ptr::eq(*member, key)).map_or("item", |(name, _)| name.as_str());
+
+        let has_secret_key = |peer: &&Value| peer.get(name).unwrap_or(peer).contains_secret();
+        let is_hidden = is_secret || is_named_like_a_credential(name) || values.iter().any(has_secret_key);
+        (key.as_str().is_some() && !is_hidden)
+            .then(|| format!("{name} {}", self.describe(key, entry.place, Vec::new())))
+    }
+
+    fn value(&self, value: &Value, place: Place, path: &PropertyPath) -> String {
+        let Peers { values, is_secret, .. } = self.peers(path);
+        if is_secret { HIDDEN.to_owned() } else { self.describe(value, place, values) }
+    }
+
+    fn describe(&self, value: &Value, place: Place, known: Vec<&Value>) -> String {
+        Labels { cfn_type: self.resource_type.cfn_type(), element: place, known, is_secret: false }.in_full(value)
+    }
+
+    fn peers(&self, path: &PropertyPath) -> Peers<'a> {
+        let mut peers = Peers { values: Vec::new(), is_secret: false, printable: PropertyPath::new() };
+        let mut shape = Shape::Declared(Object::of(self.resource_type));
+        for step in path.segments() {
+            let is_map = !matches!(shape, Shape::Declared(_));
+            let name = if let Segment::Key(name) = step { name.as_str() } else { "*" };
+            let parents = peers.values.iter().map(|parent| parent.unsecret());
+            peers.values = match step {
+                _ if peers.printable.is_empty() => self.known.iter().filter_map(|known| known.get(name)).collect(),
+                Segment::Index(_) => parents.flat_map(|list| reads::items(Some(list))).collect(),
+                Segment::Key(_) if is_map && peers.is_secret => break,
+                Segment::Key(_) => {
+                    let members = parents.filter_map(Value::as_object).flatten();
+                    members.filter(|(key, it)| *key == name || (is_map && it.is_secret())).map(|(_, it)| it).collect()
+                }
+            };
+
+            peers.printable.push(step.clone());
+            peers.is_secret |= is_named_like_a_credential(name) || peers.values.iter().any(|peer| peer.is_secret());
+            let below = shape.part(name).zip(peers.values.first());
+            shape = below.map_or(Shape::Leaf, |(place, value)| place.shape(value.unsecret()));
+        }
+        peers
+    }
+}

@@ -1,0 +1,35 @@
+//! The reasons why a list cannot be sent without a guess about someone else's change.
+
+use value::{Map, PropertyPath, Value};
+
+use crate::model::marks::Mark;
+use crate::model::place::Shape;
+use crate::state::unlisted::is_named_like_a_credential;
+
+#[derive(Clone, PartialEq, Eq)]
+pub(crate) struct Conflict {
+    pub(crate) kind: ConflictKind,
+    /// It may have the keys of a secret map.
+    pub(crate) path: PropertyPath,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum ConflictKind {
+    /// The program's entry at the path has a write-only or masked value, and no live entry is clearly the same.
+    UnmatchedEntry,
+    /// The program's value at the path stands beside a write-only secret, and has changed in AWS.
+    ChangedBesideSecret,
+    /// A write-only value of the program would remove the live value at the path.
+    ExcludedValue,
+    /// Someone has set the live value at the path, and the edit does not show which entry is to keep it.
+    AmbiguousEdit,
+}
+
+/// Whether an object of the program has a write-only secret that an update sends. It need not be marked as one.
+pub(super) fn has_write_only_secret(members: &Map, shape: Shape) -> bool {
+    members.iter().any(|(name, value): (&String, &Value)| {
+        shape.part(name).is_some_and(|place| place.is_write_only() && !place.marks.covered(Mark::CreateOnly))
+            && !value.is_null()
+            && (value.contains_secret() || is_named_like_a_credential(name))
+    })
+}

@@ -1,0 +1,84 @@
+//! Messages about the changes that others have made in a list that an update sends.
+
+use value::{PropertyPath, Urn};
+
+use super::hidden::refresh_command;
+use crate::change::patch::{Conflict, ConflictKind, Overwritten, OverwrittenValue};
+
+const ADOPT: &str = "make the same change in the program or undo it in AWS, then run `pulumi up` again.";
+
+/// The warning before a write that undoes changes in AWS.
+pub(in crate::lifecycle) fn overwritten(overwritten: &Overwritten) -> Option<String> {
+    let Overwritten { named, unnamed } = overwritten;
+    let mut lists: Vec<_> = named.iter().filter_map(|value| value.path.split('[').next()).collect();
+    lists.dedup();
+    if lists.is_empty() {
+        return None;
+    }
+
+    let mut lines: Vec<_> = named.iter().map(describe).collect();
+    lines.extend((*unnamed > 0).then(|| format!("    and {unnamed} more")));
+    Some(format!(
+        "this update overwrites changes to {} that were made outside the program:\n{}\n  \
+         The plan did not show this, because an update sends the whole list even if you edit only one item.\n  \
+         next step: to get a change back, make it in the program and deploy again.",
+        lists.join(", "),
+        lines.join("\n")
+    ))
+}
+
+fn describe(OverwrittenValue { path, entry, value }: &OverwrittenValue) -> String {
+    let entry = entry.as_ref().map(|key| format!(" ({key})")).unwrap_or_default();
+    match value {
+        Some(value) => format!("    {path}{entry} was {value} in AWS"),
+        None => format!("    {path}{entry} had been removed in AWS"),
+    }
+}
+
+/// The error of an update that would have to guess what becomes of such a change.
+pub(in crate::lifecycle) fn conflict(conflict: &Conflict, urn: &Urn, ignore_changes: &[String]) -> String {
+    let Conflict { kind, path } = conflict;
+    let cause = match kind {
+        ConflictKind::UnmatchedEntry => format!(
+            "no list item in AWS clearly matches {path} of the program.\n  The list was changed outside the program. \
+             Every update must send the values of that item that AWS does not return, and they could reach the wrong \
+             item."
+        ),
+        ConflictKind::ChangedBesideSecret => format!(
+            "{path} was changed outside the program.\n  Every update must send the secret beside it, which AWS does not \
+             return. The secret may not be meant for the new value."
+        ),
+        ConflictKind::ExcludedValue => format!(
+            "the update would remove {path}, which was set outside the program.\n  Every update must send the \
+             write-only values of that list item, and AWS does not accept them together with this value."
+        ),
+        ConflictKind::AmbiguousEdit => format!(
+            "{path} was set outside the program, and it is unclear which list item should keep it.\n  After your edit, \
+             the item that has it in AWS cannot be recognized with certainty."
+        ),
+    };
+
+    let mut ignored = ignore_changes.iter().filter_map(|ignored| PropertyPath::parse(ignored).ok());
+    let is_ignored = ignored.any(|ignored| ignored.contains(path) || path.contains(&ignored));
+    let step = match kind {
+        ConflictKind::AmbiguousEdit => "deploy the edit in steps that each change, add or remove only one item. \
+             Alternatively, first deploy the previous list with that value added to it."
+            .to_owned(),
+        // Under `ignoreChanges`, a refresh would store the change beside the program's write-only values.
+        _ if is_ignored => {
+            "undo the change in AWS, then run `pulumi up` again. To keep the change instead, make it in \
+             the program and deploy once without this property in `ignoreChanges`."
+                .to_owned()
+        }
+        // A refresh adds no property to the inputs, so it would not plan the removal.
+        ConflictKind::ExcludedValue => ADOPT.to_owned(),
+        ConflictKind::UnmatchedEntry | ConflictKind::ChangedBesideSecret => format!(
+            "{ADOPT}\n  \
+             Or let Pulumi restore the program's values:\n    \
+             {}\n  \
+             caution: that command also reverts every other change to the resource.",
+            refresh_command(urn)
+        ),
+    };
+    format!("updating resource: nothing was changed, because {cause}\n  next step: {step}")
+}

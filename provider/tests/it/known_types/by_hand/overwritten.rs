@@ -1,0 +1,105 @@
+//! The warning of an update that sends a changed list over someone's changes.
+
+use serde_json::{Value as Json, json};
+
+use super::{Deployment, HISTORIES, History, List, RULES, STRATEGY, assert_has, rule, with};
+
+#[tokio::test]
+async fn an_edited_list_is_sent_whole_and_names_what_it_overwrites() {
+    let provider = |name: &str, weight: u32| json!({"CapacityProvider": name, "Weight": weight});
+    let based = |weight| json!([with(&provider("FARGATE", weight), &json!({"Base": 4}))]);
+    let both = |weight| json!([provider("FARGATE", weight), provider("FARGATE_SPOT", 9)]);
+    let methods = List { token: "apigateway:Stage", pointer: "/MethodSettings", other: "/Description" };
+    let method =
+        |path: &str, limit: u32| json!({"HttpMethod": "GET", "ResourcePath": path, "ThrottlingBurstLimit": limit});
+    let cached = json!([with(&method("/a", 1), &json!({"CachingEnabled": true}))]);
+    let (one, two) = (json!([rule("logs", 30)]), json!([rule("logs", 30), rule("tmp", 1)]));
+    for (list, old, changed, new, named) in [
+        (RULES, one.clone(), json!([rule("logs", 3650)]), two.clone(), "[0].expirationInDays (id \"logs\") was 3650"),
+        (RULES, one, json!([{"Id": "logs", "Status": "Enabled"}]), two.clone(), "Days (id \"logs\") had been removed"),
+        (RULES, two, json!([rule("tmp", 1)]), json!([rule("logs", 30), rule("tmp", 2)]), "[0] (id \"logs\") had been"),
+        (STRATEGY, json!([provider("FARGATE", 1)]), based(3), both(1), "capacityProviderStrategy[0].base was 4"),
+        (STRATEGY, json!([provider("FARGATE", 1)]), based(1), both(2), "capacityProviderStrategy[0].base was 4"),
+        (
+            methods,
+            json!([method("/a", 1)]),
+            cached,
+            json!([method("/a", 2), method("/b", 3)]),
+            "cachingEnabled was true",
+        ),
+    ] {
+        for history in HISTORIES {
+            let mut scene = list.deploy(history, old.clone()).await;
+            scene.by_hand(changed.clone());
+            assert_eq!(scene.edit(new.clone()).await, Ok(new.clone()));
+
+            let warnings = scene.deployment.warnings();
+            assert_has(&warnings, named);
+            assert_eq!(warnings.matches("overwrites").count(), 1, "{warnings}");
+        }
+    }
+}
+
+#[tokio::test]
+async fn drift_that_an_unrelated_update_has_stored_is_still_named() {
+    let read = |days| json!([with(&rule("logs", days), &json!({"ObjectSizeGreaterThan": "1"}))]);
+    let mut scene = RULES.deploy_read_as(History::Created, json!([rule("logs", 30)]), &read(30)).await;
+    scene.by_hand(read(3650));
+    scene.edit_other().await.unwrap();
+    scene.assert_quiet();
+
+    scene.edit(json!([rule("logs", 30), rule("tmp", 1)])).await.unwrap();
+    assert_has(&scene.deployment.warnings(), "was 3650");
+}
+
+#[tokio::test]
+async fn a_planned_change_or_a_reordered_read_is_not_named() {
+    let old = json!([rule("logs", 30), rule("tmp", 1)]);
+    let raised = json!([rule("logs", 3650), rule("tmp", 1)]);
+    let respelled = with(&rule("logs", 30), &json!({"ExpirationInDays": "30", "TagFilters": []}));
+    for (read, new) in [
+        (&raised, json!([rule("logs", 60), rule("tmp", 1)])),
+        (&raised, json!([rule("logs", 3650), rule("tmp", 2)])),
+        (&raised, json!([rule("tmp", 1)])),
+        (&json!([rule("tmp", 1), respelled]), json!([rule("logs", 30), rule("tmp", 2)])),
+    ] {
+        let mut scene = RULES.deploy(History::Created, old.clone()).await;
+        scene.by_hand(read.clone());
+        scene.edit(new).await.unwrap();
+        scene.assert_quiet();
+    }
+}
+
+#[tokio::test]
+async fn ten_values_are_named_even_if_the_write_fails() {
+    let rules = |count: u32, days| Json::from_iter((0..count).map(|id| rule(&id.to_string(), days)));
+    let mut scene = RULES.deploy(History::Created, rules(12, 30)).await;
+    scene.by_hand(rules(12, 3650));
+    scene.deployment.refuse("ServiceInternalError", "failed");
+    scene.deployment.update(&RULES.program(&rules(13, 30), 0)).await.unwrap_err();
+
+    let warnings = scene.deployment.warnings();
+    assert_eq!(warnings.matches("was 3650").count(), 10, "{warnings}");
+    assert_has(&warnings, "and 2 more");
+}
+
+#[tokio::test]
+async fn a_value_in_the_place_of_a_secret_is_hidden() {
+    let secret = |value: Json| json!({"$secret": value});
+    let tag = |key: &str, value: Json| json!({"key": key, "value": value});
+    let programs: [&dyn Fn(&str) -> Json; 3] = [
+        &|text| json!([tag("a", secret(json!("hunter22"))), tag("b", json!(text))]),
+        &|text| json!([secret(tag("a", json!("hunter22"))), tag("b", json!(text))]),
+        &|text| secret(json!([tag("a", json!("hunter22")), tag("b", json!(text))])),
+    ];
+    for tags in programs {
+        let live = json!({"Tags": [{"Key": "a", "Value": "hunter22"}, {"Key": "b", "Value": "one"}]});
+        let mut deployment = Deployment::new(History::Created, "sqs:Queue", &json!({"tags": tags("one")}), &live).await;
+        deployment.set("/Tags/0/Value", json!("rotated"));
+        deployment.update(&json!({"tags": tags("two")})).await.unwrap();
+
+        let warnings = deployment.warnings();
+        assert_has(&warnings, "was [secret]");
+        assert!(!warnings.contains("rotated") && !warnings.contains("hunter22"), "{warnings}");
+    }
+}
