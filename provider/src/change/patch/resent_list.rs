@@ -146,7 +146,7 @@ impl<'a> Site<'a> {
                 }
             }
             _ if is_as_written => from_program(),
-            _ if has_hidden_values => Err(self.conflict(ConflictKind::UnmatchedEntry)),
+            // Someone has selected another alternative, which has no place for the hidden values.
             _ => Ok(Some(model.clone())),
         }
     }
@@ -238,7 +238,8 @@ impl<'a> Site<'a> {
                 (self.form.is_some() && site.form.is_none()) || self.history.evidence.was_ignored(&site.path);
             let may_be_stranger =
                 has_masked_stranger || (!strangers.is_empty() && element.touches(item, Mark::WriteOnly));
-            if has_lookalike[index] || (partner.is_none() && may_be_stranger) {
+            let is_untouched = || partner.is_some_and(|at| site.is_as_last_read(element, &live[at]));
+            if (has_lookalike[index] && !is_untouched()) || (partner.is_none() && may_be_stranger) {
                 return Err(site.conflict(ConflictKind::UnmatchedEntry));
             }
 

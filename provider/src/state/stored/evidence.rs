@@ -8,7 +8,7 @@ use super::{Creation, Origin, StoredState};
 use crate::model::tags;
 use crate::state::interrupted_update::{InterruptedUpdate, add_missing};
 use crate::state::last_write::LastWrite;
-use crate::state::origins::Origins;
+use crate::state::origins::{Cause, Origins};
 use crate::state::outline::Outline;
 use crate::state::refresh::{Refreshed, refresh};
 use crate::state::shared_lists::Ownership;
@@ -103,7 +103,7 @@ impl StoredState {
     /// resource since one of our writes can tell.
     pub(crate) fn with_certain_drift<'m>(&self, applied: &'m Map, live: &Map) -> Cow<'m, Map> {
         let is_repeated = applied.iter().all(|(name, input)| live.get(name) == Some(input));
-        if is_repeated || self.is_unsettled() || self.unwritten == Origins::Foreign {
+        if is_repeated || self.is_unsettled() || !self.knows_origins(applied) {
             return Cow::Borrowed(applied);
         }
 
@@ -116,6 +116,13 @@ impl StoredState {
             }
         }
         Cow::Owned(drifted)
+    }
+
+    /// A state omits the record of origins if AWS has filled in nothing, and then has no unwritten value either.
+    fn knows_origins(&self, inputs: &Map) -> bool {
+        let reads = (&self.outputs, &self.outputs);
+        self.unwritten != Origins::Foreign
+            || Origins::Foreign.follow(self.object(), reads, inputs, Cause::Unknown) == Origins::Filled
     }
 
     /// AWS's form of the inputs. `live` matters only while the create is not complete.

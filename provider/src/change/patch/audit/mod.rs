@@ -137,11 +137,11 @@ impl<'a> Audit<'a> {
     }
 
     fn value(&mut self, place: Place, site: &Site<'a>) {
-        let Versions { old, new, stored, live, patched, .. } = site.versions.map(|side| side.map(Value::unsecret));
+        let Versions { old, new, stored, live, patched, drifted } = site.versions.map(|side| side.map(Value::unsecret));
         let is_kept = live.zip(patched).is_some_and(|(live, patched)| equal_ignoring_secrets(live, patched));
         let is_removed_by_plan = old.is_some() && new.is_none() && !site.is_plan_unclear;
         let is_fixed = place.is_write_only() || place.is_immutable() || place.marks.covered(Mark::ReadOnly);
-        if is_kept || is_removed_by_plan || is_fixed || (place.holds_tags() && stored == live) {
+        if is_kept || is_removed_by_plan || is_fixed || (place.holds_tags() && stored == live && old == drifted) {
             return;
         }
 
@@ -226,7 +226,8 @@ impl<'a> Audit<'a> {
         // A wrong guess here only adds or omits a line of a warning.
         let live_of_stored = by_resemblance(stored, live, element);
         let stored_of_live = inverse(&live_of_stored, live.len());
-        let old_of_stored = inverse(&by_resemblance(old, stored, element), stored.len());
+        let stored_of_old = by_resemblance(old, stored, element);
+        let old_of_stored = inverse(&stored_of_old, stored.len());
         let new_of_old = by_resemblance(old, new, element);
         let drifted_of_old = by_resemblance(old, drifted, element);
         let patched_of_new = by_resemblance(new, patched, element);
@@ -237,9 +238,13 @@ impl<'a> Audit<'a> {
         let kept = by_equality(live, patched);
         let changed = (0..live.len()).filter(|at| kept[*at].is_none()).map(|at| (at, Some(at), stored_of_live[at]));
         let removed = (0..stored.len()).filter(|at| live_of_stored[*at].is_none()).map(|at| (at, None, Some(at)));
-        for (index, live_at, stored_at) in changed.chain(removed) {
+        let is_long_gone = |at: &usize| stored_of_old[*at].or(drifted_of_old[*at]).is_none();
+        let removed_earlier = (0..old.len()).filter(is_long_gone).map(|at| (at, None, None));
+
+        for (index, live_at, stored_at) in changed.chain(removed).chain(removed_earlier) {
+            let is_read = live_at.or(stored_at).is_some();
             let is_disputed = live_at.is_some_and(|at| pairing.disputed.contains(&at));
-            let old_at = stored_at.and_then(|at| old_of_stored[at]);
+            let old_at = if is_read { stored_at.and_then(|at| old_of_stored[at]) } else { Some(index) };
             let new_at = live_at.and_then(|at| new_of_live[at]).or_else(|| new_of_old[old_at?]);
             let is_plan_unclear = site.is_plan_unclear || is_disputed || old_at.is_some_and(|at| unclear[at]);
             let mut versions = Versions {
@@ -248,7 +253,7 @@ impl<'a> Audit<'a> {
                 stored: stored_at.map(|at| &stored[at]),
                 live: live_at.map(|at| &live[at]),
                 patched: new_at.and_then(|at| patched_of_new[at]).map(|at| &patched[at]),
-                drifted: old_at.map(|at| drifted_of_old[at].map_or(&old[at], |at| &drifted[at])),
+                drifted: old_at.filter(|_| is_read).map(|at| drifted_of_old[at].map_or(&old[at], |at| &drifted[at])),
             };
 
             // An entry that seems removed may live on in a new one, with only the program's values.
@@ -256,7 +261,7 @@ impl<'a> Audit<'a> {
                 (versions.new, versions.patched) = (versions.old, versions.old);
             }
 
-            let Some(value) = versions.live.or(versions.stored) else { continue };
+            let Some(value) = versions.live.or(versions.stored).or(versions.old) else { continue };
             let path = site.path.join(index);
             let below = Site {
                 versions,

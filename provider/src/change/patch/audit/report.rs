@@ -1,7 +1,7 @@
 //! Describes the findings of an audit without their secrets.
 //!
 //! No program has marked a value that someone has set in AWS. It therefore counts as secret if any entry of its list has a
-//! secret in the same place, or if a name on its path suggests a credential.
+//! secret in the same place, or if its entry's key or a name on its path suggests a credential.
 
 use value::{Map, PropertyPath, Segment, Value};
 
@@ -55,7 +55,7 @@ impl<'a> Reporter<'a> {
         let named = losses.iter().take(MAX_NAMED_VALUES).map(|loss| OverwrittenValue {
             path: self.printable(&loss.path).to_string(),
             entry: loss.entry.as_ref().and_then(|entry| self.key(entry)).map(|key| secrets.hide(key)),
-            value: loss.live.map(|live| secrets.hide(self.value(live, loss.place, &loss.path))),
+            value: loss.live.map(|live| secrets.hide(self.value(live, loss))),
         });
         Overwritten { named: named.collect(), unnamed: losses.len().saturating_sub(MAX_NAMED_VALUES) }
     }
@@ -76,9 +76,14 @@ impl<'a> Reporter<'a> {
             .then(|| format!("{name} {}", self.describe(key, entry.place, Vec::new())))
     }
 
-    fn value(&self, value: &Value, place: Place, path: &PropertyPath) -> String {
-        let Peers { values, is_secret, .. } = self.peers(path);
-        if is_secret { HIDDEN.to_owned() } else { self.describe(value, place, values) }
+    fn value(&self, value: &Value, loss: &Loss<'_>) -> String {
+        let Peers { values, is_secret, .. } = self.peers(&loss.path);
+        let key = loss.entry.as_ref().and_then(|entry| identifier_of(entry.value, entry.place)?.unsecret().as_str());
+        if is_secret || key.is_some_and(is_named_like_a_credential) {
+            HIDDEN.to_owned()
+        } else {
+            self.describe(value, loss.place, values)
+        }
     }
 
     fn describe(&self, value: &Value, place: Place, known: Vec<&Value>) -> String {

@@ -39,7 +39,7 @@ pub(super) fn repeats<'v>(live: &Value, inputs: impl IntoIterator<Item = &'v Val
 
 /// Whether a live value is AWS's form of a write-only input beside it, as `transitions` is of a rule's `transition`.
 pub(super) fn repeats_write_only(live: &Value, inputs: &Map, object: Object) -> bool {
-    write_only_members(inputs, object).any(|(_, input)| repeats(live, [input]))
+    write_only_members(inputs, object).any(|(_, input)| scalars([live]) == scalars([input]))
 }
 
 /// The write-only properties of an object that an update sends.

@@ -42,14 +42,29 @@ async fn an_edited_list_is_sent_whole_and_names_what_it_overwrites() {
 
 #[tokio::test]
 async fn drift_that_an_unrelated_update_has_stored_is_still_named() {
-    let read = |days| json!([with(&rule("logs", days), &json!({"ObjectSizeGreaterThan": "1"}))]);
-    let mut scene = RULES.deploy_read_as(History::Created, json!([rule("logs", 30)]), &read(30)).await;
-    scene.by_hand(read(3650));
-    scene.edit_other().await.unwrap();
-    scene.assert_quiet();
+    for (changed, named) in [
+        (json!([rule("logs", 3650), rule("tmp", 1)]), "was 3650"),
+        (json!([rule("tmp", 1)]), "(id \"logs\") had been removed"),
+    ] {
+        let mut scene = RULES.deploy(History::Created, json!([rule("logs", 30), rule("tmp", 1)])).await;
+        scene.by_hand(changed);
+        scene.edit_other().await.unwrap();
+        scene.assert_quiet();
 
-    scene.edit(json!([rule("logs", 30), rule("tmp", 1)])).await.unwrap();
-    assert_has(&scene.deployment.warnings(), "was 3650");
+        scene.edit(json!([rule("logs", 30), rule("tmp", 2)])).await.unwrap();
+        assert_has(&scene.deployment.warnings(), named);
+    }
+}
+
+#[tokio::test]
+async fn the_value_of_an_entry_that_is_named_like_a_credential_is_hidden() {
+    let list = List { token: "amplify:App", pointer: "/EnvironmentVariables", other: "/Description" };
+    for (name, shown) in [("DB_PASSWORD", "was [secret]"), ("DB_HOST", "was \"real\"")] {
+        let mut scene = list.deploy(History::Created, json!([{"Name": name, "Value": "unset"}])).await;
+        scene.by_hand(json!([{"Name": name, "Value": "real"}]));
+        scene.edit(json!([{"Name": name, "Value": "unset"}, {"Name": "A", "Value": "b"}])).await.unwrap();
+        assert_has(&scene.deployment.warnings(), shown);
+    }
 }
 
 #[tokio::test]

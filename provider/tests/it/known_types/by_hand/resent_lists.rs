@@ -36,6 +36,7 @@ async fn changes_survive_unrelated_updates_until_a_refresh_shows_them() {
             rules.clone(),
             json!([rule("new", 1), with(&marker_rule(), &json!({"Status": "Disabled"})), rule("logs", 30)]),
         ),
+        (RULES, json!([lookalike(1), lookalike(2), rule("logs", 30)]), json!([lookalike(1), lookalike(2)])),
         (ENDPOINTS, json!([endpoint("a", 1), endpoint("b", 2)]), json!([endpoint("b", 1), endpoint("a", 2)])),
         (ACTIONS, json!([login("i", "t"), forward("blue")]), json!([login("i", "t"), forward("green")])),
     ] {
@@ -96,7 +97,7 @@ async fn a_write_only_value_is_never_sent_on_a_guess() {
         (RULES, json!([marker_rule()]), json!([rule("scratch", 9)]), "\"scratch\""),
         (ENDPOINTS, json!([endpoint("a", 1)]), json!([endpoint("b", 1)]), "\"b\""),
         (RULES, unnamed("a/"), unnamed("b/"), "prefix: \"b/\""),
-        (RULES, json!([lookalike(1), lookalike(2)]), json!([lookalike(2)]), "matches lifecycleConfiguration.rules[0]"),
+        (RULES, json!([lookalike(1), lookalike(2)]), json!([lookalike(2)]), "matches lifecycleConfiguration.rules[1]"),
         (RULES, json!([marker_rule()]), marker(json!({"ExpirationInDays": 9})), "rules[0].expirationInDays"),
         (RULES, old_versions, kept_longer, "rules[0].noncurrentVersionExpiration"),
     ] {
@@ -118,6 +119,18 @@ async fn a_write_only_value_is_never_sent_on_a_guess() {
                 assert_eq!(scene.edit(changed.clone()).await, Ok(changed.clone()));
             }
         }
+    }
+}
+
+#[tokio::test]
+async fn a_changed_form_of_a_write_only_value_stops_the_update() {
+    let transition = |days: u32| json!({"StorageClass": "GLACIER", "TransitionInDays": days});
+    let read = |days| json!([{"Id": "cold", "Status": "Enabled", "Transitions": [transition(days)]}]);
+    let entries = json!([{"Id": "cold", "Status": "Enabled", "Transition": transition(10)}]);
+    for days in [0, 10, 20] {
+        let mut scene = RULES.deploy_read_as(History::Created, entries.clone(), &read(10)).await;
+        scene.by_hand(read(days));
+        assert_eq!(scene.edit_other().await.is_ok(), days == 10, "{days}");
     }
 }
 
