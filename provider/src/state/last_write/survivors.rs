@@ -159,7 +159,7 @@ impl Search {
             let Some(old) = olds.iter().find(|old| satisfies(old, entry, element)) else { continue };
             let is_printable = !versions.is_secret && !old.is_secret();
             let key = identifier_of(old, element).and_then(Value::as_str).filter(|_| is_printable);
-            let label = key.map_or_else(|| format!("the entry at index {at}"), |key| format!("{key:?}"));
+            let label = key.map_or_else(|| format!("the item at index {at}"), |key| format!("{key:?}"));
             if self.accepts(label, rejected.contains(&at.into()))
                 && !form[..length].iter().any(|known| is_same(known, entry, element))
             {
