@@ -37,6 +37,7 @@ fn make_schema_writes_a_versioned_file_and_keeps_it_after_a_failure() {
     std::fs::create_dir(&target).unwrap();
     std::os::unix::fs::symlink(built("pulumi-resource-aws-native").unwrap().parent().unwrap(), target.join("debug"))
         .unwrap();
+    std::os::unix::fs::symlink(repository().join("cf-schemas"), folder.path().join("cf-schemas")).unwrap();
     let make_schema = |services: &str| {
         Command::new("make")
             .args(["schema", "--assume-old=generate", "CARGO=true", &format!("SERVICES={services}"), "--file"])

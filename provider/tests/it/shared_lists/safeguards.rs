@@ -81,7 +81,7 @@ async fn every_refresh_lists_foreign_entries_as_information() {
         for _ in 0..2 {
             stack.refresh().await;
             let expected = "policies also has items that this resource does not list inline, and updates preserve \
-                 stay in AWS: data";
+                 them: data";
             assert_eq!(stack.aws.information, [expected]);
             assert_eq!((stack.aws.reads, &stack.aws.warnings), (1, &Vec::new()));
         }
