@@ -163,7 +163,7 @@ fn name_that_passes_to_another_resource_is_explained() {
     let program = passed(json!({"dependsOn": ["${a}"]}));
     assert_contains(
         &stack.run(&program, &["preview"], true),
-        &["unless `a` has the resource option `deleteBeforeReplace`"],
+        &["make sure that `a` has the resource option `deleteBeforeReplace`"],
     );
     assert_contains(&stack.fail(&program, &[]), &["`import: app`", "`a` had the name"]);
     stack.up(&passed(json!({"dependsOn": ["${a}"], "import": "app"})), &[]);
