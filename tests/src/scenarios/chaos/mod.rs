@@ -125,7 +125,7 @@ impl Deployment {
             .filter(|entry| entry["initErrors"].to_string().contains("creating resource"));
         self.half_created.extend(failed.filter_map(|entry| entry["urn"].as_str().map(str::to_owned)));
         let is_advised = |urn: &&String| {
-            ["--target", "--replace"].iter().any(|flag| diagnostics.contains(&format!("{flag} '{urn}'`")))
+            ["--target", "--replace"].iter().any(|flag| diagnostics.contains(&format!("{flag} '{urn}'")))
         };
         Ok(self.half_created.iter().filter(is_advised).cloned().collect())
     }
