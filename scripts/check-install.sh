@@ -50,6 +50,8 @@ resources:
     type: aws-native:sqs:Queue
     options: {version: $version, pluginDownloadURL: "$url"}
 YAML
+  # Pulumi 3.281 downloads its own YAML host unless PATH has one, even if the project names another.
+  local -x PATH=$work/host:$PATH PULUMI_IGNORE_AMBIENT_PLUGINS=
   pulumi --cwd "$work/download" --non-interactive stack init dev
   pulumi --cwd "$work/download" --non-interactive up --yes --skip-preview
   cmp "$provider" "$PULUMI_HOME/plugins/resource-aws-native-v$version/pulumi-resource-aws-native"
