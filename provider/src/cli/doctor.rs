@@ -66,7 +66,7 @@ pub(super) fn run(stack: Option<&str>, out: &mut impl Write) -> Result<()> {
     if let Some(lookup) = report.require("plugin", Lookup::new(project.as_ref())) {
         plugin_report::requests(&lookup).into_iter().for_each(|line| report.check("plugin", line));
         if project.is_some() || stack.is_some() {
-            runtime.block_on(check_state(stack, &lookup, &mut report));
+            runtime.block_on(check_state(stack, project.is_some(), &lookup, &mut report));
         }
     }
 
@@ -100,12 +100,14 @@ fn check_engine(report: &mut Report<impl Write>) {
     }
 }
 
-/// Fails no check, because the user may not have switched this stack yet.
-async fn check_state(stack: Option<&str>, lookup: &Lookup, report: &mut Report<impl Write>) {
+/// Only warns about the state's contents, because the user may not have switched this stack yet.
+async fn check_state(stack: Option<&str>, has_project: bool, lookup: &Lookup, report: &mut Report<impl Write>) {
     match state_versions::warnings(stack, lookup).await {
         Ok(warnings) if warnings.is_empty() => report.line("state", "has no version that another provider would serve"),
         Ok(warnings) => warnings.iter().for_each(|warning| report.line("warning", warning)),
-        Err(error) => report.line("state", &format!("not checked, because {error:#}")),
+        Err(error) if has_project => report.line("state", &format!("not checked, because {error:#}")),
+        // Outside a project, no other check would notice a mistyped stack.
+        Err(error) => report.check("state", Err(error)),
     }
 }
 

@@ -68,6 +68,6 @@ fn stack_is_checked_without_a_project_file() {
 
     let report = project.run(&["doctor", "--stack", "organization/pinned/dev"], 0);
     assert_contains(&report, &["no version that another provider", "environment only"]);
-    let report = project.run(&["doctor", "--stack", "organization/pinned/missing"], 0);
-    assert_contains(&report, &["state        not checked"]);
+    let report = project.run(&["doctor", "--stack", "organization/pinned/missing"], 1);
+    assert_contains(&report, &["state        FAILED"]);
 }
