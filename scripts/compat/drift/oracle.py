@@ -32,6 +32,8 @@ ALTERNATIVES = re.compile(
 DEFAULTS = re.compile(
     r"ErrorCachingMinTTL|Auto(Start|Stop)Configuration|ClientAffinity|Cassandra::Table (BillingMode|.*OrderBy)"
 )
+# Only AWS can add a key to these lists.
+ATTRIBUTES = re.compile(r"ElasticLoadBalancingV2::(LoadBalancer|Listener|TargetGroup) \1Attributes$")
 # Create-only, although the schema omits it.
 NESTED_NAME = re.compile(r"Glue::Database DatabaseInput(\.Name)?$")
 
@@ -114,6 +116,8 @@ class Trial(NamedTuple):
             return set()
         if path == ("EngineVersion",) and self.is_rewritten:
             return set()  # The program leaves the minor version to AWS.
+        if kind == "add-entry" and self.history != History.PROGRAM and ATTRIBUTES.search(self.place):
+            return {Outcome.QUIET}
 
         if kind.startswith(("remove-", "empty")):
             # Services omit false and zero, which are usually the default too.
