@@ -155,6 +155,17 @@ async fn a_refresh_gives_a_write_only_value_only_to_its_own_entry() {
 }
 
 #[tokio::test]
+async fn an_issuer_that_an_update_without_a_write_has_stored_does_not_get_the_secret() {
+    let mut scene = ACTIONS.deploy(History::Created, json!([login("ours", "t")])).await;
+    scene.by_hand(json!([login("theirs", "t")]));
+    scene.deployment.set(ACTIONS.other, json!("v1"));
+    scene.edit_other().await.unwrap();
+    assert!(scene.deployment.cloud.patches().is_empty());
+
+    assert_has(&scene.edit_other().await.unwrap_err(), "issuer was changed");
+}
+
+#[tokio::test]
 async fn an_ignored_issuer_does_not_get_the_secret_of_an_edited_list() {
     for ignored in ["defaultActions[0]", "defaultActions[*].authenticateOidcConfig.issuer"] {
         let mut scene = ACTIONS.deploy(History::Created, json!([login("ours", "t"), forward("blue")])).await;
