@@ -1,4 +1,4 @@
-"""Checks the CloudFormation converter against a corpus of public templates. See docs/dev/testing.md."""
+"""Checks the CloudFormation converter against a corpus of public templates. See docs/dev/checks.md."""
 
 import argparse
 import json

@@ -39,7 +39,7 @@ NESTED_NAME = re.compile(r"Glue::Database DatabaseInput(\.Name)?$")
 
 
 class History(StrEnum):
-    """The events before the refresh; see "Changes by hand" in docs/dev/testing.md."""
+    """The events before the refresh; see "Changes by hand" in docs/dev/checks.md."""
 
     CREATED = "created"
     EDITED = "edited"

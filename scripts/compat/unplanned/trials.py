@@ -19,7 +19,7 @@ LIST_EDITS = [*PLAIN_LIST_EDITS, "insert+sibling", "append+sibling", "remove+sib
 
 
 class History(StrEnum):
-    """The events before the edit; see "Unplanned writes" in docs/dev/testing.md."""
+    """The events before the edit; see "Unplanned writes" in docs/dev/checks.md."""
 
     CREATED = "created"
     SWITCHED = "switched"
