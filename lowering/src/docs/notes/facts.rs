@@ -8,7 +8,7 @@ use super::{capture, deletion, uploads};
 
 const HOLDS_DATA: &str = "**This resource holds data**, which can be lost when it is deleted or replaced. The \
     resource option `protect` and the provider setting `protectData` prevent both, and `retainOnDelete` keeps the old \
-    resource. Deploy them with `pulumi up` before the change that deletes or replaces it.";
+    resource. Deploy either option with `pulumi up` before the change that deletes or replaces it.";
 
 /// Sentences that point from a type to another one that its users need.
 const SEE_ALSO: [(&str, &str); 2] = [

@@ -59,7 +59,9 @@ pub(in crate::lifecycle) fn removed(resource_type: ResourceType, state: &StoredS
     let Some(olds) = state.inputs() else { return Vec::new() };
     let ownership = state.ownership();
     let update = ListUpdate { olds, news, live: state.outputs() };
-    let remedy = match resource_type.tags.has_exclusive_lists(resource_type.cfn_type()) {
+
+    let is_exclusive = resource_type.tags.has_exclusive_lists(resource_type.cfn_type());
+    let remedy = match is_exclusive {
         true => format!(
             "remove {} from the provider setting `exclusiveLists` and run `pulumi up`. Then run `pulumi up --refresh` \
              to create the item again",
@@ -67,11 +69,19 @@ pub(in crate::lifecycle) fn removed(resource_type: ResourceType, state: &StoredS
         ),
         false => "run `pulumi up --refresh` afterward to create it again".to_owned(),
     };
+    let prevention = match is_exclusive {
+        true => "",
+        false => {
+            "keep it by importing this resource again before you deploy; migration.md shows how.\n  \
+             If the update is already running, "
+        }
+    };
+
     let mut warnings = messages(&ownership.unverified(resource_type, update), |list, entries| {
         format!(
             "this update removes items of {list} that the program does not list: {entries}.\n  \
              A refresh or an import may have recorded them for this resource although they belong to another.\n  \
-             next step: if another resource manages such an item, {remedy}."
+             next step: if another resource manages such an item, {prevention}{remedy}."
         )
     });
     warnings.extend(messages(&ownership.replaced_defaults(resource_type, update), |list, entries| {
