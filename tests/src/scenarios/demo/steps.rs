@@ -110,7 +110,7 @@ impl Demo<'_> {
         ensure!(table == "first-steps-orders-v2", "unexpected table {table}");
         ensure!(self.preview("after replace")?.is_empty(), "a preview after the replacement is not empty");
         self.print_mutations("replace");
-        self.print("   note: lists are replaced whole, and the function's write-only code is resent");
+        self.print("   note: lists are replaced whole, and the function's code is not deployed again");
         Ok(())
     }
 
