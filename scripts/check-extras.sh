@@ -2,7 +2,7 @@
 # usage: check-extras.sh python|nodejs [TEST...]
 # Builds a companion package, installs it beside the published SDK without a network, type-checks it with a program,
 # and runs tests/extras. The SDKs are those of examples/python and examples/typescript.
-# With TEST, such as Lifecycle or Guide, only those tests run, and mypy does not.
+# With TEST, such as Lifecycle or Guide, only those tests run, and mypy does not. Manual runs only if it is named.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 root=$PWD
@@ -69,5 +69,6 @@ run_tests() { BINARIES=$target/debug GOGC=400 "$sdk_python" -B "$root/tests/extr
 case ${2:-} in
   "") run_tests test_extras.py; run_tests test_guide.py ;;
   Guide*) run_tests test_guide.py "${@:2}" ;;
+  Manual*) run_tests test_manual.py "${@:2}" ;;
   *) run_tests test_extras.py "${@:2}" ;;
 esac

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../docs/schemas/existence.json
 #
-# Where resources exist, what identifies them and what is lost with them; see docs/user/replacements.md.
+# Where resources exist, what identifies them and what is lost with them; see docs/user/protecting-data.md.
 #
 # The entries are model-written, from the services' API references. provider/build.rs compiles this file, and the
 # provider's tests check every type against the metadata.

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../docs/schemas/replacement.json
 #
-# Facts that decide the order of a replacement; see docs/decisions/0023-replacements-delete-first-by-default.md.
+# Facts that decide the order of a replacement; see docs/decisions/0023-order-of-a-replacement.md.
 #
 # A replacement deletes first unless the unique name changes or the type is unconstrained, and no exclusive value stays.
 # The entries are model-written from knowledge of the services and have not been verified against AWS.

@@ -19,7 +19,7 @@ pub struct ConfigDiff {
 
 /// Compares old and new provider inputs, ignoring nulls, secretness, snake_case and keys that start with `__`.
 ///
-/// No change replaces the provider, because the engine would then replace global resources too. Diff moves the others.
+/// No change replaces the provider, because the engine would then replace global resources too.
 pub fn diff(olds: &Map, news: &Map) -> ConfigDiff {
     let mut result = ConfigDiff::default();
     let keys: std::collections::BTreeSet<&String> = olds.keys().chain(news.keys()).collect();

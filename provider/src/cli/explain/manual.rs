@@ -10,8 +10,8 @@ const TROUBLESHOOTING: &str = include_str!("../../../../docs/user/troubleshootin
 pub(super) fn find(argument: &str) -> Option<Result<String>> {
     match argument {
         "errors" => Some(Ok(printed(ERRORS.lines()))),
-        "troubleshooting" => Some(Ok(TROUBLESHOOTING.to_owned())),
-        _ if is_rule(argument) => Some(Ok(RULES.to_owned())),
+        "troubleshooting" => Some(Ok(printed(TROUBLESHOOTING.lines()))),
+        _ if is_rule(argument) => Some(Ok(printed(RULES.lines()))),
         _ => argument.strip_prefix(['E', 'e'])?.parse().ok().map(entry),
     }
 }
@@ -40,8 +40,9 @@ fn section(page: &str, is_wanted: impl Fn(&str) -> bool) -> Option<String> {
     Some(printed(std::iter::once(heading).chain(lines.take_while(|line| title(line).is_none()))))
 }
 
-/// Omits the HTML anchors that keep the links to former titles working.
+/// Omits the HTML anchors that keep the links to former titles working, and the comments that set up the examples.
 fn printed<'a>(lines: impl Iterator<Item = &'a str>) -> String {
+    let lines = lines.filter(|line| !line.trim_start().starts_with("<!--"));
     lines.flat_map(|line| [line.split_once("<a id=").map_or(line, |(text, _)| text), "\n"]).collect()
 }
 
@@ -78,6 +79,15 @@ mod tests {
     fn html_anchors_are_not_printed() {
         assert!(ERRORS.contains("<a id="));
         assert!(["errors", "E4"].into_iter().all(|name| !find(name).unwrap().unwrap().contains("<a ")));
+    }
+
+    #[test]
+    fn examples_are_printed_without_their_comments() {
+        assert!(TROUBLESHOOTING.contains("<!--"));
+        assert!(find("troubleshooting").unwrap().unwrap().contains("$ pulumi up"));
+        for name in ["errors", "troubleshooting", "E3510"] {
+            assert!(!find(name).unwrap().unwrap().contains("-->"), "{name}: a comment must fit on one line");
+        }
     }
 
     #[test]

@@ -1,0 +1,125 @@
+"""Runs the Python programs and the commands of the manual on the emulator. It has the environment of test_extras.py.
+
+Each page is a test, such as `Manual.test_drift`. With SHOW=1, it prints the whole output of each command.
+"""
+
+import contextlib
+import os
+import re
+import shlex
+import shutil
+import subprocess
+import unittest
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+from manual_page import PROGRAM, Edit, Run, Write, examples, missing_line
+from test_extras import BINARIES, HERE, PLUGIN, Project
+
+INTERPRETER = Path(os.environ["INTERPRETER"])
+HOST = "pulumi-language-python"
+# The first has test_guide.py. The commands of the second run YAML programs, and have tests in Rust.
+OTHER_PAGES = {"typescript-python.md", "yaml.md"}
+PROJECT = "name: shop\nruntime: python\n"
+FUNCTIONS = f"source {shlex.quote(str(HERE / 'manual.sh'))}\n"
+
+
+class Shop(Project):
+    """The project of the manual, with the stack `prod`. The plugin cache has this provider."""
+
+    def __init__(self, cleanup):
+        super().__init__(cleanup)
+        self.install(BINARIES / PLUGIN)
+        self.install_host()
+
+        self.env |= {
+            "PATH": f"{INTERPRETER.parent}{os.pathsep}{self.env['PATH']}",
+            "CLOUDCONTROL_EMULATOR_URL": self.url,
+            "RUST_PROVIDER": str(self.root / "aws-native-rust"),
+        }
+        del self.env["AWS_REGION"], self.env["PULUMI_IGNORE_AMBIENT_PLUGINS"]
+        (self.root / "aws-native-rust").mkdir()
+        (self.root / "aws-native-rust" / PLUGIN).symlink_to(BINARIES / PLUGIN)
+
+        (self.folder / "Pulumi.yaml").write_text(PROJECT)
+        (self.folder / "Pulumi.prod.yaml").write_text("config:\n  aws-native:region: eu-west-1\n")
+        self.shell("pulumi stack init prod").check_returncode()
+
+    def install_host(self):
+        """An official release of the CLI has its own host, which the engine prefers."""
+        host = self.root / "home/plugins/language-python-v1.0.0" / HOST
+        host.parent.mkdir(parents=True)
+        host.write_text(f'#!/bin/sh\nexec {shlex.join([str(INTERPRETER), str(HERE / "language_host.py")])} "$@"\n')
+        host.chmod(0o755)
+
+    def shell(self, command):
+        return subprocess.run(
+            ["bash", "-ec", FUNCTIONS + command],
+            cwd=self.folder,
+            env=self.env,
+            stdin=subprocess.DEVNULL,
+            stdout=subprocess.PIPE,
+            stderr=subprocess.STDOUT,
+            text=True,
+            timeout=300,
+            check=False,
+        )
+
+    def apply(self, step):
+        """Returns the step's output, and how it differs from the page."""
+        match step:
+            case Write(file, content):
+                (self.folder / file).parent.mkdir(parents=True, exist_ok=True)
+                (self.folder / file).write_text(content)
+            case Edit(old, new):
+                program = (self.folder / PROGRAM).read_text()
+                if program.count(old) != 1:
+                    return program, "the diff does not match exactly one place in the program"
+                (self.folder / PROGRAM).write_text(program.replace(old, new))
+            case Run(command, shown):
+                result = self.shell(command)
+                output = f"$ {command}\n{result.stdout}"
+                if (result.returncode != 0) != any(re.match(r"\s*error:", line) for line in shown):
+                    return output, f"unexpected exit status {result.returncode}"
+                if line := missing_line(shown, result.stdout):
+                    return output, f"the output lacks the line: {line}"
+                return output, None
+        return "", None
+
+
+def run(example):
+    """Returns the line number, the output and the fault of each step."""
+    with contextlib.ExitStack() as stack:
+        shop = Shop(stack.callback)
+        return [(line, *shop.apply(step)) for line, step in example]
+
+
+class Manual(unittest.TestCase):
+    def check(self, page):
+        self.assertIsNone(shutil.which(PLUGIN), "remove the provider from PATH, where it outranks the tested one")
+        found = examples(page.read_text())
+        for line, step in (example[-1] for example in found):
+            self.assertIsInstance(step, Run, f"{page.name}:{line}: no command runs this block")
+
+        with ThreadPoolExecutor(os.cpu_count()) as pool:
+            results = [result for example in pool.map(run, found) for result in example]
+        if os.environ.get("SHOW"):
+            print(*(f"{page.name}:{line}: {output}" for line, output, _ in results if output), sep="\n")
+
+        faults = [f"{page.name}:{line}: {fault}\n{output}" for line, output, fault in results if fault]
+        if faults:
+            self.fail("\n".join(faults))
+
+    def test_shown_lines_must_be_whole_and_in_order(self):
+        output = "  +  queue-1a2b3c4   created (1s)\nskipped\n12 unchanged\n"
+        self.assertIsNone(missing_line(["+ queue-0000000 created …", "", "12 unchanged"], output))
+        self.assertEqual(missing_line(["2 unchanged"], output), "2 unchanged")
+        self.assertEqual(missing_line(["12 unchanged", "skipped"], output), "skipped")
+
+
+for path in (HERE.parents[1] / "docs/user").glob("*.md"):
+    if path.name not in OTHER_PAGES and examples(path.read_text()):
+        setattr(Manual, f"test_{path.stem.replace('-', '_')}", lambda self, page=path: self.check(page))
+
+if __name__ == "__main__":
+    unittest.main()
