@@ -12,7 +12,7 @@ pulumi() {
   esac
 }
 
-emulator() { "$BINARIES/cloudcontrol-emulator" "$@"; }
+emulator() { cloudcontrol-emulator "$@"; }
 
 deploy() { pulumi up --skip-preview "$@"; }
 

@@ -18,7 +18,7 @@ from test_extras import BINARIES, HERE, PLUGIN, Project
 
 INTERPRETER = Path(os.environ["INTERPRETER"])
 HOST = "pulumi-language-python"
-# The first has test_guide.py. The commands of the second run YAML programs, and have tests in Rust.
+# The first has test_guide.py, and the second has tests in Rust.
 OTHER_PAGES = {"typescript-python.md", "yaml.md"}
 PROJECT = "name: shop\nruntime: python\n"
 FUNCTIONS = f"source {shlex.quote(str(HERE / 'manual.sh'))}\n"
@@ -33,13 +33,14 @@ class Shop(Project):
         self.install_host()
 
         self.env |= {
-            "PATH": f"{INTERPRETER.parent}{os.pathsep}{self.env['PATH']}",
+            "PATH": os.pathsep.join([str(INTERPRETER.parent), str(self.root / "tools"), self.env["PATH"]]),
             "CLOUDCONTROL_EMULATOR_URL": self.url,
             "RUST_PROVIDER": str(self.root / "aws-native-rust"),
         }
         del self.env["AWS_REGION"], self.env["PULUMI_IGNORE_AMBIENT_PLUGINS"]
-        (self.root / "aws-native-rust").mkdir()
-        (self.root / "aws-native-rust" / PLUGIN).symlink_to(BINARIES / PLUGIN)
+        for folder, binary in [("aws-native-rust", PLUGIN), ("tools", "cloudcontrol-emulator")]:
+            (self.root / folder).mkdir()
+            (self.root / folder / binary).symlink_to(BINARIES / binary)
 
         (self.folder / "Pulumi.yaml").write_text(PROJECT)
         (self.folder / "Pulumi.prod.yaml").write_text("config:\n  aws-native:region: eu-west-1\n")
