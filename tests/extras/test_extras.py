@@ -60,8 +60,8 @@ class Project:
             "AWS_EC2_METADATA_DISABLED": "true",
         }
 
-    def install(self, *command):
-        plugin = self.root / f"home/plugins/resource-aws-native-v{VERSION}" / PLUGIN
+    def install(self, *command, name="resource-aws-native", version=VERSION):
+        plugin = self.root / f"home/plugins/{name}-v{version}/pulumi-{name}"
         plugin.parent.mkdir(parents=True)
         plugin.write_text(f'#!/bin/sh\nexec {shlex.join(map(str, command))} "$@"\n')
         plugin.chmod(0o755)

@@ -17,7 +17,6 @@ from manual_page import PROGRAM, Edit, Run, Write, examples, missing_line
 from test_extras import BINARIES, HERE, PLUGIN, Project
 
 INTERPRETER = Path(os.environ["INTERPRETER"])
-HOST = "pulumi-language-python"
 # The first has test_guide.py, and the second has tests in Rust.
 OTHER_PAGES = {"typescript-python.md", "yaml.md"}
 PROJECT = "name: shop\nruntime: python\n"
@@ -30,7 +29,8 @@ class Shop(Project):
     def __init__(self, cleanup):
         super().__init__(cleanup)
         self.install(BINARIES / PLUGIN)
-        self.install_host()
+        # An official release of the CLI has its own host, which the engine prefers.
+        self.install(INTERPRETER, HERE / "language_host.py", name="language-python", version="1.0.0")
 
         self.env |= {
             "PATH": os.pathsep.join([str(INTERPRETER.parent), str(self.root / "tools"), self.env["PATH"]]),
@@ -45,13 +45,6 @@ class Shop(Project):
         (self.folder / "Pulumi.yaml").write_text(PROJECT)
         (self.folder / "Pulumi.prod.yaml").write_text("config:\n  aws-native:region: eu-west-1\n")
         self.shell("pulumi stack init prod").check_returncode()
-
-    def install_host(self):
-        """An official release of the CLI has its own host, which the engine prefers."""
-        host = self.root / "home/plugins/language-python-v1.0.0" / HOST
-        host.parent.mkdir(parents=True)
-        host.write_text(f'#!/bin/sh\nexec {shlex.join([str(INTERPRETER), str(HERE / "language_host.py")])} "$@"\n')
-        host.chmod(0o755)
 
     def shell(self, command):
         return subprocess.run(
