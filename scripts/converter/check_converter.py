@@ -21,6 +21,16 @@ from corpus import ROOT, Case, Failure, all_pass, in_parallel, print_by_cause
 from evaluator import Template
 from expected_failures import ExpectedFailures
 
+# bind     the PCL has no placeholder, and binds as under `pulumi convert --language pcl --strict`
+# deploy   without custom resources, it deploys through the YAML host on the emulator and previews empty
+# compare  each desired state equals the template's properties as ministack resolves them, apart from scalar types and
+#          generated names
+# types    strict `tsc` passes, and the Python compiles; unless they import an export, both register the same inputs
+#          under mocks
+# strings  YAML, Python and TypeScript send exactly the strings of converter/tests/strings.yaml
+# names    `types` passes for converter/tests/names.yaml, whose names are keywords or attributes
+# inputs   Python and TypeScript are generated for an object in every free-form input of AWS's schemas
+# go       after the manual's `gofmt` command, enough programs pass `go build`; the others are printed but not listed
 STEPS = ("bind", "deploy", "compare", "types", "strings", "names", "inputs", "go")
 STRINGS = "converter/tests/strings.yaml"
 NAMES = "converter/tests/names.yaml"

@@ -1,6 +1,11 @@
 """Deploys templates of the corpus on the emulator, forgets their state, and discovers and imports what they created.
 
 The recordings of AWS are then imported in the same way. Each account gets planted secrets before, and an edit of each resource after.
+
+A resource is named with `--resource` only if its type cannot be listed, or if the account lacks its parent.
+A reference counts as invented unless the converted template has it, directly or through one other resource.
+Each missed or invented reference is a failure. No run may write, the first preview must be empty, and the import must
+store every config value that AWS returns. The edit may replace nothing, and a refresh must then leave an empty preview.
 """
 
 import argparse

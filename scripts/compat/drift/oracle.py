@@ -39,15 +39,15 @@ NESTED_NAME = re.compile(r"Glue::Database DatabaseInput(\.Name)?$")
 
 
 class History(StrEnum):
-    """The events before the refresh; see "Changes by hand" in docs/dev/checks.md."""
+    """The events before the refresh."""
 
-    CREATED = "created"
-    EDITED = "edited"
-    TWICE = "twice"
-    ADOPTED = "adopted"
-    PRINTED = "printed"
-    SWITCHED = "switched"
-    PROGRAM = "program"
+    CREATED = "created"  # The provider created the resource.
+    EDITED = "edited"  # The same, and it updated another property after the change by hand.
+    TWICE = "twice"  # Like `created`, and an earlier refresh has stored the change.
+    ADOPTED = "adopted"  # An import, then one deployment of the recorded program.
+    PRINTED = "printed"  # An import, whose inputs are the program.
+    SWITCHED = "switched"  # The state lacks this provider's own keys. With `--peer`, the Go provider created it.
+    PROGRAM = "program"  # No refresh runs: the resource was created with the change, and an edit undoes it.
 
 
 class Outcome(StrEnum):

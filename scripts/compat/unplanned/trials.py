@@ -19,20 +19,26 @@ LIST_EDITS = [*PLAIN_LIST_EDITS, "insert+sibling", "append+sibling", "remove+sib
 
 
 class History(StrEnum):
-    """The events before the edit; see "Unplanned writes" in docs/dev/checks.md."""
+    """The events before the edit."""
 
-    CREATED = "created"
-    SWITCHED = "switched"
-    SECRET = "secret"
-    REFRESHED = "refreshed"
-    WRITE_ONLY = "write-only"
-    DRIFTED = "drifted"
-    UNCONFIRMED = "unconfirmed"
-    ASSUMED = "assumed"
+    CREATED = "created"  # The provider created the resource.
+    SWITCHED = "switched"  # The state lacks this provider's own keys.
+    SECRET = "secret"  # The value's top-level property is secret.
+    REFRESHED = "refreshed"  # A refresh followed the change of a value that the program omits.
+    WRITE_ONLY = "write-only"  # The program also sets a write-only value in the same property.
+    DRIFTED = "drifted"  # A value of the program in the same object was changed by hand too.
+    UNCONFIRMED = "unconfirmed"  # The read after the create had a third value.
+    ASSUMED = "assumed"  # The cases of assumed.py, which cover what the recordings lack.
 
 
 class Trial(NamedTuple):
-    """A change by hand gives `site` the `value`. Then the program gets an edit of the kind `edit`."""
+    """A change by hand gives `site` the `value`. Then the program gets an edit of the kind `edit`.
+
+    The `kind` of the change is `set` or `deleted` for a value of the program, `filled` for one that AWS filled in,
+    and `added` for an absent property that gets an invented value.
+    The edit changes an `other` top-level property or a `sibling` of the value, or is one of `LIST_EDITS`,
+    where `neighbor` changes a value in another entry of its list.
+    """
 
     resource: Resource
     history: History

@@ -11,14 +11,25 @@ use super::program::{Program, container};
 words! {
     /// A rule that every history must keep.
     Invariant {
+        /// Except if the provider's delete was meant for that resource, and failed or was interrupted.
         Deleted = "nothing that the state lists was deleted",
+        /// Except if the read before an overwriting create was denied, and the run warned.
         Foreign = "foreign resources and values are untouched",
+        /// This covers the state, the journal, the output and the RPC log.
+        /// Except if an import, a killed update or the Go provider exposed the secret.
         Secret = "no secret is in clear",
+        /// Except if only the journal knew of it, and the home folder changed.
         Orphan = "every created resource is in the state or was named",
+        /// The resource is in the state after that run, unless the run was killed.
         Recorded = "an answered create is recorded",
+        /// Except for drift or a killed update, until a refresh or an edit,
+        /// and for a value that no read has shown since the create warned of it.
         Applied = "a successful run applied the program or warned",
+        /// The rerun of a denied update sends the same patch, except after drift, an ignored value or a refresh.
         SamePlan = "the same program gives the same plan",
+        /// Only `up` and `destroy` change their targets, and no Update follows a custom resource's failed Create.
         Protocol = "only permitted requests are sent",
+        /// After `up --refresh` and the advice in any error, the preview is empty and `destroy` succeeds.
         Recovery = "the stack recovers",
     }
 }

@@ -13,15 +13,25 @@ const MAX_MESSAGE_LENGTH: usize = 400;
 /// A step of the lifecycle.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Step {
+    /// The cloud has exactly this resource, with the program's values, and the outputs equal the cloud's.
     Create,
+    /// The inputs stay the same, and a second refresh changes nothing.
     Refresh,
+    /// The unchanged program has no diff.
     Diff,
+    /// Changing or adding mutable properties plans no replacement, and then the three steps above hold.
     Update,
+    /// Changing a create-only value plans a replacement, which succeeds in the order that Diff specifies.
     Replace,
+    /// The imported inputs pass Check and have no diff. A required input that is write-only is added first.
     Import,
+    /// After an import, the original program replaces and removes nothing, and changes only write-only values.
     Adopt,
+    /// The getter function returns the cloud's properties.
     Getter,
+    /// A query with the resource's parent keys returns exactly its ID.
     List,
+    /// No resource of the type remains.
     Delete,
 }
 

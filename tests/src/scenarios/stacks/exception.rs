@@ -1,4 +1,20 @@
 //! The exceptions to the invariants, and how many histories may need each.
+//!
+//! | Invariant | Exceptions |
+//! |---|---|
+//! | A run deletes only what its preview showed, and touches nothing foreign or of another account | |
+//! | A replacement has a cause: a create-only value, a replaced parent, an option or a revert, but never a region | |
+//! | A new resource is in its provider's region, and only a forced replacement moves one | |
+//! | A change of region or version alone fails no run | |
+//! | No resource is left outside the state | `Retained`, `SkippedDelete`, `ChildOfRestored`, `KilledCreate` |
+//! | The advice gets a program deployed | `NameTaken` |
+//! | The last program that deployed deploys again as it is | `RevertNeeds*` |
+//! | A revert keeps each resource that holds data or has an explicit name | `RevertOf*`, `RevertWithoutRecord` |
+//! | A run without a refresh reverts no manual change | `ImportResetsChange`, `FinishedCreateResetsChange` |
+//! | After a successful run, each resource exists with the program's value | `ImportedValueStays`, `KilledUpdate` |
+//! | A history without faults has no warning about recovery | `WarningAboutRetained` |
+//!
+//! `oracle` and `session` have the exact condition of each exception.
 
 use serde::{Deserialize, Serialize};
 
