@@ -12,9 +12,12 @@ mkdir "$work/bin" "$work/state" "$work/program"
 provider=$work/bin/pulumi-resource-aws-native
 
 unset "${!AWS_@}" "${!PULUMI_@}" PYTHONDONTWRITEBYTECODE
+set -a
+# shellcheck source=/dev/null
+source "$repository/tests/pulumi.env"
+set +a
 export PATH=$repository/bin/tools:$PATH PULUMI_HOME=$work/home PULUMI_BACKEND_URL=file://$work/state
-export PULUMI_CONFIG_PASSPHRASE=test PULUMI_SKIP_UPDATE_CHECK=true PULUMI_HIDE_NOTIFICATIONS=true PULUMI_IGNORE_AMBIENT_PLUGINS=true
-export AWS_REGION=eu-west-1 AWS_ACCESS_KEY_ID=test AWS_SECRET_ACCESS_KEY=test AWS_CONFIG_FILE=/dev/null
+export PULUMI_CONFIG_PASSPHRASE=test PULUMI_IGNORE_AMBIENT_PLUGINS=true AWS_REGION=eu-west-1
 
 # Prints the URL that a server announces in the log file $1.
 server_url() {
@@ -35,6 +38,7 @@ install_from_archives() {
 # Deploys a program that makes the engine download the plugin from the archives in $1.
 deploy_with_download_url() {
   local url version
+  local -x PULUMI_DISABLE_AUTOMATIC_PLUGIN_ACQUISITION=
   python3 -u -m http.server 0 --bind 127.0.0.1 --directory "$1" >"$work/http.log" 2>&1 &
   url=$(server_url "$work/http.log")
   version=$("$provider" --version | cut -d ' ' -f 2)
@@ -60,7 +64,6 @@ YAML
 # Installs the converter from its archive in $1. With the plugin and with cf2pulumi, a template becomes the same program.
 convert_template() {
   local version template=$repository/examples/cloudformation/orders.yaml
-  local -x PULUMI_DISABLE_AUTOMATIC_PLUGIN_ACQUISITION=true
   version=$("$provider" --version | cut -d ' ' -f 2)
   pulumi plugin install converter cloudformation "$version" --file "$1"/pulumi-converter-cloudformation-v*.tar.gz
   pulumi convert --from cloudformation --language pcl --strict --out "$work/converted" -- "$template"
@@ -97,7 +100,6 @@ move_plugin_to_empty_root() {
 
 deploy_with_published_sdk() (
   local version python=${SDK_PYTHON:-venv/bin/python}
-  export PULUMI_DISABLE_AUTOMATIC_PLUGIN_ACQUISITION=true
   cd "$work/program"
   cp "$repository"/examples/python/{Pulumi.yaml,main.py,requirements.txt} .
   if [ -z "${SDK_PYTHON:-}" ]; then

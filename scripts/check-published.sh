@@ -13,7 +13,11 @@ python3 scripts/check_published.py "$folder"/pulumi_aws_native-*.whl "$folder/sc
 # The schema from which `pulumi import` prints code, as the CLI gets it from the installed plugin.
 home=$(mktemp -d)
 trap 'rm -rf "$home"' EXIT
-export PULUMI_HOME=$home PULUMI_SKIP_UPDATE_CHECK=true PULUMI_HIDE_NOTIFICATIONS=true PULUMI_IGNORE_AMBIENT_PLUGINS=true
+set -a
+# shellcheck source=/dev/null
+source tests/pulumi.env
+set +a
+export PULUMI_HOME=$home PULUMI_IGNORE_AMBIENT_PLUGINS=true
 "${PROVIDER:-$target/debug/pulumi-resource-aws-native}" install --as 1.84.0 >/dev/null
 bin/tools/pulumi package get-schema aws-native@1.84.0 >"$home/served.json"
 python3 scripts/check_printed.py "$folder"/pulumi_aws_native-*.whl "$folder/schema.json" "$home/served.json" \

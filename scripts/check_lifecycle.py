@@ -21,6 +21,8 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
+import pulumi_env
+
 EXAMPLE = Path(__file__).resolve().parent.parent / "examples/function-from-folder"
 PLUGIN = "pulumi-resource-aws-native"
 EXE_SUFFIX = ".exe" if sys.platform == "win32" else ""
@@ -60,20 +62,16 @@ class Sandbox:
             if not name.startswith(("AWS_", "PULUMI_", "CLOUDCONTROL_"))
         }
         self.environment = inherited | {
+            **pulumi_env.variables(),
             "PATH": f"{self.path}{os.pathsep}{os.environ['PATH']}",
             "NO_PROXY": "127.0.0.1",
             "PULUMI_HOME": str(work / "home"),
             "PULUMI_BACKEND_URL": f"file://{(work / 'state').as_posix()}",
             "PULUMI_CONFIG_PASSPHRASE": "test",
-            "PULUMI_SKIP_UPDATE_CHECK": "true",
-            "PULUMI_HIDE_NOTIFICATIONS": "true",
-            "PULUMI_DISABLE_AUTOMATIC_PLUGIN_ACQUISITION": "true",
             "AWS_REGION": "eu-west-1",
-            "AWS_ACCESS_KEY_ID": "test",
-            "AWS_SECRET_ACCESS_KEY": "test",
+            # Windows has no /dev/null.
             "AWS_CONFIG_FILE": str(work / "empty"),
             "AWS_SHARED_CREDENTIALS_FILE": str(work / "empty"),
-            "AWS_EC2_METADATA_DISABLED": "true",
         }
 
     @contextmanager

@@ -6,6 +6,7 @@ import os
 import re
 import shutil
 import subprocess
+import sys
 import urllib.request
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
@@ -18,6 +19,9 @@ from sample_values import ACCOUNT, REGION
 from secret_server import SecretServer, secret_server
 
 import yaml
+
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+import pulumi_env
 
 TIMEOUT_SECONDS = 600
 # Pulumi and Vault each encode the data key once.
@@ -86,7 +90,7 @@ class Sandbox:
         self.work = work
         self.project = work / "project"
         self.project.mkdir(parents=True)
-        self.environment = {
+        self.environment = pulumi_env.variables() | {
             "PATH": os.pathsep.join([str(binaries), str(TOOLS), os.environ["PATH"]]),
             "HOME": str(work),
             "USER": "test",
@@ -97,18 +101,12 @@ class Sandbox:
             "VAULT_SERVER_URL": aws.secrets.url,
             "VAULT_SERVER_TOKEN": "test",
             "PULUMI_STACK": "dev",
-            "PULUMI_SKIP_UPDATE_CHECK": "true",
-            "PULUMI_HIDE_NOTIFICATIONS": "true",
-            "PULUMI_DISABLE_AUTOMATIC_PLUGIN_ACQUISITION": "true",
             "PULUMI_DISABLE_REGISTRY_RESOLVE": "true",
             "PULUMI_SKIP_CHECKPOINTS": "true",
             "PULUMI_AWS_NATIVE_JOURNAL": "off",
             "AWS_ENDPOINT_URL": aws.url,
             "AWS_ENDPOINT_URL_SECRETS_MANAGER": aws.secrets.url,
             "AWS_REGION": REGION,
-            "AWS_ACCESS_KEY_ID": "test",
-            "AWS_SECRET_ACCESS_KEY": "test",
-            "AWS_EC2_METADATA_DISABLED": "true",
         }
 
     def generate(self, pcl: Path) -> None:

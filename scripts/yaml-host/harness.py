@@ -8,6 +8,9 @@ from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+import pulumi_env
+
 ROOT = Path(__file__).resolve().parents[2]
 TOOLS = ROOT / "bin/tools"
 REFERENCE = TOOLS
@@ -48,20 +51,14 @@ class Stack:
         self.plugins.mkdir()
         self.use(HOST, host)
         self.use(PROVIDER, provider)
-        self.environment = {
+        self.environment = pulumi_env.variables() | {
             "PATH": f"{self.plugins}{os.pathsep}{os.environ['PATH']}",
             "HOME": str(work),
             "USER": "test",
             "PULUMI_BACKEND_URL": work.as_uri(),
             "PULUMI_CONFIG_PASSPHRASE": "test passphrase",
-            "PULUMI_SKIP_UPDATE_CHECK": "true",
-            "PULUMI_HIDE_NOTIFICATIONS": "true",
-            "PULUMI_DISABLE_AUTOMATIC_PLUGIN_ACQUISITION": "true",
             "AWS_ENDPOINT_URL": endpoint,
             "AWS_REGION": "us-east-1",
-            "AWS_ACCESS_KEY_ID": "test",
-            "AWS_SECRET_ACCESS_KEY": "test",
-            "AWS_EC2_METADATA_DISABLED": "true",
         }
         self.pulumi("stack", "init", "dev")
 

@@ -18,6 +18,9 @@ import urllib.request
 import zipfile
 from pathlib import Path
 
+sys.path.append(str(Path(__file__).resolve().parents[2] / "scripts"))
+import pulumi_env
+
 HERE = Path(__file__).resolve().parent
 BINARIES = Path(os.environ["BINARIES"])
 VERSION = os.environ["SDK_VERSION"]
@@ -43,21 +46,14 @@ class Project:
         cleanup(emulator.terminate)
         self.url = re.search(r"http://127\.0\.0\.1:\d+", emulator.stdout.readline())[0]
         self.env = {name: value for name, value in os.environ.items() if not name.startswith(("AWS_", "PULUMI_"))} | {
+            **pulumi_env.variables(),
             "PATH": f"{HERE.parents[1] / 'bin/tools'}{os.pathsep}{os.environ['PATH']}",
             "PULUMI_HOME": str(self.root / "home"),
             "PULUMI_BACKEND_URL": self.root.as_uri(),
             "PULUMI_CONFIG_PASSPHRASE": "test",
-            "PULUMI_SKIP_UPDATE_CHECK": "true",
-            "PULUMI_HIDE_NOTIFICATIONS": "true",
             "PULUMI_IGNORE_AMBIENT_PLUGINS": "true",
-            "PULUMI_DISABLE_AUTOMATIC_PLUGIN_ACQUISITION": "true",
             "AWS_ENDPOINT_URL": self.url,
             "AWS_REGION": "eu-west-1",
-            "AWS_ACCESS_KEY_ID": "test",
-            "AWS_SECRET_ACCESS_KEY": "test",
-            "AWS_CONFIG_FILE": os.devnull,
-            "AWS_SHARED_CREDENTIALS_FILE": os.devnull,
-            "AWS_EC2_METADATA_DISABLED": "true",
         }
 
     def install(self, *command, name="resource-aws-native", version=VERSION):

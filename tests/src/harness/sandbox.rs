@@ -95,19 +95,12 @@ impl Sandbox {
             ("PULUMI_CONFIG_PASSPHRASE", "a passphrase for the demo".to_owned()),
             ("VAULT_SERVER_URL", keys::url()?),
             ("VAULT_SERVER_TOKEN", "test".to_owned()),
-            ("PULUMI_SKIP_UPDATE_CHECK", "true".to_owned()),
-            ("PULUMI_HIDE_NOTIFICATIONS", "true".to_owned()),
             ("PULUMI_DISABLE_HINTS", "true".to_owned()),
-            ("PULUMI_DISABLE_AUTOMATIC_PLUGIN_ACQUISITION", "true".to_owned()),
             ("AWS_ENDPOINT_URL", endpoint.to_owned()),
             ("AWS_REGION", "eu-west-1".to_owned()),
-            ("AWS_ACCESS_KEY_ID", "test".to_owned()),
-            ("AWS_SECRET_ACCESS_KEY", "test".to_owned()),
-            ("AWS_EC2_METADATA_DISABLED", "true".to_owned()),
-            ("AWS_CONFIG_FILE", "/dev/null".to_owned()),
-            ("AWS_SHARED_CREDENTIALS_FILE", "/dev/null".to_owned()),
         ];
-        let environment = environment.into_iter().map(|(name, value)| (name.to_owned(), value)).collect();
+        let shared = shared_environment().map(|(name, value)| (name, value.to_owned()));
+        let environment = shared.chain(environment).map(|(name, value)| (name.to_owned(), value)).collect();
         Ok(Self { session: Mutex::default(), uses_session: session::is_selected()?, folder, environment })
     }
 
@@ -243,6 +236,12 @@ impl Sandbox {
         }
         Ok(torn)
     }
+}
+
+/// The variables of `tests/pulumi.env`, which every harness gives the Pulumi CLI.
+pub fn shared_environment() -> impl Iterator<Item = (&'static str, &'static str)> {
+    let lines = include_str!("../../pulumi.env").lines();
+    lines.filter(|line| !line.starts_with('#')).filter_map(|line| line.split_once('='))
 }
 
 /// Returns a folder with only our YAML host. With the build folder on PATH, the engine would ignore installed providers.

@@ -5,7 +5,7 @@ use std::process::Command;
 use serde_json::Value;
 use tests::harness::binaries::{built, repository, tools};
 use tests::harness::cloud::Cloud;
-use tests::harness::sandbox::Sandbox;
+use tests::harness::sandbox::{Sandbox, shared_environment};
 
 #[test]
 fn misspelled_property_fails_type_checking() {
@@ -76,8 +76,7 @@ mod slow {
             .args(["schema", "check", "--allow-dangling-references"])
             .arg(&schema)
             .env("PULUMI_HOME", folder.path())
-            .env("PULUMI_SKIP_UPDATE_CHECK", "true")
-            .env("PULUMI_HIDE_NOTIFICATIONS", "true")
+            .envs(shared_environment())
             .output()
             .unwrap();
         assert!(check.status.success(), "{}", String::from_utf8_lossy(&check.stderr));

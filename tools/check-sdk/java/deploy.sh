@@ -4,6 +4,7 @@
 # PATH must have the Pulumi CLI, the Java language host, the provider and the emulator.
 set -euo pipefail
 source=$(cd "$(dirname "$0")" && pwd)
+shared=$(grep -v '^#' "$source/../../../tests/pulumi.env")
 work=$(mktemp -d)
 cd "$work"
 cloudcontrol-emulator --port 0 --profile test --ready-file ready.json >/dev/null &
@@ -30,11 +31,9 @@ endpoint=$(sed 's/.*"url":"\([^"]*\)".*/\1/' ready.json)
 
 # An empty environment, so that none of the user's AWS or Pulumi settings applies.
 cli() {
+    # shellcheck disable=SC2086 # Each line of $shared is one argument.
     env -i PATH="$PATH" HOME="$work" PULUMI_HOME="$work/home" PULUMI_BACKEND_URL="file://$work" PULUMI_CONFIG_PASSPHRASE=test \
-        PULUMI_SKIP_UPDATE_CHECK=true PULUMI_HIDE_NOTIFICATIONS=true \
-        PULUMI_DISABLE_AUTOMATIC_PLUGIN_ACQUISITION=true AWS_EC2_METADATA_DISABLED=true \
-        AWS_ENDPOINT_URL="$endpoint" AWS_ACCESS_KEY_ID=test AWS_SECRET_ACCESS_KEY=test \
-        pulumi --non-interactive "$@" >output 2>&1 || { cat output >&2; return 1; }
+        $shared AWS_ENDPOINT_URL="$endpoint" pulumi --non-interactive "$@" >output 2>&1 || { cat output >&2; return 1; }
 }
 cli stack init test
 cli up --yes --skip-preview
