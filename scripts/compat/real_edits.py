@@ -24,7 +24,7 @@ import engine
 import live_models
 import wire
 from edits.documents import Json
-from edits.driver import State
+from engine import State
 
 import yaml
 

@@ -17,7 +17,7 @@ import engine
 import live_models
 import wire
 from drift import selection, specs
-from drift.deployment import Deployment, NotApplicable
+from drift.deployment import NotApplicable
 from unplanned import assumed, oracle, results, trials
 from unplanned.deployment import TrialDeployment
 from unplanned.resource import Resource
@@ -31,7 +31,7 @@ Case = tuple[trials.Trial, Scenario]
 def recorded_cases(session: Any, facts: Path, seed: int) -> Iterator[Case]:
     recordings = selection.recordings(facts)
     for recording in recordings:
-        Deployment(session, recording).pin_name()
+        engine.Driver(session, recording).pin_name()
 
     for trial in trials.select([Resource(recording) for recording in recordings], seed):
         with contextlib.suppress(NotApplicable):

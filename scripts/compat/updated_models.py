@@ -24,8 +24,8 @@ import live_models
 import wire
 from edits import create_only, peer
 from edits.documents import Json
-from edits.driver import CREATED, Resource
 from edits.programs import REMOVE_OBJECT
+from edits.resource import CREATED, Resource
 from edits.results import RECORDED, Trial
 from edits.schema import Schema
 from edits.trials import costs, trials

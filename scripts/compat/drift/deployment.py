@@ -1,12 +1,11 @@
-"""Takes one recorded resource through a trial's history, refresh and repair, with the calls of the engine."""
+"""Takes one recorded resource through a trial's history, refresh and repair."""
 
 from typing import Any, NamedTuple
 
-import engine
 import live_models
 import wire
 from edits.documents import Json
-from edits.driver import State, as_go_state
+from engine import Driver, State, as_go_state
 
 from .oracle import History, Outcome, Trial
 
@@ -24,32 +23,17 @@ class Start(NamedTuple):
     false_drift: Json | None  # The refreshed inputs, if they show drift although nothing has changed.
 
 
-class Updated(NamedTuple):
-    state: State
-    model: Json  # As the handler gets it.
-
-
 class Result(NamedTuple):
     outcome: Outcome
     error: str = ""
 
 
-class Deployment:
-    def __init__(self, session: Any, recording: Any, peer: "Deployment | None" = None) -> None:
+class Deployment(Driver):
+    def __init__(self, session: Any, recording: Any, peer: Driver | None = None) -> None:
         """`peer` creates the state of the history `switched`."""
-        self.session, self.cloud, self.recording, self.peer = session, session.cloud, recording, peer
-        self.token, self.id = recording.token, recording.identifier
+        super().__init__(session, recording)
+        self.peer = peer
         self.starts: dict[History, Start] = {}
-
-    def pin_name(self) -> None:
-        """Where the provider generates a name, the program gets the recorded one, or else the resource the new one."""
-        recording = self.recording
-        program = self.program(recording.declared)
-        for key, value in self.check(program).items():
-            if key not in program and isinstance(value, str):
-                name = live_models.cfn_name(key, recording.facts)
-                is_write_only = live_models.below((key,), recording.write_only)
-                recording.declared[name] = value if is_write_only else recording.live.setdefault(name, value)
 
     def run(self, trial: Trial) -> Result | None:
         """Returns `None` if the trial does not apply."""
@@ -64,18 +48,20 @@ class Deployment:
         """Creates the resource with the change, and undoes that in the program."""
         declared, live = trial.change.apply(self.recording.declared), trial.change.apply(self.recording.live)
         try:
-            _, failures = self.session.check(self.token, self.program(declared))
+            checked, failures = self.session.check(self.token, self.inputs(declared))
         except live_models.Inexpressible as error:
             raise NotApplicable from error
         if failures:
             raise NotApplicable
 
-        state = self.create(declared, live)
-        news = self.check(self.program(self.recording.declared), state.inputs)
+        state = self.create(checked, live)
+        news = self.check(self.inputs(self.recording.declared), state.inputs)
         step = self.plan(state, news)
         if step != "update":
             return Result(Outcome.QUIET if step == "same" else Outcome.REPLACED)
-        return Result(trial.effect(self.update(state, news, before=live, after=self.recording.live).model))
+        self.serve(live, lambda _: self.recording.live)
+        self.update(state, news)
+        return Result(trial.effect(self.written))
 
     def change_by_hand(self, trial: Trial) -> Result:
         start = self.start(trial)
@@ -102,10 +88,12 @@ class Deployment:
         if not is_reported:
             return Result(Outcome.NOT_REPORTED)
 
+        self.serve(live, lambda _: start.live)
         try:
-            effect = trial.effect(self.update(state, news, before=live, after=start.live).model)
+            self.update(state, news)
         except wire.Failure as failure:
             return Result(Outcome.REPAIR_FAILED, failure.text)
+        effect = trial.effect(self.written)
         return Result(Outcome.UNREPAIRED_WITH_WARNING if is_warned and effect == Outcome.UNREPAIRED else effect)
 
     def start(self, trial: Trial) -> Start:
@@ -121,30 +109,24 @@ class Deployment:
         return self.edit_another_property(trial, start) if trial.history == History.EDITED else start
 
     def deploy(self, origin: History) -> Start:
-        declared, live = self.recording.declared, self.recording.live
-        program = self.program(declared)
+        program, live = self.inputs(self.recording.declared), self.recording.live
         if origin == History.CREATED:
-            state = self.create(declared, live)
+            state = self.create(self.check(program), live)
         elif origin == History.SWITCHED:
-            state = self.peer.create(declared, live) if self.peer else as_go_state(self.create(declared, live))
+            creator = self.peer or self
+            state = creator.create(creator.check(program), live)
+            state = state if self.peer else as_go_state(state)
         else:
             imported = self.refresh(None, live)
             if origin == History.PRINTED:
                 program = imported.inputs
-            state = self.adopt(imported, program)
+            if not (adopted := self.adopt(imported, self.check(program, imported.inputs), live)):
+                raise NotApplicable
+            state = adopted
 
         refreshed = self.refresh(state, live)
         is_settled = self.plan(refreshed, self.check(program, refreshed.inputs)) == "same"
         return Start(state, program, live, None if is_settled else refreshed.inputs)
-
-    def adopt(self, imported: State, program: Json) -> State:
-        news = self.check(program, imported.inputs)
-        step = self.plan(imported, news)
-        if step == "replace":
-            raise NotApplicable
-        if step == "same":
-            return State(news, imported.outputs)
-        return self.update(imported, news, before=self.recording.live, after=self.recording.live).state
 
     def edit_another_property(self, trial: Trial, start: Start) -> Start:
         """Updates the resource after the change by hand, without a refresh."""
@@ -153,60 +135,19 @@ class Deployment:
         if start.false_drift or not edit:
             raise NotApplicable
         declared_path, live_path, value = edit
-        program = self.program(live_models.replaced(recording.declared, declared_path, value))
+        program = self.inputs(live_models.replaced(recording.declared, declared_path, value))
         live = live_models.replaced(start.live, live_path, value)
 
         news = self.check(program, start.state.inputs)
         if self.plan(start.state, news) != "update":
             raise NotApplicable
-        before = trial.change.apply(start.live)
-        updated = self.update(start.state, news, before=before, after=trial.change.apply(live))
-        if updated.model.get(top) != before.get(top):
+        before, after = trial.change.apply(start.live), trial.change.apply(live)
+        self.serve(before, lambda _: after)
+        updated = self.update(start.state, news)
+        if self.written.get(top) != before.get(top):
             raise NotApplicable  # That update wrote the changed property too.
 
         # A foreign entry gets only one warning.
         if not trial.is_shared:
             self.session.engine.logs.clear()
-        return Start(updated.state, program, live, None)
-
-    def program(self, declared: Json) -> Json:
-        return dict(live_models.convert(self.recording.facts, declared, True))
-
-    def check(self, program: Json, olds: Json | None = None) -> Json:
-        inputs, failures = self.session.check(self.token, program, olds)
-        return program if failures else inputs
-
-    def plan(self, state: State, news: Json) -> engine.Step:
-        return engine.plan(self.session, self.token, self.id, state, news)
-
-    def create(self, declared: Json, live: Json) -> State:
-        def handler(_call: Any) -> Any:
-            self.cloud.live[self.id] = live
-            return wire.event("SUCCESS", Identifier=self.id)
-
-        inputs = self.check(self.program(declared))
-        self.cloud.reset().script["CreateResource"] = handler
-        return State(inputs, self.session.create(self.token, inputs)[1])
-
-    def refresh(self, state: State | None, live: Json) -> State:
-        """Without a state, this is an import."""
-        self.cloud.reset().live[self.id] = live
-        stored = (state.outputs, state.inputs) if state else ()
-        _, outputs, inputs = self.session.read(self.token, self.id, *stored)
-        return State(inputs, outputs)
-
-    def update(self, state: State, news: Json, *, before: Json, after: Json) -> Updated:
-        """Reads return `before` until a patch applies, and then `after`."""
-        model = before
-
-        def handler(call: Any) -> Any:
-            nonlocal model
-            response = self.cloud.on_UpdateResource(call)
-            if not self.cloud.patch_error:
-                model, self.cloud.live[self.id] = self.cloud.live[self.id], after
-            return response
-
-        self.cloud.reset().live[self.id] = before
-        self.cloud.script["UpdateResource"] = handler
-        outputs = self.session.update(self.token, self.id, state.outputs, state.inputs, news)
-        return Updated(State(news, outputs), model)
+        return Start(updated, program, live, None)

@@ -3,6 +3,8 @@
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 
+from engine import State
+
 from . import semantics
 from .documents import (
     Json,
@@ -16,9 +18,9 @@ from .documents import (
     put,
     starts_with,
 )
-from .driver import Resource, State
 from .oracle import Finding, Update
 from .programs import KEY_NAME, Edit, new_entries, others
+from .resource import Resource
 from .results import Trial, false_warnings, judge, trial
 from .sampling import shuffled
 from .schema import Schema, covers

@@ -6,6 +6,7 @@ from itertools import chain, product
 from typing import Any
 
 import wire
+from engine import State, as_go_state
 
 from . import semantics
 from .documents import (
@@ -19,9 +20,9 @@ from .documents import (
     starts_with,
     substitute,
 )
-from .driver import CREATED, GO_STATE, Outcome, Resource, State, as_go_state
 from .oracle import Finding, Update
 from .programs import CHANGE, KEY_NAME, Edit, is_valid, others
+from .resource import CREATED, GO_STATE, Outcome, Resource
 from .results import Trial, false_warnings, judge
 from .sampling import shuffled
 from .schema import Schema, covers

@@ -3,11 +3,13 @@
 from collections.abc import Iterator
 from typing import Any
 
+from engine import State, as_go_state
+
 from . import semantics
 from .documents import Json, Steps, locate, nodes, pointer, put
-from .driver import GO_STATE, Outcome, Resource, State, as_go_state
 from .oracle import Finding
 from .programs import ADD_ENTRY, CHANGE, REMOVE_ENTRY, Edit, new_entries, others
+from .resource import GO_STATE, Outcome, Resource
 from .results import Trial, trial
 from .sampling import shuffled
 from .schema import Schema, covers, touches

@@ -7,9 +7,9 @@ from typing import Any, NamedTuple
 
 from . import semantics
 from .documents import Json, Steps, get, locate, nodes, pointer, put, starts_with
-from .driver import Outcome, Resource
 from .oracle import Finding
 from .programs import ADD_ENTRY, CHANGE, KEY_NAME, REMOVE_ENTRY, Edit, is_valid, others
+from .resource import Outcome, Resource
 from .results import Trial, false_warnings, trial
 from .sampling import shuffled
 from .schema import Schema, covers

@@ -5,8 +5,8 @@ from collections import Counter, defaultdict
 from collections.abc import Iterator
 
 from .documents import Steps, differences, pointer
-from .driver import GO_STATE, IMPORTED
 from .oracle import Update
+from .resource import GO_STATE, IMPORTED
 from .results import RECORDED, Trial
 from .schema import Schema
 from .unconfirmed import IGNORED, RESPELLED, exemption, lacking

@@ -5,9 +5,9 @@ from itertools import product
 from typing import NamedTuple
 
 from .documents import Json, Steps, differences, get, pointer
-from .driver import CREATED, IMPORTED, Outcome, Resource
 from .oracle import Finding, Update
 from .programs import Edit
+from .resource import CREATED, IMPORTED, Outcome, Resource
 
 # The scenario in which AWS returns the recorded model.
 RECORDED = "as recorded"

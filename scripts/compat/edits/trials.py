@@ -5,20 +5,13 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from typing import Any
 
+from engine import State, as_go_state
+
 from . import added_entries, altered_reads, ignored_values
 from .documents import Json, differences, get, put
-from .driver import (
-    CHANGED_OUTSIDE,
-    CREATED,
-    GO_STATE,
-    IMPORTED,
-    ORIGINS,
-    Resource,
-    State,
-    as_go_state,
-)
 from .oracle import Update
 from .programs import SET, Edit, edits
+from .resource import CHANGED_OUTSIDE, CREATED, GO_STATE, IMPORTED, ORIGINS, Resource
 from .results import Trial, judge
 from .schema import Schema, touches
 
@@ -83,7 +76,7 @@ def costs(resource: Resource, schema: Schema) -> Counter[str]:
 
     def count(step: str, stored: Any = None) -> None:
         counts[f"calls of {step}"] += 1
-        counts[f"requests of {step}"] += len(resource.cloud.calls)
+        counts[f"requests of {step}"] += len(resource.driver.cloud.calls)
         if stored:
             counts[f"bytes after {step}"] += len(json.dumps(stored, separators=(",", ":")))
 
@@ -93,6 +86,6 @@ def costs(resource: Resource, schema: Schema) -> Counter[str]:
     if edit := next(expressible_edits(resource, schema), None):
         resource.update(created, edit.applied(resource.program))
         count("update")
-    resource.delete(created)
+    resource.driver.delete(created, resource.live)
     count("delete")
     return counts

@@ -1,4 +1,4 @@
-"""Takes a recorded resource through a provider's RPCs, as the engine would, against the scripted Cloud Control."""
+"""A recorded resource with its program and its reads, and the variants of it that the scenarios need."""
 
 import copy
 import functools
@@ -9,16 +9,12 @@ from typing import Any, NamedTuple
 
 import live_models
 import wire
+from engine import Driver, State
 
 from .documents import Json, Steps, get, nodes, substitute
 
 # The origins of the state that an edit starts from.
 ORIGINS = CREATED, CHANGED_OUTSIDE, GO_STATE, IMPORTED = "created", "changed outside", "of the Go provider", "imported"
-
-
-class State(NamedTuple):
-    inputs: Json
-    outputs: Json
 
 
 class Plan(NamedTuple):
@@ -39,27 +35,15 @@ class Outcome(NamedTuple):
 
 class Resource:
     def __init__(self, session: Any, row: Json) -> None:
-        self.session, self.cloud = session, session.cloud
         self.recording = recording = live_models.Recording(row)
-        self.token, self.id = recording.token, recording.identifier
+        self.session, self.driver = session, Driver(session, recording)
+        self.driver.pin_name()
         self.checked: dict[str, Json] = {}
         self.secrets: tuple[str, ...] = ()
         self.ignore_changes: list[str] = []
         self.read_back: Callable[[Json], Json] = lambda model: model
-        # Where the provider generates a name, the program gets the recorded one, or else the resource gets the new one.
-        inputs, _ = session.check(self.token, self.inputs(recording.declared))
-        generated = {
-            live_models.cfn_name(name, recording.facts): value
-            for name, value in inputs.items()
-            if isinstance(value, str)
-        }
-        names = {
-            name: recording.live.get(name, value) for name, value in generated.items() if name not in recording.declared
-        }
-        self.program: Json = recording.declared | names
-        self.live: Json = recording.live | {
-            k: v for k, v in names.items() if not live_models.below((k,), recording.write_only)
-        }
+        self.program: Json = recording.declared
+        self.live: Json = recording.live
         self.first_read: Json = self.live | recording.before_drift
         # The state after the last successful update.
         self.updated: State | None = None
@@ -90,7 +74,7 @@ class Resource:
         return other
 
     def inputs(self, program: Json) -> Json:
-        converted: Json = live_models.convert(self.recording.facts, program, True)
+        converted = self.driver.inputs(program)
         for secret in self.secrets:
             converted = substitute(converted, secret, wire.secret(secret))
         return converted
@@ -103,7 +87,7 @@ class Resource:
         """Raises `Inexpressible` if the SDK or the provider rejects the program."""
         key = json.dumps(program)
         if key not in self.checked:
-            inputs, failures = self.session.check(self.token, self.inputs(program))
+            inputs, failures = self.session.check(self.recording.token, self.inputs(program))
             if failures:
                 raise live_models.Inexpressible(failures)
             self.checked[key] = inputs
@@ -116,33 +100,21 @@ class Resource:
             return False
         return True
 
-    def serve(self, model: Json) -> None:
-        self.cloud.reset()
-        self.cloud.live[self.id] = model
-        self.session.engine.logs.clear()
-
     def create(self, first_read: Json) -> State:
-        def handler(_call: Any) -> Any:
-            self.cloud.live[self.id] = first_read
-            return wire.event("SUCCESS", Identifier=self.id)
-
         inputs = self.check(self.program)
-        self.cloud.reset().script["CreateResource"] = handler
         self.session.engine.logs.clear()
-        return State(inputs, self.session.create(self.token, inputs)[1])
+        return self.driver.create(inputs, first_read)
 
     @functools.cached_property
     def created(self) -> State:
         return self.create(self.first_read)
 
     def refresh(self, state: State) -> State:
-        self.serve(self.live)
-        _, outputs, inputs = self.session.read(self.token, self.id, state.outputs, state.inputs)
-        return State(inputs, outputs)
+        self.session.engine.logs.clear()
+        return self.driver.refresh(state, self.live)
 
     def plan(self, state: State, program: Json) -> Plan:
-        inputs = self.check(program)
-        response = self.session.diff(self.token, self.id, state.outputs, state.inputs, inputs)
+        response = self.driver.diff(state, self.check(program))
         changed = {re.split(r"[.\[]", path)[0] for path in (*response.diffs, *response.detailedDiff)}
         return Plan(
             *(
@@ -151,52 +123,26 @@ class Resource:
             )
         )
 
-    def delete(self, state: State) -> None:
-        self.serve(self.live)
-        self.session.delete(self.token, self.id, state.outputs, state.inputs)
-
     def adopt(self) -> State | None:
         """Imports the resource and deploys the recorded program. Returns `None` if that replaces it."""
-        self.serve(self.first_read)
-        _, outputs, imported = self.session.read(self.token, self.id)
-        inputs = self.check(self.program)
-        plan = self.session.diff(self.token, self.id, outputs, imported, inputs)
-        if wire.replaced(plan):
-            return None
-        if not wire.nothing(plan):
-            self.cloud.script["UpdateResource"] = lambda _call: wire.event("SUCCESS", Identifier=self.id)
-            outputs = self.session.update(self.token, self.id, outputs, imported, inputs)
-        return State(inputs, outputs)
+        imported = self.driver.refresh(None, self.first_read)
+        return self.driver.adopt(imported, self.check(self.program), self.first_read)
 
     def update(self, state: State, program: Json) -> Outcome:
-        model, patch = self.live, None
-
-        def handler(call: Any) -> Any:
-            nonlocal model, patch
-            response = self.cloud.on_UpdateResource(call)
-            model, patch = self.cloud.live[self.id], json.loads(call.body["PatchDocument"])
-            self.cloud.live[self.id] = self.read_back(model)
-            return response
-
         inputs = self.check(program)
-        self.serve(self.live)
-        self.cloud.script["UpdateResource"] = handler
+        self.session.engine.logs.clear()
+        self.driver.serve(self.live, self.read_back)
         self.updated = None
         try:
-            request = self.token, self.id, state.outputs, state.inputs, inputs
-            plan = self.session.diff(*request, ignore=self.ignore_changes)
+            plan = self.driver.diff(state, inputs, self.ignore_changes)
             if wire.replaced(plan):
                 return Outcome(self.live, "the plan is a replacement")
             if not wire.nothing(plan):
-                self.updated = State(inputs, self.session.update(*request, ignore=self.ignore_changes))
+                self.updated = self.driver.update(state, inputs, self.ignore_changes)
         except wire.Failure as failure:
-            return Outcome(self.live, self.cloud.patch_error or failure.text, patch=patch)
-        return Outcome(model, warnings=self.warnings(), patch=patch)
+            return Outcome(self.live, self.driver.cloud.patch_error or failure.text, patch=self.last_patch())
+        return Outcome(self.driver.written, warnings=self.warnings(), patch=self.last_patch())
 
-
-def as_go_state(state: State) -> State:
-    """The state without what only this provider records."""
-    return State(
-        state.inputs,
-        wire.state({name: value for name, value in state.outputs.items() if not name.startswith("__")}, state.inputs),
-    )
+    def last_patch(self) -> list[Json] | None:
+        calls = self.driver.cloud.of("UpdateResource")
+        return json.loads(calls[-1].body["PatchDocument"]) if calls else None
