@@ -1,5 +1,7 @@
 //! Opens files that releases wrote: 1.85.0 here, the first 1.85.1000 in `journal`, `stack` and `tools`, and each later
 //! one in its own module. The fixtures must never be regenerated.
+//!
+//! `make test` runs one test for each format of each release. The others are in modules named `slow`.
 
 mod bucket;
 mod function;

@@ -32,18 +32,6 @@ fn interrupted_creates_resume_without_duplicates() {
     assert!(output.contains(lost), "the answered create is not reported:\n{output}");
 }
 
-#[test]
-fn interrupted_create_is_adopted_by_a_changed_program() {
-    let (cloud, sandbox) = load();
-    let before = identifiers(&cloud);
-    sandbox.edit("\"visibilityTimeout\": 60", "\"visibilityTimeout\": 90").unwrap();
-    // The first run may stop after recording the queue with its earlier inputs.
-    sandbox.run(&["up", "--yes", "--skip-preview", "--continue-on-error"]).unwrap();
-    sandbox.up().unwrap();
-    assert_recovered(&cloud, &sandbox, &before);
-    assert_eq!(cloud.resources("AWS::SQS::Queue").unwrap()[0].1["VisibilityTimeout"], 90);
-}
-
 /// Asserts that the state has every earlier resource but the answered one, and that only two were created.
 #[track_caller]
 fn assert_recovered(cloud: &Cloud, sandbox: &Sandbox, before: &[(String, String)]) {
@@ -120,5 +108,21 @@ pub(super) fn shift_times(json: &mut Json, seconds: i64) {
             Some(time @ 1_000_000_000_000..10_000_000_000_000) => *json = (time + seconds * 1000).into(),
             _ => {}
         },
+    }
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn interrupted_create_is_adopted_by_a_changed_program() {
+        let (cloud, sandbox) = load();
+        let before = identifiers(&cloud);
+        sandbox.edit("\"visibilityTimeout\": 60", "\"visibilityTimeout\": 90").unwrap();
+        // The first run may stop after recording the queue with its earlier inputs.
+        sandbox.run(&["up", "--yes", "--skip-preview", "--continue-on-error"]).unwrap();
+        sandbox.up().unwrap();
+        assert_recovered(&cloud, &sandbox, &before);
+        assert_eq!(cloud.resources("AWS::SQS::Queue").unwrap()[0].1["VisibilityTimeout"], 90);
     }
 }

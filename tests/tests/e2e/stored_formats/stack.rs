@@ -48,51 +48,6 @@ fn up_finishes_what_was_left_and_changes_nothing_else() {
     assert!(!sandbox.export().unwrap().to_string().contains("-password"));
 }
 
-#[test]
-fn refresh_preserves_what_was_left_and_later_changes_are_exact() {
-    let (cloud, sandbox, events) = start();
-    sandbox.succeed(&["refresh", "--yes", "--skip-preview"]).unwrap();
-    assert_up_makes_the_changes(&cloud, &sandbox, &events);
-
-    // AWS's form of a value hides no later drift, and a tag that no program wrote survives a change of the others.
-    let drifted = ["rewritten", "extension-rewritten"];
-    for name in drifted {
-        let patch = json!([{"op": "replace", "path": "/Description", "value": "drift"}]);
-        cloud.drift(SECRET, &secret(&cloud, name).0, &patch).unwrap();
-    }
-    sandbox.write_program(&fixture_text("stack/Pulumi.yaml").replace("\"shop\"", "\"web\"")).unwrap();
-    sandbox.succeed(&["up", "--yes", "--skip-preview", "--refresh"]).unwrap();
-    assert_eq!(drifted.map(|name| secret(&cloud, name).1["Description"].take()), ["first", "first"]);
-    for name in ["adopted", "imported-tags-update-failed"] {
-        let model = secret(&cloud, name).1;
-        let tags = model["Tags"].as_array().unwrap().iter();
-        let tags: BTreeMap<_, _> =
-            tags.map(|tag| (tag["Key"].as_str().unwrap(), tag["Value"].as_str().unwrap())).collect();
-        assert_eq!(tags, [("owner", "platform"), ("team", "web")].into(), "{name}");
-        assert!(model["ReplicaRegions"].is_array(), "{name}");
-    }
-}
-
-#[test]
-fn destroy_deletes_everything_that_the_stack_owns() {
-    let (cloud, sandbox, events) = start();
-    let unconfirmed = sandbox.state().unwrap().into_iter().find(|resource| name(resource) == "custom-unconfirmed");
-    let request_id = unconfirmed.unwrap()["id"].as_str().unwrap().to_owned();
-    sandbox.succeed(&["destroy", "--yes", "--skip-preview"]).unwrap();
-    let left: Vec<_> = cloud.all_resources().unwrap().into_iter().map(|(_, identifier, _)| identifier).collect();
-    assert_eq!(left, ["responses".to_owned(), secret(&cloud, "external").0]);
-    let mut received: Vec<_> = events.try_iter().collect();
-    received.sort();
-    let expected = [
-        "custom-created Delete custom-created",
-        "custom-failed Delete custom-failed",
-        "custom-replaced Delete new",
-        "custom-replaced Delete old",
-        &format!("custom-unconfirmed Delete {request_id}"),
-    ];
-    assert_eq!(received, expected);
-}
-
 #[track_caller]
 fn assert_up_makes_the_changes(cloud: &Cloud, sandbox: &Sandbox, events: &Receiver<String>) {
     let operations = CHANGES.map(|(name, operation, _)| (name.to_owned(), operation.to_owned()));
@@ -164,4 +119,53 @@ fn start() -> (Cloud, Sandbox, Receiver<String>) {
         .map(|name| json!({"name": name, "then": {"forward": format!("{}/{name}", function.url())}}));
     ureq::put(format!("{}/_emu/functions", cloud.url())).send_json(rules).unwrap();
     (cloud, sandbox, events)
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn refresh_preserves_what_was_left_and_later_changes_are_exact() {
+        let (cloud, sandbox, events) = start();
+        sandbox.succeed(&["refresh", "--yes", "--skip-preview"]).unwrap();
+        assert_up_makes_the_changes(&cloud, &sandbox, &events);
+
+        // AWS's form of a value hides no later drift, and a tag that no program wrote survives a change of the others.
+        let drifted = ["rewritten", "extension-rewritten"];
+        for name in drifted {
+            let patch = json!([{"op": "replace", "path": "/Description", "value": "drift"}]);
+            cloud.drift(SECRET, &secret(&cloud, name).0, &patch).unwrap();
+        }
+        sandbox.write_program(&fixture_text("stack/Pulumi.yaml").replace("\"shop\"", "\"web\"")).unwrap();
+        sandbox.succeed(&["up", "--yes", "--skip-preview", "--refresh"]).unwrap();
+        assert_eq!(drifted.map(|name| secret(&cloud, name).1["Description"].take()), ["first", "first"]);
+        for name in ["adopted", "imported-tags-update-failed"] {
+            let model = secret(&cloud, name).1;
+            let tags = model["Tags"].as_array().unwrap().iter();
+            let tags: BTreeMap<_, _> =
+                tags.map(|tag| (tag["Key"].as_str().unwrap(), tag["Value"].as_str().unwrap())).collect();
+            assert_eq!(tags, [("owner", "platform"), ("team", "web")].into(), "{name}");
+            assert!(model["ReplicaRegions"].is_array(), "{name}");
+        }
+    }
+
+    #[test]
+    fn destroy_deletes_everything_that_the_stack_owns() {
+        let (cloud, sandbox, events) = start();
+        let unconfirmed = sandbox.state().unwrap().into_iter().find(|resource| name(resource) == "custom-unconfirmed");
+        let request_id = unconfirmed.unwrap()["id"].as_str().unwrap().to_owned();
+        sandbox.succeed(&["destroy", "--yes", "--skip-preview"]).unwrap();
+        let left: Vec<_> = cloud.all_resources().unwrap().into_iter().map(|(_, identifier, _)| identifier).collect();
+        assert_eq!(left, ["responses".to_owned(), secret(&cloud, "external").0]);
+        let mut received: Vec<_> = events.try_iter().collect();
+        received.sort();
+        let expected = [
+            "custom-created Delete custom-created",
+            "custom-failed Delete custom-failed",
+            "custom-replaced Delete new",
+            "custom-replaced Delete old",
+            &format!("custom-unconfirmed Delete {request_id}"),
+        ];
+        assert_eq!(received, expected);
+    }
 }

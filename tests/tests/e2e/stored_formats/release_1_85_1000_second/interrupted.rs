@@ -34,22 +34,6 @@ fn creates_and_uploads_resume_without_duplicates_and_events_are_reported() {
     assert_eq!(Bucket(&cloud).uploads(), [""; 0]);
 }
 
-#[test]
-fn changed_program_removes_what_the_killed_run_wrote() {
-    let (cloud, sandbox) = load();
-    let resources = identifiers(&cloud);
-    sandbox.edit(r#", "kmsMasterKeyId": {"fn::secret": "alias/fake-key"}"#, "").unwrap();
-    sandbox.edit("\"generated\"", "\"changed\"").unwrap();
-    // The first run may stop after recording the queue with the paths that the journal lists.
-    sandbox.run(&["up", "--yes", "--skip-preview", "--continue-on-error"]).unwrap();
-    assert!(!sandbox.export().unwrap().to_string().contains("fake-key"));
-    sandbox.up().unwrap();
-    assert_eq!(identifiers(&cloud), resources);
-    assert_eq!(cloud.resources("AWS::SQS::Queue").unwrap()[0].1.get("KmsMasterKeyId"), None);
-    let generated = Bucket(&cloud).objects().into_iter().filter(|(key, _)| key.starts_with("upload-generated-"));
-    assert_eq!(generated.map(|(_, content)| content).collect::<Vec<_>>(), ["changed"]);
-}
-
 fn load() -> (Cloud, Sandbox) {
     let (cloud, sandbox) = restore(&RELEASE.path("interrupted"));
     Bucket(&cloud).restore(&RELEASE.json("interrupted/objects.json"));
@@ -80,4 +64,24 @@ fn load() -> (Cloud, Sandbox) {
 fn prefix(resource: &str, endpoint: &str) -> String {
     let scope = format!("urn:pulumi:dev::interrupted::aws-native:s3:BucketObject::{resource}\0eu-west-1\0{endpoint}");
     Sha256::digest(scope)[..16].iter().map(|byte| format!("{byte:02x}")).collect()
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn changed_program_removes_what_the_killed_run_wrote() {
+        let (cloud, sandbox) = load();
+        let resources = identifiers(&cloud);
+        sandbox.edit(r#", "kmsMasterKeyId": {"fn::secret": "alias/fake-key"}"#, "").unwrap();
+        sandbox.edit("\"generated\"", "\"changed\"").unwrap();
+        // The first run may stop after recording the queue with the paths that the journal lists.
+        sandbox.run(&["up", "--yes", "--skip-preview", "--continue-on-error"]).unwrap();
+        assert!(!sandbox.export().unwrap().to_string().contains("fake-key"));
+        sandbox.up().unwrap();
+        assert_eq!(identifiers(&cloud), resources);
+        assert_eq!(cloud.resources("AWS::SQS::Queue").unwrap()[0].1.get("KmsMasterKeyId"), None);
+        let generated = Bucket(&cloud).objects().into_iter().filter(|(key, _)| key.starts_with("upload-generated-"));
+        assert_eq!(generated.map(|(_, content)| content).collect::<Vec<_>>(), ["changed"]);
+    }
 }

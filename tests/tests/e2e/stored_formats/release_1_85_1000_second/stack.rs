@@ -72,53 +72,6 @@ fn up_finishes_what_was_left_and_later_changes_are_exact() {
     assert!(!sandbox.export().unwrap().to_string().contains("-password"));
 }
 
-#[test]
-fn refresh_preserves_what_was_left_and_finds_the_expected_value_missing() {
-    let stack = Stack::load();
-    stack.assert_up_finishes(&["--refresh"], &[("expected", "add /KmsKeyId")]);
-    assert_eq!(stack.model(LOG_GROUP, "expected")["KmsKeyId"], KEY);
-    assert_eq!(stack.policies(), ["data", "logs", "queue"]);
-}
-
-/// The release did not record which values AWS or another resource had added.
-#[test]
-fn removed_objects_go_whole_and_a_separate_policy_stays() {
-    let stack = Stack::load();
-    let program = std::fs::read_to_string(RELEASE.path("stack/Pulumi.yaml")).unwrap();
-    let lifecycle_policy = program.lines().find_map(|line| line.get(line.find(", \"lifecyclePolicy\"")?..));
-    for (from, to) in [
-        (lifecycle_policy.unwrap(), "}"),
-        (r#", "pointInTimeRecoverySpecification": {"pointInTimeRecoveryEnabled": true}"#, ""),
-        (r#""policyName": "queue""#, r#""policyName": "renamed""#),
-    ] {
-        stack.sandbox.edit(from, to).unwrap();
-    }
-    stack.up(&["--target", "**::repository", "--target", "**::table", "--target", "**::role"]);
-    let patches = [["repository", "remove /LifecyclePolicy"], ["table", "remove /PointInTimeRecoverySpecification"]];
-    assert_eq!(json!(stack.patches()), json!(patches));
-    assert_eq!(stack.policies(), ["data", "logs", "renamed"]);
-}
-
-#[test]
-fn destroy_deletes_everything_that_the_stack_owns() {
-    let Stack { cloud, sandbox, events, .. } = Stack::load();
-    sandbox.succeed(&["destroy", "--yes", "--skip-preview"]).unwrap();
-    assert_eq!(identifiers(&cloud), [("AWS::S3::Bucket".to_owned(), "files".to_owned())]);
-    assert_eq!(Bucket(&cloud).objects(), [("overwritten.txt".to_owned(), "foreign".to_owned())].into());
-    let expected = [
-        "custom-create-failed: Delete custom-create-failed 1",
-        "custom-created: Delete custom-created 1",
-        "custom-replaced: Delete custom-replaced 1",
-        "custom-replaced: Delete custom-replaced-2 2",
-        "custom-unanswered: Delete custom-unanswered-2 2",
-        "custom-unanswered: Delete custom-unanswered 1",
-        &format!("custom-unconfirmed: Delete {} 1", stored_id("custom-unconfirmed")),
-        "custom-update-failed: Delete custom-update-failed 1",
-        "custom-update-failed: Delete custom-update-failed-2 2",
-    ];
-    assert_eq!(by_resource(&events), expected);
-}
-
 impl Stack {
     fn load() -> Self {
         let cloud = RELEASE.recent_cloud("stack");
@@ -233,4 +186,56 @@ fn by_resource(events: &Receiver<String>) -> Vec<String> {
     let mut received: Vec<_> = events.try_iter().collect();
     received.sort_by_key(|event| event.split(':').next().map(str::to_owned));
     received
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn refresh_preserves_what_was_left_and_finds_the_expected_value_missing() {
+        let stack = Stack::load();
+        stack.assert_up_finishes(&["--refresh"], &[("expected", "add /KmsKeyId")]);
+        assert_eq!(stack.model(LOG_GROUP, "expected")["KmsKeyId"], KEY);
+        assert_eq!(stack.policies(), ["data", "logs", "queue"]);
+    }
+
+    /// The release did not record which values AWS or another resource had added.
+    #[test]
+    fn removed_objects_go_whole_and_a_separate_policy_stays() {
+        let stack = Stack::load();
+        let program = std::fs::read_to_string(RELEASE.path("stack/Pulumi.yaml")).unwrap();
+        let lifecycle_policy = program.lines().find_map(|line| line.get(line.find(", \"lifecyclePolicy\"")?..));
+        for (from, to) in [
+            (lifecycle_policy.unwrap(), "}"),
+            (r#", "pointInTimeRecoverySpecification": {"pointInTimeRecoveryEnabled": true}"#, ""),
+            (r#""policyName": "queue""#, r#""policyName": "renamed""#),
+        ] {
+            stack.sandbox.edit(from, to).unwrap();
+        }
+        stack.up(&["--target", "**::repository", "--target", "**::table", "--target", "**::role"]);
+        let patches =
+            [["repository", "remove /LifecyclePolicy"], ["table", "remove /PointInTimeRecoverySpecification"]];
+        assert_eq!(json!(stack.patches()), json!(patches));
+        assert_eq!(stack.policies(), ["data", "logs", "renamed"]);
+    }
+
+    #[test]
+    fn destroy_deletes_everything_that_the_stack_owns() {
+        let Stack { cloud, sandbox, events, .. } = Stack::load();
+        sandbox.succeed(&["destroy", "--yes", "--skip-preview"]).unwrap();
+        assert_eq!(identifiers(&cloud), [("AWS::S3::Bucket".to_owned(), "files".to_owned())]);
+        assert_eq!(Bucket(&cloud).objects(), [("overwritten.txt".to_owned(), "foreign".to_owned())].into());
+        let expected = [
+            "custom-create-failed: Delete custom-create-failed 1",
+            "custom-created: Delete custom-created 1",
+            "custom-replaced: Delete custom-replaced 1",
+            "custom-replaced: Delete custom-replaced-2 2",
+            "custom-unanswered: Delete custom-unanswered-2 2",
+            "custom-unanswered: Delete custom-unanswered 1",
+            &format!("custom-unconfirmed: Delete {} 1", stored_id("custom-unconfirmed")),
+            "custom-update-failed: Delete custom-update-failed 1",
+            "custom-update-failed: Delete custom-update-failed-2 2",
+        ];
+        assert_eq!(by_resource(&events), expected);
+    }
 }

@@ -23,24 +23,6 @@ fn up_after_half_a_move_deletes_the_replaced_resources_and_moves_no_other() {
     assert_destroys(&sandbox, &cloud);
 }
 
-#[test]
-fn destroy_after_half_a_move_empties_both_regions() {
-    let (cloud, sandbox) = load_half_a_move();
-    assert_eq!(regions(&cloud), ["", "eu-west-1", "eu-west-1", "eu-west-1", "eu-west-1", "eu-west-2", "eu-west-2"]);
-    assert_destroys(&sandbox, &cloud);
-}
-
-#[tokio::test]
-async fn guessed_region_counts_if_a_read_finds_the_generated_id_there() {
-    let cloud = RELEASE.cloud("guessed-region");
-    let state = State::load(RELEASE, "guessed-region/state.json");
-    let run = Run::start(&cloud, &state.entry("default")).await;
-    let network = state.entry("network");
-    assert_eq!(run.changed_paths(&network, &network.program()).await, [""; 0]);
-    run.delete(&network).await.unwrap();
-    assert_eq!(model(&cloud, &network.id), None);
-}
-
 fn load_half_a_move() -> (Cloud, Sandbox) {
     let cloud = Cloud::start().unwrap();
     let sandbox = Sandbox::of_folder(&RELEASE.path("moving"), cloud.url()).unwrap();
@@ -55,4 +37,26 @@ fn regions(cloud: &Cloud) -> Vec<String> {
     let mut regions = Vec::from_iter(resources.map(|it| it["place"]["region"].as_str().unwrap().to_owned()));
     regions.sort();
     regions
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn destroy_after_half_a_move_empties_both_regions() {
+        let (cloud, sandbox) = load_half_a_move();
+        assert_eq!(regions(&cloud), ["", "eu-west-1", "eu-west-1", "eu-west-1", "eu-west-1", "eu-west-2", "eu-west-2"]);
+        assert_destroys(&sandbox, &cloud);
+    }
+
+    #[tokio::test]
+    async fn guessed_region_counts_if_a_read_finds_the_generated_id_there() {
+        let cloud = RELEASE.cloud("guessed-region");
+        let state = State::load(RELEASE, "guessed-region/state.json");
+        let run = Run::start(&cloud, &state.entry("default")).await;
+        let network = state.entry("network");
+        assert_eq!(run.changed_paths(&network, &network.program()).await, [""; 0]);
+        run.delete(&network).await.unwrap();
+        assert_eq!(model(&cloud, &network.id), None);
+    }
 }

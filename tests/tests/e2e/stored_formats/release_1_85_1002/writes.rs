@@ -47,49 +47,53 @@ fn up_finishes_what_was_left_and_changes_nothing_else() {
     assert_eq!(["orders", "named"].map(|identifier| model(&cloud, identifier)), [None, None]);
 }
 
-#[tokio::test]
-async fn value_that_the_create_ignored_is_sent_with_the_next_update() {
-    let (cloud, state, run) = load(RELEASE).await;
-    let group = state.entry("ignored");
-    assert_eq!(run.changed_paths(&group, &group.program()).await, [""; 0]);
-    run.update(&group, &group.program_with(&[("/description", json!("second"))])).await;
-    assert_eq!(model(&cloud, "ignored").unwrap()["State"], "DISABLED");
-}
+mod slow {
+    use super::*;
 
-#[tokio::test]
-async fn refresh_reports_a_missing_value_but_not_one_that_aws_rewrote() {
-    let (_cloud, state, run) = load(RELEASE).await;
-    for (name, expected) in [("rewritten", &[][..]), ("expected", &["kmsKeyId"])] {
-        let entry = state.entry(name);
-        assert_eq!(run.changed_paths(&run.refresh(&entry).await, &entry.program()).await, expected, "{name}");
+    #[tokio::test]
+    async fn value_that_the_create_ignored_is_sent_with_the_next_update() {
+        let (cloud, state, run) = load(RELEASE).await;
+        let group = state.entry("ignored");
+        assert_eq!(run.changed_paths(&group, &group.program()).await, [""; 0]);
+        run.update(&group, &group.program_with(&[("/description", json!("second"))])).await;
+        assert_eq!(model(&cloud, "ignored").unwrap()["State"], "DISABLED");
     }
-}
 
-#[tokio::test]
-async fn revert_removes_the_key_that_an_open_update_added() {
-    let cloud = RELEASE.recent_cloud("stack");
-    complete_requests(&cloud);
-    let state = State::load(RELEASE, "stack/state.json");
-    let run = Run::start(&cloud, &state.entry("default")).await;
-    let logs = state.entry("open-update");
-    run.update(&run.refresh(&logs).await, &logs.program()).await;
-    assert_eq!(patches(&cloud), ["remove /KmsKeyId"]);
-}
+    #[tokio::test]
+    async fn refresh_reports_a_missing_value_but_not_one_that_aws_rewrote() {
+        let (_cloud, state, run) = load(RELEASE).await;
+        for (name, expected) in [("rewritten", &[][..]), ("expected", &["kmsKeyId"])] {
+            let entry = state.entry(name);
+            assert_eq!(run.changed_paths(&run.refresh(&entry).await, &entry.program()).await, expected, "{name}");
+        }
+    }
 
-#[tokio::test]
-async fn revert_of_a_failed_update_sends_the_write_only_value_again() {
-    let (cloud, state, run) = load(RELEASE).await;
-    let entry = state.entry("failed-update");
-    let program = json!({"name": "failed-update", "description": "first", "secretString": secret("fake-password")});
-    run.update(&run.refresh(&entry).await, &program).await;
-    assert_eq!(patches(&cloud), ["add /SecretString", "remove /KmsKeyId", "replace /Description"]);
-}
+    #[tokio::test]
+    async fn revert_removes_the_key_that_an_open_update_added() {
+        let cloud = RELEASE.recent_cloud("stack");
+        complete_requests(&cloud);
+        let state = State::load(RELEASE, "stack/state.json");
+        let run = Run::start(&cloud, &state.entry("default")).await;
+        let logs = state.entry("open-update");
+        run.update(&run.refresh(&logs).await, &logs.program()).await;
+        assert_eq!(patches(&cloud), ["remove /KmsKeyId"]);
+    }
 
-#[tokio::test]
-async fn default_tag_that_cannot_be_removed_replaces_nothing() {
-    let cloud = RELEASE.cloud("stack");
-    let state = State::load(RELEASE, "stack/state.json");
-    let run = Run::start_with(&cloud, &state.entry("tagging"), &json!({"region": "eu-west-1"})).await;
-    let diff = run.diff(&state.entry("default-tags"), &json!({"strategy": "cluster"})).await.unwrap();
-    assert_eq!(diff.replaces, [""; 0]);
+    #[tokio::test]
+    async fn revert_of_a_failed_update_sends_the_write_only_value_again() {
+        let (cloud, state, run) = load(RELEASE).await;
+        let entry = state.entry("failed-update");
+        let program = json!({"name": "failed-update", "description": "first", "secretString": secret("fake-password")});
+        run.update(&run.refresh(&entry).await, &program).await;
+        assert_eq!(patches(&cloud), ["add /SecretString", "remove /KmsKeyId", "replace /Description"]);
+    }
+
+    #[tokio::test]
+    async fn default_tag_that_cannot_be_removed_replaces_nothing() {
+        let cloud = RELEASE.cloud("stack");
+        let state = State::load(RELEASE, "stack/state.json");
+        let run = Run::start_with(&cloud, &state.entry("tagging"), &json!({"region": "eu-west-1"})).await;
+        let diff = run.diff(&state.entry("default-tags"), &json!({"strategy": "cluster"})).await.unwrap();
+        assert_eq!(diff.replaces, [""; 0]);
+    }
 }

@@ -12,14 +12,6 @@ fn discovery_keeps_its_config_keys() {
     check("discovered", &RELEASE.cloud("discovered"), &["--discover", "--type", "ecs:TaskDefinition"]);
 }
 
-#[test]
-fn adoption_keeps_its_config_keys() {
-    let cloud = RELEASE.cloud("adopted");
-    let url = format!("{}/_emu/stacks?account=123456789012&region=eu-west-1", cloud.url());
-    ureq::put(url).send_json(RELEASE.json("adopted/stacks.json")).unwrap();
-    check("adopted", &cloud, &["--stack", "shop"]);
-}
-
 /// A preview fails if the program reads a key that the stack's config lacks.
 fn check(folder: &str, cloud: &Cloud, source: &[&str]) {
     let sandbox = RELEASE.open_project(folder, cloud);
@@ -37,4 +29,16 @@ fn check(folder: &str, cloud: &Cloud, source: &[&str]) {
     sandbox.succeed(&[&convert[..], source].concat()).unwrap();
     assert_eq!(steps(&sandbox), [""; 0]);
     assert_eq!(cloud.mutations().unwrap().len(), 0);
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn adoption_keeps_its_config_keys() {
+        let cloud = RELEASE.cloud("adopted");
+        let url = format!("{}/_emu/stacks?account=123456789012&region=eu-west-1", cloud.url());
+        ureq::put(url).send_json(RELEASE.json("adopted/stacks.json")).unwrap();
+        check("adopted", &cloud, &["--stack", "shop"]);
+    }
 }

@@ -19,26 +19,30 @@ fn next_update_sends_the_dropped_reorder_and_keeps_the_ignored_value() {
     assert_eq!((&rule["Prefix"], &rule["ExpirationInDays"]), (&json!("third/"), &json!(90)));
 }
 
-#[test]
-fn separate_policy_needs_one_stored_refresh() {
-    const ROLE: &str = "urn:pulumi:dev::shop::aws-native:iam:Role::role";
-    const JOB: [&str; 5] = ["refresh", "--preview-only", "--expect-no-changes", "--target", ROLE];
-    let cloud = RELEASE.cloud("stack");
-    let sandbox = RELEASE.open_project("stack", &cloud);
-    assert_contains(&sandbox.run(&JOB).unwrap().all(), "no changes were expected");
+mod slow {
+    use super::*;
 
-    sandbox.succeed(&["refresh", "--yes", "--skip-preview"]).unwrap();
-    sandbox.succeed(&JOB).unwrap();
-    assert_eq!(steps(&sandbox), ["reordered update"]);
-}
+    #[test]
+    fn separate_policy_needs_one_stored_refresh() {
+        const ROLE: &str = "urn:pulumi:dev::shop::aws-native:iam:Role::role";
+        const JOB: [&str; 5] = ["refresh", "--preview-only", "--expect-no-changes", "--target", ROLE];
+        let cloud = RELEASE.cloud("stack");
+        let sandbox = RELEASE.open_project("stack", &cloud);
+        assert_contains(&sandbox.run(&JOB).unwrap().all(), "no changes were expected");
 
-#[test]
-fn data_loss_is_allowed_only_for_the_resources_of_the_printed_commands() {
-    let cloud = RELEASE.cloud("stack");
-    let sandbox = RELEASE.open_project("stack", &cloud);
-    let output = sandbox.run(&["destroy", "--yes", "--skip-preview", "--continue-on-error"]).unwrap();
-    assert_contains(&output.all(), "protectData");
+        sandbox.succeed(&["refresh", "--yes", "--skip-preview"]).unwrap();
+        sandbox.succeed(&JOB).unwrap();
+        assert_eq!(steps(&sandbox), ["reordered update"]);
+    }
 
-    let groups = Vec::from_iter(cloud.resources("AWS::Logs::LogGroup").unwrap().into_iter().map(|(id, _)| id));
-    assert_eq!(groups, ["protected"]);
+    #[test]
+    fn data_loss_is_allowed_only_for_the_resources_of_the_printed_commands() {
+        let cloud = RELEASE.cloud("stack");
+        let sandbox = RELEASE.open_project("stack", &cloud);
+        let output = sandbox.run(&["destroy", "--yes", "--skip-preview", "--continue-on-error"]).unwrap();
+        assert_contains(&output.all(), "protectData");
+
+        let groups = Vec::from_iter(cloud.resources("AWS::Logs::LogGroup").unwrap().into_iter().map(|(id, _)| id));
+        assert_eq!(groups, ["protected"]);
+    }
 }

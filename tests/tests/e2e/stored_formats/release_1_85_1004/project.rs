@@ -19,19 +19,23 @@ fn install_replaces_the_released_copy_in_the_folder_that_the_project_names() {
     assert_eq!(steps(&sandbox), [""; 0]);
 }
 
-#[test]
-fn install_restores_the_copy_that_a_clone_lacks() {
-    let cloud = RELEASE.cloud("project");
-    let sandbox = RELEASE.load_stack("project", &cloud);
-    fs::remove_dir_all(sandbox.program().join(".pulumi")).unwrap();
-
-    assert_contains(&run(&sandbox, &["install", "--project"]), "serves every SDK version");
-    assert_eq!(steps(&sandbox), [""; 0]);
-}
-
 fn run(sandbox: &Sandbox, arguments: &[&str]) -> String {
     let plugin = built("pulumi-resource-aws-native").unwrap();
     let output = sandbox.process(&plugin).unwrap().args(arguments).output().unwrap();
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     String::from_utf8(output.stdout).unwrap()
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn install_restores_the_copy_that_a_clone_lacks() {
+        let cloud = RELEASE.cloud("project");
+        let sandbox = RELEASE.load_stack("project", &cloud);
+        fs::remove_dir_all(sandbox.program().join(".pulumi")).unwrap();
+
+        assert_contains(&run(&sandbox, &["install", "--project"]), "serves every SDK version");
+        assert_eq!(steps(&sandbox), [""; 0]);
+    }
 }

@@ -6,16 +6,6 @@ use super::super::release::{model, steps};
 use super::RELEASE;
 
 #[test]
-fn unchanged_program_has_no_plan_and_a_refresh_shows_only_the_unconfirmed_value() {
-    let cloud = RELEASE.cloud("stack");
-    let sandbox = RELEASE.load_stack("stack", &cloud);
-    assert_eq!(steps(&sandbox), [""; 0]);
-
-    sandbox.succeed(&["refresh", "--yes", "--skip-preview"]).unwrap();
-    assert_eq!(steps(&sandbox), ["unconfirmed update"]);
-}
-
-#[test]
 fn next_update_resends_only_the_unconfirmed_and_the_write_only_value() {
     let cloud = RELEASE.cloud("stack");
     let sandbox = RELEASE.load_stack("stack", &cloud);
@@ -33,4 +23,18 @@ fn next_update_resends_only_the_unconfirmed_and_the_write_only_value() {
     let balancer = calls.iter().find(|call| call.type_name.ends_with("::LoadBalancer")).unwrap();
     let paths = Vec::from_iter(balancer.patch.iter().map(|it| it["path"].as_str().unwrap()));
     assert!(matches!(paths[..], [path] if path.starts_with("/Tags")), "{paths:?}");
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn unchanged_program_has_no_plan_and_a_refresh_shows_only_the_unconfirmed_value() {
+        let cloud = RELEASE.cloud("stack");
+        let sandbox = RELEASE.load_stack("stack", &cloud);
+        assert_eq!(steps(&sandbox), [""; 0]);
+
+        sandbox.succeed(&["refresh", "--yes", "--skip-preview"]).unwrap();
+        assert_eq!(steps(&sandbox), ["unconfirmed update"]);
+    }
 }
