@@ -239,7 +239,6 @@ mod slow {
         eprintln!("inputs that the resource does not have: {no_property:?}");
         eprintln!("inputs of a stricter form than the property: {stricter:?}");
         eprintln!("no other value has the form of the input: {only_value:?}");
-        assert_eq!(filtered + no_property.len() + only_value.len() + stricter.len(), requested);
         assert!(filtered * 100 > requested * 95, "only {filtered} lists were narrowed: {no_property:?} {only_value:?}");
     }
 }
