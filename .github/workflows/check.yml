@@ -14,10 +14,25 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
-  # Needs no secret, so a pull request from a fork can pass.
   check:
+    name: ${{ matrix.stage }}
+    strategy:
+      fail-fast: false
+      matrix:
+        stage: [lint, test, slow, recordings, turns]
+        # Only this repository can read the recordings. A pull request from a fork needs no secret, and runs without them.
+        has-recordings:
+          - >-
+            ${{ (vars.FACTS_REPOSITORY || !github.event.repository.fork) && github.actor != 'dependabot[bot]' &&
+            (github.event_name == 'push' || github.event.pull_request.head.repo.full_name == github.repository) }}
+        exclude:
+          - stage: recordings
+            has-recordings: false
     runs-on: ubuntu-24.04
     timeout-minutes: 120
+    env:
+      # The cache has only dependencies.
+      CARGO_INCREMENTAL: 0
     steps:
       - uses: actions/checkout@v5
         with:
@@ -27,38 +42,26 @@ jobs:
       - uses: actions/setup-go@v6
         with:
           go-version-file: tools/pulumi-cli/go.mod
-          cache-dependency-path: tools/*/go.sum
+          # All stages would share its cache, although they compile different tools.
+          cache: false
       - uses: actions/setup-python@v6
         with:
           python-version: "3.11"
-      - name: Allow the user namespaces of `make check-static` and `make check-platforms`
-        run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
-      - run: .ci/run
-        env:
-          # Adds the slow checks of the changed paths.
-          BASE: ${{ github.event.pull_request.base.sha }}
-
-  # The same with the recordings, which only this repository can read. Fails if they are missing.
-  recordings:
-    if: >-
-      (vars.FACTS_REPOSITORY || !github.event.repository.fork) && github.actor != 'dependabot[bot]' &&
-      (github.event_name == 'push' || github.event.pull_request.head.repo.full_name == github.repository)
-    runs-on: ubuntu-24.04
-    timeout-minutes: 120
-    steps:
-      - uses: actions/checkout@v5
+      - uses: actions/cache@v4
         with:
-          # The compatibility checks compare with released commits.
-          fetch-depth: 0
-          persist-credentials: false
-      - uses: actions/setup-go@v6
-        with:
-          go-version-file: tools/pulumi-cli/go.mod
-          cache-dependency-path: tools/*/go.sum
-      - uses: actions/setup-python@v6
-        with:
-          python-version: "3.11"
-      - uses: ./.github/actions/facts
+          # Not all of `target`: the checks leave parts of the recordings there, and forks can read the cache.
+          path: |
+            ~/.cache/go-build
+            ~/.cargo/registry/cache
+            ~/.cargo/registry/index
+            ~/go/pkg/mod/cache/download
+            target/debug/.fingerprint
+            target/debug/build
+            target/debug/deps
+            target/public-api
+          key: ${{ matrix.stage }}-${{ hashFiles('rust-toolchain.toml', 'Cargo.toml', 'Cargo.lock', 'tools/*/Cargo.lock', 'tools/*/go.sum') }}
+      - if: matrix.has-recordings
+        uses: ./.github/actions/facts
         with:
           repository: ${{ vars.FACTS_REPOSITORY }}
           token: ${{ secrets.FACTS_TOKEN }}
@@ -66,8 +69,11 @@ jobs:
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: .ci/run
         env:
+          STAGE: ${{ matrix.stage }}
           # Adds the slow checks of the changed paths.
           BASE: ${{ github.event.pull_request.base.sha }}
+      - name: Keep our own crates out of the cache, as every checkout compiles them again
+        run: cargo clean --workspace
 
   # Real systems, with Microsoft's and Apple's compilers, which `make check-platforms` only approximates.
   platforms:
