@@ -30,6 +30,7 @@ PROVIDER_ONLY = --package provider --no-fail-fast --lib --test it $(UNOPTIMIZED)
 # Fails if ONLY is set and matches none of the tests that the given arguments of Cargo select.
 require_match = $(if $(ONLY),tests=$$($(TEST) $(QUIET) $(1) --list $(ONLY)) && { grep -q ': test$$' <<<"$$tests" || \
 	{ echo "$@: none of its tests has '$(ONLY)' in its name; see Tiers in docs/dev/testing.md" >&2; exit 1; }; },:)
+REQUIRE_FACTS = test -n "$(FACTS)" || { echo "$@: set FACTS=DIR, see Recordings in docs/dev/testing.md" >&2; exit 1; }
 # Runs each stack's commands in one process of the engine, unless TEST_ENGINE is `cli`.
 SESSION = TEST_ENGINE=$(or $(TEST_ENGINE),session)
 # For programs that run only briefly, so that optimizing them takes longer than it saves.
@@ -49,15 +50,16 @@ PLUGIN := pulumi-resource-aws-native
 TOOLS := cloudcontrol-emulator pulumi-converter-cloudformation pulumi-gen-aws-native ubx-pulumi
 BINARIES := $(PLUGIN) pulumi-language-yaml $(TOOLS)
 # Never overwrites a binary in place: Linux rejects that while it runs, and macOS may kill it for its cached signature.
-copy_to_bin = mkdir -p bin && rm -f $(addprefix bin/,$(1)) && cp $(addprefix $(TARGET)/release/,$(1)) bin/
+copy_to_bin = mkdir -p bin && rm -f $(addprefix bin/,$(2)) && cp $(addprefix $(TARGET)/$(1)/,$(2)) bin/
 # Cargo ignores a `--config` before the subcommand if another follows it.
 STATIC_BUILD = $(CARGO) build --config scripts/static.toml --workspace
 SHIPPED_BUILD = $(STATIC_BUILD) --profile dist
 STATIC_TARGET = $(TARGET)/$(shell rustc --print host-tuple)
 INPUT_FLAGS = $(if $(SOURCE),--source "$(SOURCE)") $(if $(ADD),--add "$(ADD)") $(if $(REGIONS),--region "$(REGIONS)")
 GENERATE_FLAGS = $(if $(SCHEMAS),--schemas "$(SCHEMAS)") $(INPUT_FLAGS) $(if $(STRICT),--strict)
+GENERATOR_PROFILE = $(patsubst %-generate,%,$(filter %-generate,$@))
 # The targets that `make help` lists.
-EVERYDAY := help help-all demo build install schema sdk reference live check check-provider test test-slow lint generate accept
+EVERYDAY := help help-all demo provider build install schema sdk reference live check check-provider test test-slow lint generate accept
 
 ##@ Users
 
@@ -84,42 +86,30 @@ demo-peer: pulumi generate ## Run the README's comparison with the Go provider, 
 	@$(BUILD) --bins
 	@$(TARGET)/debug/services $@ $(if $(PEER),--peer "$(abspath $(PEER))")
 
-.PHONY: demo-package
-demo-package: pulumi generate ## Build a typed package from a third-party schema and deploy it on the emulator
+.PHONY: demo-package demo-convert demo-discover demo-ubx demo-lumi
+demo-package: ## Build a typed package from a third-party schema and deploy it on the emulator
+demo-convert: ## Convert and deploy a CloudFormation template, then adopt a running stack, on the emulator
+demo-discover: ## Find the resources of an account and import them as a program, on the emulator
+demo-ubx: ## Compile, plan, apply and destroy a stack through the UbxPlugin server
+demo-lumi: ## Run a resource's lifecycle through the lumirpc service
+demo-package demo-convert demo-discover demo-ubx demo-lumi: pulumi generate
 	@$(BUILD) --bins
 	@$(TARGET)/debug/services $@
 
-.PHONY: demo-convert
-demo-convert: pulumi generate ## Convert and deploy a CloudFormation template, then adopt a running stack, on the emulator
-	@$(BUILD) --bins
-	@$(TARGET)/debug/services $@
-
-.PHONY: demo-discover
-demo-discover: pulumi generate ## Find the resources of an account and import them as a program, on the emulator
-	@$(BUILD) --bins
-	@$(TARGET)/debug/services $@
-
-.PHONY: demo-ubx
-demo-ubx: pulumi generate ## Compile, plan, apply and destroy a stack through the UbxPlugin server
-	@$(BUILD) --bins
-	@$(TARGET)/debug/services $@
-
-.PHONY: demo-lumi
-demo-lumi: pulumi generate ## Run a resource's lifecycle through the lumirpc service
-	@$(BUILD) --bins
-	@$(TARGET)/debug/services $@
+.PHONY: provider
+provider: provider-generate ## Build only the plugin into bin/
+	$(CARGO) build --profile provider --workspace --bin $(PLUGIN)
+	@$(call copy_to_bin,provider,$(PLUGIN))
 
 .PHONY: build
-build: release-generate ## Build release binaries into bin/
+build: release-generate ## Build release binaries of all programs into bin/
 	$(CARGO) build --release --workspace $(addprefix --bin ,$(BINARIES))
-	@$(call copy_to_bin,$(BINARIES))
+	@$(call copy_to_bin,release,$(BINARIES))
 	@ln -sf pulumi-resource-aws-native bin/lumi-resource-aws-native
 	@ln -sf pulumi-converter-cloudformation bin/cf2pulumi
 
 .PHONY: install
-install: release-generate pulumi ## Build the plugin and install it into the Pulumi home
-	$(CARGO) build --release --workspace --bin $(PLUGIN)
-	@$(call copy_to_bin,$(PLUGIN))
+install: provider pulumi ## Build the plugin and install it into the Pulumi home
 	@scripts/install.sh
 
 .PHONY: schema
@@ -197,13 +187,13 @@ lint: generate ## Check formatting and run the linters
 	$(CARGO) fmt --manifest-path tools/public-api/Cargo.toml --check
 	$(CARGO) clippy $(API_TOOL) --all-targets -- -D warnings
 
-.PHONY: generate release-generate
+.PHONY: generate release-generate provider-generate
 generate: ## Regenerate the package [SCHEMAS=latest|VERSION] [SOURCE=aws|PATH] [ADD=PATH] [REGIONS=a,b] [STRICT=1]
-# The release generator shares its dependencies with the release provider.
-generate release-generate:
+# The prefix names a Cargo profile, so that the generator shares its dependencies with the programs that are built next.
+generate release-generate provider-generate:
 	@$(CARGO) fetch --quiet --target host-tuple
-	@$(BUILD) $(if $(filter release-%,$@),--release) --bin pulumi-gen-aws-native
-	@$(TARGET)/$(if $(filter release-%,$@),release,debug)/pulumi-gen-aws-native generate $(GENERATE_FLAGS)
+	@$(BUILD) $(addprefix --profile ,$(GENERATOR_PROFILE)) --bin pulumi-gen-aws-native
+	@$(TARGET)/$(or $(GENERATOR_PROFILE),debug)/pulumi-gen-aws-native generate $(GENERATE_FLAGS)
 
 .PHONY: accept
 accept: ## Make the current API the baseline for the change report and the name lock
@@ -297,26 +287,26 @@ check-platforms: pulumi generate ## Deploy under Wine and QEMU, and run clippy f
 
 .PHONY: parity
 parity: ## Compare the schema with the Go provider's: FACTS=DIR [SNAPSHOT=DIR]
-	@test -n "$(FACTS)" || { echo "parity: set FACTS=DIR, see docs/dev/parity.md" >&2; exit 1; }
+	@$(REQUIRE_FACTS)
 	@$(BUILD) --bin pulumi-gen-aws-native
 	@python3 scripts/compat/parity.py $(TARGET)/debug/pulumi-gen-aws-native "$(FACTS)" $(if $(SNAPSHOT),"$(SNAPSHOT)")
 
 .PHONY: replay
 replay: generate $(GRPC_PYTHON) ## Replay RPCs recorded from the Go provider: FACTS=DIR [GROUP=NAME] [ONLY=REGEX] [REUSE=1] [UPDATE=1]
-	@test -n "$(FACTS)" || { echo "replay: set FACTS=DIR, see docs/dev/testing.md" >&2; exit 1; }
+	@$(REQUIRE_FACTS)
 	@$(BUILD) --bin pulumi-resource-aws-native
 	@$(TARGET)/replay/bin/python -B scripts/compat/replay.py $(TARGET)/debug/pulumi-resource-aws-native "$(abspath $(FACTS))" --work $(TARGET)/replay \
 		$(if $(GROUP),--group $(GROUP)) $(if $(ONLY),--only "$(ONLY)") $(if $(REUSE),--reuse) $(if $(UPDATE),--update)
 
 .PHONY: live-models
 live-models: generate $(GRPC_PYTHON) ## Check the provider against models recorded from AWS: FACTS=DIR
-	@test -n "$(FACTS)" || { echo "live-models: set FACTS=DIR, see docs/dev/testing.md" >&2; exit 1; }
+	@$(REQUIRE_FACTS)
 	@$(BUILD) --bin pulumi-resource-aws-native
 	@$(TARGET)/replay/bin/python -B scripts/compat/live_models.py $(TARGET)/debug/pulumi-resource-aws-native "$(FACTS)" -v
 
 .PHONY: updated-models
 updated-models: generate $(GRPC_PYTHON) ## Judge the models that edits of recorded resources produce: FACTS=DIR [ONLY=REGEX] [PEER=DIR] [VERBOSE=1]
-	@test -n "$(FACTS)" || { echo "updated-models: set FACTS=DIR, see docs/dev/testing.md" >&2; exit 1; }
+	@$(REQUIRE_FACTS)
 	@$(BUILD) --bin pulumi-resource-aws-native
 	@test -d $(TARGET)/jsonschema || $(TARGET)/replay/bin/python -m pip install --quiet --disable-pip-version-check \
 		--target $(TARGET)/jsonschema --require-hashes --only-binary=:all: -r scripts/emulator-differential.txt
@@ -325,7 +315,7 @@ updated-models: generate $(GRPC_PYTHON) ## Judge the models that edits of record
 
 .PHONY: real-edits
 real-edits: generate $(GRPC_PYTHON) ## Check that edits from the history of public templates are sent: FACTS=DIR [SAMPLE=N] [ONLY=REGEX] [PEER=DIR] [VERBOSE=1]
-	@test -n "$(FACTS)" || { echo "real-edits: set FACTS=DIR, see docs/dev/testing.md" >&2; exit 1; }
+	@$(REQUIRE_FACTS)
 	@$(BUILD) --bin $(PLUGIN)
 	@$(TARGET)/replay/bin/python -B scripts/compat/real_edits.py $(TARGET)/debug/$(PLUGIN) "$(FACTS)" \
 		$(if $(SAMPLE),--sample $(SAMPLE)) --only '$(value ONLY)' $(if $(PEER),--peer "$(PEER)") $(if $(VERBOSE),--verbose)
@@ -338,7 +328,7 @@ DRIFT_MODE := $(or $(if $(filter command,$(origin MODE)),$(MODE)),repairs)
 
 .PHONY: drift
 drift: generate $(GRPC_PYTHON) ## Check that changes by hand are shown and repaired, or survive other edits: FACTS=DIR [MODE=repairs|unplanned-writes] [SEED=1] [SAMPLE=N] [ONLY=REGEX] [PEER=DIR] [SAVE=FILE] [BASELINE=FILE] [VERBOSE=1]
-	@test -n "$(FACTS)" || { echo "drift: set FACTS=DIR, see docs/dev/testing.md" >&2; exit 1; }
+	@$(REQUIRE_FACTS)
 	@test -n "$(firstword $(DRIFT_$(DRIFT_MODE)))" || { echo "drift: set MODE to repairs or unplanned-writes" >&2; exit 1; }
 	@$(BUILD) --bin $(PLUGIN)
 	@$(TARGET)/replay/bin/python -B scripts/compat/$(DRIFT_$(DRIFT_MODE)) $(TARGET)/debug/$(PLUGIN) "$(FACTS)" --seed $(or $(SEED),1) \
@@ -346,35 +336,35 @@ drift: generate $(GRPC_PYTHON) ## Check that changes by hand are shown and repai
 
 .PHONY: desired-states
 desired-states: generate $(GRPC_PYTHON) ## Check the provider against public templates and handler tests: FACTS=DIR
-	@test -n "$(FACTS)" || { echo "desired-states: set FACTS=DIR, see docs/dev/testing.md" >&2; exit 1; }
+	@$(REQUIRE_FACTS)
 	@$(BUILD) --bin pulumi-resource-aws-native
 	@$(TARGET)/replay/bin/python -B scripts/compat/desired_states.py $(TARGET)/debug/pulumi-resource-aws-native \
 		"$(FACTS)/reference/desired-states.jsonl.gz" --at-least 1680 -v
 
 .PHONY: check-converter
 check-converter: pulumi generate $(GRPC_PYTHON) ## Convert, deploy and compile public templates: FACTS=DIR [PERCENT=100] [SEED=N] [ONLY=REGEX] [STEPS=bind,...] [RESUME=1]
-	@test -n "$(FACTS)" || { echo "check-converter: set FACTS=DIR, see docs/dev/testing.md" >&2; exit 1; }
+	@$(REQUIRE_FACTS)
 	@$(BUILD) --bins
 	@scripts/converter/run.sh check_converter.py $(TARGET)/debug "$(FACTS)" --percent $(or $(PERCENT),100) --seed $(or $(SEED),1) \
 		--only '$(value ONLY)' $(if $(STEPS),--steps "$(STEPS)") $(if $(RESUME),--resume)
 
 .PHONY: check-adoption
 check-adoption: pulumi generate $(GRPC_PYTHON) ## Adopt public templates and recorded resources as running stacks: FACTS=DIR [COUNT=50] [SEED=N] [FROM=N] [ONLY=REGEX]
-	@test -n "$(FACTS)" || { echo "check-adoption: set FACTS=DIR, see docs/dev/testing.md" >&2; exit 1; }
+	@$(REQUIRE_FACTS)
 	@$(BUILD) --bins
 	@scripts/converter/run.sh adoption.py $(TARGET)/debug "$(FACTS)" $(if $(FROM),--from-rank $(FROM)) --count $(or $(COUNT),50) --seed $(or $(SEED),1) --only '$(value ONLY)'
 	@$(if $(value ONLY),,scripts/converter/run.sh adopt_recordings.py $(TARGET)/debug "$(FACTS)")
 
 .PHONY: check-discovery
 check-discovery: pulumi generate $(GRPC_PYTHON) ## Discover and import public templates and recorded resources: FACTS=DIR [COUNT=50] [SEED=N] [FROM=N] [ONLY=REGEX] [COMPILE=1]
-	@test -n "$(FACTS)" || { echo "check-discovery: set FACTS=DIR, see docs/dev/testing.md" >&2; exit 1; }
+	@$(REQUIRE_FACTS)
 	@$(BUILD) --bins
 	@python3 -B scripts/converter/check_defaults.py "$(FACTS)/reference/live-models.jsonl.gz"
 	@scripts/converter/run.sh discovery.py $(TARGET)/debug "$(FACTS)" $(if $(FROM),--from-rank $(FROM)) $(if $(COMPILE),--types) --count $(or $(COUNT),50) --seed $(or $(SEED),1) --only '$(value ONLY)'
 
 .PHONY: check-shared-lists
 check-shared-lists: pulumi generate $(GRPC_PYTHON) ## Edit the shared lists of public templates: FACTS=DIR [COUNT=N] [SEED=N] [ONLY=REGEX]
-	@test -n "$(FACTS)" || { echo "check-shared-lists: set FACTS=DIR, see docs/dev/testing.md" >&2; exit 1; }
+	@$(REQUIRE_FACTS)
 	@$(BUILD) --bins
 	@scripts/converter/run.sh shared_lists.py $(TARGET)/debug "$(FACTS)" $(if $(COUNT),--count $(COUNT)) --seed $(or $(SEED),1) --only '$(value ONLY)'
 

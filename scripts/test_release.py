@@ -2,6 +2,7 @@
 
 import hashlib
 import os
+import re
 import subprocess
 import sys
 import tempfile
@@ -13,6 +14,7 @@ from dist import host_platform
 
 SCRIPTS = Path(__file__).resolve().parent
 PLUGIN = "pulumi-resource-aws-native"
+GENERATORS = ["generate", "release-generate", "provider-generate"]
 PROGRAMS = [
     PLUGIN,
     "pulumi-language-yaml",
@@ -57,7 +59,7 @@ class Platform(unittest.TestCase):
 
 class Make(InFolder):
     def make(self, *arguments: str, **variables: str) -> str:
-        prerequisites = [f"--assume-old={target}" for target in ("generate", "release-generate", "pulumi")]
+        prerequisites = [f"--assume-old={target}" for target in (*GENERATORS, "pulumi")]
         return self.execute(
             "make",
             "-s",
@@ -74,7 +76,9 @@ class Make(InFolder):
         self.write("scripts/install.sh", "#!/bin/sh\n")
         for program in PROGRAMS:
             self.write(f"target/release/{program}", "new")
-        for target, program in [("install", PLUGIN), ("build", PLUGIN), ("build", "cloudcontrol-emulator")]:
+        self.write(f"target/provider/{PLUGIN}", "new")
+        copies = [("provider", PLUGIN), ("install", PLUGIN), ("build", PLUGIN), ("build", "cloudcontrol-emulator")]
+        for target, program in copies:
             with self.subTest(target=target, program=program), self.write(f"bin/{program}", "old").open() as running:
                 self.make(target)
                 self.assertEqual((self.work / "bin" / program).read_text(), "new")
@@ -109,6 +113,51 @@ class Platforms(InFolder):
         self.write("path/rustup", "#!/bin/sh\nexit 1\n")
         output = self.execute(SCRIPTS / "check-platforms.sh", "aarch64-apple-darwin", status=1)
         self.assertIn("`rustup target add aarch64-apple-darwin`", output)
+
+
+@unittest.skipUnless(os.uname().sysname == "Linux", "the script needs a newer bash than macOS has")
+class Stages(InFolder):
+    """Runs `.ci/run` with stand-ins for the programs that it calls."""
+
+    def setUp(self) -> None:
+        super().setUp()
+        for name in ("run", "turns", "turns.tsv", "recordings.sha256"):
+            self.write(f".ci/{name}", (SCRIPTS.parent / ".ci" / name).read_text())
+        for tool in ("cargo", "sha256sum", "shellcheck", "javac", "mvn", "initdb"):
+            self.write(f"path/{tool}", "#!/bin/sh\n")
+        for program in ("target/debug/matrix", "scripts/go.sh"):
+            self.write(program, "#!/bin/sh\n")
+        self.write("path/git", "#!/bin/sh\necho 1234567\n")
+        self.write("path/make", '#!/bin/sh\n[ "$1" != "$FAILING" ]\n')
+        self.write("facts/reference/file", "")
+
+    def steps(self, stage: str, status: int = 0, **variables: str) -> list[str]:
+        output = self.execute(".ci/run", status=status, **{"STAGE": stage, "FULL": "1", "FACTS": "facts"} | variables)
+        return re.findall(r"^==> (.*)", output, re.MULTILINE)
+
+    def test_jobs_of_the_workflow_run_every_check_once(self) -> None:
+        workflow = (SCRIPTS.parent / ".github/workflows/check.yml").read_text()
+        (stages,) = re.findall(r"stage: \[(.*)\]", workflow)
+        steps = [step for stage in stages.split(", ") for step in self.steps(stage)]
+        everything = self.steps("")
+
+        self.assertEqual(set(steps), set(everything))
+        self.assertLessEqual({"make lint", "make test", "make test-slow", "make replay", "make parity"}, set(steps))
+        for step in set(steps):
+            if not step.startswith(("make generate", "make pulumi", "cargo build")):
+                self.assertEqual(steps.count(step), 1, step)
+
+    def test_failed_check_fails_its_stage(self) -> None:
+        checks = [("lint", "check-api"), ("test", "check-published"), ("slow", "test-slow"), ("recordings", "replay")]
+        for stage, check in [*checks, ("recordings", "drift"), ("turns", "conformance")]:
+            for selected in (stage, ""):
+                with self.subTest(check=check, selected=selected):
+                    self.steps(selected, status=1, FAILING=check)
+
+    def test_stage_that_cannot_run_is_rejected(self) -> None:
+        self.assertIn("unknown STAGE 'tests'", self.execute(".ci/run", status=2, STAGE="lint,tests"))
+        self.assertIn("needs FACTS", self.execute(".ci/run", status=1, STAGE="recordings", FACTS=""))
+        self.assertNotIn("make replay", self.steps("", FACTS=""))
 
 
 class Merge(InFolder):
