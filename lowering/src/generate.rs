@@ -172,10 +172,13 @@ pub fn generate_compatible(input: Input, baseline: &Baseline) -> Output {
 }
 
 /// Like [`generate_compatible`], or [`generate()`] without a baseline, but with the programs of `cf-schemas/examples`.
-///
-/// `_documents` is ignored. Earlier releases validated synthesized examples against it.
-pub fn generate_with_examples(input: Input, baseline: Option<&Baseline>, _documents: BTreeMap<&str, &str>) -> Output {
+pub fn generate_package(input: Input, baseline: Option<&Baseline>) -> Output {
     generate_from(input, baseline, written::ALL)
+}
+
+/// The released form of [`generate_package`]. `_documents` is ignored.
+pub fn generate_with_examples(input: Input, baseline: Option<&Baseline>, _documents: BTreeMap<&str, &str>) -> Output {
+    generate_package(input, baseline)
 }
 
 fn generate_from(input: Input, baseline: Option<&Baseline>, examples: &[written::File]) -> Output {

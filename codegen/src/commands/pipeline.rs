@@ -11,7 +11,7 @@ use codegen::compat::inventory::Inventory;
 use codegen::emit::{self, OutputFile, report};
 use codegen::fetch::aws::{self, Arrival, Site};
 use codegen::fetch::{contents::Need, download, lock::Lock, providers, source::schema_files};
-use codegen::generate::generate_with_examples;
+use codegen::generate::generate_package;
 use codegen::source::overlay::Overlays;
 use codegen::{Availability, Input, Output, SkipReason, Supported};
 
@@ -210,7 +210,7 @@ fn run_stages(
         _ => BTreeSet::new(),
     };
 
-    let generate = move || generate_with_examples(input, baseline.as_ref(), BTreeMap::new());
+    let generate = move || generate_package(input, baseline.as_ref());
     let busy = console.busy("generating");
     let output = stages.stage("derive package and metadata", generate, |_| 0);
     busy.finish_and_clear();

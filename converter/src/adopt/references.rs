@@ -16,7 +16,8 @@ const ACCESS_KEY: &str = "AWS::IAM::AccessKey";
 pub(super) struct References {
     /// What stands for `Ref`, by resource.
     ids: HashMap<String, ExprKind>,
-    /// The resources whose place in the order a removed declaration stood for.
+    /// For each removed declaration, what its dependents must depend on instead: its instances and its own dependencies.
+    /// If `Waiter` depends on `Queue` and is omitted, its entry is `Queue`, so what came after `Waiter` still follows `Queue`.
     successors: HashMap<String, BTreeSet<String>>,
 }
 

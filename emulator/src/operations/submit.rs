@@ -17,6 +17,9 @@ use crate::entropy::{Digest, Entropy, digest};
 use crate::model::read;
 use crate::schema::ResourceType;
 
+/// Of this many types without service data, one has only its identifier in the final event.
+const SPARSE_ONE_IN: u32 = 3;
+
 /// Returns the digest that identifies identical requests and seeds their random values.
 pub(crate) fn content_digest(
     scope: &Scope,
@@ -32,7 +35,7 @@ pub(crate) fn content_digest(
 pub(super) fn event_model(call: &Call<'_>, resource: &ResourceType, model: &Value) -> Box<str> {
     let visible = call.core.handler_rules(&resource.name).read(resource, model);
     let known = call.core.service_data.for_type(&resource.name).event;
-    let is_full = call.core.options.switches.event_model.is_full(&resource.name, known, 3);
+    let is_full = call.core.options.switches.event_model.is_full(&resource.name, known, SPARSE_ONE_IN);
     let event_model = if is_full { visible } else { read::identifier_only(resource, &visible) };
     event_model.to_string().into()
 }

@@ -27,8 +27,8 @@ pub(crate) fn are_encodings(one: &str, other: &str) -> bool {
 
 /// Whether `encoded` is the string `plain` in Base64.
 pub(crate) fn encodes(encoded: &Value, plain: &Value) -> bool {
-    let texts = encoded.unsecret().as_str().zip(plain.unsecret().as_str());
-    texts.is_some_and(|(encoded, plain)| aws_smithy_types::base64::encode(plain) == encoded)
+    let strings = encoded.unsecret().as_str().zip(plain.unsecret().as_str());
+    strings.is_some_and(|(encoded, plain)| aws_smithy_types::base64::encode(plain) == encoded)
 }
 
 pub(crate) fn has_encoded_property(value: &Value) -> bool {

@@ -100,7 +100,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn t6_advice_names_native_equivalents_first() {
+    fn advice_names_native_equivalents_first() {
         for (token, expected) in [
             (
                 "iam:Policy",

@@ -25,7 +25,7 @@ pub(crate) enum ConflictKind {
     AmbiguousEdit,
     /// The same for a value of which the state does not show whether someone has set it or AWS has filled it in.
     AmbiguousEditOfPossibleDefault,
-    /// `ignoreChanges` keeps the live value at the path, but its entry cannot be told from another one.
+    /// `ignoreChanges` keeps the live value at the path, but its entry cannot be distinguished from another one.
     IgnoredInLookalike,
     /// A budget has ended the pairing of the list at the path, and an entry without a partner may have someone's value.
     TooManyEdits,
