@@ -15,10 +15,10 @@ BUILD = $(CARGO) build $(QUIET) --workspace
 TYPED := $(addprefix --features generated/,dynamodb iam logs s3 sqs)
 # Many tests mostly wait, so more run at once than there are cores.
 RUST_TEST_THREADS ?= $(shell expr `getconf _NPROCESSORS_ONLN` + 2)
-# Compiles test executables without optimization, lets the short runs of the Pulumi CLI collect less garbage, and lets
-# Python keep its bytecode.
-TEST = RUST_TEST_THREADS=$(RUST_TEST_THREADS) GOGC=400 PYTHONDONTWRITEBYTECODE= \
-	OUTER_RUSTC_WRAPPER="$(RUSTC_WRAPPER)" RUSTC_WRAPPER="$(CURDIR)/scripts/test-rustc.sh" $(CARGO) test
+# Compiles test executables and build scripts without optimization.
+WRAPPER = OUTER_RUSTC_WRAPPER="$(RUSTC_WRAPPER)" RUSTC_WRAPPER="$(CURDIR)/scripts/test-rustc.sh"
+# Lets the short runs of the Pulumi CLI collect less garbage, and lets Python keep its bytecode.
+TEST = RUST_TEST_THREADS=$(RUST_TEST_THREADS) GOGC=400 PYTHONDONTWRITEBYTECODE= $(WRAPPER) $(CARGO) test
 # The tests of the slow tier are those in a module of this name.
 SLOW := slow::
 # Both tiers select the same targets, so that they share one build. The test filters follow.
@@ -180,10 +180,10 @@ test-slow: pulumi generate $(GRPC_PYTHON) $(SAM_PYTHON) $(SDK_PYTHON) ## Run the
 lint: generate ## Check formatting and run the linters
 	scripts/lint.sh
 	$(CARGO) fmt --all --check
-	$(CARGO) clippy --workspace --all-targets -- -D warnings
+	$(WRAPPER) $(CARGO) clippy --workspace --all-targets -- -D warnings
 	$(CARGO) clippy --workspace $(TYPED) --test types --example queue -- -D warnings
 	RUSTDOC="$(CURDIR)/tools/public-api/rustdoc.sh" RUSTDOCFLAGS="$(DOC_LINKS)" \
-		$(CARGO) doc $(QUIET) --workspace --no-deps --document-private-items --keep-going --features generated/typed
+		$(WRAPPER) $(CARGO) doc $(QUIET) --workspace --no-deps --document-private-items --keep-going --features generated/typed
 	$(CARGO) fmt --manifest-path tools/public-api/Cargo.toml --check
 	$(CARGO) clippy $(API_TOOL) --all-targets -- -D warnings
 

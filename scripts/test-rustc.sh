@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# A RUSTC_WRAPPER that compiles tests and examples without optimization. They link to the optimized libraries, and
-# optimizing them takes far longer than it saves. Cargo's profiles cannot tell a package's tests from its library.
+# A RUSTC_WRAPPER that compiles tests, examples and build scripts without optimization. They link to the optimized
+# libraries, and optimizing them takes far longer than it saves. Cargo's profiles cannot tell them from a package's library.
 for argument; do
-  if [[ $argument == --test || $argument == */examples/*.rs ]]; then
+  if [[ $argument == --test || $argument == build_script_build || $argument == */examples/*.rs ]]; then
     set -- "$@" -C opt-level=0 -C debug-assertions=off
     break
   fi
