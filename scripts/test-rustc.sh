@@ -7,4 +7,9 @@ for argument; do
     break
   fi
 done
+
+# A second optimization, across a crate's codegen units, also takes longer than it saves. With `lto = "off"` in the
+# profile, Cargo would compile the dependencies again for each selection of programs. An incremental build keeps the
+# pass, because a change of this option would discard its cache.
+[[ " $* " == *" incremental="* ]] || set -- "$@" -C lto=off
 exec ${OUTER_RUSTC_WRAPPER:+"$OUTER_RUSTC_WRAPPER"} "$@"
