@@ -28,8 +28,9 @@ fn index_links_to_every_page() {
 
     let mut missing = pages_below(&docs);
     assert!(missing.contains(&docs.join("user/getting-started.md")), "the search found {missing:?}");
-    // These two only redirect the links that releases print.
-    let unlisted = [index_path, docs.join("user/write-only.md"), docs.join("user/emptying.md")];
-    missing.retain(|page| !unlisted.contains(page) && !linked.contains(page));
+    // These only redirect the links that releases print.
+    let redirects = ["names.md", "sdks.md", "testing.md", "user/emptying.md", "user/write-only.md"];
+    let unlisted = redirects.map(|page| docs.join(page));
+    missing.retain(|page| *page != index_path && !unlisted.contains(page) && !linked.contains(page));
     assert!(missing.is_empty(), "add these pages to docs/README.md: {missing:#?}");
 }
