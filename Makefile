@@ -10,12 +10,12 @@ unexport TARGET
 # Cargo shows progress on a terminal and only errors in a pipe.
 QUIET := $(shell test -t 2 || echo --quiet)
 # Selecting the whole workspace gives every target the same dependency features, so that nothing compiles twice.
-BUILD = $(CARGO) build $(QUIET) --workspace
+BUILD = $(WRAPPER) $(CARGO) build $(QUIET) --workspace
 # The features for the tests of the typed modules. A separate step keeps these features out of the crates that depend on `generated`.
 TYPED := $(addprefix --features generated/,dynamodb iam logs s3 sqs)
 # Many tests mostly wait, so more run at once than there are cores.
 RUST_TEST_THREADS ?= $(shell expr `getconf _NPROCESSORS_ONLN` + 2)
-# Compiles test executables and build scripts without optimization.
+# Skips optimizations that take longer than they save.
 WRAPPER = OUTER_RUSTC_WRAPPER="$(RUSTC_WRAPPER)" RUSTC_WRAPPER="$(CURDIR)/scripts/test-rustc.sh"
 # Lets the short runs of the Pulumi CLI collect less garbage, and lets Python keep its bytecode.
 TEST = RUST_TEST_THREADS=$(RUST_TEST_THREADS) GOGC=400 PYTHONDONTWRITEBYTECODE= $(WRAPPER) $(CARGO) test
