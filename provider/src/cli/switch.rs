@@ -209,13 +209,17 @@ fn next_steps(stacks: &[Stack], is_healthy: bool) -> Vec<String> {
     let protect = |stack: &Stack| stack.commands().set_config(&[], "aws-native:protectData", Argument::Known("true"));
     let protections: String = unprotected.map(protect).map(line).collect();
 
-    let start = if is_healthy { "Read" } else { "Correct what has FAILED above. Then read" };
     let has_pending = stacks.iter().any(|stack| stack.lock() == Some(Lock::Pending));
     let reason = if has_pending { " The Go provider can still destroy a stack whose lock is pending." } else { "" };
-    let mut steps = vec![format!("{start} a preview and run `pulumi up`.{reason}{deployments}")];
-    if !protections.is_empty() {
-        steps.push(format!("Block the deletion of buckets, tables and other data, and deploy that too.{protections}"));
+
+    let mut steps = Vec::new();
+    if !is_healthy {
+        steps.push("Correct what has FAILED above.".to_owned());
     }
+    if !protections.is_empty() {
+        steps.push(format!("Block the deletion of buckets, tables and other data.{protections}"));
+    }
+    steps.push(format!("Read a preview and run `pulumi up`.{reason}{deployments}"));
     steps.push(format!(
         "Commit the project's and the stacks' files. On other machines and in CI, run `{PROGRAM} install --project`, \
          with a release later than 1.85.1005: a lock also stops the earlier ones."
