@@ -43,6 +43,8 @@ topics! {
     ORIGINAL = 224,
     OTHER_LOCATION = 225,
     PATCH_SIZE = 226,
+    VANISHED = 227,
+    UNPLANNED_REMOVAL = 228,
 }
 
 impl fmt::Display for Topic {

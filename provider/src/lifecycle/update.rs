@@ -27,6 +27,7 @@ use crate::change::plan::{Plan, ignore};
 use crate::change::{obstacles, predict};
 use crate::compare::transforms::report;
 use crate::diagnostics::commands::Pulumi;
+use crate::diagnostics::manual::Topic;
 use crate::diagnostics::redact::Secrets;
 use crate::inputs::autoname::origin::NameOrigin;
 use crate::inputs::validate::Schema;
@@ -361,7 +362,8 @@ fn preview(resource_type: ResourceType, sides: &Sides<'_>, plan: &Plan) -> Map {
 
 fn not_found(resource: Resource, request: &UpdateRequest) -> Failure {
     let (id, refresh) = (&request.id, Pulumi::for_step(&request.urn).refresh_one(&request.urn));
-    let message = format!("updating resource: {} `{id}` no longer exists; run `{refresh}`", resource.cfn_type());
+    let (cfn_type, more) = (resource.cfn_type(), Topic::VANISHED);
+    let message = format!("updating resource: {cfn_type} `{id}` no longer exists; run `{refresh}`{more}");
     Failure::Refused { code: Code::NotFound, message }
 }
 

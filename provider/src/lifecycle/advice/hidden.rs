@@ -6,6 +6,7 @@ use value::{Map, Urn};
 use crate::change::patch::Entries;
 use crate::change::plan::Plan;
 use crate::diagnostics::commands::Pulumi;
+use crate::diagnostics::manual::Topic;
 use crate::lifecycle::sides::Sides;
 use crate::model::place::Object;
 use crate::model::resource_type::ResourceType;
@@ -63,9 +64,10 @@ pub(in crate::lifecycle) fn blocking(lists: &[Entries], urn: &Urn) -> String {
          next step: add each item to the program or delete it in AWS, then run `pulumi up` again.\n  \
          {}\n  \
          caution: that command also reverts every other change to the resource, such as a scaled capacity or another \
-         tool's tags.",
+         tool's tags.{}",
         lists.iter().map(describe).collect::<Vec<_>>().join(" and "),
-        refresh_step("Or let Pulumi remove them", urn)
+        refresh_step("Or let Pulumi remove them", urn),
+        Topic::UNPLANNED_REMOVAL
     )
 }
 
