@@ -140,7 +140,8 @@ async fn deleted_resource_cannot_be_updated() {
     match run(types::role(), &FakeCloud::default(), json!({}), json!({ "description": "2" })).await {
         Err(Failure::Refused { code: Code::NotFound, message }) => {
             assert!(message.contains("run `pulumi refresh --target 'urn:pulumi:dev::"), "{message}");
-            assert!(message.ends_with("' --stack dev`"), "{message}");
+            let end = "' --stack dev`\n  more: run `pulumi-resource-aws-native explain E227` (errors.md)";
+            assert!(message.ends_with(end), "{message}");
         }
         other => panic!("{other:?}"),
     }
