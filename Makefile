@@ -10,13 +10,15 @@ unexport TARGET
 # Cargo shows progress on a terminal and only errors in a pipe.
 QUIET := $(shell test -t 2 || echo --quiet)
 # Selecting the whole workspace gives every target the same dependency features, so that nothing compiles twice.
-BUILD = $(WRAPPER) $(CARGO) build $(QUIET) --workspace
+CARGO_BUILD = $(CARGO) build $(QUIET) --workspace
+# For the profile `dev`.
+BUILD = $(WRAPPER) $(CARGO_BUILD)
 # The features for the tests of the typed modules. A separate step keeps these features out of the crates that depend on `generated`.
 TYPED := $(addprefix --features generated/,dynamodb iam logs s3 sqs)
 # Many tests mostly wait, so more run at once than there are cores.
 RUST_TEST_THREADS ?= $(shell expr `getconf _NPROCESSORS_ONLN` + 2)
 # Skips optimizations that take longer than they save.
-WRAPPER = OUTER_RUSTC_WRAPPER="$(RUSTC_WRAPPER)" RUSTC_WRAPPER="$(CURDIR)/scripts/test-rustc.sh"
+WRAPPER = OUTER_RUSTC_WRAPPER="$(or $(RUSTC_WRAPPER),$(CARGO_BUILD_RUSTC_WRAPPER))" RUSTC_WRAPPER="$(CURDIR)/scripts/test-rustc.sh"
 # Lets the short runs of the Pulumi CLI collect less garbage, and lets Python keep its bytecode.
 TEST = RUST_TEST_THREADS=$(RUST_TEST_THREADS) GOGC=400 PYTHONDONTWRITEBYTECODE= $(WRAPPER) $(CARGO) test
 # The tests of the slow tier are those in a module of this name.
@@ -192,7 +194,7 @@ generate: ## Regenerate the package [SCHEMAS=latest|VERSION] [SOURCE=aws|PATH] [
 # The prefix names a Cargo profile, so that the generator shares its dependencies with the programs that are built next.
 generate release-generate provider-generate:
 	@$(CARGO) fetch --quiet --target host-tuple
-	@$(BUILD) $(addprefix --profile ,$(GENERATOR_PROFILE)) --bin pulumi-gen-aws-native
+	@$(if $(GENERATOR_PROFILE),$(CARGO_BUILD) --profile $(GENERATOR_PROFILE),$(BUILD)) --bin pulumi-gen-aws-native
 	@$(TARGET)/$(or $(GENERATOR_PROFILE),debug)/pulumi-gen-aws-native generate $(GENERATE_FLAGS)
 
 .PHONY: accept
@@ -395,7 +397,7 @@ ministack: pulumi generate ## Deploy a stack to ministack, an independent AWS em
 
 .PHONY: matrix
 matrix: build ## Run the lifecycle of every type [TYPES=AWS::S3,...] [PERCENT=100] [SEED=N] [PEER=DIR]
-	@$(BUILD) --release --bin matrix
+	@$(CARGO_BUILD) --release --bin matrix
 	@$(TARGET)/release/matrix --types "$(TYPES)" --percent $(or $(PERCENT),100) --seed $(or $(SEED),1) $(if $(PEER),--peer "$(PEER)")
 
 .PHONY: chaos
@@ -493,7 +495,7 @@ bench-yaml: build tools $(GRPC_PYTHON) ## Measure the YAML host beside the refer
 
 .PHONY: bench-ubx
 bench-ubx: build pulumi ## Measure the overhead of Compile and Apply [COUNT=1000] [ROUNDS=5]
-	@$(BUILD) --release --bin services
+	@$(CARGO_BUILD) --release --bin services
 	@$(TARGET)/release/services $@ --count $(or $(COUNT),1000) --rounds $(or $(ROUNDS),5)
 
 .PHONY: bench-converter
@@ -506,7 +508,7 @@ bench-discover: build ## Measure a discovery of 1,000 and 10,000 resources, and 
 
 .PHONY: bench-emulator
 bench-emulator: generate ## Measure the emulator's throughput, latency and memory
-	@$(BUILD) --release --bin cloudcontrol-emulator
+	@$(CARGO_BUILD) --release --bin cloudcontrol-emulator
 	@$(BUILD) --bin load
 	@$(TARGET)/debug/load --emulator $(TARGET)/release/cloudcontrol-emulator $(LOAD)
 

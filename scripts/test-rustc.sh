@@ -12,4 +12,7 @@ done
 # profile, Cargo would compile the dependencies again for each selection of programs. An incremental build keeps the
 # pass, because a change of this option would discard its cache.
 [[ " $* " == *" incremental="* ]] || set -- "$@" -C lto=off
+
+# The user's own wrapper, such as sccache, runs next, unless it is this script.
+if [[ ${OUTER_RUSTC_WRAPPER:-} -ef $0 ]]; then unset OUTER_RUSTC_WRAPPER; fi
 exec ${OUTER_RUSTC_WRAPPER:+"$OUTER_RUSTC_WRAPPER"} "$@"
