@@ -125,14 +125,15 @@ class Stages(InFolder):
             self.write(f".ci/{name}", (SCRIPTS.parent / ".ci" / name).read_text())
         for tool in ("cargo", "sha256sum", "shellcheck", "javac", "mvn", "initdb"):
             self.write(f"path/{tool}", "#!/bin/sh\n")
-        for program in ("target/debug/matrix", "scripts/go.sh"):
+        for program in ("target/debug/matrix", "scripts/go.sh", "scripts/tools.sh"):
             self.write(program, "#!/bin/sh\n")
         self.write("path/git", "#!/bin/sh\necho 1234567\n")
         self.write("path/make", '#!/bin/sh\n[ "$1" != "$FAILING" ]\n')
         self.write("facts/reference/file", "")
 
     def steps(self, stage: str, status: int = 0, **variables: str) -> list[str]:
-        output = self.execute(".ci/run", status=status, **{"STAGE": stage, "FULL": "1", "FACTS": "facts"} | variables)
+        defaults = {"STAGE": stage, "FULL": "1" if stage in ("", "turns") else "0", "TURN": "", "FACTS": "facts"}
+        output = self.execute(".ci/run", status=status, **defaults | variables)
         return re.findall(r"^==> (.*)", output, re.MULTILINE)
 
     def test_jobs_of_the_workflow_run_every_check_once(self) -> None:
@@ -156,6 +157,9 @@ class Stages(InFolder):
 
     def test_stage_that_cannot_run_is_rejected(self) -> None:
         self.assertIn("unknown STAGE 'tests'", self.execute(".ci/run", status=2, STAGE="lint,tests"))
+        self.assertIn("unknown STAGE 'tests'", self.execute(".ci/run", status=2, STAGE="lint\ntests"))
+        for selection in ({"TURN": "go"}, {"FULL": "1"}):
+            self.assertIn("add `turns` to STAGE", self.execute(".ci/run", status=2, STAGE="test", **selection))
         self.assertIn("needs FACTS", self.execute(".ci/run", status=1, STAGE="recordings", FACTS=""))
         self.assertNotIn("make replay", self.steps("", FACTS=""))
 
