@@ -25,9 +25,6 @@ jobs:
           - >-
             ${{ (vars.FACTS_REPOSITORY || !github.event.repository.fork) && github.actor != 'dependabot[bot]' &&
             (github.event_name == 'push' || github.event.pull_request.head.repo.full_name == github.repository) }}
-        exclude:
-          - stage: recordings
-            has-recordings: false
     runs-on: ubuntu-24.04
     timeout-minutes: 120
     env:
@@ -67,12 +64,15 @@ jobs:
           token: ${{ secrets.FACTS_TOKEN }}
       - name: Allow the user namespaces of `make check-static` and `make check-platforms`
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
-      - run: .ci/run
+      # The job itself must run, because a required check that never reports blocks the pull request.
+      - if: matrix.has-recordings || matrix.stage != 'recordings'
+        run: .ci/run
         env:
           STAGE: ${{ matrix.stage }}
           # Adds the slow checks of the changed paths.
           BASE: ${{ github.event.pull_request.base.sha }}
       - name: Keep our own crates out of the cache, as every checkout compiles them again
+        if: matrix.has-recordings || matrix.stage != 'recordings'
         run: cargo clean --workspace
 
   # Real systems, with Microsoft's and Apple's compilers, which `make check-platforms` only approximates.

@@ -44,6 +44,7 @@ jobs:
           turns=$(FULL=1 .ci/turns 0 | grep -vxE 'windows|arm64|macos' | paste -sd ,)
           TURN=$turns .ci/run
       - run: make check-git-install
+      - run: make provider && bin/pulumi-resource-aws-native --version
 
   build:
     strategy:

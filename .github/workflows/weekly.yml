@@ -37,6 +37,26 @@ jobs:
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: FULL=1 .ci/run
 
+  # What a fork or a user has: no recordings, and the build of the README.
+  public:
+    if: vars.FACTS_REPOSITORY || !github.event.repository.fork
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: actions/setup-go@v6
+        with:
+          go-version-file: tools/pulumi-cli/go.mod
+          cache-dependency-path: tools/*/go.sum
+      - uses: actions/setup-python@v6
+        with:
+          python-version: "3.11"
+      - run: make provider && bin/pulumi-resource-aws-native --version
+      - run: FACTS='' STAGE=lint,test,slow .ci/run
+
   # A new seed can find an old fault, so other runs keep theirs: a change must fail only for its own faults.
   search:
     if: vars.FACTS_REPOSITORY || !github.event.repository.fork
