@@ -48,7 +48,8 @@ pub(super) fn folder_version(project: &Project, requested: &[Version]) -> Result
         }
         ([version], _) => Ok(version.clone()),
         ([], None) => bail!(
-            "the project file names no copy in {INSTALL_FOLDER} yet; add `--as VERSION` with the version of the \
+            "the project file has no `plugins` block for a binary in {INSTALL_FOLDER}; run `switch`, or restore the \
+             block if it was lost. To install without switching, add `--as VERSION` with the version of the \
              {PACKAGE} SDK, which `pulumi about` lists"
         ),
         _ => bail!("a project's copy serves every version; pass `--as` once, with the version of the SDK"),
