@@ -8,6 +8,8 @@ use super::*;
 fn discovery_works_on_ministack() {
     let Some(mock) = Ministack::start().unwrap() else { return };
     let origin = Sandbox::of_program("ministack", mock.url()).unwrap();
+    // The config key below is named after the function, and discovery keeps a generated suffix that has only digits.
+    origin.edit("runtime: nodejs22.x", "functionName: function-3f9c2ab\n      runtime: nodejs22.x").unwrap();
     origin.configure("apiKey", "canary-ministack-51", true).unwrap();
     origin.up().unwrap();
     let keys = |sandbox: &Sandbox| {
