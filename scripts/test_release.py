@@ -158,6 +158,7 @@ class Stages(InFolder):
     def test_stage_that_cannot_run_is_rejected(self) -> None:
         self.assertIn("unknown STAGE 'tests'", self.execute(".ci/run", status=2, STAGE="lint,tests"))
         self.assertIn("unknown STAGE 'tests'", self.execute(".ci/run", status=2, STAGE="lint\ntests"))
+        self.assertIn("unknown TURN 'og'", self.execute(".ci/run", status=2, TURN="go\nog"))
         for selection in ({"TURN": "go"}, {"FULL": "1"}):
             self.assertIn("add `turns` to STAGE", self.execute(".ci/run", status=2, STAGE="test", **selection))
         self.assertIn("needs FACTS", self.execute(".ci/run", status=1, STAGE="recordings", FACTS=""))
