@@ -182,7 +182,7 @@ test-slow: pulumi generate $(GRPC_PYTHON) $(SAM_PYTHON) $(SDK_PYTHON) ## Run the
 lint: generate ## Check formatting and run the linters
 	scripts/lint.sh
 	$(CARGO) fmt --all --check
-	$(WRAPPER) $(CARGO) clippy --workspace --all-targets -- -D warnings
+	$(WRAPPER) $(CARGO) clippy --workspace --all-targets --features generated/typed -- -D warnings
 	$(CARGO) clippy --workspace $(TYPED) --test types --example queue -- -D warnings
 	RUSTDOC="$(CURDIR)/tools/public-api/rustdoc.sh" RUSTDOCFLAGS="$(DOC_LINKS)" \
 		$(WRAPPER) $(CARGO) doc $(QUIET) --workspace --no-deps --document-private-items --keep-going --features generated/typed
