@@ -48,6 +48,9 @@ BOTOCORE := $(TARGET)/service-names/installed.txt
 API_TOOL := --locked --manifest-path tools/public-api/Cargo.toml --target-dir $(TARGET)/public-api
 # Makes rustdoc reject broken links without writing any page.
 DOC_LINKS := -Zunstable-options --check --document-hidden-items -Awarnings -Drustdoc::broken_intra_doc_links
+# `cargo doc` first checks the workspace's libraries. With the variables that `cargo clippy -- -D warnings` sets, it reuses
+# clippy's results instead. If another version of clippy sets others, that costs only time.
+AFTER_CLIPPY = RUSTC_WORKSPACE_WRAPPER="$$(rustc --print sysroot)/bin/clippy-driver" CLIPPY_ARGS=-D__CLIPPY_HACKERY__warnings__CLIPPY_HACKERY__
 PLUGIN := pulumi-resource-aws-native
 TOOLS := cloudcontrol-emulator pulumi-converter-cloudformation pulumi-gen-aws-native ubx-pulumi
 BINARIES := $(PLUGIN) pulumi-language-yaml $(TOOLS)
@@ -184,7 +187,7 @@ lint: generate ## Check formatting and run the linters
 	$(CARGO) fmt --all --check
 	$(WRAPPER) $(CARGO) clippy --workspace --all-targets --features generated/typed -- -D warnings
 	$(CARGO) clippy --workspace $(TYPED) --test types --example queue -- -D warnings
-	RUSTDOC="$(CURDIR)/tools/public-api/rustdoc.sh" RUSTDOCFLAGS="$(DOC_LINKS)" \
+	$(AFTER_CLIPPY) RUSTDOC="$(CURDIR)/tools/public-api/rustdoc.sh" RUSTDOCFLAGS="$(DOC_LINKS)" \
 		$(WRAPPER) $(CARGO) doc $(QUIET) --workspace --no-deps --document-private-items --keep-going --features generated/typed
 	$(CARGO) fmt --manifest-path tools/public-api/Cargo.toml --check
 	$(CARGO) clippy $(API_TOOL) --all-targets -- -D warnings
@@ -240,7 +243,7 @@ check-changes: ## Fail on breaking API changes [BASE=origin/main]
 .PHONY: check-api
 check-api: generate ## Fail if a released Rust item changed, or a new one is not listed
 	@$(CARGO) test $(QUIET) $(API_TOOL) --test changes
-	@scripts/check-api.sh check
+	@$(AFTER_CLIPPY) scripts/check-api.sh check
 
 .PHONY: check-published
 check-published: pulumi generate ## Compare inputs and imported code with the published Python SDK [PROVIDER=FILE]
