@@ -1,6 +1,11 @@
 #!/usr/bin/env bash
-# A RUSTC_WRAPPER that compiles tests, examples and build scripts without optimization. They link to the optimized
-# libraries, and optimizing them takes far longer than it saves. Cargo's profiles cannot tell them from a package's library.
+# A RUSTC_WRAPPER that adjusts the optimization of the profile `dev` where Cargo's profiles cannot.
+
+# At level 1, a crate calls the generic functions that its unoptimized dependencies have compiled; at level 2 it compiles
+# its own. That pays off when one build runs all checks, as in CI, but not when it is repeated after each edit.
+if [[ ${CARGO_INCREMENTAL:-} == 0 && " $* " == *" opt-level=1 "* ]]; then set -- "$@" -C opt-level=2; fi
+
+# Tests, examples and build scripts link to the optimized libraries, and optimizing them takes far longer than it saves.
 for argument; do
   if [[ $argument == --test || $argument == build_script_build || $argument == */examples/*.rs ]]; then
     set -- "$@" -C opt-level=0 -C debug-assertions=off
