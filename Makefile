@@ -11,6 +11,8 @@ unexport TARGET
 QUIET := $(shell test -t 2 || echo --quiet)
 # Selecting the whole workspace gives every target the same dependency features, so that nothing compiles twice.
 CARGO_BUILD = $(CARGO) build $(QUIET) --workspace
+# The programs that users run are built without the two crates that enable features for tests, such as tokio's test clock.
+SHIPPED := --workspace --exclude tests --exclude demo
 # For the profile `dev`.
 BUILD = $(WRAPPER) $(CARGO_BUILD)
 # The features for the tests of the typed modules. A separate step keeps these features out of the crates that depend on `generated`.
@@ -27,7 +29,7 @@ SLOW := slow::
 TIER = $(if $(FACTS),FACTS="$(abspath $(FACTS))" )$(TEST) --workspace --no-fail-fast \
 	$(if $(filter 1,$(TIMES)),--config 'target."cfg(all())".runner="$(CURDIR)/scripts/timed-test.sh"') -- $(if $(FACTS),--include-ignored)
 CARGO_ONLY := --workspace --no-fail-fast --lib --bin pulumi-gen-aws-native --bin cloudcontrol-emulator --test it --test depth
-# With `--workspace`, Cargo would build every crate's `it`. This compiles some dependencies once more, with fewer features.
+# With `--workspace`, Cargo would build every crate's `it`. The provider's dev-dependencies keep the features the same.
 PROVIDER_ONLY = --package provider --no-fail-fast --lib --test it $(UNOPTIMIZED)
 # Fails if ONLY is set and matches none of the tests that the given arguments of Cargo select.
 require_match = $(if $(ONLY),tests=$$($(TEST) $(QUIET) $(1) --list $(ONLY)) && { grep -q ': test$$' <<<"$$tests" || \
@@ -48,17 +50,13 @@ BOTOCORE := $(TARGET)/service-names/installed.txt
 API_TOOL := --locked --manifest-path tools/public-api/Cargo.toml --target-dir $(TARGET)/public-api
 # Makes rustdoc reject broken links without writing any page.
 DOC_LINKS := -Zunstable-options --check --document-hidden-items -Awarnings -Drustdoc::broken_intra_doc_links
-# `cargo doc` first checks the workspace's libraries. With the variables that `cargo clippy -- -D warnings` sets, it reuses
-# clippy's results instead. If another version of clippy sets others, that costs only time.
-AFTER_CLIPPY = RUSTC_WORKSPACE_WRAPPER="$$(rustc --print sysroot)/bin/clippy-driver" CLIPPY_ARGS=-D__CLIPPY_HACKERY__warnings__CLIPPY_HACKERY__
 PLUGIN := pulumi-resource-aws-native
 TOOLS := cloudcontrol-emulator pulumi-converter-cloudformation pulumi-gen-aws-native ubx-pulumi
 BINARIES := $(PLUGIN) pulumi-language-yaml $(TOOLS)
 # Never overwrites a binary in place: Linux rejects that while it runs, and macOS may kill it for its cached signature.
 copy_to_bin = mkdir -p bin && rm -f $(addprefix bin/,$(2)) && cp $(addprefix $(TARGET)/$(1)/,$(2)) bin/
 # Cargo ignores a `--config` before the subcommand if another follows it.
-STATIC_BUILD = $(CARGO) build --config scripts/static.toml --workspace
-SHIPPED_BUILD = $(STATIC_BUILD) --profile dist
+STATIC_BUILD = $(CARGO) build --config scripts/static.toml
 STATIC_TARGET = $(TARGET)/$(shell rustc --print host-tuple)
 INPUT_FLAGS = $(if $(SOURCE),--source "$(SOURCE)") $(if $(ADD),--add "$(ADD)") $(if $(REGIONS),--region "$(REGIONS)")
 GENERATE_FLAGS = $(if $(SCHEMAS),--schemas "$(SCHEMAS)") $(INPUT_FLAGS) $(if $(STRICT),--strict)
@@ -103,12 +101,12 @@ demo-package demo-convert demo-discover demo-ubx demo-lumi: pulumi generate
 
 .PHONY: provider
 provider: provider-generate ## Build only the plugin into bin/
-	$(CARGO) build --profile provider --workspace --bin $(PLUGIN)
+	$(CARGO) build --profile provider $(SHIPPED) --bin $(PLUGIN)
 	@$(call copy_to_bin,provider,$(PLUGIN))
 
 .PHONY: build
 build: release-generate ## Build release binaries of all programs into bin/
-	$(CARGO) build --release --workspace $(addprefix --bin ,$(BINARIES))
+	$(CARGO) build --release $(SHIPPED) $(addprefix --bin ,$(BINARIES))
 	@$(call copy_to_bin,release,$(BINARIES))
 	@ln -sf pulumi-resource-aws-native bin/lumi-resource-aws-native
 	@ln -sf pulumi-converter-cloudformation bin/cf2pulumi
@@ -185,9 +183,9 @@ test-slow: pulumi generate $(GRPC_PYTHON) $(SAM_PYTHON) $(SDK_PYTHON) ## Run the
 lint: generate ## Check formatting and run the linters
 	scripts/lint.sh
 	$(CARGO) fmt --all --check
-	$(WRAPPER) $(CARGO) clippy --workspace --all-targets --features generated/typed -- -D warnings
+	$(WRAPPER) $(CARGO) clippy --workspace --all-targets -- -D warnings
 	$(CARGO) clippy --workspace $(TYPED) --test types --example queue -- -D warnings
-	$(AFTER_CLIPPY) RUSTDOC="$(CURDIR)/tools/public-api/rustdoc.sh" RUSTDOCFLAGS="$(DOC_LINKS)" \
+	RUSTDOC="$(CURDIR)/tools/public-api/rustdoc.sh" RUSTDOCFLAGS="$(DOC_LINKS)" \
 		$(WRAPPER) $(CARGO) doc $(QUIET) --workspace --no-deps --document-private-items --keep-going --features generated/typed
 	$(CARGO) fmt --manifest-path tools/public-api/Cargo.toml --check
 	$(CARGO) clippy $(API_TOOL) --all-targets -- -D warnings
@@ -197,7 +195,7 @@ generate: ## Regenerate the package [SCHEMAS=latest|VERSION] [SOURCE=aws|PATH] [
 # The prefix names a Cargo profile, so that the generator shares its dependencies with the programs that are built next.
 generate release-generate provider-generate:
 	@$(CARGO) fetch --quiet --target host-tuple
-	@$(if $(GENERATOR_PROFILE),$(CARGO_BUILD) --profile $(GENERATOR_PROFILE),$(BUILD)) --bin pulumi-gen-aws-native
+	@$(if $(GENERATOR_PROFILE),$(CARGO) build $(QUIET) $(SHIPPED) --profile $(GENERATOR_PROFILE),$(BUILD)) --bin pulumi-gen-aws-native
 	@$(TARGET)/$(or $(GENERATOR_PROFILE),debug)/pulumi-gen-aws-native generate $(GENERATE_FLAGS)
 
 .PHONY: accept
@@ -228,8 +226,8 @@ accept-api: generate ## Add new public Rust items to the listing in api/ [RELEAS
 	@scripts/check-api.sh $(if $(RELEASE),release,accept)
 
 .PHONY: dist
-dist: generate ## Build release archives with static binaries into dist/ [PLUGIN_DOWNLOAD_URL=URL]
-	$(SHIPPED_BUILD) $(addprefix --bin ,$(BINARIES))
+dist: ## Build release archives with static binaries into dist/ [PLUGIN_DOWNLOAD_URL=URL]
+	CARGO="$(CARGO)" scripts/build-dist.sh $(GENERATE_FLAGS)
 	@rm -rf dist
 	@python3 scripts/dist.py $(STATIC_TARGET)/dist dist
 
@@ -243,7 +241,7 @@ check-changes: ## Fail on breaking API changes [BASE=origin/main]
 .PHONY: check-api
 check-api: generate ## Fail if a released Rust item changed, or a new one is not listed
 	@$(CARGO) test $(QUIET) $(API_TOOL) --test changes
-	@$(AFTER_CLIPPY) scripts/check-api.sh check
+	@scripts/check-api.sh check
 
 .PHONY: check-published
 check-published: pulumi generate ## Compare inputs and imported code with the published Python SDK [PROVIDER=FILE]
@@ -285,7 +283,7 @@ check-git-install: pulumi ## Deploy a program after `cargo install --git`
 .PHONY: check-static
 check-static: pulumi generate ## Deploy a program with a static development build, in a root without shared libraries
 	@$(BUILD) $(addprefix --bin ,$(TOOLS))
-	@CARGO_INCREMENTAL=0 $(STATIC_BUILD) $(QUIET) $(UNOPTIMIZED) --bin $(PLUGIN) --bin pulumi-language-yaml
+	@CARGO_INCREMENTAL=0 $(STATIC_BUILD) $(QUIET) $(SHIPPED) $(UNOPTIMIZED) --bin $(PLUGIN) --bin pulumi-language-yaml
 	@ln -f $(addprefix $(TARGET)/debug/,$(TOOLS)) $(STATIC_TARGET)/debug/
 	@python3 scripts/dist.py --level=0 --allow-dynamic $(STATIC_TARGET)/debug $(STATIC_TARGET)/archives >/dev/null
 	@scripts/check-install.sh static $(STATIC_TARGET)/archives
@@ -399,14 +397,15 @@ conformance: generate $(GRPC_PYTHON) ## Run Pulumi's language conformance suite 
 .PHONY: ministack
 ministack: pulumi generate ## Deploy a stack to ministack, an independent AWS emulator
 	@$(BUILD) --bins
-	@MINISTACK=required $(CARGO) test $(QUIET) --workspace --test e2e ministack
+	@MINISTACK=required $(TEST) $(QUIET) --workspace --test e2e ministack
 
 ##@ Stress tests
 
 .PHONY: matrix
 matrix: build ## Run the lifecycle of every type [TYPES=AWS::S3,...] [PERCENT=100] [SEED=N] [PEER=DIR]
-	@$(CARGO_BUILD) --release --bin matrix
-	@$(TARGET)/release/matrix --types "$(TYPES)" --percent $(or $(PERCENT),100) --seed $(or $(SEED),1) $(if $(PEER),--peer "$(PEER)")
+	@$(BUILD) --bin matrix
+	@$(TARGET)/debug/matrix $(if $(PEER),--peer "$(PEER)",--provider bin/$(PLUGIN)) --emulator bin/cloudcontrol-emulator \
+		--types "$(TYPES)" --percent $(or $(PERCENT),100) --seed $(or $(SEED),1)
 
 .PHONY: chaos
 chaos: pulumi generate ## Deploy stacks of COUNT types under fault injection [COUNT=40] [SEEDS=1,2,3,4] [PROFILE=FILE]
@@ -415,11 +414,11 @@ chaos: pulumi generate ## Deploy stacks of COUNT types under fault injection [CO
 
 .PHONY: fuzz
 fuzz: ## Fuzz the provider [SECONDS=120] [SEED=N] [KEEP=1 saves new inputs]
-	@FUZZ_SECONDS=$(or $(SECONDS),120) FUZZ_SEED=$(or $(SEED),1) $(if $(KEEP),FUZZ_KEEP=1) $(CARGO) test $(QUIET) --workspace --test fuzz -- --nocapture corpora_replay fuzzing_finds_no_crash
+	@FUZZ_SECONDS=$(or $(SECONDS),120) FUZZ_SEED=$(or $(SEED),1) $(if $(KEEP),FUZZ_KEEP=1) $(TEST) $(QUIET) --workspace --test fuzz -- --nocapture corpora_replay fuzzing_finds_no_crash
 
 .PHONY: fuzz-yaml
 fuzz-yaml: ## Fuzz the YAML reader, the expression parser, the operators and the PCL reader [SECONDS=120] [SEED=N]
-	@FUZZ_SECONDS=$(or $(SECONDS),120) FUZZ_SEED=$(or $(SEED),1) $(CARGO) test $(QUIET) --workspace --lib fuzz:: -- --nocapture
+	@FUZZ_SECONDS=$(or $(SECONDS),120) FUZZ_SEED=$(or $(SEED),1) $(TEST) $(QUIET) --workspace --lib fuzz:: -- --nocapture
 
 .PHONY: kill
 kill: pulumi generate ## Kill the provider and the engine during operations [COUNT=210] [SEED=N]
@@ -444,7 +443,7 @@ stack-histories: pulumi generate ## Check random histories of whole stacks [COUN
 .PHONY: kill-ubx
 kill-ubx: pulumi generate $(GRPC_PYTHON) ## Kill a UbxPlugin client, then a server, during Apply [COUNT=20] [SEED=N]
 	@$(BUILD) --bins
-	@UBX_KILLS=$(or $(COUNT),20) UBX_KILLS_SEED=$(or $(SEED),1) $(CARGO) test $(QUIET) --workspace --test e2e -- after_a_killed_client killed_server --nocapture
+	@UBX_KILLS=$(or $(COUNT),20) UBX_KILLS_SEED=$(or $(SEED),1) $(TEST) $(QUIET) --workspace --test e2e -- after_a_killed_client killed_server --nocapture
 
 .PHONY: race-ubx
 race-ubx: pulumi generate $(GRPC_PYTHON) ## Race two UbxPlugin servers for a stack, with kills [COUNT=100] [SEED=N] [ONLY=file|s3|postgres]
@@ -461,19 +460,19 @@ check-clients: generate ## Test the emulator with the AWS SDK for Go
 
 .PHONY: emulator-types
 emulator-types: generate ## Run the lifecycle of every type and print statistics
-	@EMULATOR_FIGURES=1 $(CARGO) test $(QUIET) --workspace --test it -- every_type:: maximal:: --nocapture
-	@EMULATOR_FIGURES=1 $(CARGO) test $(QUIET) --workspace --lib validate::benchmark -- --nocapture
+	@EMULATOR_FIGURES=1 $(TEST) $(QUIET) --workspace --test it -- every_type:: maximal:: --nocapture
+	@EMULATOR_FIGURES=1 $(TEST) $(QUIET) --workspace --lib validate::benchmark -- --nocapture
 
 .PHONY: emulator-differential
 emulator-differential: generate ## Compare validation results with an independent validator
-	@EMULATOR_CORPUS="$(abspath $(TARGET))/models.jsonl" $(CARGO) test $(QUIET) --workspace --lib differential_corpus
+	@EMULATOR_CORPUS="$(abspath $(TARGET))/models.jsonl" $(TEST) $(QUIET) --workspace --lib differential_corpus
 	@test -x $(TARGET)/differential/bin/python || { python3 -m venv $(TARGET)/differential && \
 		$(TARGET)/differential/bin/pip install --quiet --require-hashes --only-binary=:all: -r scripts/emulator-differential.txt; }
 	@$(TARGET)/differential/bin/python -W ignore scripts/emulator-differential.py $(TARGET)/models.jsonl
 
 .PHONY: emulator-kill
 emulator-kill: generate ## Kill the emulator under load [COUNT=500] [SEED=N]
-	@EMULATOR_KILLS=$(or $(COUNT),500) EMULATOR_KILLS_SEED=$(or $(SEED),1) $(CARGO) test $(QUIET) --workspace --test kills -- --nocapture acknowledged_writes_survive_kills
+	@EMULATOR_KILLS=$(or $(COUNT),500) EMULATOR_KILLS_SEED=$(or $(SEED),1) $(TEST) $(QUIET) --workspace --test kills -- --nocapture acknowledged_writes_survive_kills
 
 .PHONY: emulator-soak
 emulator-soak: generate ## Run eight clients under fault injection [SECONDS=600] [SEED=N]
@@ -482,13 +481,14 @@ emulator-soak: generate ## Run eight clients under fault injection [SECONDS=600]
 
 .PHONY: emulator-fuzz
 emulator-fuzz: generate ## Fuzz every kind of input [SECONDS=120]
-	@EMULATOR_FUZZ_SECONDS=$(or $(SECONDS),120) $(CARGO) test $(QUIET) --workspace --test fuzz never_panic
+	@EMULATOR_FUZZ_SECONDS=$(or $(SECONDS),120) $(TEST) $(QUIET) --workspace --test fuzz never_panic
 
 ##@ Benchmarks; PEER is a directory with the Go provider's binaries
 
 .PHONY: bench
-bench: generate pulumi ## Measure the shipped provider, the generator and Pulumi commands [PEER=DIR] [ONLY=PARTS] [CHART=FILE]
-	@$(SHIPPED_BUILD) $(QUIET) $(addprefix --bin ,bench null-provider $(PLUGIN) pulumi-language-yaml cloudcontrol-emulator pulumi-gen-aws-native)
+bench: pulumi ## Measure the shipped provider, the generator and Pulumi commands [PEER=DIR] [ONLY=PARTS] [CHART=FILE]
+	@CARGO="$(CARGO)" scripts/build-dist.sh $(GENERATE_FLAGS)
+	@$(STATIC_BUILD) $(QUIET) --workspace --profile dist --bin bench --bin null-provider
 	@$(STATIC_TARGET)/dist/bench $(if $(PEER),--peer "$(abspath $(PEER))") $(if $(ONLY),--only "$(ONLY)") $(if $(CHART),--chart "$(CHART)")
 
 .PHONY: scale
@@ -516,7 +516,7 @@ bench-discover: build ## Measure a discovery of 1,000 and 10,000 resources, and 
 
 .PHONY: bench-emulator
 bench-emulator: generate ## Measure the emulator's throughput, latency and memory
-	@$(CARGO_BUILD) --release --bin cloudcontrol-emulator
+	@$(CARGO) build $(QUIET) $(SHIPPED) --release --bin cloudcontrol-emulator
 	@$(BUILD) --bin load
 	@$(TARGET)/debug/load --emulator $(TARGET)/release/cloudcontrol-emulator $(LOAD)
 

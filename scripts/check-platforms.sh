@@ -37,7 +37,8 @@ has_commands() { hash "$@" 2>/dev/null; }
 
 # usage: cross SUBCOMMAND ARGUMENT...
 cross() {
-  "${CARGO:-cargo}" "$1" --quiet --config scripts/static.toml --config scripts/platforms.toml --workspace --target "$triple" "${@:2}"
+  "${CARGO:-cargo}" "$1" --quiet --config scripts/static.toml --config scripts/platforms.toml \
+    --workspace --exclude tests --exclude demo --target "$triple" "${@:2}"
 }
 
 check_windows() {

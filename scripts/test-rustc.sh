@@ -1,10 +1,6 @@
 #!/usr/bin/env bash
 # A RUSTC_WRAPPER that adjusts the optimization of the profile `dev` where Cargo's profiles cannot.
 
-# At level 1, a crate calls the generic functions that its unoptimized dependencies have compiled; at level 2 it compiles
-# its own. That pays off when one build runs all checks, as in CI, but not when it is repeated after each edit.
-if [[ ${CARGO_INCREMENTAL:-} == 0 && " $* " == *" opt-level=1 "* ]]; then set -- "$@" -C opt-level=2; fi
-
 # Tests, examples and build scripts link to the optimized libraries, and optimizing them takes far longer than it saves.
 for argument; do
   if [[ $argument == --test || $argument == build_script_build || $argument == */examples/*.rs ]]; then
@@ -14,9 +10,8 @@ for argument; do
 done
 
 # A second optimization, across a crate's codegen units, also takes longer than it saves. With `lto = "off"` in the
-# profile, Cargo would compile the dependencies again for each selection of programs. An incremental build keeps the
-# pass, because a change of this option would discard its cache.
-[[ " $* " == *" incremental="* ]] || set -- "$@" -C lto=off
+# profile, Cargo would compile the dependencies again for each selection of programs.
+set -- "$@" -C lto=off
 
 # The user's own wrapper, such as sccache, runs next, unless it is this script.
 if [[ ${OUTER_RUSTC_WRAPPER:-} -ef $0 ]]; then unset OUTER_RUSTC_WRAPPER; fi

@@ -66,8 +66,7 @@ jobs:
           node-version: 20
       - name: Run the steps of `make dist`, as Windows has no make
         run: |
-          cargo run --locked --package codegen -- generate --strict
-          cargo --config scripts/static.toml build --locked --profile dist --workspace --exclude tests --exclude demo --bins
+          scripts/build-dist.sh --strict
           python scripts/dist.py "target/$(rustc --print host-tuple)/dist" "$DIST_DIR"
       - name: Unpack the archives
         run: |
