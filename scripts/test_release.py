@@ -90,6 +90,43 @@ class Make(InFolder):
         self.assertEqual(self.make("check-platforms", TARGET="other"), "windows arm64 macos\n")
 
 
+class Features(InFolder):
+    def selections(self, commands: str) -> set[tuple[str, ...]]:
+        """Returns the distinct selections of crates and features in the given `cargo build` commands."""
+        option = r"--workspace|--\w+-(?:default-)?features|(?:--exclude|--features|--package|-p) \S+"
+        builds = [line for line in commands.splitlines() if re.match(r"(cargo )?build ", line)]
+        self.assertEqual(len(builds), 2, "expected one build of the generator, and one of the programs")
+        return {tuple(" ".join(re.findall(option, build)).split()) for build in builds}
+
+    def features(self, *selection: str) -> set[tuple[str, str]]:
+        command = ["cargo", "tree", "--quiet", "--locked", "--prefix=none", "--format={p}|{f}", *selection]
+        rows = subprocess.check_output(command, cwd=SCRIPTS.parent, text=True).replace(" (*)", "").splitlines()
+        crates = [row.split("|") for row in rows if row]
+        return {(crate.split()[0], feature) for crate, features in crates for feature in features.split(",")}
+
+    def shipped(self) -> tuple[str, ...]:
+        self.write("debug/pulumi-gen-aws-native", "#!/bin/sh\n")
+        found = self.selections(self.execute(SCRIPTS / "build-dist.sh", CARGO="echo", CARGO_TARGET_DIR=str(self.work)))
+        for target in ("provider", "build"):
+            found |= self.selections(self.execute("make", "-n", "-f", SCRIPTS.parent / "Makefile", target))
+        self.assertEqual(len(found), 1, found)
+        return found.pop()
+
+    def test_release_workflow_builds_as_make_dist_does(self) -> None:
+        workflow = (SCRIPTS.parent / ".github/workflows/release.yml").read_text()
+        for commands in (workflow, self.execute("make", "-n", "-f", SCRIPTS.parent / "Makefile", "dist")):
+            self.assertIn("scripts/build-dist.sh", commands)
+            self.assertNotRegex(commands, r"\bcargo\s")
+
+    def test_shipped_programs_have_the_tested_features_without_the_test_clock(self) -> None:
+        shipped = self.features(*self.shipped(), "--edges=no-dev")
+        crates = {crate for crate, _ in shipped}
+        only_in_tests = {pair for pair in self.features("--workspace") - shipped if pair[0] in crates}
+        # The HTTP client of the tests needs these. They add constructors, and change no behavior.
+        client = {("hyper-rustls", name) for name in ("http1", "http2", "native-tokio", "rustls-native-certs", "tls12")}
+        self.assertEqual(only_in_tests - client, {("tokio", "test-util")})
+
+
 @unittest.skipUnless(
     os.uname().sysname == "Linux" and os.uname().machine == "x86_64", "the scripts need Linux on amd64"
 )
