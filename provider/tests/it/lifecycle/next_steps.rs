@@ -242,6 +242,7 @@ fn every_error_code_is_documented_and_is_no_reason_for_a_next_step() {
     }
     groups.push((ErrorClass::Other, retry_policy("Other"), vec!["any other"]));
 
+    let page = include_str!("../../../../docs/user/errors.md");
     let mut missing = Vec::new();
     for (class, policy, codes) in groups {
         let blame = match class.blame() {
@@ -252,15 +253,9 @@ fn every_error_code_is_documented_and_is_no_reason_for_a_next_step() {
         let grpc = format!("{:?}", provider::aws::cloud_control::status::for_class(class));
         let codes: Vec<String> = codes.iter().map(|code| format!("`{code}`")).collect();
         let listed = codes.join(", ").replace("`any other`", "any other");
-        let rows = [
-            ("docs/user/errors.md", format!("| {listed} | {blame} | {policy} | ")),
-            ("docs/dev/protocol.md", format!("| {listed} | {} |", screaming(&grpc))),
-        ];
-        for (path, start) in rows {
-            let page = std::fs::read_to_string(format!("{}/../{path}", env!("CARGO_MANIFEST_DIR"))).unwrap();
-            if !page.lines().any(|line| line.starts_with(&start)) {
-                missing.push(format!("{path}: {start}"));
-            }
+        let (start, status) = (format!("| {listed} | {blame} | {policy} | "), format!("| {} |", screaming(&grpc)));
+        if !page.lines().any(|line| line.starts_with(&start) && line.contains(&status)) {
+            missing.push(format!("{start}… {status}"));
         }
 
         let [create, read, update, delete] = error_messages(codes[0].trim_matches('`')).map(|it| next_step(&it));
@@ -273,7 +268,7 @@ fn every_error_code_is_documented_and_is_no_reason_for_a_next_step() {
         assert_eq!(delete.unwrap().contains("\n    pulumi state delete"), !is_open, "{listed}");
     }
 
-    assert!(missing.is_empty(), "missing rows:\n{}", missing.join("\n"));
+    assert!(missing.is_empty(), "missing rows in docs/user/errors.md:\n{}", missing.join("\n"));
 }
 
 /// Returns the error message of each operation for a code.

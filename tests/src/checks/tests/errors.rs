@@ -11,8 +11,13 @@ fn every_documented_message_is_in_the_source() {
     let (mut numbers, mut stale) = (Vec::new(), Vec::new());
     for entry in entries(&page) {
         let (heading, body) = entry.split_once('\n').unwrap();
-        numbers.push(heading.split_once(": ").unwrap().0.parse::<u32>().unwrap());
-        let (messages, advice): (Vec<_>, Vec<_>) = body.trim().lines().partition(|line| line.starts_with("- `"));
+        let (number, title) = heading.split_once(": ").unwrap();
+        numbers.push(number.parse::<u32>().unwrap());
+        let (mut messages, advice): (Vec<_>, Vec<_>) = body.trim().lines().partition(|line| line.starts_with("- `"));
+        if messages.is_empty() {
+            // An entry without a list quotes its message in its title.
+            messages.extend(title.strip_prefix('"').and_then(|rest| rest.split('"').next()));
+        }
         assert!(!messages.is_empty() && !advice.is_empty(), "E{heading} needs a message and advice");
         let fragments = messages.iter().flat_map(|line| line.split(['`', '…'])).map(str::trim);
         stale.extend(fragments.filter(|fragment| fragment.len() >= 5 && !source.contains(fragment)));
