@@ -1,4 +1,18 @@
-# Corrections to cfn-lint's rules on single resources; see docs/dev/cfn-lint-rules.md.
+# Corrections to cfn-lint's rules on single resources; see docs/dev/refreshing-schemas.md.
+#
+# omitted     A rule's name and the reason. If a rule contradicts a recording or AWS's descriptions of its properties,
+#             omit it in preference to patching it.
+# reviewed    The rules whose own code only rewords findings, or is replaced by a row of `adjusted`.
+# successors  For each unsupported type, the types that take over its locations; [] if there are none.
+# expected    For a pattern of any rule, the description that messages show in its place.
+# adjusted    Rows with `rules` and a `reason`, and optionally these fields:
+#   types          The types to which the row applies.
+#   patch          A JSON Patch of the rule's schema. A document that the schema refers to, such as `policy`, is under
+#                  /definitions/policy. The keyword `expected` describes the allowed values of one subschema.
+#   file           The data file, if the rule's module loads several.
+#   at             The properties below the rule's location that hold the document.
+#   substitutions  The property that declares placeholders.
+#   lifecycle      Marks a table of deprecation dates.
 omitted:
   E2531: W2531 reports all dates of a runtime
   E2533: W2531 reports all dates of a runtime

@@ -26,9 +26,15 @@ const DATA_FILES: [&str; 3] = ["schema.json.zst", "resource-schemas.zst", "rules
 const INPUTS: [&str; 3] = ["cf-schemas/lock.json", "cf-schemas/overlays", "cf-schemas/rules.yaml"];
 /// The tables in this folder are inputs too.
 const SEMANTICS: &str = "cf-schemas/semantics";
-/// The tables that do not affect the generated code. Watching them would rebuild every crate above this one.
-const UNRELATED_TABLES: [&str; 5] =
-    ["classic.tsv", "credentials-review.tsv", "replacement.yaml", "stable-outputs.yaml", "unsupported-types.tsv"];
+/// Its files that do not affect the generated code. Watching them would rebuild every crate above this one.
+const UNRELATED_FILES: [&str; 6] = [
+    "README.md",
+    "classic.tsv",
+    "credentials-review.tsv",
+    "replacement.yaml",
+    "stable-outputs.yaml",
+    "unsupported-types.tsv",
+];
 /// The generator touches this file after every successful run, also one that changes nothing.
 const STAMP: &str = "report/.stamp";
 
@@ -73,7 +79,7 @@ fn warn_if_stale(package: &Path) {
     let tables = fs::read_dir(package.join("..").join(SEMANTICS)).into_iter().flatten().flatten();
     let tables = tables
         .filter_map(|entry| entry.file_name().into_string().ok())
-        .filter(|name| !UNRELATED_TABLES.contains(&name.as_str()))
+        .filter(|name| !UNRELATED_FILES.contains(&name.as_str()))
         .map(|name| format!("{SEMANTICS}/{name}"));
 
     for input in INPUTS.map(String::from).into_iter().chain(tables) {

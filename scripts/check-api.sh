@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Compares the public Rust API, hidden items included, with the listing in api/. See docs/dev/rust-api.md.
+# Compares the public Rust API, hidden items included, with the listing in api/. See docs/dev/releasing.md.
 # usage: check-api.sh check|accept|release
 set -euo pipefail
 cd "$(dirname "$0")/.."

@@ -1,6 +1,18 @@
 """Derives cf-schemas/semantics/credentials.tsv, the outputs that the provider marks as secret.
 
-Needs the schemas that `make generate` downloads. docs/dev/credential-outputs.md describes the rules.
+Needs the schemas that `make generate` downloads. The last column of the table gives the source of each row:
+
+  sensitive  A read-only string is named like a member that botocore marks as sensitive, in the response of an
+             operation of the create or read handler.
+  name       The name of a read-only string ends like a credential's, as BillingToken does.
+  review     credentials-review.tsv adds it, such as an input that AWS generates if the program omits it.
+
+Write-only properties and parts of the primary identifier are never listed. botocore also marks names, addresses and
+prompts. credentials-review.tsv excludes those, each line with a reason; its decisions are model-labelled.
+
+provider/src/state/credentials.rs marks the values in stored state, imported inputs, previews and the results of
+getters, and the RPC log redacts them. The package schema only names them in the resource's description. If it set
+their `secret` flag, generated SDKs would mark stored values without a write, and differ from the published ones.
 """
 
 import argparse
@@ -147,7 +159,7 @@ def rows(schema: Json, models: Models, review: list[Decision], used: set[int]) -
 
 
 def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__)
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("models", type=Path, help="the `data` folder of botocore")
     parser.add_argument("--check", action="store_true", help="fail if the file is out of date, instead of writing it")
     arguments = parser.parse_args()

@@ -1,7 +1,23 @@
-"""Derives cf-schemas/semantics/service-names.tsv from botocore's service models.
+r"""Derives cf-schemas/semantics/service-names.tsv from botocore's service models.
 
-For each type with a generated name, writes the limits of the API's name member that the schema lacks.
-Needs the schemas that `make generate` downloads. docs/dev/service-names.md describes the rules.
+Schemas often omit a limit on names, or have a pattern without anchors that the service matches against the whole name.
+For each type with a generated name, this script writes the limits of the API's name member that the schema lacks.
+A name in a program is never checked against them. The script needs the schemas that `make generate` downloads.
+
+  Operation  Among the create handler's permissions, CreateRESOURCE and PutRESOURCE: the one named after the type, or
+             else the most similar one.
+  Member     The one with the property's name, or else Name or RESOURCEName, also inside a structure that describes
+             the resource.
+  Lengths    Written if they are stricter than the schema's.
+  Pattern    The member's, or else the schema's. Written if, matched against the whole name, it rejects a sample name
+             that the schema accepts.
+
+Doubled escapes, as in `.*\\S.*`, are repaired. A pattern of a single character, such as `\S`, is meant as a search and
+is ignored. If a service accepts a name that its row rejects, add the right pattern and the evidence to CORRECTIONS.
+
+`lowering` adds the lengths, the letter case and the separator to the metadata, and the provider's build script compiles
+the patterns into a static table. Limits that only AWS's documentation states belong in two other files, which
+cf-schemas/semantics/README.md describes under "Names and creates".
 """
 
 import argparse
@@ -124,7 +140,7 @@ def contradictions(table: list[Row], recordings: Path) -> list[str]:
 
 
 def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__)
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("models", type=Path, help="the `data` folder of botocore")
     parser.add_argument("--check", action="store_true", help="fail if the file is out of date, instead of writing it")
     parser.add_argument("--recordings", type=Path, help="live-models.jsonl.gz, whose names every row must accept")

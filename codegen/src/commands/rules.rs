@@ -1,4 +1,16 @@
-//! Derives `generated/rules.tsv` from cfn-lint's rules on single resources; see `docs/dev/cfn-lint-rules.md`.
+//! Derives `generated/rules.tsv`, which the provider embeds, from the pinned cfn-lint wheel's rules on single resources.
+//! Any other source, such as `SOURCE=aws`, gives an empty file.
+//!
+//! | Step | Module |
+//! |---|---|
+//! | Read a rule's name, data file and locations from the string literals of its Python module | `python` |
+//! | Omit or adjust it, by `cf-schemas/rules.yaml` | `select` |
+//! | Reduce its schema to the keywords that `provider/src/inputs/validate/rules` evaluates | `schema` |
+//!
+//! Rules that relate several resources, have a list for each region or have an `enum` of more than 24 values are
+//! omitted. So are cfn-lint's warnings and advice (`W` and `I`), apart from the runtime dates, because AWS may accept
+//! such a request. `cf-schemas/inventory/_rules.txt` lists every accepted rule with its digest, or with the reason to
+//! omit it. `docs/dev/refreshing-schemas.md` has the steps after a warning.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;

@@ -1,7 +1,11 @@
 //! Fills in and cleans the descriptions of a schema.
 //!
 //! The documentation package takes precedence, because it is more complete than the schemas. A node described by
-//! neither inherits from the definition that it refers to.
+//! neither inherits from the definition that it refers to. An undescribed property takes the text of its type, or of a
+//! property with the same name and type, but never of one with another name.
+//!
+//! If the package gives the same sentence to several properties of an object, a schema that tells them apart wins.
+//! Where both have a sibling's text, add a row to `corrections.rs`.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;

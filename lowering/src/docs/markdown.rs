@@ -2,6 +2,16 @@
 //!
 //! The input is irregular Markdown, HTML, or plain text with `+` lists and double backticks. Code keeps its case, and
 //! [`clean`] is idempotent.
+//!
+//! SDK generators put descriptions into comments, so these sequences are broken up:
+//!
+//! | Sequence | Reason |
+//! |---|---|
+//! | `*/`, `"""` | Ends a comment or a docstring |
+//! | `\u` without four hex digits, or for `*`, `/` or `\` | javac decodes escapes in comments |
+//! | `{{%` | Starts a shortcode of Pulumi's generators |
+//!
+//! In the second case, an invisible U+2060 follows the backslash. Other escapes stay, so that patterns can be copied.
 
 mod html;
 mod inline;

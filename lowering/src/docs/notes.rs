@@ -2,6 +2,27 @@
 //!
 //! The notes come from the runtime metadata and the semantics tables, on which the provider acts too. They follow AWS's
 //! text, so that a deprecation notice and the summary stay first.
+//!
+//! | Note | Source |
+//! |---|---|
+//! | Changes force replacement | Create-only paths, parts of the identifier, nested names in `names.yaml`, and every input of a type without an update handler |
+//! | Changes may need a replacement, or AWS rejects them | Conditionally create-only paths and tags that are not updatable, corrected by `updates.yaml` |
+//! | Write-only, and advice on a removal | Write-only paths, `updates.yaml` |
+//! | No effect, unreadable, or adjusted by AWS | `writes.yaml` |
+//! | A handler's fault, and what to do about it | `pitfalls` in `writes.yaml` |
+//! | Captures another resource at its creation | `captures` in `writes.yaml`, and type names that end in `Snapshot` or `Backup` |
+//! | What a delete leaves behind | `deletes` in `writes.yaml`; without a row, a delete handler's permission to create a snapshot |
+//! | Upload with `BucketObject` | Top-level inputs with a bucket and a key, except destinations |
+//! | Shared list | `shared-lists.yaml` |
+//! | Holds data | `existence.yaml` |
+//! | **In Pulumi:** the equivalent of a CloudFormation feature | `lowering/data/cloudformation-features.yaml` |
+//!
+//! A generic note describes Pulumi; only a row with evidence states what a handler does. A top-level input also lists
+//! the notes on paths inside it. A nested type can occur at several paths, so a note that is true of only some of them
+//! follows the words "Depending on the enclosing input".
+//!
+//! CloudFormation's features are found by phrase. If AWS words one differently, add the phrase to its row. The
+//! `cloudformation` module gets no equivalents, because it manages real stacks.
 
 mod capture;
 mod deletion;

@@ -1,4 +1,17 @@
-//! Compares the public Rust API with the committed listing. See docs/dev/rust-api.md.
+//! Compares the public Rust API with the committed listing. See "Rust API" in docs/dev/releasing.md.
+//!
+//! The listing condenses rustdoc's JSON to signatures and these lines:
+//!
+//! | Line | Meaning |
+//! |---|---|
+//! | `pub struct a::X { x, y }` | A program may name all members in a literal, a `match` or an `impl`, so none can be added |
+//! | `impl a::X: Clone; Send` | The traits of a type, without their methods |
+//! | `alias a::b::X = a::X` | Another path of a type. Signatures keep the released name, so a move with an alias changes no line |
+//! | `pub use a::X = b::X` | An item of another crate, whose own file has the signature |
+//!
+//! The members of a type that has no public path are not listed, nor is whether a returned future is `Send`.
+//!
+//! The JSON format is unstable. After a compiler upgrade, select the matching versions in this tool's `Cargo.toml`.
 
 mod files;
 mod listing;

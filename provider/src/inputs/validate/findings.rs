@@ -1,7 +1,17 @@
 //! Findings of schemas and rules, and the test for those that the old inputs also have.
 //!
 //! A finding predicts that a request fails. If the deployed inputs have it, the prediction is wrong, and following its
-//! advice could replace the resource.
+//! advice could replace the resource. Check therefore omits each finding that the inputs of a deployed or imported
+//! resource already had, even if its element has moved in a list.
+//!
+//! | Step | Reported | With `strictValidation` |
+//! |---|---|---|
+//! | Create, `--replace`, `replaceWith` | Every finding | Errors |
+//! | Update, or the edit that causes a replacement | Findings that the old inputs lack | Errors |
+//! | The create of that replacement, or of a dependent | Every finding, because the values are sent again | Warnings |
+//! | Any | A runtime date that has passed | Warnings |
+//!
+//! The warnings about a type that the region lacks and about the size of the inputs follow the same policy.
 
 use std::collections::HashMap;
 

@@ -1,5 +1,8 @@
 //! Checks inputs against cfn-lint's rules on single resources: policy documents, state machines, relations between
 //! properties and the dates of Lambda runtimes. The generator supplies the rules; no service is named here.
+//!
+//! The first Check of a type searches the embedded text for its rules, and a rule is parsed when it first applies.
+//! Rules are evaluated on the checked inputs. A message is derived from the failed keyword and the conditions above it.
 
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
