@@ -1,4 +1,4 @@
-//! Runs the pairs of `docs/dev/comparison.md`, and edits that no allowance may cover.
+//! Runs the pairs of `allowances.md`, and edits that no allowance may cover.
 
 use std::collections::BTreeSet;
 
@@ -11,6 +11,7 @@ use super::deployment::{Deployment, History, with};
 use super::{json_of, outputs};
 
 const PAGE: &str = include_str!("../../../../docs/dev/comparison.md");
+const PAIRS: &str = include_str!("allowances.md");
 const ALWAYS: &str = "to A, to B, by hand";
 
 /// One path of a type.
@@ -29,7 +30,7 @@ impl Input {
         self.resource.token().trim_start_matches("aws-native:")
     }
 
-    /// The model that has only this value, which is written as in the page.
+    /// The model that has only this value, which is written as in `allowances.md`.
     pub fn model(self, value: &str) -> Json {
         if value == "absent" {
             return json!({});
@@ -95,8 +96,8 @@ impl Input {
 }
 
 /// The cells of the first table below a heading.
-fn table(heading: &str) -> Vec<Vec<&'static str>> {
-    let lines = PAGE.lines().skip_while(|line| *line != heading).skip_while(|line| !line.starts_with("|--")).skip(1);
+fn table(page: &'static str, heading: &str) -> Vec<Vec<&'static str>> {
+    let lines = page.lines().skip_while(|line| *line != heading).skip_while(|line| !line.starts_with("|--")).skip(1);
     let cells =
         |line: &'static str| line.trim_matches('|').split('|').map(|cell| cell.trim().trim_matches('`')).collect();
     lines.take_while(|line| line.starts_with('|')).map(cells).collect()
@@ -104,15 +105,15 @@ fn table(heading: &str) -> Vec<Vec<&'static str>> {
 
 #[test]
 fn every_allowance_has_a_pair() {
-    let names = |heading| table(heading).iter().map(|row| row[0]).collect::<BTreeSet<_>>();
-    assert!(names("## Allowances").contains("Policy"));
-    assert_eq!(names("## Allowances"), names("## Pairs"));
+    let names = |page, heading| table(page, heading).iter().map(|row| row[0]).collect::<BTreeSet<_>>();
+    assert!(names(PAGE, "## Allowances").contains("Policy"));
+    assert_eq!(names(PAGE, "## Allowances"), names(PAIRS, "## Pairs"));
 }
 
 #[tokio::test]
 async fn allowances_accept_their_pairs_but_no_near_miss() {
     let mut failed = Vec::new();
-    for row in table("## Pairs") {
+    for row in table(PAIRS, "## Pairs") {
         let [name, cfn_type, path, a, b, still_seen, near_miss] = row[..] else { panic!("{row:?}") };
         // A task for each row, so that one run reports them all.
         let run = tokio::spawn(async move {
