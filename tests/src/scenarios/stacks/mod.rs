@@ -9,6 +9,25 @@
 //! | `exception`, `report` | the exceptions to the invariants, and their totals and caps |
 //!
 //! Each history has a stack of its own, because one failure postpones every deletion of a run.
+//!
+//! # Variables of `make stack-histories`
+//!
+//! - `PEER=DIR`: the Go provider previews each deployed stack, which must plan no replacement, and runs each history that
+//!   needs an exception or fails. The report lists those in which it gets past the same step without that exception.
+//! - `PEER_COUNT=N`: only the first N histories use the Go provider.
+//! - `BASELINE=FILE`: the provider of an earlier release runs each history that fails. If it breaks the same invariant at
+//!   the same step, the history is listed but does not fail the search, up to a cap. A hang or a crash always fails it.
+//! - `SAVE=DIR`: writes each history that fails or is so listed, with its transcript. Without it,
+//!   `target/debug/stacks --seed N --print NUMBER` prints a history again.
+//! - `REPLAY=FILE`: runs a saved history and prints its transcript. With `SHRINK=1` it also shortens one that fails.
+//!
+//! # Saved histories
+//!
+//! The files in `tests/stacks/` are regression tests. Each lists how often it needs an exception, as in
+//! `{"expect":["retained",2]}`, and fails on any other count or if it ends early.
+//!
+//! Those in `tests/stacks/known-failures/` must break the invariant in their first line. To recognize a failure of a
+//! search, shorten it and compare it with them. Move a file up one folder when its fault is fixed.
 
 mod engine;
 mod exception;
