@@ -1,5 +1,5 @@
 # Writes that AWS's handlers reject or ignore although the schema allows them, and values that only reads add.
-# docs/emulator/handler-rules.md describes the format. The provider's tables in cf-schemas/semantics/ are written
+# README.md in this folder describes the format. The provider's tables in cf-schemas/semantics/ are written
 # separately, so that each checks the other. An error code that a source does not give is assumed to be InvalidRequest.
 
 AWS::AmazonMQ::Broker:

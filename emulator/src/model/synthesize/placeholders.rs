@@ -1,4 +1,4 @@
-//! Expands value templates. `docs/emulator/values.md` lists the placeholders.
+//! Expands value templates. `emulator/data/README.md` lists the placeholders.
 
 use serde_json::Value;
 
