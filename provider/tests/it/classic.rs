@@ -6,7 +6,6 @@ use std::sync::LazyLock;
 use package_schema::{Package, classic_hint};
 
 const TABLE: &str = include_str!("../../../cf-schemas/semantics/classic.tsv");
-const MANUAL: &str = include_str!("../../../docs/user/classic.md");
 
 static PACKAGE: LazyLock<Package> = LazyLock::new(|| {
     let output = Command::new(env!("CARGO_BIN_EXE_pulumi-resource-aws-native")).arg("schema").output().unwrap();
@@ -135,16 +134,15 @@ fn table_names_only_what_the_package_has() {
 }
 
 #[test]
-fn manual_has_the_table() {
-    let expected = rows().map(|(name, equivalents, note)| {
-        let equivalents = format!("`{}`", equivalents.replace(' ', "`, `")).replace("`none`", "none");
-        let separator = if note.is_empty() { "" } else { ". " };
-        format!("| `{name}` | {equivalents}{separator}{note} |")
-    });
-    let expected = Vec::from_iter(expected);
-    let found =
-        Vec::from_iter(MANUAL.lines().skip_while(|line| *line != "## Names").filter(|it| it.starts_with("| `")));
-    assert!(found == expected, "the table of docs/user/classic.md must have these rows:\n{}", expected.join("\n"));
+fn answer_has_every_equivalent_and_the_note_of_its_row() {
+    let tokens = tokens();
+    for (name, equivalents, note) in rows().filter(|(name, ..)| !name.ends_with('*')) {
+        let hint = classic_hint(&format!("aws:{name}"), &tokens).unwrap();
+        // The answer adds the package to a token, and puts an input before its resource.
+        for part in equivalents.split([' ', '.']).chain(note.split(['`', '.'])) {
+            assert!(hint.contains(part), "{name}: {part:?} is not in {hint:?}");
+        }
+    }
 }
 
 /// Asserts the first equivalent in the answer, which is written as in the table.
