@@ -2,6 +2,8 @@
 //!
 //! Each declaration is a future that starts when its dependencies have finished, so independent resources register
 //! concurrently and expressions only see resolved values. The dependents of a failed declaration never start.
+//! The price is that a variable which refers to two resources waits for both, even if a condition selects one.
+//! A repeated resource is one declaration, and each instance of a component has a graph of its own.
 //!
 //! Resolved does not mean known: in a preview, a resource that is yet to be created has unknown outputs. Every
 //! operation must also pass on whether its operands were secret and which resources they came from, because the engine

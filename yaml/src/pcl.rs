@@ -1,6 +1,8 @@
 //! Translates PCL, the language that `pulumi convert` and `pulumi import` generate code from, into a YAML program.
 //!
-//! Translation follows the syntax. Schemas serve to convert scalars, name positional arguments and choose `return`.
+//! Translation follows the syntax, without a binder, and preserves order, comments and logical names.
+//! Schemas serve to convert scalars, name positional arguments and choose `return`.
+//! `concat`, `contains`, `jsondecode`, `lower`, `merge` and `upper` of the `std` package become extensions.
 //! `project::convert` then checks the result like any program, which finds cycles, type errors and extensions.
 
 mod backtracking;

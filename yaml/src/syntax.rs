@@ -1,4 +1,6 @@
 //! YAML documents as trees of nodes with source spans.
+//!
+//! The reader enforces the limits that bound the recursion of all later stages.
 
 mod lenient;
 pub(crate) mod reader;

@@ -1,6 +1,6 @@
 //! Runs every program in `examples/` in the real engine. The demos' tests run `cloudformation`, `first-steps` and `package`,
 //! and `bucket_object` runs `function-from-folder` and `static-site`. `make check-extras` runs `python-function` and
-//! `typescript-function`.
+//! `typescript-function`. `java` has a Maven project, but no program.
 
 use std::process::Command;
 
@@ -69,6 +69,7 @@ fn every_example_has_a_test() {
             "first-steps",
             "function-from-folder",
             "instance",
+            "java",
             "network",
             "package",
             "python",
@@ -80,6 +81,16 @@ fn every_example_has_a_test() {
             "ubx"
         ]
     );
+}
+
+#[test]
+fn java_example_uses_the_library_that_the_sdk_is_compiled_against() {
+    let version = |folder: &str| {
+        let pom = std::fs::read_to_string(repository().join(folder).join("pom.xml")).unwrap();
+        let (_, rest) = pom.split_once("<artifactId>pulumi</artifactId>").unwrap();
+        rest.split_once("</version>").unwrap().0.trim().to_owned()
+    };
+    assert_eq!(version("examples/java"), version("tools/check-sdk/java"));
 }
 
 #[test]

@@ -1,4 +1,12 @@
 //! Fetches package schemas from the engine's loader, or directly from a provider plugin.
+//!
+//! Descriptions are dropped as a schema streams in.
+//!
+//! The `aws-native` schema has no `version`, because one binary can serve SDKs of other versions, and the engine's PCL
+//! binder rejects a mismatch. The loader would bind and serialize the whole schema just to add one, so the host
+//! requests it from the plugin itself. Like the engine, it looks in `plugins.providers`, then on `PATH`, then in the
+//! plugin cache. It still uses the loader in components, and if `packages` or a variable could select another plugin;
+//! see `project::plugins`.
 
 use std::path::{Path, PathBuf};
 use std::process::Stdio;

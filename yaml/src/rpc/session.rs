@@ -1,4 +1,8 @@
 //! One execution of a program or component: load, check, register the root, evaluate, register the outputs.
+//!
+//! `syntax`, `parse`, `graph` and `check` all run before any error is shown, and nothing is registered if there is one.
+//! A run succeeds only if every declaration produced a value, because the engine deletes whatever a successful run did
+//! not register.
 
 use std::collections::BTreeMap;
 use std::path::Path;

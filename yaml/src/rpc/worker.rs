@@ -2,6 +2,7 @@
 //!
 //! The thread may block, has a stack for the deepest allowed document, and isolates panics.
 //! The main thread keeps driving all connections.
+//! Nothing is cached between requests, and the working directory never changes.
 
 use tokio::runtime::Handle;
 use tokio::sync::oneshot;

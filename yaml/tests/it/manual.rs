@@ -1,15 +1,17 @@
-//! Runs the examples of the manual's section on extensions.
+//! Runs the examples of the manual's section on extensions, and those of `tests/operators.md`.
 
 use crate::host::{Host, assert_contains};
 
 const PAGE: &str = include_str!("../../../docs/user/yaml.md");
+const OPERATORS: &str = include_str!("../operators.md");
 
 /// An example is a `yaml` block that is followed by a `text` block with its outputs.
 #[tokio::test]
 async fn examples_of_extensions_produce_the_documented_outputs() {
     let page = PAGE.replace("\r\n", "\n");
     let section = page.split("\n## ").find(|section| section.starts_with("Extensions")).unwrap();
-    let blocks: Vec<_> = section.split("```").skip(1).step_by(2).collect();
+    let examples = [section, OPERATORS].concat().replace("\r\n", "\n");
+    let blocks: Vec<_> = examples.split("```").skip(1).step_by(2).collect();
     let mut programs = String::new();
     for pair in blocks.windows(2) {
         let (Some(program), Some(outputs)) = (pair[0].strip_prefix("yaml\n"), pair[1].strip_prefix("text\n")) else {

@@ -1,4 +1,15 @@
 //! Checks of features and patches that take several resources or steps. Each fails the run if AWS behaves otherwise.
+//!
+//! `write_only` and `rejected_reads` check edits from which the provider omits a value. These types have such a
+//! correction too, but no check:
+//!
+//! - Billed by the hour, themselves or through their infrastructure: an Amazon MQ broker, a VPN connection, an
+//!   OpenSearch domain, an FSx storage virtual machine and a Beanstalk environment.
+//! - Creating or needing a secret in Secrets Manager: AgentCore's credential providers, a DataSync location for Azure
+//!   and a rotation schedule.
+//! - A DNS Firewall domain list, because each stored domain is billed.
+//! - An AppFabric authorization, which needs an account with a third party.
+//! - A Connect user, which needs an instance. AWS limits how often an account creates and deletes those.
 
 mod deployed;
 mod imports;

@@ -7,6 +7,7 @@ use super::Finding;
 use super::deployed::Deployed;
 use super::stack::{Stack, bucket_access, entries};
 
+/// The edit of the description omits the deployment preference, and that of the version omits the routing.
 pub(super) fn alias(stack: &Stack<'_>) -> Result<Finding> {
     let role = stack.role("states.amazonaws.com", &Json::Null)?.0.output("arn")?;
     let machine_inputs = |step: &str| {
@@ -41,6 +42,7 @@ pub(super) fn alias(stack: &Stack<'_>) -> Result<Finding> {
 }
 
 /// The task never runs. After an import, the state does not show that AWS added the empty schedule.
+/// The edit of an option omits that schedule.
 pub(super) fn transfer_task(stack: &Stack<'_>) -> Result<Finding> {
     stack.with_bucket(|bucket| {
         let arn = bucket.output("arn")?;
@@ -65,6 +67,7 @@ pub(super) fn transfer_task(stack: &Stack<'_>) -> Result<Finding> {
     })
 }
 
+/// After an import, the edit of the description omits the empty `resourceTags`.
 pub(super) fn image_infrastructure(stack: &Stack<'_>) -> Result<Finding> {
     let (role, _) = stack.role("ec2.amazonaws.com", &Json::Null)?;
     let profile = json!({"instanceProfileName": stack.name_for("profile"), "roles": [role.state.id]});
@@ -79,7 +82,7 @@ pub(super) fn image_infrastructure(stack: &Stack<'_>) -> Result<Finding> {
     control(&configuration, "/Description", &json!("control"))
 }
 
-/// The bus gets no events, so nothing is logged.
+/// The bus gets no events, so nothing is logged. The edit of a tag omits the settings for S3.
 pub(super) fn log_delivery(stack: &Stack<'_>) -> Result<Finding> {
     let bus = stack.create("AWS::Events::EventBus", &json!({"name": stack.name_for("bus")}))?.output("arn")?;
     let group = json!({"logGroupName": format!("/aws/vendedlogs/{}", stack.name_for("group"))});

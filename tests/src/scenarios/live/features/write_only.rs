@@ -16,6 +16,7 @@ const CANARY_RUNTIME: &str = "syn-nodejs-puppeteer-13.0";
 const PASSWORD: &str = "live-value-of-no-account";
 
 /// The access string is write-only too, so the provider repeats both values.
+/// No read shows a password, so this proves only that the edit of a tag succeeds.
 pub(super) fn cache_user(stack: &Stack<'_>) -> Result<Finding> {
     let mut inputs = json!({
         "userId": stack.name_for("user"),
@@ -28,6 +29,7 @@ pub(super) fn cache_user(stack: &Stack<'_>) -> Result<Finding> {
     Ok(Finding::Passed)
 }
 
+/// The edit of a tag omits the password. No read shows that, so this proves only that the edit succeeds.
 pub(super) fn migration_endpoint(stack: &Stack<'_>) -> Result<Finding> {
     let mut inputs = json!({
         "endpointIdentifier": stack.name_for("source"),
@@ -43,6 +45,7 @@ pub(super) fn migration_endpoint(stack: &Stack<'_>) -> Result<Finding> {
 }
 
 /// The canary never runs. Each deployment of its code publishes a layer version, which a read names.
+/// The edit of a tag omits the code.
 pub(super) fn canary(stack: &Stack<'_>) -> Result<Finding> {
     let (role, _) = stack.role("lambda.amazonaws.com", &Json::Null)?;
     stack.with_bucket(|bucket| {
@@ -63,6 +66,7 @@ pub(super) fn canary(stack: &Stack<'_>) -> Result<Finding> {
     })
 }
 
+/// The edits of the comment and of a tag omit the import source.
 pub(super) fn key_value_store(stack: &Stack<'_>) -> Result<Finding> {
     stack.with_bucket(|bucket| {
         let data = json!({"data": [{"key": "run", "value": "live"}]});
@@ -80,6 +84,7 @@ pub(super) fn key_value_store(stack: &Stack<'_>) -> Result<Finding> {
 }
 
 /// The environment has no queue, so it runs nothing.
+/// The edit of its state omits `updatePolicy` and `replaceComputeEnvironment`.
 pub(super) fn fargate_environment(stack: &Stack<'_>) -> Result<Finding> {
     let network = Network::create(stack)?;
     let (subnets, group) = (network.subnets(1, false)?, network.security_group()?);
@@ -100,6 +105,7 @@ pub(super) fn fargate_environment(stack: &Stack<'_>) -> Result<Finding> {
 }
 
 /// The application is never started, so it is not billed, and its jars need no code.
+/// The edit of a tag omits the write-only configuration, and that of the jar omits AWS's default settings.
 pub(super) fn flink_application(stack: &Stack<'_>) -> Result<Finding> {
     const JAR: &str = "/ApplicationConfiguration/ApplicationCodeConfiguration/CodeContent/S3ContentLocation/FileKey";
     stack.with_bucket(|bucket| {
