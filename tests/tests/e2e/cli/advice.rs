@@ -88,6 +88,38 @@ mod slow {
     }
 
     #[test]
+    fn plain_install_supplies_a_package_of_a_switched_project() {
+        let project = Project::new();
+        project.run(&SWITCH, 0);
+        project.run(&["install"], 0);
+        let (plugin, schemas) = (format!("aws-native@{VERSION}"), repository().join("examples/package/schemas"));
+        let add = ["package", "add", &plugin, "--", "--name", "acme", schemas.to_str().unwrap()];
+        project.sandbox.succeed(&add).unwrap();
+
+        // The steps of the manual's CI job, on a machine without plugins.
+        fs::remove_dir_all(project.sandbox.home().join("plugins")).unwrap();
+        fs::remove_dir_all(project.sandbox.program().join("sdks")).unwrap();
+        project.run(&["install", "--project"], 0);
+        project.run(&["install"], 0);
+        project.sandbox.succeed(&["install", "--no-plugins"]).unwrap();
+        assert!(project.sandbox.program().join("sdks/acme").is_dir());
+    }
+
+    #[test]
+    fn plain_install_also_switches_programs_that_request_no_version() {
+        let project = Project::new();
+        project.install_other_plugin("#!/bin/sh\nexit 1\n");
+        let unversioned = "name: pinned\nruntime: yaml\nresources: {queue: {type: 'aws-native:sqs:Queue'}}\n";
+        project.sandbox.write_program(unversioned).unwrap();
+        assert!(!project.sandbox.run(&["preview"]).unwrap().ok);
+
+        project.run(&["install"], 0);
+        project.sandbox.succeed(&["preview"]).unwrap();
+        project.sandbox.write_program(PROGRAM).unwrap();
+        assert!(!project.sandbox.run(&["preview"]).unwrap().ok, "a request for 1.84.0 must keep its plugin");
+    }
+
+    #[test]
     fn doctor_reports_another_build_with_the_step_that_replaces_it() {
         let project = Project::new();
         project.run(&["install", "--as", "1.84.0"], 0);
