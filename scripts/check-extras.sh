@@ -2,7 +2,8 @@
 # usage: check-extras.sh python|nodejs [TEST...]
 # Builds a companion package, installs it beside the published SDK without a network, type-checks it with a program,
 # and runs tests/extras. The SDKs are those of examples/python and examples/typescript.
-# With TEST, such as Lifecycle or Guide, only those tests run, and mypy does not. Manual runs only if it is named.
+# With TEST, such as Lifecycle or Guide, only those tests run, and mypy does not. Manual runs only if it is named,
+# and also installs the npm packages of tests/extras/manual.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 root=$PWD
@@ -35,21 +36,38 @@ check_python() {
     --cache-dir "$target/check-extras/mypy" aws_native_extras program.py)
 }
 
-# The SDK of the classic provider, which a page of the manual imports.
-install_classic() {
-  export CLASSIC_VERSION=7.41.0
-  "$INTERPRETER" -m pip install --quiet --disable-pip-version-check --no-compile --no-deps --only-binary=:all: "pulumi-aws==$CLASSIC_VERSION"
+# usage: install_locked SOURCE FOLDER
+# Installs the packages of SOURCE's lock file in FOLDER, unless it has them. An SDK's install script would download its provider.
+install_locked() {
+  local tool
+  for tool in node npm; do
+    command -v $tool >/dev/null || { echo "check-extras: $tool not found; install Node.js 20 or later" >&2; exit 1; }
+  done
+  if cmp -s "$1/package-lock.json" "$2/installed.json"; then return; fi
+  mkdir -p "$work/npm" "$(dirname "$2")"
+  cp "$1"/package{,-lock}.json "$work/npm"
+  (cd "$work/npm" && npm ci --ignore-scripts --no-audit --no-fund --loglevel=error >/dev/null)
+  # Another run may have installed them meanwhile, and may be using them.
+  if cmp -s "$1/package-lock.json" "$2/installed.json"; then return; fi
+  rm -rf "$2"
+  mv "$work/npm" "$2"
+  cp "$1/package-lock.json" "$2/installed.json"
+}
+
+# The packages of the manual's TypeScript programs: links to the locked ones, beside this run's companion package.
+install_manual_packages() {
+  local locked=$target/check-extras/manual
+  install_locked "$root/tests/extras/manual" "$locked"
+  export NODE_MODULES=$work/node_modules
+  mkdir -p "$NODE_MODULES/aws-native-extras"
+  ln -s "$locked"/node_modules/{.bin,*} "$NODE_MODULES"
+  tar -xzf "$work"/*.tgz -C "$NODE_MODULES/aws-native-extras" --strip-components 1
 }
 
 check_nodejs() {
   local project=$target/check-extras/nodejs example=$root/examples/typescript
-  mkdir -p "$project"
+  install_locked "$example" "$project"
   cd "$project"
-  if ! cmp -s "$example/package-lock.json" installed.json; then
-    cp "$example"/package{,-lock}.json .
-    npm ci --ignore-scripts --no-audit --no-fund --loglevel=error >/dev/null
-    cp package-lock.json installed.json
-  fi
   rm -rf node_modules/aws-native-extras package out
   npm install --offline --no-save --ignore-scripts --no-audit --no-fund --loglevel=error "$work"/*.tgz >/dev/null
   cp -R node_modules/aws-native-extras package
@@ -75,6 +93,6 @@ run_tests() { BINARIES=$target/debug GOGC=400 "$sdk_python" -B "$root/tests/extr
 case ${2:-} in
   "") run_tests test_extras.py; run_tests test_guide.py ;;
   Guide*) run_tests test_guide.py "${@:2}" ;;
-  Manual*) install_classic; run_tests test_manual.py "${@:2}" ;;
+  Manual*) install_manual_packages; run_tests test_manual.py "${@:2}" ;;
   *) run_tests test_extras.py "${@:2}" ;;
 esac

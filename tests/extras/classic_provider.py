@@ -1,6 +1,9 @@
-"""A stand-in for the plugin of the `aws` package, for programs that pass its roles to this provider. It stores nothing."""
+"""A stand-in for the plugin of the `aws` package, for programs that pass its roles to this provider.
 
-import os
+It stores nothing. Its first argument is the version that it reports.
+"""
+
+import sys
 from concurrent.futures import ThreadPoolExecutor
 
 import grpc
@@ -10,7 +13,7 @@ from pulumi.runtime.proto import plugin_pb2, provider_pb2, provider_pb2_grpc
 
 class Provider(provider_pb2_grpc.ResourceProviderServicer):
     def GetPluginInfo(self, request, context):
-        return plugin_pb2.PluginInfo(version=os.environ["CLASSIC_VERSION"])
+        return plugin_pb2.PluginInfo(version=sys.argv[1])
 
     def Check(self, request, context):
         return provider_pb2.CheckResponse(inputs=request.news)

@@ -1,9 +1,11 @@
-"""Runs the Python programs and the commands of the manual on the emulator. It has the environment of test_extras.py.
+"""Runs the programs and the commands of the manual on the emulator, and type-checks the programs in TypeScript.
 
+It has the environment of test_extras.py, and NODE_MODULES.
 Each page is a test, such as `Manual.test_drift`. With SHOW=1, it prints the whole output of each command.
 """
 
 import contextlib
+import functools
 import os
 import re
 import shlex
@@ -13,26 +15,31 @@ import unittest
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from manual_page import PROGRAM, Edit, Run, Write, examples, missing_line
+import manual_types
+from manual_page import PYTHON_PROGRAM, TYPESCRIPT_PROGRAM, Edit, Run, Write, examples, is_typescript, missing_line
+from manual_types import NODE_MODULES, TSCONFIG, package_version
 from test_extras import BINARIES, HERE, PLUGIN, Project
 
 INTERPRETER = Path(os.environ["INTERPRETER"])
 # The first has test_guide.py, and the second has tests in Rust.
 OTHER_PAGES = {"typescript-python.md", "yaml.md"}
-PROJECT = "name: shop\nruntime: python\n"
+PAGES = [path for path in (HERE.parents[1] / "docs/user").glob("*.md") if path.name not in OTHER_PAGES]
+GUIDE = {"migration.md", "beside-classic.md", "protecting-data.md"}
+README = HERE.parents[1] / "README.md"
+MISTYPED = HERE / "manual/mistyped.md"
 FUNCTIONS = f"source {shlex.quote(str(HERE / 'manual.sh'))}\n"
 
 
 class Shop(Project):
     """The project of the manual, with the stack `prod`. The plugin cache has this provider."""
 
-    def __init__(self, cleanup):
+    def __init__(self, cleanup, example):
         super().__init__(cleanup)
-        self.install(BINARIES / PLUGIN)
-        # An official release of the CLI has its own host, which the engine prefers.
-        self.install(INTERPRETER, HERE / "language_host.py", name="language-python", version="1.0.0")
-        classic = os.environ["CLASSIC_VERSION"]
-        self.install(INTERPRETER, HERE / "classic_provider.py", name="resource-aws", version=classic)
+        # The language hosts are stand-ins. An official release of the CLI has its own, which the engine prefers.
+        if is_typescript(example):
+            self.use_typescript()
+        else:
+            self.use_python()
 
         self.env |= {
             "PATH": os.pathsep.join([str(INTERPRETER.parent), str(self.root / "tools"), self.env["PATH"]]),
@@ -44,9 +51,32 @@ class Shop(Project):
             (self.root / folder).mkdir()
             (self.root / folder / binary).symlink_to(BINARIES / binary)
 
-        (self.folder / "Pulumi.yaml").write_text(PROJECT)
         (self.folder / "Pulumi.prod.yaml").write_text("config:\n  aws-native:region: eu-west-1\n")
         self.shell("pulumi stack init prod").check_returncode()
+
+    def use_python(self) -> None:
+        self.program = self.folder / PYTHON_PROGRAM
+        (self.folder / "Pulumi.yaml").write_text("name: shop\nruntime: python\n")
+        self.install(BINARIES / PLUGIN)
+        self.install(INTERPRETER, HERE / "language_host.py", name="language-python", version="1.0.0")
+
+    def use_typescript(self) -> None:
+        self.program = self.folder / TYPESCRIPT_PROGRAM
+        (self.folder / "Pulumi.yaml").write_text("name: shop\nruntime: nodejs\n")
+        (self.folder / "package.json").write_text('{"name": "shop", "main": "index.ts"}\n')
+        (self.folder / "node_modules").symlink_to(NODE_MODULES)
+        shutil.copy(TSCONFIG, self.folder)
+        self.install(BINARIES / PLUGIN, version=package_version("@pulumi/aws-native"))
+        self.install(HERE.parent / "nodejs/pulumi-language-nodejs", name="language-nodejs", version="1.0.0")
+        classic = package_version("@pulumi/aws")
+        self.install(INTERPRETER, HERE / "classic_provider.py", classic, name="resource-aws", version=classic)
+        self.env |= {
+            # `type_errors` checks the types once, where each run would load the SDKs' declarations again.
+            "PULUMI_NODEJS_TRANSPILE_ONLY": "true",
+            "TS_NODE_TRANSPILE_ONLY": "true",
+            # `npx` would download a program that is missing.
+            "npm_config_offline": "true",
+        }
 
     def shell(self, command):
         return subprocess.run(
@@ -67,11 +97,11 @@ class Shop(Project):
             case Write(file, content):
                 (self.folder / file).parent.mkdir(parents=True, exist_ok=True)
                 (self.folder / file).write_text(content)
-            case Edit(old, new):
-                program = (self.folder / PROGRAM).read_text()
-                if program.count(old) != 1:
+            case Edit():
+                program = self.program.read_text()
+                if (edited := step.apply(program)) is None:
                     return program, "the diff does not match exactly one place in the program"
-                (self.folder / PROGRAM).write_text(program.replace(old, new))
+                self.program.write_text(edited)
             case Run(command, shown):
                 result = self.shell(command)
                 output = f"$ {command}\n{result.stdout}"
@@ -86,16 +116,31 @@ class Shop(Project):
 def run(example):
     """Returns the line number, the output and the fault of each step."""
     with contextlib.ExitStack() as stack:
-        shop = Shop(stack.callback)
+        shop = Shop(stack.callback, example)
         return [(line, *shop.apply(step)) for line, step in example]
 
 
+@functools.cache
+def type_errors() -> dict[Path, list[str]]:
+    """Checks all pages together, because loading the SDKs' declarations takes nearly all of the time."""
+    return manual_types.errors([*PAGES, README, MISTYPED])
+
+
 class Manual(unittest.TestCase):
+    def check_types(self, page: Path) -> None:
+        self.assertIn(page, type_errors(), "the page has no program in TypeScript")
+        if errors := type_errors()[page]:
+            self.fail("\n".join(errors))
+
     def check(self, page):
         self.assertIsNone(shutil.which(PLUGIN), "remove the provider from PATH, where it outranks the tested one")
         found = examples(page.read_text())
         for line, step in (example[-1] for example in found):
             self.assertIsInstance(step, Run, f"{page.name}:{line}: no command runs this block")
+        if page.name in GUIDE:
+            self.assertTrue(all(map(is_typescript, found)), "the guide's programs must be in TypeScript")
+        if "```typescript" in page.read_text():
+            self.check_types(page)
 
         with ThreadPoolExecutor(os.cpu_count()) as pool:
             results = [result for example in pool.map(run, found) for result in example]
@@ -106,6 +151,15 @@ class Manual(unittest.TestCase):
         if faults:
             self.fail("\n".join(faults))
 
+    def test_readme(self) -> None:
+        self.check_types(README)
+
+    def test_type_error_fails_its_page(self) -> None:
+        with self.assertRaises(AssertionError) as failure:
+            self.check(MISTYPED)
+        errors = re.findall(r"(?m)^mistyped.md:(\d+): .*error TS\d+: .*'(queueNam|rol)'", str(failure.exception))
+        self.assertEqual(sorted(errors), [("14", "rol"), ("9", "queueNam")], failure.exception)
+
     def test_shown_lines_must_be_whole_and_in_order(self):
         output = "  +  queue-1a2b3c4   created (1s)\nskipped\n12 unchanged\n"
         self.assertIsNone(missing_line(["+ queue-0000000 created …", "", "12 unchanged"], output))
@@ -113,8 +167,8 @@ class Manual(unittest.TestCase):
         self.assertEqual(missing_line(["12 unchanged", "skipped"], output), "skipped")
 
 
-for path in (HERE.parents[1] / "docs/user").glob("*.md"):
-    if path.name not in OTHER_PAGES and examples(path.read_text()):
+for path in PAGES:
+    if examples(path.read_text()):
         setattr(Manual, f"test_{path.stem.replace('-', '_')}", lambda self, page=path: self.check(page))
 
 if __name__ == "__main__":
