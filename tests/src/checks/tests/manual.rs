@@ -7,7 +7,17 @@ use crate::harness::binaries::repository;
 
 fn pages() -> Vec<(PathBuf, String)> {
     let folders = ["", "docs", "docs/decisions", "docs/dev", "docs/emulator", "docs/user", "examples"];
-    let entries = folders.into_iter().flat_map(|folder| fs::read_dir(repository().join(folder)).unwrap());
+    let beside_code = [
+        ".ci",
+        "cf-schemas/semantics",
+        "emulator/data",
+        "provider/compat",
+        "provider/tests/it/known_types",
+        "scripts/converter",
+        "yaml/tests",
+    ];
+    let entries =
+        folders.into_iter().chain(beside_code).flat_map(|folder| fs::read_dir(repository().join(folder)).unwrap());
     let paths = entries.map(|entry| entry.unwrap().path()).filter(|path| path.extension() == Some("md".as_ref()));
     paths.map(|path| (path.clone(), fs::read_to_string(path).unwrap())).collect()
 }

@@ -60,9 +60,10 @@ fn changed_paths_add_their_turns() {
     assert_eq!(selected("yaml/src/lib.rs", ""), "python yaml");
     assert_eq!(selected("yaml/src/lib.rs", "yaml"), "yaml");
     assert_eq!(selected("converter/src/lib.rs", "go"), "go templates discovery");
-    assert_eq!(selected("README.md", ""), "python");
+    assert_eq!(selected("README.md", ""), "python manual");
+    assert_eq!(selected("CONTRIBUTING.md", ""), "python");
 
-    let checkout = checkout("README.md");
+    let checkout = checkout("CONTRIBUTING.md");
     fs::create_dir(checkout.path().join("lowering")).unwrap();
     fs::write(checkout.path().join("lowering/untracked.rs"), "").unwrap();
     assert_eq!(turns(&checkout, 0, &[("BASE", "HEAD")]).unwrap(), "python parity");
