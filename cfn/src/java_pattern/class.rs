@@ -17,8 +17,13 @@ impl Set {
         Set { is_negated, ranges: ranges.to_vec(), ..Set::default() }
     }
 
+    #[inline]
     pub(super) fn contains(&self, point: u32) -> bool {
-        self.contains_spelling(&[point])
+        // Most sets are a literal or a plain class.
+        match self.nested.is_empty() && self.and.is_empty() {
+            true => in_ranges(&self.ranges, point) != self.is_negated,
+            false => self.contains_spelling(&[point]),
+        }
     }
 
     pub(super) fn contains_ignore_case(&self, point: u32) -> bool {

@@ -68,6 +68,7 @@ impl CharMatcher {
         }
     }
 
+    #[inline]
     fn contains(&self, point: u32) -> bool {
         match self {
             CharMatcher::Of(set) => set.contains(point),

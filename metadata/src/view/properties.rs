@@ -48,7 +48,7 @@ impl Properties {
     /// The property with this SDK name. Binary search.
     #[must_use]
     pub fn get(self, sdk_name: &str) -> Option<Property> {
-        self.search(|slot| (slot, self.property(slot).name().cmp(sdk_name)))
+        self.search(|slot| (slot, self.record.compare_at(self.property(slot).start, sdk_name)))
     }
 
     /// The property with this CloudFormation name. Binary search.
@@ -56,7 +56,7 @@ impl Properties {
     pub fn get_cfn(self, cfn_name: &str) -> Option<Property> {
         self.search(|slot| {
             let index = self.index_by_cfn_name(slot);
-            (index, self.property(index).cfn_name().cmp(cfn_name))
+            (index, self.record.compare_at(self.property(index).start + 1, cfn_name))
         })
     }
 

@@ -1,6 +1,8 @@
 //! Bounds-checked access to a record's words and strings.
 
+use std::cmp::Ordering;
 use std::fmt;
+use std::ops::Range;
 
 use crate::layout;
 
@@ -59,9 +61,20 @@ impl Record {
     /// The string at `index`, or `""` if out of bounds.
     #[inline]
     pub(super) fn text(&self, index: u32) -> &'static str {
+        self.strings.get(self.span(index)).unwrap_or("")
+    }
+
+    #[inline]
+    fn span(&self, index: u32) -> Range<usize> {
         let entry = self.offset(layout::STRING_TABLE).saturating_add(index as usize);
-        let (start, end) = (self.offset(entry), self.offset(entry.saturating_add(1)));
-        self.strings.get(start..end).unwrap_or("")
+        self.offset(entry)..self.offset(entry.saturating_add(1))
+    }
+
+    /// Compares [`Self::text_at`] with `text`. In a search, the first bytes nearly always differ, which spares the rest.
+    #[inline]
+    pub(super) fn compare_at(&self, offset: usize, text: &str) -> Ordering {
+        let own = self.strings.as_bytes().get(self.span(self.word(offset))).unwrap_or_default();
+        own.first().cmp(&text.as_bytes().first()).then_with(|| own.cmp(text.as_bytes()))
     }
 
     /// The string whose index is the word at `offset`.
@@ -124,7 +137,7 @@ impl StrList {
     /// Whether the list contains `text`. Linear search.
     #[must_use]
     pub fn contains(self, text: &str) -> bool {
-        self.iter().any(|entry| entry == text)
+        (0..self.len()).any(|index| self.record.compare_at(self.start + index, text).is_eq())
     }
 
     /// Iterates over the strings.

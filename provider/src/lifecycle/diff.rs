@@ -1,5 +1,6 @@
 //! Diff: compares new inputs with the state. It does not call AWS.
 
+use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
 use metadata::view::Resource;
@@ -107,9 +108,9 @@ fn unowned_values(sides: &Sides<'_>, plan: &Plan) -> Vec<String> {
              deploy once with the code that the import printed, then again without the value"
         ));
     }
-    let last_write = sides.state.last_write(sides.state.outputs());
+    let last_write = LazyCell::new(|| sides.state.last_write(sides.state.outputs()));
     let lists: BTreeSet<&str> = plan.detailed.keys().filter_map(|path| Some(path.split_once('[')?.0)).collect();
-    for name in lists.into_iter().filter(|name| plan.tags.as_deref() != Some(name)) {
+    for name in lists.into_iter().filter(|name| !name.contains('.') && plan.tags.as_deref() != Some(name)) {
         if let count @ 1.. = last_write.extra_elements(name) {
             warnings.push(format!(
                 "{name} is sent as a whole, so AWS may reset or remove the entries that the program does not list \

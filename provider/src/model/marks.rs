@@ -3,9 +3,9 @@
 //! The annotations are patterns such as `rules/*/name`. Instead of matching every path against every pattern, a
 //! traversal advances a [`Cursor`] through the trie.
 
-use std::collections::HashMap;
 use std::sync::{OnceLock, PoisonError, RwLock};
 
+use foldhash::HashMap;
 use metadata::model::EqualityHint;
 use metadata::view::{Operation, Resource};
 

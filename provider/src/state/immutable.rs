@@ -25,7 +25,9 @@ pub(crate) fn can_drift(resource: Resource, name: &str) -> bool {
 }
 
 pub(super) fn any_can_drift(resource: Resource) -> bool {
-    resource.properties().iter().any(|property| can_drift(resource, property.name()))
+    let object = Object::of(resource);
+    let mut inputs = object.properties.iter().filter(|property| property.input());
+    inputs.any(|property| may_replace(object.place(property)) && can_drift(resource, property.name()))
 }
 
 /// Restores the immutable parts of `inputs` in `refreshed`, and returns their paths.

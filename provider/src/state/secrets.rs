@@ -48,7 +48,9 @@ pub(crate) fn map_keys(properties: &Map, object: Object) -> Map {
         place.parts(value).for_each(|(part, place)| collect(part, place, is_secret, keys));
     }
     let mut keys = Vec::new();
-    properties.iter().for_each(|(name, value)| collect(value, object.member(name).1, false, &mut keys));
+    for (name, value) in properties.iter().filter(|(_, value)| value.contains_secret()) {
+        collect(value, object.member(name).1, false, &mut keys);
+    }
     Map::from([(String::new(), keys.into())])
 }
 

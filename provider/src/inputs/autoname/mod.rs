@@ -300,6 +300,10 @@ pub(crate) fn has_generated_name(spec: AutoName, urn: &Urn, inputs: &Map) -> boo
 
 /// Applies [`random_part`] to every possible stem.
 fn random_parts<'n>(form: NameForm, logical_name: &str, name: &'n str) -> Vec<&'n str> {
+    // A random part ends the name, so most explicit names need no stems.
+    if !name.ends_with(is_lowercase_hex) {
+        return Vec::new();
+    }
     variants(form, logical_name).iter().filter_map(|stem| random_part(form, stem, name)).collect()
 }
 
@@ -313,8 +317,11 @@ fn random_part<'n>(form: NameForm, logical_name: &str, name: &'n str) -> Option<
         let (stem, random) = name.split_at_checked(start)?;
         (stem.len() < prefix.len() && trim_middle(&prefix, stem.len()) == stem).then_some(random)
     })?;
-    let is_hex = random.bytes().all(|byte| byte.is_ascii_digit() || matches!(byte, b'a'..=b'f'));
-    (is_hex && !random.is_empty()).then_some(random)
+    (random.chars().all(is_lowercase_hex) && !random.is_empty()).then_some(random)
+}
+
+fn is_lowercase_hex(character: char) -> bool {
+    matches!(character, '0'..='9' | 'a'..='f')
 }
 
 /// Whether a hexadecimal suffix looks random: seven characters, or more that mix digits and letters. The mix excludes

@@ -1,9 +1,10 @@
 //! Parsed CloudFormation schemas and their cache.
 
-use std::collections::{HashMap, VecDeque};
+use std::collections::VecDeque;
 use std::sync::{Arc, Mutex, PoisonError};
 
 use cfn::java_pattern::{self, Pattern};
+use foldhash::HashMap;
 use metadata::view::Resource;
 use serde_json::{Map, Value as Json};
 use value::Value;
@@ -52,7 +53,7 @@ impl Schema {
         let mut root: Json = serde_json::from_str(text).ok()?;
         let definitions = match root.as_object_mut()?.remove("definitions") {
             Some(Json::Object(definitions)) => definitions.into_iter().collect(),
-            _ => HashMap::new(),
+            _ => HashMap::default(),
         };
         Some(Self { root, definitions, patterns: Mutex::default() })
     }

@@ -4,10 +4,10 @@
 //! The first Check of a type searches the embedded text for its rules, and a rule is parsed when it first applies.
 //! Rules are evaluated on the checked inputs. A message is derived from the failed keyword and the conditions above it.
 
-use std::collections::HashMap;
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use std::time::Duration;
 
+use foldhash::HashMap;
 use metadata::view::Properties;
 use value::{Map, Value};
 
@@ -49,6 +49,23 @@ struct Rule {
     schema: OnceLock<Option<Schema>>,
 }
 
+impl Rule {
+    fn root(&self) -> Option<Node<'_>> {
+        self.schema.get_or_init(|| Schema::parse(self.json)).as_ref()?.root()
+    }
+
+    /// Whether the rule can have a finding in a resource with these top-level properties, by CloudFormation name.
+    fn may_apply(&self, present: &[&str]) -> bool {
+        if let Some(first) = self.path.split('/').next().filter(|first| !first.is_empty()) {
+            return present.contains(&first);
+        }
+        let Some(root) = self.root() else { return false };
+        let is_conditional = root.keywords().all(|keyword| keyword == "if" || keyword == "then");
+        let condition = root.node("if").and_then(Node::resolved).filter(|_| is_conditional);
+        condition.is_none_or(|condition| condition.names("required").all(|name| present.contains(&name)))
+    }
+}
+
 /// Where the inputs of a resource have its properties.
 #[derive(Debug, Clone, Copy)]
 pub(crate) enum Layout {
@@ -56,6 +73,14 @@ pub(crate) enum Layout {
     Sdk(Properties),
     /// In the named input, under CloudFormation's names.
     Nested(&'static str),
+}
+
+impl Layout {
+    /// The CloudFormation names of the top-level inputs, if the layout declares them.
+    fn names(self, inputs: &Map) -> Option<Vec<&str>> {
+        let Self::Sdk(properties) = self else { return None };
+        Some(inputs.keys().map(|name| properties.get(name).map_or(name.as_str(), |it| it.cfn_name())).collect())
+    }
 }
 
 /// The resource to check.
@@ -103,7 +128,10 @@ impl RuleSet {
 
     fn findings(&self, subject: Subject<'_>, inputs: &Map) -> Vec<Finding> {
         let rules = self.of_type(subject.cfn_type);
-        if rules.is_empty() {
+        // Most rules are about properties that the inputs lack, and then the inputs need not be translated.
+        if rules.is_empty()
+            || subject.layout.names(inputs).is_some_and(|names| !rules.iter().any(|rule| rule.may_apply(&names)))
+        {
             return Vec::new();
         }
         let mut start = Position::default();
@@ -118,10 +146,7 @@ impl RuleSet {
         let mut found = Vec::new();
         for rule in rules.iter().filter(|rule| !(subject.is_ignored)(rule.name)) {
             locate(&resource, rule.path, start.clone(), &mut |instance, position| {
-                let Some(root) = rule.schema.get_or_init(|| Schema::parse(rule.json)).as_ref().and_then(Schema::root)
-                else {
-                    return;
-                };
+                let Some(root) = rule.root() else { return };
                 let substitutions = root.text("substitutions").and_then(|name| resource.member(name));
                 let context = Context { rule: rule.name, budget: Evaluator::new(), substitutions, now: subject.now };
                 found.extend(apply(&context, instance, root, position));
