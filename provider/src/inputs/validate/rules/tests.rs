@@ -365,6 +365,22 @@ fn runtime_warns_from_its_date_and_never_fails() {
 }
 
 #[test]
+fn rule_is_skipped_only_without_the_properties_that_it_needs() {
+    let rule = |path, json| super::Rule { name: "E0000", path, json, schema: std::sync::OnceLock::new() };
+    let conditional = r#"{"if": {"required": ["A", "B"]}, "then": {"required": ["C"]}}"#;
+    assert!(rule("", conditional).may_apply(&["A", "B"]) && !rule("", conditional).may_apply(&["A", "C"]));
+    assert!(rule("A/*/B", conditional).may_apply(&["A"]) && !rule("A/*/B", conditional).may_apply(&["B"]));
+    for json in [
+        r#"{"required": ["A"]}"#,
+        r#"{"if": {"required": ["A"]}, "else": {"required": ["C"]}}"#,
+        r#"{"if": {"not": {"required": ["A"]}}, "then": {"required": ["C"]}}"#,
+        r#"{"if": {"required": ["A"]}, "then": {}, "required": ["C"]}"#,
+    ] {
+        assert!(rule("", json).may_apply(&[]), "{json}");
+    }
+}
+
+#[test]
 fn many_findings_are_counted() {
     let statements =
         Vec::from_iter((0..200).map(|_| json!({"Effect": "Allow", "Action": "s3:*", "Resource": "x".repeat(500)})));
