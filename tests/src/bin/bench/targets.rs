@@ -8,7 +8,7 @@ use crate::Part;
 /// The part that measures a metric, its name, and its largest acceptable ratio to the reference in its row.
 ///
 /// The reference is the Go implementation unless the name has another one after a slash.
-/// Some limits are only the measured level plus noise; docs/dev/benchmarks.md has their goals.
+/// Some limits are only the measured level plus noise.
 const TARGETS: &[(Part, &str, f64)] = &[
     (Part::Start, "start to first response (ms)", 1.0 / 50.0),
     (Part::Start, "idle memory (MiB)", 1.0 / 8.0),

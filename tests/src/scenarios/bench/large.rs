@@ -1,4 +1,41 @@
 //! Measures a provider's CPU time for a deployment of one large resource, over gRPC against a scripted Cloud Control.
+//!
+//! | Kind | Entries | In every scenario, the cloud | In the last scenario, it also |
+//! |---|---|---|---|
+//! | `ipv4-set` | A WAF IP set's addresses | | Reorders them |
+//! | `ipv6-set` | The same for IPv6 | Expands them | Reorders them |
+//! | `method-settings` | An API Gateway stage's method settings | | Fills in defaults, and reorders them |
+//! | `guardrail-words` | A Bedrock guardrail's words | | Fills in defaults, and reorders them |
+//! | `state-machine` | The states in a `definitionString` | | Reformats the JSON |
+//! | `suricata-rules` | The lines of a Network Firewall `rulesString` | | |
+//! | `dashboard` | The widgets in a `dashboardBody` | | Reformats the JSON |
+//! | `cache-behaviors` | A CloudFront distribution's cache behaviors | Fills in defaults | Omits a value of each |
+//! | `firewall-domains` | A DNS Firewall list's domains | Omits the list, which is write-only | |
+//! | `glue-columns` | A Glue table's columns | Lowercases their names | Fills in a default |
+//! | `security-group` | A security group's ingress rules | | Omits a value of each, and reorders them |
+//!
+//! | Scenario | Change to the program |
+//! |---|---|
+//! | `unchanged` | None |
+//! | `one-edited` | An edit of the entry in the middle |
+//! | `all-edited` | An edit of every entry; only for lists of objects |
+//! | `inserted` | A new first entry |
+//! | `reordered`, `completed`, `omitted` or `reformatted` | The edit of `one-edited`; only for kinds with an entry in the last column above |
+//!
+//! Each run creates a new resource, and then measures Check, Diff, the preview's Update and the Update if there is a
+//! change, and a refresh's Read.
+//! The time is the sum of the threads' nanosecond clocks, from an idle process to an idle process.
+//! A figure is the median of three runs, in which the sizes and the providers take turns.
+//! One process serves all rows, and deploys a small resource of each kind first.
+//!
+//! The RPCs come over gRPC, without an engine.
+//! Cloud Control is a script, whose handlers succeed in the response to the submission, and which rejects a desired
+//! state or a patch over 262,144 characters.
+//! Its alterations stand for those of services; not all are recorded for these types.
+//! A run is complete if it ends within 60 s, Diff does not contradict the scenario, and the cloud has the program's
+//! entries at the end.
+//! Otherwise the report shows a dash, and the reason follows its table.
+//! The Go provider has no Glue table.
 
 mod alteration;
 mod cloud;

@@ -1,4 +1,6 @@
 //! Measures how long a Pulumi command takes to show the cause of an ordinary mistake, and to fail.
+//!
+//! The runs start one after another, each when the previous one has shown its cause, so only their waits overlap.
 
 use std::path::Path;
 use std::thread::{Scope, ScopedJoinHandle};
