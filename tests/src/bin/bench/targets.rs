@@ -15,7 +15,7 @@ const TARGETS: &[(Part, &str, f64)] = &[
     (Part::Start, "provider binary (MiB)", 1.0 / 3.0),
     (Part::Start, "GetSchema (ms per MB)", 1.0 / 2.0),
     (Part::Start, "Parameterize, 50 schemas / Go's start (ms)", 1.0),
-    (Part::Calls, "Check, CPU per call (µs)", 0.37),
+    (Part::Calls, "Check, CPU per call (µs)", 1.0 / 3.0),
     (Part::Calls, "Diff, CPU per call (µs)", 1.0 / 3.0),
     (Part::Throughput, "1,000 creates, CPU (s)", 0.65),
     (Part::Throughput, "1,000 lifecycles, peak memory (MiB)", 1.0 / 4.0),
