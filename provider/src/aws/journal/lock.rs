@@ -48,8 +48,32 @@ impl Locked {
     /// Removes the journal file, then its lock.
     pub(super) fn remove(self) -> io::Result<()> {
         let removed = fs::remove_file(&self.path);
-        drop(self.lock);
-        let _ = fs::remove_file(self.path.with_extension(EXTENSION));
+        let lock_path = self.path.with_extension(EXTENSION);
+        drop(self);
+        let _ = fs::remove_file(lock_path);
         removed
+    }
+}
+
+impl Drop for Locked {
+    /// Closing is not enough: a process that another thread is starting has a copy of the handle until its `exec`.
+    fn drop(&mut self) {
+        let _ = self.lock.unlock();
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Locked, Target};
+
+    #[test]
+    fn drop_releases_the_lock_although_its_handle_has_a_copy() {
+        let journal = tempfile::NamedTempFile::new().unwrap();
+        let acquire = || Locked::acquire(journal.path(), Target::NATIVE);
+        let locked = acquire().unwrap();
+        let _copy = locked.lock.try_clone().unwrap();
+        assert!(acquire().is_none());
+        drop(locked);
+        assert!(acquire().is_some());
     }
 }
