@@ -132,9 +132,13 @@ impl Deployment {
 
     /// Compares the properties of every resource in the program, the state and the cloud.
     fn verify(&self, stack: &[Declaration], version: usize) -> Result<()> {
-        let state = self.sandbox.state()?;
+        // The provider encrypts the credentials that AWS generates.
+        let mut export: Json =
+            serde_json::from_str(&self.sandbox.succeed(&["stack", "export", "--show-secrets"])?.out)?;
+        reveal(&mut export)?;
+        let state = export["deployment"]["resources"].as_array().context("the state has no resources")?;
         for declaration @ Declaration { name, resource, .. } in stack {
-            self.verify_resource(declaration, version, &state)
+            self.verify_resource(declaration, version, state)
                 .with_context(|| format!("{} {name}", resource.cfn_type()))?;
         }
         self.sandbox.succeed(&["preview", "--refresh", "--expect-no-changes", "--diff", PARALLEL]).map(drop)
@@ -150,5 +154,18 @@ impl Deployment {
         oracle::ensure_applied(*resource, &versions[version], &live, Write::Update)?;
         let outputs = value::json::from_json(&entry["outputs"]);
         oracle::ensure_reported(*resource, outputs.as_object().context("no outputs")?, &live)
+    }
+}
+
+/// Replaces each secret of an export by its value.
+fn reveal(json: &mut Json) -> Result<()> {
+    if let Some(plaintext) = json["plaintext"].as_str().filter(|_| json.get(value::json::SIGNATURE_KEY).is_some()) {
+        *json = serde_json::from_str(plaintext)?;
+        return reveal(json);
+    }
+    match json {
+        Json::Array(items) => items.iter_mut().try_for_each(reveal),
+        Json::Object(members) => members.values_mut().try_for_each(reveal),
+        _ => Ok(()),
     }
 }
