@@ -7,6 +7,7 @@ cd "$(dirname "$0")/.."
 cargo=${CARGO:-cargo}
 # The same selection as SHIPPED in the Makefile.
 shipped=(--locked --workspace --exclude tests --exclude demo)
+[ -t 2 ] || shipped+=(--quiet)
 
 "$cargo" build "${shipped[@]}" --bin pulumi-gen-aws-native
 "${CARGO_TARGET_DIR:-target}/debug/pulumi-gen-aws-native" generate "$@"

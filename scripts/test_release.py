@@ -93,7 +93,7 @@ class Make(InFolder):
 class Features(InFolder):
     def selections(self, commands: str) -> set[tuple[str, ...]]:
         """Returns the distinct selections of crates and features in the given `cargo build` commands."""
-        option = r"--workspace|--\w+-(?:default-)?features|(?:--exclude|--features|--package|-p) \S+"
+        option = r"--workspace|--\w+-(?:default-)?features|(?:--exclude|--features|--package| -F| -p)[ =]\S+"
         builds = [line for line in commands.splitlines() if re.match(r"(cargo )?build ", line)]
         self.assertEqual(len(builds), 2, "expected one build of the generator, and one of the programs")
         return {tuple(" ".join(re.findall(option, build)).split()) for build in builds}
@@ -117,6 +117,11 @@ class Features(InFolder):
         for commands in (workflow, self.execute("make", "-n", "-f", SCRIPTS.parent / "Makefile", "dist")):
             self.assertIn("scripts/build-dist.sh", commands)
             self.assertNotRegex(commands, r"\bcargo\s")
+
+    def test_builds_for_other_systems_select_the_shipped_crates(self) -> None:
+        for path in ("scripts/check-platforms.sh", ".github/workflows/check.yml"):
+            found = re.findall(r"(?<!clean )--workspace(?: --exclude \S+)*", (SCRIPTS.parent / path).read_text())
+            self.assertEqual(found, [" ".join(self.shipped())], path)
 
     def test_shipped_programs_have_the_tested_features_without_the_test_clock(self) -> None:
         shipped = self.features(*self.shipped(), "--edges=no-dev")
