@@ -106,7 +106,9 @@ class Features(InFolder):
 
     def shipped(self) -> tuple[str, ...]:
         self.write("debug/pulumi-gen-aws-native", "#!/bin/sh\n")
-        found = self.selections(self.execute(SCRIPTS / "build-dist.sh", CARGO="echo", CARGO_TARGET_DIR=str(self.work)))
+        found = self.selections(
+            self.execute(SCRIPTS / "build-dist.sh", CARGO="echo cargo", CARGO_TARGET_DIR=str(self.work))
+        )
         for target in ("provider", "build"):
             found |= self.selections(self.execute("make", "-n", "-f", SCRIPTS.parent / "Makefile", target))
         self.assertEqual(len(found), 1, found)
