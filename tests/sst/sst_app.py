@@ -54,6 +54,7 @@ class App:
             folder.mkdir(parents=True)
         self.environment = pulumi_env.variables() | {
             "PATH": f"{MODULES / '.bin'}:{BINARIES}:{os.environ['PATH']}",
+            "RUST_PROVIDER": str(BINARIES),
             "HOME": str(self.home),
             "TMPDIR": str(self.home / "tmp"),
             "GOGC": "400",
