@@ -23,9 +23,8 @@ fn versions() -> Vec<String> {
     let headings = changelog.lines().filter_map(|line| line.strip_prefix("## ")?.split(' ').next());
     let versions: Vec<_> = headings.map(str::to_owned).collect();
     assert_eq!(versions[0], VERSION, "the first section of the changelog is not that of the version in Cargo.toml");
-    let released =
-        ["1.85.1006", "1.85.1005", "1.85.1004", "1.85.1003", "1.85.1002", "1.85.1001", "1.85.1000", "1.85.0"];
-    assert!(versions.ends_with(&released.map(str::to_owned)), "{versions:?}");
+    let released = (1000..=1007).rev().map(|patch| format!("1.85.{patch}")).chain(["1.85.0".to_owned()]);
+    assert!(versions.ends_with(&released.collect::<Vec<_>>()), "{versions:?}");
     versions
 }
 
