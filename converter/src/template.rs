@@ -1,5 +1,6 @@
 //! The declarations of a template, with `Fn::ForEach` expanded and every reference checked.
 
+mod constants;
 mod equivalents;
 mod expr;
 mod for_each;

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeSet, HashMap};
 
+use super::constants::MappingValues;
 use super::strings::{concat, string};
 use super::{Condition, Expr, ExprKind, Pseudo, Supplied};
 use crate::diagnostic::{Diagnostic, Diagnostics, Location, error, suggest};
@@ -40,6 +41,10 @@ pub(super) struct Parser<'d> {
     /// The conditions so far that were parsed to a constant.
     pub constant_conditions: HashMap<String, bool>,
     pub needs_all_mappings: bool,
+    /// `None` while the mappings themselves are parsed.
+    pub mapping_values: Option<MappingValues>,
+    /// See [`Self::folding_lookups`].
+    pub folds_lookups: bool,
     /// A variable of `Fn::Sub` is copied for each use, so nested uses multiply.
     pub budget: Budget,
 }
@@ -57,7 +62,7 @@ impl Parser<'_> {
         Expr { at: at.clone(), kind }
     }
 
-    fn kind(&mut self, node: &Node) -> Result<ExprKind> {
+    pub fn kind(&mut self, node: &Node) -> Result<ExprKind> {
         Ok(match &node.kind {
             _ if self.diagnostics.is_full() => ExprKind::Null,
             Kind::Null => ExprKind::Null,
@@ -102,7 +107,8 @@ impl Parser<'_> {
                 self.reference(&name, at)?
             }
             ("Fn::GetAtt", [resource, attribute]) => {
-                let (resource, attribute) = (self.constant(resource)?, self.boxed(attribute));
+                let resource = self.constant(resource)?;
+                let attribute = self.folding_lookups(|parser| parser.boxed(attribute));
                 declared("resource", &resource, &self.resources, at)?;
                 match attribute.constant() {
                     Some(name) => self.attribute(&resource, name, at)?,
@@ -134,7 +140,8 @@ impl Parser<'_> {
                 let (mapping, first) = self.mapping_and_key(mapping, first)?;
                 let default = rest.first().map(|it| it.get("DefaultValue").ok_or_else(|| wrong_call(name, at)));
                 let default = default.transpose()?.map(|default| self.boxed(default));
-                ExprKind::FindInMap { mapping, keys: Box::new([first, self.expr(second)]), default }
+                let keys = Box::new([first, self.expr(second)]);
+                self.fold_lookup(ExprKind::FindInMap { mapping, keys, default }, at)?
             }
             ("Fn::Cidr", [block, count, bits]) => {
                 ExprKind::Cidr(Box::new([block, count, bits].map(|it| self.expr(it))))
@@ -181,19 +188,6 @@ impl Parser<'_> {
 
     fn boxed(&mut self, node: &Node) -> Box<Expr> {
         Box::new(self.expr(node))
-    }
-
-    /// Parses a name or delimiter. A loop may have left it as a function of constants.
-    pub fn constant(&mut self, node: &Node) -> Result<String> {
-        if node.single_entry().is_none() {
-            return Ok(node.text()?.to_owned());
-        }
-        let value = Expr { at: node.at.clone(), kind: self.kind(node)? };
-        let help = "write the text, or choose between constants with `Fn::If` around the whole function";
-        Ok(value
-            .constant()
-            .ok_or_else(|| error(&node.at, "this name or delimiter must be a constant", help))?
-            .to_owned())
     }
 
     pub fn reference(&self, name: &str, at: &Location) -> Result<ExprKind> {

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeSet, HashMap};
 
+use super::constants::MappingValues;
 use super::functions::{ALL_MAPPINGS, Parser, Result, macro_error};
 use super::{Condition, Expr, ExprKind, Output, Template, equivalents, for_each, order, parameter};
 use crate::diagnostic::{Diagnostics, error, suggest, warning};
@@ -44,6 +45,8 @@ fn try_parse(root: &Node, diagnostics: &mut Diagnostics) -> Result<Template> {
         resources: names(root, "Resources", diagnostics)?,
         constant_conditions: HashMap::new(),
         needs_all_mappings: false,
+        mapping_values: None,
+        folds_lookups: false,
         budget: Budget::default(),
         diagnostics,
     };
@@ -60,6 +63,7 @@ fn try_parse(root: &Node, diagnostics: &mut Diagnostics) -> Result<Template> {
     for (name, node) in section(root, "Mappings")? {
         template.mappings.push((name.clone(), parser.expr(node)));
     }
+    parser.mapping_values = Some(MappingValues::new(&template.mappings));
     template.conditions = parser.conditions(section(root, "Conditions")?);
 
     for (name, node) in section(root, "Resources")? {
