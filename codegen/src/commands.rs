@@ -27,6 +27,7 @@ mod rules;
 mod schemas;
 mod selection;
 mod show;
+mod skips;
 mod stamp;
 mod suggest;
 mod summary;

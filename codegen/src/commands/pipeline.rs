@@ -8,7 +8,7 @@ use anyhow::{Context, Result, bail};
 use codegen::compat::behavior::Behavior;
 use codegen::compat::constraints::Constraints;
 use codegen::compat::inventory::Inventory;
-use codegen::emit::{self, OutputFile, report};
+use codegen::emit::{self, OutputFile};
 use codegen::fetch::aws::{self, Arrival, Site};
 use codegen::fetch::{contents::Need, download, lock::Lock, providers, source::schema_files};
 use codegen::generate::generate_package;
@@ -24,7 +24,7 @@ use super::schemas::{self, Document, Files};
 use super::selection::Selection;
 use super::timing::Stages;
 use super::workspace::{PINS, Workspace};
-use super::{InputArgs, baseline, inventory, manifest, parallel, unsupported_types};
+use super::{InputArgs, baseline, inventory, manifest, parallel, skips, unsupported_types};
 
 /// Whether an input was cached or had to be downloaded or unpacked.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -43,6 +43,8 @@ pub struct Run {
     pub rules: Rules,
     /// The patched schemas, by type name.
     documents: BTreeMap<String, Document>,
+    /// The files of `--add`, as skipped schemas name them.
+    added: BTreeSet<String>,
     /// The loaded overlays, except those whose patch failed.
     pub overlays: Overlays,
     pub failed_overlays: usize,
@@ -147,6 +149,7 @@ fn run_stages(
     let selection = Selection::of(args, workspace)?;
     let pinned = workspace.download();
     let sources = sources(workspace, args, &selection)?;
+    let added = sources.iter().take(args.add.len()).flat_map(Files::qualified_names).collect();
     let (overlays, semantics) = (workspace.overlays()?, workspace.semantics()?);
 
     let bar = console.bar("reading schemas", sources.iter().map(|source| source.files.len()).sum());
@@ -244,6 +247,7 @@ fn run_stages(
         behavior,
         rules,
         documents: schemas.documents,
+        added,
         overlays,
         failed_overlays,
         unreachable_inputs,
@@ -321,11 +325,10 @@ impl Run {
         Ok(files)
     }
 
-    /// Returns the remarks and the defective schemas or, if `verbose`, all skipped schemas and warnings.
+    /// Returns the remarks and the notable skipped schemas or, if `verbose`, all skipped schemas and warnings.
     pub fn messages(&self, verbose: bool) -> Vec<String> {
         let mut lines = self.remarks.clone();
-        let skips = self.output.skips.iter().filter(|skip| verbose || skip.reason.is_defect());
-        lines.extend(skips.map(|skip| format!("skipped {}: {}", report::name_and_file(skip), skip.reason)));
+        lines.extend(skips::messages(&self.output.skips, &self.added, verbose));
         for (token, warnings) in self.output.report.warnings.iter().filter(|_| verbose) {
             lines.extend(warnings.iter().map(|warning| format!("warning: {token}: {warning}")));
         }

@@ -40,6 +40,13 @@ pub struct Files {
     pub files: Vec<SchemaFile>,
 }
 
+impl Files {
+    /// Returns the names that the files have in a run with several sources.
+    pub fn qualified_names(&self) -> impl Iterator<Item = String> {
+        self.files.iter().map(|file| qualified_name(&self.source, file))
+    }
+}
+
 /// Reads all files, skips type configurations and applies the overlays. The first source that has a type wins.
 ///
 /// Malformed files stay in the result for the generator to report. Loading is single-threaded: a second thread raises
@@ -50,8 +57,7 @@ pub fn load(sources: Vec<Files>, overlays: &Overlays, bar: &ProgressBar) -> Resu
     let is_merge = sources.len() > 1;
     for (position, Files { source, files }) in sources.into_iter().enumerate() {
         for file in files {
-            // File names repeat across sources.
-            let name = if is_merge { format!("{source}: {}", file.name) } else { file.name.clone() };
+            let name = if is_merge { qualified_name(&source, &file) } else { file.name.clone() };
             schemas.add(name, &file, position, overlays)?;
             bar.inc(1);
         }
@@ -105,6 +111,11 @@ impl Schemas {
         self.sources.push(Source::from_document(name, document).with_faults(duplicate_keys));
         Ok(())
     }
+}
+
+/// File names repeat across sources.
+fn qualified_name(source: &str, file: &SchemaFile) -> String {
+    format!("{source}: {}", file.name)
 }
 
 fn hash(text: &str) -> String {

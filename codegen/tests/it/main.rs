@@ -1,6 +1,7 @@
 //! Integration tests of the generator, in one binary so that they link once.
 #![allow(clippy::unwrap_used, clippy::panic, reason = "a test stops at its first failure")]
 
+mod added_skips;
 mod aws_archives;
 mod bad_input;
 mod bad_schemas;
