@@ -19,6 +19,9 @@ pub struct Fault {
 /// A substring of every URL of the resource provider meta-schema.
 const META_SCHEMA: &str = "provider.definition.schema";
 
+/// The name by which the inputs of a list handler refer to the schema that contains them.
+const OWN_FILE: &str = "resource-schema.json";
+
 /// Keywords valid only at the root.
 #[rustfmt::skip] // Several keywords per line.
 const ROOT: &[&str] = &[
@@ -117,15 +120,27 @@ impl Linter<'_> {
         }
     }
 
+    /// The messages do not advise an overlay, because a user's package has none.
     fn reference(&mut self, target: &str) {
-        let exists = target.strip_prefix('#').is_some_and(|pointer| self.document.pointer(pointer).is_some());
-        if !exists {
-            let what = format!(
-                "{target} is undefined, so any value is accepted; add the definition, or correct the reference, at the \
-                 schema's source or by an overlay"
-            );
-            self.fault("$ref", what);
-        }
+        let (file, pointer) = target.split_once('#').map_or((target, None), |(file, pointer)| (file, Some(pointer)));
+        let existing = pointer.filter(|pointer| self.document.pointer(pointer).is_some());
+        // Without `#` or an extension, as in `definitions/Arn`, the target is a mistyped pointer.
+        let is_other_file = !["", OWN_FILE].contains(&file) && (pointer.is_some() || file.contains('.'));
+        let what = match existing {
+            _ if is_other_file => format!(
+                "{target} is in another file, and other files are not read, so any value is accepted; copy it into \
+                 this schema's definitions, and refer to it as #/definitions/NAME"
+            ),
+            Some(_) if file.is_empty() => return,
+            Some(pointer) => format!(
+                "{target} is followed only in the inputs of a list handler, so any value is accepted; refer to it as \
+                 #{pointer}"
+            ),
+            None => {
+                format!("{target} is undefined, so any value is accepted; add the definition, or correct the reference")
+            }
+        };
+        self.fault("$ref", what);
     }
 }
 
@@ -156,11 +171,40 @@ mod tests {
         check(
             json!({"definitions": {"D": {"oneOf": [{}, {"$ref": "#/definitions/Gone"}]}}, "properties": {"A": {"$ref": "#/definitions/D"}, "B": {"$ref": "other.json"}}}),
             &[
-                ("#/properties/B/$ref", "other.json is undefined,"),
+                ("#/properties/B/$ref", "other.json is in"),
                 ("#/definitions/D/oneOf/1/$ref", "#/definitions/Gone is undefined,"),
             ],
         );
         check(json!([]), &[]);
+    }
+
+    #[test]
+    fn unresolved_reference_gets_its_real_reason() {
+        let warnings = |target: &str| {
+            let document = json!({"definitions": {"Arn": {}}, "properties": {"Owner": {"$ref": target}}});
+            Vec::from_iter(faults(&document).into_iter().map(|fault| fault.what))
+        };
+        let other_file = "is in another file, and other files are not read,";
+        for (target, reason) in [
+            ("shared/common.json#/definitions/Arn", other_file),
+            ("../common#/definitions/Tag", other_file),
+            ("https://example.com/owner.json", other_file),
+            ("shared/resource-schema.json#/definitions/Arn", other_file),
+            ("resource-schema.json#/definitions/Arn", "is followed only in the inputs of a list handler,"),
+            ("resource-schema.json#/definitions/Gone", "is undefined,"),
+            ("#/definitions/Gone", "is undefined,"),
+            ("definitions/Arn", "is undefined,"),
+        ] {
+            let [warning] = <[String; 1]>::try_from(warnings(target)).unwrap();
+            assert!(warning.starts_with(&format!("{target} {reason}")) && !warning.contains("overlay"), "{warning}");
+        }
+        assert_eq!(warnings("#/definitions/Arn"), [""; 0]);
+    }
+
+    #[test]
+    fn list_handler_may_refer_to_its_own_schema_by_file_name() {
+        let inputs = json!({"properties": {"Zone": {"$ref": "resource-schema.json#/properties/Zone"}}});
+        assert_eq!(faults(&json!({"properties": {"Zone": {}}, "handlers": {"list": {"handlerSchema": inputs}}})), []);
     }
 
     fn first_words(text: &str) -> &str {

@@ -183,7 +183,7 @@ fn non_fatal_problems_are_warnings() {
         "properties",
         json!({"A": {"$ref": "#/definitions/Gone"}}),
         "#/properties/A/$ref: #/definitions/Gone is undefined, so any value is accepted; add the definition, or \
-         correct the reference, at the schema's source or by an overlay",
+         correct the reference",
     );
     check(
         "properties",
