@@ -183,6 +183,7 @@ fn review(
     );
 
     let mut review = Review::new(changes, &run.output.claims);
+    review.group_removed_types(before);
     if base == Base::Inventory
         && let Some(behavior) = accepted::behavior(path)?
     {

@@ -28,6 +28,7 @@ mod new_types;
 mod one_change;
 mod property_types;
 #[cfg(unix)]
+mod readable_report;
 mod refresh;
 mod released_inventory;
 mod repeated;

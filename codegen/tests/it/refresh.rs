@@ -190,7 +190,8 @@ fn report_opens_with_the_worst_changes() {
         "### Limit tightened (1)",
         "- `aws-native:some:Thing.name`: `none` → `maxLength 9`",
         "### Generated name changed (1)",
-        "- `aws-native:some:Thing`: `name, length 0 to 0, format b89a` → `name, length 0 to 9, format b89a`",
+        "- `aws-native:some:Thing`: `name, minLength none, maxLength none, format b89a` → \
+         `name, minLength none, maxLength 9, format b89a`",
         "## Compatible (4)",
         "### Type added (2)",
         "- 2 in `aws-native:some:Thing`",

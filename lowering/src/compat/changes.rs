@@ -7,6 +7,7 @@ mod deployment;
 mod kind;
 mod markdown;
 mod marks;
+mod removed_types;
 mod renames;
 mod review;
 mod rows;

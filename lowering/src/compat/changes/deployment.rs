@@ -169,7 +169,7 @@ fn compare(old: &Facts, new: &Facts) -> Vec<Finding> {
             ("tags", _, None) => (Kind::TagStyleLost, old.cloned(), None),
             ("tags", ..) => both(Kind::TaggingChanged, ""),
             ("taggable", ..) => both(Kind::TaggingChanged, name),
-            ("name", ..) => both(Kind::NamingChanged, ""),
+            ("name", ..) => (Kind::NamingChanged, Some(naming(old)), Some(naming(new))),
             ("default" | "unordered" | "equality" | "transform", ..) => both(Kind::ComparisonChanged, name),
             (.., None) => named(Kind::ConstraintRelaxed),
             ("required", ..) => (Kind::RequiredByAws, None, None),
@@ -185,6 +185,18 @@ fn compare(old: &Facts, new: &Facts) -> Vec<Finding> {
         });
     }
     found
+}
+
+/// Renders the fact about a generated name. It stores an unknown limit as zero, as in `name, length 0 to 64, format b89a`.
+fn naming(fact: Option<&String>) -> String {
+    let Some(fact) = fact else { return "none".to_owned() };
+    let rendered = fact.split_once(", length ").and_then(|(property, rest)| {
+        let (lengths, rest) = rest.split_once(", ")?;
+        let (min, max) = lengths.split_once(" to ")?;
+        let [min, max] = [min, max].map(|limit| if limit == "0" { "none" } else { limit });
+        Some(format!("{property}, minLength {min}, maxLength {max}, {rest}"))
+    });
+    rendered.unwrap_or_else(|| fact.clone())
 }
 
 /// The values of one JSON list that another lacks, if any.

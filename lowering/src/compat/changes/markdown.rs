@@ -71,18 +71,20 @@ impl Review {
         for group in entries.chunk_by(|one, other| one.kind == other.kind) {
             let first = group[0];
             let _ = writeln!(text, "\n### {} ({})\n\n{}\n", capitalized(first.label()), group.len(), first.why);
-            match first.kind == Category::Api(Kind::TypeAdded) {
-                true => self.added_types(text, group),
-                false => group.iter().for_each(|entry| item(text, entry)),
-            }
+            self.write_items(text, group);
         }
     }
 
-    /// Writes one line per resource instead of one per type.
-    fn added_types(&self, text: &mut String, entries: &[&Entry]) {
+    /// Writes one line per entry, but counts the added types of a resource, and those that were removed with it.
+    fn write_items(&self, text: &mut String, entries: &[&Entry]) {
         let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
         for entry in entries {
-            match self.owners.get(&entry.token).and_then(|owners| owners.first()) {
+            let owner = match entry.kind {
+                Category::Api(Kind::TypeAdded) => self.owners.get(&entry.token).and_then(|owners| owners.first()),
+                Category::Api(Kind::TypeRemoved) => self.removed_owners.get(&entry.token),
+                _ => None,
+            };
+            match owner {
                 Some(owner) => *counts.entry(owner).or_default() += 1,
                 None => item(text, entry),
             }

@@ -9,7 +9,7 @@ use super::behavior::{self, BehaviorKind};
 use super::data_signs::{self, Unprotected};
 use super::deployment::{self, DeploymentKind};
 use super::rows::{self, Affected, Row};
-use super::{Base, Change, Changes, Impact, Kind};
+use super::{Base, Change, Changes, Impact, Kind, removed_types};
 use crate::compat::behavior::Behavior;
 use crate::compat::constraints::Constraints;
 use crate::compat::inventory::{Inventory, module_of};
@@ -63,6 +63,9 @@ pub struct Review {
     /// The tokens of the resources that own each changed type.
     #[serde(skip)]
     pub(super) owners: BTreeMap<String, Vec<String>>,
+    /// The removed resource of each type that no remaining resource used.
+    #[serde(skip)]
+    pub(super) removed_owners: BTreeMap<String, String>,
 }
 
 /// An [`Impact`], or the one between them.
@@ -116,9 +119,16 @@ impl Review {
             rules: Vec::new(),
             unprotected: Vec::new(),
             owners,
+            removed_owners: BTreeMap::new(),
         };
         review.extend(api.changes.into_iter().map(Entry::from));
         review
+    }
+
+    /// Makes [`Review::markdown`] count the types that only removed resources used in `before`, instead of listing them.
+    pub fn group_removed_types(&mut self, before: &Inventory) {
+        let removed = self.changes.iter().filter(|entry| entry.kind == Category::Api(Kind::ResourceRemoved));
+        self.removed_owners = removed_types::owners(before, &removed.map(|entry| entry.token.as_str()).collect());
     }
 
     /// Adds the behavior changes, and drops newly create-only paths of resources that had no update handler.
