@@ -8,6 +8,7 @@ import io
 import json
 import platform
 import re
+import shutil
 import struct
 import subprocess
 import sys
@@ -16,6 +17,7 @@ import zipfile
 from collections import defaultdict
 from collections.abc import Iterator
 from pathlib import Path
+from typing import Any
 
 from extras.archives import write_packages
 
@@ -38,10 +40,21 @@ ARCHIVES = {
 }
 EXE_SUFFIX = ".exe" if sys.platform == "win32" else ""
 LICENSE_FILE = re.compile(r"(^|/)(LICEN[CS]E|COPYING|NOTICE)[^/]*$", re.IGNORECASE)
+# The toolchain's notices for the standard library. Rustup installs them with `rustc`; a distribution may not.
+RUST_NOTICES = "COPYRIGHT-library.html"
+# Commands that print the source package of the static GNU C library.
+GLIBC_SOURCE_QUERIES = [
+    ("dpkg-query", "--show", "--showformat=${source:Package} ${source:Version}\\n", "libc6-dev"),
+    ("rpm", "--query", "--queryformat=%{SOURCERPM}\\n", "glibc-static"),
+]
 
 
 def run(*command: str | Path) -> bytes:
     return subprocess.run(command, cwd=ROOT, check=True, stdout=subprocess.PIPE).stdout
+
+
+def warn(message: str) -> None:
+    print(f"dist: warning: {message}", file=sys.stderr)
 
 
 def host_tuple() -> str:
@@ -54,6 +67,20 @@ def host_platform() -> str:
     machine = host_tuple().split("-")[0]
     architecture = {"x86_64": "amd64", "aarch64": "arm64"}.get(machine, machine)
     return f"{platform.system().lower()}-{architecture}"
+
+
+def mit_license(holders: str) -> str:
+    return f"Copyright (c) {holders}\n\n{(ROOT / 'scripts/mit-license.txt').read_text()}"
+
+
+def missing_license(package: dict[str, Any]) -> str:
+    """Returns the notice for a crate without a license file. The MIT license must accompany each copy."""
+    address = package["repository"] or f"https://crates.io/crates/{package['name']}"
+    notice = f"This crate has no license file. See {address}"
+    if "MIT" not in re.split(r"[\s/()]+", package["license"] or ""):
+        return notice
+    holders = ", ".join(package["authors"]) or f"the authors of {package['name']}"
+    return f"{notice}\n\n{mit_license(holders)}"
 
 
 def crate_licenses() -> Iterator[tuple[str, bytes]]:
@@ -69,7 +96,7 @@ def crate_licenses() -> Iterator[tuple[str, bytes]]:
         for path in files:
             yield name, path.read_bytes()
         if not files:
-            yield name, f"This crate has no license file. See {package['repository']}".encode()
+            yield name, missing_license(package).encode()
 
 
 def data_licenses() -> Iterator[tuple[str, bytes]]:
@@ -85,17 +112,70 @@ def data_licenses() -> Iterator[tuple[str, bytes]]:
                 yield "{package} {version}".format(**lock["documentation"]), file.read()
 
 
+def table_licenses() -> Iterator[tuple[str, bytes]]:
+    """Yields the notices of the sources of the committed tables, which a build does not download."""
+    derived = "Tables in these programs are derived from its {}, under the Apache License 2.0, which is in LICENSE."
+    (version,) = re.findall(r"^botocore==(\S+)", (ROOT / "scripts/service-names.txt").read_text(), re.MULTILINE)
+    botocore = "Botocore\nCopyright 2012-2022 Amazon.com, Inc. or its affiliates. All Rights Reserved."
+    yield f"botocore {version} (Apache-2.0)", f"{botocore}\n\n{derived.format('service models')}".encode()
+    drift = "https://github.com/go-to-k/cdk-real-drift"
+    yield "cdk-real-drift (Apache-2.0)", f"{drift}\n\n{derived.format('recordings of AWS')}".encode()
+
+
+def glibc_source() -> str:
+    """Names the source of the build machine's GNU C library, which has its distribution's patches."""
+    try:
+        system = platform.freedesktop_os_release()["PRETTY_NAME"]
+    except OSError:
+        system = "the build machine's distribution"
+    for query in GLIBC_SOURCE_QUERIES:
+        if shutil.which(query[0]):
+            result = subprocess.run(query, capture_output=True, text=True, check=False)
+            if result.returncode == 0 and result.stdout.strip():
+                return f"the source package {result.stdout.splitlines()[0]} of {system}"
+    warn("neither dpkg nor rpm knows the static GNU C library, so the notices lack the version of its source package")
+    return f"the source package of glibc in {system}"
+
+
 def system_licenses() -> Iterator[tuple[str, bytes]]:
     """Yields the notice of the C library that the Linux binaries link statically."""
     name, version = platform.libc_ver()
     if name == "glibc":
-        yield f"The GNU C Library {version} (LGPL-2.1-or-later)", (ROOT / "scripts/glibc-notice.txt").read_bytes()
+        source = f"The matching source is {glibc_source()}.\n".encode()
+        notice = (ROOT / "scripts/glibc-notice.txt").read_bytes()
+        yield f"The GNU C Library {version} (LGPL-2.1-or-later)", source + notice
 
 
-def notices() -> bytes:
+def rust_documents() -> dict[str, bytes]:
+    """Returns the toolchain's notices for the standard library by file name, if it has them."""
+    path = Path(run("rustc", "--print", "sysroot").decode().strip()) / "share/doc/rust" / RUST_NOTICES
+    if path.is_file():
+        return {RUST_NOTICES: path.read_bytes()}
+    warn(
+        f"{path} not found, so the archives lack the notices of the standard library's dependencies; "
+        "build archives that you publish with a toolchain from rustup"
+    )
+    return {}
+
+
+def rust_license(documents: dict[str, bytes]) -> tuple[str, bytes]:
+    details = RUST_NOTICES if RUST_NOTICES in documents else "https://github.com/rust-lang/rust"
+    notice = f"For its parts under other licenses and its dependencies, see {details}"
+    name = "The Rust standard library (MIT OR Apache-2.0)"
+    return name, f"{notice}\n\n{mit_license('The Rust Project Developers')}".encode()
+
+
+def license_documents() -> dict[str, bytes]:
+    """Returns the files that every archive has, by name."""
+    rust = rust_documents()
+    licenses = [*data_licenses(), *table_licenses(), *crate_licenses(), rust_license(rust), *system_licenses()]
+    return {"LICENSE": (ROOT / "LICENSE").read_bytes(), "THIRD-PARTY-NOTICES.txt": notices(licenses)} | rust
+
+
+def notices(licenses: list[tuple[str, bytes]]) -> bytes:
     """Lists each distinct license once, below the packages that use it."""
     packages_by_license: dict[str, set[str]] = defaultdict(set)
-    for package, contents in [*data_licenses(), *crate_licenses(), *system_licenses()]:
+    for package, contents in licenses:
         packages_by_license[contents.decode(errors="replace").strip()].add(package)
     sections = (
         "\n".join(["=" * 80, *sorted(packages), "", text, ""]) for text, packages in packages_by_license.items()
@@ -134,7 +214,7 @@ def require_static(binaries: Path) -> None:
 def pack(binaries: Path, out: Path, level: int) -> list[Path]:
     schema = run(binaries / (PLUGIN + EXE_SUFFIX), "schema")
     version = json.loads(schema)["version"]
-    documents = {"LICENSE": (ROOT / "LICENSE").read_bytes(), "THIRD-PARTY-NOTICES.txt": notices()}
+    documents = license_documents()
     out.mkdir(parents=True, exist_ok=True)
     files = [out / "schema.json"]
     files[0].write_bytes(schema)

@@ -1,16 +1,20 @@
 """Tests the scripts and make targets that install, check and publish the programs, without compiling any."""
 
+import contextlib
 import hashlib
+import io
+import json
 import os
 import re
 import subprocess
 import sys
+import tarfile
 import tempfile
 import unittest
 from pathlib import Path
 from unittest import mock
 
-from dist import host_platform
+from dist import host_platform, pack
 
 SCRIPTS = Path(__file__).resolve().parent
 PLUGIN = "pulumi-resource-aws-native"
@@ -55,6 +59,94 @@ class Platform(unittest.TestCase):
                 mock.patch("dist.run", return_value=host),
             ):
                 self.assertEqual(host_platform(), expected)
+
+
+class Notices(InFolder):
+    """Packs stand-ins for the programs, with a stand-in for each tool that dist.py asks."""
+
+    RUST_NOTICES = "COPYRIGHT-library.html"
+    MIT = "Permission is hereby granted, free of charge"
+
+    def setUp(self) -> None:
+        super().setUp()
+        self.crates: list[dict[str, object]] = []
+        for program in PROGRAMS:
+            self.write(f"binaries/{program}", """#!/bin/sh\necho '{"version": "1.0.0"}'\n""")
+        self.tool("rustc", f"[ $2 = sysroot ] && echo '{self.work}/toolchain' || echo x86_64-unknown-linux-gnu")
+        self.tool("dpkg-query", "echo glibc 2.39-0ubuntu8.6")
+        self.write(f"toolchain/share/doc/rust/{self.RUST_NOTICES}", "<html>")
+        self.enterContext(mock.patch.dict(os.environ, PATH=str(self.work / "path")))
+        self.enterContext(mock.patch("dist.data_licenses", return_value=[]))
+        self.enterContext(mock.patch("dist.write_packages", return_value=[]))
+        self.enterContext(mock.patch("platform.libc_ver", return_value=("glibc", "2.39")))
+        self.enterContext(mock.patch("platform.freedesktop_os_release", return_value={"PRETTY_NAME": "Some Linux 24"}))
+        self.warnings = self.enterContext(contextlib.redirect_stderr(io.StringIO()))
+
+    def tool(self, name: str, script: str) -> None:
+        self.write(f"path/{name}", f"#!/bin/sh\n{script}\n")
+
+    def crate(self, name: str, expression: str | None, *authors: str) -> None:
+        manifest = str(self.write(f"crates/{name}/Cargo.toml", ""))
+        origin = {"source": "registry", "repository": f"https://example.com/{name}", "manifest_path": manifest}
+        self.crates.append({"name": name, "version": "1.0.0", "license": expression, "authors": authors, **origin})
+
+    def documents(self) -> dict[str, str]:
+        """Returns the files other than programs, which must be the same in all archives."""
+        self.tool("cargo", f"echo '{json.dumps({'packages': self.crates})}'")
+        found = []
+        for path in pack(self.work / "binaries", self.work / "dist", 0):
+            if path.name.endswith(".tar.gz"):
+                with tarfile.open(path) as archive:
+                    files = {member.name: archive.extractfile(member) for member in archive if member.mode == 0o644}
+                    found.append({name: file.read().decode() for name, file in files.items() if file})
+        self.assertEqual(found, [found[0]] * 4)
+        return found[0]
+
+    def notice(self, name: str) -> str:
+        sections = self.documents()["THIRD-PARTY-NOTICES.txt"].split("=" * 80 + "\n")
+        (section,) = (section for section in sections if section.startswith(name))
+        return section
+
+    def test_archives_have_the_notices_of_the_standard_library(self) -> None:
+        self.assertEqual(self.documents()[self.RUST_NOTICES], "<html>")
+        self.assertIn(f"see {self.RUST_NOTICES}", self.notice("The Rust standard library"))
+        self.assertEqual(self.warnings.getvalue(), "")
+
+    def test_toolchain_without_notices_gets_a_warning_and_still_packs(self) -> None:
+        (self.work / "toolchain/share/doc/rust" / self.RUST_NOTICES).unlink()
+        self.assertEqual(set(self.documents()), {"LICENSE", "THIRD-PARTY-NOTICES.txt"})
+        self.assertIn(f"{self.RUST_NOTICES} not found", self.warnings.getvalue())
+        notice = self.notice("The Rust standard library")
+        self.assertIn(self.MIT, notice)
+        self.assertNotIn(self.RUST_NOTICES, notice)
+
+    def test_only_an_mit_crate_without_a_file_gets_the_text_and_its_authors(self) -> None:
+        self.crate("parser", "MIT", "Ada <ada@example.com>", "Bo")
+        self.crate("simd", "Apache-2.0/MIT")
+        for name, holders in [("parser", "Ada <ada@example.com>, Bo"), ("simd", "the authors of simd")]:
+            self.assertIn(f"Copyright (c) {holders}\n\n{self.MIT}", self.notice(name))
+
+        self.crate("complete", "MIT", "Ada")
+        self.write("crates/complete/LICENSE-MIT", "Its own text")
+        self.assertEqual(self.notice("complete").strip(), "complete 1.0.0 (MIT)\n\nIts own text")
+        for name, expression in [("zero", "MIT-0"), ("unlicensed", None)]:
+            self.crate(name, expression, "Ada")
+            self.assertTrue(self.notice(name).strip().endswith(f"See https://example.com/{name}"))
+
+    def test_sources_of_derived_tables_are_named(self) -> None:
+        self.assertRegex(self.notice("botocore"), r"^botocore [\d.]+ \(Apache-2.0\)\n\nBotocore\nCopyright ")
+        self.assertIn("https://github.com/go-to-k/cdk-real-drift", self.notice("cdk-real-drift"))
+
+    def test_c_library_names_the_source_package_of_the_distribution(self) -> None:
+        self.assertIn("source package glibc 2.39-0ubuntu8.6 of Some Linux 24.", self.notice("The GNU C Library"))
+        self.tool("dpkg-query", "exit 1")
+        self.tool("rpm", "echo glibc-2.39-22.fc40.src.rpm")
+        self.assertIn("source package glibc-2.39-22.fc40.src.rpm of Some Linux 24.", self.notice("The GNU C Library"))
+        self.assertEqual(self.warnings.getvalue(), "")
+
+        (self.work / "path/rpm").unlink()
+        self.assertIn("source package of glibc in Some Linux 24.", self.notice("The GNU C Library"))
+        self.assertIn("neither dpkg nor rpm", self.warnings.getvalue())
 
 
 class Make(InFolder):
