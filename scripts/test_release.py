@@ -10,6 +10,7 @@ import subprocess
 import sys
 import tarfile
 import tempfile
+import tomllib
 import unittest
 from pathlib import Path
 from unittest import mock
@@ -147,6 +148,31 @@ class Notices(InFolder):
         (self.work / "path/rpm").unlink()
         self.assertIn("source package of glibc in Some Linux 24.", self.notice("The GNU C Library"))
         self.assertIn("neither dpkg nor rpm", self.warnings.getvalue())
+
+
+class Advisories(unittest.TestCase):
+    def stale(self, settings: str) -> list[str]:
+        """Returns the ignored advisories without a comment that names a locked crate and gives a reason."""
+        locks = [SCRIPTS.parent / "Cargo.lock", *SCRIPTS.parent.glob("tools/*/Cargo.lock")]
+        locked = {
+            f"{it['name']} {it['version']}" for lock in locks for it in tomllib.loads(lock.read_text())["package"]
+        }
+        commented = re.findall(r'^ +# (\S+ \S+): \S.*\n(?: +#.*\n)* +"(.*)",$', settings, re.MULTILINE)
+        explained = {advisory for crate, advisory in commented if crate in locked}
+        return [advisory for advisory in tomllib.loads(settings)["advisories"]["ignore"] if advisory not in explained]
+
+    def test_each_exception_has_a_reason_and_a_crate_that_is_still_locked(self) -> None:
+        stale = self.stale((SCRIPTS.parent / ".cargo/audit.toml").read_text())
+        self.assertEqual(stale, [], "remove these from .cargo/audit.toml, or correct their comments")
+
+    def test_exception_for_an_updated_crate_or_without_a_reason_is_found(self) -> None:
+        settings = '[advisories]\nignore = [\n  # url 2.5.8: unused.\n  "OLD",\n  "BARE",\n]\n'
+        self.assertEqual(self.stale(settings), ["OLD", "BARE"])
+
+    def test_audit_runs_on_changes_and_weekly_but_cannot_block_a_release(self) -> None:
+        workflows = (SCRIPTS.parent / ".github/workflows").glob("*.yml")
+        auditing = {path.name for path in workflows if re.search(r"actions/advisories|cargo audit", path.read_text())}
+        self.assertEqual(auditing, {"check.yml", "weekly.yml"})
 
 
 class Make(InFolder):

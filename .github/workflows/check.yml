@@ -117,5 +117,4 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - run: cargo install cargo-audit --locked --version 0.23.0
-      - run: git ls-files '*Cargo.lock' | xargs --max-args 1 cargo audit --file
+      - uses: ./.github/actions/advisories

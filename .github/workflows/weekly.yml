@@ -92,3 +92,14 @@ jobs:
           name: failed-histories
           path: ${{ runner.temp }}/failed-histories
           if-no-files-found: ignore
+
+  # Advisories also appear while nobody pushes. The Release workflow omits this job, because one without a fix would block it.
+  advisories:
+    if: vars.FACTS_REPOSITORY || !github.event.repository.fork
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/advisories
