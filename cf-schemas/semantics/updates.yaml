@@ -115,11 +115,6 @@ not-resent:
     paths: [ForceNewDeployment]
     source: ECS API reference, UpdateService
     evidence: inferred
-  - type: AWS::ElastiCache::User
-    paths: [Passwords]
-    tags-only: true
-    source: https://github.com/go-to-k/cdkd/issues/6788
-    evidence: seen
   # Resent options start a deployment.
   - type: AWS::ElasticBeanstalk::Environment
     paths: [OptionSettings]

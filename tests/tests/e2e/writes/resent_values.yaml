@@ -67,12 +67,6 @@
   edit: { port: 3307 }
   sent: { /Password: first-password }
 
-- token: elasticache:User
-  program: { engine: redis, userId: app, userName: app }
-  inputs: { passwords: [the-first-password] }
-  edit: { engine: valkey }
-  sent: { /Passwords: [the-first-password] }
-
 - token: fsx:StorageVirtualMachine
   program: { fileSystemId: fs-0123456789abcdef0, name: files }
   inputs: { svmAdminPassword: first-password }
