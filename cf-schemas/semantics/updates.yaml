@@ -937,11 +937,11 @@ excluded:
     is: [Text]
     source: cfn-lint rule E3696
     evidence: inferred
-  # The source shows the refusal, but not the cure.
+  # The source shows the refusal for a log group, but not the cure. The API allows both settings only for a bucket.
   - type: AWS::Logs::Delivery
     paths: [S3EnableHiveCompatiblePath, S3SuffixPath]
     when: DeliveryDestinationType
-    is: [CWL]
+    is: [CWL, FH, XRAY]
     not-imported: true
     source: https://github.com/go-to-k/cdkd/issues/6588
     evidence: inferred
@@ -1154,6 +1154,19 @@ rejected-items:
     paths: [MetadataConfiguration/AllowedRequestHeaders]
     items: [x-amzn-bedrock-agentcore-policy-session-id]
     source: hashicorp/terraform-provider-aws#49447
+    evidence: inferred
+
+# Defaults that AWS fills in and that the handler rejects for some resources. Only a second attempt removes one, whether
+# or not the state knows its origin, and never if the program sets the path. The paths are top-level.
+#   value:    the exact default, as JSON. Its removal must change nothing in AWS.
+#   mentions: a word, in lowercase, that AWS's refusal of the first attempt must have.
+rejected-defaults:
+  # The source shows the refusal for a service without endpoint policies, but neither the cause nor the cure.
+  - type: AWS::EC2::VPCEndpoint
+    paths: [PolicyDocument]
+    value: '{"Statement": [{"Action": "*", "Resource": "*", "Effect": "Allow", "Principal": "*"}]}'
+    mentions: policy
+    source: https://github.com/pulumi/pulumi-aws-native/issues/1711
     evidence: inferred
 
 # Values that AWS fills in and that the handler then needs. They stay beside a change, also in a second attempt.

@@ -26,6 +26,7 @@ pub struct Table {
     excluded: Vec<Row>,
     rejected_empty: Vec<Row>,
     rejected_items: Vec<Row>,
+    rejected_defaults: Vec<Row>,
     kept: Vec<Row>,
     not_imported: Vec<Row>,
 }
@@ -55,6 +56,7 @@ struct Row {
     #[serde(default)]
     not_imported: bool,
     value: Option<String>,
+    mentions: Option<String>,
     reset: Option<String>,
     advice: Option<String>,
     #[serde(default)]
@@ -103,6 +105,7 @@ pub fn emit(table: &Table) -> TokenStream {
         rows("EXCLUDED", &table.excluded),
         rows("REJECTED_EMPTY", &table.rejected_empty),
         rows("REJECTED_ITEMS", &table.rejected_items),
+        rows("REJECTED_DEFAULTS", &table.rejected_defaults),
         rows("KEPT", &table.kept),
         rows("NOT_IMPORTED", &table.not_imported),
     ])
@@ -123,8 +126,9 @@ fn literal(row: &Row, when: Option<&String>) -> TokenStream {
     let Row { r#type: cfn_type, if_ignored, on_change, assumed, one_time, tags_only, not_imported, entries, .. } = row;
     let [paths, is, unless_changed, if_changed, items] =
         [&row.paths, &row.is, &row.unless_changed, &row.if_changed, &row.items].map(|field| strings(field));
-    let [when, value, reset, advice, of] =
-        [when, row.value.as_ref(), row.reset.as_ref(), row.advice.as_ref(), row.of.as_ref()].map(option);
+    let when = option(when);
+    let [value, mentions, reset, advice, of] =
+        [&row.value, &row.mentions, &row.reset, &row.advice, &row.of].map(|field| option(field.as_ref()));
     let only = row.only.iter().map(|only| match only {
         Only::First => quote!(Only::First),
         Only::Removal => quote!(Only::Removal),
@@ -146,6 +150,7 @@ fn literal(row: &Row, when: Option<&String>) -> TokenStream {
         tags_only: #tags_only,
         not_imported: #not_imported,
         value: #value,
+        mentions: #mentions,
         reset: #reset,
         advice: #advice,
         entries: #entries,

@@ -23,6 +23,8 @@ pub(crate) struct Row {
     pub not_imported: bool,
     /// The only value that the row excludes, as JSON with CloudFormation names.
     value: Option<&'static str>,
+    /// A lowercase word that AWS's refusal must have.
+    pub mentions: Option<&'static str>,
     /// A JSON value with CloudFormation names.
     pub reset: Option<&'static str>,
     pub advice: Option<&'static str>,
@@ -148,7 +150,7 @@ mod tests {
             }
         }
 
-        for row in plain.into_iter().flatten().chain(&EXCLUDED).chain(&REJECTED_EMPTY) {
+        for row in plain.into_iter().flatten().chain(&EXCLUDED).chain(&REJECTED_EMPTY).chain(&REJECTED_DEFAULTS) {
             for path in row.paths {
                 let marks = target(row, path).place.marks;
                 assert!(!marks.covered(Mark::CreateOnly) && !marks.covered(Mark::ReadOnly), "{} {path}", row.cfn_type);

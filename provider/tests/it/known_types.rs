@@ -41,6 +41,7 @@ mod plans;
 mod previews;
 mod probes;
 mod regressions;
+mod rejected_defaults;
 mod rejected_entries;
 mod rejected_items;
 mod rejections;

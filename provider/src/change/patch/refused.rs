@@ -8,6 +8,7 @@
 //! | is directly beside a nested change | the refusal names it |
 //! | violates the schema | the refusal names it |
 //! | is an empty list or map | the refusal names an object around it |
+//! | is exactly a default under `rejected-defaults` | the refusal has the row's word |
 //! | has a key that the refusal calls extraneous | always |
 //!
 //! Only the last row applies to a value that protects, unless the update turns its feature off. For example, the refusal of
@@ -28,7 +29,7 @@ use crate::model::convert::{self, ConvertError};
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, present};
 use crate::model::resource_type::ResourceType;
-use crate::model::updates::{self, NOT_PROTECTIVE};
+use crate::model::updates::{self, NOT_PROTECTIVE, REJECTED_DEFAULTS, Row};
 use crate::state::element_matching::{align, by_name_or_similarity, inverse};
 use crate::state::origins::Origins;
 
@@ -110,6 +111,8 @@ struct Search<'a> {
     kept: Vec<PropertyPath>,
     /// The pointers of the values that state the absence of a protection, without the leading `/`.
     not_protective: Vec<&'static str>,
+    /// The `rejected-defaults` rows whose word the refusal has.
+    rejected_defaults: Vec<&'static Row>,
     /// The pointers of the nested objects in which the program changes a property.
     changed: &'a HashSet<String>,
 }
@@ -150,7 +153,10 @@ pub(super) fn remove(
     let not_protective =
         updates::rows(&NOT_PROTECTIVE, resource_type.resource).flat_map(|row| row.paths).copied().collect();
     let kept = options.kept_paths(resource_type.resource);
-    Search { patch, refusal, kept, not_protective, changed }.members(object, &site);
+    let message = refusal.message.to_lowercase();
+    let is_mentioned = |row: &&Row| row.mentions.is_some_and(|word| message.contains(word));
+    let rejected_defaults = updates::rows(&REJECTED_DEFAULTS, resource_type.resource).filter(is_mentioned).collect();
+    Search { patch, refusal, kept, not_protective, rejected_defaults, changed }.members(object, &site);
     Ok(())
 }
 
@@ -204,6 +210,13 @@ impl Search<'_> {
     fn is_pointed_to(&self, property: Property, parent: &Site<'_>, site: &Site<'_>, feature: Feature) -> bool {
         let Feature { is_switched_off, is_feature_off } = feature;
         if self.refusal.calls_extraneous(&format!("#{}: ", parent.pointer), property.cfn_name()) {
+            return true;
+        }
+
+        let path = site.pointer.trim_start_matches('/');
+        if !site.protects
+            && self.rejected_defaults.iter().any(|row| row.paths.contains(&path) && row.selects(site.json))
+        {
             return true;
         }
 
