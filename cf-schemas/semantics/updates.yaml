@@ -446,6 +446,7 @@ formats:
 # Inputs whose change the handler rejects, although the schema allows it. The preview warns, and advises no replacement.
 # A row does not apply to a readable string that differs from AWS's only by a final newline.
 #   when, is:       as in `accepted`, with the whole path of a nested input.
+#   only:           `existing`, as in `conditional`.
 #   unless-changed: the row does not apply to an update that also changes one of these paths.
 #   advice:         the next step, if the service cannot make the change either, or if no error may offer a replacement.
 unchangeable:
@@ -453,11 +454,36 @@ unchangeable:
     paths: [Body, BodyS3Location]
     source: https://github.com/go-to-k/cdkd/issues/5260
     evidence: seen
+  # A replacement would give the API another URL.
+  - type: AWS::AppSync::GraphQLApi
+    paths: [ApiType, Visibility]
+    advice: revert the change, or declare a second API and move the clients to it
+    source: AppSync API reference, CreateGraphqlApi and UpdateGraphqlApi
+    evidence: inferred
+  # The source shows the refusal of a new name or type.
+  - type: AWS::Cassandra::Table
+    paths: [RegularColumns]
+    only: [existing]
+    advice: keep the existing columns as they are, and add one with another name if you need it
+    source: https://github.com/go-to-k/cdkd/issues/7083
+    evidence: seen
   # A replacement would fail too, because CloudFront does not delete a key that a group uses.
   - type: AWS::CloudFront::PublicKey
     paths: [PublicKeyConfig/CallerReference, PublicKeyConfig/EncodedKey, PublicKeyConfig/Name]
     advice: revert the change, declare a second public key, and move the key group to it
     source: https://github.com/aws-cloudformation/cloudformation-coverage-roadmap/issues/924
+    evidence: seen
+  - type: AWS::CloudTrail::EventDataStore
+    paths: [KmsKeyId]
+    only: [existing]
+    advice: revert the change, or declare a second event data store
+    source: CloudTrail API reference, CreateEventDataStore
+    evidence: inferred
+  - type: AWS::Cognito::UserPool
+    paths: [Schema]
+    only: [existing]
+    advice: keep the existing attributes as they are, and add one with another name if you need it
+    source: https://github.com/awslabs/fhir-works-on-aws-deployment/pull/135
     evidence: seen
   - type: AWS::Cognito::UserPool
     paths: [UsernameConfiguration]
@@ -490,10 +516,22 @@ unchangeable:
     advice: deploy with time to live disabled first, then enable it with the new name
     source: the description in the resource schema; go-to-k/cdkd, test dynamodb-ttl-attr-change
     evidence: inferred
+  - type: AWS::ElastiCache::CacheCluster
+    paths: [TransitEncryptionEnabled]
+    advice: revert the change, or declare a second cluster
+    source: the description in the resource schema
+    evidence: inferred
   # A replacement would lose the cache's data.
   - type: AWS::ElastiCache::ReplicationGroup
-    paths: [NodeGroupConfiguration, NumNodeGroups]
+    paths: [NodeGroupConfiguration]
     advice: reshard the group in ElastiCache itself, and list the input in `ignoreChanges`
+    source: https://github.com/go-to-k/cdkd/issues/7100
+    evidence: seen
+  # Every update sends the count, so `ignoreChanges` would keep sending the old one. That AWS accepts an equal count
+  # is assumed.
+  - type: AWS::ElastiCache::ReplicationGroup
+    paths: [NumNodeGroups]
+    advice: reshard the group in ElastiCache itself first, then deploy the same number, without `ignoreChanges`
     source: https://github.com/go-to-k/cdkd/issues/7100
     evidence: seen
   - type: AWS::Logs::LogGroup
@@ -501,10 +539,20 @@ unchangeable:
     advice: revert the change, or declare a new log group of the other class
     source: go-to-k/cdkd, test loggroup-class-guard
     evidence: inferred
+  - type: AWS::MemoryDB::Cluster
+    paths: [AutoMinorVersionUpgrade]
+    advice: revert the change, or declare a second cluster
+    source: the description in the resource schema
+    evidence: inferred
   - type: AWS::Organizations::Account
     paths: [AccountName, Email, RoleName]
     source: aws-cloudformation/aws-cloudformation-resource-providers-organizations@e9c0335e aws-organizations-account UpdateHandler.java
     evidence: handler
+  - type: AWS::PaymentCryptography::Key
+    paths: [DeriveKeyUsage, KeyAttributes]
+    advice: revert the change, or declare a second key
+    source: Payment Cryptography API reference, CreateKey
+    evidence: inferred
   - type: AWS::RDS::DBCluster
     paths: [EngineLifecycleSupport]
     source: aws-cloudformation/aws-cloudformation-resource-providers-rds@5a410e84 aws-rds-dbcluster UpdateHandler.java
@@ -520,12 +568,23 @@ unchangeable:
 
 # Inputs whose change needs a replacement, although the schema does not list them. They get the warning of conditionally
 # create-only inputs.
-#   only: the row applies only to a `first` value, which the resource lacks so far, or to a `removal`.
+#   only: the row applies only to a `first` value, which the resource lacks so far, to a `removal`, or to an edit or
+#         removal of an `existing` value or list entry, beside which others can be added.
 conditional:
   - type: AWS::AppConfig::ConfigurationProfile
     paths: [Type]
     source: https://github.com/go-to-k/cdkd/issues/7083
     evidence: seen
+  - type: AWS::Batch::JobQueue
+    paths: [SchedulingPolicyArn]
+    only: [first, removal]
+    source: Batch API reference, CreateJobQueue
+    evidence: inferred
+  - type: AWS::Batch::SchedulingPolicy
+    paths: [FairsharePolicy, QuotaSharePolicy]
+    only: [removal]
+    source: Batch API reference, CreateSchedulingPolicy
+    evidence: inferred
   - type: AWS::BedrockAgentCore::Gateway
     paths: [AuthorizerType]
     source: https://github.com/aws-cloudformation/cloudformation-coverage-roadmap/issues/2578
@@ -534,10 +593,9 @@ conditional:
     paths: [Name]
     source: AgentCore Control API reference, UpdateGateway
     evidence: inferred
-  # Keys can be added, but not removed. The removal of a single key gets no warning.
   - type: AWS::BedrockAgentCore::Memory
     paths: [IndexedKeys]
-    only: [removal]
+    only: [existing]
     source: AgentCore Control API reference, UpdateMemory
     evidence: inferred
   - type: AWS::BedrockAgentCore::Runtime
@@ -585,6 +643,10 @@ conditional:
     paths: [MultiRegionProperties/WitnessRegion]
     source: Aurora DSQL API reference, UpdateCluster
     evidence: inferred
+  - type: AWS::GameLift::ContainerFleet
+    paths: [FleetRoleArn]
+    source: GameLift API reference, CreateContainerFleet
+    evidence: inferred
   - type: AWS::IoT::ThingGroup
     paths: [QueryString]
     only: [first, removal]
@@ -598,10 +660,34 @@ conditional:
     paths: [KeySpec, KeyUsage, MultiRegion, Origin]
     source: aws-cloudformation/aws-cloudformation-resource-providers-kms@f2d71685 key BaseHandlerStd.java
     evidence: handler
+  - type: AWS::MediaConnect::Bridge
+    paths: [Name]
+    source: MediaConnect API reference, CreateBridge
+    evidence: inferred
+  - type: AWS::MediaPackage::OriginEndpoint
+    paths: [ChannelId]
+    source: MediaPackage API reference, CreateOriginEndpoint
+    evidence: inferred
+  - type: AWS::MediaPackageV2::OriginEndpoint
+    paths: [ContainerType]
+    source: MediaPackage V2 API reference, CreateOriginEndpoint
+    evidence: inferred
+  - type: AWS::NetworkFirewall::Firewall
+    paths: [TransitGatewayId]
+    source: Network Firewall API reference, CreateFirewall
+    evidence: inferred
   # The operation has no such parameter.
   - type: AWS::OSIS::Pipeline
     paths: [VpcOptions]
     source: OpenSearch Ingestion API reference, UpdatePipeline
+    evidence: inferred
+  - type: AWS::VpcLattice::ResourceGateway
+    paths: [ResourceConfigDnsResolution]
+    source: VPC Lattice API reference, CreateResourceGateway
+    evidence: inferred
+  - type: AWS::WAFv2::RuleGroup
+    paths: [Capacity]
+    source: WAF API reference, CreateRuleGroup
     evidence: inferred
 
 # Changes of conditionally create-only inputs that the handler never rejects. They get no warning.

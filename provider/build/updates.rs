@@ -87,6 +87,7 @@ enum OneOrMore {
 enum Only {
     First,
     Removal,
+    Existing,
 }
 
 pub fn emit(table: &Table) -> TokenStream {
@@ -132,6 +133,7 @@ fn literal(row: &Row, when: Option<&String>) -> TokenStream {
     let only = row.only.iter().map(|only| match only {
         Only::First => quote!(Only::First),
         Only::Removal => quote!(Only::Removal),
+        Only::Existing => quote!(Only::Existing),
     });
     let entry = row.entry.iter().map(|(name, value)| quote!((#name, #value)));
     let key = row.key.as_deref().unwrap_or("Key");

@@ -19,10 +19,12 @@ pub(crate) fn unchangeable(resource: Resource, plan: &Plan) -> Vec<String> {
 
 /// Like [`unchangeable`], with the row of each path.
 pub(crate) fn unchangeable_rows(resource: Resource, plan: &Plan) -> impl Iterator<Item = (&'static Row, String)> {
-    let is_changed = move |target: &Target| changes_in(target, plan).any(|(path, kind)| is_sent(resource, path, kind));
+    let sent =
+        move |target: &Target| changes_in(target, plan).filter(move |(path, kind)| is_sent(resource, path, *kind));
     let changed = updates::targets(&UNCHANGEABLE, resource).filter(move |(row, target)| {
         let mut others = row.unless_changed.iter().filter_map(|path| updates::resolve(resource, path));
-        is_changed(target) && !others.any(|other| is_changed(&other))
+        sent(target).any(|(_, kind)| !row.only.contains(&Only::Existing) || !is_addition(kind))
+            && others.all(|other| sent(&other).next().is_none())
     });
     changed.map(|(row, target)| (row, target.path.replace('/', ".")))
 }
@@ -55,6 +57,7 @@ pub(super) fn correct_conditional(resource: Resource, outputs: &Map, news: &Map,
             let is_selected = |only: &Only| match only {
                 Only::First => lookup(outputs, &target.path).is_none(),
                 Only::Removal => lookup(news, &target.path).is_none(),
+                Only::Existing => changes_in(&target, plan).any(|(_, kind)| !is_addition(kind)),
             };
             if row.only.is_empty() || row.only.iter().any(is_selected) {
                 paths.extend(changes_in(&target, plan).map(|(path, _)| path.to_owned()));
@@ -77,6 +80,10 @@ fn changes_in<'p>(target: &Target, plan: &'p Plan) -> impl Iterator<Item = (&'p 
     plan.detailed.iter().map(|(path, kind)| (path.as_str(), *kind)).filter(move |(path, _)| {
         path.strip_prefix(&outer).is_some_and(|rest| rest.is_empty() || rest.starts_with(['.', '[']))
     })
+}
+
+fn is_addition(kind: ChangeKind) -> bool {
+    matches!(kind, ChangeKind::Add | ChangeKind::AddReplace)
 }
 
 /// False for the removal of a write-only input, which never reaches the handler.

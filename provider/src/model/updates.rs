@@ -43,6 +43,8 @@ pub(crate) enum Only {
     /// The resource has no value so far.
     First,
     Removal,
+    /// A value or list entry that the inputs already had is edited or removed.
+    Existing,
 }
 
 impl Row {
@@ -201,6 +203,30 @@ mod tests {
             for path in row.paths.iter().filter(|_| row.when.is_some()) {
                 let parent = path.rfind('/').map_or("", |end| &path[..=end]);
                 target(row, &format!("{parent}{}", row.when.unwrap_or_default()));
+            }
+        }
+    }
+
+    #[test]
+    fn every_rejected_default_is_exact_and_top_level() {
+        for row in &REJECTED_DEFAULTS {
+            assert!(row.value.is_some_and(|text| text.parse::<Json>().is_ok()), "{}", row.cfn_type);
+            assert!(row.mentions.is_some_and(|word| word == word.to_lowercase()), "{}", row.cfn_type);
+            assert!(row.paths.iter().all(|path| !path.contains('/')), "{}", row.cfn_type);
+        }
+    }
+
+    /// `ignoreChanges` freezes a write-only input at its old value, which no update may then send.
+    #[test]
+    fn no_advice_freezes_a_value_that_is_sent_again() {
+        for row in &UNCHANGEABLE {
+            assert!(row.only.iter().all(|only| *only == Only::Existing), "{}", row.cfn_type);
+            let advises_ignoring = row.advice.is_none_or(|advice| advice.contains("in `ignoreChanges`"));
+            for path in row.paths.iter().filter(|_| advises_ignoring) {
+                let place = target(row, path).place;
+                let is_omitted = NOT_RESENT.iter().any(|it| it.cfn_type == row.cfn_type && it.paths.contains(path));
+                let is_resent = place.is_write_only() && !place.marks.covered(Mark::Conditional) && !is_omitted;
+                assert!(!is_resent, "{} {path}", row.cfn_type);
             }
         }
     }

@@ -59,6 +59,7 @@ mod switching;
 mod tables;
 mod tags_only;
 mod transforms;
+mod unchangeable;
 mod unconfirmed;
 mod unlisted;
 mod write_only;

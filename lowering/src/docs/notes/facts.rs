@@ -118,7 +118,8 @@ impl Facts {
         for (row, path) in paths(&updates.unchangeable, resource) {
             let note = match row.advice.as_ref().filter(|_| !row.is.is_empty()) {
                 Some(advice) => Note::Other(format!("AWS rejects changes while it is in use; {advice}.")),
-                None => Note::Unchangeable,
+                None if row.only.is_empty() => Note::Unchangeable,
+                None => Note::Other("AWS rejects changes and removals, but accepts additions.".to_owned()),
             };
             self.add(resource, path, note);
         }

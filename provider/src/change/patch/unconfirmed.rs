@@ -27,7 +27,7 @@ use crate::model::ignore_changes::IgnoreChanges;
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, present};
 use crate::model::resource_type::ResourceType;
-use crate::model::updates::{self, ACTIONS, CONDITIONAL, UNCHANGEABLE};
+use crate::model::updates::{self, ACTIONS, CONDITIONAL, Only, UNCHANGEABLE};
 use crate::state::element_matching::align;
 use crate::state::masks;
 use crate::state::stored::Evidence;
@@ -87,6 +87,8 @@ pub(super) fn resend(
         exempt: tables
             .into_iter()
             .flat_map(|table| updates::rows(table, resource))
+            // An addition that AWS has not applied can still succeed.
+            .filter(|row| !row.only.contains(&Only::Existing))
             .flat_map(|row| row.paths)
             .chain(&verdicts.not_resent)
             .copied()
