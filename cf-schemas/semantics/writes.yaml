@@ -276,6 +276,14 @@ pitfalls:
       on Fargate and with the default allocation strategy, `BEST_FIT`.
     source: "go-to-k/cdkd#7098"
     evidence: seen
+  - type: AWS::Bedrock::AgentAlias
+    property: description
+    note: >-
+      An update keeps the alias on its version of the agent, also after a new description. To release a new version, omit
+      `routingConfiguration`, set the resource option `replaceOnChanges: [description]`, and change this input. The alias
+      then gets a new id.
+    source: https://github.com/aws-ia/terraform-aws-bedrock/issues/105
+    evidence: seen
   - type: AWS::Bedrock::DataSource
     property: dataDeletionPolicy
     note: >-
@@ -283,10 +291,12 @@ pitfalls:
       delete again. The vectors then stay. A managed knowledge base does not accept `RETAIN`.
     source: https://github.com/ekristen/aws-nuke/issues/431; Agents for Amazon Bedrock API reference, CreateDataSource
     evidence: seen
-  - type: AWS::Cassandra::Table
-    property: regularColumns
-    note: You can add a column, but AWS rejects a new name or type for an existing one.
-    source: "go-to-k/cdkd#7083"
+  - type: AWS::BedrockAgentCore::RuntimeEndpoint
+    property: agentRuntimeVersion
+    note: >-
+      Without this input, the endpoint stays on the version that the runtime had when the endpoint was created. To follow
+      each edit, set it to the runtime's output of the same name.
+    source: https://github.com/aws-ia/terraform-aws-agentcore/pull/31
     evidence: seen
   - type: AWS::Config::ConfigRule
     property: inputParameters
@@ -340,6 +350,11 @@ pitfalls:
     note: An attribute that you remove keeps its last value in AWS. Set it to its default instead.
     source: https://github.com/go-to-k/cdkd/issues/4679
     evidence: seen
+  - type: AWS::IAM::OIDCProvider
+    property: thumbprintList
+    note: AWS rejects the removal of this input with "Member must not be null". Once you have set it, keep it.
+    source: https://github.com/aws-cloudformation/cloudformation-coverage-roadmap/issues/2092
+    evidence: seen
   - type: AWS::KinesisAnalyticsV2::Application
     property: applicationConfiguration
     note: >-
@@ -354,7 +369,9 @@ pitfalls:
     evidence: seen
   - type: AWS::LakeFormation::Resource
     property: useServiceLinkedRole
-    note: AWS rejects a move from the service-linked role to your own. Replace the resource; grants on the location stay.
+    note: >-
+      AWS rejects a move from the service-linked role to your own. List this input in `replaceOnChanges`, which deletes
+      the old registration first; grants on the location stay.
     source: "go-to-k/cdkd#7121"
     evidence: seen
   - type: AWS::MemoryDB::ParameterGroup

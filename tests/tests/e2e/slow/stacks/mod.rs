@@ -12,6 +12,7 @@ mod failed_steps;
 mod indirect_data;
 mod lasting_faults;
 mod pasted;
+mod pitfalls;
 mod recovery;
 mod refused_deletes;
 mod refused_updates;
