@@ -46,13 +46,38 @@ pub(super) fn entry_versions(
     let stays = |at: usize| {
         live[at].any(&has_encoded_property) && patched.get(at).is_some_and(|sent| loses_only_encodings(&live[at], sent))
     };
-    let changed = (0..live.len())
-        .filter(|at| kept[*at].is_none() && !stays(*at))
-        .map(|at| (at, read(Some(at), stored_of_live[at])));
+    // Someone else's entry may stay without a value that AWS rejects, such as `values: []`. Only that value is judged.
+    let new_of_patched = inverse(&patched_of_new, patched.len());
+    let live_of_patched = inverse(&kept, patched.len());
+    let is_trimmed = |at: usize| {
+        patched.get(at).is_some_and(|sent| {
+            new_of_patched[at].or(live_of_patched[at]).is_none() && loses_only_members(&live[at], sent)
+        })
+    };
+    let changed = (0..live.len()).filter(|at| kept[*at].is_none() && !stays(*at)).map(|at| {
+        let mut found = read(Some(at), stored_of_live[at]);
+        if found.old.or(found.new).is_none() && is_trimmed(at) {
+            found.patched = Some(at);
+        }
+        (at, found)
+    });
     let removed = (0..stored.len()).filter(|at| live_of_stored[*at].is_none()).map(|at| (at, read(None, Some(at))));
     let is_long_gone = |at: &usize| stored_of_old[*at].or(drifted_of_old[*at]).is_none();
     let removed_earlier = (0..old.len()).filter(is_long_gone).map(|at| (at, indexes(None, None, Some(at))));
     changed.chain(removed).chain(removed_earlier).collect()
+}
+
+/// Whether `sent` is `live` without some properties of its objects.
+fn loses_only_members(live: &Value, sent: &Value) -> bool {
+    match (live.unsecret(), sent.unsecret()) {
+        (Value::Object(live), Value::Object(sent)) => {
+            sent.iter().all(|(name, sent)| live.get(name).is_some_and(|live| loses_only_members(live, sent)))
+        }
+        (Value::Array(live), Value::Array(sent)) => {
+            live.len() == sent.len() && live.iter().zip(sent).all(|(live, sent)| loses_only_members(live, sent))
+        }
+        (live, sent) => live == sent,
+    }
 }
 
 /// The partner of every input, if it takes their property transforms to recognize them all.

@@ -16,6 +16,7 @@ mod overwritten;
 mod pairing;
 mod properties;
 mod resent_lists;
+mod trimmed;
 
 const HISTORIES: [History; 3] = [History::Created, History::Switched, History::Imported];
 
