@@ -115,6 +115,7 @@ stateful:
   - AWS::DocDBElastic::Cluster
   - AWS::DocDBElastic::ClusterSnapshot
   - AWS::DynamoDB::Backup
+  - AWS::EC2::IPAM
   - AWS::EC2::Instance
   - AWS::EC2::Snapshot
   - AWS::ECR::PublicPremiumRepository
@@ -135,6 +136,7 @@ stateful:
   - AWS::Glue::Catalog
   - AWS::Glue::Database
   - AWS::Glue::Registry
+  - AWS::Glue::Schema
   - AWS::Grafana::Workspace
   - AWS::HealthAgent::Domain
   - AWS::HealthImaging::Datastore
@@ -161,6 +163,7 @@ stateful:
   - AWS::MSK::ServerlessCluster
   - AWS::MSK::Topic
   - AWS::MWAA::Environment
+  - AWS::Macie::Session
   - AWS::MemoryDB::Cluster
   - AWS::MemoryDB::Snapshot
   - AWS::NeptuneGraph::Graph
@@ -202,6 +205,7 @@ stateful:
   - AWS::SES::ContactList
   - AWS::SES::MailManagerArchive
   - AWS::SMSVOICE::OptOutList
+  - AWS::SSMIncidents::ReplicationSet
   - AWS::SSO::Instance
   - AWS::SageMaker::Domain
   - AWS::SageMaker::FeatureGroup

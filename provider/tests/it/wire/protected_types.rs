@@ -76,6 +76,13 @@ async fn backups_and_newer_stores_are_protected() {
 }
 
 #[tokio::test]
+async fn types_whose_delete_erases_what_a_service_has_collected_are_protected() {
+    let types = ["AWS::EC2::IPAM", "AWS::Glue::Schema", "AWS::Macie::Session", "AWS::SSMIncidents::ReplicationSet"];
+    assert_eq!(deleted(&types).await, [""; 0]);
+    assert_eq!(deleted(&["AWS::SSMIncidents::ResponsePlan"]).await.len(), 1);
+}
+
+#[tokio::test]
 async fn types_with_similar_names_and_no_data_are_deleted() {
     let types =
         ["AWS::AppSync::DataSource", "AWS::Backup::BackupPlan", "AWS::Batch::JobQueue", "AWS::ECS::CapacityProvider"];
