@@ -42,6 +42,30 @@ async fn refresh_and_import_find_only_the_requested_resource() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn refresh_drops_every_kind_of_log_resource_whose_handler_searches_by_prefix() {
+    for (type_name, id, name, in_group) in [
+        ("AWS::Logs::SubscriptionFilter", "errors|app", "FilterName", true),
+        ("AWS::Logs::LogStream", "app|errors", "LogStreamName", true),
+        ("AWS::Logs::Destination", "errors", "DestinationName", false),
+        ("AWS::Logs::LogGroup", "errors", "LogGroupName", false),
+    ] {
+        let resource = generated::resource_by_cfn(type_name).unwrap();
+        let model =
+            |value: &str| if in_group { json!({"LogGroupName": "app", name: value}) } else { json!({name: value}) };
+        let inputs = provider::model::convert::from_cfn(&model("errors"), resource.properties()).unwrap();
+        let inputs = value::json::to_json(&inputs.into()).unwrap();
+
+        for (returned, exists) in [("errors", true), ("errors-5xx", false)] {
+            let harness = harness(&[&format!("get {}", model(returned))]);
+            let (urn, properties) = (value::Urn::parse(URN).unwrap(), Some(state(inputs.clone(), inputs.clone())));
+            let request = ReadRequest { id: id.to_owned(), urn, properties, inputs: None, timeout: None };
+            let found = lifecycle::read(resource, request, &harness.client).await;
+            assert_eq!(found.unwrap().is_some(), exists, "{type_name} {returned}");
+        }
+    }
+}
+
+#[tokio::test(start_paused = true)]
 async fn update_does_not_patch_the_model_of_another_resource() {
     let harness = harness(&[OTHER]);
     let request = UpdateRequest {
