@@ -108,7 +108,12 @@ fn in_folder(folder: &Path) -> Result<Vec<SchemaFile>, FetchError> {
 
 fn json_file(path: PathBuf) -> Option<SchemaFile> {
     let name = path.file_name()?.to_string_lossy().into_owned();
-    (path.extension()? == "json").then_some(SchemaFile { name, content: Content::InFile(path) })
+    is_json(&name).then_some(SchemaFile { name, content: Content::InFile(path) })
+}
+
+/// Windows keeps whatever case a user types, as in `STORE.JSON`.
+fn is_json(name: &str) -> bool {
+    Path::new(name).extension().is_some_and(|extension| extension.eq_ignore_ascii_case("json"))
 }
 
 fn in_archive(path: &Path) -> Result<Vec<SchemaFile>, FetchError> {
@@ -177,7 +182,7 @@ pub(super) fn json_entries<R: Read + Seek>(archive: &ZipArchive<R>, path: &Path)
     let mut names = Vec::new();
     for name in archive.file_names() {
         let name = name.map_err(|source| FetchError::Archive { path: path.to_owned(), source })?;
-        if name.ends_with(".json") {
+        if is_json(&name) {
             names.push(name.into_owned());
         }
     }
@@ -223,6 +228,22 @@ mod tests {
         assert_eq!(archive.read("a.json").unwrap(), b"12345");
         let error = archive.read("b.json").unwrap_err().to_string();
         assert!(error.contains("a.zip: the unpacked content is larger than 1073741824 bytes"), "{error}");
+    }
+
+    #[test]
+    fn extension_may_have_any_case() {
+        let folder = tempfile::tempdir().unwrap();
+        let archive = folder.path().join("all.zip");
+        let mut writer = zip::ZipWriter::new(File::create(&archive).unwrap());
+        for name in ["A.JSON", "b.json", "c.jsonl"] {
+            fs::write(folder.path().join(name), "{}").unwrap();
+            writer.start_file(name, SimpleFileOptions::default()).unwrap();
+        }
+        writer.finish().unwrap();
+        let names = |source: &Path| Vec::from_iter(schema_files(source).unwrap().into_iter().map(|file| file.name));
+        assert_eq!(names(folder.path()), ["A.JSON", "b.json"]);
+        assert_eq!(names(&archive), ["A.JSON", "b.json"]);
+        assert_eq!(names(&folder.path().join("A.JSON")), ["A.JSON"]);
     }
 
     #[test]
