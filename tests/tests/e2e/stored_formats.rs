@@ -15,6 +15,7 @@ mod release_1_85_1003;
 mod release_1_85_1004;
 mod release_1_85_1005;
 mod release_1_85_1006;
+mod release_1_85_1007;
 mod run;
 mod stack;
 mod state;
