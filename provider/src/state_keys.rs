@@ -45,6 +45,9 @@ pub(crate) const SHARED: &str = "__shared";
 /// The region in which a regional resource exists.
 pub(crate) const REGION: &str = "__region";
 
+/// A digest of the project's and the stack's name when the resource was first seen in its provider's region.
+pub(crate) const STACK: &str = "__stack";
+
 /// The account whose credentials manage the resource.
 pub(crate) const ACCOUNT: &str = "__account";
 

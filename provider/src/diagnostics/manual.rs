@@ -46,6 +46,8 @@ topics! {
     VANISHED = 227,
     UNPLANNED_REMOVAL = 228,
     HELD_STACK = 229,
+    FAILED_STATUS = 230,
+    COPIED_STACK = 231,
 }
 
 impl fmt::Display for Topic {

@@ -253,6 +253,7 @@ impl Provider {
         let entry = stack.entry(kind, &urn, &request.id, &olds, annotations, pulumi).await.map_err(failed)?;
         stack.claim(&entry, &olds, true);
         decoded?;
+        stack.check_owner(&entry, "updated").map_err(failed)?;
 
         let update = UpdateRequest {
             id: request.id,

@@ -59,7 +59,7 @@ impl Stack<'_> {
 
         let kept = |reason: &str| format!("{id} was not deleted: {reason}");
         let reason = match tables::deletion(facts) {
-            Deletion::Delete => return Ok(DeleteAction::Proceed),
+            Deletion::Delete => return self.check_owner(entry, "deleted").map(|()| DeleteAction::Proceed),
             Deletion::Spare => {
                 let owner = if claim == Some(Claim::Created) {
                     "the resource that this run created"

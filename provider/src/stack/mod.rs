@@ -3,6 +3,7 @@
 //! | module | rule |
 //! |---|---|
 //! | `location` | a resource is managed in the region and the account where it exists |
+//! | `copies` | a copy of a stack in another region neither updates nor deletes the source's resources |
 //! | `tables` | whether a Delete runs, and whether a Create takes a replaced resource back |
 //! | `deletion` | the facts and the errors of the Delete table |
 //! | `spelling` | two entries are one resource if their ids differ only as a name and its ARN |
@@ -13,6 +14,7 @@
 //!
 //! `docs/dev/engine-steps.md` has the order of the engine's calls, on which they depend.
 
+mod copies;
 mod data_loss;
 mod deletion;
 mod emptying;
@@ -335,7 +337,8 @@ impl Stack<'_> {
         self.annotate(entry, properties);
     }
 
-    fn annotate(self, entry: Entry, outputs: &mut Map) {
+    fn annotate(self, mut entry: Entry, outputs: &mut Map) {
+        self.record_owner(&mut entry);
         entry.annotations.put(outputs, self.settings.is_region_secret);
     }
 

@@ -8,7 +8,9 @@ use value::{Map, Value};
 use super::first_program::AssumedPaths;
 use super::{Earlier, StoredState, checkpoint, is_set};
 use crate::model::resource_type::ResourceType;
-use crate::state_keys::{ACCOUNT, ASSUMED, CREATED, FORCE_DESTROY, MARKED, PREVIOUS, REGION, UNCLAIMED, is_envelope};
+use crate::state_keys::{
+    ACCOUNT, ASSUMED, CREATED, FORCE_DESTROY, MARKED, PREVIOUS, REGION, STACK, UNCLAIMED, is_envelope,
+};
 
 /// How long a replaced state is kept. No call reports its deletion to the state that replaced it.
 const RETENTION: Duration = Duration::from_hours(30 * 24);
@@ -19,6 +21,8 @@ const MAX_PREVIOUS: usize = 3;
 pub(crate) struct Annotations {
     pub(crate) region: Option<String>,
     pub(crate) account: Option<String>,
+    /// A digest of the names of the project and the stack that own the resource.
+    pub(crate) stack: Option<String>,
     /// The latest first.
     pub(crate) previous: Vec<Predecessor>,
     /// Set until a program has repeated the inputs.
@@ -57,11 +61,12 @@ impl Annotations {
         let previous = previous.as_ref().and_then(|list| list.unsecret().as_array()).unwrap_or_default();
         let is_recent = |predecessor: &Predecessor| now.saturating_sub(predecessor.replaced_at) < RETENTION;
         let mut text = |key| Some(outputs.remove(key)?.unsecret().as_str()?.to_owned());
-        let [region, account] = [REGION, ACCOUNT].map(&mut text);
+        let [region, account, stack] = [REGION, ACCOUNT, STACK].map(&mut text);
         let import = is_set(outputs.remove(MARKED)).then_some(Takeover::Import);
         Self {
             region,
             account,
+            stack,
             previous: previous.iter().filter_map(Predecessor::parse).filter(is_recent).collect(),
             takeover: outputs.remove(ASSUMED).map(|paths| Takeover::Converted(AssumedPaths::parse(&paths))).or(import),
             force_destroy: outputs.remove(FORCE_DESTROY).filter(|flag| flag.unsecret().as_bool() == Some(true)),
@@ -72,6 +77,7 @@ impl Annotations {
         let hide = |value: Value| if is_region_secret { Value::secret(value) } else { value };
         outputs.extend(self.region.map(|region| (REGION.to_owned(), hide(region.into()))));
         outputs.extend(self.account.map(|account| (ACCOUNT.to_owned(), account.into())));
+        outputs.extend(self.stack.map(|stack| (STACK.to_owned(), stack.into())));
         outputs.extend(self.takeover.is_some().then(|| (MARKED.to_owned(), true.into())));
         if let Some(Takeover::Converted(paths)) = self.takeover {
             outputs.insert(ASSUMED.to_owned(), paths.serialize());

@@ -7,6 +7,7 @@ use tests::harness::sandbox::Sandbox;
 mod accounts;
 mod advice;
 mod claims;
+mod copies;
 mod data;
 mod failed_steps;
 mod indirect_data;
@@ -109,7 +110,9 @@ impl Stack {
     fn forget_locations(&self) {
         self.edit_state(|entries| {
             let outputs = entries.iter_mut().filter_map(|entry| entry.get_mut("outputs")?.as_object_mut());
-            outputs.for_each(|outputs| outputs.retain(|key, _| key != "__region" && key != "__account"));
+            outputs.for_each(|outputs| {
+                outputs.retain(|key, _| !["__region", "__account", "__stack"].contains(&key.as_str()))
+            });
         });
     }
 

@@ -10,7 +10,7 @@ use super::{
 const STAYS: &str = "existing resources stay in eu-west-1";
 
 impl Stack {
-    fn set_region(&self, region: &str) {
+    pub(super) fn set_region(&self, region: &str) {
         self.sandbox.configure("aws-native:region", region, false).unwrap();
     }
 

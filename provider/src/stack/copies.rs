@@ -1,0 +1,54 @@
+//! Keeps a copy of a stack in another region from updating or deleting the source's resources.
+//!
+//! A resource stays in its region when the provider's changes. For the provider, the state of `prod` that was imported
+//! into a stack in another region therefore looks like `prod` after a change of region, except for the name in its URNs.
+//! The Go provider would look for the resources in the new region, and leave those of `prod` alone.
+//!
+//! A stack that was renamed cannot be told from a copy, so the rule applies only while the regions differ.
+
+use sha2::{Digest as _, Sha256};
+use value::Urn;
+
+use super::{Entry, Stack, refused};
+use crate::config::region::is_same;
+use crate::diagnostics::commands::Pulumi;
+use crate::diagnostics::manual::Topic;
+use crate::model::requests::Failure;
+
+impl Stack<'_> {
+    /// Records the stack of an entry that is in the provider's region.
+    ///
+    /// The digest is never replaced. A refresh uses the provider's settings from the state, so the first one of a copy
+    /// still runs in the source's region.
+    pub(super) fn record_owner(self, entry: &mut Entry) {
+        let annotations = &mut entry.annotations;
+        if annotations.stack.is_none() && annotations.region.as_deref().is_some_and(|it| is_same(it, self.region)) {
+            annotations.stack = Some(digest(&entry.urn));
+        }
+    }
+
+    /// Fails for an entry in another region that another stack has recorded. `refusal` is the step that does not run.
+    pub(crate) fn check_owner(self, entry: &Entry, refusal: &str) -> Result<(), Failure> {
+        let is_foreign = |owner: &str| owner != digest(&entry.urn);
+        if is_same(&entry.region, self.region) || !entry.annotations.stack.as_deref().is_some_and(is_foreign) {
+            return Ok(());
+        }
+
+        let (old, new) = self.regions(entry);
+        Err(refused(format!(
+            "{} was not {refusal}, because a stack or project of another name deployed it in {old}, and this one uses \
+             {new}.\n  \
+             next step: if this stack was only renamed, deploy it with the provider's region set to {old} again.\n  \
+             If it is a copy of another, empty the state of the copy, which changes nothing in AWS:\n    \
+             {}{}",
+            entry.id,
+            Pulumi::empty_state(),
+            Topic::COPIED_STACK
+        )))
+    }
+}
+
+/// The names themselves would be rewritten together with the URNs of a copy.
+fn digest(urn: &Urn) -> String {
+    hex::encode(&Sha256::digest([urn.project(), urn.stack()].join("\0"))[..8])
+}
