@@ -37,6 +37,29 @@ data-access:
     source: https://github.com/awslabs/generative-ai-cdk-constructs/pull/372
     evidence: inferred
 
+# Types whose resource stays broken after a failed create, although a read returns it with its inputs and no status.
+# The next update fails and advises a replacement. A type whose read has a failed status needs no row.
+irreparable:
+  # The read handler returns a failed gateway like any other, until AWS removes it about an hour later.
+  - type: AWS::EC2::NatGateway
+    source: aws/aws-cdk#16869
+    evidence: seen
+
+# Top-level outputs that are named like the resource's status, but describe something else. After a failed write, a value
+# that ends in `failed` does not stop the next update. Names that start with `Last` or `Latest` need no entry.
+unrelated-statuses:
+  AWS::APIPortal::Portal: [publishStatus]
+  AWS::BackupExternal::ResourceProvider: [agentComplianceStatus, agentUpgradeStatus]
+  AWS::Invoicing::ProcurementPortalPreference: [einvoiceDeliveryPreferenceStatus, purchaseOrderRetrievalPreferenceStatus]
+  AWS::IoT::SoftwarePackageVersion: [sbomValidationStatus]
+  AWS::Macie::Member: [relationshipStatus]
+  AWS::MemoryDB::Cluster: [parameterGroupStatus]
+  AWS::ODB::AutonomousDatabase: [dataSafeStatus]
+  AWS::RDS::DBInstance: [storageOperationStatus]
+  AWS::RTBFabric::ResponderGateway: [certificateAssociationStatus]
+  AWS::Redshift::EndpointAuthorization: [clusterStatus]
+  AWS::SecurityAgent::TargetDomain: [verificationStatus]
+
 # Numbers, booleans and enums for which AWS stores another value than it was given, by SDK name at any depth.
 # For any other such property, another value after a write is reported as ignored.
 adjusted:

@@ -100,12 +100,8 @@ impl<'a> Pulumi<'a> {
         self.selecting("up --refresh", "--target", urn)
     }
 
-    /// Deploys everything but one resource.
+    /// Deploys everything but one resource and its dependents.
     pub(crate) fn exclude(self, urn: &Urn) -> Result<String, Wildcard> {
-        self.selecting("up", "--exclude", urn)
-    }
-
-    pub(crate) fn exclude_with_dependents(self, urn: &Urn) -> Result<String, Wildcard> {
         Ok(self.command("up", &format!("{} --exclude-dependents", selection("--exclude", urn)?)))
     }
 

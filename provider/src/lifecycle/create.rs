@@ -11,7 +11,7 @@ use value::Map;
 use super::unreadable::ReadFallback;
 use super::{CreateRequest, CreateResult, Failure, Lifecycle, operation, unconvertible};
 use crate::aws::cloud_control::tracking::Receipt;
-use crate::aws::cloud_control::{CloudControl, CreateFailure, Created};
+use crate::aws::cloud_control::{CloudControl, CloudErrorKind, CreateFailure, Created};
 use crate::change::predict;
 use crate::diagnostics::redact::Secrets;
 use crate::lifecycle::advice;
@@ -50,6 +50,10 @@ impl Lifecycle<'_> {
         let cloud = ReadFallback::new(cloud, resource_type, Some(&inputs));
         let (result, receipt) = cloud.create_tracked(&operation, &desired, &Outline::of(&inputs, object)).await;
 
+        let has_handler_failed = matches!(
+            &result,
+            Err(CreateFailure::Partial { error, .. }) if matches!(error.kind, CloudErrorKind::Service { .. })
+        );
         let (id, live, message) = match result {
             Ok(Created { identifier, model }) => match convert::from_cfn(&model, resource.properties()) {
                 Ok(live) => {
@@ -84,14 +88,15 @@ impl Lifecycle<'_> {
                     true => advice::unread_create(resource, &urn, &inputs, &error),
                     false => advice::partly_created(resource, &urn, &inputs, &error),
                 };
-                if let Some(model) = &model {
-                    text.extend(advice::beyond_update::unapplied_create_only(resource, &urn, &inputs, model, &error));
+                if has_handler_failed && receipt.creation == Creation::Failed {
+                    text.extend(advice::beyond_update::unapplied_create_only(resource, &urn, &inputs, model.as_ref()));
                 }
                 (identifier, model.and_then(|model| convert::from_cfn(&model, resource.properties()).ok()), text)
             }
         };
 
-        let properties = partial_state(resource_type, &inputs, live, receipt).serialize();
+        let state = partial_state(resource_type, &inputs, live, receipt);
+        let properties = if has_handler_failed { state.handler_failed() } else { state }.serialize();
         Err(Failure::InitFailed { id, properties, inputs, message: format!("creating resource: {message}") })
     }
 }

@@ -8,6 +8,7 @@ mod create;
 mod default_tags;
 mod delete;
 mod diff;
+mod failed_write;
 mod immutable_drift;
 pub(crate) mod list;
 mod missing;

@@ -3,6 +3,7 @@
 use metadata::view::Operation;
 use value::{Map, Urn};
 
+use super::failed_write::after_request;
 use super::unreadable::ReadFallback;
 use super::{Code, Failure, Lifecycle, ReadFound, ReadRequest, ReadResult, operation, unconvertible};
 use crate::aws::cloud_control::classify::ErrorClass;
@@ -11,11 +12,13 @@ use crate::aws::cloud_control::message_patterns::may_pass;
 use crate::aws::cloud_control::{self, CloudControl, CloudError, CloudErrorKind, Created, failure};
 use crate::compare::transforms::report;
 use crate::diagnostics::commands::Pulumi;
+use crate::diagnostics::redact::Secrets;
 use crate::inputs::validate::Schema;
 use crate::lifecycle::advice::held_stack::{self, Unfinished};
-use crate::lifecycle::advice::{self, unfinished};
+use crate::lifecycle::advice::{self, collision, failed_status, unfinished};
 use crate::model::convert;
 use crate::model::resource_type::ResourceType;
+use crate::model::status::FailedStatus;
 use crate::state::import;
 use crate::state::stored::{Creation, StoredState};
 
@@ -28,8 +31,9 @@ impl Lifecycle<'_> {
     /// # Errors
     ///
     /// The ID is invalid, the read fails, or the model cannot be converted. [`Failure::InitFailed`] carries the refreshed
-    /// state after a failed or unread create, or during an open request:
-    /// any other result would erase the engine's record of that. It carries the stored state if AWS refuses to read
+    /// state after a failed or unread create, and the stored one during an open request or while a failed update has left
+    /// a failed status: any other result would erase the engine's record of that.
+    /// It carries the stored state if AWS refuses to read
     /// a resource whose create is unfinished: the engine refreshes that before every run, which an error would stop.
     pub async fn read(self, request: ReadRequest, cloud: &impl CloudControl) -> Result<ReadResult, Failure> {
         let resource_type = self.resource_type;
@@ -44,12 +48,13 @@ impl Lifecycle<'_> {
             None => import(resource_type, state, &call, &id, self.schema().as_deref(), cloud).await?,
         };
         let Some(Found { id, state, read_error }) = found else { return Ok(None) };
+        let inputs = inputs.unwrap_or_default();
+        let inputs = if read_error.is_some() && !inputs.is_empty() { inputs } else { state.engine_inputs(&inputs) };
         let message = read_error.or_else(|| match state.open_request() {
             Some(token) => Some(unfinished::still_running(token)),
             None if state.is_missing() => Some(unfinished::missing(&id)),
             None => (state.creation() == Creation::Failed).then(|| unfinished::FAILED_CREATE.to_owned()),
         });
-        let inputs = state.engine_inputs(&inputs.unwrap_or_default());
         let properties = state.serialize();
         match message {
             Some(message) => Err(Failure::InitFailed { id, properties, inputs, message }),
@@ -61,7 +66,7 @@ impl Lifecycle<'_> {
 struct Found {
     id: String,
     state: StoredState,
-    /// The reason why the state has no new read.
+    /// The reason why the state has no new read, so that the engine keeps its inputs too.
     read_error: Option<String>,
 }
 
@@ -110,25 +115,28 @@ async fn refresh(
     advice::check_recorded_id(resource, &id)?;
 
     let mut may_exist = false;
-    let mut is_in_doubt = false;
     if let Some(token) = state.open_request() {
         match cloud.request_status(call, token, None).await {
             // A read would show nothing final, and NotFound would drop a resource that is about to appear.
             Ending::Open => return Ok(Some(Found::new(id, state))),
             ending if state.creation() == Creation::Open && ending.disowns(state.is_identifier_chosen()) => {
                 if ending == Ending::Failed(Cause::Collision) || !matches!(cloud.find(call, &id).await, Ok(None)) {
-                    cloud.warn(call.urn, &unfinished::disowned(&id, ending)).await;
+                    let facts = collision::Facts {
+                        provider: lifecycle.journal.map(|journal| journal.flags.clone()).unwrap_or_default(),
+                        secrets: Secrets::of(state.inputs()),
+                        ..collision::Facts::default()
+                    };
+                    let import = collision::import_into(Pulumi::UNKNOWN_STACK, resource, urn, Some(&id), &facts);
+                    cloud.warn(call.urn, &unfinished::disowned(&id, ending, &import)).await;
+                } else if ending == Ending::Forgotten {
+                    cloud.warn(call.urn, &unfinished::never_read(&id)).await;
                 }
                 return Ok(None);
             }
             ending => {
                 may_exist =
                     state.creation() == Creation::Open && matches!(ending, Ending::Succeeded | Ending::Forgotten);
-                // Nothing shows that such a request created anything, so a revert would delete whatever has the name.
-                is_in_doubt = state.creation() == Creation::Open
-                    && state.is_identifier_chosen()
-                    && matches!(ending, Ending::Canceled | Ending::Forgotten);
-                state = state.request_ended(ending == Ending::Succeeded);
+                state = after_request(state, ending);
             }
         }
     }
@@ -143,7 +151,7 @@ async fn refresh(
                 return Err(failure);
             }
             // Without a read, a missing resource would be replaced although it may have appeared.
-            Err(ReadError { failure, is_lasting: true }) if !is_in_doubt && !state.is_missing() => {
+            Err(ReadError { failure, is_lasting: true }) if !state.is_missing() => {
                 return Ok(Some(Found { id, state, read_error: Some(failure.to_string()) }));
             }
             Err(ReadError { failure, .. }) => {
@@ -163,8 +171,12 @@ async fn refresh(
         }
     };
 
-    if is_in_doubt {
-        cloud.warn(call.urn, &unfinished::owner_in_doubt(&id, urn)).await;
+    // The refresh would adopt the values that broke the resource, and no later plan would have an update of it.
+    if state.creation() == Creation::Complete
+        && state.has_pending_write()
+        && let Some(status) = FailedStatus::of(resource, &live)
+    {
+        return Ok(Some(Found { id, state, read_error: Some(failed_status::not_refreshed(&status)) }));
     }
 
     lifecycle.note_immutable_drift(call.urn, &id, &state, &live);

@@ -20,7 +20,7 @@ use super::converge::{Calls, UpdateOutcome};
 use super::second_attempt::converge_or_omit;
 use super::sides::Sides;
 use super::unreadable::ReadFallback;
-use super::{Code, Failure, Lifecycle, UpdateRequest, UpdateResult, operation, order, unconvertible};
+use super::{Code, Failure, Lifecycle, UpdateRequest, UpdateResult, failed_write, operation, order, unconvertible};
 use crate::aws::cloud_control::ending::Ending;
 use crate::aws::cloud_control::{self, CloudControl, CloudError, CloudErrorKind, Model, UpdateFailure};
 use crate::change::patch::verify::PatchError;
@@ -159,12 +159,19 @@ impl<T: CloudControl> Updater<'_, T> {
     async fn run(&self, state: &StoredState, news: &Map) -> Result<UpdateResult, UpdateError> {
         let (resource, id) = (self.resource_type.resource, self.calls.identifier);
         let (mut state, still_open) = self.await_open_request(state).await?;
+        let unfinished = failed_write::finished_by(self.request, &state, &self.plan);
+        let broken = |write, read: &Map| failed_write::error(write, resource, self.request, read, || self.order());
         // An empty plan finishes a failed write that the state does not record, such as the Go provider's.
         if self.plan.is_empty() && !state.is_unsettled() {
             state = Cow::Owned(state.into_owned().with_unknown_failure());
         }
 
         let model = self.read().await?;
+        if state.is_irreparable() {
+            return Err(
+                refused(advice::failed_status::after_create(resource, &self.request.urn, None, self.order())).into()
+            );
+        }
         let before = self.live(&model)?;
         let state = state.with_new_attributes(&before).map_or(state, Cow::Owned);
         let none = Map::new();
@@ -201,10 +208,22 @@ impl<T: CloudControl> Updater<'_, T> {
                 if let Some(token) = still_open {
                     return Err(unknown_outcome(token).into());
                 }
-                let updated = record(state.updated(sent, self.live(&model)?));
+                let after = self.live(&model)?;
+                if let Some(message) = unfinished.and_then(|write| broken(write, &after)) {
+                    return Err(refused(message).into());
+                }
+                let updated = record(state.updated(sent, after));
                 (if keeps_mark { updated.with_unsent(&before) } else { updated }, None)
             }
-            UpdateOutcome::Updated(model) => (record(self.verify(&state, sent, self.live(&model)?).await), None),
+            // A handler that accepts a patch, even one of tags or resent values, may not repeat what its create failed to do.
+            UpdateOutcome::Updated(model) => {
+                let after = self.live(&model)?;
+                match unfinished.filter(|write| *write == Unfinished::Create).and_then(|write| broken(write, &after)) {
+                    Some(message) if self.plan.is_empty() => return Err(refused(message).into()),
+                    Some(message) => (state.update_failed(write, after, None), Some(message)),
+                    None => (record(self.verify(&state, sent, after).await), None),
+                }
+            }
             UpdateOutcome::Gone => return Err(not_found(resource, self.request)),
             UpdateOutcome::ReadFailed(error) => return Err(read_failure(resource, id, &error).into()),
             UpdateOutcome::PatchError(patch_error) => return Err(patch_failure(resource, &patch_error).into()),
@@ -227,7 +246,7 @@ impl<T: CloudControl> Updater<'_, T> {
             }
         }
         let Some(message) = failure else { return Ok(updated.serialize()) };
-        let inputs = updated.inputs().cloned().unwrap_or_default();
+        let inputs = failed_write::engine_inputs(resource, self.request, &updated);
         Err(Failure::InitFailed { id: self.request.id.clone(), properties: updated.serialize(), inputs, message }
             .into())
     }
@@ -241,16 +260,16 @@ impl<T: CloudControl> Updater<'_, T> {
         let handler = if state.creation() == Creation::Open { Operation::Create } else { Operation::Update };
         match self.cloud.request_status(&self.calls.update, token, Some(handler)).await {
             ending if handler == Operation::Create && ending.disowns(state.is_identifier_chosen()) => {
-                let reason = advice::unfinished::disowned(self.calls.identifier, ending);
+                let reason = advice::unfinished::unowned(self.calls.identifier, ending);
                 let refresh = Pulumi::for_step(&self.request.urn).refresh_one(&self.request.urn);
-                let message = format!("updating resource: {reason}; run `{refresh}`");
+                let message = format!("updating resource: {reason}; run `{refresh}`, which leaves it in AWS");
                 Err(UpdateError::NeedsRefresh(Failure::Refused { code: Code::AlreadyExists, message }))
             }
             ending if handler == Operation::Create && ending.may_disown(state.is_identifier_chosen()) => {
                 Err(unknown_outcome(token).into())
             }
             ending => {
-                let state = state.clone().request_ended(ending == Ending::Succeeded);
+                let state = failed_write::after_request(state.clone(), ending);
                 Ok((Cow::Owned(state), (ending == Ending::Open).then_some(token)))
             }
         }
@@ -328,7 +347,6 @@ impl<T: CloudControl> Updater<'_, T> {
 
     fn stopped(&self, reason: &Stop) -> Failure {
         let (resource, urn) = (self.resource_type.resource, &self.request.urn);
-        let refused = |message| Failure::Refused { code: Code::FailedPrecondition, message };
         match reason {
             Stop::UnlistedEntries(lists) => refused(advice::hidden::blocking(lists, urn)),
             Stop::IgnoredValues(lists) => refused(advice::ignored::blocking(lists, urn)),
@@ -434,6 +452,10 @@ fn not_found(resource: Resource, request: &UpdateRequest) -> UpdateError {
     UpdateError::NeedsRefresh(Failure::Refused { code: Code::NotFound, message })
 }
 
+fn refused(message: String) -> Failure {
+    Failure::Refused { code: Code::FailedPrecondition, message }
+}
+
 fn unknown_outcome(token: &str) -> Failure {
     Failure::Refused { code: Code::Aborted, message: advice::unfinished::unknown_outcome(token) }
 }
@@ -449,7 +471,7 @@ fn patch_failure(resource: Resource, patch_error: &PatchError) -> Failure {
          is a bug in the aws-native provider, please report it with the type {}",
         resource.cfn_type()
     );
-    Failure::Refused { code: Code::FailedPrecondition, message }
+    refused(message)
 }
 
 #[cfg(test)]

@@ -15,6 +15,7 @@ pub(crate) mod rejected_values;
 pub mod requests;
 pub mod resource_type;
 pub(crate) mod shared_lists;
+pub(crate) mod status;
 pub(crate) mod substitutions;
 pub mod tags;
 pub mod union;

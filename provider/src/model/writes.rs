@@ -90,6 +90,18 @@ pub(crate) fn has_data_access_policy(cfn_type: &str) -> bool {
     DATA_ACCESS.contains(&cfn_type)
 }
 
+/// Whether a resource stays broken after its create has failed, although no read shows that.
+pub(crate) fn is_irreparable(cfn_type: &str) -> bool {
+    IRREPARABLE.contains(&cfn_type)
+}
+
+/// Whether a top-level output is the status of something other than the resource.
+pub(crate) fn is_unrelated_status(cfn_type: &str, output: &str) -> bool {
+    // An extension resource has CloudFormation's names.
+    let mut names = UNRELATED_STATUSES.iter().filter(|(name, _)| *name == cfn_type).flat_map(|(_, names)| *names);
+    names.any(|name| name.eq_ignore_ascii_case(output))
+}
+
 /// Whether AWS returns -1 for the number with this SDK name where that has no meaning, whatever it was given.
 pub(crate) fn may_be_inapplicable(cfn_type: &str, property: &str) -> bool {
     has_entry(&INAPPLICABLE, cfn_type, property)
@@ -131,7 +143,7 @@ mod tests {
 
     #[test]
     fn every_entry_names_an_existing_type_and_property() {
-        for name in [OVERWRITING, DATA_ACCESS, &DELETES.map(|(name, _)| name)].concat() {
+        for name in [OVERWRITING, DATA_ACCESS, IRREPARABLE, &DELETES.map(|(name, _)| name)].concat() {
             assert!(generated::resource_by_cfn(name).is_some(), "{name}");
         }
         for (name, parent) in ONE_AT_A_TIME {
@@ -153,7 +165,7 @@ mod tests {
             assert!(resource.write_only().contains(input), "{name} {input}");
             assert!(resource.properties().get(output).is_some(), "{name} {output}");
         }
-        for (name, properties) in ADJUSTED.into_iter().chain(INAPPLICABLE).chain(EXTENDED) {
+        for (name, properties) in ADJUSTED.into_iter().chain(INAPPLICABLE).chain(EXTENDED).chain(UNRELATED_STATUSES) {
             let resource = generated::resource_by_cfn(name).unwrap_or_else(|| unreachable!("{name}"));
             let nested = resource.object_types().iter().map(|object| object.properties());
             let all: Vec<_> = nested.chain([resource.properties()]).collect();

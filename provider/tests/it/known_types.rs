@@ -17,6 +17,7 @@ mod deployment;
 mod echoes;
 mod encoded_secrets;
 mod exchanged;
+mod failed_status;
 mod filled_in;
 mod firewall_console;
 mod formats;

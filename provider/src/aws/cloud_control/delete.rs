@@ -78,12 +78,16 @@ impl<A: Api> Client<A> {
     }
 
     async fn report_disowned(&self, operation: &Operation<'_>, identifier: &str, ending: Ending) {
-        let reason = match ending {
-            Ending::Failed(Cause::Collision) => "its create failed with AlreadyExists, so this stack does not own it",
-            _ if self.read_once(operation, identifier).await == Ok(None) => return,
-            _ => "its interrupted create failed, so it may be someone else's; if it is yours, delete it in AWS",
-        };
-        self.warn(operation.urn, &format!("{identifier} was removed from the state but not deleted: {reason}")).await;
+        let is_collision = ending == Ending::Failed(Cause::Collision);
+        if !is_collision && self.read_once(operation, identifier).await == Ok(None) {
+            return;
+        }
+        let mut text =
+            format!("{identifier} was removed from the state but not deleted: its create {}", ending.disowning());
+        if !is_collision {
+            text += ".\n  next step: if it is yours, delete it in AWS, or add it to a stack with `pulumi import`.";
+        }
+        self.warn(operation.urn, &text).await;
     }
 
     /// Waits for an interrupted creation of the resource, which could otherwise appear after its deletion. Returns

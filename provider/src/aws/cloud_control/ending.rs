@@ -56,10 +56,25 @@ impl Ending {
 
     /// Whether a create that the state records as open, and that ended so, leaves its identifier unproven.
     ///
-    /// A name that the program chose was free when the request began. But the request may have failed without creating
-    /// anything, and anyone can have taken the name in the hours since.
+    /// A name that the program chose was free when the request began. But the request may have ended without creating
+    /// anything, and anyone can have taken the name in the hours since. So our own resource needs an import if AWS has
+    /// canceled its create halfway, or has forgotten it, which it does after seven days.
     pub(crate) fn disowns(self, is_identifier_chosen: bool) -> bool {
-        self == Self::Failed(Cause::Collision) || (self == Self::Failed(Cause::Other) && is_identifier_chosen)
+        match self {
+            Self::Failed(Cause::Collision) => true,
+            Self::Failed(Cause::Other) | Self::Canceled | Self::Forgotten => is_identifier_chosen,
+            Self::Failed(Cause::NotStabilized) | Self::Succeeded | Self::Open | Self::Rejected => false,
+        }
+    }
+
+    /// The words that follow "the create" in a message about an identifier that this ending [disowns](Self::disowns).
+    pub(crate) fn disowning(self) -> &'static str {
+        match self {
+            Self::Failed(Cause::Collision) => "failed with AlreadyExists, so this stack does not own it",
+            Self::Canceled => "was canceled, so the name may be someone else's",
+            Self::Forgotten => "is no longer known to AWS, so the name may be someone else's",
+            _ => "failed, so the name may be someone else's",
+        }
     }
 
     /// Whether it is not known yet if such a create [disowns](Self::disowns) a name that the program chose.

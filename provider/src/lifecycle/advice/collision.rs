@@ -37,6 +37,17 @@ pub(crate) fn import(resource: Option<Resource>, id: &str, current: &str) -> Str
 
 /// The command that imports `id` as a new resource. An unknown or secret id becomes a placeholder with its format.
 pub(super) fn import_command(resource: Resource, urn: &Urn, id: Option<&str>, facts: &Facts) -> String {
+    import_into(Pulumi::for_step(urn), resource, urn, id, facts)
+}
+
+/// The same for a call whose URN may not name the stack.
+pub(in crate::lifecycle) fn import_into(
+    pulumi: Pulumi<'_>,
+    resource: Resource,
+    urn: &Urn,
+    id: Option<&str>,
+    facts: &Facts,
+) -> String {
     // The id of an extension resource includes the type name.
     let (prefix, format) = match resource.primary_identifier().is_empty() {
         true => (format!("{}#", resource.cfn_type()), "Identifier".to_owned()),
@@ -47,7 +58,7 @@ pub(super) fn import_command(resource: Resource, urn: &Urn, id: Option<&str>, fa
     let id = id.filter(|id| !id.is_empty() && facts.secrets.hide((*id).to_owned()) == *id);
     let text = format!("{prefix}{}", id.unwrap_or(&format));
     let id = if id.is_some() { Argument::Known(&text) } else { Argument::Placeholder(&text) };
-    Pulumi::for_step(urn).import(urn, id, &facts.provider)
+    pulumi.import(urn, id, &facts.provider)
 }
 
 /// The warning for a planned create whose name another resource gives up only at the end of the run.

@@ -13,21 +13,25 @@ use crate::model::requests::Failure;
 /// The write that an earlier run left unfinished.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Unfinished {
-    /// Its outputs are incomplete, so its dependents must wait too.
     Create,
     Update,
 }
 
 /// Appends the command that deploys the other resources. `--continue-on-error` could delete a replaced resource, and
 /// `pulumi state delete` would orphan this one.
+///
+/// A plain `--exclude` is unsafe. It deploys the dependents as if the write had succeeded. It also deletes what the
+/// resource still uses, because a partial state makes the engine record the new program's dependencies. With
+/// `--exclude-dependents`, the engine spares the resource's ancestors with all their children, and so the whole stack.
 pub(crate) fn with_exclusion(mut failure: Failure, write: Unfinished, pulumi: Pulumi<'_>, urn: &Urn) -> Failure {
-    let (write, command) = match write {
-        Unfinished::Create => ("create", pulumi.exclude_with_dependents(urn)),
-        Unfinished::Update => ("update", pulumi.exclude(urn)),
+    let write = match write {
+        Unfinished::Create => "create",
+        Unfinished::Update => "update",
     };
-    let step = match command {
+    let step = match pulumi.exclude(urn) {
         Ok(command) => format!(
             "run this with Pulumi 3.188 or later, and read its preview for deletes:\n    {command}\n  \
+             Its dependents wait, removed resources stay until a full run, and the stack's outputs can change.\n  \
              If several resources have this note, repeat `--exclude` for each."
         ),
         Err(wildcard) => format!("select each with `--target`.\n  {wildcard}"),

@@ -1,12 +1,9 @@
 //! Messages about a write that an earlier run left unfinished in the state.
 
-use value::Urn;
-
 use super::{advised, class};
 use crate::aws::cloud_control::CloudError;
 use crate::aws::cloud_control::classify::ErrorClass;
-use crate::aws::cloud_control::ending::{Cause, Ending};
-use crate::diagnostics::commands::Pulumi;
+use crate::aws::cloud_control::ending::Ending;
 use crate::diagnostics::manual::Topic;
 
 /// The error with which a refresh preserves the engine's record of a failed create.
@@ -41,31 +38,19 @@ pub(in crate::lifecycle) fn unknown_outcome(token: &str) -> String {
     )
 }
 
-/// For an identifier that [`Ending::disowns`].
-pub(in crate::lifecycle) fn disowned(id: &str, ending: Ending) -> String {
-    match ending {
-        Ending::Failed(Cause::Collision) => {
-            format!(
-                "the interrupted create of {id} failed with AlreadyExists, so this stack does not own it.\n  \
-                 The existing resource stays in AWS, and is removed from the state.\n  \
-                 next step: choose another name, or import it if it is yours."
-            )
-        }
-        _ => format!(
-            "the interrupted create of {id} failed, so it is removed from the state.\n  \
-             A resource of that name in AWS may be someone else's, and is left alone.\n  \
-             next step: import it if it is yours."
-        ),
-    }
+/// The warning of a refresh about an identifier that [`Ending::disowns`]. `import` is the command that imports it.
+pub(in crate::lifecycle) fn disowned(id: &str, ending: Ending, import: &str) -> String {
+    format!(
+        "{}.\n  \
+         It is removed from the state, and the resource of that name in AWS is left alone.\n  \
+         next step: choose another name, or import it if it is yours:\n    {import}",
+        unowned(id, ending)
+    )
 }
 
-/// For a name that the program chose, and that exists after AWS has canceled or forgotten its create.
-pub(in crate::lifecycle) fn owner_in_doubt(id: &str, urn: &Urn) -> String {
-    format!(
-        "AWS has canceled or forgotten the create of {id}, so someone else may have taken that name since.\n  \
-         next step: if it is not yours, run this before the stack changes or deletes it:\n    {}",
-        Pulumi::UNKNOWN_STACK.state_delete(Some(urn))
-    )
+/// The reason why [`Ending::disowns`] an identifier.
+pub(in crate::lifecycle) fn unowned(id: &str, ending: Ending) -> String {
+    format!("the interrupted create of {id} {}", ending.disowning())
 }
 
 /// Some handlers cannot find what they created, such as a schedule outside the default group.

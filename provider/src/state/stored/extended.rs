@@ -35,7 +35,7 @@ impl StoredState {
     }
 
     /// Whether the state has no trace of a create, an import or a successful update by this provider.
-    pub(super) fn is_from_go_provider(&self) -> bool {
+    pub(crate) fn is_from_go_provider(&self) -> bool {
         let has_form = || self.last_write.as_ref().is_some_and(|record| record.has_extended_form(self.resource_type));
         !self.is_written
             && matches!(self.origin, Origin::Program | Origin::Engine)

@@ -47,6 +47,9 @@ const MISSING: &str = "missing";
 const REQUEST: &str = "request";
 const SENT: &str = "sent";
 
+/// A value of [`CREATE`]. Releases that do not know it take it for `failed`.
+const IRREPARABLE: &str = "irreparable";
+
 /// The state of a resource between runs. It has no `Debug`, because reads contain unmarked secrets.
 #[derive(Clone)]
 pub(crate) struct StoredState {
@@ -95,6 +98,8 @@ struct Pending {
     creation: Creation,
     /// The create is [`Creation::Unread`], and a refresh did not find the resource either.
     is_missing: bool,
+    /// The create is [`Creation::Failed`], and no update completes it.
+    is_irreparable: bool,
     /// The token of a request that may still be running: the create if that is open, otherwise an update.
     request: Option<String>,
     /// The paths in the top-level inputs that a failed or unfinished update, or an earlier run's create, has touched.
@@ -331,19 +336,25 @@ impl StoredState {
         self.pending.is_missing
     }
 
+    /// Whether the handler has failed the create of a type that stays broken afterward.
+    pub(crate) fn is_irreparable(&self) -> bool {
+        self.pending.is_irreparable
+    }
+
     /// Whether the next update must send the write-only values even if nothing else differs.
     pub(crate) fn has_unsent_values(&self) -> bool {
         self.unsent || matches!(self.creation(), Creation::Open | Creation::Failed)
     }
 
-    fn object(&self) -> Object {
+    pub(crate) fn object(&self) -> Object {
         Object::of(self.resource_type)
     }
 }
 
 impl Pending {
     fn parse(stored: &Value) -> Self {
-        let creation = match stored.get(CREATE).and_then(Value::as_str) {
+        let create = stored.get(CREATE).and_then(Value::as_str);
+        let creation = match create {
             Some("open") => Creation::Open,
             Some("unread") => Creation::Unread,
             Some(_) => Creation::Failed,
@@ -356,6 +367,7 @@ impl Pending {
         Self {
             creation,
             is_missing,
+            is_irreparable: create == Some(IRREPARABLE),
             request,
             sent: sent.or_else(|| (creation == Creation::Complete).then(Outline::default)),
         }
@@ -366,6 +378,7 @@ impl Pending {
             Creation::Complete => None,
             Creation::Open => Some("open"),
             Creation::Unread => Some("unread"),
+            Creation::Failed if self.is_irreparable => Some(IRREPARABLE),
             Creation::Failed => Some("failed"),
         };
         let fields = [

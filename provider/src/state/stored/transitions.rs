@@ -200,6 +200,13 @@ impl StoredState {
         self
     }
 
+    /// The handler has reported the failure, so the create was not merely canceled or abandoned.
+    pub(crate) fn handler_failed(mut self) -> Self {
+        self.pending.is_irreparable =
+            self.creation() == Creation::Failed && writes::is_irreparable(self.resource_type.cfn_type());
+        self
+    }
+
     /// A refresh did not find a resource whose create is [`Creation::Unread`].
     pub(crate) fn not_found(mut self) -> Self {
         self.pending.is_missing = true;
@@ -260,7 +267,7 @@ impl StoredState {
             Creation::Open | Creation::Failed => Creation::Failed,
         };
         let origin = if self.origin == Origin::Engine { Origin::Program } else { self.origin };
-        let pending = Pending { creation, sent: masked, ..Pending::default() };
+        let pending = Pending { creation, is_irreparable: self.is_irreparable(), sent: masked, ..Pending::default() };
         let unapplied = Vec::new();
         let state = Self { origin, last_write: Some(last_write), expected, unapplied, pending, ownership, ..self };
         (state.with_read(std::mem::take(&mut refreshed.inputs), live), refreshed, kept)
@@ -368,7 +375,7 @@ impl StoredState {
             origin: if self.origin == Origin::Engine { Origin::ClaimedImport } else { self.origin },
             last_write: Some(self.last_write(before).with_tentative(self.resource_type, &rewritten, &after)),
             expected: expected::after_write(applied, applied, &self.returned(before), &after, object),
-            pending: Pending { creation, is_missing: false, request, sent: Some(sent) },
+            pending: Pending { creation, request, sent: Some(sent), ..Pending::default() },
             unsent,
             unapplied: self.still_unapplied(&[before, &after]),
             ownership: self.observed(before).update_failed(self.resource_type, write, &after),

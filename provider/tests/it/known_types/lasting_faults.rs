@@ -117,7 +117,7 @@ async fn failed_restore_lists_its_inputs_and_offers_to_ignore_them_unless_it_was
         let mut function = function(new_code()).await;
         let error = function.fail(&function.original.clone(), code, false).await;
         assert!(error.contains("only restores write-only inputs") && error.contains("changed code."), "{error}");
-        assert!(error.contains(&format!("{EXCLUDE}--stack dev\n")), "{error}");
+        assert!(error.contains(&format!("{EXCLUDE}--exclude-dependents --stack dev\n")), "{error}");
         assert_eq!(error.contains("`ignoreChanges`, which also hides"), offers, "{error}");
 
         assert_eq!(function.cloud.model()["Code"]["S3Key"], "new");

@@ -9,6 +9,7 @@ mod advice;
 mod claims;
 mod copies;
 mod data;
+mod failed_status;
 mod failed_steps;
 mod indirect_data;
 mod lasting_faults;

@@ -5,7 +5,9 @@ use tests::harness::sandbox::CliOutput;
 
 use super::{BUCKET, FUNCTION, LOGS, Stack, advised, assert_contains, function, program, resource, with_options};
 
+mod exclusion;
 mod table;
+mod taken_names;
 
 const TOPIC: &str = "AWS::SNS::Topic";
 
@@ -23,22 +25,39 @@ fn beside(subject: Option<Json>, retention: u32) -> Json {
 }
 
 impl Stack {
-    fn always(&self, operation: &str, type_name: &str, action: Json) {
+    pub(super) fn always(&self, operation: &str, type_name: &str, action: Json) {
         self.cloud.rule(&json!({"when": {"operation": operation, "type": type_name}, "then": action})).unwrap();
     }
 
-    fn refuse_cancellation(&self) {
+    pub(super) fn refuse_cancellation(&self) {
         let denied = json!({"error": {"code": "AccessDeniedException"}});
         self.cloud.rule(&json!({"when": {"operation": "CancelResourceRequest"}, "then": denied})).unwrap();
     }
 
-    fn running_requests(&self) -> Vec<String> {
+    pub(super) fn running_requests(&self) -> Vec<String> {
         let requests = self.cloud.accepted().unwrap();
         let running = requests.iter().filter(|request| request["event"]["OperationStatus"] == "IN_PROGRESS");
         running.map(|request| request["token"].as_str().unwrap().to_owned()).collect()
     }
 
-    fn end_faults(&self) {
+    /// Cancels a request as someone with the AWS CLI would.
+    pub(super) fn cancel(&self, token: &str) {
+        let request = ureq::post(self.cloud.url()).header("x-amz-target", "CloudApiService.CancelResourceRequest");
+        let signature = "AWS4-HMAC-SHA256 Credential=test/20260101/eu-west-1/cloudcontrolapi/aws4_request";
+        let request = request.header("authorization", signature).content_type("application/x-amz-json-1.0");
+        request.send(json!({"RequestToken": token}).to_string()).unwrap();
+    }
+
+    /// Runs `resources` until the create of a type times out, and returns its request, which goes on.
+    pub(super) fn abandon_create(&self, type_name: &str, resources: &Json) -> String {
+        self.always("create", type_name, json!({"stuck": {}}));
+        self.refuse_cancellation();
+        self.fail(resources, &[]);
+        self.cloud.clear_rules().unwrap();
+        self.running_requests().remove(0)
+    }
+
+    pub(super) fn end_faults(&self) {
         self.cloud.clear_rules().unwrap();
         self.running_requests().iter().for_each(|token| self.cloud.complete(token).unwrap());
     }
@@ -77,7 +96,7 @@ fn bucket() -> Json {
     resource("s3:Bucket", json!({"bucketName": "files"}))
 }
 
-fn impatient(resource: Json, operation: &str) -> Json {
+pub(super) fn impatient(resource: Json, operation: &str) -> Json {
     with_options(resource, json!({"customTimeouts": {operation: "5s"}}))
 }
 
@@ -131,45 +150,19 @@ fn passing_read_error_replaces_nothing_under_replace_on_changes() {
 }
 
 #[test]
-fn name_of_a_create_without_a_known_success_is_neither_changed_nor_deleted() {
-    for ending in ["canceled", "forgotten", "denied"] {
-        let stack = Stack::deployed(&beside(None, 7));
-        stack.always("create", BUCKET, json!({"stuck": {}}));
-        stack.refuse_cancellation();
-        stack.fail(&beside(Some(impatient(bucket(), "create")), 7), &[]);
-        stack.cloud.clear_rules().unwrap();
+fn name_of_a_create_whose_status_is_denied_is_neither_changed_nor_deleted() {
+    let stack = Stack::deployed(&beside(None, 7));
+    let token = stack.abandon_create(BUCKET, &beside(Some(impatient(bucket(), "create")), 7));
+    stack.cloud.fail(&token, "ServiceLimitExceeded").unwrap();
+    stack.always("poll", BUCKET, json!({"error": {"code": "AccessDeniedException"}}));
+    stack.cloud.create_resource("eu-west-1", BUCKET, &json!({"BucketName": "files"})).unwrap();
 
-        let token = stack.running_requests().remove(0);
-        if ending == "canceled" {
-            let request = ureq::post(stack.cloud.url()).header("x-amz-target", "CloudApiService.CancelResourceRequest");
-            let signature = "AWS4-HMAC-SHA256 Credential=test/20260101/eu-west-1/cloudcontrolapi/aws4_request";
-            let request = request.header("authorization", signature).content_type("application/x-amz-json-1.0");
-            request.send(json!({"RequestToken": token}).to_string()).unwrap();
-        } else {
-            stack.cloud.fail(&token, "ServiceLimitExceeded").unwrap();
-            let code = if ending == "denied" { "AccessDeniedException" } else { "RequestTokenNotFoundException" };
-            stack.always("poll", BUCKET, json!({"error": {"code": code}}));
-        }
-        stack.cloud.create_resource("eu-west-1", BUCKET, &json!({"BucketName": "files"})).unwrap();
-        if ending != "denied" {
-            stack.always("read", BUCKET, failing("AccessDenied"));
-        }
-
-        let mut tagged = bucket();
-        tagged["properties"]["tags"] = json!([{"key": "team", "value": "ours"}]);
-        stack.fail(&beside(Some(tagged), 7), &[]);
-        let revert = stack.deploy_past_the_fault(&beside(None, 14));
-        assert!(!revert.ok && stack.retention() == 14, "{ending}: {}", revert.all());
-        assert_eq!(["UPDATE", "DELETE"].map(|operation| stack.requests(operation, "files")), [0, 0], "{ending}");
-
-        if ending == "canceled" {
-            stack.end_faults();
-            let preview = stack.run(&beside(None, 14), &["preview"], true);
-            stack.sandbox.succeed(&[advised(&preview, "state delete"), vec!["--yes"]].concat()).unwrap();
-            stack.up(&beside(None, 14), &[]);
-            assert_eq!(stack.ids(BUCKET), ["files"]);
-        }
-    }
+    let mut tagged = bucket();
+    tagged["properties"]["tags"] = json!([{"key": "team", "value": "ours"}]);
+    stack.fail(&beside(Some(tagged), 7), &[]);
+    let revert = stack.deploy_past_the_fault(&beside(None, 14));
+    assert!(!revert.ok && stack.retention() == 14, "{}", revert.all());
+    assert_eq!(["UPDATE", "DELETE"].map(|operation| stack.requests(operation, "files")), [0, 0]);
 }
 
 #[test]
@@ -187,7 +180,7 @@ fn revert_never_succeeds_while_the_update_may_still_land() {
     for retention in [14, 30] {
         let error = stack.deploy_past_the_fault(&beside(sized("db.t4g.micro"), retention)).all();
         assert_contains(&error, &["an earlier update of this resource is unfinished", "3.188"]);
-        assert!(stack.retention() == retention && !error.contains("--exclude-dependents"), "{error}");
+        assert!(stack.retention() == retention && error.contains("--exclude-dependents"), "{error}");
         assert_contains(&super::advice::explained(&error, "E229"), &["--exclude"]);
         stack.always("poll", DATABASE, json!({"error": {"code": "AccessDeniedException"}}));
     }

@@ -9,6 +9,7 @@ use super::beside;
 
 /// Has no common factor with the number of faults or subjects, so that a sample has each.
 const SAMPLE_INTERVAL: usize = 11;
+const STORE: &str = "AWS::Omics::AnnotationStore";
 const ROLE: &str = "arn:aws:iam::123456789012:role/service";
 
 #[derive(Debug, Clone, Copy, PartialEq)]
@@ -34,9 +35,11 @@ enum Fault {
     Refused,
     AfterEffect,
     NeverEnds,
+    /// The write fails, and leaves the resource with every input and a failed status.
+    FailedStatus,
 }
 
-/// Each is a function, whose code is write-only.
+/// Each is a function, whose code is write-only. A function has no status, so a store stands in for that fault.
 #[derive(Debug, Clone, Copy, PartialEq)]
 enum Subject {
     Named,
@@ -55,13 +58,14 @@ struct Case {
 }
 
 fn cases() -> Vec<Case> {
-    use Fault::{AfterEffect, DeniedByCloudControl, DeniedByService, NeverEnds, Refused};
+    use Fault::{AfterEffect, DeniedByCloudControl, DeniedByService, FailedStatus, NeverEnds, Refused};
     let all_steps = [Step::Create, Step::Update, Step::Delete];
-    let rows: [(Call, &[Step], &[Fault]); 4] = [
+    let rows: [(Call, &[Step], &[Fault]); 5] = [
         (Call::Write, &all_steps, &[DeniedByCloudControl, DeniedByService, Refused, AfterEffect, NeverEnds]),
         (Call::Read, &[Step::Create, Step::Update], &[DeniedByService, Refused, NeverEnds]),
         (Call::ReadAfterWrite, &[Step::Update], &[DeniedByCloudControl, Refused, NeverEnds]),
         (Call::Status, &all_steps, &[DeniedByCloudControl, Refused, NeverEnds]),
+        (Call::Write, &[Step::Create, Step::Update], &[FailedStatus]),
     ];
 
     let mut cases = Vec::new();
@@ -75,23 +79,56 @@ fn cases() -> Vec<Case> {
     cases
 }
 
-fn model(code: &str, memory: u32) -> Json {
-    json!({
-        "FunctionName": "worker", "Role": ROLE, "Runtime": "python3.13", "Handler": "index.handler",
-        "Code": {"ZipFile": code}, "MemorySize": memory,
-    })
+/// The values that tell the versions of a resource apart.
+const VERSIONS: [(&str, u32); 3] = [("old", 256), ("new", 512), ("theirs", 128)];
+
+fn memory(version: &str) -> u32 {
+    VERSIONS.iter().find(|(name, _)| *name == version).unwrap().1
 }
 
 impl Case {
-    fn declare(self, code: &str, memory: u32) -> Json {
-        let mut declared = function(json!({"memorySize": memory}));
-        declared["properties"]["code"]["zipFile"] = code.into();
+    fn type_name(self) -> &'static str {
+        if self.fault == Fault::FailedStatus { STORE } else { FUNCTION }
+    }
+
+    fn model(self, version: &str) -> Json {
+        if self.type_name() == STORE {
+            return json!({"Name": "worker", "StoreFormat": "VCF", "Description": version});
+        }
+        json!({
+            "FunctionName": "worker", "Role": ROLE, "Runtime": "python3.13", "Handler": "index.handler",
+            "Code": {"ZipFile": version}, "MemorySize": memory(version),
+        })
+    }
+
+    /// The version of each resource in AWS.
+    fn versions(self, stack: &Stack) -> Vec<&'static str> {
+        let version = |found: &Json| {
+            let agrees = |version: &&str| {
+                let model = self.model(version);
+                ["/Code/ZipFile", "/MemorySize", "/Description"]
+                    .iter()
+                    .all(|path| model.pointer(path).is_none_or(|value| found.pointer(path) == Some(value)))
+            };
+            VERSIONS.iter().map(|(name, _)| *name).find(agrees).unwrap_or("mixed")
+        };
+        stack.whole_models(self.type_name()).iter().map(version).collect()
+    }
+
+    fn declare(self, version: &str) -> Json {
+        let (mut declared, name) = if self.type_name() == STORE {
+            (resource("omics:AnnotationStore", json!({"storeFormat": "VCF", "description": version})), "name")
+        } else {
+            let mut function = function(json!({"memorySize": memory(version)}));
+            function["properties"]["code"]["zipFile"] = version.into();
+            (function, "functionName")
+        };
         match self.subject {
-            Subject::Named | Subject::Taken => declared["properties"]["functionName"] = "worker".into(),
+            Subject::Named | Subject::Taken => declared["properties"][name] = "worker".into(),
             Subject::AutoNamed => {}
             Subject::Extension => {
                 let inputs =
-                    json!({"type": FUNCTION, "properties": model(code, memory), "writeOnly": ["Code.ZipFile"]});
+                    json!({"type": self.type_name(), "properties": self.model(version), "writeOnly": ["Code.ZipFile"]});
                 declared = resource("index:ExtensionResource", inputs);
             }
         }
@@ -112,13 +149,17 @@ impl Case {
             Call::ReadAfterWrite => json!({"operation": "read", "after": 1}),
             Call::Status => json!({"operation": "poll"}),
         };
-        when["type"] = FUNCTION.into();
+        when["type"] = self.type_name().into();
         let then = match (self.fault, self.call) {
             (Fault::DeniedByCloudControl, _) => json!({"error": {"code": "AccessDeniedException"}}),
             (Fault::DeniedByService, _) => json!({"fail": {"code": "AccessDenied"}}),
             (Fault::Refused, Call::Status) => json!({"error": {"code": "ValidationException"}}),
             (Fault::Refused, _) => json!({"fail": {"code": "InvalidRequest"}}),
             (Fault::AfterEffect, _) => json!({"fail": {"code": "GeneralServiceException", "left": "everything"}}),
+            (Fault::FailedStatus, _) => {
+                let left = json!({"part": {"fraction": 1, "status": "FAILED"}});
+                json!({"fail": {"code": "GeneralServiceException", "left": left}})
+            }
             (Fault::NeverEnds, Call::Write) => json!({"stuck": {}}),
             (Fault::NeverEnds, _) => json!({"hang": {}}),
         };
@@ -127,11 +168,11 @@ impl Case {
     }
 
     fn check(self) {
-        let original = (self.step != Step::Create).then(|| self.declare("old", 256));
-        let changed = (self.step != Step::Delete).then(|| self.declare("new", 512));
+        let original = (self.step != Step::Create).then(|| self.declare("old"));
+        let changed = (self.step != Step::Delete).then(|| self.declare("new"));
         let stack = Stack::deployed(&beside(original.clone(), 7));
         if self.subject == Subject::Taken {
-            stack.cloud.create_resource("eu-west-1", FUNCTION, &model("theirs", 128)).unwrap();
+            stack.cloud.create_resource("eu-west-1", self.type_name(), &self.model("theirs")).unwrap();
         }
 
         self.inject(&stack);
@@ -142,11 +183,17 @@ impl Case {
         assert!(!failed.ok || may_succeed, "{}", failed.all());
         let is_recorded = stack.sandbox.state().unwrap().len() == 3;
 
+        if self.fault == Fault::FailedStatus {
+            let retry = stack.sandbox.run(&UP).unwrap();
+            let is_named = retry.all().contains("AWS reports this resource as failed");
+            assert!(!retry.ok && is_named == is_recorded, "{}", retry.all());
+        }
+
         let reverted = beside(original.clone(), 14);
         let revert = stack.deploy_past_the_fault(&reverted);
         assert_eq!(stack.retention(), 14, "{}", revert.all());
         if revert.ok && self.step == Step::Update {
-            assert_eq!(functions(&stack), [json!(["old", 256])], "the revert succeeded:\n{}", revert.all());
+            assert_eq!(self.versions(&stack), ["old"], "the revert succeeded:\n{}", revert.all());
         }
 
         stack.end_faults();
@@ -154,19 +201,14 @@ impl Case {
         let log = format!("{}\n{}\n{healed}", failed.all(), revert.all());
         let is_reported = !is_recorded && failed.all().contains("it is not added to the state");
         match self.subject {
-            Subject::Taken => assert!(!is_recorded && functions(&stack) == [json!(["theirs", 128])], "{log}"),
-            _ if original.is_some() => assert_eq!(functions(&stack), [json!(["old", 256])], "{log}"),
+            Subject::Taken => assert!(!is_recorded && self.versions(&stack) == ["theirs"], "{log}"),
+            _ if original.is_some() => assert_eq!(self.versions(&stack), ["old"], "{log}"),
             // Without a schema, no read before the create can prove whose the name is.
-            Subject::Extension if is_reported => assert_eq!(functions(&stack), [json!(["new", 512])], "{log}"),
-            _ => assert!(functions(&stack).is_empty(), "{log}"),
+            Subject::Extension if is_reported => assert_eq!(self.versions(&stack), ["new"], "{log}"),
+            _ => assert!(self.versions(&stack).is_empty(), "{log}"),
         }
         stack.run(&reverted, &["preview", "--refresh", "--expect-no-changes"], true);
     }
-}
-
-/// The code and the memory of each function in AWS.
-fn functions(stack: &Stack) -> Vec<Json> {
-    stack.whole_models(FUNCTION).iter().map(|model| json!([model["Code"]["ZipFile"], model["MemorySize"]])).collect()
 }
 
 #[test]

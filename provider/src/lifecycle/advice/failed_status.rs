@@ -1,0 +1,42 @@
+//! Messages about a resource that a failed write has left broken, although it has the program's values.
+
+use metadata::view::Resource;
+use value::Urn;
+
+use super::replacement::{self, Order};
+use crate::diagnostics::manual::Topic;
+use crate::model::status::FailedStatus;
+
+const FAILED: &str = "AWS reports this resource as failed";
+
+/// Without a status, the type is one whose failed create no update completes.
+pub(in crate::lifecycle) fn after_create(
+    resource: Resource,
+    urn: &Urn,
+    status: Option<FailedStatus<'_>>,
+    order: Order,
+) -> String {
+    let reason = match status {
+        Some(status) => format!(" ({status}), and its create did not succeed"),
+        None => format!(", and no update completes the failed create of an {}", resource.cfn_type()),
+    };
+    // Nothing has used the resource, even if only the engine knows that its create failed.
+    let order = if let Order::SameName { .. } = order { Order::SameName { holds_data: false } } else { order };
+    let step = format!("fix the cause of that failure. {}", replacement::step(resource, urn, order));
+    format!("updating resource: {FAILED}{reason}{}", Topic::FAILED_STATUS.step(step))
+}
+
+/// A replacement could lose data, so it is not advised.
+pub(in crate::lifecycle) fn after_update(status: &FailedStatus<'_>) -> String {
+    let step = "revert the change, or fix the cause and deploy another edit of the resource.";
+    format!(
+        "updating resource: {FAILED} ({status}).\n  \
+         It already has the values of the update that failed, so there is nothing to send{}",
+        Topic::FAILED_STATUS.step(step)
+    )
+}
+
+/// The error with which a refresh preserves the record of that update.
+pub(in crate::lifecycle) fn not_refreshed(status: &FailedStatus<'_>) -> String {
+    format!("{FAILED} ({status}) after an unfinished update, so it is not refreshed until `pulumi up` succeeds")
+}

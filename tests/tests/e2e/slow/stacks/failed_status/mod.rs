@@ -1,0 +1,172 @@
+//! The run after a failed write does not accept a resource that AWS has marked as failed.
+
+use serde_json::{Value as Json, json};
+
+use super::lasting_faults::impatient;
+use super::{Stack, advised, assert_contains, resource, with_options};
+
+mod every_type;
+
+const FAILED: &str = "AWS reports this resource as failed";
+const NAT: &str = "AWS::EC2::NatGateway";
+const POLICY: &str = "AWS::BedrockAgentCore::Policy";
+const RUNTIME: &str = "AWS::BedrockAgentCore::Runtime";
+
+impl Stack {
+    /// The next such write applies `fraction` of its values, and fails with this status.
+    fn break_next(&self, operation: &str, type_name: &str, fraction: u8, status: &str) {
+        let when = json!({"operation": operation, "type": type_name, "times": 1});
+        let left = json!({"part": {"fraction": fraction, "status": status}});
+        self.cloud.rule(&json!({"when": when, "then": {"fail": {"code": "NotStabilized", "left": left}}})).unwrap();
+    }
+
+    fn statuses(&self, type_name: &str) -> Vec<Json> {
+        self.cloud.resources(type_name).unwrap().iter().map(|(_, model)| model["Status"].clone()).collect()
+    }
+
+    fn follow_replacement(&self, resources: &Json, error: &str) {
+        let mut resources = resources.clone();
+        if error.contains("set `deleteBeforeReplace` for one run") {
+            resources["subject"]["options"]["deleteBeforeReplace"] = true.into();
+        }
+        self.up(&resources, &advised(error, "up --replace")[1..]);
+    }
+}
+
+fn policy(name: &str) -> Json {
+    let definition = json!({"cedar": {"statement": "permit(principal, action, resource is AgentCore::Gateway);"}});
+    let properties = json!({"name": name, "policyEngineId": "engine-abcdefghij", "definition": definition});
+    json!({"subject": resource("bedrockagentcore:Policy", properties)})
+}
+
+fn runtime(version: u8) -> Json {
+    let image = format!("123456789012.dkr.ecr.eu-west-1.amazonaws.com/support:{version}");
+    let properties = json!({
+        "agentRuntimeName": "support", "roleArn": "arn:aws:iam::123456789012:role/agent",
+        "agentRuntimeArtifact": {"containerConfiguration": {"containerUri": image}},
+        "networkConfiguration": {"networkMode": "PUBLIC"},
+    });
+    json!({"subject": resource("bedrockagentcore:Runtime", properties)})
+}
+
+fn gateway() -> Json {
+    resource("ec2:NatGateway", json!({"subnetId": "subnet-0123456789abcdef0", "connectivityType": "private"}))
+}
+
+/// A stack whose policy `first` was being replaced by `second`, which is broken.
+fn failed_replacement() -> (Stack, String) {
+    let stack = Stack::deployed(&policy("first"));
+    let old = stack.ids(POLICY).remove(0);
+    stack.break_next("create", POLICY, 1, "CREATE_FAILED");
+    stack.fail(&policy("second"), &[]);
+    (stack, old)
+}
+
+#[test]
+fn old_resource_stays_until_the_broken_replacement_is_replaced() {
+    let (stack, old) = failed_replacement();
+    let mut error = String::new();
+    for flags in [&[][..], &["--refresh"], &["--refresh", "--run-program"], &["--continue-on-error"]] {
+        error = stack.fail(&policy("second"), flags);
+        assert_contains(&error, &[FAILED, "(status: CREATE_FAILED)"]);
+        assert!(stack.ids(POLICY).contains(&old), "{flags:?}: {error}");
+    }
+    stack.up(&policy("second"), &advised(&error, "up --exclude")[1..]);
+    assert!(stack.ids(POLICY).contains(&old));
+
+    assert_contains(&super::advice::explained(&error, "E230"), &["--replace"]);
+    stack.follow_replacement(&policy("second"), &error);
+    assert!(stack.model(POLICY)["Name"] == "second" && stack.ids(POLICY).len() == 1);
+    assert_ne!(stack.statuses(POLICY), ["CREATE_FAILED"]);
+}
+
+#[test]
+fn plain_revert_of_a_broken_replacement_returns_to_the_old_resource() {
+    let (stack, old) = failed_replacement();
+    stack.fail(&policy("second"), &[]);
+    assert_contains(&stack.up(&policy("first"), &[]), &["is taken back"]);
+    assert_eq!(stack.ids(POLICY), [old]);
+}
+
+#[test]
+fn retry_of_an_update_fails_and_its_revert_or_another_edit_succeeds() {
+    for next in [1, 3] {
+        let stack = Stack::deployed(&runtime(1));
+        stack.break_next("update", RUNTIME, 1, "UPDATE_FAILED");
+        stack.fail(&runtime(2), &[]);
+        for flags in [&[][..], &["--refresh"]] {
+            let error = stack.fail(&runtime(2), flags);
+            assert_contains(&error, &[FAILED, "(status: UPDATE_FAILED)", "revert the change"]);
+            assert!(!error.contains("--replace"), "{error}");
+        }
+
+        stack.up(&runtime(next), &["--refresh"]);
+        assert!(stack.model(RUNTIME).to_string().contains(&format!("support:{next}")));
+        stack.up(&runtime(next), &["--refresh", "--expect-no-changes"]);
+    }
+}
+
+#[test]
+fn revert_of_a_rejected_edit_succeeds_although_the_status_stays_failed() {
+    for flags in [&[][..], &["--refresh"]] {
+        let stack = Stack::deployed(&runtime(1));
+        stack.break_next("update", RUNTIME, 0, "UPDATE_FAILED");
+        stack.fail(&runtime(2), &[]);
+        stack.up(&runtime(1), flags);
+        assert_eq!(stack.statuses(RUNTIME), ["UPDATE_FAILED"]);
+        stack.up(&runtime(1), &["--refresh", "--expect-no-changes"]);
+    }
+}
+
+#[test]
+fn no_update_completes_a_gateway_whose_handler_failed() {
+    for is_abandoned in [false, true] {
+        let (stack, resources) = (Stack::new(), json!({"subject": impatient(gateway(), "create")}));
+        if is_abandoned {
+            let then = json!({"fail": {"code": "GeneralServiceException", "left": "everything", "at": 1}});
+            stack.always("create", NAT, then);
+            stack.cloud.complete(&stack.abandon_create(NAT, &resources)).unwrap();
+        } else {
+            stack.break_next("create", NAT, 1, "failed");
+            stack.fail(&resources, &[]);
+        }
+        let broken = stack.ids(NAT);
+
+        let mut tagged = resources.clone();
+        tagged["subject"]["properties"]["tags"] = json!([{"key": "team", "value": "shop"}]);
+        assert_contains(&stack.fail(&tagged, &[]), &[FAILED]);
+        let error = stack.fail(&resources, &["--refresh"]);
+        assert_contains(&error, &[FAILED, "no update completes"]);
+        stack.follow_replacement(&resources, &error);
+        assert!(stack.ids(NAT).len() == 1 && stack.ids(NAT) != broken);
+    }
+}
+
+#[test]
+fn gateway_whose_create_was_only_abandoned_stays() {
+    for is_forgotten in [false, true] {
+        let (stack, resources) = (Stack::new(), json!({"subject": impatient(gateway(), "create")}));
+        stack.cloud.complete(&stack.abandon_create(NAT, &resources)).unwrap();
+        if is_forgotten {
+            stack.always("poll", NAT, json!({"error": {"code": "RequestTokenNotFoundException"}}));
+        }
+        let created = stack.ids(NAT);
+        stack.up(&resources, &[]);
+        assert_eq!(stack.ids(NAT), created);
+    }
+}
+
+#[test]
+fn store_whose_import_may_have_failed_is_created_again_after_the_advised_command() {
+    const STORE: &str = "AWS::CloudFront::KeyValueStore";
+    let source = json!({"sourceType": "S3", "sourceArn": "arn:aws:s3:::keys/all.json"});
+    let store = resource("cloudfront:KeyValueStore", json!({"name": "flags", "importSource": source}));
+    let (stack, resources) = (Stack::new(), json!({"subject": with_options(store, json!({}))}));
+    stack.break_next("create", STORE, 1, "READY");
+    let error = stack.fail(&resources, &[]);
+    assert_contains(&error, &["may have failed before it applied importSource"]);
+
+    stack.sandbox.succeed(&[advised(&error, "destroy --target"), vec!["--yes"]].concat()).unwrap();
+    stack.up(&resources, &[]);
+    assert_eq!(stack.requests("CREATE", "flags"), 2);
+}
