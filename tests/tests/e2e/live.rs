@@ -1,6 +1,7 @@
 //! `make live` on the emulator. Every run has an explicit endpoint, fake credentials and no instance metadata.
 
 mod edits;
+mod failed_writes;
 mod features;
 mod regions;
 
@@ -122,8 +123,8 @@ fn whole_run_passes_and_leaves_only_foreign_resources() {
     assert!(ok && err.is_empty(), "{err}{report}");
     assert_eq!(cloud.all_resources().unwrap(), foreign);
     assert!(out.contains("\"iam:CreateRole\"") && out.contains("40 of 40 resources passed"), "{out}");
-    // The emulator neither substitutes nor overwrites.
-    assert!(out.contains("Features: 26 of 28 passed") && report.contains("without its substitutions"), "{report}");
+    // The emulator neither substitutes nor overwrites, and accepts any policy.
+    assert!(out.contains("Features: 26 of 30 passed") && report.contains("without its substitutions"), "{report}");
     assert!(report.contains("overwriting, AWS::CloudWatch::Alarm: a second create"), "{report}");
     assert!(report.contains("- ok: an import by a JSON id records the plain id: Cloud Control returns"), "{report}");
     // The emulator, like AWS, rejects this type's List step without a query.
@@ -221,7 +222,7 @@ fn failed_feature_fails_the_run_and_leaves_nothing() {
     let deny = json!({"when": {"operation": "update", "type": "AWS::DynamoDB::Table"}, "then": {"error": {"code": "AccessDeniedException"}}});
     cloud.rule(&deny).unwrap();
     let Output { ok, report, .. } = Live::of_types(cloud.url(), "features", no_rows()).wait();
-    assert!(!ok && report.contains("- FAILED: a table") && report.contains("Features: 25 of 28 passed"), "{report}");
+    assert!(!ok && report.contains("- FAILED: a table") && report.contains("Features: 25 of 30 passed"), "{report}");
     assert_eq!(cloud.all_resources().unwrap(), foreign);
 }
 
@@ -297,6 +298,9 @@ fn policy_needs_no_credentials_and_fits_managed_policies() {
         "ec2:ReleaseAddress",
         "ec2:TerminateInstances",
         "elasticloadbalancing:ModifyRule",
+        "ec2:DeleteNatGateway",
+        "ec2:ModifyVpcEndpoint",
+        "ec2:DeleteVpcEndpointServiceConfigurations",
     ] {
         assert!(paid.contains(&action.into()) && !actions.contains(&action.into()), "{action}");
     }
@@ -312,6 +316,9 @@ fn policy_needs_no_credentials_and_fits_managed_policies() {
         "cloudformation:UpdateStack",
         "ec2:AssociateVpcCidrBlock",
         "datasync:UpdateTask",
+        "bedrock-agentcore:DeletePolicy",
+        "bedrock-agentcore:DeletePolicyEngine",
+        "bedrock-agentcore:ManageResourceScopedPolicy",
         "events:AllowVendedLogDeliveryForResource",
     ] {
         assert!(actions.contains(&action.into()), "{action}");

@@ -15,7 +15,13 @@ use super::cases::Model;
 const RETRY_PAUSES: [Duration; 2] = [Duration::from_secs(1), Duration::from_secs(5)];
 
 /// The types whose ID is an ARN that need not contain a name.
-const OPAQUE_ARNS: [&str; 3] = ["AWS::DMS::Endpoint", "AWS::DataSync::LocationS3", "AWS::DataSync::Task"];
+const OPAQUE_ARNS: [&str; 5] = [
+    "AWS::BedrockAgentCore::Policy",
+    "AWS::BedrockAgentCore::PolicyEngine",
+    "AWS::DMS::Endpoint",
+    "AWS::DataSync::LocationS3",
+    "AWS::DataSync::Task",
+];
 
 /// One create.
 #[derive(Clone)]

@@ -65,7 +65,8 @@ impl Subject<'_> {
         self.runner.ledger.clean_up(&self.runner.aws, Some(&self.case.name));
     }
 
-    fn begin(&self, desired: Model) -> Result<usize> {
+    /// Records a create in the ledger, and returns its index there.
+    pub(super) fn begin(&self, desired: Model) -> Result<usize> {
         ensure!(!self.runner.stop.is_cancelled(), "interrupted");
         self.runner.ledger.begin(&self.case.name, self.resource, desired)
     }

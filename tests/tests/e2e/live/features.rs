@@ -16,7 +16,7 @@ const SECURITY_GROUP: &str = "AWS::EC2::SecurityGroup";
 const STAGE: &str = "AWS::ApiGatewayV2::Stage";
 
 /// Runs the checks. Before each read of a type, `change` returns the values to set in each of its stored models.
-fn run(
+pub(super) fn run(
     cloud: &Arc<Cloud>,
     flags: &[&str],
     change: impl Fn(&Cloud, &str, &Json) -> Vec<(String, Json)> + Send + Sync + 'static,
@@ -95,7 +95,7 @@ fn all_checks_pass_with_the_values_that_aws_adds() {
     let reject = json!({"reject-readback": {"path": "/properties/DeploymentId"}});
     cloud.rule(&json!({"when": {"type": STAGE}, "then": reject})).unwrap();
     let Output { ok, err, report, .. } = run(&cloud, &["--paid"], filled_in);
-    assert!(ok && report.contains("Features: 30 of 31 passed"), "{err}{report}");
+    assert!(ok && report.contains("Features: 31 of 35 passed"), "{err}{report}");
     assert_line(&report, "- ok: a tag edit", "Cloud Control rejects the tags as a read returns them");
     assert_line(&report, "- ok: an egress rule", "AWS added both");
     assert_line(&report, "- ok: a stage", "rejects an update that keeps the deployment id");
@@ -131,7 +131,7 @@ fn checks_fail_if_an_update_loses_or_keeps_a_value() {
         let is_first = damaged.lock().unwrap().insert(format!("{type_name} {} {}", model["Id"], model["Name"]));
         is_first.then(|| (path.to_owned(), value)).into_iter().collect()
     });
-    assert!(!ok && report.contains("Features: 18 of 28 passed"), "{report}");
+    assert!(!ok && report.contains("Features: 18 of 30 passed"), "{report}");
     for (claim, error) in [
         ("a secret keeps", "an update without SecretString changed the value"),
         ("an unrelated edit", "the edit replaced the rotated value"),
@@ -145,7 +145,13 @@ fn checks_fail_if_an_update_loses_or_keeps_a_value() {
         assert_line(&report, &format!("- FAILED: {claim}"), error);
     }
     assert!(!report.contains("live-value"), "{report}");
-    let paid = ["AWS::EC2::Instance", "AWS::EKS::Cluster", "AWS::ElasticLoadBalancingV2::LoadBalancer"];
+    let paid = [
+        "AWS::EC2::Instance",
+        "AWS::EC2::NatGateway",
+        "AWS::EC2::VPCEndpoint",
+        "AWS::EKS::Cluster",
+        "AWS::ElasticLoadBalancingV2::LoadBalancer",
+    ];
     assert!(cloud.mutations().unwrap().iter().all(|call| !paid.contains(&&*call.type_name)));
     assert_eq!(cloud.all_resources().unwrap(), foreign);
 }
@@ -161,7 +167,7 @@ fn failed_paid_checks_leave_nothing_behind() {
     cloud.rule(&json!({"when": {"operation": "update", "type": NODE_GROUP}, "then": denied})).unwrap();
     let arguments = ["--account", ACCOUNT, "--region", REGION, "--types", "AWS::SQS", "--paid"];
     let Output { ok, report, .. } = Live::start(cloud.url(), &arguments, no_rows()).wait();
-    assert!(!ok && report.contains("Features: 1 of 3 passed. Leftovers: 0."), "{report}");
+    assert!(!ok && report.contains("Features: 2 of 5 passed. Leftovers: 0."), "{report}");
     assert_line(&report, "- FAILED: node groups", ": the group with a template: Update: ");
     assert_line(&report, "- FAILED: node groups", "; the imported group: Update: ");
     assert_eq!(cloud.all_resources().unwrap(), foreign);

@@ -126,7 +126,7 @@ impl Deployed<'_> {
     }
 
     /// An update can take many minutes, which would delay the clean-up.
-    fn ensure_running(&self) -> Result<()> {
+    pub(super) fn ensure_running(&self) -> Result<()> {
         ensure!(!self.subject.runner.stop.is_cancelled(), "interrupted");
         Ok(())
     }

@@ -10,8 +10,12 @@
 //! - A DNS Firewall domain list, because each stored domain is billed.
 //! - An AppFabric authorization, which needs an account with a third party.
 //! - A Connect user, which needs an instance. AWS limits how often an account creates and deletes those.
+//!
+//! `failed_writes` tests a failed update on an AgentCore policy, because a runtime needs a container image or agent code.
 
 mod deployed;
+mod failed;
+mod failed_writes;
 mod imports;
 mod network;
 mod paid;
@@ -19,6 +23,7 @@ mod rejected_reads;
 mod secrets;
 mod services;
 mod stack;
+mod tool_gateway;
 mod updates;
 mod write_only;
 
@@ -75,6 +80,10 @@ static FREE: Suite = Suite {
         "AWS::Athena::WorkGroup",
         "AWS::AutoScaling::AutoScalingGroup",
         "AWS::Batch::ComputeEnvironment",
+        "AWS::BedrockAgentCore::Gateway",
+        "AWS::BedrockAgentCore::GatewayTarget",
+        "AWS::BedrockAgentCore::Policy",
+        "AWS::BedrockAgentCore::PolicyEngine",
         "AWS::CloudFormation::Stack",
         "AWS::CloudFront::KeyValueStore",
         "AWS::DMS::Endpoint",
@@ -94,6 +103,7 @@ static FREE: Suite = Suite {
         "AWS::IAM::RolePolicy",
         "AWS::ImageBuilder::InfrastructureConfiguration",
         "AWS::KinesisAnalyticsV2::Application",
+        "AWS::Lambda::Function",
         "AWS::Logs::Delivery",
         "AWS::Logs::DeliveryDestination",
         "AWS::Logs::DeliverySource",
@@ -112,8 +122,10 @@ static FREE: Suite = Suite {
         "aws-native:s3:BucketObject",
         "aws-native:secretsmanager:getSecretVersion",
     ],
-    // For the delivery of an event bus's logs to a log group.
+    // For a policy that names a gateway, and for the delivery of an event bus's logs to a log group.
     unlisted_actions: &[
+        "bedrock-agentcore:InvokeGateway",
+        "bedrock-agentcore:ManageResourceScopedPolicy",
         "events:AllowVendedLogDeliveryForResource",
         "logs:DescribeResourcePolicies",
         "logs:PutResourcePolicy",
@@ -147,6 +159,8 @@ static FREE: Suite = Suite {
         ("sync", "an imported DataSync task without a schedule can be updated", rejected_reads::transfer_task),
         ("builder", "an imported Image Builder configuration can be updated", rejected_reads::image_infrastructure),
         ("delivery", "a delivery to a log group can be tagged", rejected_reads::log_delivery),
+        ("cedar", "the run after a failed create accepts no failed policy", failed_writes::policy_create),
+        ("revert", "the run after a failed update accepts no failed policy", failed_writes::policy_update),
     ],
 };
 
@@ -156,12 +170,15 @@ static PAID: Suite = Suite {
         "AWS::EC2::Instance",
         "AWS::EC2::InternetGateway",
         "AWS::EC2::LaunchTemplate",
+        "AWS::EC2::NatGateway",
         "AWS::EC2::Route",
         "AWS::EC2::RouteTable",
         "AWS::EC2::SecurityGroup",
         "AWS::EC2::Subnet",
         "AWS::EC2::SubnetRouteTableAssociation",
         "AWS::EC2::VPC",
+        "AWS::EC2::VPCEndpoint",
+        "AWS::EC2::VPCEndpointService",
         "AWS::EC2::VPCGatewayAttachment",
         "AWS::EKS::Cluster",
         "AWS::EKS::Nodegroup",
@@ -179,6 +196,8 @@ static PAID: Suite = Suite {
     checks: &[
         ("address", "an Elastic IP does not make a refresh replace its instance", paid::elastic_ip),
         ("listener", "a listener rule takes a new target group and priority", paid::listener_rule),
+        ("nat", "the run after a failed create accepts no failed NAT gateway", failed_writes::nat_gateway),
+        ("endpoint", "an endpoint of a service without policies can be updated", paid::private_endpoint),
         ("nodes", "node groups can be upgraded, with a launch template or after an import", paid::node_groups),
     ],
 };

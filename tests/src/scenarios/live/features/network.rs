@@ -50,8 +50,13 @@ impl<'s> Network<'s> {
 
     /// Creates a group that admits no traffic, and returns its ID.
     pub(super) fn security_group(&self) -> Result<String> {
+        self.named_security_group("group")
+    }
+
+    /// Like [`Self::security_group`], for a check that needs several.
+    pub(super) fn named_security_group(&self, purpose: &str) -> Result<String> {
         let inputs =
-            json!({"groupName": self.stack.name_for("group"), "groupDescription": "closed", "vpcId": self.vpc});
+            json!({"groupName": self.stack.name_for(purpose), "groupDescription": "closed", "vpcId": self.vpc});
         self.stack.create("AWS::EC2::SecurityGroup", &inputs)?.output("groupId")
     }
 

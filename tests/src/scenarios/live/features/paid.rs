@@ -87,6 +87,52 @@ pub(super) fn listener_rule(stack: &Stack<'_>) -> Result<Finding> {
     control(&rule, "/Priority", &json!(30))
 }
 
+/// A private service supports no endpoint policy. Its load balancer is internal and has no listeners.
+///
+/// The edit changes the security group, because private DNS would need a verified domain.
+pub(super) fn private_endpoint(stack: &Stack<'_>) -> Result<Finding> {
+    let network = Network::create(stack)?;
+    let subnets = network.subnets(1, false)?;
+    let (first, second) = (network.named_security_group("first")?, network.named_security_group("second")?);
+    let balancer = json!({"name": stack.name_for("idle"), "type": "network", "scheme": "internal", "subnets": subnets});
+    let service = json!({
+        "networkLoadBalancerArns": [stack.create("AWS::ElasticLoadBalancingV2::LoadBalancer", &balancer)?.state.id],
+        "acceptanceRequired": false,
+        "tags": stack.name_tags("service"),
+    });
+    let service = stack.create("AWS::EC2::VPCEndpointService", &service)?.state.id;
+    let mut inputs = json!({
+        "vpcId": network.vpc,
+        "vpcEndpointType": "Interface",
+        "serviceName": format!("com.amazonaws.vpce.{}.{service}", stack.runner.aws.session.region),
+        "subnetIds": subnets,
+        "securityGroupIds": [first],
+        "tags": stack.name_tags("endpoint"),
+    });
+    let mut endpoint = stack.create("AWS::EC2::VPCEndpoint", &inputs)?;
+    let policy = endpoint.await_model("the new endpoint", |_| true)?["PolicyDocument"].take();
+
+    let patch = |group: &str| json!([{"op": "add", "path": "/SecurityGroupIds", "value": [group]}]);
+    let rejection = endpoint.try_patch(&patch(&second))?;
+    let observation = match (&rejection, &policy) {
+        (Some(reason), Json::Null) => format!("a read has no policy, and Cloud Control rejects the update ({reason})"),
+        (Some(reason), _) => format!("Cloud Control rejects an update that keeps the policy {policy} ({reason})"),
+        (None, Json::Null) => "a read has no policy, and Cloud Control accepts the update".to_owned(),
+        (None, _) => format!("Cloud Control also accepts an update that keeps the policy {policy}"),
+    };
+    if rejection.is_none() {
+        endpoint.patch(&patch(&first))?;
+        endpoint.await_model("the first group", |model| model["SecurityGroupIds"] == json!([first]))?;
+    }
+
+    inputs["securityGroupIds"] = json!([second]);
+    endpoint.update(&inputs).context(observation.clone())?;
+    let model = endpoint.await_model("the new group", |model| model["SecurityGroupIds"] == json!([second]))?;
+    let kept = &model["PolicyDocument"];
+    ensure!(kept.is_null() || *kept == policy, "the update changed the policy to {kept}");
+    Ok(Finding::Observed(observation))
+}
+
 /// A new group must have its cluster's version, so the cluster is upgraded between their creation and their upgrade.
 pub(super) fn node_groups(stack: &Stack<'_>) -> Result<Finding> {
     // Looked up first, so that a version that the region lacks costs nothing.

@@ -20,12 +20,18 @@ pub(crate) struct Stack<'a> {
 
 impl<'a> Stack<'a> {
     pub(super) fn create(&self, type_name: &str, inputs: &Json) -> Result<Deployed<'a>> {
-        let case = Case { name: format!("f{}", self.name), type_name: type_name.to_owned(), ..Case::default() };
-        let subject = Subject { runner: self.runner, resource: case.resource()?, case };
-        ensure!(self.runner.aws.offers(subject.resource), NotOffered(subject.resource.cfn_type()));
+        let subject = self.subject(type_name)?;
         let engine = subject.engine();
         let state = subject.create(&engine, engine.check(&State::default(), &map(inputs), 1)?)?;
         Ok(Deployed { subject, state })
+    }
+
+    /// Fails with [`NotOffered`] if the region lacks the type.
+    pub(super) fn subject(&self, type_name: &str) -> Result<Subject<'a>> {
+        let case = Case { name: format!("f{}", self.name), type_name: type_name.to_owned(), ..Case::default() };
+        let subject = Subject { runner: self.runner, resource: case.resource()?, case };
+        ensure!(self.runner.aws.offers(subject.resource), NotOffered(subject.resource.cfn_type()));
+        Ok(subject)
     }
 
     /// Runs a check that puts objects into a bucket. Only the provider's delete removes them, so it follows a failure too.
