@@ -342,6 +342,14 @@ drift: generate $(GRPC_PYTHON) ## Check that changes by hand are shown and repai
 	@$(TARGET)/replay/bin/python -B scripts/compat/$(DRIFT_$(DRIFT_MODE)) $(TARGET)/debug/$(PLUGIN) "$(FACTS)" --seed $(or $(SEED),1) \
 		$(if $(SAMPLE),--sample $(SAMPLE)) --only '$(value ONLY)' $(if $(VERBOSE),--verbose)
 
+.PHONY: compare
+compare: $(if $(PROVIDER),,generate) $(GRPC_PYTHON) ## List every difference between two provider binaries: BASELINE=FILE FACTS=DIR [PROVIDER=FILE] [SWEEPS=replay,...] [SAMPLE=N] [ONLY=REGEX]
+	@$(REQUIRE_FACTS)
+	@test -n "$(BASELINE)" || { echo "compare: set BASELINE=FILE, the provider binary to compare with" >&2; exit 1; }
+	@$(if $(PROVIDER),,$(BUILD) --bin $(PLUGIN))
+	@$(TARGET)/replay/bin/python -B scripts/compat/compare_binaries.py "$(BASELINE)" "$(or $(PROVIDER),$(TARGET)/debug/$(PLUGIN))" "$(FACTS)" \
+		--work $(TARGET)/compare $(if $(SWEEPS),--sweeps "$(SWEEPS)") $(if $(SAMPLE),--sample $(SAMPLE)) --only='$(value ONLY)'
+
 .PHONY: desired-states
 desired-states: generate $(GRPC_PYTHON) ## Check the provider against public templates and handler tests: FACTS=DIR
 	@$(REQUIRE_FACTS)
