@@ -45,6 +45,9 @@ pub(crate) struct Step {
     pub(crate) drift: HashMap<String, [Map; 2]>,
     /// Likewise: the inputs that are lists which grant access and have a new foreign entry.
     pub(crate) extended_lists: HashMap<String, Vec<String>>,
+    /// Between a refresh's Read of a failed create and the Create of a forced replacement, which has no Diff: the resources
+    /// that the failed one has replaced.
+    pub(crate) originals: Vec<Predecessor>,
     /// Between a Check and its Diff: whether an input is unknown as a whole.
     check: Option<bool>,
     /// Whether the latest Create, Update or import has not succeeded, or was a dry run.

@@ -31,16 +31,16 @@ pub(super) fn finished_by(request: &UpdateRequest, state: &StoredState, plan: &P
         Creation::Open | Creation::Unread => None,
         Creation::Complete if state.is_unsettled() => is_retry(request, state).then_some(Unfinished::Update),
         // The Go provider records no failure, and only its failed create makes the engine update an unchanged resource.
-        // The update that takes an original back has no old inputs.
-        Creation::Complete => (plan.is_empty() && request.old_inputs.is_some() && state.is_from_go_provider())
-            .then_some(Unfinished::Create),
+        // An original that is taken back has a creation time, so it does not count as that provider's.
+        Creation::Complete => (plan.is_empty() && state.is_from_go_provider()).then_some(Unfinished::Create),
     }
 }
 
 /// Whether the program still has an edit of an input that the failed update sent. A revert must succeed, because the status
 /// of a resource can stay failed after AWS has rejected an edit.
 ///
-/// The plan cannot tell, because it counts the values that AWS has taken as applied.
+/// The plan cannot tell, because it counts the values that AWS has taken as applied. Nor can the stored inputs, which gain
+/// what the update has added. But the engine keeps its old inputs after a failed update.
 fn is_retry(request: &UpdateRequest, state: &StoredState) -> bool {
     let (object, olds) = (state.object(), request.old_inputs.as_ref().or(state.inputs()));
     StoredState::sent_properties(&request.olds).keys().any(|name| {
@@ -52,14 +52,6 @@ fn is_retry(request: &UpdateRequest, state: &StoredState) -> bool {
             None => input(state.inputs()).is_some(),
         }
     })
-}
-
-/// The inputs that the engine stores after an update that has failed with this state.
-///
-/// Those of the state include what the update has added. With them, the retry of a broken resource would look like a revert.
-pub(super) fn engine_inputs(resource: Resource, request: &UpdateRequest, state: &StoredState) -> Map {
-    let kept = request.old_inputs.as_ref().filter(|_| FailedStatus::of(resource, state.outputs()).is_some());
-    kept.or(state.inputs()).cloned().unwrap_or_default()
 }
 
 /// The error if `read` shows that the resource is still broken. `order` is that of its replacement.

@@ -246,7 +246,7 @@ impl<T: CloudControl> Updater<'_, T> {
             }
         }
         let Some(message) = failure else { return Ok(updated.serialize()) };
-        let inputs = failed_write::engine_inputs(resource, self.request, &updated);
+        let inputs = updated.inputs().cloned().unwrap_or_default();
         Err(Failure::InitFailed { id: self.request.id.clone(), properties: updated.serialize(), inputs, message }
             .into())
     }

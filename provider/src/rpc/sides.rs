@@ -7,6 +7,7 @@ use super::{Field, decode};
 use crate::resources::Kind;
 use crate::stack::{ForceDestroy, imports};
 use crate::state::checkpoint;
+use crate::state::stored::StoredState;
 use crate::state::stored::annotations::Annotations;
 
 /// The state and the inputs, with the parts that belong to the stack's rules taken off.
@@ -29,7 +30,7 @@ impl Sides {
         let force_destroy = ForceDestroy::take(kind, &mut news);
         let mut old_inputs = match checkpoint::inputs(&olds) {
             // The checkpoint already shows that nothing changed, so the engine's copy is not decoded.
-            Some(recorded) if *recorded == news && !imports::needs_engine_inputs(&olds) => None,
+            Some(_) if StoredState::is_current(&olds, &news) && !imports::needs_engine_inputs(&olds) => None,
             Some(_) => decode::optional(old_inputs, options, MALFORMED_STATE).unwrap_or_default(),
             None => decode::optional(old_inputs, options, MALFORMED_STATE)?,
         };

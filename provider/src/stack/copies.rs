@@ -38,7 +38,8 @@ impl Stack<'_> {
         Err(refused(format!(
             "{} was not {refusal}, because a stack or project of another name deployed it in {old}, and this one uses \
              {new}.\n  \
-             next step: if this stack was only renamed, deploy it with the provider's region set to {old} again.\n  \
+             next step: if this stack was only renamed, deploy it with the provider's region set to {old} again. \
+             To finish a move to {new} instead, restore its former name for one run with `pulumi stack rename`.\n  \
              If it is a copy of another, empty the state of the copy, which changes nothing in AWS:\n    \
              {}{}",
             entry.id,

@@ -159,8 +159,8 @@ impl Stack<'_> {
              A change of the provider's region moves nothing.\n  \
              next step: to move a resource, replace it, which deletes the old one with any data:\n    \
              {}\n  \
-             caution: if this stack is a copy of another, neither replace nor destroy anything, because that deletes \
-             the other stack's resources. First empty the state of the copy:\n    \
+             caution: if this stack is a copy of another, neither replace nor destroy anything, because that can \
+             delete the other stack's resources. First empty the state of the copy:\n    \
              {}",
             pulumi.replace_any(),
             Pulumi::empty_state()

@@ -322,6 +322,12 @@ impl Stack<'_> {
         if let (Ok(Some(found)), Some(entry)) = (&*result, &mut entry) {
             self.found(entry, &found.properties);
         }
+        // The error of a broken resource advises `--replace`. If that fails too, a revert must still find the originals.
+        if let (Err(Failure::InitFailed { .. }), Some(entry)) = (&*result, &entry)
+            && !entry.annotations.previous.is_empty()
+        {
+            self.step(urn, |step| step.originals.clone_from(&entry.annotations.previous));
+        }
         let (Ok(Some(ReadFound { id, properties, inputs })) | Err(Failure::InitFailed { id, properties, inputs, .. })) =
             result
         else {

@@ -28,7 +28,7 @@ use crate::process::clock;
 use crate::resources::Kind;
 use crate::state::checkpoint;
 use crate::state::stored::annotations::{self, Predecessor};
-use crate::step::{Namesake, Planned};
+use crate::step::{Namesake, Planned, Step};
 
 impl Stack<'_> {
     /// Plans the take-back of an original that the program's inputs fit, or else records the originals that they may mean.
@@ -150,9 +150,10 @@ impl Stack<'_> {
         previous: &mut Vec<Predecessor>,
     ) -> Result<CreateResult, Failure> {
         let clients = (self.clients)(self.region);
-        let plan = match self.step(&request.urn, |step| step.plan()) {
-            Some(plan) if !request.preview => plan,
-            _ => Planned::default(),
+        let forced = |step: &Step| Planned { earlier: step.originals.clone(), ..Planned::default() };
+        let plan = match request.preview {
+            true => Planned::default(),
+            false => self.step(&request.urn, |step| step.plan().unwrap_or_else(|| forced(step))),
         };
 
         if let Some(mut old) = plan.current {
@@ -260,7 +261,7 @@ impl Stack<'_> {
         let earlier = std::mem::take(&mut entry.annotations.previous);
         let warning = |original: &Predecessor| {
             format!(
-                "this resource is gone from AWS, so the provider forgets that it replaced {0}.\n  \
+                "this resource leaves the state, so the provider forgets that it replaced {0}.\n  \
                  If {0} still exists because that run failed, a later run may delete it with its data.\n  \
                  next step: if you revert the program to return to {0}, also {1}.",
                 original.id,

@@ -3,7 +3,8 @@
 use metadata::view::Resource;
 use value::Urn;
 
-use super::replacement::{self, Order};
+use super::replacement::Order;
+use crate::diagnostics::commands::Pulumi;
 use crate::diagnostics::manual::Topic;
 use crate::model::status::FailedStatus;
 
@@ -20,9 +21,21 @@ pub(in crate::lifecycle) fn after_create(
         Some(status) => format!(" ({status}), and its create did not succeed"),
         None => format!(", and no update completes the failed create of an {}", resource.cfn_type()),
     };
-    // Nothing has used the resource, even if only the engine knows that its create failed.
-    let order = if let Order::SameName { .. } = order { Order::SameName { holds_data: false } } else { order };
-    let step = format!("fix the cause of that failure. {}", replacement::step(resource, urn, order));
+    // `--replace` calls no Diff, so the engine creates first unless the option is set.
+    let how = match (order, Pulumi::for_step(urn).replace(urn)) {
+        (Order::CreatesFirst | Order::DeletesFirst, Ok(command)) => format!("run:\n    {command}"),
+        (Order::MayCollide, Ok(command)) => {
+            format!("run this. Set `deleteBeforeReplace` if both cannot exist at once:\n    {command}")
+        }
+        (Order::SameName { .. }, Ok(command)) => {
+            format!("set `deleteBeforeReplace` for one run, then run:\n    {command}")
+        }
+        (_, Err(wildcard)) => format!("set `replaceOnChanges: [\"*\"]` for one run.\n  {wildcard}"),
+    };
+    let step = format!(
+        "fix the cause of the earlier run's error. Then, to create the resource again, {how}\n  \
+         caution: that deletes the failed resource with any data, and can replace its dependents."
+    );
     format!("updating resource: {FAILED}{reason}{}", Topic::FAILED_STATUS.step(step))
 }
 

@@ -59,22 +59,6 @@ async fn accepted_patch_completes_a_failed_create_only_if_the_status_recovers() 
 }
 
 #[tokio::test]
-async fn retry_of_an_update_that_only_adds_an_input_is_not_taken_for_a_revert() {
-    let (old, new) = (json!({"name": "a"}), json!({"name": "a", "description": "breaks it"}));
-    let (mut record, cloud, _) = created("bedrockagentcore:PolicyEngine", &old, json!({}), Outcome::Succeeds).await;
-    cloud.with(|script| {
-        (script.outcome, script.made_by_update) = (Outcome::FailsAfterEffect, Some(json!({"Status": "UPDATE_FAILED"})));
-    });
-    record.update(&props(new.clone()), &cloud).await.unwrap_err();
-
-    record.refresh(&cloud).await;
-    let error = record.update(&props(new), &cloud).await.unwrap_err().to_string();
-    assert!(error.contains(FAILED) && error.contains("revert the change"), "{error}");
-    record.update(&props(old), &cloud).await.unwrap();
-    assert_eq!(cloud.model().get("Description"), None);
-}
-
-#[tokio::test]
 async fn retry_of_a_removal_fails_too() {
     let (old, new) = (json!({"name": "a", "description": "needed"}), json!({"name": "a"}));
     let (mut record, cloud, _) = created("bedrockagentcore:PolicyEngine", &old, json!({}), Outcome::Succeeds).await;
@@ -105,7 +89,7 @@ async fn failed_create_of_the_go_provider_is_not_accepted_but_a_take_back_is() {
         let (program, made) = (json!({"name": "a"}), json!({"Status": "CREATE_FAILED"}));
         let (mut record, cloud, _) = created("bedrockagentcore:PolicyEngine", &program, made, Outcome::Succeeds).await;
         record.state.retain(|key, _| key == "__inputs" || !key.starts_with("__"));
-        record.engine_inputs.take_if(|_| is_take_back);
+        record.state.extend(is_take_back.then(|| ("__created".to_owned(), 1.0.into())));
 
         let result = record.update(&props(program), &cloud).await;
         assert_eq!(result.err().map(|error| error.to_string().contains(FAILED)), (!is_take_back).then_some(true));

@@ -87,6 +87,7 @@ fn renamed_stack_in_another_region_goes_on_with_its_old_region_or_its_old_name()
     stack.set_region("eu-west-2");
     let moved = urn("dynamodb:Table", "orders").replace(":dev:", ":prod:");
     let error = stack.fail(&resources(14), &["--replace", &moved]);
+    assert_contains(&error, &["restore its former name for one run with `pulumi stack rename`"]);
     assert_contains(&super::advice::explained(&error, "E231"), &["pulumi stack rename"]);
     stack.rename("dev");
     stack.up(&resources(14), &[]);

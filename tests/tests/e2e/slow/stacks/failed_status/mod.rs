@@ -89,6 +89,62 @@ fn plain_revert_of_a_broken_replacement_returns_to_the_old_resource() {
 }
 
 #[test]
+fn revert_returns_to_the_old_resource_after_the_advised_replacement_has_failed_too() {
+    for deletes_first in [false, true] {
+        let (stack, old) = failed_replacement();
+        let error = stack.fail(&policy("second"), &[]);
+        let mut forced = policy("second");
+        forced["subject"]["options"] = json!({"deleteBeforeReplace": deletes_first});
+        stack.break_next("create", POLICY, 1, "CREATE_FAILED");
+        stack.fail(&forced, &advised(&error, "up --replace")[1..]);
+
+        assert_contains(&stack.up(&policy("first"), &[]), &["is taken back"]);
+        assert_eq!(stack.ids(POLICY), [old]);
+    }
+}
+
+#[test]
+fn resource_with_a_wildcard_in_its_name_is_replaced_by_the_advised_option() {
+    let named = |options: Json| json!({"*": with_options(policy("first")["subject"].take(), options)});
+    let stack = Stack::new();
+    stack.break_next("create", POLICY, 1, "CREATE_FAILED");
+    stack.fail(&named(json!({})), &[]);
+    assert_contains(&stack.fail(&named(json!({})), &[]), &[FAILED, r#"`replaceOnChanges: ["*"]`"#]);
+    stack.up(&named(json!({"replaceOnChanges": ["*"]})), &[]);
+    assert!(matches!(&stack.statuses(POLICY)[..], [status] if status != "CREATE_FAILED"));
+}
+
+#[test]
+fn failed_create_of_the_go_provider_is_not_accepted() {
+    let stack = Stack::new();
+    stack.break_next("create", POLICY, 1, "CREATE_FAILED");
+    stack.fail(&policy("first"), &[]);
+    stack.edit_state(|entries| {
+        let entry = entries.last_mut().unwrap();
+        entry["refreshBeforeUpdate"] = false.into();
+        entry["outputs"].as_object_mut().unwrap().retain(|key, _| key == "__inputs" || !key.starts_with("__"));
+    });
+    stack.fail(&policy("first"), &[]);
+    let error = stack.fail(&policy("first"), &[]);
+    assert_contains(&error, &[FAILED]);
+    stack.follow_replacement(&policy("first"), &error);
+}
+
+#[test]
+fn retry_of_an_update_that_only_adds_an_input_is_not_taken_for_a_revert() {
+    let mut added = runtime(1);
+    added["subject"]["properties"]["description"] = "breaks it".into();
+    let stack = Stack::deployed(&runtime(1));
+    stack.break_next("update", RUNTIME, 1, "UPDATE_FAILED");
+    stack.fail(&added, &[]);
+    for flags in [&[][..], &["--refresh"], &[]] {
+        assert_contains(&stack.fail(&added, flags), &[FAILED]);
+    }
+    stack.up(&runtime(1), &[]);
+    assert_eq!(stack.model(RUNTIME).get("Description"), None);
+}
+
+#[test]
 fn retry_of_an_update_fails_and_its_revert_or_another_edit_succeeds() {
     for next in [1, 3] {
         let stack = Stack::deployed(&runtime(1));
@@ -125,7 +181,8 @@ fn no_update_completes_a_gateway_whose_handler_failed() {
         if is_abandoned {
             let then = json!({"fail": {"code": "GeneralServiceException", "left": "everything", "at": 1}});
             stack.always("create", NAT, then);
-            stack.cloud.complete(&stack.abandon_create(NAT, &resources)).unwrap();
+            let token = stack.abandon_create(NAT, &resources);
+            ureq::post(format!("{}/_emu/requests/{token}/release", stack.cloud.url())).send_empty().unwrap();
         } else {
             stack.break_next("create", NAT, 1, "failed");
             stack.fail(&resources, &[]);
