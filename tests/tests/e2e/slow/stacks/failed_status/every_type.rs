@@ -71,7 +71,7 @@ impl Subject {
             let value = if is_failed || self.is_unrelated(output) { failed } else { healthy };
             json!({"op": "add", "path": format!("/{}", output.cfn_name()), "value": value})
         });
-        let id = stack.ids(self.resource.cfn_type()).pop().expect(self.token());
+        let id = stack.ids(self.resource.cfn_type()).pop().unwrap_or_else(|| panic!("{}", self.token()));
         stack.cloud.drift(self.resource.cfn_type(), &id, &patch.collect()).unwrap();
     }
 }
