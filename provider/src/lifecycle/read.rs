@@ -32,9 +32,9 @@ impl Lifecycle<'_> {
     ///
     /// The ID is invalid, the read fails, or the model cannot be converted. [`Failure::InitFailed`] carries the refreshed
     /// state after a failed or unread create, and the stored one during an open request or while a failed update has left
-    /// a failed status: any other result would erase the engine's record of that.
-    /// It carries the stored state if AWS refuses to read
-    /// a resource whose create is unfinished: the engine refreshes that before every run, which an error would stop.
+    /// a failed status: any other result would erase the engine's record of that. It also carries the stored state if AWS
+    /// refuses to read a resource whose create is unfinished: the engine refreshes that before every run, which an error
+    /// would stop.
     pub async fn read(self, request: ReadRequest, cloud: &impl CloudControl) -> Result<ReadResult, Failure> {
         let resource_type = self.resource_type;
         let ReadRequest { id, urn, properties, inputs, timeout } = request;

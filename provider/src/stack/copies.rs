@@ -4,7 +4,7 @@
 //! into a stack in another region therefore looks like `prod` after a change of region, except for the name in its URNs.
 //! The Go provider would look for the resources in the new region, and leave those of `prod` alone.
 //!
-//! A stack that was renamed cannot be told from a copy, so the rule applies only while the regions differ.
+//! A stack that was renamed cannot be distinguished from a copy, so the rule applies only while the regions differ.
 
 use sha2::{Digest as _, Sha256};
 use value::Urn;

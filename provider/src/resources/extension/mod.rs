@@ -19,6 +19,7 @@ use crate::lifecycle::{
 use crate::model::nulls;
 use crate::model::resource_type::ResourceType;
 use crate::model::tags::TagRules;
+use crate::state::stored::StoredState;
 
 use definition::Definition;
 use state::{dropped_properties, flatten_inputs, flatten_state, nest_failure, nest_inputs, nest_state};
@@ -212,10 +213,13 @@ impl Extension {
         let (old_properties, news) = (flatten_inputs(old_inputs), flatten_inputs(&request.news));
         let dropped = dropped_properties(&request.olds, [&old_properties, &news]);
         let resource = Definition::parse(&request.news)?.metadata(&[&old_properties, &news, &dropped])?;
+        // After a failed update, only the engine's inputs show whether the program retries or reverts it.
+        let is_unfinished = StoredState::has_only_pending_update(&request.olds);
+        let engine_inputs = request.old_inputs.as_ref().filter(|it| is_unfinished && field(it, TYPE).is_some());
         let flat = UpdateRequest {
             olds: flatten_state(&request.olds),
             news,
-            old_inputs: Some(old_properties),
+            old_inputs: Some(engine_inputs.map_or(old_properties, flatten_inputs)),
             ignore_changes: flatten_paths(&request.ignore_changes),
             ..request
         };
