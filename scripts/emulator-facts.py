@@ -4,7 +4,7 @@
 RECORDINGS is a gzipped JSON Lines file. Each line has `id`, `type`, `declared` (a desired state that AWS accepted), `live`
 (what GetResource then returned) and `drift` (properties changed in between). Needs the schemas that `make generate` downloads.
 Only behavior of the service is written: values that belong to the recorded account become templates or are omitted.
-docs/emulator/realistic-models.md describes the output.
+emulator/docs/realistic-models.md describes the output.
 """
 
 import argparse

@@ -48,7 +48,7 @@ export PATH="$commands:$PATH" EMULATOR="$emulator" PYTHONPYCACHEPREFIX="$venv/by
     AWS_CONFIG_FILE=/dev/null AWS_SHARED_CREDENTIALS_FILE=/dev/null AWS_EC2_METADATA_DISABLED=true
 
 # At once, since much of it waits for processes.
-examples=docs/emulator/examples
+examples=emulator/docs/examples
 names=()
 processes=()
 begin() {

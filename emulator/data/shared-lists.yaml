@@ -1,4 +1,4 @@
-# Lists that also show other resources. See docs/emulator/shared-lists.md.
+# Lists that also show other resources. See emulator/docs/shared-lists.md.
 # Written from recordings, handlers and schemas, not from the provider's table, so that each checks the other.
 
 children:

@@ -78,7 +78,7 @@ def write_plugin(project: Path) -> None:
 
 
 def manual_examples() -> list[str]:
-    section = (ROOT / "docs/user/yaml.md").read_text().split("\n## Extensions\n")[1].split("\n## ")[0]
+    section = (ROOT / "yaml/README.md").read_text().split("\n## Extensions\n")[1].split("\n## ")[0]
     operators = (ROOT / "yaml/tests/operators.md").read_text()
     examples = re.findall(r"```yaml\n(.*?)```", section + operators, re.DOTALL)
     # An included file is not a program.

@@ -1,4 +1,4 @@
-//! Runs the Rust example in `docs/emulator/admin.md`.
+//! Runs the Rust example in `emulator/docs/admin.md`.
 
 use emulator::{Change, Emulator, Profile, ResourceFilter, ResourceLocation, Rule};
 use std::error::Error;
@@ -22,7 +22,7 @@ fn documented_admin_example_works() -> Result<(), Box<dyn Error>> {
     let reported: Vec<Change> = std::iter::from_fn(|| changes.next(Duration::ZERO)).collect();
 
     assert_eq!((drifted.len(), reported.len()), (3, 4), "{drifted:?} {reported:?}");
-    let page = include_str!("../../../docs/emulator/admin.md");
+    let page = include_str!("../../docs/admin.md");
     let block = page.split("```rust\n").nth(1).and_then(|rest| rest.split("```").next()).unwrap();
     let own: Vec<&str> = include_str!("example.rs").lines().map(str::trim).collect();
     let lines: Vec<&str> = block.lines().map(str::trim).collect();

@@ -22,7 +22,7 @@ fn built_in_profiles_name_their_schema_and_can_be_read_as_files() {
 
 /// Returns the code blocks of one language in a manual page.
 fn blocks(page: &str, language: &str) -> Vec<String> {
-    let text = std::fs::read_to_string(repository().join("docs/emulator").join(page)).unwrap();
+    let text = std::fs::read_to_string(repository().join("emulator/docs").join(page)).unwrap();
     let fence = format!("```{language}\n");
     text.split(&fence).skip(1).map(|rest| rest.split("```").next().unwrap().to_owned()).collect()
 }

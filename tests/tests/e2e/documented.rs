@@ -1,4 +1,4 @@
 //! Runs the Rust example of the emulator's manual. `clients.rs` runs the Python and shell examples.
 
-#[path = "../../../docs/emulator/examples/test.rs"]
+#[path = "../../../emulator/docs/examples/test.rs"]
 mod example;

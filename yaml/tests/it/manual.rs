@@ -2,7 +2,7 @@
 
 use crate::host::{Host, assert_contains};
 
-const PAGE: &str = include_str!("../../../docs/user/yaml.md");
+const PAGE: &str = include_str!("../../README.md");
 const OPERATORS: &str = include_str!("../operators.md");
 
 /// An example is a `yaml` block that is followed by a `text` block with its outputs.

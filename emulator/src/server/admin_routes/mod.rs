@@ -1,4 +1,4 @@
-//! The admin endpoints under `/_emu`, which expose [`Admin`] over HTTP. `docs/emulator/admin.md` lists them.
+//! The admin endpoints under `/_emu`, which expose [`Admin`] over HTTP. `emulator/docs/admin.md` lists them.
 //!
 //! Write-only values are masked unless `--show-secrets` is set. Snapshots are never masked.
 
