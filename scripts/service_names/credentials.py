@@ -32,7 +32,7 @@ OUTPUT = ROOT / "cf-schemas/semantics/credentials.tsv"
 REVIEW = ROOT / "cf-schemas/semantics/credentials-review.tsv"
 HEADER = """\
 # Written by `make credentials` from the schemas, the service models of botocore (Apache License 2.0) and
-# credentials-review.tsv; see docs/dev/credential-outputs.md. Columns: type, path, source.
+# credentials-review.tsv; see docs/dev/refreshing-schemas.md. Columns: type, path, source.
 """
 # Many models have no `sensitive` marks at all, so an output with such a name is a candidate too.
 CREDENTIAL_NAME = re.compile(

@@ -36,7 +36,8 @@ from patterns import allows_length, compile_java, is_stricter, repair
 ROOT = Path(__file__).resolve().parents[2]
 OUTPUT = ROOT / "cf-schemas/semantics/service-names.tsv"
 HEADER = """\
-# Written by `make service-names` from the service models of botocore (Apache License 2.0); see docs/dev/service-names.md.
+# Written by `make service-names` from the service models of botocore (Apache License 2.0);
+# see docs/dev/refreshing-schemas.md.
 # Columns: type, property, minimum length, maximum length, Java pattern for the whole name, source.
 """
 # The maximum that some models state for any string.
