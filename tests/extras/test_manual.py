@@ -1,7 +1,8 @@
 """Runs the programs and the commands of the manual on the emulator, and type-checks the programs in TypeScript.
 
 It has the environment of test_extras.py, and NODE_MODULES.
-Each page is a test, such as `Manual.test_drift`. With SHOW=1, it prints the whole output of each command.
+Each page is a test, such as `Manual.test_drift`, and so is each file in manual/cases, such as `Manual.test_case_drift`.
+With SHOW=1, it prints the whole output of each command.
 """
 
 import contextlib
@@ -21,10 +22,23 @@ from manual_types import NODE_MODULES, TSCONFIG, package_version
 from test_extras import BINARIES, HERE, PLUGIN, Project
 
 INTERPRETER = Path(os.environ["INTERPRETER"])
-# The first has test_guide.py, and the second has tests in Rust.
-OTHER_PAGES = {"typescript-python.md", "yaml.md"}
-PAGES = [path for path in (HERE.parents[1] / "docs/user").glob("*.md") if path.name not in OTHER_PAGES]
-GUIDE = {"migration.md", "beside-classic.md", "protecting-data.md"}
+PAGES = sorted((HERE.parents[1] / "docs/user").glob("*.md"))
+# The examples of rare cases, which no page shows.
+CASES = sorted((HERE / "manual/cases").glob("*.md"))
+GUIDE = {
+    HERE.parents[1] / f"docs/user/{name}.md"
+    for name in (
+        "installation",
+        "getting-started",
+        "migration",
+        "beside-classic",
+        "ci",
+        "import",
+        "drift",
+        "protecting-data",
+        "switch-back",
+    )
+}
 README = HERE.parents[1] / "README.md"
 MISTYPED = HERE / "manual/mistyped.md"
 FUNCTIONS = f"source {shlex.quote(str(HERE / 'manual.sh'))}\n"
@@ -33,10 +47,10 @@ FUNCTIONS = f"source {shlex.quote(str(HERE / 'manual.sh'))}\n"
 class Shop(Project):
     """The project of the manual, with the stack `prod`. The plugin cache has this provider."""
 
-    def __init__(self, cleanup, example):
+    def __init__(self, cleanup, in_typescript):
         super().__init__(cleanup)
         # The language hosts are stand-ins. An official release of the CLI has its own, which the engine prefers.
-        if is_typescript(example):
+        if in_typescript:
             self.use_typescript()
         else:
             self.use_python()
@@ -113,17 +127,17 @@ class Shop(Project):
         return "", None
 
 
-def run(example):
+def run(page, example):
     """Returns the line number, the output and the fault of each step."""
     with contextlib.ExitStack() as stack:
-        shop = Shop(stack.callback, example)
+        shop = Shop(stack.callback, page in GUIDE or is_typescript(example))
         return [(line, *shop.apply(step)) for line, step in example]
 
 
 @functools.cache
 def type_errors() -> dict[Path, list[str]]:
     """Checks all pages together, because loading the SDKs' declarations takes nearly all of the time."""
-    return manual_types.errors([*PAGES, README, MISTYPED])
+    return manual_types.errors([*PAGES, *CASES, README, MISTYPED])
 
 
 class Manual(unittest.TestCase):
@@ -135,15 +149,17 @@ class Manual(unittest.TestCase):
     def check(self, page):
         self.assertIsNone(shutil.which(PLUGIN), "remove the provider from PATH, where it outranks the tested one")
         found = examples(page.read_text())
+        self.assertTrue(found, f"{page.name} has no example")
         for line, step in (example[-1] for example in found):
             self.assertIsInstance(step, Run, f"{page.name}:{line}: no command runs this block")
-        if page.name in GUIDE:
-            self.assertTrue(all(map(is_typescript, found)), "the guide's programs must be in TypeScript")
+        if page in GUIDE:
+            files = {step.file for example in found for _, step in example if isinstance(step, Write)}
+            self.assertNotIn(PYTHON_PROGRAM, files, "the guide's programs must be in TypeScript")
         if "```typescript" in page.read_text():
             self.check_types(page)
 
         with ThreadPoolExecutor(os.cpu_count()) as pool:
-            results = [result for example in pool.map(run, found) for result in example]
+            results = [result for example in pool.map(functools.partial(run, page), found) for result in example]
         if os.environ.get("SHOW"):
             print(*(f"{page.name}:{line}: {output}" for line, output, _ in results if output), sep="\n")
 
@@ -153,6 +169,9 @@ class Manual(unittest.TestCase):
 
     def test_readme(self) -> None:
         self.check_types(README)
+
+    def test_guide_has_its_pages(self) -> None:
+        self.assertLessEqual(GUIDE, set(PAGES))
 
     def test_type_error_fails_its_page(self) -> None:
         with self.assertRaises(AssertionError) as failure:
@@ -167,9 +186,10 @@ class Manual(unittest.TestCase):
         self.assertEqual(missing_line(["12 unchanged", "skipped"], output), "skipped")
 
 
-for path in PAGES:
-    if examples(path.read_text()):
-        setattr(Manual, f"test_{path.stem.replace('-', '_')}", lambda self, page=path: self.check(page))
+for path in [*PAGES, *CASES]:
+    if path in CASES or examples(path.read_text()):
+        name = ("case_" if path in CASES else "") + path.stem.replace("-", "_")
+        setattr(Manual, f"test_{name}", lambda self, page=path: self.check(page))
 
 if __name__ == "__main__":
     unittest.main()
