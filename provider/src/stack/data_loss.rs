@@ -62,6 +62,9 @@ impl Stack<'_> {
 
 impl Entry {
     /// Announces that AWS rejects the delete at the end of a replacement that creates first.
+    ///
+    /// This needs a replacement that a changed input causes, not `--replace` or a resource option. It relies on the
+    /// state, which has neither the resource's contents nor a protection that was turned on since the last read.
     pub(super) fn late_rejection(&self, outputs: &Map) -> Option<String> {
         let (condition, step) = match existence::deletion_protection(outputs) {
             Some(name) => (format!("because of the deletion protection in `{name}`"), "turn that off directly in AWS"),

@@ -2,6 +2,13 @@
 //!
 //! Handlers report SUCCESS for requests that they ignore in part. Adding `objectLockEnabled` to a bucket changes nothing,
 //! and removing `maxSessionDuration` from a role keeps its value. Only the read after the write shows that.
+//!
+//! Some cases are not found:
+//!
+//! - A property that was removed from a list element is reported only if its other values identify the element, and
+//!   never if the whole list is secret.
+//! - A value that AWS never returns is reported by the run that writes it, but by no later refresh.
+//! - Another string than the program's is assumed to be AWS's spelling of it.
 
 use std::collections::HashSet;
 

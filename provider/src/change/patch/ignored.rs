@@ -4,6 +4,17 @@
 //! inputs, which the engine has copied from the old ones by position. The patch is therefore built from inputs in which
 //! each element has the ignored values of its live partner. For example, auto scaling has raised an index's ignored
 //! capacity from 5 to 400. An update that adds another index sends 400.
+//! An ignored value that was removed in AWS stays removed.
+//!
+//! An element without a live partner, such as a renamed index, gets the value that the plan shows. If the ignored value
+//! has changed in AWS since the last read, the update stops. If it changed earlier, the update only warns.
+//!
+//! Two cases are not covered:
+//!
+//! - If the paths name the alternatives `action.block` and `action.count` and not their object, the next edit of the
+//!   list restores the program's action.
+//! - An ignored map key in an element, such as one label of a container, can return after it was deleted in AWS. That
+//!   happens if another property is updated before the list is edited, and a refresh before that update avoids it.
 
 use value::equality::equal_ignoring_secrets;
 use value::{Map, PropertyPath, Segment, Value};

@@ -3,6 +3,10 @@
 //! For example, two VPN tunnels have only a `preSharedKey`, and AWS returns the ranges that it has assigned in any order.
 //! A merge with either live element could put a key beside the other tunnel's range. Such elements are therefore sent as
 //! the program has them, and [`super::audit`] names the live values that this omits.
+//!
+//! A single element that fits several live ones, such as the only tunnel that a program lists, is not a lookalike. It
+//! is matched in the order in which AWS returns them. A readable value that only it has, such as a `tunnelInsideCidr`,
+//! removes the doubt in both cases.
 
 use std::collections::HashMap;
 

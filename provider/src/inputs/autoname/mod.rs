@@ -2,6 +2,9 @@
 //!
 //! For a given seed, names that AWS accepts are identical to the Go provider's. As there, lengths are in bytes. Schemas
 //! count characters, so a non-ASCII name may be shorter than allowed.
+//!
+//! A name that `pulumi:autonaming` dictates, with `mode: verbatim` or `enforce`, is never adjusted. It is validated as
+//! if the program had set it.
 
 mod affixes;
 mod fit;

@@ -107,6 +107,9 @@ impl Ownership {
     }
 
     /// Marks the properties of foreign entries that their own resources may have as secrets.
+    ///
+    /// Only the row's `secret` properties are marked, and not in an import. Any other secret of a separate resource,
+    /// such as an external id in a `RolePolicy`, is in clear in the parent's outputs.
     pub(crate) fn mark_foreign(&self, resource_type: ResourceType, inputs: &Map, live: &mut Map) {
         for list in shared_lists::of(resource_type.cfn_type()).filter(|list| !list.secret.is_empty()) {
             let Some(compared) = self.compare(list, inputs, live).filter(|_| !list.is_secret(live)) else { continue };

@@ -93,6 +93,10 @@ impl Ownership {
     }
 
     /// Notes the foreign entries that appeared between two reads, if a listed entry vanished between them.
+    ///
+    /// For example, someone widens a rule from `10.0.0.0/8` to `0.0.0.0/0`. If a read falls between the removal and the
+    /// addition, the wide rule is only a new entry, which is reported once. Conversely, a separate resource's rule that
+    /// appears at the same time is noted too. Removing `suspects` from the output `__shared` dismisses that warning.
     pub(crate) fn observed(&self, resource_type: ResourceType, inputs: &Map, earlier: &Map, live: &Map) -> Self {
         let mut record = self.clone();
         for now in self.compare_all(resource_type, inputs, live) {

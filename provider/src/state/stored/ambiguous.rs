@@ -3,6 +3,10 @@
 //! An import and the Go provider's refresh store a read as the inputs. If the program has a name and AWS returns its ARN,
 //! an unchanged program then looks edited. Usually one update settles that. But it must cause neither a replacement nor
 //! a rollout, so there the state takes the program's value, and Diff warns that nothing is sent.
+//!
+//! For example, sending `web` for the task definition `web:7` would select the latest revision, and the create-only `*`
+//! may be short for `arn:aws:s3:::reports/*`. Once this provider has created or updated the resource, such an edit is
+//! planned like any other. Until then, `up --refresh` can still send `web`.
 
 use std::collections::BTreeSet;
 
