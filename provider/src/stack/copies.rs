@@ -5,6 +5,10 @@
 //! The Go provider would look for the resources in the new region, and leave those of `prod` alone.
 //!
 //! A stack that was renamed cannot be distinguished from a copy, so the rule applies only while the regions differ.
+//!
+//! It does not cover global resources, such as roles, nor a copy whose URNs have the source's names. Nor does it cover
+//! a resource that the source has neither refreshed nor updated since the Go provider or a release before 1.85.1008
+//! wrote its state.
 
 use sha2::{Digest as _, Sha256};
 use value::Urn;

@@ -1,4 +1,18 @@
 //! Finds the region and the account of a resource. Neither is an input, so no setting moves it.
+//!
+//! The state records the account of each resource, except S3 objects, custom resources and organization-wide types.
+//! With another account's credentials, a call fails even if the resource would not change. The check needs the caller's
+//! account, so `skipCredentialsValidation` turns it off. It also needs a call for a stored resource: with
+//! `--skip-preview` or `--target` a new one can be created in the wrong account, and the preview of a destroy passes.
+//! `allowedAccountIds` has none of these gaps.
+//!
+//! The Go provider's state has neither a region nor an account, so they come from the ARN or from a generated id. A
+//! bucket's ARN has neither, a route has no ARN, and a VPC shows no account until its first refresh. With the wrong
+//! settings, such a resource is not found, or one of the same name is. A refresh records the location only for a
+//! generated id, so for a bucket or a route that risk stays.
+//!
+//! While a resource is in another region than its provider, an edit that would replace it fails. The options
+//! `replaceWith` and `deletedWith` still replace it.
 
 use value::{Map, Urn, Value};
 

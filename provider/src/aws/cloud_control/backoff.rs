@@ -1,4 +1,7 @@
 //! Delays between polls and retries.
+//!
+//! RetryAfter is a time of day, which is compared with the local clock. On a machine whose clock is minutes behind,
+//! each poll therefore waits for the maximum of one minute.
 
 use std::time::Duration;
 

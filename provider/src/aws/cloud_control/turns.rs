@@ -1,4 +1,7 @@
 //! Creates that AWS accepts only one at a time for each parent, such as the targets of a gateway.
+//!
+//! AWS is reported to fail when two of them start together. They need no `dependsOn`, unless they have different
+//! providers, which are separate processes.
 
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, PoisonError};

@@ -2,6 +2,10 @@
 //!
 //! The cache renews credentials some seconds before they expire by the local clock, which may be behind. Renewing
 //! minutes earlier would fetch short-lived credentials for every request.
+//!
+//! Keys from the environment or the settings state no expiry, and are not renewed. EC2 and some reads of S3 objects do
+//! not report an expired session as `ExpiredToken`, so with a clock that is behind, a lookup such as `getAmi` can fail
+//! in the last seconds of a session.
 
 use aws_smithy_runtime_api::client::orchestrator::HttpResponse;
 use aws_smithy_types::config_bag::{ConfigBag, Storable, StoreReplace};

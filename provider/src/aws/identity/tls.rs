@@ -1,4 +1,10 @@
 //! Verification of server certificates: by the system, with its roots, with a CA bundle, or not at all.
+//!
+//! On macOS and Windows, the system's verifier also accepts an authority that this module cannot verify, such as one
+//! with a P-521 key, if it is in the system's store and no CA bundle is set.
+//!
+//! By its source, the verifier of Windows can stall each new connection for up to 10 s if a firewall silently drops its
+//! requests to revocation servers. That has not been observed. A CA bundle avoids that verifier.
 
 use std::ffi::OsString;
 use std::sync::{Arc, LazyLock};

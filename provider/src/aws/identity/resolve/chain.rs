@@ -1,4 +1,9 @@
 //! Selects the one credential source that applies. If it fails later, no other source is tried.
+//!
+//! `docs/user/configuration.md` lists the order. An empty variable counts as unset. Within a profile, `source_profile`
+//! precedes the profile's own credentials. A profile without any, such as one with only a region, leads to the
+//! container endpoint and then to instance metadata. So does an `AWS_DEFAULT_PROFILE` that names no profile: after a
+//! warning, the run uses no profile, not even `default`, and on EC2 deploys with the instance's role.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;

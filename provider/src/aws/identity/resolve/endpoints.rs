@@ -1,4 +1,7 @@
 //! Custom endpoint URLs from the configuration, the environment and the profile.
+//!
+//! A URL in the configuration is used as given, also with FIPS or dual-stack. Variables and profiles name a service by
+//! its SDK ID, as in `AWS_ENDPOINT_URL_EVENTBRIDGE` and `AWS_ENDPOINT_URL_CLOUDWATCH_LOGS`.
 
 use std::collections::BTreeMap;
 

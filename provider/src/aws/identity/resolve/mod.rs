@@ -2,6 +2,20 @@
 //!
 //! The Rust SDK orders the sources differently and ignores several settings, so its loader could select another account
 //! than the Go provider. This module reads the shared files and sends no request; [`super::sources`] fetches credentials.
+//!
+//! The result differs from the Go provider's only in these cases:
+//!
+//! | input | Go provider | this provider |
+//! |---|---|---|
+//! | `AWS_PROFILE` and keys in the environment | uses the profile | uses the keys, unless the profile builds on them |
+//! | a region only in the profile | fails | uses it |
+//! | a shared file in UTF-16 or with a byte order mark | misses profiles | reads it |
+//! | an authority with a P-521 key, or with ECDSA and SHA-512 | trusts it | fails, and names the algorithm |
+//! | a misspelled key of an account list, or an invalid ID in one | ignores it | fails |
+//! | an account list with `skipCredentialsValidation` | ignores the list | enforces it |
+//! | a misspelled service in `endpoints` | sends requests to AWS | fails or warns |
+//! | `AWS_ENDPOINT_URL` or `endpoint_url` | not for a profile's or web identity's credentials | for every service |
+//! | the endpoint that renews `aws login` | also from `endpoints` or the profile | only from the environment |
 
 use super::{IdentityError, MissingCredentials};
 use crate::config::{self, ConfigError, Connection, Environment};

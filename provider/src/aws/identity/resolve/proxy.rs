@@ -1,4 +1,8 @@
 //! Proxy selection by the rules of Go's `net/http`.
+//!
+//! Lower-case names work too, but `ALL_PROXY` is ignored. Requests to loopback addresses are always direct. In
+//! `NO_PROXY`, `example.com` matches that domain and its subdomains, `.example.com` only the subdomains, and `*` every
+//! host.
 
 use std::net::IpAddr;
 
