@@ -135,7 +135,7 @@ reference: generate ## Build the API reference as static pages into reference/ [
 live: ## Test the provider in your AWS account: ACCOUNT=ID REGION=NAME [TYPES=AWS::S3,...] [PAID=1] [REPORT=FILE], or POLICY=1
 	@test -z "$(filter-out 0 1,$(PAID))" || { echo "live: set PAID=1 to run the checks that cost money, or omit it" >&2; exit 1; }
 	@test -n "$(POLICY)" || test -n "$(ACCOUNT)" -a -n "$(REGION)" || \
-		{ echo "live: set ACCOUNT=ID and REGION=NAME, or POLICY=1 for the IAM policy; see docs/user/live.md" >&2; exit 1; }
+		{ echo "live: set ACCOUNT=ID and REGION=NAME, or POLICY=1 for the IAM policy; see docs/user/troubleshooting.md" >&2; exit 1; }
 	@$(MAKE) generate >&2
 	@$(BUILD) --bin live --bin pulumi-resource-aws-native
 	@$(TARGET)/debug/live --types "$(TYPES)" $(if $(filter 1,$(PAID)),--paid) $(if $(POLICY),--policy,--account "$(ACCOUNT)" --region "$(REGION)") $(if $(REPORT),--report "$(REPORT)")

@@ -131,7 +131,7 @@ fn page_says_if_the_name_means_something_else_in_the_aws_package() {
 fn entry_is_rendered_for_a_terminal() {
     let parts = [
         "E146: Create of an existing resource\n",
-        "\n\"Already exists\"\n",
+        "\nA resource outside the state\n",
         "\n  - The name belongs to: ",
         "\n    Remedy: ",
     ];

@@ -43,11 +43,10 @@ fn section(page: &str, is_wanted: impl Fn(&str) -> bool) -> Option<String> {
     Some(lines.flat_map(|line| [line, "\n"]).collect())
 }
 
-/// Omits the HTML anchors that keep the links to former titles working, and the comments that set up the examples.
+/// Omits the comments that set up the examples.
 fn printed(page: &str) -> String {
     let lines = page.lines().filter(|line| !line.trim_start().starts_with("<!--"));
-    let page: String =
-        lines.flat_map(|line| [line.split_once("<a id=").map_or(line, |(text, _)| text), "\n"]).collect();
+    let page: String = lines.flat_map(|line| [line, "\n"]).collect();
 
     let mut out = String::new();
     markdown::push(&mut out, &page, 2, |label, target| Some(reference(label, target)));
@@ -120,7 +119,7 @@ mod tests {
             ("E41", "#e41-change-requires-a-replacement", "E41"),
             ("a locked stack", "troubleshooting.md#a-locked-stack", "\"A locked stack\""),
             ("remove its lock", "#a-locked-stack", "remove its lock (see \"A locked stack\")"),
-            ("a known issue", "../known-issues.md#exposed-secrets", "a known issue (manual: known-issues)"),
+            ("a known issue", "../known-issues.md#issues-of-single-types", "a known issue (manual: known-issues)"),
             ("cfn-lint", "https://example.com/a", "cfn-lint (https://example.com/a)"),
         ] {
             assert_eq!(reference(label, target), expected);
@@ -129,8 +128,9 @@ mod tests {
 
     #[test]
     fn html_anchors_are_not_printed() {
-        assert!(ERRORS.contains("<a id="));
-        assert!(["errors", "E4"].into_iter().all(|name| !find(name).unwrap().unwrap().contains("<a ")));
+        for name in ["errors", "E4", "troubleshooting", "E3510"] {
+            assert!(!find(name).unwrap().unwrap().contains("<a "), "{name}");
+        }
     }
 
     #[test]

@@ -240,11 +240,8 @@ mod tests {
 
     #[test]
     fn manual_has_the_advice_that_the_user_takes_from_it() {
-        let section = |page: &'static str, heading: &str| page.split("\n##").find(|it| it.starts_with(heading));
-        let sections = [
-            section(include_str!("../../../../docs/user/troubleshooting.md"), " \"Already exists\""),
-            section(include_str!("../../../../docs/user/errors.md"), "# E214: "),
-        ];
+        let page = include_str!("../../../../docs/user/errors.md");
+        let sections = ["# E146: ", "# E214: "].map(|heading| page.split("\n##").find(|it| it.starts_with(heading)));
         for ((pointer, rows), section) in ENTRIES.into_iter().zip(sections) {
             assert!(rows.iter().all(|(words, _)| section.is_some_and(|it| it.contains(words))), "{pointer}");
         }
