@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Builds the API reference into reference/, or tests a slim one in a temporary folder. The provider must be built.
 # `types` only type-checks tools/reference, and needs no provider.
+# Each build replaces reference/, which any static web server can host.
 # usage: reference.sh build [SERVICES] | check | types
 set -euo pipefail
 cd "$(dirname "$0")/.."

@@ -77,7 +77,7 @@ for tool; do
       scripts/go.sh -C tools/pulumi-cli build -ldflags "-s -w -X github.com/pulumi/pulumi/sdk/v3/go/common/version.Version=$version" \
         -o "$out/pulumi-session" ./session ;;
     gen-sdk)
-      command -v go >/dev/null || { echo "tools: no Go found; install Go 1.26, or use \`pulumi package gen-sdk\` (docs/user/sdks.md)" >&2; exit 1; }
+      command -v go >/dev/null || { echo "tools: no Go found; install Go 1.26, or use \`pulumi package gen-sdk\` (tools/gen-sdk/README.md)" >&2; exit 1; }
       # Go builds nothing when nothing has changed; only the first build deserves a word.
       [ -x "$out/gen-sdk" ] || echo "tools: building gen-sdk from tools/gen-sdk (a few minutes, once)"
       scripts/go.sh -C tools/gen-sdk build -ldflags "-s -w" -o "$out/gen-sdk" . ;;

@@ -1,4 +1,4 @@
-<!-- The Maven project of a Pulumi program on a generated Java SDK; see "A Java project" in docs/user/sdks.md. -->
+<!-- The Maven project of a Pulumi program on a generated Java SDK; see "A Java project" in tools/gen-sdk/README.md. -->
 <project>
   <modelVersion>4.0.0</modelVersion>
   <groupId>example</groupId><artifactId>shop</artifactId><version>1</version>

@@ -214,7 +214,7 @@ impl<'a> Packages<'a> {
 
 /// Ends the help for a name that `aws-native` lacks.
 pub(crate) const IF_NEWER: &str =
-    "(if it is newer than the provider, see \"Newer types and inputs\" in the manual's migration.md)";
+    "(if it is newer than the provider, see \"Newer types and inputs\" in the manual's generator.md)";
 
 fn not_found(kind: &str, target: &Target, packages: &[Rc<LoadedPackage>], alternatives: &[&str]) -> Diagnostic {
     let native = packages.iter().find(|package| package.descriptor.name() == AWS_NATIVE);

@@ -31,7 +31,8 @@ pub(crate) fn default_provider_package(urn: &Urn) -> Option<&str> {
 
 /// Adds the settings in `stack_json` that `inputs` do not override.
 ///
-/// The engine passes them decrypted and unmarked, so all but the region are treated as secrets.
+/// The engine passes them decrypted and unmarked, so all but the region are treated as secrets. A diff therefore hides
+/// inherited default tags, unless the stack sets the package's own `defaultTags`.
 pub(crate) fn apply(inputs: &mut Map, stack_json: &str) {
     if inputs.insert(MARKER.to_owned(), true.into()).is_some() {
         return;

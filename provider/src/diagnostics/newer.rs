@@ -1,6 +1,6 @@
 //! The advice for a type or an input that this provider lacks, and that AWS may have added since it was built.
 
-const SECTION: &str = "see \"Newer types and inputs\" in the manual's migration.md";
+const SECTION: &str = "see \"Newer types and inputs\" in the manual's generator.md";
 
 /// The sentence for an unknown type. The package comes before the `ExtensionResource`, because only the package can
 /// take over a deployed resource through an alias.

@@ -25,7 +25,10 @@ export interface FunctionCodeArgs {
     path?: pulumi.Input<string | pulumi.asset.Asset | pulumi.asset.Archive>;
     /** An asset or archive, such as an `AssetArchive` that puts a layer's folder below `nodejs`. */
     source?: BucketObjectArgs["source"];
-    /** The files to omit, as patterns of a `.gitignore` file, such as `.env` or `*.map`. */
+    /**
+     * The files to omit, as patterns of a `.gitignore` file, such as `.env` or `*.map`. They match the paths in the zip
+     * file, so a folder that `source` puts below `nodejs` needs patterns such as `/nodejs/tests`.
+     */
     exclude?: BucketObjectArgs["exclude"];
 }
 
@@ -33,6 +36,7 @@ export interface FunctionCodeArgs {
  * Uploads code as a `BucketObject`, and returns the `code` of a function or the `content` of a layer.
  *
  * Changed content gets a new key, which updates the function. The old object is deleted after that update.
+ * It replaces a `LayerVersion`, so one inside a protected component needs `protect: false`.
  *
  * @param name The name of the `BucketObject`.
  * @param opts Its options. `protect` is not inherited, because every change of the code replaces the object.

@@ -2,6 +2,9 @@
 //
 // The Go provider's own errors, such as "unexpected Asset property value", do not name the cause. So each request waits
 // for a probe. The wait is an empty `dependsOn`, which leaves no trace in the state.
+//
+// The probe is a function call. A program that assigns explicit providers with a resource transform must also assign them
+// with an invoke transform, or the probe starts the default provider. The Python package does the same.
 "use strict";
 
 const pulumi = require("@pulumi/pulumi");

@@ -1,4 +1,8 @@
 //! Sends an event to a custom resource's function and waits for its response in S3.
+//!
+//! The function is invoked asynchronously, and uploads to a presigned URL. That URL expires with the credentials that
+//! signed it, and after seven days at most, which therefore also limits `customTimeouts`. Unlike CloudFormation, the
+//! provider adds no `ServiceToken` to `ResourceProperties`.
 
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;

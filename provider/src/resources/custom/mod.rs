@@ -2,6 +2,28 @@
 //!
 //! A physical resource that the function has named stays in the state until the function is sent a Delete event for it.
 //! [`state`] decides which events are due; `create`, `update` and `delete` send them.
+//!
+//! An event is *unanswered* if it times out, is canceled, or gets a response that is invalid or over 16 MiB. A *late
+//! response* arrives after the wait has ended; later runs look for it for seven days from the event.
+//!
+//! | What happened | Events of the next `pulumi up` |
+//! |---|---|
+//! | Create failed | Delete, if the response named a physical id. Then Create |
+//! | Create was unanswered | Delete for the id in a late response, or else for the `RequestId`. Then Create |
+//! | An Update A → B failed or was unanswered | The same Update, unless a late response reports success |
+//! | The same, and the program now says C | An Update B → A, then A → C |
+//! | A failed Update named another physical id | Delete for that id, unless it is the name of a log stream |
+//! | The Delete for a replaced physical id failed | That Delete again, to the old function while it exists |
+//!
+//! `pulumi destroy` also sends Delete for each of these ids. A clean-up that fails is a warning; previews then show an
+//! update, and each run tries again. Only two events are tried once: the rollback B → A before another Update, and a
+//! Delete for an id that no successful response has named.
+//!
+//! If a replacement has the old resource's physical id, the Delete for the old one would destroy both. It is omitted,
+//! even in a later run, but only if one provider instance manages both resources.
+//!
+//! A run that is killed during an event stores nothing in the state. The next run with the same Pulumi home warns once,
+//! with the physical id or the location of the response, and the user must delete what the function created.
 
 use tokio_util::sync::CancellationToken;
 use value::{Map, Value};

@@ -1,6 +1,13 @@
 //! Implements `ExtensionResource`, which manages any registry type by its raw CloudFormation properties.
 //!
 //! It builds metadata from the inputs and runs the lifecycle of standard resources with it.
+//!
+//! - A refresh updates only the keys that the program wrote. Lists, tags and IAM policy documents are compared as a
+//!   whole, so an item that someone adds to a list counts as a change.
+//! - If the type has no `read` handler, the outputs repeat the inputs, and a refresh notices no change.
+//! - An edit that replaces the resource deletes the old one first. `pulumi up --replace` creates the new one first, so
+//!   it needs `deleteBeforeReplace` if both have the same name.
+//! - `autoNaming` does not rename an existing resource.
 
 use std::sync::Arc;
 

@@ -90,7 +90,7 @@ async fn three_reasons_why_a_type_is_missing() {
             "resource type aws-native:test:Newer not found in version {version} of the aws-native plugin; check \
              the spelling. A type that is newer than this provider needs a newer release, a package from \
              `pulumi package add`, or for a new resource an ExtensionResource; see \"Newer types and inputs\" in the \
-             manual's migration.md"
+             manual's generator.md"
         )
     );
     // (c) Cloud Control does not have it.

@@ -154,7 +154,7 @@ fn hints_select_this_provider() {
 
     // Without the version, `package add` takes the newest plugin in the cache.
     let pinned = format!("aws-native@{VERSION}");
-    for file in ["docs/user/packages.md", "examples/package/Pulumi.yaml"] {
+    for file in ["docs/user/generator.md", "examples/package/Pulumi.yaml"] {
         let text = fs::read_to_string(repository().join(file)).unwrap();
         assert!(text.contains(&pinned) && !text.contains(" aws-native --"), "{file} must use {pinned}");
     }

@@ -5,11 +5,11 @@ use serde_json::json;
 use super::*;
 use crate::support::{Provider, assert_error};
 
-const SECTION: &str = "see \"Newer types and inputs\" in the manual's migration.md";
+const SECTION: &str = "see \"Newer types and inputs\" in the manual's generator.md";
 
 #[test]
 fn explain_names_the_remedies_unless_the_name_is_a_typo_or_a_classic_one() {
-    let manual = fs::read_to_string(repository().join("docs/user/migration.md")).unwrap();
+    let manual = fs::read_to_string(repository().join("docs/user/generator.md")).unwrap();
     assert_contains(&manual, &["\n## Newer types and inputs\n"]);
 
     for (name, expected, is_advised) in [
@@ -33,7 +33,7 @@ async fn unknown_input_names_the_section_unless_it_has_another_explanation() {
         assert_error(bucket.check(&json!({}), &inputs).await, SECTION);
     }
     let error = format!("{:?}", bucket.check(&json!({}), &json!({"arn": "a"})).await.unwrap_err());
-    assert!(error.contains("read-only output") && !error.contains("migration.md"), "{error}");
+    assert!(error.contains("read-only output") && !error.contains("generator.md"), "{error}");
 }
 
 #[test]
