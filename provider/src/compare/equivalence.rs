@@ -168,6 +168,9 @@ fn is_sent_alike(first: &Value, second: &Value, place: Place) -> bool {
 }
 
 /// Whether `first` is a KMS alias that could refer to the key `second`.
+///
+/// The alias is not resolved, so a refresh misses that someone has selected another key. A program that needs to notice
+/// that must write the key's ARN.
 fn may_be_key_alias(first: &Value, second: &Value) -> bool {
     matches!((first.as_str(), second.as_str()), (Some(alias), Some(key)) if arn::may_be_alias_of(alias, key))
 }

@@ -1,4 +1,6 @@
 //! Matches a resource's outputs against the property and tag filters of `findResources`.
+//!
+//! A write-only property, such as a database's password, never matches, because AWS does not return it.
 
 use metadata::view::{Property, Resource};
 use value::{Map, Value};

@@ -98,6 +98,9 @@ fn handler_actions(resource: Resource, operation: Operation) -> Vec<&'static str
 }
 
 /// The actions of every feature, as in a schema, separated by spaces. An extension resource also needs those of its type.
+///
+/// An object always needs `ListBucket`, `GetObject`, `PutObject` and `DeleteObject`. Its other actions serve only
+/// versioned buckets, multipart uploads, `acl`, `tags` and KMS.
 fn hand_written_actions(name: &str, operation: Operation) -> Option<&'static str> {
     use Operation::{Create, Delete, List, Read, Update};
     Some(match (name, operation) {

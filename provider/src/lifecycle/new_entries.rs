@@ -1,6 +1,10 @@
 //! Makes a refresh report a new foreign entry in a shared list that grants access, so that a drift job fails.
 //!
 //! Such an entry stays out of the inputs, and the refresh's Diff gets no old outputs, so Read passes it the list's name.
+//!
+//! That covers the rules of security groups and the policies of IAM resources, if the program sets the list and does
+//! not ignore it. In other shared lists, such as a topic's subscriptions, a new entry only causes a warning. An entry
+//! is new until a refresh or an update has stored it in the outputs.
 
 use value::Map;
 

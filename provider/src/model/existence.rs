@@ -50,6 +50,9 @@ pub(crate) fn is_stateful(cfn_type: &str) -> bool {
 }
 
 /// [`is_stateful`] for one resource. The data of a cluster's instance is the cluster's.
+///
+/// No other property counts. A knowledge base's data source holds data even with `dataDeletionPolicy: RETAIN`, and so
+/// does a harness with any kind of memory, because their deletes can remove data elsewhere.
 pub(crate) fn holds_data(cfn_type: &str, outputs: &Map) -> bool {
     let is_set = |property: &str| {
         let mut values = outputs.iter().filter(|(name, _)| name.eq_ignore_ascii_case(property));

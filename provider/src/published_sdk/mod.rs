@@ -3,6 +3,11 @@
 //! The engine prints the inputs that Read returns, with the types of the served schema. Under the version of a published
 //! SDK, an import outside a YAML project omits the inputs listed in [`missing`], and the schema replaces the types listed
 //! there. The schema keeps every resource and input, because YAML programs use them without an SDK.
+//!
+//! The table describes one SDK version, whichever the project uses. A newer SDK may have the omitted inputs, and an
+//! older one may lack printed names. A new value of an enum that the SDK has is printed as it is, and needs a newer
+//! SDK. A binary that runs from `PATH`, or under one of this provider's own versions, omits nothing, as a generated SDK
+//! needs.
 
 use std::path::Path;
 

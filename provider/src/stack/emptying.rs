@@ -2,6 +2,11 @@
 //!
 //! That starts only after Cloud Control has rejected the delete because of the contents. By then every ownership check has
 //! passed, and so have the caller's permission to delete and any hook, so nothing is emptied that would then stay.
+//!
+//! The requests use the provider's credentials, not the service role in `roleArn`. A repository needs
+//! `ecr:DeleteRepository`. Without the permissions to list and abort multipart uploads, a bucket's unfinished uploads
+//! are left to S3. Each request names the owner's account, so the emptying calls STS even with
+//! `skipRequestingAccountId`.
 
 use std::time::Duration;
 

@@ -8,6 +8,9 @@
 //! A read is not the inputs: it adds defaults and omits values that AWS never returns. An absent property is therefore
 //! drift only if an earlier read had it or should have had it. For example, take the inputs `{size: 1, key: k}` and the
 //! read `{size: 2, arn: x}`. The result is `{size: 2}` if AWS is known to return `key`, and `{size: 2, key: k}` if not.
+//!
+//! Two additions are not reported, and show only in the outputs: the keys that a map other than tags already had when
+//! the program first set it, if AWS keeps them, and a null property that someone adds to a JSON document.
 
 use metadata::model::EqualityHint;
 use metadata::view::{Property, Type};

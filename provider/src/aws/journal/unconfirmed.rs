@@ -3,6 +3,9 @@
 //! They are never resumed: the state normally has the resource, so another create of the URN is a replacement. But an
 //! engine can fail or be killed before it saves its state. A resource is therefore reported if its URN is
 //! created again and no call of that run carries its identifier.
+//!
+//! `pulumi do --stateless` never confirms a create, so its second create of a type advises an import of the first
+//! resource. It needs `PULUMI_AWS_NATIVE_JOURNAL=off`.
 
 use std::collections::{BTreeMap, HashSet};
 

@@ -2,6 +2,9 @@
 //!
 //! For example, the program has a rule with `action: {block: {}}`, which someone has set to `{count: {}}`. An edit of another
 //! rule sends the whole list, and a merge would keep `count` beside `block`. Once the old inputs have `count`, it goes.
+//!
+//! If the alternative has further values beside it, only the known pairs are recognized, such as `expirationInDays` and
+//! `expirationDate`. For another pair the update sends both, and AWS rejects it until the change is undone there.
 
 use value::{Map, Value};
 

@@ -1,4 +1,8 @@
 //! Gives the files of an archive the names and modes on Windows that the same checkout has on Unix.
+//!
+//! The same commit can still have another digest on Windows. Git may convert line endings (`core.autocrlf`) or write
+//! links as plain files (`core.symlinks`), and a script that starts with `#!` may lack the executable bit in Git, which
+//! `git update-index --chmod` sets. Any other executable needs a zip file that the user builds.
 
 use std::collections::BTreeMap;
 use std::io::{self, Cursor, Read};

@@ -1,4 +1,6 @@
 //! Implements refresh and import.
+//!
+//! An import downloads the object once, so that an asset with the same bytes causes no upload. Neither reads the ACL.
 
 use value::Map;
 

@@ -24,6 +24,12 @@
 //!
 //! Indexes keep the passes near linear, and give the same pairs at any size. Where they cannot, a budget ends the search.
 //! The elements that it leaves without a partner look removed and added, and an update stops before it drops their values.
+//!
+//! A value that the program does not set stays with its element only if that element is recognized. A key inside a
+//! nested object, such as the name of an agent memory's strategy, does not count, so an edit of that strategy drops
+//! what someone has set on it, as with the Go provider. An element without a key, such as a stage's method setting,
+//! loses such a value if the edit also changes the list's length, or if one of the program's values has drifted.
+//! Conversely, replacing one such element by another in one edit looks like a rename, and the new one keeps the value.
 
 pub(crate) mod clues;
 mod keys;

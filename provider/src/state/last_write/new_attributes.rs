@@ -3,6 +3,8 @@
 //! For example, a load balancer is written with `[a]` and reads back as `[a, x]`. A year later it reads as `[a, x, y]`.
 //! Only AWS can add a key to that list, and no update removes one, so `y` joins the record with its current value. A later
 //! change of that value is drift.
+//!
+//! If someone sets `y` before the first read that has it, their value therefore counts as AWS's default.
 
 use std::collections::HashSet;
 

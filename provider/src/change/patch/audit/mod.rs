@@ -14,6 +14,11 @@
 //! | is dropped, but only repeats or encodes a value beside it that stays | nothing |
 //!
 //! This looks only at the patched model, so it covers every pass of the merge.
+//!
+//! Three losses get no warning. A dropped value that the program omits has none unless it has changed since the stored
+//! read. After an import or a switch, an unrelated update can store a change to one of the program's values, which a
+//! later edit of the list then resets. And after a failed update, a change in the properties that it sent may as well
+//! be that update taking effect late.
 
 mod copies;
 mod entries;
