@@ -1,4 +1,28 @@
 //! The known configuration keys.
+//!
+//! This provider accepts more than the Go provider, which matters to a stack that switches back.
+//! Its version 1.74.1 fails on these:
+//!
+//! | Setting | What it accepts instead |
+//! |---|---|
+//! | the lock in `maxRetryRateTokens` | a number |
+//! | `ignoreTags` | the tags themselves, in the program |
+//! | `insecure`, even if false | a private authority in `AWS_CA_BUNDLE` |
+//! | `skipRequestingAccountId`, even if false | `skipCredentialsValidation`, which skips the same call to STS |
+//! | `skipGetEc2Platforms`, `skipMetadataApiCheck`, `skipRegionValidation`: false on an explicit provider | no value |
+//! | `assumeRole` or `endpoints` as a list, or `role_arn` | one object, with `roleArn` |
+//! | an account id without quotes, or with dashes in `allowedAccountIds` | twelve digits in quotes |
+//! | a region that only the AWS profile has | `region` |
+//!
+//! It ignores these without a message:
+//!
+//! - `protectData`, `allowDataLoss`, `strictValidation`, `ignoreRules` and `verifyDeletes`.
+//! - `exclusiveLists`, because it treats every list that a program sets as exclusive.
+//! - `assumeRoles` and `assumeRoleWithWebIdentity`. It does use a profile's roles, and `AWS_ROLE_ARN` with
+//!   `AWS_WEB_IDENTITY_TOKEN_FILE`.
+//! - `sourceIdentity` in `assumeRole`, so a trust policy that demands one denies the session.
+//! - The lists of accounts under `skipCredentialsValidation`, and a forbidden id with dashes.
+//! - `defaultTags` as a plain map, `cloudcontrolapi` in `endpoints`, and keys in snake case such as `auto_trim`.
 
 use value::{Map, Value};
 

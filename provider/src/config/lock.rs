@@ -2,6 +2,29 @@
 //!
 //! None of our code runs where Pulumi picks the Go provider, and that ignores the settings that it does not know. But its
 //! Configure parses `maxRetryRateTokens` as an integer before it calls AWS, and quotes any other value in its error.
+//!
+//! A stack is *pending* until `pulumi up` has stored the value with every `aws-native` provider in its state, and
+//! *locked* from then on. A refresh does not store it. These are the results of the Go provider 1.74.1, with Pulumi
+//! 3.253.0 and 3.274.1. Where it fails, it changes none of its resources.
+//!
+//! | The Go provider gets | Pending | Locked |
+//! |---|---|---|
+//! | `preview` or `up` in the project, also with a replacement that deletes first | fails | fails |
+//! | `refresh` | runs | fails |
+//! | `destroy`, also in an empty folder or with `--continue-on-error` | deletes everything | fails |
+//! | `up` of an empty program | deletes everything | fails |
+//! | `up` without the setting in the configuration, as from an older checkout | runs | runs, and unlocks the state |
+//!
+//! The lock has these limits:
+//!
+//! - A run that fails on it may already have changed the resources of other providers, including those of an SDK
+//!   version for which the engine finds this provider.
+//! - On an explicit provider it stops a destroy and a refresh, but not an `up`, which takes the program's arguments and
+//!   so removes the lock. The argument `skipRequestingAccountId: false` stops that too, as the Go provider rejects it.
+//! - Adding it to an explicit provider is one update, which fails `--expect-no-changes` until it is deployed.
+//! - A number in the setting is never overwritten. In the configuration it leaves the stack unlocked, and on an
+//!   explicit provider it leaves the stack pending. ubx accepts only a number, so its stacks cannot be locked.
+//! - A later Go provider may parse the setting differently.
 
 use std::collections::BTreeMap;
 

@@ -25,6 +25,9 @@ pub(super) fn after_request(state: StoredState, ending: Ending) -> StoredState {
 }
 
 /// The failed write that an update finishes.
+///
+/// A failed create of the Go provider is recognized only while the program is unchanged. With an edit of only tags, the
+/// update can therefore skip the write-only inputs, so such a run should be finished before a switch.
 pub(super) fn finished_by(request: &UpdateRequest, state: &StoredState, plan: &Plan) -> Option<Unfinished> {
     match state.creation() {
         Creation::Failed => Some(Unfinished::Create),

@@ -4,6 +4,11 @@
 //! anyone writes them. Once an import or the Go provider's refresh has copied one to the inputs, no update would end that
 //! drift. For example, a load balancer's `access_logs.s3.prefix=""` joins AWS's form when it survives, whereas
 //! `waf.fail_open.enabled=true` does not.
+//!
+//! So the first refresh after a switch can report false drift, which one update usually ends. The drift returns if the
+//! Go provider's refresh has stored a value as AWS spells it. The program must then use that spelling: `rate(1 hour)`
+//! for `rate(60 minutes)`, CORS headers in lower case, a public key with its final newline, or a trail's default event
+//! selector.
 
 use std::borrow::Cow;
 
