@@ -23,6 +23,7 @@
 //! - `sourceIdentity` in `assumeRole`, so a trust policy that demands one denies the session.
 //! - The lists of accounts under `skipCredentialsValidation`, and a forbidden id with dashes.
 //! - `defaultTags` as a plain map, `cloudcontrolapi` in `endpoints`, and keys in snake case such as `auto_trim`.
+//! - `defaultTags` for the types that only this provider tags, so it removes those tags.
 
 use value::{Map, Value};
 

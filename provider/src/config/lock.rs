@@ -25,6 +25,8 @@
 //! - A number in the setting is never overwritten. In the configuration it leaves the stack unlocked, and on an
 //!   explicit provider it leaves the stack pending. ubx accepts only a number, so its stacks cannot be locked.
 //! - A later Go provider may parse the setting differently.
+//! - Removing it takes an `up` with this provider. If the preview fails on a type that this provider lacks,
+//!   `up --skip-preview` fails too, but can still unlock the stack.
 
 use std::collections::BTreeMap;
 
