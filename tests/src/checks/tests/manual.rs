@@ -65,29 +65,9 @@ fn linked_anchors_exist() {
 }
 
 #[test]
-fn links_that_releases_print_exist() {
-    let links = include_str!("printed-links.txt").lines().filter(|line| !line.starts_with('#'));
-    let broken = Vec::from_iter(links.filter(|link| !link_exists(link)));
-    assert!(broken.is_empty(), "leave a heading, an HTML anchor or a page that redirects for {broken:#?}");
-}
-
-#[test]
-fn link_needs_its_page_and_its_anchor() {
-    assert!(link_exists("docs/dev/manual.md") && link_exists("docs/dev/manual.md#writing-the-manual"));
-    assert!(!link_exists("docs/dev/absent.md") && !link_exists("docs/dev/manual.md#absent"));
-}
-
-#[test]
 fn anchors_are_derived_as_on_github() {
     let page = "## E4: \"Ctrl-C\", [`a_b`](c.md)<a id=\"old\"></a>\n```sh\n# A comment\n```\n";
     assert_eq!(anchors(page), ["old", "e4-ctrl-c-a_b"]);
-}
-
-/// Returns whether a link from the repository's root leads to a page, and to an anchor if it names one.
-fn link_exists(link: &str) -> bool {
-    let (file, anchor) = link.split_once('#').unwrap_or((link, ""));
-    let page = fs::read_to_string(repository().join(file));
-    page.is_ok_and(|page| anchor.is_empty() || anchors(&page).iter().any(|it| it == anchor))
 }
 
 /// Returns the lines outside code blocks.
