@@ -21,8 +21,9 @@ fn install(sandbox: &Sandbox) {
 fn versions() -> Vec<String> {
     let changelog = fs::read_to_string(repository().join("CHANGELOG.md")).unwrap();
     let headings = changelog.lines().filter_map(|line| line.strip_prefix("## ")?.split(' ').next());
-    let versions: Vec<_> = headings.map(str::to_owned).collect();
-    assert_eq!(versions[0], VERSION, "the first section of the changelog is not that of the version in Cargo.toml");
+    let is_version = |word: &&str| word.starts_with(|first: char| first.is_ascii_digit());
+    let versions: Vec<_> = headings.filter(is_version).map(str::to_owned).collect();
+    assert_eq!(versions[0], VERSION, "the first release in the changelog is not the version in Cargo.toml");
     let released = (1000..=1007).rev().map(|patch| format!("1.85.{patch}")).chain(["1.85.0".to_owned()]);
     assert!(versions.ends_with(&released.collect::<Vec<_>>()), "{versions:?}");
     versions
