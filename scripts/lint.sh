@@ -26,6 +26,6 @@ scripts/reference.sh types
 
 unformatted=$(files '*.go' | xargs "$(go env GOROOT)/bin/gofmt" -l)
 [ -z "$unformatted" ] || { echo "lint: run \`gofmt -w ${unformatted//$'\n'/ }\`" >&2; exit 1; }
-scripts/go.sh run github.com/rhysd/actionlint/cmd/actionlint@v1.7.12 .github/workflows/*.yml examples/typescript-function/deploy.yml
+scripts/go.sh run github.com/rhysd/actionlint/cmd/actionlint@v1.7.12 .github/workflows/*.yml examples/ci/deploy.yml
 # gen-java needs a second version of Pulumi, so the turn `java` of .ci/run, which compiles that anyway, vets it.
 for tool in check-clients gen-sdk pulumi-cli; do scripts/go.sh -C "tools/$tool" vet ./...; done

@@ -16,6 +16,8 @@ emulator() { cloudcontrol-emulator "$@"; }
 
 deploy() { pulumi up --skip-preview "$@"; }
 
+copy_ci_scripts() { cp -R "$(dirname "${BASH_SOURCE[0]}")/../../examples/ci" .; }
+
 # Unlike `!`, this ends a script under `set -e`.
 fails() { if "$@"; then echo "succeeded: $*" && return 1; fi; }
 

@@ -1,4 +1,4 @@
-"""Deploys the example of docs/user/typescript-python.md for one language. It has the environment of test_extras.py.
+"""Deploys the tutorial of examples/typescript-function or python-function. It has the environment of test_extras.py.
 
 `pulumi up` runs the program if the language's host is on PATH, as with an official release. The CLI that
 scripts/tools.sh builds has no such host, so the Automation API then runs the same files.
@@ -32,7 +32,7 @@ class Example(Project):
         # A function's code is write-only, so the emulator would mask it.
         with mock.patch.dict(os.environ, CLOUDCONTROL_EMULATOR_SHOW_SECRETS="true"):
             super().__init__(cleanup)
-        # As on the page, only the stack's configuration has the region.
+        # As in the tutorial, only the stack's configuration has the region.
         del self.env["AWS_REGION"]
         self.folder = self.root / "example"
         source = EXAMPLES / ("typescript-function" if IS_NODEJS else "python-function")
@@ -67,7 +67,7 @@ class Example(Project):
         archive = self.root / "provider.tar.gz"
         with tarfile.open(archive, "w:gz", compresslevel=0) as file:
             file.add(BINARIES / PLUGIN, PLUGIN)
-        workflow = (EXAMPLES / "typescript-function/deploy.yml").read_text()
+        workflow = (EXAMPLES / "ci/deploy.yml").read_text()
         (script,) = re.findall(r"- run: \|\n((?: {10}.*\n)+)", workflow)
         self.command("bash", "-ec", script, ARCHIVE_URL=archive.as_uri(), RUST_PROVIDER=str(self.root / "rust"))
         self.command(self.root / "rust" / PLUGIN, "install", "--project")

@@ -29,7 +29,7 @@ jobs:
         with:
           role-to-assume: ${{ vars.ROLE_ARN }}
           aws-region: eu-west-1
-      - run: bash deploy.sh dev
+      - run: bash ci/deploy.sh prod
       - uses: actions/cache/save@v4
         if: always()
         with:

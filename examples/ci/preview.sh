@@ -1,0 +1,12 @@
+#!/usr/bin/env bash
+# usage: preview.sh STACK
+# Previews a stack of the current project with the pinned provider.
+set -eu
+bash "$(dirname "$0")/install.sh"
+provider="$RUST_PROVIDER/pulumi-resource-aws-native"
+
+# Without `--strict`, because the lock is still pending in the pull request that switches the project.
+"$provider" doctor --stack "$1"
+# A `version` in the `plugins` block would leave the SDK's other versions to the Go provider.
+"$provider" doctor --stack "$1" | grep '^plugin .* any version: this provider'
+PULUMI_AWS_NATIVE_JOURNAL=off pulumi preview --diff --stack "$1"
