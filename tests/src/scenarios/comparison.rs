@@ -1,4 +1,4 @@
-//! `make demo-peer`: deploys and refreshes the README's program under each provider, and prints the next plan.
+//! `make demo-peer`: deploys and refreshes `examples/cognito-user` under each provider, and prints the next plan.
 
 use std::fs;
 use std::io::Write;
@@ -12,6 +12,7 @@ use crate::harness::cloud::Cloud;
 use crate::harness::sandbox::Sandbox;
 
 const PROVIDER: &str = "pulumi-resource-aws-native";
+const PROGRAM: &str = "examples/cognito-user/Pulumi.yaml";
 const COMMANDS: &str = "$ pulumi up --yes; pulumi refresh --yes; pulumi preview";
 const NO_PEER: &str = "For the Go provider's half, download its plugin and name the folder:
     pulumi plugin install resource aws-native 1.74.1
@@ -29,8 +30,8 @@ pub fn demo(peer: Option<&Path>, out: &mut impl Write) -> Result<()> {
     if let Some(binary) = &peer {
         ensure!(binary.is_file(), "{} is missing. {NO_PEER}", binary.display());
     }
-    let program = readme_block("yaml")?;
-    writeln!(out, "Each provider deploys the README's program to an emulator of its own:\n\n{program}\n{COMMANDS}")?;
+    let program = fs::read_to_string(repository().join(PROGRAM)).with_context(|| format!("reading {PROGRAM}"))?;
+    writeln!(out, "Each provider deploys {PROGRAM} to an emulator of its own:\n\n{program}\n{COMMANDS}")?;
 
     let theirs = peer.map(|binary| plan_after_refresh(&program, Some(&binary))).transpose()?;
     if let Some(plan) = &theirs {

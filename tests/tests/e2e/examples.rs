@@ -65,7 +65,9 @@ fn every_example_has_a_test() {
     assert_eq!(
         names,
         [
+            "ci",
             "cloudformation",
+            "cognito-user",
             "first-steps",
             "function-from-folder",
             "instance",

@@ -1,4 +1,4 @@
-//! Keeps the README's program and this provider's half of its comparison true. `make demo-peer` also runs the Go provider.
+//! Keeps this provider's half of the README's comparison true. `make demo-peer` also runs the Go provider.
 
 use std::path::Path;
 
