@@ -8,4 +8,5 @@ mod includes;
 mod index;
 mod layers;
 mod manual;
+mod mentions;
 mod turns;

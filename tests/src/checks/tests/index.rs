@@ -1,51 +1,55 @@
-//! Checks that `docs/README.md`, or the emulator's index, lists every page of the manual.
+//! Checks that `docs/README.md` lists the pages for users, and `CONTRIBUTING.md` those for maintainers.
 
 use std::fs;
-use std::path::{Path, PathBuf};
 
+use super::manual::files;
+use crate::checks::architecture::ALLOWED;
 use crate::harness::binaries::repository;
 
-fn pages_below(folder: &Path) -> Vec<PathBuf> {
-    let mut pages = Vec::new();
-    for entry in fs::read_dir(folder).unwrap() {
-        let path = entry.unwrap().path();
-        if path.is_dir() {
-            pages.extend(pages_below(&path));
-        } else if path.extension() == Some("md".as_ref()) {
-            pages.push(path);
-        }
+const USERS_INDEX: &str = "docs/README.md";
+const MAINTAINERS_INDEX: &str = "CONTRIBUTING.md";
+
+/// Returns the pages that may list `page`, of which one must. It is empty for a page that needs no entry.
+fn indexes(page: &str) -> Vec<String> {
+    let is_crate = |folder: &str| ALLOWED.iter().any(|(name, _)| *name == folder);
+    match Vec::from_iter(page.split('/')).as_slice() {
+        ["docs", "README.md"] => Vec::new(),
+        ["docs", "dev" | "decisions", ..] => vec![MAINTAINERS_INDEX.to_owned()],
+        ["docs", ..] => vec![USERS_INDEX.to_owned()],
+        [folder, "README.md"] if is_crate(folder) => vec![USERS_INDEX.to_owned()],
+        [folder, "docs", ..] if is_crate(folder) => vec![USERS_INDEX.to_owned(), format!("{folder}/README.md")],
+        _ => Vec::new(),
     }
-    pages
 }
 
-fn linked_from_index_of(folder: &Path) -> Vec<PathBuf> {
-    let index = fs::read_to_string(folder.join("README.md")).unwrap();
-    let links = index.split("](").skip(1).filter_map(|rest| rest.split([')', '#']).next());
-    links.map(|link| folder.join(link)).collect()
+fn links_to(index: &str, page: &str) -> bool {
+    let (index, page) = (repository().join(index), repository().join(page).canonicalize().unwrap());
+    let text = fs::read_to_string(&index).unwrap_or_default();
+    let mut links = text.split("](").skip(1).filter_map(|rest| rest.split([')', '#']).next());
+    links.any(|link| index.with_file_name(link).canonicalize().is_ok_and(|target| target == page))
 }
 
 #[test]
 fn index_links_to_every_page() {
-    let docs = repository().join("docs");
-    let index_path = docs.join("README.md");
-    let mut linked = linked_from_index_of(&docs);
-    assert!(linked.contains(&docs.join("emulator/README.md")), "link to the emulator's index in docs/README.md");
-    linked.extend(linked_from_index_of(&docs.join("emulator")));
+    let mut missing = Vec::new();
+    for page in files().into_iter().filter(|file| file.ends_with(".md")) {
+        let indexes = indexes(&page);
+        if !indexes.is_empty() && !indexes.iter().any(|index| links_to(index, &page)) {
+            missing.push(format!("add {page} to {}", indexes.join(" or ")));
+        }
+    }
+    assert!(missing.is_empty(), "{}", missing.join("\n"));
+}
 
-    let mut missing = pages_below(&docs);
-    assert!(missing.contains(&docs.join("user/getting-started.md")), "the search found {missing:?}");
-    // These only redirect the links that releases print.
-    let redirects = [
-        "names.md",
-        "sdks.md",
-        "testing.md",
-        "user/emptying.md",
-        "user/write-only.md",
-        "dev/credential-outputs.md",
-        "dev/parity.md",
-        "dev/service-names.md",
-    ];
-    let unlisted = redirects.map(|page| docs.join(page));
-    missing.retain(|page| *page != index_path && !unlisted.contains(page) && !linked.contains(page));
-    assert!(missing.is_empty(), "add these pages to docs/README.md: {missing:#?}");
+#[test]
+fn each_kind_of_page_has_its_index() {
+    assert_eq!(indexes("docs/user/ci.md"), [USERS_INDEX]);
+    assert_eq!(indexes("docs/dev/manual.md"), [MAINTAINERS_INDEX]);
+    assert_eq!(indexes("docs/decisions/README.md"), [MAINTAINERS_INDEX]);
+    assert_eq!(indexes("yaml/README.md"), [USERS_INDEX]);
+    assert_eq!(indexes("emulator/docs/admin.md"), [USERS_INDEX, "emulator/README.md"]);
+    assert!(indexes("emulator/data/README.md").is_empty());
+
+    assert!(links_to(USERS_INDEX, "yaml/README.md"));
+    assert!(!links_to(USERS_INDEX, "Cargo.toml"));
 }

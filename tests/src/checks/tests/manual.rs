@@ -2,24 +2,37 @@
 
 use std::fs;
 use std::path::PathBuf;
+use std::process::Command;
 
 use crate::harness::binaries::repository;
 
+/// Returns the files that Git does not ignore, relative to the repository's root.
+pub(super) fn files() -> Vec<String> {
+    // An empty Git directory makes this work in a source archive too, and for a page that is not yet added.
+    let empty = tempfile::tempdir().unwrap();
+    let git = |arguments: &[&str]| {
+        let mut command = Command::new("git");
+        command.current_dir(repository()).env("GIT_DIR", empty.path()).env("GIT_WORK_TREE", repository());
+        let output = command.env_remove("GIT_INDEX_FILE").args(arguments).output().unwrap();
+        assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+        String::from_utf8(output.stdout).unwrap()
+    };
+    git(&["init"]);
+    git(&["ls-files", "--others", "--exclude-standard", "-z"]).split_terminator('\0').map(str::to_owned).collect()
+}
+
 fn pages() -> Vec<(PathBuf, String)> {
-    let folders = ["", "docs", "docs/decisions", "docs/dev", "docs/emulator", "docs/user", "examples"];
-    let beside_code = [
-        ".ci",
-        "cf-schemas/semantics",
-        "emulator/data",
-        "provider/compat",
-        "provider/tests/it/known_types",
-        "scripts/converter",
-        "yaml/tests",
-    ];
-    let entries =
-        folders.into_iter().chain(beside_code).flat_map(|folder| fs::read_dir(repository().join(folder)).unwrap());
-    let paths = entries.map(|entry| entry.unwrap().path()).filter(|path| path.extension() == Some("md".as_ref()));
+    let paths = files().into_iter().filter(|file| file.ends_with(".md")).map(|file| repository().join(file));
     paths.map(|path| (path.clone(), fs::read_to_string(path).unwrap())).collect()
+}
+
+#[test]
+fn pages_beside_the_code_are_checked() {
+    let files = files();
+    for page in ["README.md", ".ci/README.md", "docs/user/errors.md", "emulator/docs/admin.md", "yaml/README.md"] {
+        assert!(files.iter().any(|file| file == page), "{page} is not found");
+    }
+    assert!(!files.iter().any(|file| file.starts_with("generated/report/")));
 }
 
 #[test]
@@ -71,7 +84,7 @@ fn anchors_are_derived_as_on_github() {
 }
 
 /// Returns the lines outside code blocks.
-fn prose(page: &str) -> Vec<&str> {
+pub(super) fn prose(page: &str) -> Vec<&str> {
     let mut is_code = false;
     let mut lines = Vec::new();
     for line in page.lines() {
@@ -85,7 +98,7 @@ fn prose(page: &str) -> Vec<&str> {
 }
 
 /// Returns the page's HTML anchors, and those that GitHub derives from its headings.
-fn anchors(page: &str) -> Vec<String> {
+pub(super) fn anchors(page: &str) -> Vec<String> {
     let ids = page.split("<a id=\"").skip(1).filter_map(|rest| rest.split('"').next());
     let mut anchors = Vec::from_iter(ids.map(str::to_owned));
     for heading in prose(page).into_iter().filter(|line| line.starts_with('#')) {
