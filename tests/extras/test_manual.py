@@ -168,7 +168,7 @@ class Manual(unittest.TestCase):
             self.fail("\n".join(faults))
 
     def test_readme(self) -> None:
-        self.check_types(README)
+        self.assertEqual(type_errors().get(README, []), [])
 
     def test_guide_has_its_pages(self) -> None:
         self.assertLessEqual(GUIDE, set(PAGES))
