@@ -2,6 +2,10 @@
 //!
 //! An entry claims both, and its Delete looks for claims on both. A key stays the digest of one identifier, so the
 //! processes of earlier releases see these claims whichever identifier they have, and theirs count here.
+//!
+//! Only an ECS cluster or a Lambda function in an identifier has a second spelling. Without the caller's account, the
+//! resource's own ARN must supply one, so only clusters, services and functions have it then. In any other case, the
+//! Delete of an old entry deletes the resource that the new entry manages under the other spelling.
 
 use metadata::view::Resource;
 use value::Map;
