@@ -1,4 +1,7 @@
 //! Finds resources of one type by property values and tags.
+//!
+//! Only a search with a filter reads the listed resources. It skips those that were deleted meanwhile, the buckets of
+//! other regions and the associations of main route tables. A search without a filter returns whatever AWS lists.
 
 use futures_util::future::try_join_all;
 use value::{Map, Value};

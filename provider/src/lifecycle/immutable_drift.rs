@@ -1,6 +1,9 @@
 //! Makes a refresh report an immutable value that has changed since the stored outputs, so that a drift job fails.
 //!
 //! Such a value stays out of the inputs, and the refresh's Diff gets no old outputs, so Read passes it both versions.
+//!
+//! The job fails only until a refresh or an update has stored the value, and `pulumi preview --refresh` passes despite
+//! it. Every refresh still warns about the value, even under `ignoreChanges`.
 
 use value::Map;
 

@@ -3,6 +3,8 @@
 //! SDKs send null for an omitted property, element or entry of a typed value. In free-form JSON a null is data:
 //! `"ResultPath": null` makes a Step Functions state pass on its input, and `[null]` in an event pattern matches a null
 //! field. Check removes the first kind, so the rest of the lifecycle treats every null in free-form JSON as data.
+//!
+//! An `ExtensionResource` keeps such nulls only if its type is built in. A private or third-party type loses them all.
 
 use metadata::view::{Properties, Property, Resource, Type};
 use value::{Map, Value};

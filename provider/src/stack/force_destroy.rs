@@ -1,5 +1,7 @@
 //! The input `forceDestroy` of a bucket. It is taken off the inputs before the lifecycle sees them, so it cannot reach
 //! Cloud Control, and a successful write records it as an annotation.
+//!
+//! An import never sets it, so an imported bucket is emptied only after an update has recorded the program's value.
 
 use value::{Map, Value};
 

@@ -3,6 +3,8 @@
 //! Every upload puts a unique write ID into the object's metadata, and the state records it. The current object is
 //! overwritten or deleted only after a read has shown it to be ours, and only with the ETag or version of that read.
 //!
+//! The `id` is `BUCKET/KEY`. No warning tells a program that it has passed the `id` where another resource takes a key.
+//!
 //! | module | purpose |
 //! |---|---|
 //! | `inputs`, `exclude`, `settings`, `state`, `plan` | pure rules: validation, patterns, headers, ownership, Diff and generated keys |

@@ -5,6 +5,8 @@
 //! change of that value is drift.
 //!
 //! If someone sets `y` before the first read that has it, their value therefore counts as AWS's default.
+//! An edit of the list likewise takes the attributes that the program omits for AWS's defaults, even if someone has set
+//! them. Only an attribute that the program lists is certain to be checked for drift.
 
 use std::collections::HashSet;
 

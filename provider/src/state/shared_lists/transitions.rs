@@ -111,6 +111,9 @@ impl Ownership {
 
     /// The record after a refresh, whose `inputs` have the held entries. If the type's lists are exclusive, those that the
     /// program sets gain the foreign entries too, so that the plan shows their removal.
+    ///
+    /// An entry that appears between the refresh and the update therefore stays until the next refresh. The entry of a
+    /// separate resource is removed too, and again each time that Pulumi has created it anew.
     pub(crate) fn refreshed(&self, resource_type: ResourceType, inputs: &mut Map, live: &Map) -> Self {
         let mut record = self.clone();
         let is_exclusive = resource_type.tags.has_exclusive_lists(resource_type.cfn_type());
