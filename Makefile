@@ -255,7 +255,7 @@ check-sdk: generate ## Generate, compile and use the SDKs and their examples [SD
 
 .PHONY: check-extras
 check-extras: pulumi generate $(SDK_PYTHON) ## Install, type-check and deploy the companion packages of the published SDKs [SDK=python|nodejs] [ONLY=TEST]
-	@$(BUILD) --bin $(PLUGIN) --bin cloudcontrol-emulator
+	@$(BUILD) --bin $(PLUGIN) --bin cloudcontrol-emulator --bin pulumi-language-yaml
 	@$(foreach sdk,$(or $(SDK),python nodejs),scripts/check-extras.sh "$(sdk)" $(ONLY) &&) true
 
 .PHONY: check-sst
@@ -521,6 +521,10 @@ bench-converter: build ## Measure the converter's CPU time on 500 and 5,000 reso
 .PHONY: bench-discover
 bench-discover: build ## Measure a discovery of 1,000 and 10,000 resources, and one under a rate limit
 	@python3 -B scripts/converter/bench_discover.py bin
+
+.PHONY: bench-doctor
+bench-doctor: provider ## Measure the CPU time of `doctor` on 1,000 and 10,000 resources
+	@python3 -B scripts/bench_doctor.py bin/$(PLUGIN)
 
 .PHONY: bench-emulator
 bench-emulator: generate ## Measure the emulator's throughput, latency and memory
