@@ -213,7 +213,10 @@ fn a_forced_replacement_that_collides_succeeds_if_it_deletes_first() {
     sandbox.succeed(UP).unwrap();
     let replace = [UP, &["--replace", ORDERS_URN]].concat();
     let output = fails(&sandbox, &replace);
-    assert!(output.contains("with `--replace`, a new name deletes it with its data"), "{output}");
+    assert!(
+        output.contains("If you used `--replace`, read E146. In both cases, do not choose another name"),
+        "{output}"
+    );
     sandbox.edit(ORDERS, &format!("{ORDERS}    options: {{ deleteBeforeReplace: true }}\n")).unwrap();
     sandbox.succeed(&replace).unwrap();
 }

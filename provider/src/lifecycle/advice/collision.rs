@@ -113,8 +113,9 @@ pub(super) fn advice(resource: Resource, urn: &Urn, error: &CloudError, facts: &
         ),
         (Existence::Found(id), None, None) => format!(
             "find out who has \"{id}\".\n  \
-             If it is this resource, after a rename without `aliases` or with `--replace`, a new name deletes it \
-             with its data. Read E146 first.\n  \
+             If you renamed this resource in the program, add its old name to `aliases`. If you used `--replace`, \
+             read E146. In both cases, do not choose another name in AWS, because that deletes the existing resource \
+             with its data.\n  \
              If it is another resource, even in this program, choose another name.\n  \
              If it is yours and no stack manages it, import it:\n    \
              {}",
