@@ -37,6 +37,11 @@ pub(crate) fn has_version(version: &Version) -> bool {
     version.patch < FIRST_OWN_PATCH && *version != FIRST_RELEASE
 }
 
+/// The version of the newest published SDK that is known to lack the resource, if it does.
+pub(crate) fn version_without(token: &str) -> Option<&'static str> {
+    missing::Missing::load().lacks_resource(token).then_some(missing::SDK_VERSION)
+}
+
 /// Whether the project around the working directory, which the engine sets, is a YAML program and so has no SDK.
 pub(crate) fn is_yaml_project() -> bool {
     #[derive(Deserialize)]

@@ -11,6 +11,7 @@ use super::schema::{Package, decode};
 use page::Source;
 
 mod classic;
+mod cloudformation;
 mod lifecycle;
 mod manual;
 mod markdown;
@@ -21,6 +22,12 @@ mod text;
 pub(super) struct Arguments {
     /// Such as aws-native:s3:Bucket, s3:getBucket or AWS::S3::Bucket; s3:Bucket.tags selects a property, and E34 an error.
     /// A name from the aws package, such as aws.lb.Listener, gets its equivalent
+    ///
+    /// With CloudFormation's name of a type, the page also shows CloudFormation's names of its properties.
+    ///
+    /// A name from the aws package may be in any language's spelling, and a V2 suffix makes no difference. Start it with
+    /// `aws`, because some names mean different things in the two packages. In the answer, "none" means that the
+    /// resource must stay in the aws package, and `index` is the top-level module.
     #[arg(value_name = "TYPE", required_unless_present = "pages")]
     name: Option<String>,
     /// Also show nested types, at any depth
@@ -58,6 +65,12 @@ pub(super) fn run(
         }
         if arguments.nested {
             source.add_nested_types(&mut page, usize::MAX)?;
+        }
+        if let Some(resource) = resource_by_token(token).filter(|_| path.is_empty()) {
+            cloudformation::add_availability(&mut page, resource);
+        }
+        if let Some(resource) = (embedded.resource_by_cfn_type)(name) {
+            cloudformation::add_names(&mut page, resource, path);
         }
         return Ok(out.write_all(text::render(&page).as_bytes())?);
     }

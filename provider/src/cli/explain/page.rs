@@ -32,6 +32,9 @@ pub(super) struct Section {
 #[derive(Clone, Serialize)]
 pub(super) struct Property {
     pub name: String,
+    /// Only on a page that was requested by CloudFormation's name of the type.
+    #[serde(skip)]
+    pub cfn_name: Option<&'static str>,
     /// Such as `list of s3:BucketRule`. Only the names of nested types contain a colon.
     pub r#type: String,
     pub required: bool,
@@ -157,7 +160,8 @@ fn add_resource(page: &mut Page, spec: &Value, resource: Option<Resource>) {
     let mut outputs = properties(&spec["properties"], &Value::Null);
     outputs.retain(|output| spec["inputProperties"][&output.name].is_null());
     let text = lifecycle::id(&page.token, resource);
-    outputs.insert(0, Property { name: "id".to_owned(), r#type: "string".to_owned(), required: false, text });
+    let id = Property { name: "id".to_owned(), cfn_name: None, r#type: "string".to_owned(), required: false, text };
+    outputs.insert(0, id);
     let names = inputs.iter().map(|input| input.name.as_str());
     let echoed: Vec<_> = names.filter(|name| !spec["properties"][*name].is_null()).collect();
     let note = match echoed.len() {
@@ -174,6 +178,7 @@ fn add_resource(page: &mut Page, spec: &Value, resource: Option<Resource>) {
 fn properties(specs: &Value, required: &Value) -> Vec<Property> {
     let all = specs.as_object().into_iter().flatten().map(|(name, spec)| Property {
         name: name.clone(),
+        cfn_name: None,
         r#type: type_name(spec),
         required: elements(required).iter().any(|required| required == name),
         text: describe(spec),

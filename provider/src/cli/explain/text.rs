@@ -14,8 +14,9 @@ pub(super) fn render(page: &Page) -> String {
         push_section(&mut out, &format!("TYPE {}", section.title), section);
     }
     if let Some(property) = page.properties().find(|property| page.missing_types(property).next().is_some()) {
+        let name = page.cfn_type.filter(|_| property.cfn_name.is_some()).unwrap_or(&page.token);
         out += "\nTo see nested types, add --nested or select a property:\n";
-        out += &format!("  explain {}.{}\n", page.token, property.name);
+        out += &format!("  explain {}.{}\n", name, property.name);
     }
     out
 }
@@ -25,7 +26,8 @@ fn push_section(out: &mut String, heading: &str, section: &Section) {
     push_markdown(out, &section.text, 2);
     for property in &section.properties {
         let required = if property.required { " (required)" } else { "" };
-        *out += &format!("\n  {}: {}{required}\n", property.name, property.r#type);
+        let cfn_name = property.cfn_name.map(|name| format!(", in CloudFormation: {name}")).unwrap_or_default();
+        *out += &format!("\n  {}: {}{required}{cfn_name}\n", property.name, property.r#type);
         push_markdown(out, &property.text, 6);
     }
 }
