@@ -13,6 +13,7 @@ use crate::rpc::VERSION;
 mod doctor;
 mod engine;
 mod explain;
+mod findings;
 mod home;
 mod install;
 mod plugin_cache;
@@ -56,8 +57,23 @@ struct Cli {
 #[derive(Debug, Subcommand)]
 enum Command {
     /// Switch the current project to this provider, and lock stacks so that the Go provider fails instead of running
+    ///
+    /// It copies this binary into the project, adds a `plugins` block to Pulumi.yaml, sets the lock in each named stack,
+    /// and prints the report of `doctor` and the next steps. It deploys nothing. The copy's folder has its own
+    /// .gitignore, and is omitted from the archives that this provider uploads.
+    ///
+    /// A YAML program has no SDK, so give `--as` the number that `--version` prints. With Pulumi's own YAML host, also
+    /// set the resource option `version` to that number. Otherwise the CLI loads the provider's schema again in every
+    /// run, which is slow. A trial may cache that schema in the folder `schemas` of the Pulumi home, which you can delete.
     Switch(switch::Arguments),
     /// Copy this binary into the project, or into Pulumi's plugin cache with a backup of the Go plugin
+    ///
+    /// From the cache, Pulumi uses the binary for every program on this machine that requests that version. It also
+    /// uses it for those that request none, unless the cache has a newer version.
+    ///
+    /// To upgrade the cache, give `--as` for each SDK version, for this binary's own version, which Pulumi records in
+    /// packages, and for every earlier version in the changelog, because a stack's state can request any of them.
+    /// Raising a requested version replaces no resource.
     Install {
         /// Install the binary of a switched project, as in a new clone; before a switch, needs --as and sets no lock
         #[arg(long)]
@@ -72,7 +88,27 @@ enum Command {
         #[arg(long = "as", value_name = "VERSION", value_parser = parse_version)]
         versions: Vec<Version>,
     },
-    /// Show which plugin the engine would load, and check the CLI's version, lock, credentials, account, region and endpoint
+    /// Name the resources that need a step, and check the plugin, the CLI's version, lock, credentials, account, region and endpoint
+    ///
+    /// It changes nothing. It reads the state and the settings of the selected stack, but not the arguments of explicit
+    /// providers. If every resource has an explicit provider, a missing region is no failure, and the checks of AWS are
+    /// skipped. Outside a project, `--stack ORG/PROJECT/STACK` checks that stack's state, and the settings come from
+    /// the environment. A role or an endpoint that was set without `--path` is a failure.
+    ///
+    /// A line `step` names resources that need a step from you, and never changes the exit status. These two show until
+    /// they are repaired: a secret that the state has in clear, and the item of a separate resource that a refresh has
+    /// recorded as inline. The others show until this provider has deployed the stack: a failed run, `emptyOnDelete`,
+    /// `replaceWith` with an explicit name, and an output that becomes secret. They are found without reading any
+    /// secret. The state does not show lookups, the items that AWS services add, or separate resources in other stacks.
+    ///
+    /// It warns if Pulumi would use the Go provider for a resource in the state, or if this provider lacks its type.
+    /// In a project, it skips the checks of the state if reading it needs a prompt or takes over 10 seconds; `--strict`
+    /// waits five minutes. The line `version` describes the binary that you ran, and `plugin` says if Pulumi would load
+    /// another build of this provider, which is no failure.
+    ///
+    /// Run `--strict` after `pulumi up`, which stores the lock. An unlocked stack passes, and `protectData` is not
+    /// required. Only a run shows which version a program requests, so a project on a published SDK passes only if
+    /// Pulumi would use this provider for every version, as after `switch`.
     Doctor {
         /// The stack whose aws-native settings and state are checked [default: the current project's selected stack]
         #[arg(long, short)]

@@ -9,6 +9,7 @@ use serde::Deserialize;
 use serde_json::Value as Json;
 use value::Urn;
 
+use super::findings::Records;
 use super::plugin_cache::{is_this_provider, tolerant_version};
 use super::plugin_lookup::{Lookup, Origin, Plugin};
 use super::plugin_report::switch_advice;
@@ -47,6 +48,8 @@ pub(super) struct State {
     providers: Vec<Provider>,
     /// The tokens of the `aws-native` resources. Those of a parameterized package start with its own name.
     types: BTreeSet<String>,
+    /// `None` if a record has an unexpected format, which must not fail the other checks.
+    pub(super) records: Option<Records>,
 }
 
 struct Provider {
@@ -69,13 +72,14 @@ struct Request {
 impl State {
     /// Parses the output of `pulumi stack export`.
     pub(super) fn parse(export: &[u8]) -> Option<Self> {
+        let records = Records::parse(export);
         let export: Export = serde_json::from_slice(export).ok()?;
         let resources = export.deployment.and_then(|deployment| deployment.resources).unwrap_or_default();
         let references = resources.iter().filter_map(|resource| resource.provider.as_ref()?.rsplit_once("::"));
         let used: BTreeSet<_> = references.map(|(urn, _)| urn).collect();
         let providers = resources.iter().filter_map(|it| Provider::of(it, used.contains(it.urn.as_str()))).collect();
         let own = resources.iter().filter(|it| it.custom && it.r#type.split(':').next() == Some(PACKAGE));
-        Some(Self { providers, types: own.map(|it| it.r#type.clone()).collect() })
+        Some(Self { providers, types: own.map(|it| it.r#type.clone()).collect(), records })
     }
 
     /// The tokens that are neither generated nor hand-written.
@@ -110,6 +114,11 @@ impl State {
         !self.providers.is_empty() && self.providers.iter().all(is_own)
     }
 
+    /// Whether this provider has deployed the stack, as the lock or the versions in the state show.
+    pub(super) fn has_own_providers(&self) -> bool {
+        self.has_only_own_versions() || (self.is_locked() && self.sdk_providers().next().is_some())
+    }
+
     /// Whether there are resources, and none of them uses a default provider.
     pub(super) fn has_only_explicit_providers(&self) -> bool {
         let mut used = self.providers.iter().filter(|provider| provider.has_resources).peekable();
@@ -117,9 +126,19 @@ impl State {
     }
 
     /// A warning for each version for which the engine would load another provider.
-    pub(super) fn warnings(&self, lookup: &Lookup) -> Vec<String> {
+    ///
+    /// `configured` is the setting of the lock in the stack's configuration, which only a project has.
+    pub(super) fn warnings(&self, lookup: &Lookup, configured: Option<Setting>) -> Vec<String> {
+        let effect = match (self.is_locked(), configured) {
+            (false, _) => "would refresh and delete its resources, and ignore `protectData`",
+            (true, None | Some(Setting::Lock)) => "would run, and fail on the lock",
+            (true, Some(Setting::Unset | Setting::Other)) => {
+                "would run. The configuration lacks the lock, so its `up` would remove the lock from the state, and \
+                 ignore `protectData`"
+            }
+        };
         let requests: BTreeSet<_> = self.providers.iter().map(|provider| &provider.request).collect();
-        requests.iter().filter_map(|request| request.warning(lookup, self.is_locked())).collect()
+        requests.iter().filter_map(|request| request.warning(lookup, effect)).collect()
     }
 
     /// The providers that the Go provider could serve, which excludes those of parameterized packages.
@@ -165,7 +184,7 @@ fn stored_lock(stored: &Json) -> Option<Setting> {
 }
 
 impl Request {
-    fn warning(&self, lookup: &Lookup, is_locked: bool) -> Option<String> {
+    fn warning(&self, lookup: &Lookup, effect: &str) -> Option<String> {
         let version = self.version.as_ref();
         let served = match lookup.resolve(version) {
             Some(Plugin { origin: Origin::Attached { .. }, .. }) => return None,
@@ -178,10 +197,6 @@ impl Request {
 
         let request = version.map_or_else(|| "no version".to_owned(), Version::to_string);
         let advice = switch_advice(if version.is_some() { &request } else { "VERSION" });
-        let effect = match is_locked {
-            true => "would run, and fail on the lock",
-            false => "would refresh and delete its resources, and ignore `protectData`",
-        };
         Some(format!("the stack's state requests {request}, so {served} {effect}; {advice}"))
     }
 }

@@ -192,16 +192,16 @@ async fn report(stacks: &[Stack], types: ResourceByToken, out: &mut impl Write) 
     }
 
     writeln!(out)?;
-    let is_healthy = doctor::report(stacks, types, out).await;
+    let outcome = doctor::report(stacks, types, out).await;
 
     writeln!(out, "\nNext steps:")?;
-    for (index, step) in next_steps(stacks, is_healthy).iter().enumerate() {
+    for (index, step) in next_steps(stacks, &outcome).iter().enumerate() {
         writeln!(out, "{}. {step}", index + 1)?;
     }
     Ok(())
 }
 
-fn next_steps(stacks: &[Stack], is_healthy: bool) -> Vec<String> {
+fn next_steps(stacks: &[Stack], outcome: &doctor::Outcome) -> Vec<String> {
     let line = |command: String| format!("\n     {command}");
     let deployments: String =
         stacks.iter().flat_map(|stack| ["preview", "up"].map(|name| stack.commands().plain(name))).map(line).collect();
@@ -209,20 +209,31 @@ fn next_steps(stacks: &[Stack], is_healthy: bool) -> Vec<String> {
     let protect = |stack: &Stack| stack.commands().set_config(&[], "aws-native:protectData", Argument::Known("true"));
     let protections: String = unprotected.map(protect).map(line).collect();
 
-    let has_pending = stacks.iter().any(|stack| stack.lock() == Some(Lock::Pending));
+    let pending = stacks.iter().filter(|stack| stack.lock() == Some(Lock::Pending));
+    let refreshes: String = pending.map(|stack| line(stack.commands().refresh())).collect();
+    let has_pending = !refreshes.is_empty();
     let reason = if has_pending { " The Go provider can still destroy a stack whose lock is pending." } else { "" };
 
     let mut steps = Vec::new();
-    if !is_healthy {
+    if outcome.has_errors {
         steps.push("Correct what has FAILED above.".to_owned());
+    }
+    if outcome.has_steps {
+        steps.push("Read each `step` above. Some are due before the first `pulumi up`, or in it.".to_owned());
     }
     if !protections.is_empty() {
         steps.push(format!("Block the deletion of buckets, tables and other data.{protections}"));
     }
     steps.push(format!("Read a preview and run `pulumi up`.{reason}{deployments}"));
+    if has_pending {
+        steps.push(format!(
+            "Refresh once, without `--diff`, to encrypt any secret that the Go provider left in clear. Read its preview \
+             first, and decline it if it deletes a resource that exists: the region or the account is then wrong.\
+             {refreshes}"
+        ));
+    }
     steps.push(format!(
-        "Commit the project's and the stacks' files. On other machines and in CI, run `{PROGRAM} install --project`, \
-         with a release later than 1.85.1005: a lock also stops the earlier ones."
+        "Commit the project's and the stacks' files. On other machines and in CI, run `{PROGRAM} install --project`."
     ));
     steps.push("To lock another stack of the project, run `switch --stack NAME`.".to_owned());
     steps

@@ -18,6 +18,8 @@ mod earlier_versions;
 #[cfg(unix)]
 mod engines;
 #[cfg(unix)]
+mod findings;
+#[cfg(unix)]
 mod lookup;
 #[cfg(unix)]
 mod newer;
@@ -47,8 +49,12 @@ struct Project {
 
 impl Project {
     fn new() -> Self {
+        Self::of(PROGRAM)
+    }
+
+    fn of(program: &str) -> Self {
         let cloud = Cloud::start().unwrap();
-        let sandbox = Sandbox::of_text(PROGRAM, cloud.url()).unwrap();
+        let sandbox = Sandbox::of_text(program, cloud.url()).unwrap();
         fs::remove_dir_all(sandbox.home().join("plugins")).unwrap();
         Self { sandbox, cloud }
     }
@@ -129,6 +135,20 @@ fn schema_prints_the_package_or_one_entry() {
     }
     assert_eq!(schema(&["schema", "sqs:getQueue"]), package["functions"]["aws-native:sqs:getQueue"]);
     assert_contains(&output(&mut provider(&["schema", "AWS::S3::Buckt"]), 1), &["did you mean `aws-native:s3:Bucket`"]);
+}
+
+#[test]
+fn explain_shows_what_an_extension_resource_needs() {
+    let explain = |arguments: &[&str]| output(provider(&["explain"]).args(arguments), 0);
+    let page = explain(&["AWS::Chime::AppInstance", "--nested"]);
+    assert_contains(&page, &["\n  name: string (required), in CloudFormation: Name\n", "SDK 1.84.0 lacks this type"]);
+    assert_contains(&page, &["\n  metadata: string, in CloudFormation: Metadata\n", "in CloudFormation: Key\n"]);
+
+    let page = explain(&["AWS::SQS::Queue"]);
+    assert_contains(&page, &["\n  queueName: string, in CloudFormation: QueueName\n"]);
+    assert!(!page.contains("lacks this type"), "{page}");
+    // The provider generates the name, so a program with an SDK need not give it.
+    assert_contains(&explain(&["chime:AppInstance"]), &["\n  name: string\n"]);
 }
 
 #[test]

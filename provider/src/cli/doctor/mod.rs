@@ -15,7 +15,7 @@ use super::project::Project;
 use super::sst::Sst;
 use super::stack::{LONG_TIMEOUT, Lock, Stack};
 use super::state::State;
-use super::{PROGRAM, ResourceByToken, home, plugin_report, variable};
+use super::{PROGRAM, ResourceByToken, findings, home, plugin_report, variable};
 use crate::config::lock::{self, Setting};
 use crate::config::redaction;
 use crate::diagnostics::newer;
@@ -51,11 +51,17 @@ pub(super) async fn run(
     Ok(())
 }
 
-/// Prints the report for stacks of the current project, and returns whether no check failed.
-pub(super) async fn report(stacks: &[Stack], types: ResourceByToken, out: &mut impl Write) -> bool {
+/// What a report leaves for the user to do.
+pub(super) struct Outcome {
+    pub(super) has_errors: bool,
+    pub(super) has_steps: bool,
+}
+
+/// Prints the report for stacks of the current project.
+pub(super) async fn report(stacks: &[Stack], types: ResourceByToken, out: &mut impl Write) -> Outcome {
     let mut report = Report::new(out);
     check(Project::find(), stacks, types, &mut report).await;
-    !report.has_errors
+    Outcome { has_errors: report.has_errors, has_steps: report.has_steps }
 }
 
 async fn check(
@@ -94,6 +100,7 @@ async fn check(
         }
         check_types(stack, types, report);
         check_settings(stack, report);
+        check_resources(stack, types, report);
         let result = aws::check(Some(stack), report).await;
         report.require("settings", result);
     }
@@ -123,7 +130,7 @@ fn check_engine(report: &mut Report<impl Write>) {
 /// Only warns about the state's contents, because the user may not have switched this stack yet.
 fn check_state(stack: &Stack, lookup: &Lookup, report: &mut Report<impl Write>) {
     let has_project = stack.settings.is_some();
-    match stack.state.as_ref().map(|state| state.warnings(lookup)) {
+    match stack.state.as_ref().map(|state| state.warnings(lookup, stack.configured_lock())) {
         Ok(warnings) if warnings.is_empty() => report.line("state", "has no version that another provider would serve"),
         Ok(warnings) => {
             report.doubt(GO_PROVIDER);
@@ -151,6 +158,26 @@ fn check_types(stack: &Stack, types: ResourceByToken, report: &mut Report<impl W
         let finding = format!("this provider cannot update, refresh or delete these types in the state: {unknown}");
         report.line("warning", &format!("{finding}.\n{}", newer::type_advice()));
     }
+}
+
+/// Never affects the exit status, on which the CI scripts of earlier releases rely.
+fn check_resources(stack: &Stack, types: ResourceByToken, report: &mut Report<impl Write>) {
+    let (Ok(state), Some(resource_by_token)) = (&stack.state, types) else { return };
+    let Some(records) = &state.records else {
+        return report.line("resources", "not checked, because a record of the state has an unexpected format");
+    };
+    let context = findings::Context {
+        resource_by_token,
+        has_own_providers: state.has_own_providers(),
+        is_protected: stack.protection() == Some((true, false)),
+    };
+
+    let messages = findings::messages(findings::find(records, context), stack.commands());
+    if messages.is_empty() {
+        report.line("resources", findings::NOTHING_FOUND);
+    }
+    messages.iter().for_each(|message| report.line("step", message));
+    report.has_steps |= !messages.is_empty();
 }
 
 fn check_settings(stack: &Stack, report: &mut Report<impl Write>) {
@@ -188,7 +215,7 @@ fn explain_lock(stack: &Stack, lock: Lock) -> String {
         ),
         (Lock::Unlocked, Some(Setting::Other)) => format!("; the stack has its own value of `{key}`"),
         (Lock::Unlocked, Some(_)) if !providers(Setting::Lock).is_empty() => {
-            "; the state keeps the lock until you run `pulumi up` with this provider".to_owned()
+            "; the state keeps the lock until you run `pulumi up`".to_owned()
         }
         (Lock::Unlocked, _) => {
             "; wherever Pulumi uses the Go provider, it runs without notice. `switch` sets the lock".to_owned()

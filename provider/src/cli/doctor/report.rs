@@ -12,6 +12,8 @@ const LABEL_WIDTH: usize = 12;
 pub(super) struct Report<W> {
     out: W,
     pub(super) has_errors: bool,
+    /// A resource needs a step, which fails nothing.
+    pub(super) has_steps: bool,
     /// The findings that fail only under `--strict`.
     pub(super) doubts: Vec<&'static str>,
     pub(super) secrets: Secrets,
@@ -19,7 +21,7 @@ pub(super) struct Report<W> {
 
 impl<W: Write> Report<W> {
     pub(super) fn new(out: W) -> Self {
-        Self { out, has_errors: false, doubts: Vec::new(), secrets: Secrets::NONE }
+        Self { out, has_errors: false, has_steps: false, doubts: Vec::new(), secrets: Secrets::NONE }
     }
 
     pub(super) fn line(&mut self, label: &str, message: &str) {

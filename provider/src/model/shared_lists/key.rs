@@ -69,10 +69,9 @@ impl SharedList {
             })
         };
 
-        let mut keys = self.key.iter().copied().chain(self.filled_in).chain(self.alias);
         follows(list, self.path)
             && [Segment::Index(index), Segment::from("*")].contains(entry)
-            && keys.any(|key| follows(inside, key))
+            && self.key_paths().any(|key| follows(inside, key))
     }
 
     /// The keys of the entries that AWS creates itself.
@@ -91,10 +90,18 @@ impl SharedList {
             })
     }
 
+    pub(crate) fn has_secret_key(&self, entry: &Value) -> bool {
+        entry.is_secret() || self.key_paths().flat_map(|path| leaves(entry, path)).any(|(_, is_secret)| is_secret)
+    }
+
+    fn key_paths(&self) -> impl Iterator<Item = &'static str> {
+        self.key.iter().copied().chain(self.filled_in).chain(self.alias)
+    }
+
     /// Describes an entry by its key, without secrets.
     pub(crate) fn label(&self, entry: &Value) -> String {
         let mut parts = Vec::new();
-        for path in self.key.iter().copied().chain(self.filled_in).chain(self.alias) {
+        for path in self.key_paths() {
             for (value, is_secret) in leaves(entry, path) {
                 let shown = if is_secret { Some("[secret]".to_owned()) } else { text(value).map(without_credentials) };
                 parts.extend(shown.map(|shown| (lower_first(path.rsplit('/').next().unwrap_or(path)), shown)));

@@ -39,7 +39,7 @@ mod state;
 pub(crate) const TOKEN: &str = "aws-native:index:ExtensionResource";
 pub(crate) const TYPE: &str = "type";
 pub(crate) const PROPERTIES: &str = "properties";
-const OUTPUTS: &str = "outputs";
+pub(crate) const OUTPUTS: &str = "outputs";
 /// Inputs that configure the provider and are not sent to AWS.
 const SETTINGS: [&str; 5] = ["autoNaming", "createOnly", "tagsProperty", "tagsStyle", "writeOnly"];
 

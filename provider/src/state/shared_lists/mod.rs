@@ -93,6 +93,11 @@ impl Ownership {
         (!lists.is_empty()).then(|| lists.into())
     }
 
+    /// Whether every entry of the list in the stored inputs is known to come from a program.
+    pub(crate) fn is_verified(&self, list: &SharedList) -> bool {
+        self.0.get(list.path).is_some_and(|notes| notes.verified)
+    }
+
     /// Returns `live` with only the entries that `inputs` lists, in their order. A list that they lack becomes null.
     pub(crate) fn listed<'m>(&self, resource_type: ResourceType, inputs: &Map, live: &'m Map) -> Cow<'m, Map> {
         let mut narrowed = Cow::Borrowed(live);

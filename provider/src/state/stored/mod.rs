@@ -8,6 +8,7 @@ mod adopted;
 mod ambiguous;
 pub(crate) mod annotations;
 mod assumed;
+pub(crate) mod authorship;
 pub mod checkpoint;
 mod evidence;
 mod extended;

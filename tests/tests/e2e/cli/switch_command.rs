@@ -168,7 +168,17 @@ mod slow {
         assert_contains(&report, &["lock         locked\n", "would run for some SDK versions"]);
 
         project.sandbox.succeed(&["config", "rm", KEY]).unwrap();
-        assert_contains(&project.run(&["doctor"], 0), &["unlocked; the state keeps the lock"]);
+        assert_contains(&project.run(&["doctor"], 0), &["the state keeps the lock until you run `pulumi up`\n"]);
+
+        // As after `pulumi state move`, or in a checkout from before the switch.
+        project.sandbox.use_plugin("1.84.0", "/bin/false".as_ref()).unwrap();
+        let report = project.run(&["doctor", "--strict"], 1);
+        assert_contains(&report, &["unlocked; the state keeps", "its `up` would remove the lock from the state"]);
+        assert!(!report.contains("fail on the lock"), "{report}");
+        // A destroy outside the project has only the state's settings.
+        fs::remove_file(project.sandbox.program().join("Pulumi.yaml")).unwrap();
+        let report = project.run(&["doctor", "--stack", "organization/pinned/dev"], 0);
+        assert_contains(&report, &["would run, and fail on the lock"]);
     }
 
     #[test]

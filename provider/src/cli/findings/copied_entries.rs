@@ -1,0 +1,110 @@
+//! The entries of separate resources that a refresh by the Go provider has copied into the inputs of a shared list.
+//!
+//! For example, a role lists the policy `queue`, and a `RolePolicy` adds `logs`. After that refresh the role's inputs have
+//! both, so the next update removes `logs` as if the program had dropped it.
+
+use std::collections::{BTreeSet, HashMap, HashSet};
+
+use metadata::view::Resource;
+use value::Value;
+
+use super::records::{Record, Records};
+use super::separate_entries::{self, Row};
+use super::{Finding, Kind, message};
+use crate::diagnostics::commands;
+use crate::lifecycle::advice::collision;
+use crate::model::shared_lists::{self, Key, SharedList};
+use crate::state::stored::authorship::removes_only_program_entries;
+
+/// The separate resources by the id, name or ARN of the resource to which they add.
+type Separate<'a> = HashMap<&'a str, Vec<(&'a Row, &'a Record)>>;
+
+pub(super) fn find<'a>(records: &Records, owners: impl Iterator<Item = (&'a Record, Resource)>) -> Vec<Finding> {
+    let rows = Vec::from_iter(separate_entries::rows());
+    let mut separate = Separate::new();
+    for record in records.current() {
+        for row in rows.iter().filter(|row| row.token == record.token()) {
+            row.owners(record).for_each(|owner| separate.entry(owner).or_default().push((row, record)));
+        }
+    }
+
+    let mut findings = Vec::new();
+    for (owner, resource) in owners {
+        let lists = shared_lists::of(resource.cfn_type());
+        let lists = lists.filter(|list| !removes_only_program_entries(&owner.outputs, list));
+        let names: BTreeSet<_> = lists.flat_map(|list| copied(owner, list, &separate)).collect();
+        if !names.is_empty() {
+            let names = Vec::from_iter(names.iter().map(|name| format!("{name:?}")));
+            let detail = format!("has the items of {}; {}", message::first_few(&names, ", "), import(owner, resource));
+            findings.push(Finding::about(Kind::CopiedEntry, owner, &detail));
+        }
+    }
+    findings
+}
+
+/// The names of the separate resources whose entries the owner's inputs have.
+fn copied<'a>(owner: &Record, list: &SharedList, separate: &Separate<'a>) -> Vec<&'a str> {
+    let [listed, live] = [&owner.inputs, &owner.outputs].map(|side| list.entries(side).unwrap_or_default());
+    if listed.is_empty() {
+        return Vec::new();
+    }
+
+    // An attachment can be declared at either end. The end that refers to the other has it in its program.
+    let dependencies: HashSet<&str> = owner.dependencies.iter().map(String::as_str).collect();
+    let mut managers = HashMap::new();
+    for (row, record) in names_of(owner).into_iter().filter_map(|name| separate.get(name)).flatten() {
+        if std::ptr::eq(row.list, list) && !dependencies.contains(record.urn.as_str()) {
+            let keys = list.keys(&row.entries(record));
+            managers.extend(keys.iter().map(|key| (key.id().to_owned(), record.urn.name())));
+        }
+    }
+    // An encrypted part is missing from the key, which would then fit the wrong entry.
+    let manager = |entry: &Value, key: &Key| {
+        let name = ids(key).find_map(|id| managers.get(id).copied());
+        name.filter(|_| !list.has_secret_key(entry))
+    };
+
+    let live_keys = list.keys(live);
+    let live_ids: HashSet<&str> = live_keys.iter().flat_map(ids).collect();
+    let managed = live.iter().zip(&live_keys).filter_map(|(entry, key)| Some((entry, manager(entry, key)?)));
+    let mut managed = Vec::from_iter(managed);
+
+    let mut names = Vec::new();
+    for (entry, key) in listed.iter().zip(list.keys(listed)) {
+        if let Some(name) = manager(entry, &key) {
+            names.push(name);
+        } else if !live_ids.contains(key.id()) {
+            // The refresh keeps only the required properties of a new entry, such as `{ipProtocol: tcp}`.
+            names.extend(managed.extract_if(.., |(whole, _)| is_part_of(entry, whole)).map(|(_, name)| name));
+        }
+    }
+    names
+}
+
+/// The strings by which another resource can refer to this one.
+fn names_of(record: &Record) -> BTreeSet<&str> {
+    let is_name = |name: &str| ["Arn", "Name"].iter().any(|end| name.ends_with(end) || name.eq_ignore_ascii_case(end));
+    let names = record.outputs.iter().filter(|(name, _)| is_name(name)).filter_map(|(_, value)| value.as_str());
+    names.chain([record.id.as_str()]).collect()
+}
+
+fn ids(key: &Key) -> impl Iterator<Item = &str> {
+    [Some(key.id()), key.alias.as_deref()].into_iter().flatten()
+}
+
+fn is_part_of(part: &Value, whole: &Value) -> bool {
+    match part.as_object() {
+        Some(members) => members.iter().all(|(name, member)| whole.get(name).is_some_and(|it| is_part_of(member, it))),
+        None => part == whole,
+    }
+}
+
+/// The state has an id in clear even if the program passed a secret for it.
+fn import(owner: &Record, resource: Resource) -> String {
+    let is_secret = |name: &str| owner.inputs.get(name).is_some_and(Value::is_secret);
+    let mut sources = resource.primary_identifier().iter().chain(resource.auto_name().map(|spec| spec.property));
+    match sources.any(is_secret) {
+        true => commands::import_option("<ID AS JSON>"),
+        false => collision::import(Some(resource), &owner.id, &owner.id),
+    }
+}

@@ -1,0 +1,92 @@
+//! Finds the resources of a stack that need a step from the user around a switch, in the exported state alone.
+//!
+//! A finding has names and ids, and never the value of a property. Secrets are not read, so what they hide is not found.
+
+mod copied_entries;
+mod message;
+mod records;
+mod secrets;
+mod separate_entries;
+#[cfg(all(test, feature = "embedded"))]
+mod tests;
+
+use metadata::view::Resource;
+use value::Value;
+
+pub(super) use self::message::{NOTHING_FOUND, messages};
+use self::records::Record;
+pub(super) use self::records::Records;
+use crate::inputs::autoname::has_generated_name;
+use crate::model::containers::Container;
+
+/// In the order of the report, which is the order in which the steps are due.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Kind {
+    FailedRun,
+    EmptyOnDelete,
+    ReplaceWith,
+    ExportedCredential,
+    CopiedEntry,
+    ClearSecret,
+}
+
+/// A resource or a stack output, as a line of the report.
+pub(super) struct Finding {
+    kind: Kind,
+    line: String,
+}
+
+/// What is known about a stack besides its resources.
+#[derive(Clone, Copy)]
+pub(super) struct Context {
+    pub(super) resource_by_token: fn(&str) -> Option<Resource>,
+    /// The providers in the state have settings or versions that the Go provider rejects.
+    pub(super) has_own_providers: bool,
+    /// `protectData` is on, without an exception.
+    pub(super) is_protected: bool,
+}
+
+pub(super) fn find(records: &Records, context: Context) -> Vec<Finding> {
+    let typed = || records.managed().filter_map(|record| Some((record, (context.resource_by_token)(record.token())?)));
+
+    let mut findings = copied_entries::find(records, typed());
+    findings.extend(records.managed().filter_map(secrets::in_clear));
+
+    // The other findings announce a difference from the Go provider, which is no news after the first deployment.
+    if context.has_own_providers || records.managed().any(Record::was_written_by_this_provider) {
+        return findings;
+    }
+
+    findings.extend(records.unfinished().map(|(record, sign)| Finding::about(Kind::FailedRun, record, sign)));
+    findings.extend(secrets::exported_credentials(records));
+    for (record, resource) in typed() {
+        if !context.is_protected && empties_on_delete(record, resource) {
+            findings.push(Finding::about(Kind::EmptyOnDelete, record, ""));
+        }
+        if record.has_replace_with && has_explicit_name(record, resource) {
+            findings.push(Finding::about(Kind::ReplaceWith, record, ""));
+        }
+    }
+    findings
+}
+
+impl Finding {
+    fn about(kind: Kind, record: &Record, detail: &str) -> Self {
+        let separator = if detail.is_empty() { "" } else { ": " };
+        Self { kind, line: format!("{:?} ({}){separator}{detail}", record.urn.name(), record.token()) }
+    }
+}
+
+fn empties_on_delete(record: &Record, resource: Resource) -> bool {
+    Container::of(resource) == Some(Container::Repository)
+        && record.inputs.get(Container::Repository.input()).and_then(Value::as_bool) == Some(true)
+}
+
+/// A type without generated names counts if its id is a single input.
+fn has_explicit_name(record: &Record, resource: Resource) -> bool {
+    let is_set = |name: &str| record.inputs.get(name).is_some_and(|value| !value.is_null());
+    match resource.auto_name() {
+        Some(spec) => is_set(spec.property) && !has_generated_name(spec, &record.urn, &record.inputs),
+        None => resource.primary_identifier().len() == 1 && resource.primary_identifier().iter().all(is_set),
+    }
+}

@@ -1,0 +1,174 @@
+//! The records in the output of `pulumi stack export`, with an empty secret in place of each encrypted value.
+
+use protocol::codec::SECRET_SIGNATURE;
+use serde::Deserialize;
+use serde_json::value::RawValue;
+use value::json::SIGNATURE_KEY;
+use value::{Map, Urn, Value};
+
+use crate::cli::project::PACKAGE;
+use crate::state::stored::authorship;
+
+const STACK_TOKEN: &str = "pulumi:pulumi:Stack";
+
+#[derive(Deserialize)]
+struct Export<'a> {
+    #[serde(borrow)]
+    deployment: Option<Deployment<'a>>,
+}
+
+#[derive(Deserialize, Default)]
+struct Deployment<'a> {
+    #[serde(borrow)]
+    resources: Option<Vec<Exported<'a>>>,
+    pending_operations: Option<Vec<Operation<'a>>>,
+}
+
+#[derive(Deserialize)]
+struct Operation<'a> {
+    #[serde(borrow)]
+    resource: Exported<'a>,
+    r#type: String,
+}
+
+#[derive(Deserialize, Default)]
+#[serde(default, rename_all = "camelCase")]
+struct Exported<'a> {
+    urn: String,
+    id: String,
+    custom: bool,
+    external: bool,
+    delete: bool,
+    pending_replacement: bool,
+    init_errors: Option<Vec<String>>,
+    replace_with: Option<Vec<String>>,
+    dependencies: Option<Vec<String>>,
+    created: Option<String>,
+    modified: Option<String>,
+    #[serde(borrow)]
+    inputs: Option<&'a RawValue>,
+    outputs: Option<&'a RawValue>,
+}
+
+/// The records of every provider, and that of the stack itself.
+pub(in crate::cli) struct Records(Vec<Record>);
+
+pub(super) struct Record {
+    pub(super) urn: Urn,
+    pub(super) id: String,
+    pub(super) inputs: Map,
+    pub(super) outputs: Map,
+    pub(super) dependencies: Vec<String>,
+    pub(super) has_replace_with: bool,
+    status: Status,
+    /// False for a component, and for a resource that the program only reads.
+    is_managed: bool,
+    /// No refresh or update has changed the record since its create.
+    is_as_created: bool,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Status {
+    Complete,
+    Failed,
+    /// The resource was replaced, and is not yet deleted.
+    Replaced,
+    /// The resource was deleted, and its replacement is not yet created.
+    Deleted,
+    /// The record of a pending operation, which repeats or precedes that of the resource.
+    Interrupted,
+}
+
+impl Records {
+    pub(in crate::cli) fn parse(export: &[u8]) -> Option<Self> {
+        let deployment = serde_json::from_slice::<Export<'_>>(export).ok()?.deployment.unwrap_or_default();
+        let writes = deployment.pending_operations.into_iter().flatten().filter(|it| it.r#type != "reading");
+        let interrupted =
+            writes.filter_map(|it| Some(Record { status: Status::Interrupted, ..Record::of(it.resource)? }));
+        Some(Self(deployment.resources.into_iter().flatten().filter_map(Record::of).chain(interrupted).collect()))
+    }
+
+    /// The resources that exist and stay, of every provider.
+    pub(super) fn current(&self) -> impl Iterator<Item = &Record> {
+        self.0.iter().filter(|record| record.is_managed && matches!(record.status, Status::Complete | Status::Failed))
+    }
+
+    /// Those of them that this provider serves in place of the Go provider.
+    pub(super) fn managed(&self) -> impl Iterator<Item = &Record> {
+        self.current().filter(|record| record.is_native())
+    }
+
+    /// The records of `aws-native` resources that a failed run has left, each with the sign of it.
+    pub(super) fn unfinished(&self) -> impl Iterator<Item = (&Record, &'static str)> {
+        self.0.iter().filter(|record| record.is_managed && record.is_native()).filter_map(|record| {
+            let sign = match record.status {
+                Status::Complete => return None,
+                Status::Failed => "its create or update failed",
+                Status::Replaced => "its old resource is not yet deleted",
+                Status::Deleted => "its replacement is not yet created",
+                Status::Interrupted => "an operation was interrupted",
+            };
+            Some((record, sign))
+        })
+    }
+
+    pub(super) fn stack_outputs(&self) -> impl Iterator<Item = (&String, &Value)> {
+        self.0.iter().filter(|record| record.token() == STACK_TOKEN).flat_map(|record| &record.outputs)
+    }
+}
+
+impl Record {
+    fn of(exported: Exported<'_>) -> Option<Self> {
+        let is_set = |list: &Option<Vec<String>>| list.as_ref().is_some_and(|list| !list.is_empty());
+        let status = if exported.delete {
+            Status::Replaced
+        } else if exported.pending_replacement {
+            Status::Deleted
+        } else if is_set(&exported.init_errors) {
+            Status::Failed
+        } else {
+            Status::Complete
+        };
+        Some(Self {
+            urn: Urn::parse(&exported.urn).ok()?,
+            id: exported.id,
+            inputs: properties(exported.inputs),
+            outputs: properties(exported.outputs),
+            dependencies: exported.dependencies.unwrap_or_default(),
+            has_replace_with: is_set(&exported.replace_with),
+            status,
+            is_managed: exported.custom && !exported.external,
+            is_as_created: exported.created == exported.modified,
+        })
+    }
+
+    pub(super) fn token(&self) -> &str {
+        self.urn.type_token()
+    }
+
+    fn is_native(&self) -> bool {
+        self.token().split(':').next() == Some(PACKAGE)
+    }
+
+    /// A refresh does not count, although it stores some of this provider's keys too.
+    pub(super) fn was_written_by_this_provider(&self) -> bool {
+        authorship::is_written_by_this_provider(&self.outputs)
+            || (self.is_as_created && authorship::is_stored_by_this_provider(&self.outputs))
+    }
+}
+
+/// Properties that are nested too deeply for a provider count as absent.
+fn properties(json: Option<&RawValue>) -> Map {
+    let mut parsed = json.and_then(|json| value::json::parse(json.get().as_bytes()).ok()).unwrap_or_default();
+    seal(&mut parsed);
+    parsed.as_object_mut().map(std::mem::take).unwrap_or_default()
+}
+
+fn seal(value: &mut Value) {
+    if value.get(SIGNATURE_KEY).and_then(Value::as_str) == Some(SECRET_SIGNATURE) {
+        // A null would count as absent, and a scalar as a value.
+        *value = Value::secret(Map::new());
+    } else {
+        value.each_child_mut(seal);
+    }
+}

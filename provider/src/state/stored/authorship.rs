@@ -1,0 +1,22 @@
+//! What stored outputs show about the provider that stored them, without a secret being read.
+
+use value::Map;
+
+use crate::model::shared_lists::SharedList;
+use crate::state::shared_lists::Ownership;
+use crate::state_keys::{ACCOUNT, CREATED, PENDING, REGION, SHARED, STACK, UNCLAIMED, WRITTEN};
+
+/// Whether this provider stored the outputs, even if only in a refresh. Some outputs have no sign of it.
+pub(crate) fn is_stored_by_this_provider(stored: &Map) -> bool {
+    [ACCOUNT, PENDING, REGION, SHARED, STACK].iter().any(|key| stored.contains_key(*key))
+}
+
+/// Whether this provider has created, updated or imported the resource. Some outputs have no sign of it.
+pub(crate) fn is_written_by_this_provider(stored: &Map) -> bool {
+    [CREATED, WRITTEN].iter().any(|key| stored.contains_key(*key))
+}
+
+/// Whether an update is known to remove only entries that a program has listed. It keeps those of an import.
+pub(crate) fn removes_only_program_entries(stored: &Map, list: &SharedList) -> bool {
+    stored.contains_key(UNCLAIMED) || stored.get(SHARED).is_some_and(|notes| Ownership::parse(notes).is_verified(list))
+}

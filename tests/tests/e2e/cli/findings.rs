@@ -1,0 +1,67 @@
+//! The resources that `doctor` and `switch` name in states of the Go provider, and the steps that they print.
+
+use super::*;
+use crate::support::load_recorded_stack;
+
+const FIXTURE: &str = "go-1.84.0-findings";
+const QUIET: &str = "resources    none needs a step; the state does not show lookups, or separate resources in other";
+
+fn fixture(file: &str) -> PathBuf {
+    repository().join("tests/states").join(FIXTURE).join(file)
+}
+
+/// The stack after a refresh by the Go provider.
+fn refreshed() -> Project {
+    let project = Project::of(&fs::read_to_string(fixture("Pulumi.yaml")).unwrap());
+    load_recorded_stack(FIXTURE, &project.cloud, &project.sandbox);
+    project
+}
+
+#[test]
+fn findings_change_no_exit_status_and_end_with_the_printed_import() {
+    let project = refreshed();
+    let state = project.sandbox.export().unwrap();
+    let printed = project.run(&["switch", "--as", "1.84.0"], 0);
+    assert_contains(&printed, &["\"images\" (", "\"orders\" (", "\"clientSecret\"\n", "1. Read each `step` above"]);
+    assert_eq!((project.sandbox.export().unwrap(), project.cloud.mutations().unwrap().len()), (state, 0));
+    assert_contains(&project.run(&["doctor", "--strict"], 1), &["failed under --strict: the lock is pending\n"]);
+
+    for (name, token) in [("api", "iam:Role"), ("web", "ec2:SecurityGroup")] {
+        let line = printed.lines().find(|line| line.contains(&format!("\"{name}\" (aws-native:{token})"))).unwrap();
+        let option = line.split('`').nth(1).unwrap();
+        project.sandbox.edit(&format!("  {name}:\n"), &format!("  {name}:\n    options: {{{option}}}\n")).unwrap();
+    }
+    project.sandbox.up().unwrap();
+    assert_eq!(project.cloud.mutations().unwrap().len(), 0);
+    assert_eq!(project.cloud.resources("AWS::IAM::RolePolicy").unwrap().len(), 2);
+    assert_contains(&project.run(&["doctor", "--strict"], 0), &[QUIET]);
+}
+
+#[test]
+fn secret_in_clear_is_named_until_the_printed_refresh() {
+    let project = refreshed();
+    project.sandbox.succeed(&["stack", "import", "--file", fixture("deployed.json").to_str().unwrap()]).unwrap();
+    let printed = project.run(&["switch", "--as", "1.84.0"], 0);
+    let (_, steps) = printed.split_once("Next steps:").unwrap();
+    let (_, after_up) = steps.split_once("pulumi up --stack").unwrap();
+    assert_contains(after_up, &["Read its preview first", "pulumi refresh --stack"]);
+    assert!(!printed.contains("fixture-") && !printed.contains("1.85.1005"), "{printed}");
+
+    project.sandbox.up().unwrap();
+    let report = project.run(&["doctor", "--strict"], 0);
+    assert_contains(&report, &["\"handler\" (", "\"tagged\" ("]);
+    assert_eq!(report.matches("\nstep ").count(), 1, "{report}");
+    assert!(project.sandbox.export().unwrap().to_string().contains("fixture-password"));
+
+    project.sandbox.succeed(&["refresh", "--yes", "--skip-preview"]).unwrap();
+    assert!(!project.sandbox.export().unwrap().to_string().contains("fixture-"));
+    assert_contains(&project.run(&["doctor", "--strict"], 0), &[QUIET]);
+}
+
+#[test]
+fn refresh_without_a_deployment_keeps_the_findings() {
+    let project = refreshed();
+    project.run(&["switch", "--as", "1.84.0", "--no-lock"], 0);
+    project.sandbox.succeed(&["refresh", "--yes", "--skip-preview"]).unwrap();
+    assert_contains(&project.run(&["doctor", "--strict"], 0), &["\"images\" (", "\"api\" ("]);
+}
