@@ -7,7 +7,7 @@ use metadata::view::{Property, Resource};
 use value::{Map, PropertyPath, Value};
 
 use crate::compare::input_context::InputPath;
-use crate::compare::{Comparison, Secrecy, is_default};
+use crate::compare::{is_default, is_equivalent};
 use crate::model::convert;
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, present};
@@ -61,7 +61,7 @@ impl Search<'_> {
                 continue;
             }
             let new = news.and_then(|news| present(news.get(name)));
-            if new.is_some_and(|new| Comparison::desired(Secrecy::Ignored).matches(old, new, place)) {
+            if new.is_some_and(|new| is_equivalent(old, new, place)) {
                 continue;
             }
 

@@ -309,6 +309,16 @@ impl Comparison {
     }
 }
 
+/// Whether two inputs, or two reads, mean the same. Secret marks do not count, and no property transform applies.
+pub(crate) fn is_equivalent(one: &Value, other: &Value, place: Place) -> bool {
+    Comparison::desired(Secrecy::Ignored).matches(one, other, place)
+}
+
+/// Whether `live` has every readable value of `input`. No property transform applies.
+pub(crate) fn satisfies(input: &Value, live: &Value, place: Place) -> bool {
+    Comparison::live(Hidden::Assumed).matches(input, live, place)
+}
+
 fn values<'v>(items: &[Item<'v>]) -> Vec<&'v Value> {
     items.iter().map(|(_, item)| *item).collect()
 }

@@ -13,7 +13,7 @@ use super::advice::held_stack::Unfinished;
 use super::advice::replacement::Order;
 use crate::aws::cloud_control::ending::Ending;
 use crate::change::plan::Plan;
-use crate::compare::{Comparison, Secrecy};
+use crate::compare::is_equivalent;
 use crate::model::place::present;
 use crate::model::status::FailedStatus;
 use crate::state::stored::{Creation, StoredState};
@@ -49,8 +49,7 @@ fn is_retry(request: &UpdateRequest, state: &StoredState) -> bool {
     StoredState::sent_properties(&request.olds).keys().any(|name| {
         let input = |inputs: Option<&Map>| present(inputs?.get(name)).cloned();
         match input(Some(&request.news)) {
-            Some(new) => !input(olds)
-                .is_some_and(|old| Comparison::desired(Secrecy::Ignored).matches(&old, &new, object.member(name).1)),
+            Some(new) => !input(olds).is_some_and(|old| is_equivalent(&old, &new, object.member(name).1)),
             // The engine's inputs of an import also have the values that no program has set.
             None => input(state.inputs()).is_some(),
         }

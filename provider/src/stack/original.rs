@@ -9,7 +9,7 @@ use super::location;
 use super::tables::{Original, RevertFacts};
 use crate::aws::Clients;
 use crate::change::plan::{ignore, replacement};
-use crate::compare::{Comparison, Secrecy};
+use crate::compare::is_equivalent;
 use crate::inputs::autoname::has_generated_name;
 use crate::lifecycle::Lifecycle;
 use crate::model::place::Object;
@@ -146,9 +146,7 @@ impl Candidate<'_> {
         };
         let mut writable = resource_type.properties().iter().filter(|it| it.input() && !is_shared(it.name()));
         writable.all(|property| match (before.outputs().get(property.name()), after.get(property.name())) {
-            (Some(old), Some(new)) => {
-                Comparison::desired(Secrecy::Ignored).matches(old, new, Object::of(resource_type).place(property))
-            }
+            (Some(old), Some(new)) => is_equivalent(old, new, Object::of(resource_type).place(property)),
             (old, new) => old.or(new).is_none_or(|value| value.unsecret().is_null()),
         })
     }

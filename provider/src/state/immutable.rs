@@ -10,7 +10,7 @@ use value::{Map, PropertyPath, Value};
 
 use super::element_matching::{Guess, partners};
 use crate::compare::input_context::InputPath;
-use crate::compare::{Comparison, Hidden, Secrecy};
+use crate::compare::{Comparison, Hidden, is_equivalent};
 use crate::model::marks::Mark;
 use crate::model::names::NameRule;
 use crate::model::place::{Object, Place, Shape, lookup, present, unsecret_mut};
@@ -77,9 +77,7 @@ fn value(
     paths: &mut Vec<String>,
 ) {
     let own = present(target.as_ref());
-    let is_same = own
-        .zip(other)
-        .is_some_and(|(own, other)| own == other || Comparison::desired(Secrecy::Ignored).matches(own, other, place));
+    let is_same = own.zip(other).is_some_and(|(own, other)| own == other || is_equivalent(own, other, place));
     let replaces = |value: &Value| place.is_immutable() || place.touches(value, Mark::CreateOnly);
     // Only damaged state has a container in place of a string, and a refresh must repair it.
     let is_container = |value: &Value| matches!(value.unsecret(), Value::Array(_) | Value::Object(_));

@@ -14,7 +14,7 @@ use value::{Map, Value};
 
 use super::element_matching::{Guess, by_name_or_similarity, inverse, partners};
 use crate::compare::input_context::InputPath;
-use crate::compare::{Comparison, Secrecy};
+use crate::compare::is_equivalent;
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, present};
 
@@ -100,7 +100,7 @@ impl Origins {
             (None, Cause::Unknown) => (&Self::Foreign, live),
         };
 
-        let is_same = || earlier == live || Comparison::desired(Secrecy::Ignored).matches(earlier, live, place);
+        let is_same = || earlier == live || is_equivalent(earlier, live, place);
         match origins {
             Self::Filled if cause == Cause::OurWrite || is_same() => return Self::Filled,
             Self::Foreign if input.is_none() => return Self::Foreign,

@@ -4,7 +4,7 @@ use value::equality::equal_ignoring_secrets;
 use value::{Map, PropertyPath, Segment, Value};
 
 use super::import::project_value;
-use crate::compare::{Comparison, Hidden};
+use crate::compare::satisfies;
 use crate::model::place::{Place, present};
 
 /// Whether two reads have the same writable values, apart from what a refresh accepts, such as the order of a set.
@@ -15,11 +15,10 @@ pub(crate) fn are_same(one: &Value, other: &Value, place: Place) -> bool {
 
     // A stored read also has the write-only inputs.
     let [one, other] = [one, other].map(|read| project_value(read, place).unwrap_or_default());
-    let satisfies = |one, other| Comparison::live(Hidden::Assumed).matches(one, other, place);
     match one.unsecret() {
         // An object is also satisfied by one with more properties.
-        Value::Array(_) | Value::Object(_) => satisfies(&one, &other) && satisfies(&other, &one),
-        _ => satisfies(&one, &other) || satisfies(&other, &one),
+        Value::Array(_) | Value::Object(_) => satisfies(&one, &other, place) && satisfies(&other, &one, place),
+        _ => satisfies(&one, &other, place) || satisfies(&other, &one, place),
     }
 }
 

@@ -21,7 +21,7 @@ use super::last_write::is_another_value;
 use super::stored::StoredState;
 use super::{expected, is_empty};
 use crate::compare::input_context::InputPath;
-use crate::compare::{Comparison, Hidden, hints, is_default, matching};
+use crate::compare::{hints, is_default, matching, satisfies};
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, present};
 use crate::model::resource_type::ResourceType;
@@ -200,5 +200,5 @@ fn is_retained(old: &Value, live: &Value, place: Place, property: Option<Propert
     !is_empty(old.unsecret())
         && !is_default(old, place, property)
         && !is_empty(live.unsecret())
-        && Comparison::live(Hidden::Assumed).matches(old, live, place)
+        && satisfies(old, live, place)
 }

@@ -8,7 +8,7 @@ use value::{Map, PropertyPath, Segment, Value};
 
 use super::element_matching::{align, by_similarity_or_order, unmatched};
 use super::reads;
-use crate::compare::{Comparison, Hidden};
+use crate::compare::satisfies;
 use crate::model::place::{Object, Place, Shape, present};
 
 /// Returns the marks that still hold in the read `later`. Their indexes are those of `inputs`.
@@ -69,7 +69,7 @@ impl Search {
             None => earlier.or(later).is_none(),
         };
         if is_marked && is_unmoved {
-            let is_applied = later.is_some_and(|read| Comparison::live(Hidden::Assumed).matches(input, read, place));
+            let is_applied = later.is_some_and(|read| satisfies(input, read, place));
             if !is_applied || self.marks.contains(path) {
                 self.kept.push(path.to_string());
             }

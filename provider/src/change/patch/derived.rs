@@ -14,7 +14,7 @@ use super::document::Patch;
 use super::walk::{LiveObject, LiveValue};
 use crate::compare::encodings::{has_encoded_property, is_redundant_encoding};
 use crate::compare::input_context::InputPath;
-use crate::compare::{Comparison, Hidden, arn};
+use crate::compare::{arn, satisfies};
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, present};
 use crate::state::element_matching::{Guess, inverse, partners};
@@ -71,7 +71,7 @@ fn is_removable(place: Place) -> bool {
 }
 
 fn changes(place: Place, desired: &Value, actual: Option<&Value>) -> bool {
-    actual.is_none_or(|actual| !Comparison::live(Hidden::Assumed).matches(desired, actual, place))
+    actual.is_none_or(|actual| !satisfies(desired, actual, place))
 }
 
 fn is_selector(property: Property) -> bool {

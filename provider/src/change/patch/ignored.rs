@@ -22,7 +22,7 @@ use value::{Map, PropertyPath, Segment, Value};
 use super::pairing::{ListVersions, Pairing};
 use crate::compare::input_context::{At, InputPath};
 use crate::compare::transforms::{Constants, Transforms};
-use crate::compare::{Comparison, Secrecy, hints};
+use crate::compare::{hints, is_equivalent};
 use crate::model::ignore_changes::IgnoreChanges;
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, present, unsecret_mut};
@@ -167,7 +167,7 @@ impl Preserved {
 
         // A policy counts as a list, because the read after the update is compared with all of it.
         if input.unsecret().as_array().is_some() || place.may_hold_policy() {
-            let is_same = |old| Comparison::desired(Secrecy::Ignored).matches(old, input, place);
+            let is_same = |old| is_equivalent(old, input, place);
             if !site.is_in_changed_list && site.old.is_some_and(is_same) {
                 return;
             }

@@ -15,7 +15,7 @@ use value::{Map, PropertyPath, Segment, Value};
 
 use super::pairing::{ListVersions, Partner};
 use super::walk::LiveValue;
-use crate::compare::{Comparison, Hidden, matching};
+use crate::compare::{matching, satisfies};
 use crate::model::marks::Mark;
 use crate::model::place::Place;
 use crate::state::import::project_value;
@@ -36,7 +36,7 @@ impl Lookalikes {
         let paired = partners.iter().enumerate().filter_map(|(index, partner)| Some((index, (*partner)?)));
         let successors: Vec<_> = paired.filter(|(_, partner)| found.has(partner.old, None)).collect();
         let is_resolved = successors.len() == found.old.iter().filter(|is_lookalike| **is_lookalike).count()
-            && successors.iter().all(|(index, partner)| describes(&new[*index], &live[partner.live], element));
+            && successors.iter().all(|(index, partner)| satisfies(&new[*index], &live[partner.live], element));
 
         if is_resolved {
             found.old.fill(false);
@@ -92,10 +92,5 @@ pub(super) fn is_identified(item: &Value, element: Place, actual: LiveValue<'_>)
     // Only the model still has the masks.
     element.touches(actual.live, Mark::WriteOnly)
         && !masks::may_have_any(&value::json::from_json(actual.model))
-        && describes(item, actual.live, element)
-}
-
-/// Whether `live` has every readable value of `item`.
-pub(super) fn describes(item: &Value, live: &Value, element: Place) -> bool {
-    Comparison::live(Hidden::Assumed).matches(item, live, element)
+        && satisfies(item, actual.live, element)
 }

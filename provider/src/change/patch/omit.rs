@@ -6,7 +6,7 @@ use metadata::view::Resource;
 use value::Map;
 
 use super::{Options, Resend, Update};
-use crate::compare::{Comparison, Secrecy};
+use crate::compare::is_equivalent;
 use crate::inputs::validate::model::Rules;
 use crate::model::place::lookup;
 use crate::model::updates::{self, NOT_RESENT, RESENT, Row, Target, UNCHANGEABLE};
@@ -110,7 +110,7 @@ fn verdict(
 /// Whether the program adds, changes or removes the value at `target`.
 pub(super) fn changes(target: &Target, update: Update<'_>) -> bool {
     match (lookup(update.old.unwrap_or(&Map::new()), &target.path), lookup(update.new, &target.path)) {
-        (Some(old), Some(new)) => !Comparison::desired(Secrecy::Ignored).matches(old, new, target.place),
+        (Some(old), Some(new)) => !is_equivalent(old, new, target.place),
         (old, new) => old.is_some() != new.is_some(),
     }
 }

@@ -15,7 +15,7 @@ use super::conflict::{Conflict, ConflictKind, has_write_only_secret};
 use super::walk::{Found, LiveValue};
 use super::{lookalikes, whole};
 use crate::compare::input_context::{At, InputPath};
-use crate::compare::{Comparison, Hidden, choices};
+use crate::compare::{Comparison, Hidden, choices, satisfies};
 use crate::model::convert::{ConvertError, Select, value_to_cfn};
 use crate::model::ignore_changes::IgnoreChanges;
 use crate::model::marks::Mark;
@@ -152,7 +152,7 @@ impl<'a> Site<'a> {
 
     fn has_only_grown(&self, place: Place, live: &Value) -> bool {
         let returned = self.returned.and_then(|returned| project_value(returned, place));
-        returned.is_none_or(|returned| Comparison::live(Hidden::Assumed).matches(&returned, live, place))
+        returned.is_none_or(|returned| satisfies(&returned, live, place))
     }
 
     fn members(
@@ -240,7 +240,7 @@ impl<'a> Site<'a> {
             // A lookalike is sent in place of its partner, which must therefore not be someone else's entry.
             let is_own = |at: usize| {
                 site.is_as_last_read(element, &live[at])
-                    || (strangers.is_empty() && lookalikes::describes(item, &live[at], element))
+                    || (strangers.is_empty() && satisfies(item, &live[at], element))
             };
             if (has_lookalike[index] && !partner.is_some_and(is_own)) || (partner.is_none() && may_be_stranger) {
                 return Err(site.conflict(ConflictKind::UnmatchedEntry));

@@ -17,7 +17,7 @@ use super::document::{Patch, child};
 use super::pairing::{ListVersions, Pairing, Partner, has_containers};
 use super::{Names, Options, Update, verify};
 use crate::compare::input_context::InputPath;
-use crate::compare::{Comparison, Secrecy};
+use crate::compare::is_equivalent;
 use crate::inputs::validate::model::{Rules, is_empty};
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, present};
@@ -236,7 +236,7 @@ impl<'a> Site<'a, Value> {
 fn changes(place: Place, versions: Versions<'_>) -> bool {
     let Versions { old, new, live } = versions;
     let is_same = |one: Option<&Value>, other: Option<&Value>| match (one, other) {
-        (Some(one), Some(other)) => Comparison::desired(Secrecy::Ignored).matches(one, other, place),
+        (Some(one), Some(other)) => is_equivalent(one, other, place),
         (one, other) => one.is_none() && other.is_none(),
     };
     !is_same(old, new) && (place.is_write_only() || !is_same(live, new))

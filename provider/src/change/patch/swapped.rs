@@ -9,7 +9,7 @@
 use value::{Map, Value};
 
 use super::Update;
-use crate::compare::{Comparison, Secrecy, choices};
+use crate::compare::{choices, is_equivalent};
 use crate::model::place::{Object, Place, Shape, unsecret_mut};
 use crate::state::element_matching::align;
 use crate::state::stored::StoredState;
@@ -35,7 +35,7 @@ fn members(olds: &mut Map, refreshed: &Map, news: Option<&Map>, shape: Shape) {
     for (name, old) in olds {
         let new = news.and_then(|news| news.get(name));
         if let Some((refreshed, place)) = refreshed.get(name).zip(shape.part(name))
-            && !new.is_some_and(|new| Comparison::desired(Secrecy::Ignored).matches(old, new, place))
+            && !new.is_some_and(|new| is_equivalent(old, new, place))
         {
             value(old, refreshed, new, place);
         }

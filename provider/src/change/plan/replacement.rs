@@ -5,7 +5,7 @@ use metadata::view::Resource;
 use value::{Map, Urn, Value};
 
 use super::{Plan, coexistence};
-use crate::compare::{Comparison, Secrecy};
+use crate::compare::is_equivalent;
 use crate::inputs::autoname;
 use crate::model::names::{NameRule, value_at};
 use crate::model::place::{Object, lookup};
@@ -67,7 +67,7 @@ fn is_unchanged(resource: Resource, path: &str, urn: &Urn, olds: &Map, news: &Ma
         // The service treats equivalent names as the same name.
         Some(property) => {
             let place = Object::of(resource).place(property);
-            Comparison::desired(Secrecy::Ignored).matches(old, new, place)
+            is_equivalent(old, new, place)
         }
         None => value::equality::equal_ignoring_secrets(old, new),
     }

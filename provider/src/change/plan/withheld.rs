@@ -5,7 +5,7 @@
 
 use value::{Map, Value};
 
-use crate::compare::{Comparison, Secrecy};
+use crate::compare::is_equivalent;
 use crate::model::nulls::{has_null, remove_inside};
 use crate::model::place::{Object, Place, Shape};
 use crate::model::resource_type::ResourceType;
@@ -32,7 +32,7 @@ fn withhold(old: &Value, new: &mut Value, place: Place) {
     if place.is_immutable() && !has_null(old) {
         let mut without = new.clone();
         remove_inside(&mut without);
-        if Comparison::desired(Secrecy::Ignored).matches(old, &without, place) {
+        if is_equivalent(old, &without, place) {
             *new = without;
             return;
         }

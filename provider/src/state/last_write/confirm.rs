@@ -9,7 +9,8 @@
 
 use value::{Map, Value};
 
-use super::{FormTable, Forms, LastWrite, is_read_as, is_reordered, is_same};
+use super::{FormTable, Forms, LastWrite, is_read_as, is_reordered};
+use crate::compare::is_equivalent;
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape};
 use crate::model::resource_type::ResourceType;
@@ -96,12 +97,12 @@ impl LastWrite {
 
 /// The value that a read is expected to return for `now.input`.
 fn confirmed_value(now: Forms<'_>, before: Before<'_>, place: Place) -> Value {
-    let same_input = before.input.is_some_and(|old| is_same(old, now.input, place));
+    let same_input = before.input.is_some_and(|old| is_equivalent(old, now.input, place));
     // A read at a write-only path may be any placeholder, so it cannot show that a write was ignored.
     if (same_input && before.resent) || (!same_input && place.is_write_only()) {
         return now.output.clone();
     }
-    let is_unchanged = || before.live.is_some_and(|old| is_same(old, now.output, place));
+    let is_unchanged = || before.live.is_some_and(|old| is_equivalent(old, now.output, place));
     if same_input || (!before.has_unrecorded_attributes && is_unchanged() && !changes_write_only(now, before, place)) {
         return predicted(now.input, before.recorded, place);
     }
@@ -137,7 +138,7 @@ fn confirmed_members(inputs: &Map, outputs: &Map, before: Before<'_>, shape: Sha
     let is_first_write = before.input.is_none();
     for (name, output) in outputs {
         let (Some(place), before) = (shape.part(name), before.member(name)) else { continue };
-        let is_new = || before.live.is_none_or(|old| !is_same(old, output, place));
+        let is_new = || before.live.is_none_or(|old| !is_equivalent(old, output, place));
         let member = match inputs.get(name) {
             Some(input) => confirmed_value(Forms { input, output }, before, place),
             None if is_first_write || is_new() || (before.resent && before.input.is_none()) => output.clone(),
@@ -182,9 +183,9 @@ fn confirmed_list(inputs: &[Value], outputs: &[Value], before: Before<'_>, eleme
 
         // No input accounts for this element. If an input that the update removed did, the removal had no effect, and
         // omitting the element here makes the next refresh report it.
-        let survivor = old.filter(|old| is_same(&old_live[*old], output, element));
+        let survivor = old.filter(|old| is_equivalent(&old_live[*old], output, element));
         let was_removed = survivor.and_then(|old| old_input_of_old_live[old]).is_some_and(|owner| {
-            input_of_old_input[owner].is_none_or(|next| !is_same(&old_inputs[owner], &inputs[next], element))
+            input_of_old_input[owner].is_none_or(|next| !is_equivalent(&old_inputs[owner], &inputs[next], element))
         });
         new_extras += usize::from(survivor.is_none());
         if !was_removed {
@@ -194,7 +195,7 @@ fn confirmed_list(inputs: &[Value], outputs: &[Value], before: Before<'_>, eleme
 
     // An added input that no new element accounts for has not been applied.
     let is_added =
-        |at: &usize| old_input_of_input[*at].is_none_or(|old| !is_same(&old_inputs[old], &inputs[*at], element));
+        |at: &usize| old_input_of_input[*at].is_none_or(|old| !is_equivalent(&old_inputs[old], &inputs[*at], element));
     let missing: Vec<_> = (0..inputs.len()).filter(|at| output_of_input[*at].is_none()).filter(is_added).collect();
     if missing.len() > new_extras {
         for at in missing {
@@ -207,7 +208,7 @@ fn confirmed_list(inputs: &[Value], outputs: &[Value], before: Before<'_>, eleme
 /// AWS's form of `input` as far as the previous record shows it; otherwise `input` itself.
 fn predicted(input: &Value, recorded: Option<Forms<'_>>, place: Place) -> Value {
     let Some(forms) = recorded else { return input.clone() };
-    if is_same(forms.input, input, place) {
+    if is_equivalent(forms.input, input, place) {
         return forms.output.clone();
     }
     let plain = input.unsecret();

@@ -21,7 +21,7 @@ use value::{Map, Value};
 use super::element_matching::{align, unmatched};
 use super::refresh::refresh;
 use super::shared_lists::Ownership;
-use crate::compare::{Comparison, Hidden, Secrecy};
+use crate::compare::{is_equivalent, satisfies};
 use crate::model::place::{Object, Place, Shape};
 use crate::model::resource_type::ResourceType;
 
@@ -189,7 +189,7 @@ impl LastWrite {
 
 /// Whether the top-level property `name` is equivalent to `value`.
 fn is_read_as(value: &Value, properties: &Map, name: &str, object: Object) -> bool {
-    properties.get(name).is_some_and(|actual| is_same(value, actual, object.member(name).1))
+    properties.get(name).is_some_and(|actual| is_equivalent(value, actual, object.member(name).1))
 }
 
 fn forget_resolved(inputs: &Map, outputs: &mut Map, live: &Map, shape: Shape) {
@@ -227,14 +227,4 @@ fn has_reordered_list(forms: Forms<'_>, place: Place) -> bool {
 
 fn is_reordered(pairs: &[Option<usize>]) -> bool {
     !pairs.iter().flatten().is_sorted()
-}
-
-/// Whether a value that AWS returned is equivalent to the input by the rules of equality alone.
-fn satisfies(input: &Value, output: &Value, place: Place) -> bool {
-    Comparison::live(Hidden::Assumed).matches(input, output, place)
-}
-
-/// Whether two inputs, or two reads, are equivalent.
-fn is_same(one: &Value, other: &Value, place: Place) -> bool {
-    Comparison::desired(Secrecy::Ignored).matches(one, other, place)
 }

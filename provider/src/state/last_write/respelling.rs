@@ -6,7 +6,7 @@
 use metadata::view::Type;
 use value::{Map, Value};
 
-use super::satisfies;
+use crate::compare::satisfies;
 use crate::model::place::{Place, Shape};
 use crate::model::resource_type::ResourceType;
 use crate::model::writes;

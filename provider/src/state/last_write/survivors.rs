@@ -14,7 +14,8 @@ use std::borrow::Cow;
 
 use value::{Map, Segment, Value};
 
-use super::{Forms, LastWrite, is_same, satisfies};
+use super::{Forms, LastWrite};
+use crate::compare::{is_equivalent, satisfies};
 use crate::model::place::{Object, Place, Shape, present, unsecret_mut};
 use crate::model::resource_type::ResourceType;
 use crate::model::{rejected_entries, writes};
@@ -195,7 +196,7 @@ impl Search {
             let key = identifier_of(entry, element).and_then(Value::as_str).filter(|_| is_printable);
             let label = key.map_or_else(|| format!("the item at index {at}"), |key| format!("{key:?}"));
             if self.accepts(label, rejected.contains(&at.into()))
-                && !form[..length].iter().any(|known| is_same(known, entry, element))
+                && !form[..length].iter().any(|known| is_equivalent(known, entry, element))
             {
                 form.push(entry.clone());
             }

@@ -7,8 +7,9 @@ use std::borrow::Cow;
 
 use value::{Map, Value};
 
-use super::{Forms, LastWrite, is_reordered, is_same, satisfies};
+use super::{Forms, LastWrite, is_reordered};
 use crate::compare::input_context::InputPath;
+use crate::compare::{is_equivalent, satisfies};
 use crate::model::place::{Object, Place, Shape};
 use crate::model::resource_type::ResourceType;
 use crate::state::element_matching::{Guess, align, inverse, owned, partners, unmatched};
@@ -30,7 +31,9 @@ impl LastWrite {
 
 fn value(forms: Forms<'_>, live: &Value, place: Place) -> Value {
     // A write-only path that did not return the written value has placeholders, which may differ between reads.
-    if is_same(forms.output, live, place) || (place.is_write_only() && !satisfies(forms.input, forms.output, place)) {
+    if is_equivalent(forms.output, live, place)
+        || (place.is_write_only() && !satisfies(forms.input, forms.output, place))
+    {
         return forms.input.clone();
     }
     if satisfies(forms.input, live, place) {
@@ -56,7 +59,9 @@ fn members(inputs: &Map, outputs: &Map, live: &Map, shape: Shape) -> Map {
         let Some(place) = shape.part(name) else { continue };
         let member = match (inputs.get(name), outputs.get(name)) {
             (Some(input), Some(output)) => value(Forms { input, output }, current, place),
-            (None, Some(added)) if matches!(shape, Shape::Entries(_)) && is_same(added, current, place) => continue,
+            (None, Some(added)) if matches!(shape, Shape::Entries(_)) && is_equivalent(added, current, place) => {
+                continue;
+            }
             _ => current.clone(),
         };
         merged.insert(name.clone(), member);

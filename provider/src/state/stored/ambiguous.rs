@@ -16,7 +16,7 @@ use value::{Map, Value};
 use super::{Origin, StoredState};
 use crate::compare::input_context::InputPath;
 use crate::compare::transforms::{Constants, Transforms};
-use crate::compare::{Comparison, Hidden, Leniency, Secrecy, Tolerance};
+use crate::compare::{Comparison, Hidden, Leniency, Tolerance, is_equivalent};
 use crate::model::place::{Place, Shape, present, unsecret_mut};
 use crate::state::element_matching::align;
 use crate::state::immutable;
@@ -146,9 +146,7 @@ impl Search<'_> {
     fn note_if_ambiguous(&mut self, versions: Versions<'_>, place: Place, at: InputPath<'_>) -> bool {
         let Versions { new, read, checkpoint, .. } = versions;
         let (tolerance, strict) = (self.tolerance(versions), Tolerance::default());
-        if tolerance == strict
-            || checkpoint.is_some_and(|old| Comparison::desired(Secrecy::Ignored).matches(old, new, place))
-        {
+        if tolerance == strict || checkpoint.is_some_and(|old| is_equivalent(old, new, place)) {
             return false;
         }
 

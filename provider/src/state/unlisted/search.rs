@@ -9,7 +9,7 @@ use super::label::Labels;
 use super::locate::cfn_step;
 use super::{Entry, Fate, Unlisted};
 use crate::compare::input_context::InputPath;
-use crate::compare::{Comparison, Secrecy, hints};
+use crate::compare::{hints, is_equivalent};
 use crate::diagnostics::redact::Secrets;
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, present};
@@ -171,7 +171,7 @@ impl Search {
 
     fn list(&mut self, place: Place, element: Place, live: &[Value], mut site: Site<'_>) {
         let Versions { old, new, .. } = site.versions;
-        let is_same = |(old, new)| Comparison::desired(Secrecy::Ignored).matches(old, new, place);
+        let is_same = |(old, new)| is_equivalent(old, new, place);
         site.is_outer_list_changed.get_or_insert_with(|| !old.zip(new).is_some_and(is_same));
 
         let fates = site.fates(element, live);

@@ -36,7 +36,7 @@ use super::lookalikes::Lookalikes;
 use super::pairing::{ListVersions, Pairing};
 use crate::compare::input_context::{At, InputPath};
 use crate::compare::transforms::{Constants, Transforms};
-use crate::compare::{Comparison, Hidden, Secrecy, is_default};
+use crate::compare::{Comparison, Hidden, is_default, is_equivalent, satisfies};
 use crate::model::ignore_changes::IgnoreChanges;
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, present};
@@ -336,7 +336,7 @@ impl<'a> Site<'a> {
     /// Whether the program changes the value, which the plan then shows.
     fn is_edited(&self, place: Place) -> bool {
         match (self.versions.old, self.versions.new) {
-            (Some(old), Some(new)) => !Comparison::desired(Secrecy::Ignored).matches(old, new, place),
+            (Some(old), Some(new)) => !is_equivalent(old, new, place),
             (old, new) => old.or(new).is_some(),
         }
     }
@@ -372,8 +372,4 @@ impl<'a> Site<'a> {
         let differs = new.is_some_and(|new| !live.is_some_and(|live| satisfies(new, live, place)));
         differs && !place.is_write_only() && self.has_changed(place) && values::are_same(patched, live, place)
     }
-}
-
-fn satisfies(input: &Value, live: &Value, place: Place) -> bool {
-    Comparison::live(Hidden::Assumed).matches(input, live, place)
 }
