@@ -219,6 +219,11 @@ impl Place {
         self.marks.covered(Mark::CreateOnly) || !self.marks.updatable()
     }
 
+    /// Whether a value here is create-only or read-only.
+    pub(crate) fn is_fixed(self) -> bool {
+        self.marks.covered(Mark::CreateOnly) || self.marks.covered(Mark::ReadOnly)
+    }
+
     /// Whether values here can be equivalent despite a different structure, and so need a comparison as a whole.
     pub fn is_document(self) -> bool {
         self.marks.hint() == Some(EqualityHint::JsonDocument)
@@ -312,6 +317,16 @@ fn is_address_name(name: &str) -> bool {
 /// The value, unless it is absent or null.
 pub fn present(value: Option<&Value>) -> Option<&Value> {
     value.filter(|value| !value.is_null())
+}
+
+/// The property or map entry `name`, also of a secret. A null counts as absent.
+pub(crate) fn member<'v>(parent: Option<&'v Value>, name: &str) -> Option<&'v Value> {
+    present(parent?.unsecret().get(name))
+}
+
+/// The elements of a list, also of a secret one. Any other value has none.
+pub(crate) fn items(list: Option<&Value>) -> &[Value] {
+    list.and_then(|list| list.unsecret().as_array()).unwrap_or_default()
 }
 
 /// The value under any number of secret marks.

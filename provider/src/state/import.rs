@@ -17,7 +17,7 @@ use crate::model::resource_type::ResourceType;
 /// leaves empty. Empty top-level containers are omitted too, but nested ones can be meaningful (`{"none": {}}`).
 /// Required containers stay even if they are empty.
 pub fn project(live: &Map, object: Object) -> Map {
-    members(live, object, |value| !is_empty(value))
+    members(live, object, |value| !is_empty_container(value))
 }
 
 fn members(live: &Map, object: Object, include: impl Fn(&Value) -> bool) -> Map {
@@ -89,7 +89,7 @@ pub fn project_value(value: &Value, place: Place) -> Option<Value> {
             .collect(),
         _ => hints::as_declared(plain, place.ty).unwrap_or_else(|| plain.clone()),
     };
-    let is_emptied = is_empty(&projected) && !is_empty(plain);
+    let is_emptied = is_empty_container(&projected) && !is_empty_container(plain);
     (!is_emptied).then(|| secret_if(value.is_secret(), projected))
 }
 
@@ -130,7 +130,7 @@ fn restore(input: &mut Value, all: &Value, place: Place) {
     }
 }
 
-fn is_empty(value: &Value) -> bool {
+fn is_empty_container(value: &Value) -> bool {
     match value.unsecret() {
         Value::Object(members) => members.is_empty(),
         Value::Array(items) => items.is_empty(),

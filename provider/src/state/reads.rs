@@ -30,8 +30,3 @@ pub(crate) fn value_at<'m>(members: &'m Map, path: &PropertyPath) -> Option<&'m 
         Segment::Index(index) => value.unsecret().as_array()?.get(*index),
     }))
 }
-
-/// The elements of a list. Any other value has none.
-pub(crate) fn items(list: Option<&Value>) -> &[Value] {
-    list.and_then(|list| list.unsecret().as_array()).unwrap_or_default()
-}

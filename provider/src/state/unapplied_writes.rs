@@ -9,7 +9,7 @@ use value::{Map, PropertyPath, Segment, Value};
 use super::element_matching::{align, by_similarity_or_order, unmatched};
 use super::reads;
 use crate::compare::satisfies;
-use crate::model::place::{Object, Place, Shape, present};
+use crate::model::place::{Object, Place, Shape, items, present};
 
 /// Returns the marks that still hold in the read `later`. Their indexes are those of `inputs`.
 pub(super) fn follow(marks: &[String], inputs: &Map, (earlier, later): (&Map, &Map), object: Object) -> Vec<String> {
@@ -84,7 +84,7 @@ impl Search {
                 self.members(inputs, [earlier.and_then(Value::as_object).unwrap_or(&Map::new()), later], shape, path);
             }
             (Value::Array(inputs), earlier, Some(Value::Array(later)), Shape::Items(element)) => {
-                self.items(inputs, [reads::items(earlier), later], element, path);
+                self.items(inputs, [items(earlier), later], element, path);
             }
             _ => {}
         }

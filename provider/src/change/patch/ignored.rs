@@ -25,7 +25,7 @@ use crate::compare::transforms::{Constants, Transforms};
 use crate::compare::{hints, is_equivalent};
 use crate::model::ignore_changes::IgnoreChanges;
 use crate::model::marks::Mark;
-use crate::model::place::{Object, Place, Shape, present, unsecret_mut};
+use crate::model::place::{Object, Place, Shape, items, member, present, unsecret_mut};
 use crate::model::resource_type::ResourceType;
 use crate::state::element_matching::{Fallback, by_unique_string, unmatched};
 use crate::state::import::project_value;
@@ -127,7 +127,7 @@ impl Preserved {
         for name in names {
             let step = Segment::from(name.as_str());
             let Some(place) = shape.part(&name) else { continue };
-            let mut below = site.below(step.clone(), |value| present(value.unsecret().get(&name)));
+            let mut below = site.below(step.clone(), |side| member(side, &name));
             below.is_replaced |= matches!(shape, Shape::Entries(_));
             let mut member = members.remove(&name);
             self.value(&mut member, place, &rests(patterns, &step), below, position.key(&name));
@@ -195,8 +195,7 @@ impl Preserved {
         position: At<'_>,
     ) {
         let [old, copied, last_read, returned, live] =
-            [site.old, site.copied, site.last_read, site.returned, site.live]
-                .map(|list| list.and_then(|list| list.unsecret().as_array()).unwrap_or_default());
+            [site.old, site.copied, site.last_read, site.returned, site.live].map(items);
 
         // Elements are paired without their ignored values, which may have drifted or been copied from another element.
         let [news, olds, reads, lives] = [&*new, old, last_read, live].map(|list| Split::of(list, element, patterns));
@@ -296,9 +295,9 @@ fn ignored_value(input: Option<&Value>, place: Place, site: &Site<'_>) -> Option
 }
 
 impl<'a> Site<'a> {
-    fn below(&self, step: Segment, part: impl Fn(&'a Value) -> Option<&'a Value>) -> Self {
+    fn below(&self, step: Segment, part: impl Fn(Option<&'a Value>) -> Option<&'a Value>) -> Self {
         let [old, copied, last_read, returned, live] =
-            [self.old, self.copied, self.last_read, self.returned, self.live].map(|side| part(side?));
+            [self.old, self.copied, self.last_read, self.returned, self.live].map(part);
         let path = if self.is_secret { self.path.clone() } else { self.path.join(step) };
         Self { old, copied, last_read, returned, live, path, ..*self }
     }

@@ -26,8 +26,7 @@ use super::siblings::is_removable;
 use super::{Names, Options, Update, verify};
 use crate::inputs::validate::model::Rules;
 use crate::model::convert::{self, ConvertError};
-use crate::model::marks::Mark;
-use crate::model::place::{Object, Place, Shape, present};
+use crate::model::place::{Object, Place, Shape, items, member};
 use crate::model::resource_type::ResourceType;
 use crate::model::updates::{self, NOT_PROTECTIVE, REJECTED_DEFAULTS, Row};
 use crate::state::element_matching::{align, by_name_or_similarity, inverse};
@@ -177,7 +176,7 @@ impl Search<'_> {
             let name = property.name();
             let place = object.place(property);
             let Some(mut below) = site.member(Names { sdk: name, cfn: cfn_name }, json) else { continue };
-            if place.marks.covered(Mark::CreateOnly) || place.marks.covered(Mark::ReadOnly) {
+            if place.is_fixed() {
                 continue;
             }
 
@@ -256,15 +255,14 @@ impl Search<'_> {
                     }
                 }
             }
-            (Shape::Items(element), Json::Array(items)) => {
-                let [patched, old, new, live] = [Some(site.patched), site.old, site.new, site.live]
-                    .map(|list| list.and_then(|list| list.unsecret().as_array()).unwrap_or_default());
+            (Shape::Items(element), Json::Array(models)) => {
+                let [patched, old, new, live] = [Some(site.patched), site.old, site.new, site.live].map(items);
                 let owners = |side| inverse(&align(side, patched, element), patched.len());
                 let of_old = owners(old);
                 let of_new = owners(new);
                 let of_live = by_name_or_similarity(patched, live, place, element).found;
 
-                for (index, (json, patched)) in items.iter().zip(patched).enumerate() {
+                for (index, (json, patched)) in models.iter().zip(patched).enumerate() {
                     let is_owned = of_new[index].is_some() && place.tags.is_none();
                     let origins = match of_live[index] {
                         Some(at) if is_owned => site.origins.part(&at.to_string()),
@@ -300,7 +298,7 @@ impl<'a> Site<'a> {
     /// Descends to a property or map entry.
     fn member(&self, names: Names<'_>, json: &'a Json) -> Option<Self> {
         let Names { sdk: name, cfn: cfn_name } = names;
-        let [old, new, live] = [self.old, self.new, self.live].map(|side| present(side?.unsecret().get(name)));
+        let [old, new, live] = [self.old, self.new, self.live].map(|side| member(side, name));
         Some(Self {
             json,
             patched: self.patched.get(name)?,

@@ -109,7 +109,7 @@ struct Repair<'a> {
 impl Repair<'_> {
     /// Repairs the children of a value, and then decides on the value itself.
     fn value(&mut self, place: Place, site: Site<'_>, json: &mut Json, values: Values<'_, Value>) -> Outcome {
-        if is_fixed(place) {
+        if place.is_fixed() {
             return Outcome::Keep;
         }
 
@@ -268,7 +268,7 @@ impl Repair<'_> {
         cfn_name: &str,
         written: &Written<'_>,
     ) {
-        let is_removable = object.properties.get_cfn(cfn_name).is_some_and(|found| !is_fixed(object.place(found)));
+        let is_removable = object.properties.get_cfn(cfn_name).is_some_and(|found| !object.place(found).is_fixed());
         if is_removable && !written.all.contains(cfn_name) {
             self.remove(site, members, cfn_name);
         }
@@ -367,11 +367,6 @@ fn written(object: Object, site: &Site<'_>, members: &JsonMap<String, Json>, giv
         }
     }
     written
-}
-
-/// Whether the value is create-only or read-only, and so is never repaired.
-fn is_fixed(place: Place) -> bool {
-    place.marks.covered(Mark::CreateOnly) || place.marks.covered(Mark::ReadOnly)
 }
 
 /// Whether an input has only nulls, empty strings and containers of those, such as `{a: [""]}`.

@@ -164,7 +164,7 @@ fn has_resent_list(value: &Value, place: Place) -> bool {
 
 /// Whether the value contains a write-only value that is resent by default.
 pub(super) fn has_resendable_value(value: &Value, place: Place) -> bool {
-    if place.marks.covered(Mark::CreateOnly) || place.marks.covered(Mark::ReadOnly) || value.is_null() {
+    if place.is_fixed() || value.is_null() {
         return false;
     }
     if place.is_write_only() {

@@ -19,7 +19,7 @@ use crate::compare::{Comparison, Hidden, choices, satisfies};
 use crate::model::convert::{ConvertError, Select, value_to_cfn};
 use crate::model::ignore_changes::IgnoreChanges;
 use crate::model::marks::Mark;
-use crate::model::place::{Place, Shape, present};
+use crate::model::place::{Place, Shape, items, member, present};
 use crate::state::element_matching::{align, by_content_or_key, by_similarity_or_order, unmatched};
 use crate::state::import::project_value;
 use crate::state::origins::Origins;
@@ -74,7 +74,7 @@ impl<'a> Site<'a> {
     }
 
     fn member(&self, name: &str) -> Self {
-        let [returned, form] = [self.returned, self.form].map(|side| present(side?.unsecret().get(name)));
+        let [returned, form] = [self.returned, self.form].map(|side| member(side, name));
         Self { history: self.history, returned, form, origins: self.origins.part(name), path: self.path.join(name) }
     }
 
@@ -208,7 +208,7 @@ impl<'a> Site<'a> {
         (model, live): (&[Json], &[Value]),
         at: InputPath<'_>,
     ) -> Result<Vec<Json>, Obstacle> {
-        let [returned, form] = [self.returned, self.form].map(reads::items);
+        let [returned, form] = [self.returned, self.form].map(items);
         let returned_of_new = by_similarity_or_order(new, returned, element);
         let form_of_new = align(new, form, element);
 

@@ -25,7 +25,7 @@ use crate::compare::{Comparison, Hidden};
 use crate::model::convert::{ConvertError, Select, value_to_cfn};
 use crate::model::ignore_changes::IgnoreChanges;
 use crate::model::marks::Mark;
-use crate::model::place::{Object, Place, Shape, present};
+use crate::model::place::{Object, Place, Shape, items, member, present};
 use crate::model::resource_type::ResourceType;
 use crate::model::updates::{self, ACTIONS, CONDITIONAL, Only, UNCHANGEABLE};
 use crate::state::element_matching::align;
@@ -126,9 +126,8 @@ impl Sender<'_> {
         actual: Found<'_>,
     ) -> Result<(), ConvertError> {
         let new = site.new.unsecret();
-        let is_fixed = place.marks.covered(Mark::CreateOnly) || place.marks.covered(Mark::ReadOnly);
         let is_confirmed = actual.is_some_and(|actual| equal_ignoring_secrets(new, actual.live));
-        if new.is_null() || is_fixed || is_confirmed || patch.is_set() || patch.is_removed() {
+        if new.is_null() || place.is_fixed() || is_confirmed || patch.is_set() || patch.is_removed() {
             return Ok(());
         }
 
@@ -194,7 +193,7 @@ impl Sender<'_> {
         for (name, new) in members.iter().filter(|(name, _)| place.shows(name)) {
             let Some((step, below)) = super::cfn_member(shape, name) else { continue };
 
-            let [returned, form] = [site.returned, site.form].map(|side| present(side?.unsecret().get(name)));
+            let [returned, form] = [site.returned, site.form].map(|side| member(side, name));
             let returned = if is_document { Some(new) } else { returned };
             let site = Site { new, returned, form, path: site.path.join(name.as_str()), ..*site };
             patch.at(step, |patch| self.value(patch, below, site, actual.get(step, name)))?;
@@ -213,8 +212,7 @@ impl Sender<'_> {
         actual: LiveValue<'_>,
     ) -> Result<(), ConvertError> {
         let LiveValue { model, live } = actual;
-        let [new, live, returned, form] = [Some(site.new), Some(live), site.returned, site.form]
-            .map(|list| list.and_then(|list| list.unsecret().as_array()).unwrap_or_default());
+        let [new, live, returned, form] = [Some(site.new), Some(live), site.returned, site.form].map(items);
         let [of_live, of_returned, of_form] = [live, returned, form].map(|other| align(new, other, element));
 
         // `inner` patches the live elements, relative to the list. `missing` has the elements that AWS did not apply.

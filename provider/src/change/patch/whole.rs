@@ -15,7 +15,7 @@ use crate::compare::input_context::InputPath;
 use crate::model::convert::to_cfn::empty_like;
 use crate::model::convert::{ConvertError, Select, value_to_cfn};
 use crate::model::marks::Mark;
-use crate::model::place::{Entries, Object, Place, Shape, present};
+use crate::model::place::{Entries, Object, Place, Shape, member, present};
 use crate::model::union;
 use crate::state::masks;
 
@@ -99,7 +99,7 @@ pub(super) fn unmerged(
 fn keep_masks(merged: &mut Json, old: Option<&Value>, live: &Value) {
     let (Json::Object(merged), Value::Object(live)) = (merged, live) else { return };
     for (key, live) in live {
-        let old = old.and_then(|old| present(old.unsecret().get(key)));
+        let old = member(old, key);
         match (merged.get_mut(key), live.as_str()) {
             (Some(member), _) => keep_masks(member, old, live),
             (None, Some(mask)) if old.is_none() && masks::is_mask(live) => _ = merged.insert(key.clone(), mask.into()),

@@ -73,8 +73,8 @@ impl Stable {
         recorded.filter_map(move |(property, output)| {
             let name = property.name();
             let is_unchanged = !output.is_null() && present(old.get(name)) == present(new.get(name));
-            let is_fixed = || self.contains("", name) || object.place(property).marks.covered(Mark::CreateOnly);
-            (is_unchanged && is_fixed() && !output.contains_unknown()).then_some(name)
+            let is_stable = || self.contains("", name) || object.place(property).marks.covered(Mark::CreateOnly);
+            (is_unchanged && is_stable() && !output.contains_unknown()).then_some(name)
         })
     }
 

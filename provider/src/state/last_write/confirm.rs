@@ -12,7 +12,7 @@ use value::{Map, Value};
 use super::{FormTable, Forms, LastWrite, is_read_as, is_reordered};
 use crate::compare::is_equivalent;
 use crate::model::marks::Mark;
-use crate::model::place::{Object, Place, Shape};
+use crate::model::place::{Object, Place, Shape, items};
 use crate::model::resource_type::ResourceType;
 use crate::model::writes;
 use crate::state::element_matching::{align, inverse, unmatched};
@@ -251,8 +251,4 @@ fn predicted_list(inputs: &[Value], recorded: Forms<'_>, element: Place) -> Vec<
     let claimed = inverse(&align(inputs, old_outputs, element), old_outputs.len());
     let extras = unmatched(&output_of_old, old_outputs.len()).into_iter().filter(|at| claimed[*at].is_none());
     list.into_iter().map(|(_, item)| item).chain(extras.map(|at| old_outputs[at].clone())).collect()
-}
-
-fn items(value: Option<&Value>) -> &[Value] {
-    value.and_then(|value| value.unsecret().as_array()).unwrap_or_default()
 }

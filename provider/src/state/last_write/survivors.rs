@@ -16,7 +16,7 @@ use value::{Map, Segment, Value};
 
 use super::{Forms, LastWrite};
 use crate::compare::{is_equivalent, satisfies};
-use crate::model::place::{Object, Place, Shape, present, unsecret_mut};
+use crate::model::place::{Object, Place, Shape, member, unsecret_mut};
 use crate::model::resource_type::ResourceType;
 use crate::model::{rejected_entries, writes};
 use crate::state::element_matching::{align, identifier_of, unmatched};
@@ -158,7 +158,7 @@ impl Search {
 
     fn members(&mut self, form: &mut Map, versions: Versions<'_>, shape: Shape, rejected: &[Segment]) {
         for (key, after) in versions.after.unsecret().as_object().into_iter().flatten() {
-            let [old, new] = [versions.old, versions.new].map(|side| present(side.unsecret().get(key)));
+            let [old, new] = [versions.old, versions.new].map(|side| member(Some(side), key));
             let Some((old, place)) = old.zip(shape.part(key)) else { continue };
 
             if let Some(new) = new {

@@ -15,7 +15,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use value::{Map, Value};
 
 use super::secrets::{secret_if, wrap};
-use crate::model::place::unsecret_mut;
+use crate::model::place::{items, unsecret_mut};
 use crate::model::resource_type::ResourceType;
 use crate::model::shared_lists::{self, Key, SharedList};
 use pairing::{Digests, Pairing};
@@ -63,8 +63,12 @@ impl Ownership {
     pub(crate) fn parse(stored: &Value) -> Self {
         let notes = |stored: &Value| {
             let [held, resolved, suspects] = DIGESTS.map(|name| {
-                let items = stored.get(name).and_then(|items| items.unsecret().as_array()).unwrap_or_default();
-                Digests(items.iter().filter_map(|item| Some(item.unsecret().as_str()?.to_owned())).collect())
+                Digests(
+                    items(stored.get(name))
+                        .iter()
+                        .filter_map(|item| Some(item.unsecret().as_str()?.to_owned()))
+                        .collect(),
+                )
             });
             let verified = stored.get(VERIFIED).unwrap_or(stored).unsecret().as_bool() == Some(true);
             Notes { verified, held, resolved, suspects }

@@ -17,7 +17,7 @@ use super::{Origin, StoredState};
 use crate::compare::input_context::InputPath;
 use crate::compare::transforms::{Constants, Transforms};
 use crate::compare::{Comparison, Hidden, Leniency, Tolerance, is_equivalent};
-use crate::model::place::{Place, Shape, present, unsecret_mut};
+use crate::model::place::{Place, Shape, member, present, unsecret_mut};
 use crate::state::element_matching::align;
 use crate::state::immutable;
 
@@ -186,14 +186,13 @@ impl Search<'_> {
     }
 }
 
-impl<'a> Versions<'a> {
+impl Versions<'_> {
     fn member(self, name: &str) -> Option<Self> {
-        let member = |value: &'a Value| present(value.unsecret().get(name));
         Some(Self {
-            new: member(self.new)?,
-            read: member(self.read)?,
-            checkpoint: self.checkpoint.and_then(member),
-            engine: self.engine.and_then(member),
+            new: member(Some(self.new), name)?,
+            read: member(Some(self.read), name)?,
+            checkpoint: member(self.checkpoint, name),
+            engine: member(self.engine, name),
         })
     }
 }

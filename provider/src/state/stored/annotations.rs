@@ -7,6 +7,7 @@ use value::{Map, Value};
 
 use super::first_program::AssumedPaths;
 use super::{Earlier, StoredState, checkpoint, is_set};
+use crate::model::place::items;
 use crate::model::resource_type::ResourceType;
 use crate::state_keys::{
     ACCOUNT, ASSUMED, CREATED, FORCE_DESTROY, MARKED, PREVIOUS, REGION, STACK, UNCLAIMED, is_envelope,
@@ -58,7 +59,7 @@ impl Annotations {
     /// Removes the annotations from stored outputs. Malformed ones count as absent.
     pub(crate) fn take(outputs: &mut Map, now: Duration) -> Self {
         let previous = outputs.remove(PREVIOUS);
-        let previous = previous.as_ref().and_then(|list| list.unsecret().as_array()).unwrap_or_default();
+        let previous = items(previous.as_ref());
         let is_recent = |predecessor: &Predecessor| now.saturating_sub(predecessor.replaced_at) < RETENTION;
         let mut text = |key| Some(outputs.remove(key)?.unsecret().as_str()?.to_owned());
         let [region, account, stack] = [REGION, ACCOUNT, STACK].map(&mut text);

@@ -12,13 +12,12 @@ use crate::compare::input_context::InputPath;
 use crate::compare::{hints, is_equivalent};
 use crate::diagnostics::redact::Secrets;
 use crate::model::marks::Mark;
-use crate::model::place::{Object, Place, Shape, present};
+use crate::model::place::{self, Object, Place, Shape, items, present};
 use crate::model::resource_type::ResourceType;
 use crate::model::{shared_lists, tags, writes};
 use crate::state::element_matching::{Fallback, Guess, align, by_unique_string, identifier_of, inverse, partners};
 use crate::state::import::is_placeholder;
 use crate::state::origins::Origins;
-use crate::state::reads::items;
 
 /// The other versions of the live value at one path.
 pub(crate) struct Versions<'a, T> {
@@ -140,7 +139,7 @@ impl Search {
                 for (name, member) in members {
                     let Some(place) = shape.part(name) else { continue };
                     let origins = site.versions.origins.part(name);
-                    let versions = site.versions.map(origins, |value| present(value.unsecret().get(name)));
+                    let versions = site.versions.map(origins, |value| place::member(Some(value), name));
                     self.value(place, member, site.below(shape, name.as_str().into(), versions));
                 }
             }

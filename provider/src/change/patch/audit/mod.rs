@@ -39,12 +39,11 @@ use crate::compare::transforms::{Constants, Transforms};
 use crate::compare::{Comparison, Hidden, is_default, is_equivalent, satisfies};
 use crate::model::ignore_changes::IgnoreChanges;
 use crate::model::marks::Mark;
-use crate::model::place::{Object, Place, Shape, present};
+use crate::model::place::{Object, Place, Shape, items, member, present};
 use crate::model::resource_type::ResourceType;
 use crate::model::tags;
 use crate::state::import::project_value;
 use crate::state::origins::Origins;
-use crate::state::reads;
 use crate::state::stored::StoredState;
 
 pub(super) use report::Reporter;
@@ -167,8 +166,8 @@ impl<'a> Audit<'a> {
         let Versions { old, new, stored, live, patched, drifted } = site.versions.map(|side| side.map(Value::unsecret));
         let is_kept = live.zip(patched).is_some_and(|(live, patched)| equal_ignoring_secrets(live, patched));
         let is_removed_by_plan = old.is_some() && new.is_none() && !site.is_plan_unclear;
-        let is_fixed = place.is_write_only() || place.is_immutable() || place.marks.covered(Mark::ReadOnly);
-        if is_kept || is_removed_by_plan || is_fixed || (place.holds_tags() && stored == live && old == drifted) {
+        let is_exempt = place.is_write_only() || place.is_immutable() || place.marks.covered(Mark::ReadOnly);
+        if is_kept || is_removed_by_plan || is_exempt || (place.holds_tags() && stored == live && old == drifted) {
             return;
         }
 
@@ -254,7 +253,7 @@ impl<'a> Audit<'a> {
     }
 
     fn items(&mut self, place: Place, element: Place, site: &Site<'a>, position: At<'_>) {
-        let lists = site.versions.map(reads::items);
+        let lists = site.versions.map(items);
         let Versions { old, new, live, .. } = lists;
         let is_list_changed = Some(site.is_list_changed.unwrap_or_else(|| site.is_edited(place)));
         let list = ListVersions { place, element, old, new, live };
@@ -312,7 +311,7 @@ impl<'a> Audit<'a> {
 
 impl<'a> Site<'a> {
     fn member(&self, name: &str) -> Self {
-        let member = |side: Option<&'a Value>| present(side?.unsecret().get(name));
+        let member = |side: Option<&'a Value>| member(side, name);
         Self {
             versions: self.versions.map(member),
             origins: self.origins.part(name),
@@ -330,7 +329,7 @@ impl<'a> Site<'a> {
     }
 
     fn disputed_entry(&self, index: usize) -> Option<Vec<Option<&'a Value>>> {
-        Some(self.disputed.as_ref()?.iter().map(|list| reads::items(*list).get(index)).collect())
+        Some(self.disputed.as_ref()?.iter().map(|list| items(*list).get(index)).collect())
     }
 
     /// Whether the program changes the value, which the plan then shows.

@@ -8,10 +8,9 @@ use value::{Map, PropertyPath, Segment, Value};
 use super::{Entry, Loss};
 use crate::compare::encodings::are_encodings;
 use crate::diagnostics::redact::Secrets;
-use crate::model::place::{Object, Place, Shape};
+use crate::model::place::{Object, Place, Shape, items};
 use crate::model::resource_type::ResourceType;
 use crate::state::element_matching::identifier_of;
-use crate::state::reads;
 use crate::state::unlisted::{HIDDEN, Labels, is_named_like_a_credential};
 
 const MAX_NAMED_VALUES: usize = 10;
@@ -110,7 +109,7 @@ impl<'a> Reporter<'a> {
             let parents = peers.values.iter().map(|parent| parent.unsecret());
             peers.values = match step {
                 _ if peers.printable.is_empty() => self.known.iter().filter_map(|known| known.get(name)).collect(),
-                Segment::Index(_) => parents.flat_map(|list| reads::items(Some(list))).collect(),
+                Segment::Index(_) => parents.flat_map(|list| items(Some(list))).collect(),
                 Segment::Key(_) if is_map && peers.is_secret => break,
                 Segment::Key(_) => {
                     let members = parents.filter_map(Value::as_object).flatten();
