@@ -19,7 +19,7 @@ pub(super) enum UpdateOutcome {
     Updated(Model),
     Failed {
         /// The model that the patch was computed from.
-        before: Model,
+        base: Model,
         failure: UpdateFailure,
         /// The token of the request, if it may still be running.
         open_request: Option<String>,
@@ -110,7 +110,7 @@ pub(super) async fn converge<E>(
             Err((failure, None)) if patch_size::is_cause(&failure, &document) => {
                 return Ok(UpdateOutcome::TooLarge { document, error: failure.error });
             }
-            Err((failure, open_request)) => return Ok(UpdateOutcome::Failed { before: model, failure, open_request }),
+            Err((failure, open_request)) => return Ok(UpdateOutcome::Failed { base: model, failure, open_request }),
         }
     }
 }
@@ -276,8 +276,8 @@ mod tests {
             let outcome = run(&cloud, json!({"A": 1}), set).await;
             assert_eq!(cloud.sent.lock().unwrap().len(), sent, "{code} {text} {now:?}");
             match outcome {
-                UpdateOutcome::Failed { before, .. } if retries == 1 => assert_eq!(Some(before), now),
-                UpdateOutcome::Failed { before, .. } => assert_eq!(before, json!({"A": 1})),
+                UpdateOutcome::Failed { base, .. } if retries == 1 => assert_eq!(Some(base), now),
+                UpdateOutcome::Failed { base, .. } => assert_eq!(base, json!({"A": 1})),
                 UpdateOutcome::Nothing(model) => assert_eq!(model, json!({"A": 2})),
                 other => panic!("{other:?}"),
             }

@@ -49,13 +49,13 @@ impl Lifecycle<'_> {
         }
         let is_only_missing = self.replace_if_missing(&request.urn, &sides.state, &mut plan);
 
-        let before = recorded.inputs.unwrap_or(olds);
+        let old = recorded.inputs.unwrap_or(olds);
         // The order of a replacement is computed for every change, because `replaceOnChanges` can turn any into one.
         let deletes_first =
             !plan.is_empty() && !is_only_missing && order::deletes_first(resource, &request.urn, name_origin, &sides);
         let stables = match plan.detailed.is_empty() || !plan.replaces.is_empty() {
             true => Vec::new(),
-            false => Stable::of(resource, recorded.inputs, news).names(olds, before, news).map(str::to_owned).collect(),
+            false => Stable::of(resource, recorded.inputs, news).names(olds, old, news).map(str::to_owned).collect(),
         };
 
         let mut warnings = alternatives_to_update(resource, &sides, &plan);

@@ -37,8 +37,8 @@ impl Lifecycle<'_> {
                 if step.classify(&request.news) == DiffKind::Refresh { Some(versions) } else { None }
             })
         });
-        let Some([before, now]) = versions else { return false };
-        let mut now = ignore::with_old_values(&IgnoreChanges::parse(&request.ignore_changes), &before, now);
-        !immutable::keep(&before, &mut now, self.resource_type).is_empty()
+        let Some([old, new]) = versions else { return false };
+        let mut new = ignore::with_old_values(&IgnoreChanges::parse(&request.ignore_changes), &old, new);
+        !immutable::keep(&old, &mut new, self.resource_type).is_empty()
     }
 }

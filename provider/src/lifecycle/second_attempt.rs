@@ -21,11 +21,11 @@ pub(super) async fn converge_or_omit<E>(
 ) -> Result<UpdateOutcome, E> {
     let prepared = |(patch, warning): (Patch, _)| Prepared { operations: patch.into_operations(), warning };
     let first = converge(cloud, calls, model, |model| patch(model, None).map(prepared)).await?;
-    let UpdateOutcome::Failed { before, failure: refused, open_request: None } = &first else { return Ok(first) };
+    let UpdateOutcome::Failed { base, failure: refused, open_request: None } = &first else { return Ok(first) };
     let Some(message) = refusal::message(refused) else { return Ok(first) };
 
     // The handler may have applied a part of the first attempt.
-    let current = refused.model.as_ref().unwrap_or(before);
+    let current = refused.model.as_ref().unwrap_or(base);
     // An error from here on must not displace the first attempt's failure, which may come with partial state.
     let (omitted, spared) =
         patch(current, Some(message)).map(|(patch, _)| (patch.refused, patch.spared)).unwrap_or_default();
@@ -47,7 +47,7 @@ pub(super) async fn converge_or_omit<E>(
         UpdateOutcome::Failed { mut failure, open_request, .. } => {
             failure.error.accepted |= refused.error.accepted;
             failure.model = failure.model.or_else(|| refused.model.clone().filter(|_| !failure.unsettled));
-            UpdateOutcome::Failed { before: before.clone(), failure, open_request }
+            UpdateOutcome::Failed { base: base.clone(), failure, open_request }
         }
         UpdateOutcome::Nothing(_)
         | UpdateOutcome::TooLarge { .. }

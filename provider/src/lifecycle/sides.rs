@@ -65,8 +65,8 @@ impl<'a> Sides<'a> {
             state.is_unsettled() && !(state.awaits_restore() && state.pending_paths().is_some_and(are_ignored));
         let applied =
             state.inputs().filter(|_| must_settle || state.has_pending_write()).map(|_| state.applied(outputs));
-        let before = applied.as_ref().or(state.inputs()).unwrap_or(outputs);
-        let reset = ignore::reset_checked(resource_type, &ignore_changes, before, old_inputs, news);
+        let old = applied.as_ref().or(state.inputs()).unwrap_or(outputs);
+        let reset = ignore::reset_checked(resource_type, &ignore_changes, old, old_inputs, news);
         let mut news = reset.map_or(Cow::Borrowed(news), Cow::Owned);
 
         // Check cannot distinguish a new resource from an existing one without any inputs, and names both.

@@ -125,12 +125,12 @@ impl<C: CloudControl> CloudControl for ReadFallback<'_, C> {
     ) -> Result<Model, (UpdateFailure, Option<String>)> {
         self.cloud.update_tracked(operation, identifier, patch).await.or_else(|(failure, open_request)| {
             let has_no_read = failure.model.is_none() && self.is_unreadable.load(Ordering::Relaxed);
-            let Some(before) = self.model(identifier).filter(|_| has_no_read) else {
+            let Some(live) = self.model(identifier).filter(|_| has_no_read) else {
                 return Err((failure, open_request));
             };
             // Of an accepted update, only the read that follows its success can be unsupported.
             let accepted = patch.as_array().filter(|_| failure.error.accepted && is_unsupported(&failure.error));
-            let after = accepted.and_then(|operations| verify::applied(&before, operations).ok());
+            let after = accepted.and_then(|operations| verify::applied(&live, operations).ok());
             // No read can settle a failure, so the state keeps the old inputs and the next run repeats the update.
             after.ok_or((UpdateFailure { unsettled: false, ..failure }, open_request))
         })

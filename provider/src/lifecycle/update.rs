@@ -172,21 +172,21 @@ impl<T: CloudControl> Updater<'_, T> {
                 refused(advice::failed_status::after_create(resource, &self.request.urn, None, self.order())).into()
             );
         }
-        let before = self.live(&model)?;
-        let state = state.with_new_attributes(&before).map_or(state, Cow::Owned);
+        let live = self.live(&model)?;
+        let state = state.with_new_attributes(&live).map_or(state, Cow::Owned);
         let none = Map::new();
-        let applied = match state.has_pending_write() {
+        let old = match state.has_pending_write() {
             true => {
-                let mut applied = state.applied(&before);
+                let mut applied = state.applied(&live);
                 // An entry that has appeared since the plan may be anyone's.
-                let unlisted = state.unlisted(self.sides.recorded().inputs.unwrap_or(&none), news, &before);
-                unlisted::remove(&unlisted, &before, &mut applied, Object::of(self.resource_type));
+                let unlisted = state.unlisted(self.sides.recorded().inputs.unwrap_or(&none), news, &live);
+                unlisted::remove(&unlisted, &live, &mut applied, Object::of(self.resource_type));
                 // The ignored paths take their values from `news`, so that drift there does not enter the patch.
                 Cow::Owned(ignore::with_old_values(&self.sides.ignore_changes, news, applied))
             }
             false => Cow::Borrowed(self.sides.recorded().inputs.unwrap_or(&none)),
         };
-        let write = Write { applied: &applied, news, before: &before };
+        let write = Write { old: &old, new: news, live: &live };
         for warning in advice::shared_lists::unidentified(self.resource_type, &state, write, &self.request.urn) {
             self.cloud.warn(self.calls.update.urn, &warning).await;
         }
@@ -196,7 +196,7 @@ impl<T: CloudControl> Updater<'_, T> {
         let state = if keeps_mark { Cow::Owned(state.into_owned().without_unsent()) } else { state };
 
         let Sent { outcome, preserved } = self.send(&state, write, model).await?;
-        let sent = preserved.as_ref().map_or(write, |it| Write { applied: &it.applied, news: &it.news, ..write });
+        let sent = preserved.as_ref().map_or(write, |it| Write { old: &it.old, new: &it.new, ..write });
         for warning in preserved.iter().flat_map(|preserved| advice::ignored::warnings(preserved, &self.plan)) {
             self.cloud.warn(self.calls.update.urn, &warning).await;
         }
@@ -213,7 +213,7 @@ impl<T: CloudControl> Updater<'_, T> {
                     return Err(refused(message).into());
                 }
                 let updated = record(state.updated(sent, after));
-                (if keeps_mark { updated.with_unsent(&before) } else { updated }, None)
+                (if keeps_mark { updated.with_unsent(&live) } else { updated }, None)
             }
             // A handler that accepts a patch, even one of tags or resent values, may not repeat what its create failed to do.
             UpdateOutcome::Updated(model) => {
@@ -230,9 +230,9 @@ impl<T: CloudControl> Updater<'_, T> {
             UpdateOutcome::TooLarge { document, error } => {
                 return Err(advice::patch_size::failure(resource, &self.request.urn, &document, &error).into());
             }
-            UpdateOutcome::Failed { before, failure, open_request } => {
+            UpdateOutcome::Failed { base, failure, open_request } => {
                 let open_request = open_request.or(still_open.filter(|_| !failure.error.accepted).map(str::to_owned));
-                let (partial, message) = self.failed(&state, write, &before, failure, open_request, restored)?;
+                let (partial, message) = self.failed(&state, write, &base, failure, open_request, restored)?;
                 (partial, Some(message))
             }
         };
@@ -275,16 +275,16 @@ impl<T: CloudControl> Updater<'_, T> {
         }
     }
 
-    fn intent<'i>(&'i self, state: &'i StoredState, Write { applied, news, .. }: Write<'i>) -> Intent<'i> {
+    fn intent<'i>(&'i self, state: &'i StoredState, Write { old, new, .. }: Write<'i>) -> Intent<'i> {
         let (resource_type, ignore_changes) = (self.resource_type, &self.sides.ignore_changes);
-        Intent { resource_type, schema: self.schema, state, plan: &self.plan, applied, news, ignore_changes }
+        Intent { resource_type, schema: self.schema, state, plan: &self.plan, old, new, ignore_changes }
     }
 
     /// The inputs that the mark of an earlier failure sends, if the update has nothing else to send.
     fn only_restored(&self, state: &StoredState, write: Write<'_>, model: &Model) -> Option<Restored> {
         let unmarked = state.awaits_restore().then(|| state.clone().without_unsent())?;
         let decision = patch::decide(self.intent(&unmarked, write), model, None).ok()?;
-        let masked = state.masked_inputs(write.before).map(|masked| masked.paths()).unwrap_or_default();
+        let masked = state.masked_inputs(write.live).map(|masked| masked.paths()).unwrap_or_default();
         matches!(decision, Decision::Send { patch, .. } if patch.is_empty())
             .then(|| Restored::of(self.resource_type, state, masked, &self.sides.ignore_changes))
             .filter(|restored| !restored.paths.is_empty())
@@ -306,7 +306,7 @@ impl<T: CloudControl> Updater<'_, T> {
 
     async fn send(&self, state: &StoredState, write: Write<'_>, model: Model) -> Result<Sent, Failure> {
         let resource = self.resource_type.resource;
-        let secrets = self.secrets(state, write.news, [write.before.clone()]);
+        let secrets = self.secrets(state, write.new, [write.live.clone()]);
         let update = cloud_control::Operation { secrets: Some(&secrets), ..self.calls.update.clone() };
         let calls = Calls { read: self.calls.read.clone(), update, ..self.calls };
 
@@ -366,9 +366,9 @@ impl<T: CloudControl> Updater<'_, T> {
         let object = Object::of(self.resource_type);
         let mut repeats = 0;
         loop {
-            let normalized = state.last_write(write.before).confirmed_by(object, write.applied, write.news, &after);
+            let normalized = state.last_write(write.live).confirmed_by(object, write.old, write.new, &after);
             let updated = state.updated(write, after);
-            let unapplied = Unapplied::of_update(write.applied, &updated, object);
+            let unapplied = Unapplied::of_update(write.old, &updated, object);
             let mut survivors = state.survivors(write, &updated);
             survivors.retain(|found| !found.labels.is_empty() && !normalized.contains(&found.property));
 
@@ -396,14 +396,14 @@ impl<T: CloudControl> Updater<'_, T> {
         &self,
         state: &StoredState,
         write: Write<'_>,
-        before: &Model,
+        base: &Model,
         failure: UpdateFailure,
         open_request: Option<String>,
         restored: Option<Restored>,
     ) -> Result<(StoredState, String), Failure> {
         let UpdateFailure { model, unsettled, error } = failure;
         let (resource, urn) = (self.resource_type.resource, &self.request.urn);
-        let plan = obstacles::without_final_newlines(resource, &self.plan, write.before, write.news);
+        let plan = obstacles::without_final_newlines(resource, &self.plan, write.live, write.new);
         let mut text = match unsettled && matches!(error.kind, CloudErrorKind::TimedOut) {
             true => advice::unsettled_update(resource, &plan, urn, &error),
             false => advice::failed_update(
@@ -412,15 +412,15 @@ impl<T: CloudControl> Updater<'_, T> {
             ),
         };
         text.extend(restored.map(|restored| held_stack::only_restores(resource, &restored.paths, &error)));
-        let reads = model.iter().chain([before]).filter_map(|model| self.live(model).ok());
-        let message = format!("updating resource: {}", self.secrets(state, write.news, reads).hide(text));
+        let reads = model.iter().chain([base]).filter_map(|model| self.live(model).ok());
+        let message = format!("updating resource: {}", self.secrets(state, write.new, reads).hide(text));
 
-        let changed = model.filter(|after| after != before);
+        let changed = model.filter(|after| after != base);
         // A read that shows no change may be stale, and it never shows write-only values.
         if changed.is_none() && !unsettled && !(error.accepted && state.must_remember(write)) {
             return Err(advice::to_failure(&error, message));
         }
-        let after = self.live(changed.as_ref().unwrap_or(before)).unwrap_or_else(|_| write.before.clone());
+        let after = self.live(changed.as_ref().unwrap_or(base)).unwrap_or_else(|_| write.live.clone());
         Ok((state.update_failed(write, after, open_request), message))
     }
 }

@@ -47,9 +47,9 @@ pub(super) fn after_write(olds: &Map, news: &Map, returned: &Map, live: &Map, ob
 /// `inputs` are the engine's, and `sent` lacks their ignored values that were removed in AWS. Without this record, the next
 /// update would take such a value for one that AWS never returns, and send it.
 pub(super) fn with_dropped(inputs: &Map, sent: &Map, mut returned: Map, object: Object) -> Map {
-    let before = returned.clone();
+    let original = returned.clone();
     restore_members(inputs, sent, &mut returned, Shape::Declared(object));
-    returned.retain(|name, value| before.get(name) != Some(value));
+    returned.retain(|name, value| original.get(name) != Some(value));
     returned
 }
 

@@ -73,10 +73,10 @@ impl Outline {
         mark(&self.0, live);
     }
 
-    /// Adds the live values at the outline's paths that `inputs` lacks. A value that `before` already had is AWS's
+    /// Adds the live values at the outline's paths that `inputs` lacks. A value that `earlier` already had is AWS's
     /// default rather than an effect of the request.
-    pub(super) fn claim(&self, inputs: &mut Map, live: &Map, before: &Map, resource_type: ResourceType) {
-        claim(&self.0, inputs, live, before, Shape::Declared(Object::of(resource_type)));
+    pub(super) fn claim(&self, inputs: &mut Map, live: &Map, earlier: &Map, resource_type: ResourceType) {
+        claim(&self.0, inputs, live, earlier, Shape::Declared(Object::of(resource_type)));
     }
 }
 
@@ -149,11 +149,11 @@ fn mark(paths: &Map, live: &mut Map) {
     }
 }
 
-fn claim(paths: &Map, inputs: &mut Map, live: &Map, before: &Map, shape: Shape) {
+fn claim(paths: &Map, inputs: &mut Map, live: &Map, earlier: &Map, shape: Shape) {
     let none = Map::new();
     for (name, node) in paths {
         let (Some(actual), Some(place)) = (present(live.get(name)), shape.part(name)) else { continue };
-        let earlier = before.get(name);
+        let earlier = earlier.get(name);
         if earlier.is_some_and(|earlier| equal_ignoring_secrets(earlier, actual)) {
             continue;
         }

@@ -33,7 +33,7 @@ use crate::model::union;
 struct Observed<'a> {
     live: Option<&'a Value>,
     /// The value that an earlier read had or should have had.
-    before: Option<&'a Value>,
+    returned: Option<&'a Value>,
 }
 
 /// Refreshed inputs.
@@ -47,10 +47,10 @@ pub struct Refreshed {
     pub rules_ended: bool,
 }
 
-/// Refreshes `inputs` from `live`. `before` holds the values that earlier reads had or should have had.
-pub fn refresh(resource_type: impl Into<ResourceType>, inputs: &Map, live: &Map, before: &Map) -> Refreshed {
+/// Refreshes `inputs` from `live`. `returned` holds the values that earlier reads had or should have had.
+pub fn refresh(resource_type: impl Into<ResourceType>, inputs: &Map, live: &Map, returned: &Map) -> Refreshed {
     let resource_type = resource_type.into();
-    let observed = |name: &str| Observed { live: present(live.get(name)), before: present(before.get(name)) };
+    let observed = |name: &str| Observed { live: present(live.get(name)), returned: present(returned.get(name)) };
     // Inputs do not change in a refresh, so constant results cannot hide a change.
     let transforms = Transforms::of(resource_type, inputs, Constants::Allowed);
     let refreshed = members(inputs, Object::of(resource_type), InputPath::root(&transforms), observed);
@@ -61,11 +61,11 @@ pub fn refresh(resource_type: impl Into<ResourceType>, inputs: &Map, live: &Map,
 pub(crate) fn part(
     input: &Value,
     live: Option<&Value>,
-    before: Option<&Value>,
+    returned: Option<&Value>,
     place: Place,
     at: InputPath<'_>,
 ) -> Option<Value> {
-    value(input, Observed { live, before }, place, None, at)
+    value(input, Observed { live, returned }, place, None, at)
 }
 
 fn members<'a>(inputs: &Map, object: Object, at: InputPath<'_>, observed: impl Fn(&str) -> Observed<'a>) -> Map {
@@ -96,41 +96,43 @@ fn value(
     }
     let Some(live) = observed.live else { return absent(input, observed, place, property, at) };
     if Comparison::live(Hidden::Assumed).matches_at(input, live, place, At::live(at))
-        && !observed.before.is_some_and(|before| has_lost_key_alias(input, before, live, place))
+        && !observed.returned.is_some_and(|returned| has_lost_key_alias(input, returned, live, place))
     {
         return Some(input.clone());
     }
     // The service may still hold a former input that was secret.
     if input.is_secret() || (live.is_secret() && !input.contains_secret()) {
         // Unwrap the outer secret to preserve the inner marks.
-        return differing(input.unsecret(), live, observed.before.map(Value::unsecret), place, at).map(Value::secret);
+        return differing(input.unsecret(), live, observed.returned.map(Value::unsecret), place, at).map(Value::secret);
     }
-    differing(input, live, observed.before.map(Value::unsecret), place, at)
+    differing(input, live, observed.returned.map(Value::unsecret), place, at)
 }
 
 /// Whether AWS has returned a KMS alias in `input` as it was written, and no longer does. The comparison takes any key
 /// for an alias, because some services resolve it, but this service does not.
-pub(super) fn has_lost_key_alias(input: &Value, before: &Value, live: &Value, place: Place) -> bool {
-    let (input, before, live) = (input.unsecret(), before.unsecret(), live.unsecret());
-    if place.is_immutable() || before == live || !input.any(&|part| part.as_str().is_some_and(arn::is_key_alias)) {
+pub(super) fn has_lost_key_alias(input: &Value, returned: &Value, live: &Value, place: Place) -> bool {
+    let (input, returned, live) = (input.unsecret(), returned.unsecret(), live.unsecret());
+    if place.is_immutable() || returned == live || !input.any(&|part| part.as_str().is_some_and(arn::is_key_alias)) {
         return false;
     }
 
-    let is_lost = |input, before: Option<&Value>, live: Option<&Value>, place| {
-        before.zip(live).is_some_and(|(before, live)| has_lost_key_alias(input, before, live, place))
+    let is_lost = |input, returned: Option<&Value>, live: Option<&Value>, place| {
+        returned.zip(live).is_some_and(|(returned, live)| has_lost_key_alias(input, returned, live, place))
     };
     match (input, place.shape(input)) {
         (Value::Object(members), shape) => members.iter().any(|(name, member)| {
-            shape.part(name).is_some_and(|place| is_lost(member, before.get(name), live.get(name), place))
+            shape.part(name).is_some_and(|place| is_lost(member, returned.get(name), live.get(name), place))
         }),
         (Value::Array(items), Shape::Items(element)) => {
-            let [before, live] = [before, live].map(|read| {
+            let [returned, live] = [returned, live].map(|read| {
                 let read = read.as_array().unwrap_or_default();
                 Vec::from_iter(align(items, read, element).into_iter().map(|at| read.get(at?)))
             });
-            items.iter().enumerate().any(|(at, item)| is_lost(item, before[at], live[at], element))
+            items.iter().enumerate().any(|(at, item)| is_lost(item, returned[at], live[at], element))
         }
-        _ => input == before && (place.marks.hint() == Some(EqualityHint::ArnOrId) || place.marks.rewrite().is_some()),
+        _ => {
+            input == returned && (place.marks.hint() == Some(EqualityHint::ArnOrId) || place.marks.rewrite().is_some())
+        }
     }
 }
 
@@ -143,7 +145,7 @@ fn absent(
 ) -> Option<Value> {
     let plain = input.unsecret();
     // The absence of a value that was never returned is not drift.
-    let never_seen = observed.before.is_none();
+    let never_seen = observed.returned.is_none();
     if place.is_write_only() || is_empty(plain) || never_seen || is_default(input, place, property) {
         return Some(input.clone());
     }
@@ -151,10 +153,10 @@ fn absent(
     if place.marks.below(Mark::WriteOnly)
         && let (Value::Object(inner), Shape::Declared(object)) = (plain, place.shape(plain))
     {
-        let before = observed.before.map(Value::unsecret);
+        let returned = observed.returned.map(Value::unsecret);
         let remaining = members(inner, object, at, |name| Observed {
             live: None,
-            before: before.and_then(|before| present(before.get(name))),
+            returned: returned.and_then(|returned| present(returned.get(name))),
         });
         let is_unchanged = remaining.len() == inner.values().filter(|member| !member.is_null()).count();
         return (is_unchanged && !remaining.is_empty()).then(|| input.clone());
@@ -163,7 +165,7 @@ fn absent(
 }
 
 /// Refreshes an unwrapped input that differs from the live value.
-fn differing(input: &Value, live: &Value, before: Option<&Value>, place: Place, at: InputPath<'_>) -> Option<Value> {
+fn differing(input: &Value, live: &Value, returned: Option<&Value>, place: Place, at: InputPath<'_>) -> Option<Value> {
     let live = live.unsecret();
     if let Type::Union(arms) = place.ty
         && union::exclude_each_other(arms, input, live)
@@ -177,13 +179,13 @@ fn differing(input: &Value, live: &Value, before: Option<&Value>, place: Place, 
             // No update can swap a create-only property, so the inputs must not take only half of that change.
             let is_partly_fixed =
                 || !place.is_immutable() && [input, live].iter().any(|it| place.touches(it, Mark::CreateOnly));
-            if is_swapped(inner, actual, before, object) && !is_partly_fixed() {
+            if is_swapped(inner, actual, returned, object) && !is_partly_fixed() {
                 return replaced(input, live, place);
             }
 
             let refreshed = members(inner, object, at, |name| Observed {
                 live: present(actual.get(name)),
-                before: before.and_then(|before| present(before.get(name))),
+                returned: returned.and_then(|returned| present(returned.get(name))),
             });
             Value::Object(refreshed)
         }
@@ -196,8 +198,8 @@ fn differing(input: &Value, live: &Value, before: Option<&Value>, place: Place, 
                 let place = entries.entry(key);
                 let member = match present(inner.get(key)) {
                     Some(own) => {
-                        let before = before.and_then(|before| present(before.get(key)));
-                        value(own, Observed { live: Some(member), before }, place, None, at.key(key))
+                        let returned = returned.and_then(|returned| present(returned.get(key)));
+                        value(own, Observed { live: Some(member), returned }, place, None, at.key(key))
                     }
                     None => project_value(member, place).map(|added| secret_if(lost_a_secret, added)),
                 };
@@ -208,7 +210,8 @@ fn differing(input: &Value, live: &Value, before: Option<&Value>, place: Place, 
 
             for (key, own) in inner.iter().filter(|(key, _)| !actual.contains_key(*key)) {
                 // AWS may never have returned a null.
-                let never_seen = own.unsecret().is_null() && before.is_none_or(|before| before.get(key).is_none());
+                let never_seen =
+                    own.unsecret().is_null() && returned.is_none_or(|returned| returned.get(key).is_none());
                 if entries.entry(key).is_write_only() || (never_seen && entries.admits_null()) {
                     refreshed.insert(key.clone(), own.clone());
                 }
@@ -221,19 +224,19 @@ fn differing(input: &Value, live: &Value, before: Option<&Value>, place: Place, 
             Value::Object(refreshed)
         }
         (Value::Array(items), Value::Array(actual), Shape::Items(element)) => {
-            list(items, actual, before.and_then(Value::as_array).unwrap_or_default(), place, element, at)
+            list(items, actual, returned.and_then(Value::as_array).unwrap_or_default(), place, element, at)
         }
         _ => return replaced(input, live, place),
     })
 }
 
 /// Whether someone has exchanged the only property of `input` for the only one of `live`.
-fn is_swapped(input: &Map, live: &Map, before: Option<&Value>, object: Object) -> bool {
-    let Some((own, before)) = choices::displaced(input, live, object).zip(before) else { return false };
-    let was_returned = |name: &str| present(before.get(name)).is_some();
+fn is_swapped(input: &Map, live: &Map, returned: Option<&Value>, object: Object) -> bool {
+    let Some((own, returned)) = choices::displaced(input, live, object).zip(returned) else { return false };
+    let was_returned = |name: &str| present(returned.get(name)).is_some();
 
     // A property that stood beside a scalar is independent of it. An object gets no such benefit of the doubt, because
-    // `before` also has both if an update has followed the swap.
+    // `returned` also has both if an update has followed the swap.
     let is_object = input.get(own).is_some_and(|value| value.unsecret().as_object().is_some());
     was_returned(own) && (is_object || !live.keys().any(|name| name != own && was_returned(name)))
 }
@@ -247,11 +250,18 @@ fn replaced(input: &Value, live: &Value, place: Place) -> Option<Value> {
 }
 
 /// Refreshes a list. An unordered list keeps the order of the inputs.
-fn list(items: &[Value], actual: &[Value], before: &[Value], place: Place, element: Place, at: InputPath<'_>) -> Value {
+fn list(
+    items: &[Value],
+    actual: &[Value],
+    returned: &[Value],
+    place: Place,
+    element: Place,
+    at: InputPath<'_>,
+) -> Value {
     let mut actual = owned(actual, place);
     actual.retain(|item| !is_placeholder(item, element) || items.contains(item));
-    let [before_of_input, live_of_input] =
-        [before, &actual].map(|read| by_unique_string(items, read, (element, at), Fallback::Position));
+    let [returned_of_input, live_of_input] =
+        [returned, &actual].map(|read| by_unique_string(items, read, (element, at), Fallback::Position));
     let input_of_live = inverse(&live_of_input, actual.len());
 
     let mut order: Vec<usize> = (0..actual.len()).collect();
@@ -266,7 +276,7 @@ fn list(items: &[Value], actual: &[Value], before: &[Value], place: Place, eleme
             Some(own) => {
                 let observed = Observed {
                     live: Some(&actual[index]),
-                    before: before_of_input[own].map(|partner| &before[partner]),
+                    returned: returned_of_input[own].map(|partner| &returned[partner]),
                 };
                 let mut refreshed = value(&items[own], observed, element, None, at.index(own));
                 // Under `ignoreChanges`, an update would send the write-only values to this other element.

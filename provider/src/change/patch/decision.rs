@@ -27,8 +27,8 @@ pub(crate) struct Intent<'a> {
     pub(crate) state: &'a StoredState,
     pub(crate) plan: &'a Plan,
     /// The inputs that are applied so far.
-    pub(crate) applied: &'a Map,
-    pub(crate) news: &'a Map,
+    pub(crate) old: &'a Map,
+    pub(crate) new: &'a Map,
     pub(crate) ignore_changes: &'a IgnoreChanges,
 }
 
@@ -59,32 +59,32 @@ pub(crate) enum Stop {
 
 /// Runs the passes of an update on the live `model`. `refusal` is set for a second attempt.
 pub(crate) fn decide(intent: Intent<'_>, model: &Json, refusal: Option<Refusal<'_>>) -> Result<Decision, ConvertError> {
-    let Intent { resource_type, schema, state, plan, applied, news, ignore_changes } = intent;
+    let Intent { resource_type, schema, state, plan, old, new, ignore_changes } = intent;
 
     // 1. Give the ignored paths their live values.
     let live =
         if ignore_changes.is_empty() { None } else { Some(convert::from_cfn(model, resource_type.properties())?) };
-    let write = live.as_ref().map(|before| Write { applied, news, before });
+    let write = live.as_ref().map(|live| Write { old, new, live });
     let preserved = write.and_then(|write| Preserved::of(resource_type, ignore_changes, state, write));
-    let applied = preserved.as_ref().map_or(applied, |it| &it.applied);
-    let news = preserved.as_ref().map_or(news, |it| &it.news);
+    let old = preserved.as_ref().map_or(old, |it| &it.old);
+    let new = preserved.as_ref().map_or(new, |it| &it.new);
 
     // 2. Set the foreign entries of shared lists aside.
-    let carried = Carried::of(resource_type, state.ownership(), applied, news, model);
+    let carried = Carried::of(resource_type, state.ownership(), old, new, model);
 
     // 3. Merge the program into the rest.
     let resend = if state.has_unsent_values() { Resend::Always } else { Resend::WithChanges };
     let options = Options { resend, schema, ignore_changes, state: Some(state), refusal };
-    let update = Update { old: Some(applied), new: news, model: &carried.model };
+    let update = Update { old: Some(old), new, model: &carried.model };
     let Built { mut patch, blocking } = build(resource_type, update, options)?;
 
     // 4. Stop if the patch does more than the user can expect, or cannot be sent.
     if !blocking.is_empty() {
         return Ok(Decision::Stop(Stop::UnlistedEntries(blocking)));
     }
-    if let Some(before) = &live {
-        let write = Write { applied, news, before };
-        let mut lists = state.observed(before).with_unreliable_keys(resource_type, write, ignore_changes.paths());
+    if let Some(live) = &live {
+        let write = Write { old, new, live };
+        let mut lists = state.observed(live).with_unreliable_keys(resource_type, write, ignore_changes.paths());
         lists.retain(|list| patch.overlaps(&format!("/{}", list.path)));
         if !lists.is_empty() {
             return Ok(Decision::Stop(Stop::IgnoredKeys(lists.iter().map(|list| list.name()).collect())));
@@ -125,7 +125,7 @@ fn audit(
     live: Option<Map>,
     patch: &Patch,
 ) -> Result<Result<Overwritten, Conflict>, ConvertError> {
-    let Intent { resource_type, state, applied, news, ignore_changes, .. } = intent;
+    let Intent { resource_type, state, old, new, ignore_changes, .. } = intent;
     let may_send_list = patch.operations().iter().any(|it| it["value"].is_array() || it["value"].is_object());
     // The caller reports a patch that does not apply.
     let Some(Ok(patched)) = may_send_list.then(|| verify::applied(model, patch.operations())) else {
@@ -134,20 +134,13 @@ fn audit(
 
     let live = state.marked(live.map_or_else(|| convert::from_cfn(model, resource_type.properties()), Ok)?);
     let mut patched = convert::from_cfn(&patched, resource_type.properties())?;
-    masks::fill(news, &mut patched, Object::of(resource_type));
-    let origins = state.origins(&live, applied);
-    let drifted = state.with_certain_drift(applied, &live);
-    let versions = Versions {
-        old: applied,
-        new: news,
-        stored: state.outputs(),
-        live: &live,
-        patched: &patched,
-        drifted: &drifted,
-    };
+    masks::fill(new, &mut patched, Object::of(resource_type));
+    let origins = state.origins(&live, old);
+    let drifted = state.with_certain_drift(old, &live);
+    let versions = Versions { old, new, stored: state.outputs(), live: &live, patched: &patched, drifted: &drifted };
     let audit = Audit::of(resource_type, state, versions, &origins, ignore_changes);
 
-    let reporter = Reporter { resource_type, known: &[applied, news, state.outputs(), &live] };
+    let reporter = Reporter { resource_type, known: &[old, new, state.outputs(), &live] };
     Ok(match patch.conflicts.iter().chain(&audit.conflicts).next() {
         Some(Conflict { kind, path }) => Err(Conflict { kind: *kind, path: reporter.printable(path) }),
         None => Ok(reporter.overwritten(&audit.losses, &audit.omissions)),

@@ -36,9 +36,9 @@ use crate::state::{masks, refresh};
 /// The inputs of an update, with live values at the ignored paths.
 #[derive(Default)]
 pub(crate) struct Preserved {
-    pub(crate) applied: Map,
-    pub(crate) news: Map,
-    /// The paths at which `news` differs from the engine's inputs, as far as they are not secret.
+    pub(crate) old: Map,
+    pub(crate) new: Map,
+    /// The paths at which `new` differs from the engine's inputs, as far as they are not secret.
     pub(crate) paths: Vec<PreservedPath>,
     /// The lists in which a live element has no partner, and an ignored value that has changed since the last read.
     pub(crate) blocking: Vec<String>,
@@ -61,7 +61,7 @@ struct Site<'a> {
     old: Option<&'a Value>,
     /// The old input at the same indexes, which the engine copies.
     copied: Option<&'a Value>,
-    last_read: Option<&'a Value>,
+    stored: Option<&'a Value>,
     /// The value that any read since the last refresh has returned.
     returned: Option<&'a Value>,
     live: Option<&'a Value>,
@@ -81,15 +81,15 @@ impl Preserved {
         state: &StoredState,
         write: Write<'_>,
     ) -> Option<Self> {
-        let listed = |read: &Map| Value::from(state.listed(write.applied, read).into_owned());
-        let old = Value::from(write.applied.clone());
-        let last_read = listed(state.outputs());
+        let listed = |read: &Map| Value::from(state.listed(write.old, read).into_owned());
+        let old = Value::from(write.old.clone());
+        let stored = listed(state.outputs());
         let returned = listed(&state.known_to_be_returned());
-        let live = listed(&state.marked(write.before.clone()));
+        let live = listed(&state.marked(write.live.clone()));
         let site = Site {
             old: Some(&old),
             copied: Some(&old),
-            last_read: Some(&last_read),
+            stored: Some(&stored),
             returned: Some(&returned),
             live: Some(&live),
             ..Site::default()
@@ -97,21 +97,21 @@ impl Preserved {
 
         let patterns: Vec<_> = ignore_changes.paths().iter().map(PropertyPath::segments).collect();
         let mut found = Self::default();
-        let mut news = write.news.clone();
-        let old_transforms = Transforms::of(resource_type, write.applied, Constants::Refused);
-        let new_transforms = Transforms::of(resource_type, write.news, Constants::Refused).sharing(&old_transforms);
+        let mut new = write.new.clone();
+        let old_transforms = Transforms::of(resource_type, write.old, Constants::Refused);
+        let new_transforms = Transforms::of(resource_type, write.new, Constants::Refused).sharing(&old_transforms);
         let root = At { first: InputPath::root(&old_transforms), second: InputPath::root(&new_transforms) };
-        found.members(&mut news, Shape::Declared(Object::of(resource_type)), &patterns, &site, root);
+        found.members(&mut new, Shape::Declared(Object::of(resource_type)), &patterns, &site, root);
         if found.paths.is_empty() && found.blocking.is_empty() && found.overwritten.is_empty() {
             return None;
         }
 
         // A property that the program leaves unchanged must not become a change.
-        let mut applied = write.applied.clone();
-        for (name, new) in news.iter().filter(|(name, _)| write.applied.get(*name) == write.news.get(*name)) {
-            applied.insert(name.clone(), new.clone());
+        let mut old = write.old.clone();
+        for (name, value) in new.iter().filter(|(name, _)| write.old.get(*name) == write.new.get(*name)) {
+            old.insert(name.clone(), value.clone());
         }
-        Some(Self { applied, news, ..found })
+        Some(Self { old, new, ..found })
     }
 
     fn members(
@@ -194,11 +194,11 @@ impl Preserved {
         site: &Site<'_>,
         position: At<'_>,
     ) {
-        let [old, copied, last_read, returned, live] =
-            [site.old, site.copied, site.last_read, site.returned, site.live].map(items);
+        let [old, copied, stored, returned, live] =
+            [site.old, site.copied, site.stored, site.returned, site.live].map(items);
 
         // Elements are paired without their ignored values, which may have drifted or been copied from another element.
-        let [news, olds, reads, lives] = [&*new, old, last_read, live].map(|list| Split::of(list, element, patterns));
+        let [news, olds, reads, lives] = [&*new, old, stored, live].map(|list| Split::of(list, element, patterns));
         let pair = |first: &Split, second: &Split| pairs(&first.rest, &second.rest, element, InputPath::NOWHERE);
         let old_of_new = pair(&news, &olds);
         let live_of_old = pairs(&olds.rest, &lives.rest, element, position.first);
@@ -228,7 +228,7 @@ impl Preserved {
             let below = Site {
                 old: old_of_new[index].map(|at| &old[at]),
                 copied: copied.get(index),
-                last_read: read_of_live[at].map(|at| &last_read[at]),
+                stored: read_of_live[at].map(|at| &stored[at]),
                 returned: returned_of_live[at].map(|at| &returned[at]),
                 live: Some(&live[at]),
                 is_replaced: site.is_replaced || merged[index].is_none_or(|partner| partner.live != at),
@@ -249,8 +249,8 @@ impl Preserved {
                     read_of_live[at] == Some(read) || equal_ignoring_secrets(&reads.rest[read], &lives.rest[at])
                 };
 
-                let is_as_last_read = (0..last_read.len()).any(|read| is_version(read) && is_as_in(&reads, read));
-                if !is_as_last_read {
+                let is_as_stored = (0..stored.len()).any(|read| is_version(read) && is_as_in(&reads, read));
+                if !is_as_stored {
                     self.blocking.push(site.path.to_string());
                 } else if (0..old.len()).any(|index| live_of_old[index] == Some(at) && !is_as_in(&olds, index)) {
                     self.overwritten.push(site.path.to_string());
@@ -288,7 +288,7 @@ fn ignored_value(input: Option<&Value>, place: Place, site: &Site<'_>) -> Option
     }
 
     match site.old {
-        Some(old) => refresh::part(old, site.live, site.returned.or(site.last_read), place, InputPath::NOWHERE),
+        Some(old) => refresh::part(old, site.live, site.returned.or(site.stored), place, InputPath::NOWHERE),
         None if site.is_replaced => project_value(site.live?, place),
         None => None,
     }
@@ -296,10 +296,10 @@ fn ignored_value(input: Option<&Value>, place: Place, site: &Site<'_>) -> Option
 
 impl<'a> Site<'a> {
     fn below(&self, step: Segment, part: impl Fn(Option<&'a Value>) -> Option<&'a Value>) -> Self {
-        let [old, copied, last_read, returned, live] =
-            [self.old, self.copied, self.last_read, self.returned, self.live].map(part);
+        let [old, copied, stored, returned, live] =
+            [self.old, self.copied, self.stored, self.returned, self.live].map(part);
         let path = if self.is_secret { self.path.clone() } else { self.path.join(step) };
-        Self { old, copied, last_read, returned, live, path, ..*self }
+        Self { old, copied, stored, returned, live, path, ..*self }
     }
 }
 

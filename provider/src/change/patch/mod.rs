@@ -173,7 +173,7 @@ struct Built {
 fn build(resource_type: ResourceType, requested: Update<'_>, options: Options<'_>) -> Result<Built, ConvertError> {
     let object = Object::of(resource_type);
     let none = Map::new();
-    let stored = requested.old.unwrap_or(&none);
+    let old = requested.old.unwrap_or(&none);
 
     // Restate the changes that the handler could not see, such as the removal of a write-only value.
     let visible = visible::Inputs::of(resource_type.resource, requested, options.ignore_changes);
@@ -185,13 +185,13 @@ fn build(resource_type: ResourceType, requested: Update<'_>, options: Options<'_
     let update = Update { old: swapped.as_ref().or(restated.old), ..restated };
 
     // No rule of the merge may mistake an unlisted tag for the program's, or a mask for a value.
-    let mut unlisted = options.state.map(|state| state.unlisted(stored, update.new, &live)).unwrap_or_default();
+    let mut unlisted = options.state.map(|state| state.unlisted(old, update.new, &live)).unwrap_or_default();
     let model = unlisted::set_aside(&unlisted, update.model);
     let masked = match &model {
         Cow::Borrowed(_) => Cow::Borrowed(&live),
         Cow::Owned(model) => Cow::Owned(convert::from_cfn(model, resource_type.properties())?),
     };
-    let filled = masks::filled_plain(stored, &masked, object);
+    let filled = masks::filled_plain(old, &masked, object);
     let unmasked = walk::LiveObject { model: &model, live: &filled };
 
     let merge = Merge {

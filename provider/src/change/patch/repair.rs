@@ -49,7 +49,7 @@ pub(super) fn remove_invalid_values(
     let exclusions = exclusions(resource, update);
 
     let rules = Rules::of(schema).expanded(&model);
-    let site = Site { rules, before: Some(update.model), pointer: String::new(), pattern: String::new() };
+    let site = Site { rules, live: Some(update.model), pointer: String::new(), pattern: String::new() };
     if let Json::Object(members) = &mut model {
         let values = Values { given: Some(update.new), patched: &patched };
         Repair { patch, resource, model: update.model, exclusions }.members(
@@ -67,7 +67,7 @@ struct Site<'a> {
     /// The schema's constraints on the value.
     rules: Rules<'a>,
     /// The value in the live model. A list element has one only if it is unchanged.
-    before: Option<&'a Json>,
+    live: Option<&'a Json>,
     /// The JSON pointer, such as `/Rules/0/Filter`.
     pointer: String,
     /// The path as the rows in `cf-schemas/semantics` write it, with a trailing `/`, such as `Rules/*/Filter/`.
@@ -238,7 +238,7 @@ impl Repair<'_> {
         let patched = values.patched;
         let patched_of_given = partners(given, patched, element, Guess::ByIndex, InputPath::NOWHERE);
         let given_of_patched = inverse(&patched_of_given, patched.len());
-        let before = Lookup::of(site.before.and_then(Json::as_array).map_or(&[][..], Vec::as_slice));
+        let live = Lookup::of(site.live.and_then(Json::as_array).map_or(&[][..], Vec::as_slice));
 
         // Go backward, so that a removal does not shift the elements that are left.
         for (index, (patched, given_index)) in patched.iter().zip(given_of_patched).enumerate().rev() {
@@ -246,7 +246,7 @@ impl Repair<'_> {
             let pointer = child(&site.pointer, &index.to_string());
             let below = Site {
                 rules: site.rules.element(index),
-                before: before.find(json, index),
+                live: live.find(json, index),
                 pointer: pointer.clone(),
                 pattern: format!("{}*/", site.pattern),
             };
@@ -286,7 +286,7 @@ impl Site<'_> {
     fn member(&self, name: &str) -> Self {
         Self {
             rules: self.rules.member(name),
-            before: self.before.and_then(|before| before.get(name)),
+            live: self.live.and_then(|live| live.get(name)),
             pointer: child(&self.pointer, name),
             pattern: format!("{}{name}/", self.pattern),
         }
@@ -360,9 +360,9 @@ fn written(object: Object, site: &Site<'_>, members: &JsonMap<String, Json>, giv
         written.all.insert(cfn_name);
 
         // A write-only or masked value always differs from the live model.
-        let before = site.before.and_then(|before| before.get(cfn_name));
-        let is_masked = before.and_then(Json::as_str).is_some_and(|text| masks::is_mask(&text.into()));
-        if !object.place(property).is_write_only() && !is_masked && before != Some(json) {
+        let live = site.live.and_then(|live| live.get(cfn_name));
+        let is_masked = live.and_then(Json::as_str).is_some_and(|text| masks::is_mask(&text.into()));
+        if !object.place(property).is_write_only() && !is_masked && live != Some(json) {
             written.changed.insert(cfn_name);
         }
     }

@@ -95,7 +95,7 @@ impl<'a> Site<'a> {
             || self.form.zip(live).is_some_and(|(form, live)| reads::are_same(form, live, place))
     }
 
-    fn is_as_last_read(&self, place: Place, live: &Value) -> bool {
+    fn is_as_returned(&self, place: Place, live: &Value) -> bool {
         self.returned.is_some_and(|returned| reads::are_same(returned, live, place))
     }
 
@@ -124,7 +124,7 @@ impl<'a> Site<'a> {
         let is_live_wanted = self.is_under_ignore_changes()
             && !Comparison::live(Hidden::Assumed).matches_at(new, live, place, At::live(at));
         let has_foreign_values = !matches!(shape, Shape::Leaf)
-            && (matches!(self.origins, Origins::Parts(_)) || !self.is_as_last_read(place, live));
+            && (matches!(self.origins, Origins::Parts(_)) || !self.is_as_returned(place, live));
         if is_as_written && !is_live_wanted && !has_foreign_values {
             return from_program();
         }
@@ -186,7 +186,7 @@ impl<'a> Site<'a> {
     /// The Go provider's state does not show which numbers and booleans AWS has adjusted, so the stored read decides.
     fn has_changed(&self, new: &Value, place: Place, actual: Found<'_>, at: InputPath<'_>) -> bool {
         let may_be_adjusted = matches!(new.unsecret(), Value::Number(_) | Value::Bool(_))
-            && actual.is_some_and(|actual| self.is_as_last_read(place, actual.live));
+            && actual.is_some_and(|actual| self.is_as_returned(place, actual.live));
         !may_be_adjusted && !place.is_write_only() && !self.is_as_written(new, place, actual, at)
     }
 
@@ -239,8 +239,7 @@ impl<'a> Site<'a> {
                 has_masked_stranger || (!strangers.is_empty() && element.touches(item, Mark::WriteOnly));
             // A lookalike is sent in place of its partner, which must therefore not be someone else's entry.
             let is_own = |at: usize| {
-                site.is_as_last_read(element, &live[at])
-                    || (strangers.is_empty() && satisfies(item, &live[at], element))
+                site.is_as_returned(element, &live[at]) || (strangers.is_empty() && satisfies(item, &live[at], element))
             };
             if (has_lookalike[index] && !partner.is_some_and(is_own)) || (partner.is_none() && may_be_stranger) {
                 return Err(site.conflict(ConflictKind::UnmatchedEntry));

@@ -30,25 +30,25 @@ pub(super) fn take_over(state: &StoredState, update: Update<'_>, live: &Map, obj
     Some(olds)
 }
 
-/// `refreshed` is what a refresh would make of `olds`. `news` is `None` inside a list, because all of that is sent.
-fn members(olds: &mut Map, refreshed: &Map, news: Option<&Map>, shape: Shape) {
+/// `drifted` is what a refresh would make of `olds`. `news` is `None` inside a list, because all of that is sent.
+fn members(olds: &mut Map, drifted: &Map, news: Option<&Map>, shape: Shape) {
     for (name, old) in olds {
         let new = news.and_then(|news| news.get(name));
-        if let Some((refreshed, place)) = refreshed.get(name).zip(shape.part(name))
+        if let Some((drifted, place)) = drifted.get(name).zip(shape.part(name))
             && !new.is_some_and(|new| is_equivalent(old, new, place))
         {
-            value(old, refreshed, new, place);
+            value(old, drifted, new, place);
         }
     }
 }
 
-fn value(old: &mut Value, refreshed: &Value, new: Option<&Value>, place: Place) {
+fn value(old: &mut Value, drifted: &Value, new: Option<&Value>, place: Place) {
     let old = unsecret_mut(old);
-    let refreshed = refreshed.unsecret();
+    let drifted = drifted.unsecret();
     // No plan has shown the live property, so a scalar stays: it is more likely an independent setting.
-    let are_alternatives = selects_an_object(old) && selects_an_object(refreshed);
+    let are_alternatives = selects_an_object(old) && selects_an_object(drifted);
 
-    match (place.shape(old), old, refreshed) {
+    match (place.shape(old), old, drifted) {
         (Shape::Declared(object), Value::Object(olds), Value::Object(live))
             if are_alternatives && choices::displaced(olds, live, object).is_some() =>
         {

@@ -34,11 +34,11 @@ pub(super) struct Inputs<'a> {
 impl<'a> Inputs<'a> {
     pub(super) fn of(resource: Resource, update: Update<'a>, ignore_changes: &IgnoreChanges) -> Self {
         let mut new = Cow::Borrowed(update.new);
-        let Some(stored) = update.old else { return Self { old: None, new, has_removal: false } };
+        let Some(applied) = update.old else { return Self { old: None, new, has_removal: false } };
 
         let is_sent = |name: &str| !ignore_changes.overlaps_property(name);
-        let mut old =
-            substitutions::invalidated(resource, stored, update.new, is_sent).map_or(Cow::Borrowed(stored), Cow::Owned);
+        let mut old = substitutions::invalidated(resource, applied, update.new, is_sent)
+            .map_or(Cow::Borrowed(applied), Cow::Owned);
 
         // Content and format are sent together, because the read may return the content in another format.
         for (row, format) in updates::targets(&FORMATS, resource) {
@@ -51,7 +51,7 @@ impl<'a> Inputs<'a> {
             }
         }
 
-        let removals = removals::find(resource, stored, update.new);
+        let removals = removals::find(resource, applied, update.new);
         let has_removal = !removals.is_empty();
         for removal in removals {
             let Some((Segment::Key(name), parents)) = removal.path.segments().split_last() else { continue };

@@ -28,9 +28,9 @@ impl<'a> Walk<'a> {
             olds.pair_statements(&mut news);
         }
         if self.imported {
-            for (before, now) in olds.pair_imported(&mut news, element, self.positions()) {
-                self.at(Step::Index(now), |walk| {
-                    walk.value(old.get(before), new.get(now), Live::Unknown, element, None);
+            for (old_at, new_at) in olds.pair_imported(&mut news, element, self.positions()) {
+                self.at(Step::Index(new_at), |walk| {
+                    walk.value(old.get(old_at), new.get(new_at), Live::Unknown, element, None);
                 });
             }
         }
@@ -75,7 +75,8 @@ impl<'a> Unpaired<'a> {
         let at = At { first: at.second, second: at.first };
         let partners = Comparison::live(Hidden::Assumed).pair(&other.values(), &self.values(), element, at);
         let pairs = partners.iter().zip(&other.indexes);
-        let pairs: Vec<_> = pairs.filter_map(|(partner, now)| Some((*self.indexes.get((*partner)?)?, *now))).collect();
+        let pairs: Vec<_> =
+            pairs.filter_map(|(partner, new_at)| Some((*self.indexes.get((*partner)?)?, *new_at))).collect();
         self.remove_pairs(other, &pairs);
         pairs
     }
@@ -88,7 +89,7 @@ impl<'a> Unpaired<'a> {
             free.entry(key).or_default().push(index);
         }
         let others = other.values().into_iter().filter_map(keyed);
-        let pairs: Vec<_> = others.filter_map(|(key, now)| Some((free.get_mut(&key)?.pop()?, now))).collect();
+        let pairs: Vec<_> = others.filter_map(|(key, new_at)| Some((free.get_mut(&key)?.pop()?, new_at))).collect();
         self.remove_pairs(other, &pairs);
     }
 

@@ -108,7 +108,7 @@ pub(in crate::lifecycle) fn unidentified(
     write: Write<'_>,
     urn: &Urn,
 ) -> Vec<String> {
-    let update = ListUpdate { olds: write.applied, news: write.news, live: write.before };
+    let update = ListUpdate { olds: write.old, news: write.new, live: write.live };
     let findings = state.ownership().unidentified(resource_type, update);
     messages(&findings, |list, entries| {
         format!(

@@ -15,7 +15,7 @@ const MAX_ITEMS: usize = 20;
 /// Returns their paths, with `[*]` for any item of a list.
 pub(super) fn named(resource: Resource, write: Write<'_>, message: &str) -> Vec<String> {
     let mut all = BTreeSet::new();
-    members(write.before, &[write.applied, write.news], Shape::Declared(Object::of(resource)), "", &mut all);
+    members(write.live, &[write.old, write.new], Shape::Declared(Object::of(resource)), "", &mut all);
 
     // A pointer is exact. That of a missing key leads into the value which lacks it.
     let pointers = mentions::properties(resource, message);

@@ -47,7 +47,7 @@ impl LastWrite {
         resource_type: ResourceType,
         olds: &Map,
         news: &Map,
-        before: &Map,
+        live: &Map,
         after: &Map,
         is_switch: bool,
     ) -> Self {
@@ -56,7 +56,7 @@ impl LastWrite {
         let confirmed = news.iter().filter_map(|(name, input)| {
             let before = Before {
                 input: olds.get(name),
-                live: before.get(name),
+                live: live.get(name),
                 recorded: self.confirmed_forms(name),
                 resent: false,
                 has_unrecorded_attributes: is_switch && attribute_lists.contains(&name.as_str()),

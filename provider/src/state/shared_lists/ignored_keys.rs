@@ -19,8 +19,8 @@ impl Ownership {
         write: Write<'_>,
         ignored: &[PropertyPath],
     ) -> Vec<&'static SharedList> {
-        let lists = self.compare_all(resource_type, write.news, write.before).into_iter();
-        lists.filter(|new| new.adds_unreliable_key(write.applied, ignored)).map(|new| new.list).collect()
+        let lists = self.compare_all(resource_type, write.new, write.live).into_iter();
+        lists.filter(|new| new.adds_unreliable_key(write.old, ignored)).map(|new| new.list).collect()
     }
 }
 

@@ -13,7 +13,7 @@ use crate::state::stored::Write;
 impl Ownership {
     /// The record after a create from `inputs`.
     pub(crate) fn created(resource_type: ResourceType, inputs: &Map, live: &Map) -> Self {
-        Self::default().updated(resource_type, Write { applied: &Map::new(), news: inputs, before: &Map::new() }, live)
+        Self::default().updated(resource_type, Write { old: &Map::new(), new: inputs, live: &Map::new() }, live)
     }
 
     /// The record after a create that may not have removed AWS's own entries. If an earlier run sent other inputs, every
@@ -33,9 +33,9 @@ impl Ownership {
         let mut record = self.with_resolved(resource_type, write, after);
         for list in shared_lists::of(resource_type.cfn_type()) {
             let (Some(split), Some(old), Some(new)) = (
-                self.split(list, write.applied, write.news, write.before),
-                self.compare(list, write.applied, write.before),
-                record.compare(list, write.news, after),
+                self.split(list, write.old, write.new, write.live),
+                self.compare(list, write.old, write.live),
+                record.compare(list, write.new, after),
             ) else {
                 record.0.remove(list.path);
                 continue;
@@ -55,16 +55,16 @@ impl Ownership {
     /// The record after an update of which any part may be applied, now or later.
     pub(crate) fn update_failed(&self, resource_type: ResourceType, write: Write<'_>, after: &Map) -> Self {
         let mut record = self.with_resolved(resource_type, write, after);
-        for Compared { list, pairing, .. } in self.compare_all(resource_type, write.news, write.before) {
+        for Compared { list, pairing, .. } in self.compare_all(resource_type, write.new, write.live) {
             // An entry that was there before stays foreign if the program is reverted.
             let (before, default) = (pairing.live_ids(), list.default_keys());
-            let now = record.compare(list, write.news, after).map(|now| now.pairing);
+            let now = record.compare(list, write.new, after).map(|now| now.pairing);
             let loose = now.iter().flat_map(|now| now.loose.iter().map(|at| &now.live[*at]));
             let sent = pairing.listed.iter().chain(loose).map(Key::id).filter(|id| !before.contains(id));
-            let default = default.iter().filter(|_| is_first_set(list, write.applied, write.news));
+            let default = default.iter().filter(|_| is_first_set(list, write.old, write.new));
             let notes = record.notes(list);
             notes.held.0.append(&mut Digests::of(sent.chain(default.map(Key::id))).0);
-            notes.verified |= is_first_set(list, write.applied, write.news);
+            notes.verified |= is_first_set(list, write.old, write.new);
         }
         record
     }
@@ -72,9 +72,9 @@ impl Ownership {
     /// Notes the loose matches after a write: those that were certain before it, and those that it added.
     fn with_resolved(&self, resource_type: ResourceType, write: Write<'_>, after: &Map) -> Self {
         let mut record = self.clone();
-        for old in self.compare_all(resource_type, write.applied, write.before) {
+        for old in self.compare_all(resource_type, write.old, write.live) {
             let list = old.list;
-            let (Some(listed), Some(live)) = (list.entries(write.news), list.entries(after)) else { continue };
+            let (Some(listed), Some(live)) = (list.entries(write.new), list.entries(after)) else { continue };
             let own = old.pairing.certain();
             let others = old.pairing.live.iter().enumerate().filter(|(at, _)| !own.contains(at));
             let others: BTreeSet<&str> = others.map(|(_, key)| key.id()).collect();
@@ -147,7 +147,7 @@ impl Write<'_> {
     /// Whether the update adds an entry to a shared list, which a later read could not tell from a foreign one.
     pub(crate) fn adds_shared_entries(self, resource_type: ResourceType) -> bool {
         let record = Ownership::default();
-        record.compare_all(resource_type, self.news, self.before).iter().any(|new| new.pairing.partners.contains(&None))
+        record.compare_all(resource_type, self.new, self.live).iter().any(|new| new.pairing.partners.contains(&None))
     }
 }
 

@@ -64,14 +64,14 @@ impl StoredState {
             return Vec::new();
         }
         let (form, tentative) = self.last_write(live).into_forms();
-        let refreshed = self.drifted(live);
+        let drifted = self.drifted(live);
         let versions = Versions {
             old: Some(olds),
             new: Some(news),
-            last_read: Some(&self.outputs),
+            stored: Some(&self.outputs),
             form: Some(&form),
             tentative: Some(&tentative),
-            refreshed: Some(&refreshed),
+            drifted: Some(&drifted),
             origins: &self.unwritten,
         };
         unlisted::find(self.resource_type, versions, &masks::filled(olds, live, self.object()))

@@ -31,7 +31,7 @@ impl StoredState {
         // Our own refresh stores a new attribute in the outputs but not in the inputs, so it must not count.
         let read = || self.last_write(&self.outputs).translate(self.resource_type, &self.outputs);
         let switched_read = self.is_from_go_provider().then(read);
-        Removal { resource_type: self.resource_type, olds: write.applied, news: write.news, after, switched_read }
+        Removal { resource_type: self.resource_type, olds: write.old, news: write.new, after, switched_read }
     }
 
     /// Whether the state has no trace of a create, an import or a successful update by this provider.

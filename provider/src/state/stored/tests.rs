@@ -64,7 +64,7 @@ fn step(stored: &Map, text: &str) -> Map {
     before.remove("password");
     let applied =
         if state.is_unsettled() { state.applied(&before) } else { state.inputs().cloned().unwrap_or_default() };
-    let write = Write { applied: &applied, news: &news, before: &before };
+    let write = Write { old: &applied, new: &news, live: &before };
 
     let token = || Some("token".to_owned());
     let next = match name {

@@ -25,10 +25,10 @@ use crate::state::{complete_read, echoes, expected, immutable, import, masks, se
 /// An update from the inputs that were applied before it to the program's.
 #[derive(Clone, Copy)]
 pub(crate) struct Write<'a> {
-    pub(crate) applied: &'a Map,
-    pub(crate) news: &'a Map,
+    pub(crate) old: &'a Map,
+    pub(crate) new: &'a Map,
     /// The read before the update.
-    pub(crate) before: &'a Map,
+    pub(crate) live: &'a Map,
 }
 
 impl StoredState {
@@ -275,46 +275,41 @@ impl StoredState {
 
     /// An update succeeded, or had nothing to send, and `after` was read afterward.
     pub(crate) fn updated(&self, write: Write<'_>, mut after: Map) -> Self {
-        let Write { applied, news, .. } = write;
-        let before = &*masks::filled(applied, write.before, self.object());
-        let write = Write { before, ..write };
-        masks::fill(news, &mut after, self.object());
-        let mut state = Self::new(self.resource_type, news.clone(), after.clone());
-        secrets::mark_former(applied, &self.outputs, news, &mut state.outputs);
+        let Write { old, new, .. } = write;
+        let live = &*masks::filled(old, write.live, self.object());
+        let write = Write { live, ..write };
+        masks::fill(new, &mut after, self.object());
+        let mut state = Self::new(self.resource_type, new.clone(), after.clone());
+        secrets::mark_former(old, &self.outputs, new, &mut state.outputs);
         secrets::mark(&state.outputs, &mut after, self.object());
 
         // Changing a value that was removed in AWS adds it, so the read must return it.
-        let (mut olds, returned) = (applied.clone(), self.returned(before));
-        olds.retain(|name, old| {
-            before.contains_key(name) || !returned.contains_key(name) || news.get(name) == Some(old)
+        let (mut remaining, returned) = (old.clone(), self.returned(live));
+        remaining.retain(|name, input| {
+            live.contains_key(name) || !returned.contains_key(name) || new.get(name) == Some(input)
         });
 
-        let ownership = self.observed(before).updated(self.resource_type, write, &after);
-        let mut reads = (self.listed(applied, before), ownership.listed(self.resource_type, news, &after));
+        let ownership = self.observed(live).updated(self.resource_type, write, &after);
+        let mut reads = (self.listed(old, live), ownership.listed(self.resource_type, new, &after));
         // An unlisted entry that has stayed is not part of AWS's form, so the next refresh reports it.
-        let carried = self.unlisted(applied, news, before);
+        let carried = self.unlisted(old, new, live);
         if !carried.is_empty() {
-            unlisted::remove(&carried, before, reads.0.to_mut(), self.object());
-            unlisted::remove(&carried, before, reads.1.to_mut(), self.object());
+            unlisted::remove(&carried, live, reads.0.to_mut(), self.object());
+            unlisted::remove(&carried, live, reads.1.to_mut(), self.object());
         }
 
-        let invalidated = substitutions::invalidated(self.resource_type.resource, applied, news, |_| true);
-        let previous = invalidated.as_ref().unwrap_or(applied);
+        let invalidated = substitutions::invalidated(self.resource_type.resource, old, new, |_| true);
+        let previous = invalidated.as_ref().unwrap_or(old);
         let last_write = self
-            .last_write(before)
-            .updated(self.resource_type, previous, news, &reads.0, &reads.1, self.is_from_go_provider())
-            .with_new_attributes(self.resource_type, news, before, &after)
+            .last_write(live)
+            .updated(self.resource_type, previous, new, &reads.0, &reads.1, self.is_from_go_provider())
+            .with_new_attributes(self.resource_type, new, live, &after)
             .with_survivors(&self.removal(write, &after));
         let mut state = Self {
             last_write: Some(last_write),
             ownership,
-            expected: expected::after_write(&olds, news, &returned, &after, self.object()),
-            unwritten: self.origins(before, applied).follow(
-                self.object(),
-                (before, &state.outputs),
-                news,
-                Cause::OurWrite,
-            ),
+            expected: expected::after_write(&remaining, new, &returned, &after, self.object()),
+            unwritten: self.origins(live, old).follow(self.object(), (live, &state.outputs), new, Cause::OurWrite),
             created_at: self.created_at,
             default_tags: self.default_tags.clone(),
             ..state
@@ -324,12 +319,12 @@ impl StoredState {
             let confirmed = state.applied(&state.outputs);
             let holds = |path: PropertyPath| {
                 let outer = unapplied_writes::outside_lists(&path);
-                let new = value_at(news, &outer);
+                let input = value_at(new, &outer);
                 // An edit of a list sends all of it, and may shift the indexes.
-                let is_addressable = outer == path || is_same_read(value_at(applied, &outer), new);
-                is_addressable && !is_same_read(new, value_at(&confirmed, &outer))
+                let is_addressable = outer == path || is_same_read(value_at(old, &outer), input);
+                is_addressable && !is_same_read(input, value_at(&confirmed, &outer))
             };
-            state.unapplied = self.still_unapplied(&[before, &after]);
+            state.unapplied = self.still_unapplied(&[live, &after]);
             state.unapplied.retain(|path| PropertyPath::parse(path).is_ok_and(holds));
         }
         state
@@ -347,38 +342,38 @@ impl StoredState {
 
     /// An update failed or was interrupted, and any part of it may be applied. `request` is its token if it may still run.
     pub(crate) fn update_failed(&self, write: Write<'_>, mut after: Map, request: Option<String>) -> Self {
-        let Write { applied, news, .. } = write;
+        let Write { old, new, .. } = write;
         let object = self.object();
         let unsent = self.unsent || self.changes_hidden_value(write);
-        let before = &*masks::filled(applied, write.before, object);
-        let write = Write { before, ..write };
-        masks::fill(applied, &mut after, object);
+        let live = &*masks::filled(old, write.live, object);
+        let write = Write { live, ..write };
+        masks::fill(old, &mut after, object);
 
         let changed = write.changed();
-        let mut touched = applied.clone();
-        touched.retain(|name, _| !news.contains_key(name));
+        let mut touched = old.clone();
+        touched.retain(|name, _| !new.contains_key(name));
         touched.extend(changed.clone());
         let sent = Outline::of(&touched, object);
 
         // The update may have applied values that are secret only in the new inputs.
-        secrets::mark(news, &mut after, object);
-        echoes::mark(self.resource_type.cfn_type(), news, &mut after);
-        secrets::mark_former(applied, &self.outputs, applied, &mut after);
+        secrets::mark(new, &mut after, object);
+        echoes::mark(self.resource_type.cfn_type(), new, &mut after);
+        secrets::mark_former(old, &self.outputs, old, &mut after);
 
-        let mut inputs = applied.clone();
-        sent.claim(&mut inputs, &self.listed(applied, &after), before, self.resource_type);
+        let mut inputs = old.clone();
+        sent.claim(&mut inputs, &self.listed(old, &after), live, self.resource_type);
         let mut rewritten = changed.clone();
-        rewritten.retain(|name, _| !is_same_read(before.get(name), after.get(name)));
+        rewritten.retain(|name, _| !is_same_read(live.get(name), after.get(name)));
 
         let creation = if self.creation() == Creation::Unread { Creation::Complete } else { self.creation() };
         let state = Self {
             origin: if self.origin == Origin::Engine { Origin::ClaimedImport } else { self.origin },
-            last_write: Some(self.last_write(before).with_tentative(self.resource_type, &rewritten, &after)),
-            expected: expected::after_write(applied, applied, &self.returned(before), &after, object),
+            last_write: Some(self.last_write(live).with_tentative(self.resource_type, &rewritten, &after)),
+            expected: expected::after_write(old, old, &self.returned(live), &after, object),
             pending: Pending { creation, request, sent: Some(sent), ..Pending::default() },
             unsent,
-            unapplied: self.still_unapplied(&[before, &after]),
-            ownership: self.observed(before).update_failed(self.resource_type, write, &after),
+            unapplied: self.still_unapplied(&[live, &after]),
+            ownership: self.observed(live).update_failed(self.resource_type, write, &after),
             ..self.clone()
         };
         state.with_read(inputs, after)
@@ -388,14 +383,14 @@ impl StoredState {
     pub(crate) fn must_remember(&self, write: Write<'_>) -> bool {
         self.changes_hidden_value(write)
             || write.adds_shared_entries(self.resource_type)
-            || Outline::of(&write.changed(), self.object()).exceeds(write.applied)
+            || Outline::of(&write.changed(), self.object()).exceeds(write.old)
     }
 
     /// Whether the update changes a write-only or masked value.
     fn changes_hidden_value(&self, write: Write<'_>) -> bool {
         let object = self.object();
         write.changed().iter().any(|(name, value)| object.member(name).1.touches(value, Mark::WriteOnly))
-            || masks::filled(write.applied, write.before, object) != masks::filled(write.news, write.before, object)
+            || masks::filled(write.old, write.live, object) != masks::filled(write.new, write.live, object)
     }
 
     fn with_read(self, mut inputs: Map, mut live: Map) -> Self {
@@ -408,7 +403,7 @@ impl StoredState {
 impl Write<'_> {
     /// The top-level inputs that the update adds or changes.
     fn changed(self) -> Map {
-        let changed = self.news.iter().filter(|(name, value)| self.applied.get(*name) != Some(value));
+        let changed = self.new.iter().filter(|(name, value)| self.old.get(*name) != Some(value));
         changed.map(|(name, value)| (name.clone(), value.clone())).collect()
     }
 }

@@ -24,14 +24,14 @@ pub(crate) struct Versions<'a, T> {
     pub(crate) old: Option<&'a T>,
     pub(crate) new: Option<&'a T>,
     /// The last read, from which the plan was made.
-    pub(crate) last_read: Option<&'a T>,
+    pub(crate) stored: Option<&'a T>,
     /// AWS's confirmed form of `old`.
     pub(crate) form: Option<&'a T>,
     /// A form that may contain drift.
     pub(crate) tentative: Option<&'a T>,
     /// The inputs that a refresh would store.
-    pub(crate) refreshed: Option<&'a T>,
-    /// The origins of the values in `last_read`.
+    pub(crate) drifted: Option<&'a T>,
+    /// The origins of the values in `stored`.
     pub(crate) origins: &'a Origins,
 }
 
@@ -79,7 +79,7 @@ pub(crate) fn find(resource_type: ResourceType, versions: Versions<'_, Map>, liv
 
     // An entry may repeat a secret of another property.
     if search.found.iter().any(|list| !list.are_tags) {
-        let secrets = Secrets::of([versions.old, versions.new, versions.last_read].into_iter().flatten());
+        let secrets = Secrets::of([versions.old, versions.new, versions.stored].into_iter().flatten());
         for entry in search.found.iter_mut().flat_map(|list| &mut list.entries) {
             entry.label = secrets.hide(std::mem::take(&mut entry.label));
         }
@@ -93,11 +93,11 @@ impl<'a, T> Versions<'a, T> {
     }
 
     fn sides(&self) -> [Option<&'a T>; 6] {
-        [self.old, self.new, self.last_read, self.form, self.tentative, self.refreshed]
+        [self.old, self.new, self.stored, self.form, self.tentative, self.drifted]
     }
 
-    fn of([old, new, last_read, form, tentative, refreshed]: [Option<&'a T>; 6], origins: &'a Origins) -> Self {
-        Self { old, new, last_read, form, tentative, refreshed, origins }
+    fn of([old, new, stored, form, tentative, drifted]: [Option<&'a T>; 6], origins: &'a Origins) -> Self {
+        Self { old, new, stored, form, tentative, drifted, origins }
     }
 }
 
@@ -109,9 +109,9 @@ struct Search {
 
 impl Search {
     fn value(&mut self, place: Place, live: &Value, mut site: Site<'_>) {
-        let Versions { old, new, last_read, .. } = site.versions;
+        let Versions { old, new, stored, .. } = site.versions;
         let sides = || old.into_iter().chain(new);
-        site.is_secret |= sides().chain(last_read).any(Value::is_secret);
+        site.is_secret |= sides().chain(stored).any(Value::is_secret);
 
         let live = live.unsecret();
         let is_document = place.may_hold_policy()
@@ -154,8 +154,8 @@ impl Search {
     }
 
     fn tags<'v>(&mut self, place: Place, live: impl Iterator<Item = (Segment, &'v str)>, site: Site<'_>) {
-        let Versions { old, new, last_read, form, origins, .. } = site.versions;
-        let filled = if old.is_none() && *origins == Origins::Filled { last_read } else { None };
+        let Versions { old, new, stored, form, origins, .. } = site.versions;
+        let filled = if old.is_none() && *origins == Origins::Filled { stored } else { None };
         let [old, new, form, filled] = [old, new, form, filled].map(tags::keys);
         let unlisted = live.filter(|(_, key)| place.shows(key) && !old.contains(key) && !new.contains(key));
         let entries = unlisted.map(|(at, key)| {
@@ -174,7 +174,7 @@ impl Search {
         site.is_outer_list_changed.get_or_insert_with(|| !old.zip(new).is_some_and(is_same));
 
         let fates = site.fates(element, live);
-        let known = [old, new, site.versions.last_read].into_iter().flat_map(items).collect();
+        let known = [old, new, site.versions.stored].into_iter().flat_map(items).collect();
         let labels = Labels { cfn_type: self.cfn_type, element, known, is_secret: site.is_secret };
         let name = labels.namer();
         let entry = |at: usize| fates[at].map(|fate| Entry { at: at.into(), label: name(&live[at], at), fate });
@@ -194,11 +194,11 @@ impl Search {
         let own: Vec<_> = positions.iter().map(|at| live[*at].clone()).collect();
         let sides = site.versions.sides().map(items);
         let owners = sides.map(|side| inverse(&align(side, &own, element), own.len()));
-        let [_, of_new, of_last_read, ..] = &owners;
+        let [_, of_new, of_stored, ..] = &owners;
         // Skip an element that the program removes, because its inner lists are removed with it.
         for (at, item) in own.iter().enumerate().filter(|(at, _)| of_new[*at].is_some()) {
             let origins = site.versions.origins;
-            let origins = of_last_read[at].map_or(&Origins::Foreign, |at| origins.part(&at.to_string()));
+            let origins = of_stored[at].map_or(&Origins::Foreign, |at| origins.part(&at.to_string()));
             let versions = Versions::of(std::array::from_fn(|side| sides[side].get(owners[side][at]?)), origins);
             self.value(element, item, site.below(Shape::Items(element), positions[at].into(), versions));
         }
@@ -209,7 +209,7 @@ impl Site<'_> {
     /// The fate of each live entry of this list that is unlisted.
     fn fates(&self, element: Place, live: &[Value]) -> Vec<Option<Fate>> {
         let (origins, is_first_set) = (self.versions.origins, self.versions.old.is_none());
-        let [old, new, last_read, form, tentative, refreshed] = self.versions.sides().map(items);
+        let [old, new, stored, form, tentative, drifted] = self.versions.sides().map(items);
 
         // For each live entry, the index of its partner in each version. An entry that someone has edited is still the
         // same entry, unless its identifier has changed.
@@ -220,20 +220,20 @@ impl Site<'_> {
             return vec![None; live.len()];
         }
 
-        let [of_form, of_tentative, of_refreshed] = [form, tentative, refreshed].map(owners);
-        let of_last_read = inverse(&by_unique_string(last_read, live, element, Fallback::Similarity), live.len());
+        let [of_form, of_tentative, of_drifted] = [form, tentative, drifted].map(owners);
+        let of_stored = inverse(&by_unique_string(stored, live, element, Fallback::Similarity), live.len());
         // If AWS has reformatted an input, only the last read connects it to its live entry. That read may also have a
         // swapped entry in the input's position, which a refresh would report.
-        let old_of_last_read = inverse(&align(old, last_read, element), last_read.len());
+        let old_of_stored = inverse(&align(old, stored, element), stored.len());
         let key = |at: usize| identifier_of(&live[at], element).unwrap_or(&live[at]);
         let is_swapped = |at: usize, input: &Value| {
             let keys = hints::as_text(key(at)).zip(hints::as_text(identifier_of(input, element).unwrap_or(input)));
-            of_refreshed[at].is_some()
+            of_drifted[at].is_some()
                 && of_tentative[at].is_none()
                 && keys.is_some_and(|(live, input)| !live.eq_ignore_ascii_case(&input))
         };
         let is_own = |at: usize| {
-            let input = of_last_read[at].and_then(|read| old_of_last_read[read]);
+            let input = of_stored[at].and_then(|read| old_of_stored[read]);
             of_old[at].or(of_new[at]).is_some() || input.is_some_and(|input| !is_swapped(at, &old[input]))
         };
 
@@ -241,7 +241,7 @@ impl Site<'_> {
         let is_named =
             |at: usize| is_first_set || of_tentative[at].is_some() || element.touches(&live[at], Mark::CreateOnly);
         let was_filled = self.is_extended || (is_first_set && *origins == Origins::Filled);
-        let fate = |at: usize| match of_last_read[at] {
+        let fate = |at: usize| match of_stored[at] {
             _ if is_own(at) || is_placeholder(&live[at], element) || of_form[at].is_some() => None,
             Some(_) if was_filled => None,
             // Only AWS can add a key to a list of attributes. A new entry of another list may be someone's volume.
