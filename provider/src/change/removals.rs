@@ -7,13 +7,13 @@ use metadata::view::{Property, Resource};
 use value::{Map, PropertyPath, Value};
 
 use crate::compare::input_context::InputPath;
+use crate::compare::pairing::{Guess, partners};
 use crate::compare::{is_default, is_equivalent};
 use crate::model::convert;
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, present};
 use crate::model::updates::{self, REMOVED, Row};
 use crate::model::writes;
-use crate::state::element_matching::{Guess, partners};
 use crate::state::write_only::is_all_write_only;
 
 /// A removed write-only input that had an effect.

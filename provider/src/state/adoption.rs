@@ -14,10 +14,10 @@ use metadata::model::EqualityHint;
 use metadata::view::Type;
 use value::{Map, Value};
 
-use super::element_matching::{Guess, align, inverse, partners};
 use super::import::with_alternatives;
 use super::secrets::secret_if;
 use crate::compare::input_context::{At, InputPath};
+use crate::compare::pairing::{Guess, align, inverse, partners};
 use crate::compare::transforms::{Constants, Transforms};
 use crate::compare::{Comparison, Hidden};
 use crate::model::place::{Object, Place, Shape, present};

@@ -8,12 +8,12 @@ use metadata::view::Property;
 use value::equality::equal_ignoring_secrets;
 use value::{Map, Value};
 
-use super::element_matching::{Fallback, align, by_unique_string};
 use super::is_empty;
 use super::refresh::has_lost_key_alias;
 use super::secrets::secret_if;
 use super::write_only::is_all_write_only;
 use crate::compare::is_default;
+use crate::compare::pairing::{Fallback, align, by_unique_string};
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, present, unsecret_mut};
 

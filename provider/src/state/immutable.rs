@@ -8,8 +8,8 @@ use std::collections::BTreeSet;
 use metadata::view::{Resource, Type};
 use value::{Map, PropertyPath, Value};
 
-use super::element_matching::{Guess, partners};
 use crate::compare::input_context::InputPath;
+use crate::compare::pairing::{Guess, partners};
 use crate::compare::{Comparison, Hidden, is_equivalent};
 use crate::model::marks::Mark;
 use crate::model::names::NameRule;

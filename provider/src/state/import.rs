@@ -3,10 +3,10 @@
 use metadata::view::Type;
 use value::{Map, Value};
 
-use super::element_matching::align;
 use super::secrets::secret_if;
 use crate::compare::encodings::is_redundant_encoding;
 use crate::compare::hints;
+use crate::compare::pairing::align;
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape};
 use crate::model::resource_type::ResourceType;

@@ -8,8 +8,8 @@ use std::borrow::Cow;
 
 use value::{Map, PropertyPath, Segment, Value};
 
-use super::element_matching::{align, inverse};
 use super::secrets::secret_if;
+use crate::compare::pairing::{align, inverse};
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, present};
 

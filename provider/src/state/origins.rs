@@ -12,9 +12,9 @@ use std::collections::BTreeMap;
 
 use value::{Map, Value};
 
-use super::element_matching::{Guess, by_name_or_similarity, inverse, partners};
 use crate::compare::input_context::InputPath;
 use crate::compare::is_equivalent;
+use crate::compare::pairing::{Guess, by_name_or_similarity, inverse, partners};
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, present};
 

@@ -16,11 +16,11 @@ use metadata::model::EqualityHint;
 use metadata::view::{Property, Type};
 use value::{Map, Value};
 
-use super::element_matching::{Fallback, Guess, align, by_unique_string, has_another_key, inverse, owned, partners};
 use super::import::{is_placeholder, project_value, stand_in};
 use super::secrets::{loses_a_secret, mark_value, secret_if};
 use super::{is_empty, write_only};
 use crate::compare::input_context::{At, InputPath};
+use crate::compare::pairing::{Fallback, Guess, align, by_unique_string, has_another_key, inverse, owned, partners};
 use crate::compare::transforms::{Constants, Transforms};
 use crate::compare::{Comparison, Hidden, arn, choices, is_default};
 use crate::model::marks::{Mark, Rule};

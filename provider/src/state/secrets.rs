@@ -5,11 +5,11 @@ use std::collections::BTreeSet;
 use metadata::view::Type;
 use value::{Map, Value};
 
-use super::element_matching::{Guess, partners};
 use super::write_only::is_all_write_only;
 use crate::compare::encodings::are_encodings;
 use crate::compare::hints;
 use crate::compare::input_context::InputPath;
+use crate::compare::pairing::{Guess, partners};
 use crate::diagnostics::redact;
 use crate::model::place::{Object, Place, Shape, present};
 use crate::state_keys;

@@ -16,11 +16,11 @@ use metadata::view::Property;
 use value::equality::equal_ignoring_secrets;
 use value::{Map, PropertyPath, Value};
 
-use super::element_matching::{Fallback, Guess, align, by_unique_string, partners};
 use super::last_write::is_another_value;
 use super::stored::StoredState;
 use super::{expected, is_empty};
 use crate::compare::input_context::InputPath;
+use crate::compare::pairing::{Fallback, Guess, align, by_unique_string, partners};
 use crate::compare::{hints, is_default, matching, satisfies};
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, present};

@@ -6,8 +6,8 @@
 
 use value::{Map, PropertyPath, Segment, Value};
 
-use super::element_matching::{align, by_similarity_or_order, unmatched};
 use super::reads;
+use crate::compare::pairing::{align, by_similarity_or_order, unmatched};
 use crate::compare::satisfies;
 use crate::model::place::{Object, Place, Shape, items, present};
 

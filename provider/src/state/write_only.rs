@@ -2,8 +2,8 @@
 
 use value::{Map, Value};
 
-use super::element_matching::{Guess, partners};
 use crate::compare::input_context::InputPath;
+use crate::compare::pairing::{Guess, partners};
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, unsecret_mut};
 

@@ -14,10 +14,10 @@ use super::document::Patch;
 use super::walk::{LiveObject, LiveValue};
 use crate::compare::encodings::{has_encoded_property, is_redundant_encoding};
 use crate::compare::input_context::InputPath;
+use crate::compare::pairing::{Guess, inverse, partners};
 use crate::compare::{arn, satisfies};
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, present};
-use crate::state::element_matching::{Guess, inverse, partners};
 
 /// Endings of properties that refer to the same thing when the rest of their names is equal. The first match counts.
 const REFERENCE_SUFFIXES: [&str; 4] = ["OwnerId", "Id", "Name", "Arn"];

@@ -19,15 +19,15 @@
 use value::equality::equal_ignoring_secrets;
 use value::{Map, PropertyPath, Segment, Value};
 
-use super::pairing::{ListVersions, Pairing};
 use crate::compare::input_context::{At, InputPath};
+use crate::compare::pairing::three_way::{ListVersions, Pairing};
+use crate::compare::pairing::{Fallback, by_unique_string, unmatched};
 use crate::compare::transforms::{Constants, Transforms};
 use crate::compare::{hints, is_equivalent};
 use crate::model::ignore_changes::IgnoreChanges;
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, items, member, present, unsecret_mut};
 use crate::model::resource_type::ResourceType;
-use crate::state::element_matching::{Fallback, by_unique_string, unmatched};
 use crate::state::import::project_value;
 use crate::state::secrets::secret_if;
 use crate::state::stored::{StoredState, Write};

@@ -13,8 +13,8 @@ use std::collections::HashMap;
 use value::equality::equal_ignoring_secrets;
 use value::{Map, PropertyPath, Segment, Value};
 
-use super::pairing::{ListVersions, Partner};
 use super::walk::LiveValue;
+use crate::compare::pairing::three_way::{ListVersions, Partner};
 use crate::compare::{matching, satisfies};
 use crate::model::marks::Mark;
 use crate::model::place::Place;

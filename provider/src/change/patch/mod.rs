@@ -40,7 +40,6 @@ mod excluded_entries;
 mod ignored;
 mod lookalikes;
 mod omit;
-mod pairing;
 mod refused;
 mod rejected_items;
 mod released;

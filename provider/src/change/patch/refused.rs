@@ -24,12 +24,12 @@ use value::{Map, PropertyPath, Value};
 use super::document::{Patch, child};
 use super::siblings::is_removable;
 use super::{Names, Options, Update, verify};
+use crate::compare::pairing::{align, by_name_or_similarity, inverse};
 use crate::inputs::validate::model::Rules;
 use crate::model::convert::{self, ConvertError};
 use crate::model::place::{Object, Place, Shape, items, member};
 use crate::model::resource_type::ResourceType;
 use crate::model::updates::{self, NOT_PROTECTIVE, REJECTED_DEFAULTS, Row};
-use crate::state::element_matching::{align, by_name_or_similarity, inverse};
 use crate::state::origins::Origins;
 
 /// AWS's message about the first attempt.

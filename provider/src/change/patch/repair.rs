@@ -24,6 +24,7 @@ use value::{Map, Value};
 use super::document::{Patch, child};
 use super::{Update, omit, verify};
 use crate::compare::input_context::InputPath;
+use crate::compare::pairing::{Guess, inverse, partners};
 use crate::inputs::validate::Schema;
 use crate::inputs::validate::model::{Rules, Written, is_empty};
 use crate::model::convert::{self, ConvertError};
@@ -31,7 +32,6 @@ use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, present};
 use crate::model::resource_type::ResourceType;
 use crate::model::updates::{self, EXCLUDED, REJECTED_EMPTY, Row};
-use crate::state::element_matching::{Guess, inverse, partners};
 use crate::state::masks;
 
 /// Adds the removals to a patch that is otherwise complete.

@@ -14,10 +14,10 @@ use serde_json::{Map as JsonMap, Value as Json};
 use value::{Map, PropertyPath, Value};
 
 use super::document::{Patch, child};
-use super::pairing::{ListVersions, Pairing, Partner, has_containers};
 use super::{Names, Options, Update, verify};
 use crate::compare::input_context::InputPath;
 use crate::compare::is_equivalent;
+use crate::compare::pairing::three_way::{ListVersions, Pairing, Partner, has_containers};
 use crate::inputs::validate::model::{Rules, is_empty};
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, present};

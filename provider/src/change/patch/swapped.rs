@@ -9,9 +9,9 @@
 use value::{Map, Value};
 
 use super::Update;
+use crate::compare::pairing::align;
 use crate::compare::{choices, is_equivalent};
 use crate::model::place::{Object, Place, Shape, unsecret_mut};
-use crate::state::element_matching::align;
 use crate::state::stored::StoredState;
 
 /// Returns the old inputs with the live alternatives in the values that the update sends, or `None` if there can be none.

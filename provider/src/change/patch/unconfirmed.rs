@@ -21,6 +21,7 @@ use super::omit::{Verdict, Verdicts};
 use super::walk::{self, Found, LiveObject, LiveValue};
 use super::{Options, verify, whole};
 use crate::compare::input_context::At;
+use crate::compare::pairing::align;
 use crate::compare::{Comparison, Hidden};
 use crate::model::convert::{ConvertError, Select, value_to_cfn};
 use crate::model::ignore_changes::IgnoreChanges;
@@ -28,7 +29,6 @@ use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, items, member, present};
 use crate::model::resource_type::ResourceType;
 use crate::model::updates::{self, ACTIONS, CONDITIONAL, Only, UNCHANGEABLE};
-use crate::state::element_matching::align;
 use crate::state::masks;
 use crate::state::stored::Evidence;
 

@@ -9,9 +9,9 @@ use value::{Map, Value};
 
 use super::derived::is_derived;
 use super::lookalikes::{Lookalikes, is_identified};
-use super::pairing::{ListVersions, Pairing, has_containers};
 use super::walk::{Found, LiveValue};
 use crate::compare::input_context::InputPath;
+use crate::compare::pairing::three_way::{ListVersions, Pairing, has_containers};
 use crate::model::convert::to_cfn::empty_like;
 use crate::model::convert::{ConvertError, Select, value_to_cfn};
 use crate::model::marks::Mark;

@@ -11,11 +11,11 @@ use value::{Map, Value};
 
 use super::{FormTable, Forms, LastWrite, is_read_as, is_reordered};
 use crate::compare::is_equivalent;
+use crate::compare::pairing::{align, inverse, unmatched};
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, items};
 use crate::model::resource_type::ResourceType;
 use crate::model::writes;
-use crate::state::element_matching::{align, inverse, unmatched};
 use crate::state::secrets::secret_if;
 
 /// A path before the update.

@@ -18,9 +18,9 @@ mod translate;
 
 use value::{Map, Value};
 
-use super::element_matching::{align, unmatched};
 use super::refresh::refresh;
 use super::shared_lists::Ownership;
+use crate::compare::pairing::{align, unmatched};
 use crate::compare::{is_equivalent, satisfies};
 use crate::model::place::{Object, Place, Shape};
 use crate::model::resource_type::ResourceType;

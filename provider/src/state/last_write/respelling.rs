@@ -6,11 +6,11 @@
 use metadata::view::Type;
 use value::{Map, Value};
 
+use crate::compare::pairing::align;
 use crate::compare::satisfies;
 use crate::model::place::{Place, Shape};
 use crate::model::resource_type::ResourceType;
 use crate::model::writes;
-use crate::state::element_matching::align;
 use crate::state::secrets::secret_if;
 
 /// Returns `output` with the input restored wherever the output cannot be a respelling, an addition or a reordering.

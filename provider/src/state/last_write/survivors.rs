@@ -15,11 +15,11 @@ use std::borrow::Cow;
 use value::{Map, Segment, Value};
 
 use super::{Forms, LastWrite};
+use crate::compare::pairing::{align, identifier_of, unmatched};
 use crate::compare::{is_equivalent, satisfies};
 use crate::model::place::{Object, Place, Shape, member, unsecret_mut};
 use crate::model::resource_type::ResourceType;
 use crate::model::{rejected_entries, writes};
-use crate::state::element_matching::{align, identifier_of, unmatched};
 
 /// A successful update that may have removed entries.
 pub(crate) struct Removal<'a> {

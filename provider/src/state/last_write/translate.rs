@@ -9,10 +9,10 @@ use value::{Map, Value};
 
 use super::{Forms, LastWrite, is_reordered};
 use crate::compare::input_context::InputPath;
+use crate::compare::pairing::{Guess, align, inverse, owned, partners, unmatched};
 use crate::compare::{is_equivalent, satisfies};
 use crate::model::place::{Object, Place, Shape};
 use crate::model::resource_type::ResourceType;
-use crate::state::element_matching::{Guess, align, inverse, owned, partners, unmatched};
 use crate::state::secrets::secret_if;
 
 impl LastWrite {

@@ -9,8 +9,8 @@ use std::collections::{BTreeMap, BTreeSet, HashMap, VecDeque};
 use sha2::{Digest as _, Sha256};
 use value::Value;
 
+use crate::compare::pairing::unmatched;
 use crate::model::shared_lists::{Key, SharedList};
-use crate::state::element_matching::unmatched;
 
 /// Digests of keys, which stay short however long the keys are.
 #[derive(Clone, Default, PartialEq)]

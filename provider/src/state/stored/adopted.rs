@@ -4,10 +4,10 @@ use value::{Map, Value};
 
 use super::{Origin, StoredState};
 use crate::compare::input_context::InputPath;
+use crate::compare::pairing::{Guess, partners};
 use crate::model::place::{Object, Place, Shape};
 use crate::model::resource_type::ResourceType;
 use crate::model::writes;
-use crate::state::element_matching::{Guess, partners};
 use crate::state::last_write::LastWrite;
 use crate::state::origins::Origins;
 

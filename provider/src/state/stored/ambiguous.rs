@@ -15,10 +15,10 @@ use value::{Map, Value};
 
 use super::{Origin, StoredState};
 use crate::compare::input_context::InputPath;
+use crate::compare::pairing::align;
 use crate::compare::transforms::{Constants, Transforms};
 use crate::compare::{Comparison, Hidden, Leniency, Tolerance, is_equivalent};
 use crate::model::place::{Place, Shape, member, present, unsecret_mut};
-use crate::state::element_matching::align;
 use crate::state::immutable;
 
 /// The top-level inputs with a difference that is not planned.

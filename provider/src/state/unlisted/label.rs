@@ -8,10 +8,10 @@ use std::cell::LazyCell;
 use value::Value;
 
 use crate::compare::encodings::are_encodings;
+use crate::compare::pairing::identifier_of;
 use crate::model::place::{Place, Shape};
 use crate::model::shared_lists::without_credentials;
 use crate::state::credentials;
-use crate::state::element_matching::identifier_of;
 
 pub(crate) const HIDDEN: &str = "[secret]";
 const CREDENTIAL_WORDS: [&str; 10] = [

@@ -6,9 +6,9 @@ use value::{Map, Segment, Value};
 
 use super::{Fate, Unlisted};
 use crate::compare::input_context::InputPath;
+use crate::compare::pairing::{Guess, align, by_name_or_similarity, partners};
 use crate::model::place::{Object, Place, Shape, present, unsecret_mut};
 use crate::model::tags;
-use crate::state::element_matching::{Guess, align, by_name_or_similarity, partners};
 
 /// A value in a read and in the other version.
 struct Located<'a> {

@@ -9,13 +9,13 @@ use super::label::Labels;
 use super::locate::cfn_step;
 use super::{Entry, Fate, Unlisted};
 use crate::compare::input_context::InputPath;
+use crate::compare::pairing::{Fallback, Guess, align, by_unique_string, identifier_of, inverse, partners};
 use crate::compare::{hints, is_equivalent};
 use crate::diagnostics::redact::Secrets;
 use crate::model::marks::Mark;
 use crate::model::place::{self, Object, Place, Shape, items, present};
 use crate::model::resource_type::ResourceType;
 use crate::model::{shared_lists, tags, writes};
-use crate::state::element_matching::{Fallback, Guess, align, by_unique_string, identifier_of, inverse, partners};
 use crate::state::import::is_placeholder;
 use crate::state::origins::Origins;
 

@@ -7,13 +7,13 @@ use value::Value;
 
 use super::Versions;
 use super::copies::loses_only_encodings;
-use crate::change::patch::pairing::Pairing;
 use crate::compare::encodings::has_encoded_property;
 use crate::compare::input_context::InputPath;
-use crate::model::place::Place;
-use crate::state::element_matching::{
+use crate::compare::pairing::three_way::Pairing;
+use crate::compare::pairing::{
     by_content_or_key, by_equality, by_similarity_or_order, has_another_key, inverse, unmatched,
 };
+use crate::model::place::Place;
 
 /// The indexes of one entry in the versions that have it.
 pub(super) type Indexes = Versions<Option<usize>>;

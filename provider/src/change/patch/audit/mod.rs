@@ -33,8 +33,8 @@ use value::{Map, PropertyPath, Value};
 
 use super::conflict::{Conflict, ConflictKind, has_write_only_secret};
 use super::lookalikes::Lookalikes;
-use super::pairing::{ListVersions, Pairing};
 use crate::compare::input_context::{At, InputPath};
+use crate::compare::pairing::three_way::{ListVersions, Pairing};
 use crate::compare::transforms::{Constants, Transforms};
 use crate::compare::{Comparison, Hidden, is_default, is_equivalent, satisfies};
 use crate::model::ignore_changes::IgnoreChanges;

@@ -7,10 +7,10 @@ use value::{Map, PropertyPath, Segment, Value};
 
 use super::{Entry, Loss};
 use crate::compare::encodings::are_encodings;
+use crate::compare::pairing::identifier_of;
 use crate::diagnostics::redact::Secrets;
 use crate::model::place::{Object, Place, Shape, items};
 use crate::model::resource_type::ResourceType;
-use crate::state::element_matching::identifier_of;
 use crate::state::unlisted::{HIDDEN, Labels, is_named_like_a_credential};
 
 const MAX_NAMED_VALUES: usize = 10;

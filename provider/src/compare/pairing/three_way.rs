@@ -4,14 +4,14 @@ use std::collections::BTreeSet;
 
 use value::{Map, Value};
 
+use super::clues::{Basis, Link, by_clues, contradicted};
+use super::{Guess, by_name_or_similarity, has_another_key, inverse, partners, unmatched};
 use crate::compare::input_context::InputPath;
 use crate::model::place::{Place, present};
-use crate::state::element_matching::clues::{Basis, Link, by_clues, contradicted};
-use crate::state::element_matching::{Guess, by_name_or_similarity, has_another_key, inverse, partners, unmatched};
 
 /// A list in the old inputs, the new inputs and the live model, under SDK names.
 #[derive(Clone, Copy)]
-pub(super) struct ListVersions<'a> {
+pub(crate) struct ListVersions<'a> {
     /// The place of the list itself.
     pub place: Place,
     /// The place of each element.
@@ -23,12 +23,12 @@ pub(super) struct ListVersions<'a> {
 
 /// The indexes of a new element in the live list and in the old input.
 #[derive(Clone, Copy)]
-pub(super) struct Partner {
+pub(crate) struct Partner {
     pub live: usize,
     pub old: Option<usize>,
 }
 
-pub(super) struct Pairing {
+pub(crate) struct Pairing {
     /// One for each new element.
     pub partners: Vec<Option<Partner>>,
     /// The live elements that have no partner because the edit leaves it unclear.
@@ -39,11 +39,11 @@ pub(super) struct Pairing {
 
 impl Pairing {
     /// `at` is the position of the new list in the inputs.
-    pub(super) fn of(versions: ListVersions<'_>, at: InputPath<'_>) -> Self {
+    pub(crate) fn of(versions: ListVersions<'_>, at: InputPath<'_>) -> Self {
         if versions.place.is_set() { Self::of_set(versions, at) } else { Self::of_ordered(versions, at) }
     }
 
-    pub(super) fn live_of_new(&self) -> Vec<Option<usize>> {
+    pub(crate) fn live_of_new(&self) -> Vec<Option<usize>> {
         self.partners.iter().map(|partner| partner.map(|it| it.live)).collect()
     }
 
@@ -121,7 +121,7 @@ impl Pairing {
 }
 
 /// Whether an element could take values from a partner. A scalar cannot, so a list of scalars needs no pairing.
-pub(super) fn has_containers(items: &[Value]) -> bool {
+pub(crate) fn has_containers(items: &[Value]) -> bool {
     items.iter().any(|item| matches!(item.unsecret(), Value::Array(_) | Value::Object(_)))
 }
 

@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 use metadata::view::Type;
 use value::Value;
 
-use super::pairs::{Pairs, unpaired};
+use super::passes::{Pairs, unpaired};
 use super::{Element, has_another_key, inverse};
 use crate::compare::hints;
 use crate::model::place::{Place, Shape};

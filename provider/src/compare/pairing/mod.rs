@@ -5,7 +5,7 @@
 //! Content pairs only `b`, which gives `[None, Some(0)]`. The key also pairs `a`, which gives `[Some(1), Some(0)]`.
 //!
 //! An element that has drifted matches nothing by content, and a wrong partner could receive its write-only values. Each
-//! function below is therefore a sequence of the passes in [`pairs`], from certain to speculative. Use the first one that
+//! function below is therefore a sequence of the passes in [`passes`], from certain to speculative. Use the first one that
 //! suffices, and add no other.
 //!
 //! | function | evidence, in order | may place a write-only value |
@@ -33,15 +33,16 @@
 
 pub(crate) mod clues;
 mod keys;
-mod pairs;
+mod passes;
 mod similarity;
+pub(crate) mod three_way;
 
 use value::Value;
 
 use crate::compare::input_context::InputPath;
 use crate::model::place::Place;
 use keys::{KEYS, identifier_properties};
-use pairs::Pairs;
+use passes::Pairs;
 use similarity::Veto;
 
 pub(crate) use keys::{has_another_key, identifier_of};
