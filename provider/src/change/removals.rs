@@ -6,8 +6,7 @@
 use metadata::view::{Property, Resource};
 use value::{Map, PropertyPath, Value};
 
-use crate::compare::input_context::InputPath;
-use crate::compare::pairing::{Guess, partners};
+use crate::compare::pairing::{By, Pairs};
 use crate::compare::{is_default, is_equivalent};
 use crate::model::convert;
 use crate::model::marks::Mark;
@@ -109,9 +108,9 @@ impl Search<'_> {
                 self.members(object, (olds, new.and_then(Value::as_object)), path, &format!("{pattern}/"));
             }
             (Value::Array(olds), Some(Value::Array(news)), Shape::Items(element)) => {
-                let pairs = partners(olds, news, element, Guess::ByName, InputPath::NOWHERE);
-                for (index, (old, partner)) in olds.iter().zip(pairs).enumerate() {
-                    if let Some(new) = partner.and_then(|partner| news.get(partner)) {
+                let pairs = Pairs::of(olds, news, element, By::Name);
+                for (index, (old, new)) in pairs.iter().enumerate() {
+                    if let Some(new) = new {
                         self.descend(element, (old, Some(new)), &path.join(index), &format!("{pattern}/*"));
                     }
                 }
@@ -213,12 +212,9 @@ fn loses_entries(old: &Value, new: &Value, place: Place) -> bool {
             }
         }),
         (Value::Array(olds), Value::Array(news), Shape::Items(element)) => {
-            let guess =
-                if olds.iter().any(|old| old.unsecret().as_object().is_some()) { Guess::ByIndex } else { Guess::Never };
-            let pairs = partners(olds, news, element, guess, InputPath::NOWHERE);
-            olds.iter().zip(pairs).any(|(old, partner)| {
-                partner.and_then(|partner| news.get(partner)).is_none_or(|new| loses_entries(old, new, element))
-            })
+            let by = if olds.iter().any(|old| old.unsecret().as_object().is_some()) { By::Index } else { By::Content };
+            let pairs = Pairs::of(olds, news, element, by);
+            pairs.iter().any(|(old, new)| new.is_none_or(|new| loses_entries(old, new, element)))
         }
         _ => false,
     }

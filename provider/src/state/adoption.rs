@@ -17,7 +17,7 @@ use value::{Map, Value};
 use super::import::with_alternatives;
 use super::secrets::secret_if;
 use crate::compare::input_context::{At, InputPath};
-use crate::compare::pairing::{Guess, align, inverse, partners};
+use crate::compare::pairing::{By, Pairs};
 use crate::compare::transforms::{Constants, Transforms};
 use crate::compare::{Comparison, Hidden};
 use crate::model::place::{Object, Place, Shape, present};
@@ -143,23 +143,25 @@ fn list(
     gap: &mut Gap,
 ) -> Vec<Value> {
     let pairs = match place.tags {
-        Some(_) => partners(desired, actual, element, Guess::ByName, InputPath::NOWHERE),
-        None => align(desired, actual, (element, path)),
+        Some(_) => Pairs::of(desired, actual, element, By::Name),
+        None => Pairs::of(desired, actual, (element, path), By::Alignment),
     };
-    let narrowed: Vec<Value> = (actual.iter().zip(inverse(&pairs, actual.len())))
-        .map(|(item, at)| {
-            at.map_or_else(|| item.clone(), |at| narrow(item, &desired[at], element, path.index(at), gap))
+    let narrowed: Vec<Value> = (actual.iter().enumerate())
+        .map(|(index, item)| match pairs.first_index(index) {
+            Some(at) => narrow(item, &desired[at], element, path.index(at), gap),
+            None => item.clone(),
         })
         .collect();
     let comparison = Comparison::live(Hidden::Assumed);
-    let is_satisfied = (desired.iter().zip(&pairs))
-        .all(|(item, at)| at.is_some_and(|at| comparison.matches(item, &narrowed[at], element)));
-    let has_extras = pairs.iter().flatten().count() < actual.len();
-    let changes_fixed_order = place.is_immutable() && !place.is_set() && !pairs.iter().flatten().is_sorted();
+    let is_satisfied = (desired.iter().enumerate()).all(|(index, item)| {
+        pairs.second_index(index).is_some_and(|at| comparison.matches(item, &narrowed[at], element))
+    });
+    let has_extras = !pairs.unpaired_seconds().is_empty();
+    let changes_fixed_order = place.is_immutable() && !place.is_set() && pairs.is_reordered();
     // A list that changes is sent whole, so the plan must show the elements that it loses. Tags are preserved in a patch.
     if (is_satisfied || place.tags.is_some()) && (has_extras || changes_fixed_order) {
         raise_gap_for_entries(place, gap);
-        return pairs.into_iter().flatten().map(|at| narrowed[at].clone()).collect();
+        return pairs.into_second_indexes().into_iter().flatten().map(|at| narrowed[at].clone()).collect();
     }
     narrowed
 }

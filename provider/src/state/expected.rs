@@ -13,7 +13,7 @@ use super::refresh::has_lost_key_alias;
 use super::secrets::secret_if;
 use super::write_only::is_all_write_only;
 use crate::compare::is_default;
-use crate::compare::pairing::{Fallback, align, by_unique_string};
+use crate::compare::pairing::{By, Fallback, Pairs};
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, present, unsecret_mut};
 
@@ -70,11 +70,12 @@ fn restore(input: &Value, sent: &Value, returned: &mut Value, place: Place) {
             restore_members(inputs, sent, returned, shape);
         }
         (Value::Array(inputs), Value::Array(sent), Value::Array(returned), Shape::Items(element)) => {
-            let [of_inputs, of_returned] =
-                [inputs, &*returned].map(|other| by_unique_string(sent, other, element, Fallback::Position));
-            for (at, sent) in sent.iter().enumerate() {
-                if let (Some(input), Some(read)) = (of_inputs[at], of_returned[at]) {
-                    restore(&inputs[input], sent, &mut returned[read], element);
+            let by = By::UniqueString(Fallback::Position);
+            let sent_to_input = Pairs::of(sent, inputs, element, by);
+            let in_returned = Pairs::of(sent, returned, element, by).into_second_indexes();
+            for ((sent, input), at) in sent_to_input.iter().zip(in_returned) {
+                if let (Some(input), Some(at)) = (input, at) {
+                    restore(input, sent, &mut returned[at], element);
                 }
             }
         }
@@ -127,21 +128,17 @@ fn lost_a_property(items: &[Value], returned: &[Value], live: &[Value], element:
         return false;
     }
 
-    // An element that has lost a property no longer matches, and `align` guesses only while the list keeps its length.
-    let pair = |read: &[Value]| {
-        if read.len() == items.len() {
-            align(items, read, element)
-        } else {
-            by_unique_string(items, read, element, Fallback::Similarity)
-        }
-    };
-    let pairs = pair(returned).into_iter().zip(pair(live));
-    let live_of_returned = align(returned, live, element);
-    items.iter().zip(pairs).any(|(item, (before, now))| {
+    // An element that has lost a property no longer matches, and an alignment guesses only while the list keeps its length.
+    let [input_to_returned, input_to_live] = [returned, live].map(|read| {
+        let by = if read.len() == items.len() { By::Alignment } else { By::UniqueString(Fallback::Similarity) };
+        Pairs::of(items, read, element, by)
+    });
+    let returned_to_live = Pairs::of(returned, live, element, By::Alignment);
+    items.iter().enumerate().any(|(index, item)| {
+        let Some(at) = input_to_returned.second_index(index) else { return false };
         // If it has lost all that the program wrote, only the earlier read still resembles it.
-        let now = now.or_else(|| live_of_returned[before?]);
-        let (Some(before), Some(now)) = (before, now) else { return false };
-        let versions = Versions { old_input: Some(item), returned: returned.get(before), live: live.get(now) };
+        let Some(live) = input_to_live.second_of(index).or(returned_to_live.second_of(at)) else { return false };
+        let versions = Versions { old_input: Some(item), returned: returned.get(at), live: Some(live) };
         missing(item, versions, element, None).is_some()
     })
 }

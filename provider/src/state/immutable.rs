@@ -8,8 +8,7 @@ use std::collections::BTreeSet;
 use metadata::view::{Resource, Type};
 use value::{Map, PropertyPath, Value};
 
-use crate::compare::input_context::InputPath;
-use crate::compare::pairing::{Guess, partners};
+use crate::compare::pairing::{By, Pairs};
 use crate::compare::{Comparison, Hidden, is_equivalent};
 use crate::model::marks::Mark;
 use crate::model::names::NameRule;
@@ -118,8 +117,8 @@ fn parts(
             members(own, [Some(other), program.as_object()], shape, path, paths);
         }
         (Value::Array(own), Value::Array(other), Shape::Items(element)) if own.len() == other.len() => {
-            let pairs = partners(own, other, element, Guess::ByIndex, InputPath::NOWHERE);
-            if pairs.into_iter().ne((0..own.len()).map(Some)) {
+            let pairs = Pairs::of(own, other, element, By::Index);
+            if !pairs.pairs_every_first() || pairs.is_reordered() {
                 return false;
             }
             for (index, (own, other)) in own.iter_mut().zip(other).enumerate() {

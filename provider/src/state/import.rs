@@ -6,7 +6,7 @@ use value::{Map, Value};
 use super::secrets::secret_if;
 use crate::compare::encodings::is_redundant_encoding;
 use crate::compare::hints;
-use crate::compare::pairing::align;
+use crate::compare::pairing::{By, Pairs};
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape};
 use crate::model::resource_type::ResourceType;
@@ -120,7 +120,8 @@ fn restore(input: &mut Value, all: &Value, place: Place) {
         (Value::Secret(inner), ..) => restore(inner, all, place),
         (Value::Object(inputs), Value::Object(all), shape) => restore_members(inputs, all, shape),
         (Value::Array(items), Value::Array(all), Shape::Items(element)) if items != all => {
-            for (partner, item) in align(items, all, element).into_iter().zip(items) {
+            let partners = Pairs::of(items, all, element, By::Alignment).into_second_indexes();
+            for (item, partner) in items.iter_mut().zip(partners) {
                 if let Some(at) = partner {
                     restore(item, all[at].unsecret(), element);
                 }

@@ -9,7 +9,7 @@ use std::borrow::Cow;
 use value::{Map, PropertyPath, Segment, Value};
 
 use super::secrets::secret_if;
-use crate::compare::pairing::{align, inverse};
+use crate::compare::pairing::{By, Pairs};
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, present};
 
@@ -147,7 +147,7 @@ impl Search {
             (shape, Value::Object(members)) => self.members(input.and_then(Value::as_object), members, shape, &site),
             (Shape::Items(element), Value::Array(items)) => {
                 let inputs = input.and_then(Value::as_array).unwrap_or_default();
-                let owners = inverse(&align(inputs, items, element), items.len());
+                let owners = Pairs::of(inputs, items, element, By::Alignment).into_first_indexes();
                 for (index, (item, owner)) in items.iter_mut().zip(owners).enumerate() {
                     self.value(item, element, site.below(index, owner.map(|owner| &inputs[owner])));
                 }

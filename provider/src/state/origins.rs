@@ -12,9 +12,8 @@ use std::collections::BTreeMap;
 
 use value::{Map, Value};
 
-use crate::compare::input_context::InputPath;
 use crate::compare::is_equivalent;
-use crate::compare::pairing::{Guess, by_name_or_similarity, inverse, partners};
+use crate::compare::pairing::{By, Pairs};
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, present};
 
@@ -139,17 +138,14 @@ impl Origins {
         cause: Cause,
     ) -> Self {
         // Elements are paired as a patch pairs them, so that a value that it carries along keeps its origin.
-        let pairs = by_name_or_similarity(earlier, live, place, element);
-        let earlier_of_live = inverse(&pairs.found, live.len());
-        // After a search that was cut short, an element without a partner need not be one that our write has added.
-        let cause_of =
-            |earlier_at: Option<usize>| if pairs.is_cut_short && earlier_at.is_none() { Cause::Unknown } else { cause };
-        let live_of_input = partners(inputs, live, element, Guess::for_patch(place), InputPath::NOWHERE);
-        let partners = live.iter().zip(earlier_of_live).zip(inverse(&live_of_input, live.len()));
-        Self::of_parts(partners.enumerate().map(|(index, ((live, earlier_at), input_at))| {
-            let origins = earlier_at.map_or(self, |at| self.part(&at.to_string()));
-            let (earlier, input) = (earlier_at.map(|at| &earlier[at]), input_at.map(|at| &inputs[at]));
-            (index.to_string(), origins.follow_value(element, Versions { earlier, live, input }, cause_of(earlier_at)))
+        let earlier_to_live = Pairs::of(earlier, live, element, By::Edit(place));
+        let input_to_live = Pairs::of(inputs, live, element, By::for_patch(place));
+        Self::of_parts(live.iter().enumerate().map(|(index, live)| {
+            let origins = earlier_to_live.first_index(index).map_or(self, |at| self.part(&at.to_string()));
+            let (earlier, input) = (earlier_to_live.first_of(index), input_to_live.first_of(index));
+            // After a search that was cut short, an element without a partner need not be one that our write has added.
+            let cause = if earlier_to_live.is_cut_short && earlier.is_none() { Cause::Unknown } else { cause };
+            (index.to_string(), origins.follow_value(element, Versions { earlier, live, input }, cause))
         }))
     }
 

@@ -16,11 +16,12 @@ use metadata::model::EqualityHint;
 use metadata::view::{Property, Type};
 use value::{Map, Value};
 
+use super::element_matching::owned;
 use super::import::{is_placeholder, project_value, stand_in};
 use super::secrets::{loses_a_secret, mark_value, secret_if};
 use super::{is_empty, write_only};
 use crate::compare::input_context::{At, InputPath};
-use crate::compare::pairing::{Fallback, Guess, align, by_unique_string, has_another_key, inverse, owned, partners};
+use crate::compare::pairing::{By, Fallback, Pairs, has_another_key};
 use crate::compare::transforms::{Constants, Transforms};
 use crate::compare::{Comparison, Hidden, arn, choices, is_default};
 use crate::model::marks::{Mark, Rule};
@@ -124,11 +125,12 @@ pub(super) fn has_lost_key_alias(input: &Value, returned: &Value, live: &Value, 
             shape.part(name).is_some_and(|place| is_lost(member, returned.get(name), live.get(name), place))
         }),
         (Value::Array(items), Shape::Items(element)) => {
-            let [returned, live] = [returned, live].map(|read| {
-                let read = read.as_array().unwrap_or_default();
-                Vec::from_iter(align(items, read, element).into_iter().map(|at| read.get(at?)))
-            });
-            items.iter().enumerate().any(|(at, item)| is_lost(item, returned[at], live[at], element))
+            let [returned, live] = [returned, live]
+                .map(|read| Pairs::of(items, read.as_array().unwrap_or_default(), element, By::Alignment));
+            items
+                .iter()
+                .enumerate()
+                .any(|(at, item)| is_lost(item, returned.second_of(at), live.second_of(at), element))
         }
         _ => {
             input == returned && (place.marks.hint() == Some(EqualityHint::ArnOrId) || place.marks.rewrite().is_some())
@@ -260,24 +262,20 @@ fn list(
 ) -> Value {
     let mut actual = owned(actual, place);
     actual.retain(|item| !is_placeholder(item, element) || items.contains(item));
-    let [returned_of_input, live_of_input] =
-        [returned, &actual].map(|read| by_unique_string(items, read, (element, at), Fallback::Position));
-    let input_of_live = inverse(&live_of_input, actual.len());
+    let [input_to_returned, input_to_live] =
+        [returned, &actual].map(|read| Pairs::of(items, read, (element, at), By::UniqueString(Fallback::Position)));
 
     let mut order: Vec<usize> = (0..actual.len()).collect();
     if place.is_set() {
         // Elements added outside Pulumi go last.
-        order.sort_by_key(|index| (input_of_live[*index].unwrap_or(usize::MAX), *index));
+        order.sort_by_key(|index| (input_to_live.first_index(*index).unwrap_or(usize::MAX), *index));
     }
 
     let lost_a_secret = loses_a_secret_element(items, &actual, element, at);
     let refreshed = order.into_iter().map(|index| {
-        let refreshed = match input_of_live[index].filter(|own| !items[*own].is_null()) {
+        let refreshed = match input_to_live.first_index(index).filter(|own| !items[*own].is_null()) {
             Some(own) => {
-                let observed = Observed {
-                    live: Some(&actual[index]),
-                    returned: returned_of_input[own].map(|partner| &returned[partner]),
-                };
+                let observed = Observed { live: Some(&actual[index]), returned: input_to_returned.second_of(own) };
                 let mut refreshed = value(&items[own], observed, element, None, at.index(own));
                 // Under `ignoreChanges`, an update would send the write-only values to this other element.
                 if let Some(other) = refreshed.as_mut().filter(|refreshed| has_another_key(&items[own], refreshed)) {
@@ -297,7 +295,7 @@ fn list(
 /// Whether an element that contains a secret has no reliable match. Position alone is not reliable.
 fn loses_a_secret_element(items: &[Value], actual: &[Value], element: Place, at: InputPath<'_>) -> bool {
     items.iter().any(Value::contains_secret) && {
-        let pairs = partners(items, actual, element, Guess::ByKey, at);
-        pairs.iter().zip(items).any(|(partner, item)| partner.is_none() && item.contains_secret())
+        let pairs = Pairs::of(items, actual, (element, at), By::Key);
+        pairs.iter().any(|(item, partner)| partner.is_none() && item.contains_secret())
     }
 }

@@ -8,8 +8,7 @@ use value::{Map, Value};
 use super::write_only::is_all_write_only;
 use crate::compare::encodings::are_encodings;
 use crate::compare::hints;
-use crate::compare::input_context::InputPath;
-use crate::compare::pairing::{Guess, partners};
+use crate::compare::pairing::{By, Pairs};
 use crate::diagnostics::redact;
 use crate::model::place::{Object, Place, Shape, present};
 use crate::state_keys;
@@ -107,7 +106,7 @@ pub fn mark_value(input: &Value, live: &mut Value, place: Place) {
             mark_new_keys(members, actual, |key, _| place.shows(key));
         }
         (Value::Array(items), Value::Array(actual), Shape::Items(element)) => {
-            let found = partners(items, actual, element, Guess::ByKey, InputPath::NOWHERE);
+            let found = Pairs::of(items, actual, element, By::Key).into_second_indexes();
             let are_secrets_paired =
                 found.iter().zip(items).all(|(partner, item)| partner.is_some() || !item.contains_secret());
             if !are_secrets_paired {

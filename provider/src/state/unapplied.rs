@@ -19,8 +19,7 @@ use value::{Map, PropertyPath, Value};
 use super::last_write::is_another_value;
 use super::stored::StoredState;
 use super::{expected, is_empty};
-use crate::compare::input_context::InputPath;
-use crate::compare::pairing::{Fallback, Guess, align, by_unique_string, partners};
+use crate::compare::pairing::{By, Fallback, Pairs};
 use crate::compare::{hints, is_default, matching, satisfies};
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, present};
@@ -144,10 +143,13 @@ impl Unapplied {
         }
 
         let unchanged: HashSet<_> = olds.iter().map(matching::hash).collect();
-        let [of_old, of_live] = [olds, live].map(|other| by_unique_string(news, other, element, Fallback::None));
+        let [new_to_old, new_to_live] =
+            [olds, live].map(|other| Pairs::of(news, other, element, By::UniqueString(Fallback::None)));
         for (index, new) in news.iter().enumerate().filter(|(_, new)| !unchanged.contains(&matching::hash(new))) {
-            let (Some(old), Some(read)) = (of_old[index], of_live[index]) else { continue };
-            let versions = Versions { old: olds.get(old), new: Some(new), applied: Some(new), live: live.get(read) };
+            let (old @ Some(_), live @ Some(_)) = (new_to_old.second_of(index), new_to_live.second_of(index)) else {
+                continue;
+            };
+            let versions = Versions { old, new: Some(new), applied: Some(new), live };
             let mut found = Self::default();
             found.value(versions, element, None, &path.join(index));
             self.retained.append(&mut found.retained);
@@ -176,20 +178,18 @@ fn is_sent_part_applied((old, new): (Option<&Value>, &Value), applied: &Value, p
         }
         (Value::Array(news), Value::Array(actual), Shape::Items(element)) => {
             let olds = old.and_then(Value::as_array).unwrap_or_default();
-            let of_new = align(news, actual, element);
+            let new_to_actual = Pairs::of(news, actual, element, By::Alignment);
             let kept: HashSet<_> = news.iter().map(matching::hash).collect();
             let dropped: Vec<_> = olds.iter().filter(|old| !kept.contains(&matching::hash(old))).cloned().collect();
-            let of_old = partners(&dropped, actual, element, Guess::Never, InputPath::NOWHERE);
+            let dropped_to_actual = Pairs::of(&dropped, actual, element, By::Content);
 
-            let is_applied = |(new, at): (&Value, &Option<usize>)| {
-                at.is_some_and(|at| {
-                    equal_ignoring_secrets(new, &actual[at]) || is_sent_part_applied((None, new), &actual[at], element)
-                })
+            let is_applied = |(new, actual): (&Value, Option<&Value>)| {
+                actual
+                    .is_some_and(|it| equal_ignoring_secrets(new, it) || is_sent_part_applied((None, new), it, element))
             };
-            let stays: HashSet<_> = of_new.iter().flatten().collect();
-            news.iter().zip(&of_new).all(is_applied)
-                && of_old.iter().flatten().all(|at| stays.contains(at))
-                && (place.is_set() || of_new.is_sorted())
+            new_to_actual.iter().all(is_applied)
+                && new_to_actual.unpaired_seconds().into_iter().all(|at| dropped_to_actual.first_of(at).is_none())
+                && (place.is_set() || !new_to_actual.is_reordered())
         }
         _ => false,
     }

@@ -7,7 +7,7 @@
 use value::{Map, PropertyPath, Segment, Value};
 
 use super::reads;
-use crate::compare::pairing::{align, by_similarity_or_order, unmatched};
+use crate::compare::pairing::{By, Pairs};
 use crate::compare::satisfies;
 use crate::model::place::{Object, Place, Shape, items, present};
 
@@ -91,18 +91,17 @@ impl Search {
     }
 
     fn items(&mut self, inputs: &[Value], [earlier, later]: [&[Value]; 2], element: Place, path: &PropertyPath) {
-        let earlier_of_input = align(inputs, earlier, element);
-        let later_of_earlier = by_similarity_or_order(earlier, later, element);
-        let later_of_input = by_similarity_or_order(inputs, later, element);
-        let added = unmatched(&later_of_earlier, later.len());
+        let input_to_earlier = Pairs::of(inputs, earlier, element, By::Alignment);
+        let earlier_to_later = Pairs::of(earlier, later, element, By::SimilarityOrOrder);
+        let input_to_later = Pairs::of(inputs, later, element, By::SimilarityOrOrder);
+        let is_added = |at: &usize| earlier_to_later.first_of(*at).is_none();
 
         for (index, input) in inputs.iter().enumerate() {
-            let before = earlier_of_input[index];
-            let now = match before {
-                Some(before) => later_of_earlier[before],
-                None => later_of_input[index].filter(|at| added.binary_search(at).is_ok()),
+            let now = match input_to_earlier.second_index(index) {
+                Some(at) => earlier_to_later.second_of(at),
+                None => input_to_later.second_index(index).filter(is_added).map(|at| &later[at]),
             };
-            self.value(input, [before.map(|at| &earlier[at]), now.map(|at| &later[at])], element, &path.join(index));
+            self.value(input, [input_to_earlier.second_of(index), now], element, &path.join(index));
         }
     }
 }

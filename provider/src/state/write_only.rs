@@ -2,8 +2,7 @@
 
 use value::{Map, Value};
 
-use crate::compare::input_context::InputPath;
-use crate::compare::pairing::{Guess, partners};
+use crate::compare::pairing::{By, Pairs};
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, unsecret_mut};
 
@@ -50,11 +49,10 @@ fn carry_value(input: &Value, live: &mut Value, place: Place) {
             }
         }
         (Value::Array(items), Value::Array(actual), Shape::Items(element)) => {
-            for (index, partner) in
-                partners(items, actual, element, Guess::ByKey, InputPath::NOWHERE).into_iter().enumerate()
-            {
-                if let Some(actual) = partner.and_then(|partner| actual.get_mut(partner)) {
-                    carry_value(&items[index], actual, element);
+            let partners = Pairs::of(items, actual, element, By::Key).into_second_indexes();
+            for (item, partner) in items.iter().zip(partners) {
+                if let Some(at) = partner {
+                    carry_value(item, &mut actual[at], element);
                 }
             }
         }

@@ -13,8 +13,7 @@ use value::{Map, Value};
 use super::document::Patch;
 use super::walk::{LiveObject, LiveValue};
 use crate::compare::encodings::{has_encoded_property, is_redundant_encoding};
-use crate::compare::input_context::InputPath;
-use crate::compare::pairing::{Guess, inverse, partners};
+use crate::compare::pairing::{By, Pairs};
 use crate::compare::{arn, satisfies};
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, present};
@@ -144,11 +143,10 @@ fn descend(patch: &mut Patch, place: Place, given: Option<&Value>, found: LiveVa
         }
         (Shape::Items(element), _, Some((models, items))) if live.any(&has_encoded_property) => {
             let given = given.and_then(Value::as_array).unwrap_or_default();
-            let pairs = partners(given, items, element, Guess::ByIndex, InputPath::NOWHERE);
-            let owners = inverse(&pairs, items.len());
-            for (index, ((model, live), owner)) in models.iter().zip(items).zip(owners).enumerate() {
+            let pairs = Pairs::of(given, items, element, By::Index);
+            for (index, (model, live)) in models.iter().zip(items).enumerate() {
                 let found = LiveValue { model, live };
-                patch.at(&index.to_string(), |patch| descend(patch, element, owner.map(|at| &given[at]), found));
+                patch.at(&index.to_string(), |patch| descend(patch, element, pairs.first_of(index), found));
             }
         }
         _ => {}

@@ -21,7 +21,7 @@ use value::{Map, PropertyPath, Segment, Value};
 
 use crate::compare::input_context::{At, InputPath};
 use crate::compare::pairing::three_way::{ListVersions, Pairing};
-use crate::compare::pairing::{Fallback, by_unique_string, unmatched};
+use crate::compare::pairing::{By, Fallback, Pairs};
 use crate::compare::transforms::{Constants, Transforms};
 use crate::compare::{hints, is_equivalent};
 use crate::model::ignore_changes::IgnoreChanges;
@@ -198,21 +198,18 @@ impl Preserved {
             [site.old, site.copied, site.stored, site.returned, site.live].map(items);
 
         // Elements are paired without their ignored values, which may have drifted or been copied from another element.
-        let [news, olds, reads, lives] = [&*new, old, stored, live].map(|list| Split::of(list, element, patterns));
-        let pair = |first: &Split, second: &Split| pairs(&first.rest, &second.rest, element, InputPath::NOWHERE);
-        let old_of_new = pair(&news, &olds);
-        let live_of_old = pairs(&olds.rest, &lives.rest, element, position.first);
-        let read_of_live = pair(&lives, &reads);
-        let returned_of_live = pair(&lives, &Split::of(returned, element, patterns));
+        let [news, olds, reads, returns, lives] =
+            [&*new, old, stored, returned, live].map(|list| Split::of(list, element, patterns));
+        let new_to_old = news.pair(&olds, element, InputPath::NOWHERE);
+        let old_to_live = olds.pair(&lives, element, position.first);
+        let live_to_stored = lives.pair(&reads, element, InputPath::NOWHERE);
+        let live_to_returned = lives.pair(&returns, element, InputPath::NOWHERE);
 
         // An edited element may no longer resemble the live one, and one that repeats a change in AWS has no old version.
-        let mut live_of_new: Vec<_> = old_of_new.iter().map(|old| live_of_old[(*old)?]).collect();
-        let free = unmatched(&live_of_new, live.len());
-        for (found, direct) in live_of_new.iter_mut().zip(pairs(&news.rest, &lives.rest, element, position.second)) {
-            if found.is_none() {
-                *found = direct.filter(|at| free.binary_search(at).is_ok());
-            }
-        }
+        let direct = news.pair(&lives, element, position.second);
+        let new_to_live = Pairs::none(&news.rest, &lives.rest)
+            .fill(|index| old_to_live.second_index(new_to_old.second_index(index)?))
+            .fill(|index| direct.second_index(index));
 
         // The patch pairs the elements again, and keeps unwritten live values only from the partner that it finds.
         let versions = ListVersions { place, element, old, new: &*new, live };
@@ -221,38 +218,45 @@ impl Preserved {
         let mut has_unpaired = false;
         for (index, item) in new.iter_mut().enumerate() {
             let patterns = rests(patterns, &index.into());
-            let Some(at) = live_of_new[index] else {
+            let Some(at) = new_to_live.second_index(index) else {
                 has_unpaired |= !patterns.is_empty();
                 continue;
             };
             let below = Site {
-                old: old_of_new[index].map(|at| &old[at]),
+                old: new_to_old.second_index(index).map(|at| &old[at]),
                 copied: copied.get(index),
-                stored: read_of_live[at].map(|at| &stored[at]),
-                returned: returned_of_live[at].map(|at| &returned[at]),
+                stored: live_to_stored.second_index(at).map(|at| &stored[at]),
+                returned: live_to_returned.second_index(at).map(|at| &returned[at]),
                 live: Some(&live[at]),
                 is_replaced: site.is_replaced || merged[index].is_none_or(|partner| partner.live != at),
                 ..site.below(index.into(), |_| None)
             };
             let mut value = Some(item.clone());
-            self.value(&mut value, element, &patterns, below, position.elements(old_of_new[index], Some(index)));
+            self.value(
+                &mut value,
+                element,
+                &patterns,
+                below,
+                position.elements(new_to_old.second_index(index), Some(index)),
+            );
             *item = value.unwrap_or_else(|| item.clone());
         }
 
         // A live element without a partner may be one that the program has renamed. A tag with another key never is.
         if has_unpaired && !place.holds_tags() {
             let has_ignored = |at: &usize| lives.ignored[*at].as_array().is_some_and(|values| !values.is_empty());
-            for at in unmatched(&live_of_new, live.len()).into_iter().filter(has_ignored) {
+            for at in new_to_live.unpaired_seconds().into_iter().filter(has_ignored) {
                 let is_as_in =
                     |other: &Split, index: usize| equal_ignoring_secrets(&other.ignored[index], &lives.ignored[at]);
                 let is_version = |read: usize| {
-                    read_of_live[at] == Some(read) || equal_ignoring_secrets(&reads.rest[read], &lives.rest[at])
+                    live_to_stored.second_index(at) == Some(read)
+                        || equal_ignoring_secrets(&reads.rest[read], &lives.rest[at])
                 };
 
                 let is_as_stored = (0..stored.len()).any(|read| is_version(read) && is_as_in(&reads, read));
                 if !is_as_stored {
                     self.blocking.push(site.path.to_string());
-                } else if (0..old.len()).any(|index| live_of_old[index] == Some(at) && !is_as_in(&olds, index)) {
+                } else if old_to_live.first_index(at).is_some_and(|index| !is_as_in(&olds, index)) {
                     self.overwritten.push(site.path.to_string());
                 }
             }
@@ -260,23 +264,6 @@ impl Preserved {
             self.overwritten.dedup();
         }
     }
-}
-
-/// Pairs by content. An element that only wraps objects and lists has no identity, so its position counts too.
-fn pairs(first: &[Value], second: &[Value], element: Place, at: InputPath<'_>) -> Vec<Option<usize>> {
-    let is_wrapper = |item: &Value| {
-        item.unsecret().as_object().is_some_and(|members| members.values().all(|it| hints::as_text(it).is_none()))
-    };
-    let mut found = by_unique_string(first, second, (element, at), Fallback::Similarity);
-    if let [at] = unmatched(&found, second.len()).as_slice()
-        && first.len() == second.len()
-        && found[*at].is_none()
-        && is_wrapper(&first[*at])
-        && is_wrapper(&second[*at])
-    {
-        found[*at] = Some(*at);
-    }
-    found
 }
 
 /// The value to send at an ignored path.
@@ -326,6 +313,18 @@ impl Split {
         };
         let (rest, ignored) = items.iter().map(split).unzip();
         Self { rest, ignored }
+    }
+
+    /// Pairs by content. An element that only wraps objects and lists has no identity, so its position counts too, if it
+    /// is the only one left on both sides.
+    fn pair<'a>(&'a self, other: &'a Self, element: Place, at: InputPath<'_>) -> Pairs<'a> {
+        let is_wrapper = |item: &Value| {
+            item.unsecret().as_object().is_some_and(|members| members.values().all(|it| hints::as_text(it).is_none()))
+        };
+        let (first, second) = (&self.rest, &other.rest);
+        let pairs = Pairs::of(first, second, (element, at), By::UniqueString(Fallback::Similarity));
+        let is_one_left = first.len() == second.len() && pairs.unpaired_seconds().len() == 1;
+        pairs.fill(|at| (is_one_left && is_wrapper(&first[at]) && is_wrapper(&second[at])).then_some(at))
     }
 }
 

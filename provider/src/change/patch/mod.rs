@@ -27,8 +27,8 @@
 //!
 //! The passes share some names. `model` is the live value under CloudFormation names, and `live` is the same under SDK
 //! names. A `Place` is the schema's type and marks at a path, and a row is an entry of a table in `cf-schemas/semantics`.
-//! A mask is a placeholder such as `****`, which AWS returns for a secret. In the passes over lists, a vector such as
-//! `live_of_new` has, for each element of the new list, the index of its partner in the live one.
+//! A mask is a placeholder such as `****`, which AWS returns for a secret. In the passes over lists, a name such as
+//! `new_to_live` is a [pairing](crate::compare::pairing) of the new list with the live one.
 
 mod audit;
 mod carried;

@@ -24,7 +24,7 @@ use value::{Map, PropertyPath, Value};
 use super::document::{Patch, child};
 use super::siblings::is_removable;
 use super::{Names, Options, Update, verify};
-use crate::compare::pairing::{align, by_name_or_similarity, inverse};
+use crate::compare::pairing::{By, Pairs};
 use crate::inputs::validate::model::Rules;
 use crate::model::convert::{self, ConvertError};
 use crate::model::place::{Object, Place, Shape, items, member};
@@ -257,24 +257,23 @@ impl Search<'_> {
             }
             (Shape::Items(element), Json::Array(models)) => {
                 let [patched, old, new, live] = [Some(site.patched), site.old, site.new, site.live].map(items);
-                let owners = |side| inverse(&align(side, patched, element), patched.len());
-                let of_old = owners(old);
-                let of_new = owners(new);
-                let of_live = by_name_or_similarity(patched, live, place, element).found;
+                let [old_to_patched, new_to_patched] =
+                    [old, new].map(|side| Pairs::of(side, patched, element, By::Alignment));
+                let patched_to_live = Pairs::of(patched, live, element, By::Edit(place));
 
                 for (index, (json, patched)) in models.iter().zip(patched).enumerate() {
-                    let is_owned = of_new[index].is_some() && place.tags.is_none();
-                    let origins = match of_live[index] {
+                    let is_owned = new_to_patched.first_of(index).is_some() && place.tags.is_none();
+                    let origins = match patched_to_live.second_index(index) {
                         Some(at) if is_owned => site.origins.part(&at.to_string()),
                         _ => &Origins::Foreign,
                     };
                     let below = Site {
                         json,
                         patched,
-                        old: of_old[index].map(|at| &old[at]),
+                        old: old_to_patched.first_of(index),
                         // An element that was paired with none may still be the program's.
-                        new: of_new[index].map(|at| &new[at]).or_else(|| new.get(index)),
-                        live: of_live[index].map(|at| &live[at]),
+                        new: new_to_patched.first_of(index).or_else(|| new.get(index)),
+                        live: patched_to_live.second_of(index),
                         origins,
                         rules: site.rules.element(index).expanded(json),
                         pointer: child(&site.pointer, &index.to_string()),

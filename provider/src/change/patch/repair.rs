@@ -23,8 +23,7 @@ use value::{Map, Value};
 
 use super::document::{Patch, child};
 use super::{Update, omit, verify};
-use crate::compare::input_context::InputPath;
-use crate::compare::pairing::{Guess, inverse, partners};
+use crate::compare::pairing::{By, Pairs};
 use crate::inputs::validate::Schema;
 use crate::inputs::validate::model::{Rules, Written, is_empty};
 use crate::model::convert::{self, ConvertError};
@@ -236,12 +235,11 @@ impl Repair<'_> {
 
         let given = values.given.unwrap_or_default();
         let patched = values.patched;
-        let patched_of_given = partners(given, patched, element, Guess::ByIndex, InputPath::NOWHERE);
-        let given_of_patched = inverse(&patched_of_given, patched.len());
+        let pairs = Pairs::of(given, patched, element, By::Index);
         let live = Lookup::of(site.live.and_then(Json::as_array).map_or(&[][..], Vec::as_slice));
 
         // Go backward, so that a removal does not shift the elements that are left.
-        for (index, (patched, given_index)) in patched.iter().zip(given_of_patched).enumerate().rev() {
+        for (index, patched) in patched.iter().enumerate().rev() {
             let Some(json) = items.get_mut(index) else { continue };
             let pointer = child(&site.pointer, &index.to_string());
             let below = Site {
@@ -251,7 +249,7 @@ impl Repair<'_> {
                 pattern: format!("{}*/", site.pattern),
             };
 
-            let given = given_index.and_then(|at| given.get(at));
+            let given = pairs.first_of(index);
             if self.value(element, below, json, Values { given, patched }) == Outcome::Remove {
                 items.remove(index);
                 self.patch.discard(&pointer);

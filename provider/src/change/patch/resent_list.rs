@@ -15,7 +15,7 @@ use super::conflict::{Conflict, ConflictKind, has_write_only_secret};
 use super::walk::{Found, LiveValue};
 use super::{lookalikes, whole};
 use crate::compare::input_context::{At, InputPath};
-use crate::compare::pairing::{align, by_content_or_key, by_similarity_or_order, unmatched};
+use crate::compare::pairing::{By, Pairs};
 use crate::compare::{Comparison, Hidden, choices, satisfies};
 use crate::model::convert::{ConvertError, Select, value_to_cfn};
 use crate::model::ignore_changes::IgnoreChanges;
@@ -209,27 +209,25 @@ impl<'a> Site<'a> {
         at: InputPath<'_>,
     ) -> Result<Vec<Json>, Obstacle> {
         let [returned, form] = [self.returned, self.form].map(items);
-        let returned_of_new = by_similarity_or_order(new, returned, element);
-        let form_of_new = align(new, form, element);
+        let new_to_returned = Pairs::of(new, returned, element, By::SimilarityOrOrder);
+        let new_to_form = Pairs::of(new, form, element, By::Alignment);
 
         // If AWS respells a key, only its form connects the input to the live element.
-        let mut live_of_new = by_content_or_key(new, live, (element, at));
-        let live_of_form = by_content_or_key(form, live, element);
-        let free = unmatched(&live_of_new, live.len());
-        for (found, form) in live_of_new.iter_mut().zip(&form_of_new).filter(|(found, _)| found.is_none()) {
-            *found = form.and_then(|at| live_of_form[at]).filter(|at| free.binary_search(at).is_ok());
-        }
-        let strangers = unmatched(&live_of_new, live.len());
+        let direct = Pairs::of(new, live, (element, at), By::ContentOrKey);
+        let form_to_live = Pairs::of(form, live, element, By::ContentOrKey);
+        let new_to_live = direct.fill(|index| form_to_live.second_index(new_to_form.second_index(index)?));
+        let strangers = new_to_live.unpaired_seconds();
         let has_masked_stranger = strangers.iter().filter_map(|at| model.get(*at)).any(has_mask);
         let has_lookalike = lookalikes::among(new, element);
 
         let mut sent = model.to_vec();
         let mut missing = Vec::new();
-        for (index, (item, partner)) in new.iter().zip(live_of_new).enumerate() {
-            let site = Self {
+        for (index, item) in new.iter().enumerate() {
+            let partner = new_to_live.second_index(index);
+            let site = Site {
                 history: self.history,
-                returned: returned_of_new[index].map(|at| &returned[at]),
-                form: form_of_new[index].map(|at| &form[at]),
+                returned: new_to_returned.second_of(index),
+                form: new_to_form.second_of(index),
                 origins: partner.map_or(self.origins, |at| self.origins.part(&at.to_string())),
                 path: self.path.join(index),
             };

@@ -9,7 +9,7 @@
 use value::{Map, Value};
 
 use super::Update;
-use crate::compare::pairing::align;
+use crate::compare::pairing::{By, Pairs};
 use crate::compare::{choices, is_equivalent};
 use crate::model::place::{Object, Place, Shape, unsecret_mut};
 use crate::state::stored::StoredState;
@@ -58,7 +58,7 @@ fn value(old: &mut Value, drifted: &Value, new: Option<&Value>, place: Place) {
             members(olds, live, new.and_then(|new| new.unsecret().as_object()), shape);
         }
         (Shape::Items(element), Value::Array(items), Value::Array(live)) => {
-            let partners = align(items, live, element);
+            let partners = Pairs::of(items, live, element, By::Alignment).into_second_indexes();
             for (item, partner) in items.iter_mut().zip(partners) {
                 if let Some(partner) = partner {
                     value(item, &live[partner], None, element);

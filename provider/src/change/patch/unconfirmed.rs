@@ -21,7 +21,7 @@ use super::omit::{Verdict, Verdicts};
 use super::walk::{self, Found, LiveObject, LiveValue};
 use super::{Options, verify, whole};
 use crate::compare::input_context::At;
-use crate::compare::pairing::align;
+use crate::compare::pairing::{By, Pairs};
 use crate::compare::{Comparison, Hidden};
 use crate::model::convert::{ConvertError, Select, value_to_cfn};
 use crate::model::ignore_changes::IgnoreChanges;
@@ -213,13 +213,14 @@ impl Sender<'_> {
     ) -> Result<(), ConvertError> {
         let LiveValue { model, live } = actual;
         let [new, live, returned, form] = [Some(site.new), Some(live), site.returned, site.form].map(items);
-        let [of_live, of_returned, of_form] = [live, returned, form].map(|other| align(new, other, element));
+        let [new_to_live, new_to_returned, new_to_form] =
+            [live, returned, form].map(|other| Pairs::of(new, other, element, By::Alignment));
 
         // `inner` patches the live elements, relative to the list. `missing` has the elements that AWS did not apply.
         let mut inner = Patch::default();
         let mut missing = Vec::new();
         for (index, item) in new.iter().enumerate() {
-            let Some(at) = of_live[index] else {
+            let Some(at) = new_to_live.second_index(index) else {
                 if self.was_unapplied(&site.path.join(index))
                     && may_send
                     && place.shows_item(item)
@@ -230,14 +231,9 @@ impl Sender<'_> {
                 continue;
             };
 
-            let returned = Some(of_returned[index].map_or(item, |at| &returned[at]));
-            let site = Site {
-                new: item,
-                returned,
-                form: of_form[index].map(|at| &form[at]),
-                path: site.path.join(index),
-                ..*site
-            };
+            let returned = new_to_returned.second_of(index).or(Some(item));
+            let site =
+                Site { new: item, returned, form: new_to_form.second_of(index), path: site.path.join(index), ..*site };
             let found = LiveValue::of(model.get(at), live.get(at));
             inner.at(&at.to_string(), |inner| self.value(inner, element, site, found))?;
         }

@@ -10,20 +10,20 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 use metadata::view::Type;
 use value::Value;
 
-use super::passes::{Pairs, unpaired};
-use super::{Element, has_another_key, inverse};
+use super::passes::unpaired;
+use super::{Element, Pairs, has_another_key};
 use crate::compare::hints;
 use crate::model::place::{Place, Shape};
 
 /// The partner of an element in the second list.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Link {
-    pub(crate) index: usize,
-    pub(crate) basis: Basis,
+pub(super) struct Link {
+    pub(super) index: usize,
+    pub(super) basis: Basis,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Basis {
+pub(super) enum Basis {
     /// The content, a key or a create-only value.
     Identity,
     /// A value that only these two elements share, or a position that nothing contradicts.
@@ -32,48 +32,43 @@ pub(crate) enum Basis {
     Disputed,
 }
 
-pub(crate) struct Traced {
+pub(super) struct Traced {
     /// One for each element of the first list.
-    pub(crate) links: Vec<Option<Link>>,
+    pub(super) links: Vec<Option<Link>>,
     /// The elements of the second list whose fate is unclear, with or without a link.
-    pub(crate) disputed: BTreeSet<usize>,
+    pub(super) disputed: BTreeSet<usize>,
     /// Whether a budget has ended the search for identical elements.
-    pub(crate) is_cut_short: bool,
+    pub(super) is_cut_short: bool,
 }
 
 /// Finds the partner in `second` of each element of `first`.
-pub(crate) fn by_clues<'p>(first: &[Value], second: &[Value], element: impl Into<Element<'p>>) -> Traced {
+pub(super) fn by_clues<'p>(first: &[Value], second: &[Value], element: impl Into<Element<'p>>) -> Traced {
     let element = element.into();
     let identical = identical(first, second, element);
-    let mut search = Search::after(&identical.found, first, second, element.place);
+    let mut search = Search::after(&identical, element.place);
     search.follow(Clue::Strong);
     search.follow(Clue::Weak);
     search.follow_positions();
     Traced { is_cut_short: identical.is_cut_short, ..search.traced }
 }
 
-/// The elements of `first` whose `guessed` partner a strong clue contradicts. `certain` has the pairs that are no guess.
-pub(crate) fn contradicted(
-    (first, second): (&[Value], &[Value]),
-    element: Place,
-    certain: &[Option<usize>],
-    guessed: &[Option<usize>],
-) -> BTreeSet<usize> {
-    let first_of_second = inverse(guessed, second.len());
-    let suggested = Search::after(certain, first, second, element).suggested(Clue::Strong);
-    let contrary = suggested.into_iter().filter(|(own, other)| guessed[*own] != Some(*other));
-    contrary.flat_map(|(own, other)| [Some(own), first_of_second[other]]).flatten().collect()
+/// The elements of the first list whose `guessed` partner a strong clue contradicts. `certain` has the pairs of the same
+/// lists that are no guess.
+pub(super) fn contradicted(certain: &Pairs<'_>, guessed: &Pairs<'_>, element: Place) -> BTreeSet<usize> {
+    let suggested = Search::after(certain, element).suggested(Clue::Strong);
+    let contrary = suggested.into_iter().filter(|(own, other)| guessed.second_index(*own) != Some(*other));
+    contrary.flat_map(|(own, other)| [Some(own), guessed.first_index(other)]).flatten().collect()
 }
 
 /// Equal elements go first, because content also matches an element that has more properties.
 fn identical<'a>(first: &'a [Value], second: &'a [Value], element: Element<'_>) -> Pairs<'a> {
-    let mut pairs = Pairs::of(first, second).equal_values();
+    let mut pairs = Pairs::none(first, second).equal_values();
     if pairs.is_complete() {
         return pairs;
     }
 
     let (own, other) = pairs.unpaired();
-    let by_content = Pairs::of(first, second).content(element);
+    let by_content = Pairs::none(first, second).content(element);
     pairs.is_cut_short = by_content.is_cut_short;
     for index in own {
         pairs.found[index] = by_content.found[index].filter(|partner| other.binary_search(partner).is_ok());
@@ -98,8 +93,10 @@ struct Search<'a> {
 }
 
 impl<'a> Search<'a> {
-    fn after(certain: &[Option<usize>], first: &'a [Value], second: &'a [Value], element: Place) -> Self {
-        let links = certain.iter().map(|index| index.map(|index| Link { index, basis: Basis::Identity })).collect();
+    fn after(certain: &Pairs<'a>, element: Place) -> Self {
+        let Pairs { first, second, .. } = *certain;
+        let links =
+            certain.found.iter().map(|index| index.map(|index| Link { index, basis: Basis::Identity })).collect();
         Self { first, second, element, traced: Traced { links, disputed: BTreeSet::new(), is_cut_short: false } }
     }
 

@@ -2,25 +2,23 @@
 //!
 //! Services reorder lists and add properties to elements, so pairing relies on content rather than position. For example,
 //! take the inputs `[{key: a, value: 1}, {key: b, value: 2}]` and the live list `[{key: b, value: 2}, {key: a, value: 9}]`.
-//! Content pairs only `b`, which gives `[None, Some(0)]`. The key also pairs `a`, which gives `[Some(1), Some(0)]`.
+//! [`By::Content`] pairs only `b`. [`By::Key`] also pairs `a`.
 //!
 //! An element that has drifted matches nothing by content, and a wrong partner could receive its write-only values. Each
-//! function below is therefore a sequence of the passes in [`passes`], from certain to speculative. Use the first one that
-//! suffices, and add no other.
+//! kind of [`By`] is therefore a sequence of [`passes`], from certain to speculative. Use the first one that suffices, and
+//! add no other.
 //!
-//! | function | evidence, in order | may place a write-only value |
-//! |---|---|---|
-//! | [`by_equality`] | equal values | yes |
-//! | [`by_content_or_key`] | content, a key, create-only values, an identifier that no other one contradicts | yes |
-//! | [`partners`] | content, then what the [`Guess`] allows | up to [`Guess::ByKey`], and only in stored outputs |
-//! | [`by_name_or_similarity`] | [`Guess::for_patch`], then similarity under equal keys in a set that keeps its length | no |
-//! | [`by_unique_string`] | [`Guess::ByName`], any string that is unique in both lists, then the [`Fallback`] | no |
-//! | [`align`] | [`Guess::ByName`], then similarity and position if the lengths are equal | no |
-//! | [`by_similarity_or_order`] | equal values, a key, [`by_unique_string`] with similarity, then the order of the rest | no |
-//! | [`clues::by_clues`] | equal values, content, a key, shared values, position; each with its certainty | no |
+//! | `By` | may place a write-only value |
+//! |---|---|
+//! | `Equality`, `ContentOrKey` | yes |
+//! | `Content`, `Key` | only in stored outputs |
+//! | any other | no |
 //!
 //! Two callers go further. A refresh falls back on the position, and removes the write-only values of an element whose key
-//! has changed. An update fills in a mask through [`align`], because the handler would otherwise store the mask.
+//! has changed. An update fills in a mask through [`By::Alignment`], because the handler would otherwise store the mask.
+//!
+//! Pairing is not symmetric, so the order of the lists matters. A [`Pairs`] is named after them: `old_to_live` has the old
+//! inputs first. A patch combines three of them in [`three_way`].
 //!
 //! Indexes keep the passes near linear, and give the same pairs at any size. Where they cannot, a budget ends the search.
 //! The elements that it leaves without a partner look removed and added, and an update stops before it drops their values.
@@ -31,8 +29,9 @@
 //! loses such a value if the edit also changes the list's length, or if one of the program's values has drifted.
 //! Conversely, replacing one such element by another in one edit looks like a rename, and the new one keeps the value.
 
-pub(crate) mod clues;
+mod clues;
 mod keys;
+mod pairs;
 mod passes;
 mod similarity;
 pub(crate) mod three_way;
@@ -42,42 +41,48 @@ use value::Value;
 use crate::compare::input_context::InputPath;
 use crate::model::place::Place;
 use keys::{KEYS, identifier_properties};
-use passes::Pairs;
 use similarity::Veto;
 
 pub(crate) use keys::{has_another_key, identifier_of};
+pub(crate) use pairs::{Pairs, unmatched};
 
-/// The heuristics to use. Each level includes the previous ones.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Guess {
-    /// Pair only elements whose readable values match.
-    Never,
-    /// Pair elements with the same key property or the same create-only values.
-    ByKey,
-    /// Pair by properties that are named like identifiers. This is too weak for tracking secrets.
-    ByName,
-    /// Pair by position.
-    ByIndex,
+/// The evidence that makes two elements partners, in the order in which it counts.
+#[derive(Clone, Copy)]
+pub(crate) enum By {
+    /// Equal values, at the same index if possible.
+    Equality,
+    /// The readable values of the first element match.
+    Content,
+    /// Content, a key other than `type`, create-only values, and an identifier that no other one contradicts.
+    ContentOrKey,
+    /// Content, a key, and create-only values.
+    Key,
+    /// [`Self::Key`], and required properties that are named like identifiers. This is too weak for tracking secrets.
+    Name,
+    /// [`Self::Name`], and the position.
+    Index,
+    /// [`Self::for_patch`] of the list at this place, and similarity in a set that keeps its length.
+    ///
+    /// An edited element of a set may have no key, as a stage's method setting has none. It is then the similar element
+    /// that has no partner, unless a key or a create-only value shows it to be another one.
+    Edit(Place),
+    /// [`Self::Name`], any string that is unique in both lists, even an optional one, and the fallback.
+    UniqueString(Fallback),
+    /// [`Self::Name`]. At equal lengths every element probably has a partner, so similarity and the position count too.
+    Alignment,
+    /// Equal values, a key, [`Self::UniqueString`] with similarity, and the order of the rest. This is the most generous
+    /// pairing, for callers that only compare the partners.
+    SimilarityOrOrder,
 }
 
-impl Guess {
-    /// The heuristics with which a patch carries live values into the list at `place`.
+impl By {
+    /// The evidence with which a patch carries live values into the list at `place`.
     pub(crate) fn for_patch(place: Place) -> Self {
-        if place.is_set() { Self::ByName } else { Self::ByIndex }
-    }
-
-    /// [`partners`], for a caller that must know whether the search was cut short.
-    pub(crate) fn pair<'a, 'p>(
-        self,
-        first: &'a [Value],
-        second: &'a [Value],
-        element: impl Into<Element<'p>>,
-    ) -> Pairs<'a> {
-        Pairs::of(first, second).up_to(self, element.into())
+        if place.is_set() { Self::Name } else { Self::Index }
     }
 }
 
-/// The evidence for the elements that [`by_unique_string`] would leave without a partner.
+/// The evidence for the elements that [`By::UniqueString`] would leave without a partner.
 #[derive(Clone, Copy)]
 pub(crate) enum Fallback {
     None,
@@ -105,98 +110,41 @@ impl<'p> From<(Place, InputPath<'p>)> for Element<'p> {
     }
 }
 
-/// Pairs equal elements, at the same index if possible.
-pub(crate) fn by_equality(first: &[Value], second: &[Value]) -> Vec<Option<usize>> {
-    Pairs::of(first, second).equal_values().found
-}
-
-/// Pairs the elements that are clearly the same.
-pub(crate) fn by_content_or_key<'p>(
-    first: &[Value],
-    second: &[Value],
-    element: impl Into<Element<'p>>,
-) -> Vec<Option<usize>> {
-    let element = element.into();
-    let certain = Pairs::of(first, second).content(element).sure_keys().create_only(element.place);
-    certain.uncontradicted_identifiers(element.place).found
-}
-
-/// Returns the index in `live` for each element of `inputs`, which is at `at` in the inputs.
-pub fn partners(
-    inputs: &[Value],
-    live: &[Value],
-    element: Place,
-    guess: Guess,
-    at: InputPath<'_>,
-) -> Vec<Option<usize>> {
-    guess.pair(inputs, live, (element, at)).found
-}
-
-/// Pairs a list before and after an edit, as a patch does.
-///
-/// An edited element of a set may have no key, as a stage's method setting has none. If the length stays, it is the
-/// similar element that has no partner, unless a key or a create-only value shows it to be another one.
-pub(crate) fn by_name_or_similarity<'a>(
-    first: &'a [Value],
-    second: &'a [Value],
-    place: Place,
-    element: Place,
-) -> Pairs<'a> {
-    let pairs = Guess::for_patch(place).pair(first, second, element);
-    if !place.is_set() || first.len() != second.len() {
-        return pairs;
+impl<'a> Pairs<'a> {
+    /// Finds the partners in `second` of the elements of `first`.
+    pub(crate) fn of<'p>(first: &'a [Value], second: &'a [Value], element: impl Into<Element<'p>>, by: By) -> Self {
+        Self::none(first, second).by(by, element.into())
     }
-    pairs.similarity(Veto::Keys([&KEYS[..], &identifier_properties(first, element)].concat(), element))
-}
 
-/// Also recognizes an element by a string that is not named like an identifier, or is optional.
-pub(crate) fn by_unique_string<'p>(
-    first: &[Value],
-    second: &[Value],
-    element: impl Into<Element<'p>>,
-    fallback: Fallback,
-) -> Vec<Option<usize>> {
-    let element = element.into();
-    let pairs = Guess::ByName.pair(first, second, element).unique_strings(element.place);
-    match fallback {
-        Fallback::None => pairs.found,
-        Fallback::Similarity => pairs.similarity(Veto::Distinct(element.place)).found,
-        Fallback::Position => pairs.positions().found,
-    }
-}
-
-/// Pairs two versions of one list. At equal lengths, every element probably has a partner, so weak evidence counts too.
-pub(crate) fn align<'p>(first: &[Value], second: &[Value], element: impl Into<Element<'p>>) -> Vec<Option<usize>> {
-    let pairs = Guess::ByName.pair(first, second, element);
-    if first.len() == second.len() { pairs.similarity(Veto::None).positions() } else { pairs }.found
-}
-
-/// The most generous pairing, for callers that only compare the partners.
-pub(crate) fn by_similarity_or_order(first: &[Value], second: &[Value], element: Place) -> Vec<Option<usize>> {
-    let certain = Pairs::of(first, second).equal_values().sure_keys();
-    let likely = certain.among_the_rest(|first, second| by_unique_string(first, second, element, Fallback::Similarity));
-    likely.order_of_the_rest().found
-}
-
-/// For each of the `length` elements of the second list, its partner in the first.
-pub(crate) fn inverse(pairs: &[Option<usize>], length: usize) -> Vec<Option<usize>> {
-    let mut inverse = vec![None; length];
-    for (first, second) in pairs.iter().enumerate() {
-        if let Some(second) = second {
-            inverse[*second] = Some(first);
+    fn by(self, by: By, element: Element<'_>) -> Self {
+        let (first, place) = (self.first, element.place);
+        let is_as_long = first.len() == self.second.len();
+        match by {
+            By::Equality => self.equal_values(),
+            By::Content => self.content(element),
+            By::ContentOrKey => self.content(element).sure_keys().create_only(place).uncontradicted_identifiers(place),
+            By::Key => self.up_to_keys(element),
+            By::Name => self.up_to_names(element),
+            By::Index => self.up_to_names(element).positions(),
+            By::Edit(list) if list.is_set() && is_as_long => {
+                let keys = [&KEYS[..], &identifier_properties(first, place)].concat();
+                self.up_to_names(element).similarity(Veto::Keys(keys, place))
+            }
+            By::Edit(list) => self.by(By::for_patch(list), element),
+            By::UniqueString(fallback) => {
+                let pairs = self.up_to_names(element).unique_strings(place);
+                match fallback {
+                    Fallback::None => pairs,
+                    Fallback::Similarity => pairs.similarity(Veto::Distinct(place)),
+                    Fallback::Position => pairs.positions(),
+                }
+            }
+            By::Alignment if is_as_long => self.up_to_names(element).similarity(Veto::None).positions(),
+            By::Alignment => self.up_to_names(element),
+            By::SimilarityOrOrder => {
+                let certain = self.equal_values().sure_keys();
+                certain.among_the_rest(By::UniqueString(Fallback::Similarity), place).order_of_the_rest()
+            }
         }
     }
-    inverse
-}
-
-/// The indexes without a partner among the `length` elements of the second list, in ascending order.
-pub(crate) fn unmatched(pairs: &[Option<usize>], length: usize) -> Vec<usize> {
-    let mut taken = vec![false; length];
-    pairs.iter().flatten().for_each(|index| taken[*index] = true);
-    (0..length).filter(|index| !taken[*index]).collect()
-}
-
-/// Returns the elements of a live list, except ignored tags.
-pub fn owned(live: &[Value], place: Place) -> Vec<Value> {
-    live.iter().filter(|item| place.shows_item(item)).cloned().collect()
 }

@@ -11,7 +11,7 @@ use super::keys::{
     key_properties, string_at, string_properties,
 };
 use super::similarity::{Search, Veto};
-use super::{Element, Guess, unmatched};
+use super::{By, Element, Pairs, unmatched};
 use crate::compare::input_context::At;
 use crate::compare::{Comparison, Item, matching};
 use crate::model::marks::Mark;
@@ -20,31 +20,16 @@ use crate::model::place::Place;
 /// Pairing by create-only values is cut short if it would compare more pairs than this.
 const MAX_PAIRS: usize = 65_536;
 
-pub(crate) struct Pairs<'a> {
-    first: &'a [Value],
-    second: &'a [Value],
-    /// For each element of `first`, its index in `second`.
-    pub(crate) found: Vec<Option<usize>>,
-    /// Whether a budget has ended a search, so that an element may lack a partner that it has.
-    pub(crate) is_cut_short: bool,
-}
-
 impl<'a> Pairs<'a> {
-    pub(super) fn of(first: &'a [Value], second: &'a [Value]) -> Self {
-        Self { first, second, found: vec![None; first.len()], is_cut_short: false }
+    /// The passes of [`By::Key`]. This must come first.
+    pub(super) fn up_to_keys(self, element: Element<'_>) -> Self {
+        self.content(element).keys(&KEYS).create_only(element.place)
     }
 
-    /// Runs the passes that `guess` allows. This must come first.
-    pub(super) fn up_to(self, guess: Guess, element: Element<'_>) -> Self {
-        let first = self.first;
-        let by_key = |pairs: Self| pairs.content(element).keys(&KEYS).create_only(element.place);
-        let by_name = |pairs: Self| by_key(pairs).keys(&identifier_properties(first, element.place));
-        match guess {
-            Guess::Never => self.content(element),
-            Guess::ByKey => by_key(self),
-            Guess::ByName => by_name(self),
-            Guess::ByIndex => by_name(self).positions(),
-        }
+    /// The passes of [`By::Name`]. This must come first.
+    pub(super) fn up_to_names(self, element: Element<'_>) -> Self {
+        let names = identifier_properties(self.first, element.place);
+        self.up_to_keys(element).keys(&names)
     }
 
     /// Pairs equal elements, at the same index if possible. This must come first.
@@ -82,7 +67,7 @@ impl<'a> Pairs<'a> {
         let has_any_in_place = self.count() > 0;
         let mut best = self.matching(&comparison, element);
         if has_any_in_place && !best.is_complete() && best.can_pair_more(&comparison, element) {
-            let all = Self::of(best.first, best.second).matching(&comparison, element);
+            let all = Self::none(best.first, best.second).matching(&comparison, element);
             best = if all.count() > best.count() { all } else { best };
         }
         Self { is_cut_short: comparison.was_cut_short(), ..best }
@@ -229,12 +214,12 @@ impl<'a> Pairs<'a> {
     }
 
     /// Applies another pairing to lists of only the remaining elements, so that the others make no value ambiguous.
-    pub(super) fn among_the_rest(mut self, pair: impl FnOnce(&[Value], &[Value]) -> Vec<Option<usize>>) -> Self {
+    pub(super) fn among_the_rest(mut self, by: By, element: Place) -> Self {
         let (own, other) = self.unpaired();
         let [own_items, other_items] = [(self.first, &own), (self.second, &other)]
             .map(|(items, rest)| Vec::from_iter(rest.iter().map(|at| items[*at].clone())));
 
-        for (index, partner) in own.into_iter().zip(pair(&own_items, &other_items)) {
+        for (index, partner) in own.into_iter().zip(Pairs::of(&own_items, &other_items, element, by).found) {
             self.found[index] = partner.map(|at| other[at]);
         }
         self

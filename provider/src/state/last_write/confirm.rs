@@ -9,9 +9,9 @@
 
 use value::{Map, Value};
 
-use super::{FormTable, Forms, LastWrite, is_read_as, is_reordered};
+use super::{FormTable, Forms, LastWrite, is_read_as};
 use crate::compare::is_equivalent;
-use crate::compare::pairing::{align, inverse, unmatched};
+use crate::compare::pairing::{By, Pairs};
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, items};
 use crate::model::resource_type::ResourceType;
@@ -161,21 +161,16 @@ fn confirmed_members(inputs: &Map, outputs: &Map, before: Before<'_>, shape: Sha
 /// at its index in the input.
 fn confirmed_list(inputs: &[Value], outputs: &[Value], before: Before<'_>, element: Place) -> Vec<Value> {
     let (old_inputs, old_live) = (items(before.input), items(before.live));
-    // There are four lists: the inputs and the read, each before and after the update. `x_of_y[i]` is the index in `x`
-    // of the partner of element `i` of `y`.
-    let output_of_input = align(inputs, outputs, element);
-    let old_input_of_input = align(inputs, old_inputs, element);
-    let old_live_of_output = align(outputs, old_live, element);
-    let old_input_of_old_live = inverse(&align(old_inputs, old_live, element), old_live.len());
-    let input_of_old_input = inverse(&old_input_of_input, old_inputs.len());
+    // There are four lists: the inputs and the read, each before and after the update.
+    let align = |first, second| Pairs::of(first, second, element, By::Alignment);
+    let (input_to_output, input_to_old) = (align(inputs, outputs), align(inputs, old_inputs));
+    let (output_to_live, old_to_live) = (align(outputs, old_live), align(old_inputs, old_live));
 
     let mut confirmed = Vec::new();
     let mut new_extras = 0;
-    for ((output, input_index), old) in
-        outputs.iter().zip(inverse(&output_of_input, outputs.len())).zip(old_live_of_output)
-    {
-        if let Some(at) = input_index {
-            let (input, live) = (old_input_of_input[at].map(|old| &old_inputs[old]), old.map(|old| &old_live[old]));
+    for (index, output) in outputs.iter().enumerate() {
+        if let Some(at) = input_to_output.first_index(index) {
+            let (input, live) = (input_to_old.second_of(at), output_to_live.second_of(index));
             let before = Before { input, live, recorded: None, resent: true, has_unrecorded_attributes: false };
             confirmed.push(confirmed_value(Forms { input: &inputs[at], output }, before, element));
             continue;
@@ -183,9 +178,9 @@ fn confirmed_list(inputs: &[Value], outputs: &[Value], before: Before<'_>, eleme
 
         // No input accounts for this element. If an input that the update removed did, the removal had no effect, and
         // omitting the element here makes the next refresh report it.
-        let survivor = old.filter(|old| is_equivalent(&old_live[*old], output, element));
-        let was_removed = survivor.and_then(|old| old_input_of_old_live[old]).is_some_and(|owner| {
-            input_of_old_input[owner].is_none_or(|next| !is_equivalent(&old_inputs[owner], &inputs[next], element))
+        let survivor = output_to_live.second_index(index).filter(|at| is_equivalent(&old_live[*at], output, element));
+        let was_removed = survivor.and_then(|at| old_to_live.first_index(at)).is_some_and(|owner| {
+            input_to_old.first_of(owner).is_none_or(|next| !is_equivalent(&old_inputs[owner], next, element))
         });
         new_extras += usize::from(survivor.is_none());
         if !was_removed {
@@ -195,8 +190,9 @@ fn confirmed_list(inputs: &[Value], outputs: &[Value], before: Before<'_>, eleme
 
     // An added input that no new element accounts for has not been applied.
     let is_added =
-        |at: &usize| old_input_of_input[*at].is_none_or(|old| !is_equivalent(&old_inputs[old], &inputs[*at], element));
-    let missing: Vec<_> = (0..inputs.len()).filter(|at| output_of_input[*at].is_none()).filter(is_added).collect();
+        |at: &usize| input_to_old.second_of(*at).is_none_or(|old| !is_equivalent(old, &inputs[*at], element));
+    let missing: Vec<_> =
+        (0..inputs.len()).filter(|at| input_to_output.second_of(*at).is_none()).filter(is_added).collect();
     if missing.len() > new_extras {
         for at in missing {
             confirmed.insert(at.min(confirmed.len()), inputs[at].clone());
@@ -237,18 +233,20 @@ fn predicted_members(inputs: &Map, recorded: Option<Forms<'_>>, shape: Shape) ->
 
 fn predicted_list(inputs: &[Value], recorded: Forms<'_>, element: Place) -> Vec<Value> {
     let (old_inputs, old_outputs) = (items(Some(recorded.input)), items(Some(recorded.output)));
-    let output_of_old = align(old_inputs, old_outputs, element);
+    let align = |first, second| Pairs::of(first, second, element, By::Alignment);
+    let (input_to_old, old_to_output) = (align(inputs, old_inputs), align(old_inputs, old_outputs));
     let mut list = Vec::new();
-    for (input, old) in inputs.iter().zip(align(inputs, old_inputs, element)) {
-        let output = old.and_then(|old| output_of_old[old]);
+    for (index, input) in inputs.iter().enumerate() {
+        let old = input_to_old.second_index(index);
+        let output = old.and_then(|old| old_to_output.second_index(old));
         let forms =
             old.zip(output).map(|(old, output)| Forms { input: &old_inputs[old], output: &old_outputs[output] });
         list.push((output, predicted(input, forms, element)));
     }
-    if is_reordered(&output_of_old) {
+    if old_to_output.is_reordered() {
         list.sort_by_key(|(output, _)| *output);
     }
-    let claimed = inverse(&align(inputs, old_outputs, element), old_outputs.len());
-    let extras = unmatched(&output_of_old, old_outputs.len()).into_iter().filter(|at| claimed[*at].is_none());
+    let input_to_output = align(inputs, old_outputs);
+    let extras = old_to_output.unpaired_seconds().into_iter().filter(|at| input_to_output.first_of(*at).is_none());
     list.into_iter().map(|(_, item)| item).chain(extras.map(|at| old_outputs[at].clone())).collect()
 }

@@ -20,7 +20,7 @@ use value::{Map, Value};
 
 use super::refresh::refresh;
 use super::shared_lists::Ownership;
-use crate::compare::pairing::{align, unmatched};
+use crate::compare::pairing::{By, Pairs};
 use crate::compare::{is_equivalent, satisfies};
 use crate::model::place::{Object, Place, Shape};
 use crate::model::resource_type::ResourceType;
@@ -210,12 +210,12 @@ fn has_reordered_list(forms: Forms<'_>, place: Place) -> bool {
     let input = forms.input.unsecret();
     match (input, forms.output.unsecret(), place.shape(input)) {
         (Value::Array(inputs), Value::Array(outputs), Shape::Items(element)) => {
-            let pairs = align(inputs, outputs, element);
-            let is_permutation = inputs.len() == outputs.len() && unmatched(&pairs, outputs.len()).is_empty();
-            let nested = |(input, at): (&Value, &Option<usize>)| {
-                at.is_some_and(|at| has_reordered_list(Forms { input, output: &outputs[at] }, element))
+            let pairs = Pairs::of(inputs, outputs, element, By::Alignment);
+            let is_permutation = inputs.len() == outputs.len() && pairs.pairs_every_first();
+            let nested = |(input, output): (&Value, Option<&Value>)| {
+                output.is_some_and(|output| has_reordered_list(Forms { input, output }, element))
             };
-            is_permutation && ((!place.is_set() && is_reordered(&pairs)) || inputs.iter().zip(&pairs).any(nested))
+            is_permutation && ((!place.is_set() && pairs.is_reordered()) || pairs.iter().any(nested))
         }
         (Value::Object(members), _, shape) => members
             .keys()
@@ -223,8 +223,4 @@ fn has_reordered_list(forms: Forms<'_>, place: Place) -> bool {
             .any(|(forms, place)| has_reordered_list(forms, place)),
         _ => false,
     }
-}
-
-fn is_reordered(pairs: &[Option<usize>]) -> bool {
-    !pairs.iter().flatten().is_sorted()
 }

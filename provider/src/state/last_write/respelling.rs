@@ -6,7 +6,7 @@
 use metadata::view::Type;
 use value::{Map, Value};
 
-use crate::compare::pairing::align;
+use crate::compare::pairing::{By, Pairs};
 use crate::compare::satisfies;
 use crate::model::place::{Place, Shape};
 use crate::model::resource_type::ResourceType;
@@ -27,8 +27,9 @@ pub(super) fn plausible(resource_type: ResourceType, input: &Value, output: &Val
         }
         (Value::Array(inputs), Value::Array(outputs), Shape::Items(element)) => {
             let mut items = outputs.to_vec();
-            for (input, partner) in inputs.iter().zip(align(inputs, outputs, element)) {
-                match partner {
+            let pairs = Pairs::of(inputs, outputs, element, By::Alignment);
+            for (index, input) in inputs.iter().enumerate() {
+                match pairs.second_index(index) {
                     Some(at) => items[at] = plausible(resource_type, input, &outputs[at], element),
                     // A missing tag was not applied. In other lists, the service may have merged elements.
                     None if place.tags.is_some() => items.push(input.clone()),

@@ -15,7 +15,7 @@ use std::borrow::Cow;
 use value::{Map, Segment, Value};
 
 use super::{Forms, LastWrite};
-use crate::compare::pairing::{align, identifier_of, unmatched};
+use crate::compare::pairing::{By, Pairs, identifier_of};
 use crate::compare::{is_equivalent, satisfies};
 use crate::model::place::{Object, Place, Shape, member, unsecret_mut};
 use crate::model::resource_type::ResourceType;
@@ -127,10 +127,10 @@ fn has_as_many_entries(input: &Value, read: &Value, place: Place) -> bool {
     let input = input.unsecret();
     match (input, read.unsecret(), place.shape(input)) {
         (Value::Array(inputs), Value::Array(reads), Shape::Items(element)) => {
-            let agrees = |(input, at): (&Value, Option<usize>)| {
-                at.is_none_or(|at| has_as_many_entries(input, &reads[at], element))
+            let agrees = |(input, read): (&Value, Option<&Value>)| {
+                read.is_none_or(|read| has_as_many_entries(input, read, element))
             };
-            inputs.len() == reads.len() && inputs.iter().zip(align(inputs, reads, element)).all(agrees)
+            inputs.len() == reads.len() && Pairs::of(inputs, reads, element, By::Alignment).iter().all(agrees)
         }
         (Value::Object(inputs), Value::Object(reads), shape) => {
             let agrees = |(name, input): (&String, &Value)| {
@@ -177,16 +177,17 @@ impl Search {
     fn list(&mut self, form: &mut Vec<Value>, versions: Versions<'_>, element: Place, rejected: &[Segment]) {
         let [olds, news, afters] =
             [versions.old, versions.new, versions.after].map(|list| list.unsecret().as_array().unwrap_or_default());
-        let [old_of_new, after_of_new] = [olds, afters].map(|other| align(news, other, element));
-        for (index, in_form) in align(news, form, element).into_iter().enumerate() {
-            if let (Some(old), Some(at), Some(in_form)) = (old_of_new[index], after_of_new[index], in_form) {
-                let versions = Versions { old: &olds[old], new: &news[index], after: &afters[at], ..versions };
-                self.value(&mut form[in_form], versions, element, &[]);
+        let [new_to_old, new_to_after] = [olds, afters].map(|other| Pairs::of(news, other, element, By::Alignment));
+        let in_form = Pairs::of(news, form, element, By::Alignment).into_second_indexes();
+        for (index, (new, at)) in news.iter().zip(in_form).enumerate() {
+            if let (Some(old), Some(after), Some(at)) = (new_to_old.second_of(index), new_to_after.second_of(index), at)
+            {
+                self.value(&mut form[at], Versions { old, new, after, ..versions }, element, &[]);
             }
         }
 
         let length = form.len();
-        for at in unmatched(&after_of_new, afters.len()) {
+        for at in new_to_after.unpaired_seconds() {
             let entry = &afters[at];
             let Some(old) = olds.iter().find(|old| satisfies(old, entry, element)) else { continue };
 
@@ -204,7 +205,8 @@ impl Search {
 
         // The list was sent whole, so the order of the read is AWS's too.
         if form.len() > length {
-            let mut entries: Vec<_> = align(form, afters, element).into_iter().zip(form.drain(..)).collect();
+            let positions = Pairs::of(form, afters, element, By::Alignment).into_second_indexes();
+            let mut entries: Vec<_> = positions.into_iter().zip(form.drain(..)).collect();
             entries.sort_by_key(|(at, _)| *at);
             form.extend(entries.into_iter().map(|(_, entry)| entry));
         }

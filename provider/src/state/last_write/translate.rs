@@ -7,12 +7,12 @@ use std::borrow::Cow;
 
 use value::{Map, Value};
 
-use super::{Forms, LastWrite, is_reordered};
-use crate::compare::input_context::InputPath;
-use crate::compare::pairing::{Guess, align, inverse, owned, partners, unmatched};
+use super::{Forms, LastWrite};
+use crate::compare::pairing::{By, Pairs};
 use crate::compare::{is_equivalent, satisfies};
 use crate::model::place::{Object, Place, Shape};
 use crate::model::resource_type::ResourceType;
+use crate::state::element_matching::owned;
 use crate::state::secrets::secret_if;
 
 impl LastWrite {
@@ -70,20 +70,20 @@ fn members(inputs: &Map, outputs: &Map, live: &Map, shape: Shape) -> Map {
 }
 
 fn list(inputs: &[Value], outputs: &[Value], live: &[Value], element: Place) -> Vec<Value> {
-    let output_of_input = align(inputs, outputs, element);
-    let live_of_output = align(outputs, live, element);
-    let input_of_output = inverse(&output_of_input, outputs.len());
-    let is_unchanged = |at: usize| live_of_output[at].is_some_and(|now| satisfies(&outputs[at], &live[now], element));
+    let input_to_output = Pairs::of(inputs, outputs, element, By::Alignment);
+    let output_to_live = Pairs::of(outputs, live, element, By::Alignment);
+    let is_unchanged =
+        |at: usize| output_to_live.second_of(at).is_some_and(|now| satisfies(&outputs[at], now, element));
 
     // Inputs that AWS dropped or rewrote beyond recognition stand for the unmatched outputs as a group.
-    let live_of_input = partners(inputs, live, element, Guess::ByName, InputPath::NOWHERE);
-    let lost: Vec<_> = (0..inputs.len()).filter(|at| output_of_input[*at].or(live_of_input[*at]).is_none()).collect();
-    let is_group_unchanged =
-        lost.is_empty() || unmatched(&output_of_input, outputs.len()).into_iter().all(is_unchanged);
+    let input_to_live = Pairs::of(inputs, live, element, By::Name);
+    let is_lost = |at: &usize| input_to_output.second_of(*at).or(input_to_live.second_of(*at)).is_none();
+    let lost: Vec<_> = (0..inputs.len()).filter(is_lost).collect();
+    let is_group_unchanged = lost.is_empty() || input_to_output.unpaired_seconds().into_iter().all(is_unchanged);
 
     let mut merged: Vec<(Option<usize>, Value)> = Vec::new();
-    for (current, output) in live.iter().zip(inverse(&live_of_output, live.len())) {
-        match output.map(|output| (output, input_of_output[output])) {
+    for (index, current) in live.iter().enumerate() {
+        match output_to_live.first_index(index).map(|output| (output, input_to_output.first_index(output))) {
             Some((output, Some(input))) => {
                 let forms = Forms { input: &inputs[input], output: &outputs[output] };
                 merged.push((Some(input), value(forms, current, element)));
@@ -98,7 +98,7 @@ fn list(inputs: &[Value], outputs: &[Value], live: &[Value], element: Place) -> 
         }
     }
     // A service that did not preserve the order of the write attaches no meaning to it.
-    if is_reordered(&output_of_input) {
+    if input_to_output.is_reordered() {
         merged.sort_by_key(|(input, _)| input.unwrap_or(usize::MAX));
     }
     merged.into_iter().map(|(_, item)| item).collect()

@@ -3,8 +3,7 @@
 use value::{Map, Value};
 
 use super::{Origin, StoredState};
-use crate::compare::input_context::InputPath;
-use crate::compare::pairing::{Guess, partners};
+use crate::compare::pairing::{By, Pairs};
 use crate::model::place::{Object, Place, Shape};
 use crate::model::resource_type::ResourceType;
 use crate::model::writes;
@@ -43,8 +42,8 @@ fn drop_additions(input: &Value, live: &mut Value, place: Place) {
             inputs.contains_key(name) || matches!(shape, Shape::Declared(_))
         }),
         (Value::Array(inputs), Value::Array(items), Shape::Items(element)) => {
-            let pairs = partners(inputs, items, element, Guess::ByName, InputPath::NOWHERE);
-            let paired = inputs.iter().zip(pairs).filter_map(|(input, at)| Some((input, items.get(at?)?.clone())));
+            let pairs = Pairs::of(inputs, items, element, By::Name);
+            let paired = pairs.iter().filter_map(|(input, item)| Some((input, item?.clone())));
             *items = paired
                 .map(|(input, mut item)| {
                     drop_additions(input.unsecret(), &mut item, element);

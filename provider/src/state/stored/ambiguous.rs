@@ -15,7 +15,7 @@ use value::{Map, Value};
 
 use super::{Origin, StoredState};
 use crate::compare::input_context::InputPath;
-use crate::compare::pairing::align;
+use crate::compare::pairing::{By, Pairs};
 use crate::compare::transforms::{Constants, Transforms};
 use crate::compare::{Comparison, Hidden, Leniency, Tolerance, is_equivalent};
 use crate::model::place::{Place, Shape, member, present, unsecret_mut};
@@ -129,7 +129,8 @@ impl Search<'_> {
             (Some(Value::Array(inputs)), Value::Array(news), Shape::Items(element))
                 if self.origin == Origin::Import =>
             {
-                for (index, partner) in align(news, inputs, (element, at)).into_iter().enumerate() {
+                let partners = Pairs::of(news, inputs, (element, at), By::Alignment).into_second_indexes();
+                for (index, partner) in partners.into_iter().enumerate() {
                     let Some(input) = partner.and_then(|partner| inputs.get_mut(partner)) else { continue };
                     let (new, read) = (&news[index], &input.clone());
                     let versions = Versions { new, read, checkpoint: Some(read), engine: None };

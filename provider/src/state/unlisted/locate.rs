@@ -5,8 +5,7 @@ use std::collections::BTreeSet;
 use value::{Map, Segment, Value};
 
 use super::{Fate, Unlisted};
-use crate::compare::input_context::InputPath;
-use crate::compare::pairing::{Guess, align, by_name_or_similarity, partners};
+use crate::compare::pairing::{By, Pairs};
 use crate::model::place::{Object, Place, Shape, present, unsecret_mut};
 use crate::model::tags;
 
@@ -38,8 +37,8 @@ impl Unlisted {
             [Some(located.live), located.other].map(|list| list.and_then(Value::as_array).unwrap_or_default());
         let gone: BTreeSet<usize> = match located.place.shape(located.live) {
             Shape::Items(element) if !self.are_tags => {
-                let pairs = partners(items, others, element, Guess::ByName, InputPath::NOWHERE).into_iter().enumerate();
-                pairs.filter(|(at, _)| is_chosen(*at)).filter_map(|(_, partner)| partner).collect()
+                let pairs = Pairs::of(items, others, element, By::Name);
+                (0..items.len()).filter(|at| is_chosen(*at)).filter_map(|at| pairs.second_index(at)).collect()
             }
             _ => {
                 let keys: BTreeSet<_> =
@@ -75,9 +74,8 @@ impl Located<'_> {
         let (live, other, step) = match (step, shape) {
             (Segment::Index(index), Shape::Items(element)) => {
                 let (items, others) = (self.live.as_array()?, self.other?.as_array()?);
-                let partner =
-                    by_name_or_similarity(items, others, self.place, element).found.get(*index).copied().flatten();
-                let partner = partner.or_else(|| *align(items, others, element).get(*index)?)?;
+                let partner = |by| Pairs::of(items, others, element, by).second_index(*index);
+                let partner = partner(By::Edit(self.place)).or_else(|| partner(By::Alignment))?;
                 self.place = element;
                 (items.get(*index)?, others.get(partner), partner.into())
             }

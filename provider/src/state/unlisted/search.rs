@@ -8,8 +8,7 @@ use value::{Map, PropertyPath, Segment, Value};
 use super::label::Labels;
 use super::locate::cfn_step;
 use super::{Entry, Fate, Unlisted};
-use crate::compare::input_context::InputPath;
-use crate::compare::pairing::{Fallback, Guess, align, by_unique_string, identifier_of, inverse, partners};
+use crate::compare::pairing::{By, Fallback, Pairs, identifier_of};
 use crate::compare::{hints, is_equivalent};
 use crate::diagnostics::redact::Secrets;
 use crate::model::marks::Mark;
@@ -192,14 +191,13 @@ impl Search {
     /// Searches inside the program's elements of a list, which are at `positions`.
     fn elements(&mut self, element: Place, live: &[Value], positions: &[usize], site: &Site<'_>) {
         let own: Vec<_> = positions.iter().map(|at| live[*at].clone()).collect();
-        let sides = site.versions.sides().map(items);
-        let owners = sides.map(|side| inverse(&align(side, &own, element), own.len()));
-        let [_, of_new, of_stored, ..] = &owners;
+        let sides = site.versions.sides().map(|side| Pairs::of(items(side), &own, element, By::Alignment));
+        let [_, new_to_own, stored_to_own, ..] = &sides;
         // Skip an element that the program removes, because its inner lists are removed with it.
-        for (at, item) in own.iter().enumerate().filter(|(at, _)| of_new[*at].is_some()) {
+        for (at, item) in own.iter().enumerate().filter(|(at, _)| new_to_own.first_of(*at).is_some()) {
             let origins = site.versions.origins;
-            let origins = of_stored[at].map_or(&Origins::Foreign, |at| origins.part(&at.to_string()));
-            let versions = Versions::of(std::array::from_fn(|side| sides[side].get(owners[side][at]?)), origins);
+            let origins = stored_to_own.first_index(at).map_or(&Origins::Foreign, |at| origins.part(&at.to_string()));
+            let versions = Versions::of(sides.each_ref().map(|side| side.first_of(at)), origins);
             self.value(element, item, site.below(Shape::Items(element), positions[at].into(), versions));
         }
     }
@@ -213,18 +211,18 @@ impl Site<'_> {
 
         // For each live entry, the index of its partner in each version. An entry that someone has edited is still the
         // same entry, unless its identifier has changed.
-        let owners = |side| inverse(&partners(side, live, element, Guess::ByName, InputPath::NOWHERE), live.len());
-        let of_old = inverse(&by_unique_string(old, live, element, Fallback::None), live.len());
-        let of_new = if of_old.contains(&None) { owners(new) } else { vec![None; live.len()] };
+        let owners = |side, by| Pairs::of(side, live, element, by).into_first_indexes();
+        let of_old = owners(old, By::UniqueString(Fallback::None));
+        let of_new = if of_old.contains(&None) { owners(new, By::Name) } else { vec![None; live.len()] };
         if of_old.iter().zip(&of_new).all(|(old, new)| old.or(*new).is_some()) {
             return vec![None; live.len()];
         }
 
-        let [of_form, of_tentative, of_drifted] = [form, tentative, drifted].map(owners);
-        let of_stored = inverse(&by_unique_string(stored, live, element, Fallback::Similarity), live.len());
+        let [of_form, of_tentative, of_drifted] = [form, tentative, drifted].map(|side| owners(side, By::Name));
+        let of_stored = owners(stored, By::UniqueString(Fallback::Similarity));
         // If AWS has reformatted an input, only the last read connects it to its live entry. That read may also have a
         // swapped entry in the input's position, which a refresh would report.
-        let old_of_stored = inverse(&align(old, stored, element), stored.len());
+        let old_to_stored = Pairs::of(old, stored, element, By::Alignment);
         let key = |at: usize| identifier_of(&live[at], element).unwrap_or(&live[at]);
         let is_swapped = |at: usize, input: &Value| {
             let keys = hints::as_text(key(at)).zip(hints::as_text(identifier_of(input, element).unwrap_or(input)));
@@ -233,8 +231,8 @@ impl Site<'_> {
                 && keys.is_some_and(|(live, input)| !live.eq_ignore_ascii_case(&input))
         };
         let is_own = |at: usize| {
-            let input = of_stored[at].and_then(|read| old_of_stored[read]);
-            of_old[at].or(of_new[at]).is_some() || input.is_some_and(|input| !is_swapped(at, &old[input]))
+            let input = of_stored[at].and_then(|read| old_to_stored.first_of(read));
+            of_old[at].or(of_new[at]).is_some() || input.is_some_and(|input| !is_swapped(at, input))
         };
 
         // A refresh would not add these entries to the inputs, or the program sets this list for the first time.

@@ -10,9 +10,7 @@ use super::copies::loses_only_encodings;
 use crate::compare::encodings::has_encoded_property;
 use crate::compare::input_context::InputPath;
 use crate::compare::pairing::three_way::Pairing;
-use crate::compare::pairing::{
-    by_content_or_key, by_equality, by_similarity_or_order, has_another_key, inverse, unmatched,
-};
+use crate::compare::pairing::{By, Pairs, has_another_key};
 use crate::model::place::Place;
 
 /// The indexes of one entry in the versions that have it.
@@ -23,46 +21,44 @@ pub(super) type Indexes = Versions<Option<usize>>;
 pub(super) fn entry_versions(
     lists: Versions<&[Value]>,
     element: Place,
-    pairing: &Pairing,
+    pairing: &Pairing<'_>,
     transformed: Option<InputPath<'_>>,
 ) -> Vec<(usize, Indexes)> {
     let Versions { old, new, stored, live, patched, drifted } = lists;
-    let pair = |first, second| by_similarity_or_order(first, second, element);
-    let (live_of_stored, patched_of_new) = (pair(stored, live), pair(new, patched));
-    let stored_of_old =
+    let pair = |first, second| Pairs::of(first, second, element, By::SimilarityOrOrder);
+    let (stored_to_live, new_to_patched) = (pair(stored, live), pair(new, patched));
+    let old_to_stored =
         transformed.and_then(|at| by_transforms(old, stored, element, at)).unwrap_or_else(|| pair(old, stored));
-    let [new_of_old, drifted_of_old] = [new, drifted].map(|other| pair(old, other));
-    let (stored_of_live, old_of_stored) = (inverse(&live_of_stored, live.len()), inverse(&stored_of_old, stored.len()));
-    let new_of_live = inverse(&pairing.live_of_new(), live.len());
+    let (old_to_new, old_to_drifted) = (pair(old, new), pair(old, drifted));
 
     let indexes = |live: Option<usize>, stored: Option<usize>, old: Option<usize>| {
-        let new = live.and_then(|at| new_of_live[at]).or_else(|| new_of_old[old?]);
-        let [patched, drifted] = [new.and_then(|at| patched_of_new[at]), old.and_then(|at| drifted_of_old[at])];
+        let new = live.and_then(|at| pairing.new_to_live.first_index(at)).or_else(|| old_to_new.second_index(old?));
+        let patched = new.and_then(|at| new_to_patched.second_index(at));
+        let drifted = old.and_then(|at| old_to_drifted.second_index(at));
         Indexes { old, new, stored, live, patched, drifted }
     };
-    let read = |live, stored: Option<usize>| indexes(live, stored, stored.and_then(|at| old_of_stored[at]));
+    let read = |live, stored: Option<usize>| indexes(live, stored, stored.and_then(|at| old_to_stored.first_index(at)));
 
-    let kept = by_equality(live, patched);
+    let kept = Pairs::of(live, patched, element, By::Equality);
     let stays = |at: usize| {
         live[at].any(&has_encoded_property) && patched.get(at).is_some_and(|sent| loses_only_encodings(&live[at], sent))
     };
     // Someone else's entry may stay without a value that AWS rejects, such as `values: []`. Only that value is judged.
-    let new_of_patched = inverse(&patched_of_new, patched.len());
-    let live_of_patched = inverse(&kept, patched.len());
     let is_trimmed = |at: usize| {
         patched.get(at).is_some_and(|sent| {
-            new_of_patched[at].or(live_of_patched[at]).is_none() && loses_only_members(&live[at], sent)
+            new_to_patched.first_of(at).or(kept.first_of(at)).is_none() && loses_only_members(&live[at], sent)
         })
     };
-    let changed = (0..live.len()).filter(|at| kept[*at].is_none() && !stays(*at)).map(|at| {
-        let mut found = read(Some(at), stored_of_live[at]);
+    let changed = (0..live.len()).filter(|at| kept.second_of(*at).is_none() && !stays(*at)).map(|at| {
+        let mut found = read(Some(at), stored_to_live.first_index(at));
         if found.old.or(found.new).is_none() && is_trimmed(at) {
             found.patched = Some(at);
         }
         (at, found)
     });
-    let removed = (0..stored.len()).filter(|at| live_of_stored[*at].is_none()).map(|at| (at, read(None, Some(at))));
-    let is_long_gone = |at: &usize| stored_of_old[*at].or(drifted_of_old[*at]).is_none();
+    let removed =
+        (0..stored.len()).filter(|at| stored_to_live.second_of(*at).is_none()).map(|at| (at, read(None, Some(at))));
+    let is_long_gone = |at: &usize| old_to_stored.second_of(*at).or(old_to_drifted.second_of(*at)).is_none();
     let removed_earlier = (0..old.len()).filter(is_long_gone).map(|at| (at, indexes(None, None, Some(at))));
     changed.chain(removed).chain(removed_earlier).collect()
 }
@@ -81,11 +77,11 @@ fn loses_only_members(live: &Value, sent: &Value) -> bool {
 }
 
 /// The partner of every input, if it takes their property transforms to recognize them all.
-fn by_transforms(inputs: &[Value], read: &[Value], element: Place, at: InputPath<'_>) -> Option<Vec<Option<usize>>> {
-    if !by_content_or_key(inputs, read, element).contains(&None) {
+fn by_transforms<'a>(inputs: &'a [Value], read: &'a [Value], element: Place, at: InputPath<'_>) -> Option<Pairs<'a>> {
+    if Pairs::of(inputs, read, element, By::ContentOrKey).pairs_every_first() {
         return None;
     }
-    Some(by_content_or_key(inputs, read, (element, at))).filter(|found| !found.contains(&None))
+    Some(Pairs::of(inputs, read, (element, at), By::ContentOrKey)).filter(Pairs::pairs_every_first)
 }
 
 /// The versions of the entry at these indexes.
@@ -105,11 +101,11 @@ pub(super) fn select(lists: Versions<&[Value]>, at: Indexes) -> Versions<Option<
 
 /// For each old entry, whether it is unclear if the edit removes it, or which new entry it becomes.
 pub(super) fn unclear_edits(old: &[Value], new: &[Value], element: Place) -> Vec<bool> {
-    let new_of_old = by_content_or_key(old, new, element);
-    let added = unmatched(&new_of_old, new.len());
+    let old_to_new = Pairs::of(old, new, element, By::ContentOrKey);
+    let added = old_to_new.unpaired_seconds();
     let is_edited_in_place =
         |index: usize| old.len() == new.len() && added == [index] && !has_another_key(&old[index], &new[index]);
 
-    let entries = new_of_old.iter().enumerate();
-    entries.map(|(index, partner)| partner.is_none() && !added.is_empty() && !is_edited_in_place(index)).collect()
+    let entries = old_to_new.iter().enumerate();
+    entries.map(|(index, (_, partner))| partner.is_none() && !added.is_empty() && !is_edited_in_place(index)).collect()
 }
