@@ -11,7 +11,7 @@ use metadata::view::{Property, Type};
 use value::{Map, Value};
 
 use super::document::Patch;
-use super::walk::{LiveObject, LiveValue};
+use super::live::{LiveObject, LiveValue};
 use crate::compare::encodings::{has_encoded_property, is_redundant_encoding};
 use crate::compare::pairing::{By, Pairs};
 use crate::compare::{arn, satisfies};

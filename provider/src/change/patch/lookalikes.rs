@@ -13,7 +13,7 @@ use std::collections::HashMap;
 use value::equality::equal_ignoring_secrets;
 use value::{Map, PropertyPath, Segment, Value};
 
-use super::walk::LiveValue;
+use super::live::LiveValue;
 use crate::compare::pairing::three_way::{ListVersions, Partner};
 use crate::compare::{matching, satisfies};
 use crate::model::marks::Mark;

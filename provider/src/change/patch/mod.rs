@@ -38,6 +38,7 @@ mod derived;
 pub mod document;
 mod excluded_entries;
 mod ignored;
+mod live;
 mod lookalikes;
 mod omit;
 mod refused;
@@ -76,6 +77,7 @@ use crate::model::updates::{self, KEPT};
 use crate::state::masks;
 use crate::state::origins::Origins;
 use crate::state::stored::StoredState;
+use live::LiveObject;
 
 pub(crate) use audit::{Overwritten, OverwrittenValue};
 pub(crate) use conflict::{Conflict, ConflictKind};
@@ -191,7 +193,7 @@ fn build(resource_type: ResourceType, requested: Update<'_>, options: Options<'_
         Cow::Owned(model) => Cow::Owned(convert::from_cfn(model, resource_type.properties())?),
     };
     let filled = masks::filled_plain(old, &masked, object);
-    let unmasked = walk::LiveObject { model: &model, live: &filled };
+    let unmasked = LiveObject { model: &model, live: &filled };
 
     let merge = Merge {
         resource_type,
@@ -229,7 +231,7 @@ struct Merge<'a> {
     /// Whether the program removes a write-only value that had an effect.
     has_removal: bool,
     /// The model, with the old inputs in place of its masks.
-    unmasked: walk::LiveObject<'a>,
+    unmasked: LiveObject<'a>,
     /// The model as it was read, under SDK names.
     masked: &'a Map,
     options: Options<'a>,
@@ -291,7 +293,7 @@ impl Merge<'_> {
         let Self { resource_type, update, unmasked, masked, options, .. } = *self;
         let verdicts = omit::Verdicts::of(resource_type.resource, update, options, omitted);
         resend::add(patch, &verdicts, Object::of(resource_type), (update, options), unmasked, at)?;
-        let read = walk::LiveObject { live: masked, ..unmasked };
+        let read = LiveObject { live: masked, ..unmasked };
         unconfirmed::resend(patch, resource_type, update.new, read, &verdicts, options)
     }
 

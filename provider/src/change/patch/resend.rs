@@ -12,9 +12,9 @@ use std::cell::OnceCell;
 use value::{Map, PropertyPath, Value};
 
 use super::document::Patch;
+use super::live::{Found, LiveObject, LiveValue};
 use super::omit::{Verdict, Verdicts};
 use super::resent_list::{History, Obstacle, Site};
-use super::walk::{Found, LiveObject, LiveValue};
 use super::{Options, Update, whole};
 use crate::compare::input_context::InputPath;
 use crate::model::convert::to_cfn::empty_like;

@@ -12,7 +12,7 @@ use value::equality::equal_ignoring_secrets;
 use value::{Map, PropertyPath, Segment, Value};
 
 use super::conflict::{Conflict, ConflictKind, has_write_only_secret};
-use super::walk::{Found, LiveValue};
+use super::live::{Found, LiveValue};
 use super::{lookalikes, whole};
 use crate::compare::input_context::{At, InputPath};
 use crate::compare::pairing::{By, Pairs};

@@ -17,9 +17,9 @@ use value::equality::equal_ignoring_secrets;
 use value::{Map, PropertyPath, Value};
 
 use super::document::{Patch, child, overlap};
+use super::live::{Found, LiveObject, LiveValue};
 use super::omit::{Verdict, Verdicts};
-use super::walk::{self, Found, LiveObject, LiveValue};
-use super::{Options, verify, whole};
+use super::{Options, verify, walk, whole};
 use crate::compare::input_context::At;
 use crate::compare::pairing::{By, Pairs};
 use crate::compare::{Comparison, Hidden};

@@ -8,6 +8,7 @@ use serde_json::Value as Json;
 use value::{Map, Value};
 
 use super::document::Patch;
+use super::live::{Found, LiveObject, LiveValue};
 use super::whole;
 use crate::change::plan::evidence::{is_removable_member, removal_has_no_effect};
 use crate::compare::input_context::{At, InputPath};
@@ -15,49 +16,6 @@ use crate::compare::{Comparison, Hidden, Secrecy, is_redundant};
 use crate::model::convert::{ConvertError, Select, value_to_cfn};
 use crate::model::marks::Mark;
 use crate::model::place::{Entries, Object, Place, Shape, present};
-
-/// A live object under CloudFormation and SDK names. Its secrets are unmarked, so it must not be printed.
-#[derive(Clone, Copy)]
-pub(super) struct LiveObject<'a> {
-    pub model: &'a Json,
-    pub live: &'a Map,
-}
-
-/// A live value of any type. Like a [`LiveObject`], it must not be printed.
-#[derive(Clone, Copy)]
-pub(super) struct LiveValue<'a> {
-    /// Under CloudFormation names.
-    pub model: &'a Json,
-    /// Under SDK names.
-    pub live: &'a Value,
-}
-
-/// A live value, if it exists.
-pub(super) type Found<'a> = Option<LiveValue<'a>>;
-
-impl<'a> LiveValue<'a> {
-    /// Returns `None` unless the value exists under both names.
-    pub fn of(model: Option<&'a Json>, live: Option<&'a Value>) -> Option<Self> {
-        Some(Self { model: model?, live: live? })
-    }
-}
-
-impl<'a> LiveObject<'a> {
-    /// Looks up a property or map entry. A null counts as missing.
-    pub fn get(self, cfn_name: &str, sdk_name: &str) -> Found<'a> {
-        let model = self.model.get(cfn_name).filter(|model| !model.is_null())?;
-        Some(LiveValue { model, live: self.live.get(sdk_name)? })
-    }
-
-    /// Wraps a child value if it is an object.
-    pub fn object(found: Found<'a>) -> Option<Self> {
-        let LiveValue { model, live } = found?;
-        if !model.is_object() {
-            return None;
-        }
-        Some(Self { model, live: live.as_object()? })
-    }
-}
 
 /// Patches a declared object that exists in the live model.
 pub(super) fn members(

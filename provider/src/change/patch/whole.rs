@@ -8,8 +8,8 @@ use serde_json::{Map as JsonMap, Value as Json};
 use value::{Map, Value};
 
 use super::derived::is_derived;
+use super::live::{Found, LiveValue};
 use super::lookalikes::{Lookalikes, is_identified};
-use super::walk::{Found, LiveValue};
 use crate::compare::input_context::InputPath;
 use crate::compare::pairing::three_way::{ListVersions, Pairing, has_containers};
 use crate::model::convert::to_cfn::empty_like;
