@@ -5,9 +5,9 @@ use serde_json::Value as Json;
 use value::Map;
 
 use super::audit::{Audit, Overwritten, Reporter, Versions};
-use super::carried::Carried;
 use super::conflict::Conflict;
 use super::document::Patch;
+use super::prepare::carried::Carried;
 use super::verify::{self, PatchError};
 use super::{Built, Entries, Options, Preserved, Refusal, Resend, Update, build};
 use crate::change::plan::Plan;

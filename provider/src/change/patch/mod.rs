@@ -31,31 +31,17 @@
 //! `new_to_live` is a [pairing](crate::compare::pairing) of the new list with the live one.
 
 mod audit;
-mod carried;
 mod conflict;
 mod decision;
-mod derived;
 pub mod document;
-mod excluded_entries;
-mod ignored;
+mod edit;
 mod live;
-mod lookalikes;
-mod omit;
-mod refused;
-mod rejected_items;
+mod prepare;
+mod prune;
 mod released;
-mod repair;
 mod resend;
-mod resent_list;
-mod restored;
-mod siblings;
-mod swapped;
-mod unconfirmed;
 mod unlisted;
 pub mod verify;
-mod visible;
-mod walk;
-mod whole;
 
 use std::borrow::Cow;
 use std::collections::HashSet;
@@ -77,14 +63,18 @@ use crate::model::updates::{self, KEPT};
 use crate::state::masks;
 use crate::state::origins::Origins;
 use crate::state::stored::StoredState;
+use edit::walk;
 use live::LiveObject;
+use prepare::{swapped, visible};
+use prune::{derived, excluded_entries, refused, rejected_items, repair, siblings};
+use resend::{omit, unconfirmed, write_only};
 
 pub(crate) use audit::{Overwritten, OverwrittenValue};
 pub(crate) use conflict::{Conflict, ConflictKind};
 pub(crate) use decision::{Decision, Intent, Stop, decide};
-pub(crate) use ignored::Preserved;
-pub(crate) use refused::Refusal;
-pub(crate) use restored::Restored;
+pub(crate) use prepare::ignored::Preserved;
+pub(crate) use prune::refused::Refusal;
+pub(crate) use resend::restored::Restored;
 pub(crate) use unlisted::Entries;
 
 #[doc(hidden)]
@@ -292,7 +282,7 @@ impl Merge<'_> {
     ) -> Result<(), ConvertError> {
         let Self { resource_type, update, unmasked, masked, options, .. } = *self;
         let verdicts = omit::Verdicts::of(resource_type.resource, update, options, omitted);
-        resend::add(patch, &verdicts, Object::of(resource_type), (update, options), unmasked, at)?;
+        write_only::add(patch, &verdicts, Object::of(resource_type), (update, options), unmasked, at)?;
         let read = LiveObject { live: masked, ..unmasked };
         unconfirmed::resend(patch, resource_type, update.new, read, &verdicts, options)
     }

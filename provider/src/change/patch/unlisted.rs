@@ -10,8 +10,8 @@ use serde_json::Value as Json;
 use value::Segment;
 
 use super::document::{Patch, child};
+use super::edit::walk::same_set;
 use super::live::LiveObject;
-use super::walk::same_set;
 use super::{Update, verify};
 use crate::compare::encodings::are_encodings;
 use crate::model::convert::{self, ConvertError};

@@ -32,7 +32,7 @@ use value::equality::equal_ignoring_secrets;
 use value::{Map, PropertyPath, Value};
 
 use super::conflict::{Conflict, ConflictKind, has_write_only_secret};
-use super::lookalikes::Lookalikes;
+use super::edit::lookalikes::Lookalikes;
 use crate::compare::input_context::{At, InputPath};
 use crate::compare::pairing::three_way::{ListVersions, Pairing};
 use crate::compare::transforms::{Constants, Transforms};

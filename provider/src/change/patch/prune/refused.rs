@@ -21,9 +21,9 @@ use metadata::view::{Property, Type};
 use serde_json::Value as Json;
 use value::{Map, PropertyPath, Value};
 
-use super::document::{Patch, child};
 use super::siblings::is_removable;
-use super::{Names, Options, Update, verify};
+use crate::change::patch::document::{Patch, child};
+use crate::change::patch::{Names, Options, Update, verify};
 use crate::compare::pairing::{By, Pairs};
 use crate::inputs::validate::model::Rules;
 use crate::model::convert::{self, ConvertError};
@@ -42,7 +42,7 @@ pub(crate) struct Refusal<'a> {
 
 impl Refusal<'_> {
     /// Whether Cloud Control refused an operation for the read-only values below its path.
-    pub(super) fn is_about_read_only(self) -> bool {
+    pub(crate) fn is_about_read_only(self) -> bool {
         self.message.contains("readOnlyProperties")
     }
 
@@ -117,7 +117,7 @@ struct Search<'a> {
 }
 
 /// Adds the removals to a patch that is otherwise complete. `live` is the model under SDK names.
-pub(super) fn remove(
+pub(crate) fn remove(
     patch: &mut Patch,
     resource_type: ResourceType,
     update: Update<'_>,

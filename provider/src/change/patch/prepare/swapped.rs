@@ -8,14 +8,14 @@
 
 use value::{Map, Value};
 
-use super::Update;
+use crate::change::patch::Update;
 use crate::compare::pairing::{By, Pairs};
 use crate::compare::{choices, is_equivalent};
 use crate::model::place::{Object, Place, Shape, unsecret_mut};
 use crate::state::stored::StoredState;
 
 /// Returns the old inputs with the live alternatives in the values that the update sends, or `None` if there can be none.
-pub(super) fn take_over(state: &StoredState, update: Update<'_>, live: &Map, object: Object) -> Option<Map> {
+pub(crate) fn take_over(state: &StoredState, update: Update<'_>, live: &Map, object: Object) -> Option<Map> {
     let olds = update.old?;
     let news = update.new;
     let may_be_swapped = |(name, old): (&String, &Value)| {

@@ -4,8 +4,8 @@ use metadata::view::Resource;
 use serde_json::Value as Json;
 use value::Segment;
 
-use super::document::Patch;
-use super::{Update, verify};
+use crate::change::patch::document::Patch;
+use crate::change::patch::{Update, verify};
 use crate::model::updates::{self, REJECTED_ITEMS, Row};
 use crate::state::unlisted::Unlisted;
 
@@ -19,7 +19,7 @@ fn is_rejected(row: &Row, item: &Json) -> bool {
 }
 
 /// Keeps those items of the live `model` from stopping the update. AWS adds them again.
-pub(super) fn exempt(unlisted: &mut [Unlisted], resource: Resource, model: &Json) {
+pub(crate) fn exempt(unlisted: &mut [Unlisted], resource: Resource, model: &Json) {
     for (row, pointer) in lists(resource) {
         let Some(items) = model.pointer(&pointer).and_then(Json::as_array) else { continue };
         let is_exempt = |at: &Segment| matches!(at, Segment::Index(at) if items.get(*at).is_some_and(|item| is_rejected(row, item)));
@@ -30,7 +30,7 @@ pub(super) fn exempt(unlisted: &mut [Unlisted], resource: Resource, model: &Json
 }
 
 /// Adds the removals to a patch that is otherwise complete.
-pub(super) fn remove(patch: &mut Patch, resource: Resource, update: Update<'_>) {
+pub(crate) fn remove(patch: &mut Patch, resource: Resource, update: Update<'_>) {
     for (row, pointer) in lists(resource) {
         // The caller reports a patch that does not apply.
         let Ok(patched) = verify::applied(update.model, patch.operations()) else { return };

@@ -10,9 +10,10 @@ use std::collections::BTreeSet;
 use serde_json::{Value as Json, json};
 use value::{Map, Value};
 
-use super::document::Patch;
-use super::verify::{self, PatchError};
-use super::{Update, repair};
+use crate::change::patch::Update;
+use crate::change::patch::document::Patch;
+use crate::change::patch::prune::repair;
+use crate::change::patch::verify::{self, PatchError};
 use crate::inputs::validate::Schema;
 use crate::model::resource_type::ResourceType;
 use crate::model::shared_lists::{self, SharedList};

@@ -4,13 +4,13 @@ use metadata::view::Resource;
 use serde_json::Value as Json;
 use value::{Map, Segment};
 
-use super::document::{Patch, child};
-use super::{Update, verify};
+use crate::change::patch::document::{Patch, child};
+use crate::change::patch::{Update, verify};
 use crate::model::rejected_entries;
 use crate::state::unlisted::Unlisted;
 
 /// Keeps those entries of `live` from stopping the update. They are AWS's own, and only state that a feature is off.
-pub(super) fn exempt(unlisted: &mut [Unlisted], resource: Resource, live: &Map, program: &Map) {
+pub(crate) fn exempt(unlisted: &mut [Unlisted], resource: Resource, live: &Map, program: &Map) {
     for selector in rejected_entries::excluded(resource) {
         let Some(value) = live.get(selector.property.name()) else { continue };
         let excluded = selector.unwritten(value, program);
@@ -21,7 +21,7 @@ pub(super) fn exempt(unlisted: &mut [Unlisted], resource: Resource, live: &Map, 
 }
 
 /// Adds the removals to a patch that is otherwise complete.
-pub(super) fn remove(patch: &mut Patch, resource: Resource, update: Update<'_>) {
+pub(crate) fn remove(patch: &mut Patch, resource: Resource, update: Update<'_>) {
     for selector in rejected_entries::excluded(resource) {
         // The caller reports a patch that does not apply.
         let Ok(patched) = verify::applied(update.model, patch.operations()) else { return };

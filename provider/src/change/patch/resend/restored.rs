@@ -2,9 +2,9 @@
 
 use value::{Map, PropertyPath, Value};
 
-use super::document::child;
 use super::omit::{Verdict, Verdicts};
-use super::{Options, Resend, Update, cfn_member};
+use crate::change::patch::document::child;
+use crate::change::patch::{Options, Resend, Update, cfn_member};
 use crate::model::convert;
 use crate::model::ignore_changes::IgnoreChanges;
 use crate::model::marks::Mark;
@@ -81,7 +81,7 @@ impl Search {
     fn value(&mut self, value: &Value, place: Place, path: PropertyPath, pointer: &str) {
         let is_sent = match self.verdicts.at(pointer) {
             Some(verdict) => verdict == Verdict::Send && place.touches(value, Mark::WriteOnly),
-            None => super::resend::has_resendable_value(value, place),
+            None => super::write_only::has_resendable_value(value, place),
         };
         if !is_sent {
             return;

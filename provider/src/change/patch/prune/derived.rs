@@ -10,8 +10,8 @@
 use metadata::view::{Property, Type};
 use value::{Map, Value};
 
-use super::document::Patch;
-use super::live::{LiveObject, LiveValue};
+use crate::change::patch::document::Patch;
+use crate::change::patch::live::{LiveObject, LiveValue};
 use crate::compare::encodings::{has_encoded_property, is_redundant_encoding};
 use crate::compare::pairing::{By, Pairs};
 use crate::compare::{arn, satisfies};
@@ -32,7 +32,7 @@ struct LiveProperty<'a> {
 
 /// Whether a live property of a list element, which the program does not give, is derived from one that it gives.
 /// If a selector changes, every removable property counts as derived.
-pub(super) fn is_derived(object: Object, added: Property, given: &Map, live: &Map) -> bool {
+pub(crate) fn is_derived(object: Object, added: Property, given: &Map, live: &Map) -> bool {
     let Some(value) = live.get(added.name()) else { return false };
     if !is_removable(object.place(added)) {
         return false;
@@ -106,7 +106,7 @@ fn repeats(source: LiveProperty<'_>, added: LiveProperty<'_>) -> bool {
 }
 
 /// Removes the other encodings and stale references that the operations so far leave in the model.
-pub(super) fn remove_from_model(patch: &mut Patch, object: Object, given: &Map, actual: LiveObject<'_>) {
+pub(crate) fn remove_from_model(patch: &mut Patch, object: Object, given: &Map, actual: LiveObject<'_>) {
     let is_nested = !patch.is_at_root();
     let written: Vec<Property> = sources(object, given)
         .map(|(source, _)| source)

@@ -7,9 +7,9 @@ use metadata::view::Property;
 use serde_json::Value as Json;
 use value::{Map, Value};
 
-use super::document::Patch;
-use super::live::{Found, LiveObject, LiveValue};
 use super::whole;
+use crate::change::patch::document::Patch;
+use crate::change::patch::live::{Found, LiveObject, LiveValue};
 use crate::change::plan::evidence::{is_removable_member, removal_has_no_effect};
 use crate::compare::input_context::{At, InputPath};
 use crate::compare::{Comparison, Hidden, Secrecy, is_redundant};
@@ -18,7 +18,7 @@ use crate::model::marks::Mark;
 use crate::model::place::{Entries, Object, Place, Shape, present};
 
 /// Patches a declared object that exists in the live model.
-pub(super) fn members(
+pub(crate) fn members(
     patch: &mut Patch,
     object: Object,
     old: &Map,
@@ -66,7 +66,7 @@ fn value(
 }
 
 /// Sets a value that is new or has changed, part by part where the live model has the object.
-pub(super) fn set(
+pub(crate) fn set(
     patch: &mut Patch,
     place: Place,
     old: Option<&Value>,
@@ -300,7 +300,7 @@ fn same_json(desired: &Json, model: &Json, place: Place) -> bool {
     }
 }
 
-pub(super) fn same_set(one: &[Json], other: &[Json]) -> bool {
+pub(crate) fn same_set(one: &[Json], other: &[Json]) -> bool {
     let sorted = |items: &[Json]| {
         let mut serialized: Vec<String> = items.iter().map(Json::to_string).collect();
         serialized.sort_unstable();

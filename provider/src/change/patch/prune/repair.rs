@@ -21,8 +21,9 @@ use metadata::view::{Resource, Type};
 use serde_json::{Map as JsonMap, Value as Json};
 use value::{Map, Value};
 
-use super::document::{Patch, child};
-use super::{Update, omit, verify};
+use crate::change::patch::document::{Patch, child};
+use crate::change::patch::resend::omit;
+use crate::change::patch::{Update, verify};
 use crate::compare::pairing::{By, Pairs};
 use crate::inputs::validate::Schema;
 use crate::inputs::validate::model::{Rules, Written, is_empty};
@@ -34,7 +35,7 @@ use crate::model::updates::{self, EXCLUDED, REJECTED_EMPTY, Row};
 use crate::state::masks;
 
 /// Adds the removals to a patch that is otherwise complete.
-pub(super) fn remove_invalid_values(
+pub(crate) fn remove_invalid_values(
     patch: &mut Patch,
     resource_type: ResourceType,
     update: Update<'_>,

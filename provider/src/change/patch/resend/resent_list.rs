@@ -11,9 +11,10 @@ use serde_json::{Map as JsonMap, Value as Json};
 use value::equality::equal_ignoring_secrets;
 use value::{Map, PropertyPath, Segment, Value};
 
-use super::conflict::{Conflict, ConflictKind, has_write_only_secret};
-use super::live::{Found, LiveValue};
-use super::{lookalikes, whole};
+use crate::change::patch::cfn_member;
+use crate::change::patch::conflict::{Conflict, ConflictKind, has_write_only_secret};
+use crate::change::patch::edit::{lookalikes, whole};
+use crate::change::patch::live::{Found, LiveValue};
 use crate::compare::input_context::{At, InputPath};
 use crate::compare::pairing::{By, Pairs};
 use crate::compare::{Comparison, Hidden, choices, satisfies};
@@ -28,16 +29,16 @@ use crate::state::write_only::is_all_write_only;
 use crate::state::{masks, reads, refresh};
 
 /// What the state knows about the reads before this update.
-pub(super) struct History<'a> {
-    pub(super) evidence: Evidence,
+pub(crate) struct History<'a> {
+    pub(crate) evidence: Evidence,
     /// The origins of the unwritten values in the live model.
-    pub(super) origins: Origins,
-    pub(super) ignore_changes: &'a IgnoreChanges,
+    pub(crate) origins: Origins,
+    pub(crate) ignore_changes: &'a IgnoreChanges,
 }
 
 /// The history of one value of the program.
 #[derive(Clone)]
-pub(super) struct Site<'a> {
+pub(crate) struct Site<'a> {
     history: &'a History<'a>,
     /// The value that the stored read has returned, or should have returned.
     returned: Option<&'a Value>,
@@ -47,7 +48,7 @@ pub(super) struct Site<'a> {
     path: PropertyPath,
 }
 
-pub(super) enum Obstacle {
+pub(crate) enum Obstacle {
     Conflict(Conflict),
     Unconvertible(ConvertError),
 }
@@ -60,7 +61,7 @@ impl From<ConvertError> for Obstacle {
 
 impl<'a> Site<'a> {
     /// The site at a path that leads through no list.
-    pub(super) fn at(history: &'a History<'a>, path: &PropertyPath) -> Self {
+    pub(crate) fn at(history: &'a History<'a>, path: &PropertyPath) -> Self {
         let Evidence { returned, form, tentative_form, .. } = &history.evidence;
         let keys =
             path.segments().iter().filter_map(|step| if let Segment::Key(key) = step { Some(key) } else { None });
@@ -83,7 +84,7 @@ impl<'a> Site<'a> {
     }
 
     /// Whether someone has removed a value that the read lacks.
-    pub(super) fn was_removed(&self, new: &Value, place: Place) -> bool {
+    pub(crate) fn was_removed(&self, new: &Value, place: Place) -> bool {
         !is_all_write_only(new, place) && !self.is_as_written(new, place, None, InputPath::NOWHERE)
     }
 
@@ -104,7 +105,7 @@ impl<'a> Site<'a> {
     }
 
     /// The value to send for `new`. Returns `None` if nothing can be sent.
-    pub(super) fn value(
+    pub(crate) fn value(
         &self,
         new: &Value,
         place: Place,
@@ -166,7 +167,7 @@ impl<'a> Site<'a> {
 
         let mut sent = model.clone();
         for (name, value) in new.iter().filter(|(_, value)| !value.is_null()) {
-            let Some((cfn_name, place)) = super::cfn_member(shape, name) else { continue };
+            let Some((cfn_name, place)) = cfn_member(shape, name) else { continue };
             let actual = LiveValue::of(model.get(cfn_name), present(live.get(name)));
             let site = self.member(name);
             if has_secret && site.has_changed(value, place, actual, at.key(name)) {

@@ -7,9 +7,9 @@ use metadata::view::Type;
 use serde_json::{Map as JsonMap, Value as Json};
 use value::{Map, Value};
 
-use super::derived::is_derived;
-use super::live::{Found, LiveValue};
 use super::lookalikes::{Lookalikes, is_identified};
+use crate::change::patch::live::{Found, LiveValue};
+use crate::change::patch::prune::derived::is_derived;
 use crate::compare::input_context::InputPath;
 use crate::compare::pairing::three_way::{ListVersions, Pairing, has_containers};
 use crate::model::convert::to_cfn::empty_like;
@@ -33,7 +33,7 @@ struct ObjectVersions<'a> {
 /// Merges the new value with the parts of `model` to preserve. Returns `None` if nothing can be sent.
 ///
 /// `old` is the previous input. Properties that the program removed from it are not preserved.
-pub(super) fn merged(
+pub(crate) fn merged(
     place: Place,
     old: Option<&Value>,
     new: &Value,
@@ -80,7 +80,7 @@ pub(super) fn merged(
 }
 
 /// The program's element without the values of a live partner that is only a guess. No patch may drop create-only ones.
-pub(super) fn unmerged(
+pub(crate) fn unmerged(
     element: Place,
     new: &Value,
     actual: LiveValue<'_>,
@@ -109,7 +109,7 @@ fn keep_masks(merged: &mut Json, old: Option<&Value>, live: &Value) {
 }
 
 /// True unless the old and new values select different object arms of a union.
-pub(super) fn same_arm(place: Place, old: Option<&Value>, new: &Value) -> bool {
+pub(crate) fn same_arm(place: Place, old: Option<&Value>, new: &Value) -> bool {
     let (Type::Union(arms), Some(old)) = (place.ty, old) else { return true };
     match (union::choose(arms, old), union::choose(arms, new)) {
         (Type::Object(one), Type::Object(other)) => one.index() == other.index(),
@@ -118,7 +118,7 @@ pub(super) fn same_arm(place: Place, old: Option<&Value>, new: &Value) -> bool {
 }
 
 /// Whether the live value is of a conflicting union arm.
-pub(super) fn is_of_another_arm(place: Place, live: &Value, new: &Value) -> bool {
+pub(crate) fn is_of_another_arm(place: Place, live: &Value, new: &Value) -> bool {
     matches!(place.ty, Type::Union(arms) if union::exclude_each_other(arms, live, new))
 }
 

@@ -11,11 +11,12 @@ use std::cell::OnceCell;
 
 use value::{Map, PropertyPath, Value};
 
-use super::document::Patch;
-use super::live::{Found, LiveObject, LiveValue};
 use super::omit::{Verdict, Verdicts};
 use super::resent_list::{History, Obstacle, Site};
-use super::{Options, Update, whole};
+use crate::change::patch::document::Patch;
+use crate::change::patch::edit::whole;
+use crate::change::patch::live::{Found, LiveObject, LiveValue};
+use crate::change::patch::{Options, Update, cfn_member};
 use crate::compare::input_context::InputPath;
 use crate::model::convert::to_cfn::empty_like;
 use crate::model::convert::{ConvertError, Select, value_to_cfn};
@@ -23,7 +24,7 @@ use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape};
 
 /// Adds the write-only values of the program to a patch.
-pub(super) fn add(
+pub(crate) fn add(
     patch: &mut Patch,
     verdicts: &Verdicts,
     object: Object,
@@ -59,7 +60,7 @@ impl Sender<'_> {
         at: InputPath<'_>,
     ) -> Result<(), ConvertError> {
         for (name, desired) in new.iter().filter(|(_, desired)| !desired.is_null()) {
-            let Some((cfn_name, place)) = super::cfn_member(shape, name) else { continue };
+            let Some((cfn_name, place)) = cfn_member(shape, name) else { continue };
             let (found, path) = (actual.get(cfn_name, name), path.join(name.as_str()));
             patch.at(cfn_name, |patch| self.value(patch, place, desired, found, &path, at.key(name)))?;
         }
@@ -163,7 +164,7 @@ fn has_resent_list(value: &Value, place: Place) -> bool {
 }
 
 /// Whether the value contains a write-only value that is resent by default.
-pub(super) fn has_resendable_value(value: &Value, place: Place) -> bool {
+pub(crate) fn has_resendable_value(value: &Value, place: Place) -> bool {
     if place.is_fixed() || value.is_null() {
         return false;
     }

@@ -13,8 +13,8 @@ use std::collections::HashSet;
 use serde_json::{Map as JsonMap, Value as Json};
 use value::{Map, PropertyPath, Value};
 
-use super::document::{Patch, child};
-use super::{Names, Options, Update, verify};
+use crate::change::patch::document::{Patch, child};
+use crate::change::patch::{Names, Options, Update, verify};
 use crate::compare::input_context::InputPath;
 use crate::compare::is_equivalent;
 use crate::compare::pairing::three_way::{ListVersions, Pairing, Partner, has_containers};
@@ -57,7 +57,7 @@ struct Merge<'a> {
 /// Adds the removals to a patch that applies the program's changes. `live` is the model under SDK names.
 ///
 /// Returns the pointers of the nested objects in which the program changes a property.
-pub(super) fn remove(
+pub(crate) fn remove(
     patch: &mut Patch,
     resource_type: ResourceType,
     update: Update<'_>,
@@ -254,7 +254,7 @@ fn is_changed_inside(new: &Value, live: &Value) -> bool {
 }
 
 /// Whether a live value has no create-only or read-only part, and does not stand for write-only values.
-pub(super) fn is_removable(place: Place, live: &Value, json: &Json) -> bool {
+pub(crate) fn is_removable(place: Place, live: &Value, json: &Json) -> bool {
     // An empty object may stand for write-only values, which its removal would reset.
     let hides_values =
         place.is_write_only() || (place.marks.below(Mark::WriteOnly) && json.is_object() && is_empty(json));

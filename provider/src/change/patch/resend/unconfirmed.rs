@@ -16,10 +16,11 @@ use serde_json::Value as Json;
 use value::equality::equal_ignoring_secrets;
 use value::{Map, PropertyPath, Value};
 
-use super::document::{Patch, child, overlap};
-use super::live::{Found, LiveObject, LiveValue};
 use super::omit::{Verdict, Verdicts};
-use super::{Options, verify, walk, whole};
+use crate::change::patch::document::{Patch, child, overlap};
+use crate::change::patch::edit::{walk, whole};
+use crate::change::patch::live::{Found, LiveObject, LiveValue};
+use crate::change::patch::{Options, cfn_member, verify};
 use crate::compare::input_context::At;
 use crate::compare::pairing::{By, Pairs};
 use crate::compare::{Comparison, Hidden};
@@ -56,7 +57,7 @@ struct Sender<'a> {
 }
 
 /// Adds the values to a patch that changes something else. Without a state, only masks are found.
-pub(super) fn resend(
+pub(crate) fn resend(
     patch: &mut Patch,
     resource_type: ResourceType,
     new: &Map,
@@ -191,7 +192,7 @@ impl Sender<'_> {
         // AWS rewrites documents, so a missing key shows nothing.
         let is_document = matches!(shape, Shape::Entries(_)) && !matches!(place.ty, Type::Map(_));
         for (name, new) in members.iter().filter(|(name, _)| place.shows(name)) {
-            let Some((step, below)) = super::cfn_member(shape, name) else { continue };
+            let Some((step, below)) = cfn_member(shape, name) else { continue };
 
             let [returned, form] = [site.returned, site.form].map(|side| member(side, name));
             let returned = if is_document { Some(new) } else { returned };
