@@ -51,8 +51,8 @@ use metadata::view::Resource;
 use serde_json::Value as Json;
 use value::{Map, PropertyPath};
 
-use crate::compare::input_context::{At, InputPath};
-use crate::compare::transforms::{Constants, Transforms};
+use crate::compare::input_context::InputPath;
+use crate::compare::transforms::EditTransforms;
 use crate::inputs::validate::Schema;
 use crate::model::convert::{self, ConvertError};
 use crate::model::ignore_changes::IgnoreChanges;
@@ -242,10 +242,8 @@ impl Merge<'_> {
         let none = Map::new();
         let old = update.old.unwrap_or(&none);
 
-        // The schema's transforms say how AWS rewrites an input. One with a constant result could hide an edit.
-        let old_transforms = Transforms::of(resource_type, old, Constants::Refused);
-        let new_transforms = Transforms::of(resource_type, update.new, Constants::Refused).sharing(&old_transforms);
-        let at = At { first: InputPath::root(&old_transforms), second: InputPath::root(&new_transforms) };
+        let transforms = EditTransforms::of(resource_type, old, update.new);
+        let at = transforms.root();
 
         // The program's changes.
         let mut patch = document::Patch::default();
@@ -269,7 +267,7 @@ impl Merge<'_> {
             changed = siblings::remove(&mut patch, resource_type, update, unmasked.live, options, at.second);
         }
 
-        patch.unreadable = [old_transforms.unreadable(), new_transforms.unreadable()].concat();
+        patch.unreadable = transforms.unreadable();
         Ok(Merged { patch, changed, omitted })
     }
 

@@ -12,7 +12,7 @@ use super::emit::Change;
 use super::evidence::{Live, has_readable_immutable, is_empty_list, is_unreadable_immutable, removal_has_no_effect};
 use super::{Plan, Recorded};
 use crate::compare::input_context::{At, InputPath, Step};
-use crate::compare::transforms::{Constants, Transforms};
+use crate::compare::transforms::EditTransforms;
 use crate::compare::{Comparison, Hidden, Secrecy, is_default, is_redundant};
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape};
@@ -32,14 +32,13 @@ pub(super) struct Walk<'a> {
     /// The tags property.
     pub(super) tags: Option<&'static str>,
     /// The property transforms over the old and new inputs.
-    transforms: (&'a Transforms<'a>, &'a Transforms<'a>),
+    transforms: &'a EditTransforms<'a>,
 }
 
 pub(super) fn plan(resource_type: ResourceType, recorded: Recorded<'_>, news: &Map, is_edit: bool) -> Plan {
     let empty = Map::new();
     let old = recorded.inputs.unwrap_or(&empty);
-    let old_transforms = Transforms::of(resource_type, old, Constants::Refused);
-    let new_transforms = Transforms::of(resource_type, news, Constants::Refused).sharing(&old_transforms);
+    let transforms = &EditTransforms::of(resource_type, old, news);
     let mut walk = Walk {
         path: Vec::new(),
         plan: Plan::default(),
@@ -48,13 +47,12 @@ pub(super) fn plan(resource_type: ResourceType, recorded: Recorded<'_>, news: &M
         is_edit: is_edit && recorded.inputs.is_some(),
         in_policy: false,
         tags: resource_type.tags().map(|tags| tags.property),
-        transforms: (&old_transforms, &new_transforms),
+        transforms,
     };
     walk.declared(old, news, Object::of(resource_type), |name| Live::of(recorded.outputs.get(name)));
     let mut plan = walk.plan;
-    plan.unreadable.extend(old_transforms.unreadable());
-    plan.unreadable.extend(new_transforms.unreadable());
-    plan.rules_ended = new_transforms.is_budget_exhausted();
+    plan.unreadable.extend(transforms.unreadable());
+    plan.rules_ended = transforms.is_budget_exhausted();
     plan
 }
 
@@ -191,8 +189,7 @@ impl<'a> Walk<'a> {
 
     /// Returns the current position in the old and new inputs.
     pub(super) fn positions(&self) -> At<'_> {
-        let (old, new) = self.transforms;
-        At { first: InputPath::at(old, &self.path), second: InputPath::at(new, &self.path) }
+        self.transforms.at(&self.path)
     }
 
     fn new_position(&self) -> InputPath<'_> {

@@ -10,6 +10,7 @@
 //! [`Constants`].
 
 pub mod budget;
+mod edit;
 pub mod evaluate;
 pub mod locate;
 pub mod report;
@@ -34,6 +35,8 @@ use budget::Budget;
 use locate::Leaf;
 use split::Alternative;
 use unknowns::Unknowns;
+
+pub(crate) use edit::EditTransforms;
 
 /// Whether to accept results that do not depend on the value: constants, and patterns that start with `.*`.
 ///

@@ -35,7 +35,7 @@ use super::conflict::{Conflict, ConflictKind, has_write_only_secret};
 use super::edit::lookalikes::Lookalikes;
 use crate::compare::input_context::{At, InputPath};
 use crate::compare::pairing::three_way::{ListVersions, Pairing};
-use crate::compare::transforms::{Constants, Transforms};
+use crate::compare::transforms::EditTransforms;
 use crate::compare::{Comparison, Hidden, is_default, is_equivalent, satisfies};
 use crate::model::ignore_changes::IgnoreChanges;
 use crate::model::marks::Mark;
@@ -134,9 +134,8 @@ impl<'a> Audit<'a> {
             omissions: Vec::new(),
             conflicts: Vec::new(),
         };
-        let old_transforms = Transforms::of(resource_type, versions.old, Constants::Refused);
-        let new_transforms = Transforms::of(resource_type, versions.new, Constants::Refused).sharing(&old_transforms);
-        let root = At { first: InputPath::root(&old_transforms), second: InputPath::root(&new_transforms) };
+        let transforms = EditTransforms::of(resource_type, versions.old, versions.new);
+        let root = transforms.root();
         for name in versions.new.keys() {
             let mut versions = versions.map(|members| present(members.get(name)));
             // A change since the stored read may be the late effect of our own failed write.

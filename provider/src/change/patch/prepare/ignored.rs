@@ -22,7 +22,7 @@ use value::{Map, PropertyPath, Segment, Value};
 use crate::compare::input_context::{At, InputPath};
 use crate::compare::pairing::three_way::{ListVersions, Pairing};
 use crate::compare::pairing::{By, Fallback, Pairs};
-use crate::compare::transforms::{Constants, Transforms};
+use crate::compare::transforms::EditTransforms;
 use crate::compare::{hints, is_equivalent};
 use crate::model::ignore_changes::IgnoreChanges;
 use crate::model::marks::Mark;
@@ -98,10 +98,8 @@ impl Preserved {
         let patterns: Vec<_> = ignore_changes.paths().iter().map(PropertyPath::segments).collect();
         let mut found = Self::default();
         let mut new = write.new.clone();
-        let old_transforms = Transforms::of(resource_type, write.old, Constants::Refused);
-        let new_transforms = Transforms::of(resource_type, write.new, Constants::Refused).sharing(&old_transforms);
-        let root = At { first: InputPath::root(&old_transforms), second: InputPath::root(&new_transforms) };
-        found.members(&mut new, Shape::Declared(Object::of(resource_type)), &patterns, &site, root);
+        let transforms = EditTransforms::of(resource_type, write.old, write.new);
+        found.members(&mut new, Shape::Declared(Object::of(resource_type)), &patterns, &site, transforms.root());
         if found.paths.is_empty() && found.blocking.is_empty() && found.overwritten.is_empty() {
             return None;
         }
