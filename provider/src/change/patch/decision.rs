@@ -7,9 +7,10 @@ use value::Map;
 use super::audit::{Audit, Overwritten, Reporter, Versions};
 use super::conflict::Conflict;
 use super::document::Patch;
+use super::merge::Draft;
 use super::prepare::carried::Carried;
-use super::verify::{self, PatchError};
-use super::{Built, Entries, Options, Preserved, Refusal, Resend, Update, build};
+use super::verify::PatchError;
+use super::{Entries, Options, Preserved, Refusal, Resend, Update, build};
 use crate::change::plan::Plan;
 use crate::inputs::validate::Schema;
 use crate::model::convert::{self, ConvertError};
@@ -76,7 +77,7 @@ pub(crate) fn decide(intent: Intent<'_>, model: &Json, refusal: Option<Refusal<'
     let resend = if state.has_unsent_values() { Resend::Always } else { Resend::WithChanges };
     let options = Options { resend, schema, ignore_changes, state: Some(state), refusal };
     let update = Update { old: Some(old), new, model: &carried.model };
-    let Built { mut patch, blocking } = build(resource_type, update, options)?;
+    let Draft { mut patch, blocking, .. } = build(resource_type, update, options)?;
 
     // 4. Stop if the patch does more than the user can expect, or cannot be sent.
     if !blocking.is_empty() {
@@ -127,8 +128,7 @@ fn audit(
 ) -> Result<Result<Overwritten, Conflict>, ConvertError> {
     let Intent { resource_type, state, old, new, ignore_changes, .. } = intent;
     let may_send_list = patch.operations().iter().any(|it| it["value"].is_array() || it["value"].is_object());
-    // The caller reports a patch that does not apply.
-    let Some(Ok(patched)) = may_send_list.then(|| verify::applied(model, patch.operations())) else {
+    let Some(patched) = may_send_list.then(|| patch.applied_to(model)).flatten() else {
         return Ok(Ok(Overwritten::default()));
     };
 

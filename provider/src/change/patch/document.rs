@@ -50,6 +50,12 @@ impl Patch {
         self.operations
     }
 
+    /// The patched model, or `None` if the patch does not apply. A pass then does nothing, because the patch is verified
+    /// before it is sent, and that reports the bug.
+    pub(super) fn applied_to(&self, model: &Json) -> Option<Json> {
+        super::verify::applied(model, &self.operations).ok()
+    }
+
     /// Replaces the operations of a complete patch.
     pub(super) fn with_operations(self, operations: Vec<Json>) -> Self {
         Self { operations, ..self }

@@ -11,11 +11,10 @@ use value::Segment;
 
 use super::document::{Patch, child};
 use super::edit::walk::same_set;
-use super::live::LiveObject;
-use super::{Update, verify};
+use super::merge::{Draft, Merge};
+use super::verify;
 use crate::compare::encodings::are_encodings;
 use crate::model::convert::{self, ConvertError};
-use crate::model::place::Object;
 use crate::state::masks;
 use crate::state::unlisted::{Entry, Unlisted};
 
@@ -35,8 +34,17 @@ impl Entries {
     }
 }
 
+/// Notes the entries that the patch would remove, and puts the tags back.
+pub(super) fn protect(merge: &Merge<'_>, draft: &mut Draft) -> Result<(), ConvertError> {
+    draft.blocking = blocking(&draft.patch, &draft.unlisted, merge.unmasked.model);
+    if !draft.patch.is_empty() && draft.unlisted.iter().any(|list| list.are_tags) {
+        draft.blocking.extend(restore(merge, &mut draft.patch, &draft.unlisted)?);
+    }
+    Ok(())
+}
+
 /// The entries that the patch would remove from `model` without a line in the plan.
-pub(super) fn blocking(patch: &Patch, found: &[Unlisted], model: &Json) -> Vec<Entries> {
+fn blocking(patch: &Patch, found: &[Unlisted], model: &Json) -> Vec<Entries> {
     if found.iter().all(|list| list.are_tags) {
         return Vec::new();
     }
@@ -83,21 +91,14 @@ pub(super) fn set_aside<'m>(found: &[Unlisted], model: &'m Json) -> Cow<'m, Json
     base
 }
 
-/// Converts a patch for `base`, which [`set_aside`] returned, to one for the live model.
+/// Converts a patch for the model that [`set_aside`] returned to one for the read.
 ///
 /// Returns the tags that cannot be put back.
-pub(super) fn restore(
-    patch: &mut Patch,
-    found: &[Unlisted],
-    object: Object,
-    base: LiveObject<'_>,
-    update: Update<'_>,
-) -> Result<Vec<Entries>, ConvertError> {
-    let Update { new: program, model, .. } = update;
-    // The caller reports a patch that does not apply.
-    let Ok(mut result) = verify::applied(base.model, patch.operations()) else { return Ok(Vec::new()) };
+fn restore(merge: &Merge<'_>, patch: &mut Patch, found: &[Unlisted]) -> Result<Vec<Entries>, ConvertError> {
+    let (object, base, model) = (merge.object(), &merge.unmasked, merge.read.model);
+    let Some(mut result) = patch.applied_to(base.model) else { return Ok(Vec::new()) };
     let patched = convert::from_cfn(&result, object.properties)?;
-    let patched = masks::filled_plain(program, &patched, object);
+    let patched = masks::filled_plain(merge.new, &patched, object);
 
     let mut lost = Vec::new();
     let mut sent = BTreeSet::new();

@@ -18,7 +18,7 @@ use crate::model::marks::Mark;
 use crate::model::place::{Entries, Object, Place, Shape, present};
 
 /// Patches a declared object that exists in the live model.
-pub(crate) fn members(
+pub(super) fn members(
     patch: &mut Patch,
     object: Object,
     old: &Map,

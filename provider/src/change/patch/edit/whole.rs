@@ -109,7 +109,7 @@ fn keep_masks(merged: &mut Json, old: Option<&Value>, live: &Value) {
 }
 
 /// True unless the old and new values select different object arms of a union.
-pub(crate) fn same_arm(place: Place, old: Option<&Value>, new: &Value) -> bool {
+pub(super) fn same_arm(place: Place, old: Option<&Value>, new: &Value) -> bool {
     let (Type::Union(arms), Some(old)) = (place.ty, old) else { return true };
     match (union::choose(arms, old), union::choose(arms, new)) {
         (Type::Object(one), Type::Object(other)) => one.index() == other.index(),

@@ -15,7 +15,7 @@ use crate::model::place::{Object, Place, Shape, unsecret_mut};
 use crate::state::stored::StoredState;
 
 /// Returns the old inputs with the live alternatives in the values that the update sends, or `None` if there can be none.
-pub(crate) fn take_over(state: &StoredState, update: Update<'_>, live: &Map, object: Object) -> Option<Map> {
+pub(super) fn take_over(state: &StoredState, update: Update<'_>, live: &Map, object: Object) -> Option<Map> {
     let olds = update.old?;
     let news = update.new;
     let may_be_swapped = |(name, old): (&String, &Value)| {

@@ -24,15 +24,15 @@ use crate::model::substitutions;
 use crate::model::updates::{self, FORMATS};
 
 /// The inputs to build a patch from. A value is sent again by omitting it from the old ones.
-pub(crate) struct Inputs<'a> {
+pub(super) struct Inputs<'a> {
     old: Option<Cow<'a, Map>>,
     new: Cow<'a, Map>,
     /// Whether the program removes a write-only value that had an effect.
-    pub(crate) has_removal: bool,
+    pub(super) has_removal: bool,
 }
 
 impl<'a> Inputs<'a> {
-    pub(crate) fn of(resource: Resource, update: Update<'a>, ignore_changes: &IgnoreChanges) -> Self {
+    pub(super) fn of(resource: Resource, update: Update<'a>, ignore_changes: &IgnoreChanges) -> Self {
         let mut new = Cow::Borrowed(update.new);
         let Some(applied) = update.old else { return Self { old: None, new, has_removal: false } };
 
@@ -70,7 +70,7 @@ impl<'a> Inputs<'a> {
         Self { old: Some(old), new, has_removal }
     }
 
-    pub(crate) fn update(&'a self, update: Update<'a>) -> Update<'a> {
+    pub(super) fn update(&'a self, update: Update<'a>) -> Update<'a> {
         Update { old: self.old.as_deref(), new: &self.new, ..update }
     }
 }

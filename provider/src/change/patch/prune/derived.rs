@@ -12,6 +12,7 @@ use value::{Map, Value};
 
 use crate::change::patch::document::Patch;
 use crate::change::patch::live::{LiveObject, LiveValue};
+use crate::change::patch::merge::{Draft, Merge};
 use crate::compare::encodings::{has_encoded_property, is_redundant_encoding};
 use crate::compare::pairing::{By, Pairs};
 use crate::compare::{arn, satisfies};
@@ -106,7 +107,11 @@ fn repeats(source: LiveProperty<'_>, added: LiveProperty<'_>) -> bool {
 }
 
 /// Removes the other encodings and stale references that the operations so far leave in the model.
-pub(crate) fn remove_from_model(patch: &mut Patch, object: Object, given: &Map, actual: LiveObject<'_>) {
+pub(crate) fn remove(merge: &Merge<'_>, draft: &mut Draft) {
+    members(&mut draft.patch, merge.object(), merge.new, merge.unmasked.root());
+}
+
+fn members(patch: &mut Patch, object: Object, given: &Map, actual: LiveObject<'_>) {
     let is_nested = !patch.is_at_root();
     let written: Vec<Property> = sources(object, given)
         .map(|(source, _)| source)
@@ -139,7 +144,7 @@ fn descend(patch: &mut Patch, place: Place, given: Option<&Value>, found: LiveVa
     let given = given.map(Value::unsecret);
     match (place.shape(live), LiveObject::object(Some(found)), model.as_array().zip(live.as_array())) {
         (Shape::Declared(object), Some(actual), _) => {
-            remove_from_model(patch, object, given.and_then(Value::as_object).unwrap_or(&Map::new()), actual);
+            members(patch, object, given.and_then(Value::as_object).unwrap_or(&Map::new()), actual);
         }
         (Shape::Items(element), _, Some((models, items))) if live.any(&has_encoded_property) => {
             let given = given.and_then(Value::as_array).unwrap_or_default();

@@ -1,4 +1,6 @@
 //! The last stage: removes the values that no program wrote, and that must not be sent back.
+//!
+//! [`derived`] and [`siblings`] remove what the changes make stale. The others remove what AWS would reject.
 
 pub(super) mod derived;
 pub(super) mod excluded_entries;

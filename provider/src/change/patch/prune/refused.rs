@@ -22,13 +22,13 @@ use serde_json::Value as Json;
 use value::{Map, PropertyPath, Value};
 
 use super::siblings::is_removable;
+use crate::change::patch::Names;
 use crate::change::patch::document::{Patch, child};
-use crate::change::patch::{Names, Options, Update, verify};
+use crate::change::patch::merge::{Draft, Merge};
 use crate::compare::pairing::{By, Pairs};
 use crate::inputs::validate::model::Rules;
 use crate::model::convert::{self, ConvertError};
 use crate::model::place::{Object, Place, Shape, items, member};
-use crate::model::resource_type::ResourceType;
 use crate::model::updates::{self, NOT_PROTECTIVE, REJECTED_DEFAULTS, Row};
 use crate::state::origins::Origins;
 
@@ -116,32 +116,23 @@ struct Search<'a> {
     changed: &'a HashSet<String>,
 }
 
-/// Adds the removals to a patch that is otherwise complete. `live` is the model under SDK names.
-pub(crate) fn remove(
-    patch: &mut Patch,
-    resource_type: ResourceType,
-    update: Update<'_>,
-    live: &Map,
-    options: Options<'_>,
-    changed: &HashSet<String>,
-) -> Result<(), ConvertError> {
-    let Some(refusal) = options.refusal else { return Ok(()) };
-    let object = Object::of(resource_type);
+/// Adds the removals to a patch that is otherwise complete.
+pub(crate) fn remove(merge: &Merge<'_>, draft: &mut Draft) -> Result<(), ConvertError> {
+    let Some(refusal) = merge.options.refusal else { return Ok(()) };
+    let (resource, object, view) = (merge.resource(), merge.object(), &merge.read);
 
-    let origins = &options.origins(update, live);
-    // The caller reports a patch that does not apply.
-    let Ok(json) = verify::applied(update.model, patch.operations()) else { return Ok(()) };
+    let Some(json) = draft.patch.applied_to(view.model) else { return Ok(()) };
     let patched = convert::from_cfn(&json, object.properties)?.into();
 
-    let [old, new, live] = [update.old, Some(update.new), Some(live)].map(|side| side.cloned().map(Value::from));
+    let [old, new, live] = [merge.old, Some(merge.new), Some(view.live)].map(|side| side.cloned().map(Value::from));
     let site = Site {
         json: &json,
         patched: &patched,
         old: old.as_ref(),
         new: new.as_ref(),
         live: live.as_ref(),
-        origins,
-        rules: Rules::of(options.schema).expanded(&json),
+        origins: merge.origins(view),
+        rules: Rules::of(merge.options.schema).expanded(&json),
         pointer: String::new(),
         path: PropertyPath::new(),
         name: "",
@@ -149,12 +140,12 @@ pub(crate) fn remove(
         protects: false,
     };
 
-    let not_protective =
-        updates::rows(&NOT_PROTECTIVE, resource_type.resource).flat_map(|row| row.paths).copied().collect();
-    let kept = options.kept_paths(resource_type.resource);
+    let not_protective = updates::rows(&NOT_PROTECTIVE, resource).flat_map(|row| row.paths).copied().collect();
+    let kept = merge.kept_paths();
     let message = refusal.message.to_lowercase();
     let is_mentioned = |row: &&Row| row.mentions.is_some_and(|word| message.contains(word));
-    let rejected_defaults = updates::rows(&REJECTED_DEFAULTS, resource_type.resource).filter(is_mentioned).collect();
+    let rejected_defaults = updates::rows(&REJECTED_DEFAULTS, resource).filter(is_mentioned).collect();
+    let Draft { patch, changed, .. } = draft;
     Search { patch, refusal, kept, not_protective, rejected_defaults, changed }.members(object, &site);
     Ok(())
 }

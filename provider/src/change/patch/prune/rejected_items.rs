@@ -4,10 +4,8 @@ use metadata::view::Resource;
 use serde_json::Value as Json;
 use value::Segment;
 
-use crate::change::patch::document::Patch;
-use crate::change::patch::{Update, verify};
+use crate::change::patch::merge::{Draft, Merge};
 use crate::model::updates::{self, REJECTED_ITEMS, Row};
-use crate::state::unlisted::Unlisted;
 
 /// Each row's list, as a JSON pointer.
 fn lists(resource: Resource) -> impl Iterator<Item = (&'static Row, String)> {
@@ -18,22 +16,22 @@ fn is_rejected(row: &Row, item: &Json) -> bool {
     item.as_str().is_some_and(|item| row.items.iter().any(|rejected| rejected.eq_ignore_ascii_case(item)))
 }
 
-/// Keeps those items of the live `model` from stopping the update. AWS adds them again.
-pub(crate) fn exempt(unlisted: &mut [Unlisted], resource: Resource, model: &Json) {
-    for (row, pointer) in lists(resource) {
-        let Some(items) = model.pointer(&pointer).and_then(Json::as_array) else { continue };
+/// Keeps those items of the read from stopping the update. AWS adds them again.
+pub(crate) fn exempt(merge: &Merge<'_>, draft: &mut Draft) {
+    for (row, pointer) in lists(merge.resource()) {
+        let Some(items) = merge.read.model.pointer(&pointer).and_then(Json::as_array) else { continue };
         let is_exempt = |at: &Segment| matches!(at, Segment::Index(at) if items.get(*at).is_some_and(|item| is_rejected(row, item)));
-        for list in unlisted.iter_mut().filter(|list| pointer.split('/').skip(1).eq(&list.cfn_steps)) {
+        for list in draft.unlisted.iter_mut().filter(|list| pointer.split('/').skip(1).eq(&list.cfn_steps)) {
             list.entries.retain(|entry| !is_exempt(&entry.at));
         }
     }
 }
 
 /// Adds the removals to a patch that is otherwise complete.
-pub(crate) fn remove(patch: &mut Patch, resource: Resource, update: Update<'_>) {
-    for (row, pointer) in lists(resource) {
-        // The caller reports a patch that does not apply.
-        let Ok(patched) = verify::applied(update.model, patch.operations()) else { return };
+pub(crate) fn remove(merge: &Merge<'_>, draft: &mut Draft) {
+    let (patch, model) = (&mut draft.patch, merge.read.model);
+    for (row, pointer) in lists(merge.resource()) {
+        let Some(patched) = patch.applied_to(model) else { return };
         let Some(items) = patched.pointer(&pointer).and_then(Json::as_array) else { continue };
         let rest = Vec::from_iter(items.iter().filter(|item| !is_rejected(row, item)).cloned());
         if rest.len() == items.len() {
@@ -43,7 +41,7 @@ pub(crate) fn remove(patch: &mut Patch, resource: Resource, update: Update<'_>) 
         match rest.is_empty() {
             // The service requires at least one item.
             true => patch.discard(outermost_emptied(&patched, &pointer)),
-            false => patch.put(&pointer, rest.into(), update.model),
+            false => patch.put(&pointer, rest.into(), model),
         }
     }
 }

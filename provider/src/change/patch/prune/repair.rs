@@ -21,9 +21,10 @@ use metadata::view::{Resource, Type};
 use serde_json::{Map as JsonMap, Value as Json};
 use value::{Map, Value};
 
+use crate::change::patch::Update;
 use crate::change::patch::document::{Patch, child};
+use crate::change::patch::merge::{Draft, Merge};
 use crate::change::patch::resend::omit;
-use crate::change::patch::{Update, verify};
 use crate::compare::pairing::{By, Pairs};
 use crate::inputs::validate::Schema;
 use crate::inputs::validate::model::{Rules, Written, is_empty};
@@ -35,14 +36,18 @@ use crate::model::updates::{self, EXCLUDED, REJECTED_EMPTY, Row};
 use crate::state::masks;
 
 /// Adds the removals to a patch that is otherwise complete.
+pub(crate) fn remove(merge: &Merge<'_>, draft: &mut Draft) -> Result<(), ConvertError> {
+    remove_invalid_values(&mut draft.patch, merge.resource_type, merge.update(&merge.read), merge.options.schema)
+}
+
+/// [`remove`] without a merge, for the foreign entries of a shared list.
 pub(crate) fn remove_invalid_values(
     patch: &mut Patch,
     resource_type: ResourceType,
     update: Update<'_>,
     schema: Option<&Schema>,
 ) -> Result<(), ConvertError> {
-    // The caller reports a patch that does not apply.
-    let Ok(mut model) = verify::applied(update.model, patch.operations()) else { return Ok(()) };
+    let Some(mut model) = patch.applied_to(update.model) else { return Ok(()) };
     let patched = convert::from_cfn(&model, resource_type.properties())?;
 
     let resource = resource_type.resource;

@@ -13,15 +13,15 @@ use std::collections::HashSet;
 use serde_json::{Map as JsonMap, Value as Json};
 use value::{Map, PropertyPath, Value};
 
+use crate::change::patch::Names;
 use crate::change::patch::document::{Patch, child};
-use crate::change::patch::{Names, Options, Update, verify};
+use crate::change::patch::merge::{Draft, Merge};
 use crate::compare::input_context::InputPath;
 use crate::compare::is_equivalent;
 use crate::compare::pairing::three_way::{ListVersions, Pairing, Partner, has_containers};
 use crate::inputs::validate::model::{Rules, is_empty};
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, present};
-use crate::model::resource_type::ResourceType;
 use crate::state::origins::Origins;
 
 /// One object or list that the new program has, in each of its versions.
@@ -46,59 +46,47 @@ struct Versions<'a> {
     live: Option<&'a Value>,
 }
 
-struct Merge<'a> {
+struct Search<'a> {
     patch: &'a mut Patch,
     /// The paths whose values stay even beside a change.
     kept: Vec<PropertyPath>,
     /// The pointers of the nested objects in which the program changes a property.
-    changed: HashSet<String>,
+    changed: &'a mut HashSet<String>,
 }
 
-/// Adds the removals to a patch that applies the program's changes. `live` is the model under SDK names.
-///
-/// Returns the pointers of the nested objects in which the program changes a property.
-pub(crate) fn remove(
-    patch: &mut Patch,
-    resource_type: ResourceType,
-    update: Update<'_>,
-    live: &Map,
-    options: Options<'_>,
-    at: InputPath<'_>,
-) -> HashSet<String> {
-    let object = Object::of(resource_type);
+/// Adds the removals to a patch that applies the program's changes, and notes the objects that those change.
+pub(crate) fn remove(merge: &Merge<'_>, draft: &mut Draft) {
+    let (object, view) = (merge.object(), &merge.unmasked);
 
     // Most updates change only top-level scalars and tags, beside which nothing goes.
     let is_nested_change = |(name, new): (&String, &Value)| {
         matches!(new.unsecret(), Value::Array(_) | Value::Object(_))
             && object.member(name).1.tags.is_none()
-            && update.old.and_then(|old| old.get(name)) != Some(new)
+            && merge.old.and_then(|old| old.get(name)) != Some(new)
     };
-    if !update.new.iter().any(is_nested_change) {
-        return HashSet::new();
+    if !merge.new.iter().any(is_nested_change) {
+        return;
     }
 
-    let origins = &options.origins(update, live);
-    // The caller reports a patch that does not apply.
-    let Ok(patched) = verify::applied(update.model, patch.operations()) else { return HashSet::new() };
+    let Some(patched) = draft.patch.applied_to(view.model) else { return };
     let site = Site {
-        old: update.old,
-        new: update.new,
-        live,
-        origins,
-        rules: Rules::of(options.schema).expanded(&patched),
+        old: merge.old,
+        new: merge.new,
+        live: view.live,
+        origins: merge.origins(view),
+        rules: Rules::of(merge.options.schema).expanded(&patched),
         pointer: String::new(),
         path: PropertyPath::new(),
-        at,
+        at: merge.transforms.root().second,
     };
 
-    let mut merge = Merge { patch, kept: options.kept_paths(resource_type.resource), changed: HashSet::new() };
+    let mut search = Search { patch: &mut draft.patch, kept: merge.kept_paths(), changed: &mut draft.changed };
     if let Json::Object(patched) = patched {
-        merge.members(object, &site, patched);
+        search.members(object, &site, patched);
     }
-    merge.changed
 }
 
-impl Merge<'_> {
+impl Search<'_> {
     /// Looks for changes in an object and below it. If one of its own properties changes, the filled-in ones go.
     fn members(&mut self, object: Object, site: &Site<'_, Map>, mut patched: JsonMap<String, Json>) {
         let mut has_direct_change = false;
@@ -254,7 +242,7 @@ fn is_changed_inside(new: &Value, live: &Value) -> bool {
 }
 
 /// Whether a live value has no create-only or read-only part, and does not stand for write-only values.
-pub(crate) fn is_removable(place: Place, live: &Value, json: &Json) -> bool {
+pub(super) fn is_removable(place: Place, live: &Value, json: &Json) -> bool {
     // An empty object may stand for write-only values, which its removal would reset.
     let hides_values =
         place.is_write_only() || (place.marks.below(Mark::WriteOnly) && json.is_object() && is_empty(json));

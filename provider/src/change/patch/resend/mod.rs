@@ -1,7 +1,66 @@
 //! The third stage: adds the unchanged values that the handler would otherwise lose.
+//!
+//! [`write_only`] adds those that no read returns, and [`unconfirmed`] those that this read lacks or masks. Both follow the
+//! verdicts of [`omit`].
 
 pub(super) mod omit;
 mod resent_list;
 pub(super) mod restored;
-pub(super) mod unconfirmed;
-pub(super) mod write_only;
+mod unconfirmed;
+mod write_only;
+
+use super::Resend;
+use super::document::Patch;
+use super::merge::{Draft, Merge};
+use crate::model::convert::ConvertError;
+use crate::model::marks::{Cursor, Mark};
+
+/// Does nothing unless there is a reason to write: a change, a removed write-only value, or an earlier failure.
+pub(super) fn add(merge: &Merge<'_>, draft: &mut Draft) -> Result<(), ConvertError> {
+    if draft.patch.is_empty() && merge.options.resend == Resend::WithChanges && !merge.has_removal {
+        return Ok(());
+    }
+
+    draft.omitted = omitted_beside_tags(merge, &draft.patch)?;
+    add_except(merge, &mut draft.patch, &draft.omitted)?;
+    if draft.patch.is_empty() && merge.has_removal {
+        restate_one(merge, &mut draft.patch);
+    }
+    Ok(())
+}
+
+/// Adds the unchanged values that the read does not show, except for the `omitted` properties.
+fn add_except(merge: &Merge<'_>, patch: &mut Patch, omitted: &[&'static str]) -> Result<(), ConvertError> {
+    let verdicts = omit::Verdicts::of(merge.resource(), merge.update(&merge.unmasked), merge.options, omitted);
+    write_only::add(merge, patch, &verdicts)?;
+    unconfirmed::add(merge, patch, &verdicts)
+}
+
+/// The paths of the `tags-only` rows, if the program's `changes` and all other resent values are tags.
+fn omitted_beside_tags(merge: &Merge<'_>, changes: &Patch) -> Result<Vec<&'static str>, ConvertError> {
+    let resource = merge.resource();
+    let tags = resource.tags().and_then(|tags| resource.properties().get(tags.property));
+    let has_only_tags = |patch: &Patch| tags.is_some_and(|tags| patch.is_within(tags.cfn_name()));
+    let paths = omit::beside_tags(resource, merge.update(&merge.unmasked), merge.options);
+    if paths.is_empty() || merge.has_removal || !has_only_tags(changes) {
+        return Ok(Vec::new());
+    }
+
+    let mut others = Patch::default();
+    add_except(merge, &mut others, &paths)?;
+    Ok(if has_only_tags(&others) { paths } else { Vec::new() })
+}
+
+/// Sets one updatable value to what it is, preferably a scalar, because an empty patch would not be sent.
+fn restate_one(merge: &Merge<'_>, patch: &mut Patch) {
+    let (object, model) = (merge.object(), merge.unmasked.model);
+    let is_free = |marks: Cursor| {
+        let restrictions = [Mark::CreateOnly, Mark::ReadOnly, Mark::Conditional, Mark::WriteOnly];
+        restrictions.into_iter().all(|mark| !marks.covered(mark) && !marks.below(mark))
+    };
+    let free = object.properties.iter().filter(|property| property.input() && is_free(object.place(*property).marks));
+    let present = free.filter_map(|property| Some((property.cfn_name(), model.get(property.cfn_name())?)));
+    if let Some((name, json)) = present.min_by_key(|(_, json)| json.is_null() || json.is_array() || json.is_object()) {
+        patch.at(name, |patch| patch.replace(json.clone()));
+    }
+}

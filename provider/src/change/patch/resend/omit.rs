@@ -13,7 +13,7 @@ use crate::model::updates::{self, NOT_RESENT, RESENT, Row, Target, UNCHANGEABLE}
 
 /// The effect of a `not-resent` or `resent` row on one update.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Verdict {
+pub(super) enum Verdict {
     Omit,
     Send,
     /// The model needs the object, but none of its values.
@@ -21,15 +21,15 @@ pub(crate) enum Verdict {
 }
 
 /// The verdicts of the rows that apply to one update. A row's path is a JSON pointer without the leading `/`.
-pub(crate) struct Verdicts {
+pub(super) struct Verdicts {
     by_path: Vec<(&'static str, Verdict)>,
     /// The paths of the `not-resent` rows among them.
-    pub(crate) not_resent: Vec<&'static str>,
+    pub(super) not_resent: Vec<&'static str>,
 }
 
 impl Verdicts {
     /// `omitted` has the paths of the `tags-only` rows, if those apply.
-    pub(crate) fn of(resource: Resource, update: Update<'_>, options: Options<'_>, omitted: &[&'static str]) -> Self {
+    pub(super) fn of(resource: Resource, update: Update<'_>, options: Options<'_>, omitted: &[&'static str]) -> Self {
         let mut by_path = Vec::from_iter(omitted.iter().map(|path| (*path, Verdict::Omit)));
         for row in rows(resource, update).filter(|row| !row.tags_only) {
             for path in row.paths {
@@ -44,7 +44,7 @@ impl Verdicts {
     }
 
     /// The verdict for a path. The ancestors of a value that is sent count as sent.
-    pub(crate) fn at(&self, pointer: &str) -> Option<Verdict> {
+    pub(super) fn at(&self, pointer: &str) -> Option<Verdict> {
         let pointer = pointer.strip_prefix('/')?;
         self.by_path.iter().find_map(|(path, verdict)| match path.strip_prefix(pointer)? {
             "" => Some(*verdict),
@@ -55,7 +55,7 @@ impl Verdicts {
 }
 
 /// The paths that an update omits if it sends nothing but tags: all those of the `tags-only` rows, or none.
-pub(crate) fn beside_tags(resource: Resource, update: Update<'_>, options: Options<'_>) -> Vec<&'static str> {
+pub(super) fn beside_tags(resource: Resource, update: Update<'_>, options: Options<'_>) -> Vec<&'static str> {
     // Cloud Control validates what the read has in place of the value, which may lack a required write-only part.
     let can_stay = |path: &&str| {
         let Some(target) = updates::resolve(resource, path) else { return false };

@@ -15,6 +15,7 @@ use crate::change::patch::cfn_member;
 use crate::change::patch::conflict::{Conflict, ConflictKind, has_write_only_secret};
 use crate::change::patch::edit::{lookalikes, whole};
 use crate::change::patch::live::{Found, LiveValue};
+use crate::change::patch::merge::Merge;
 use crate::compare::input_context::{At, InputPath};
 use crate::compare::pairing::{By, Pairs};
 use crate::compare::{Comparison, Hidden, choices, satisfies};
@@ -28,18 +29,11 @@ use crate::state::stored::Evidence;
 use crate::state::write_only::is_all_write_only;
 use crate::state::{masks, reads, refresh};
 
-/// What the state knows about the reads before this update.
-pub(crate) struct History<'a> {
-    pub(crate) evidence: Evidence,
-    /// The origins of the unwritten values in the live model.
-    pub(crate) origins: Origins,
-    pub(crate) ignore_changes: &'a IgnoreChanges,
-}
-
 /// The history of one value of the program.
 #[derive(Clone)]
-pub(crate) struct Site<'a> {
-    history: &'a History<'a>,
+pub(super) struct Site<'a> {
+    evidence: &'a Evidence,
+    ignore_changes: &'a IgnoreChanges,
     /// The value that the stored read has returned, or should have returned.
     returned: Option<&'a Value>,
     /// The value as AWS returned it after the write, if that differs from the input.
@@ -48,7 +42,7 @@ pub(crate) struct Site<'a> {
     path: PropertyPath,
 }
 
-pub(crate) enum Obstacle {
+pub(super) enum Obstacle {
     Conflict(Conflict),
     Unconvertible(ConvertError),
 }
@@ -60,23 +54,25 @@ impl From<ConvertError> for Obstacle {
 }
 
 impl<'a> Site<'a> {
-    /// The site at a path that leads through no list.
-    pub(crate) fn at(history: &'a History<'a>, path: &PropertyPath) -> Self {
-        let Evidence { returned, form, tentative_form, .. } = &history.evidence;
+    /// The site at a path that leads through no list. Returns `None` without a state.
+    pub(super) fn at(merge: &'a Merge<'_>, path: &PropertyPath) -> Option<Self> {
+        let evidence = merge.evidence(&merge.unmasked)?;
+        let Evidence { returned, form, tentative_form, .. } = evidence;
         let keys =
             path.segments().iter().filter_map(|step| if let Segment::Key(key) = step { Some(key) } else { None });
-        Self {
-            history,
+        Some(Self {
+            evidence,
+            ignore_changes: merge.options.ignore_changes,
             returned: reads::value_at(returned, path),
             form: reads::value_at(form, path).or_else(|| reads::value_at(tentative_form, path)),
-            origins: keys.fold(&history.origins, |origins, key| origins.part(key)),
+            origins: keys.fold(merge.origins(&merge.unmasked), |origins, key| origins.part(key)),
             path: path.clone(),
-        }
+        })
     }
 
     fn member(&self, name: &str) -> Self {
         let [returned, form] = [self.returned, self.form].map(|side| member(side, name));
-        Self { history: self.history, returned, form, origins: self.origins.part(name), path: self.path.join(name) }
+        Self { returned, form, origins: self.origins.part(name), path: self.path.join(name), ..*self }
     }
 
     fn conflict(&self, kind: ConflictKind) -> Obstacle {
@@ -84,14 +80,14 @@ impl<'a> Site<'a> {
     }
 
     /// Whether someone has removed a value that the read lacks.
-    pub(crate) fn was_removed(&self, new: &Value, place: Place) -> bool {
+    pub(super) fn was_removed(&self, new: &Value, place: Place) -> bool {
         !is_all_write_only(new, place) && !self.is_as_written(new, place, None, InputPath::NOWHERE)
     }
 
     /// Whether the program's value is what AWS made of our write: a refresh accepts it, or AWS did not apply the write.
     fn is_as_written(&self, new: &Value, place: Place, actual: Found<'_>, at: InputPath<'_>) -> bool {
         let live = actual.map(|actual| actual.live);
-        self.history.evidence.was_unapplied(&self.path)
+        self.evidence.was_unapplied(&self.path)
             || refresh::part(new, live, self.returned, place, at).is_some_and(|it| equal_ignoring_secrets(&it, new))
             || self.form.zip(live).is_some_and(|(form, live)| reads::are_same(form, live, place))
     }
@@ -101,11 +97,11 @@ impl<'a> Site<'a> {
     }
 
     fn is_under_ignore_changes(&self) -> bool {
-        self.history.ignore_changes.overlaps(&self.path)
+        self.ignore_changes.overlaps(&self.path)
     }
 
     /// The value to send for `new`. Returns `None` if nothing can be sent.
-    pub(crate) fn value(
+    pub(super) fn value(
         &self,
         new: &Value,
         place: Place,
@@ -198,7 +194,7 @@ impl<'a> Site<'a> {
         }
         // The state does not remember the keys that a map has lost.
         let was_never_returned = self.returned.is_none() && matches!(parent, Shape::Declared(_));
-        was_never_returned || (self.history.evidence.was_unapplied(&self.path) && !self.is_under_ignore_changes())
+        was_never_returned || (self.evidence.was_unapplied(&self.path) && !self.is_under_ignore_changes())
     }
 
     /// The live elements in their order, each with the hidden values of the program's element that it clearly is.
@@ -226,14 +222,14 @@ impl<'a> Site<'a> {
         for (index, item) in new.iter().enumerate() {
             let partner = new_to_live.second_index(index);
             let site = Site {
-                history: self.history,
                 returned: new_to_returned.second_of(index),
                 form: new_to_form.second_of(index),
                 origins: partner.map_or(self.origins, |at| self.origins.part(&at.to_string())),
                 path: self.path.join(index),
+                ..*self
             };
             let was_never_returned =
-                (self.form.is_some() && site.form.is_none()) || self.history.evidence.was_unapplied(&site.path);
+                (self.form.is_some() && site.form.is_none()) || self.evidence.was_unapplied(&site.path);
             let may_be_stranger =
                 has_masked_stranger || (!strangers.is_empty() && element.touches(item, Mark::WriteOnly));
             // A lookalike is sent in place of its partner, which must therefore not be someone else's entry.

@@ -14,21 +14,21 @@
 use metadata::view::Type;
 use serde_json::Value as Json;
 use value::equality::equal_ignoring_secrets;
-use value::{Map, PropertyPath, Value};
+use value::{PropertyPath, Value};
 
 use super::omit::{Verdict, Verdicts};
 use crate::change::patch::document::{Patch, child, overlap};
 use crate::change::patch::edit::{walk, whole};
 use crate::change::patch::live::{Found, LiveObject, LiveValue};
-use crate::change::patch::{Options, cfn_member, verify};
+use crate::change::patch::merge::Merge;
+use crate::change::patch::{cfn_member, verify};
 use crate::compare::input_context::At;
 use crate::compare::pairing::{By, Pairs};
 use crate::compare::{Comparison, Hidden};
 use crate::model::convert::{ConvertError, Select, value_to_cfn};
 use crate::model::ignore_changes::IgnoreChanges;
 use crate::model::marks::Mark;
-use crate::model::place::{Object, Place, Shape, items, member, present};
-use crate::model::resource_type::ResourceType;
+use crate::model::place::{Place, Shape, items, member, present};
 use crate::model::updates::{self, ACTIONS, CONDITIONAL, Only, UNCHANGEABLE};
 use crate::state::masks;
 use crate::state::stored::Evidence;
@@ -57,34 +57,25 @@ struct Sender<'a> {
 }
 
 /// Adds the values to a patch that changes something else. Without a state, only masks are found.
-pub(crate) fn resend(
-    patch: &mut Patch,
-    resource_type: ResourceType,
-    new: &Map,
-    actual: LiveObject<'_>,
-    verdicts: &Verdicts,
-    options: Options<'_>,
-) -> Result<(), ConvertError> {
-    let resource = resource_type.resource;
-    let object = Object::of(resource_type);
+pub(super) fn add(merge: &Merge<'_>, patch: &mut Patch, verdicts: &Verdicts) -> Result<(), ConvertError> {
+    let (resource, object, actual) = (merge.resource(), merge.object(), merge.masked.root());
 
     // A property needs no visit if the patch already sets it or the read confirms it.
     let is_open = |(name, new): &(&String, &Value)| {
         let is_sent = object.member(name).0.is_some_and(|property| patch.sets(&child("", property.cfn_name())));
         !is_sent && !actual.live.get(*name).is_some_and(|live| equal_ignoring_secrets(new, live))
     };
-    let open: Vec<_> = new.iter().filter(is_open).collect();
+    let open: Vec<_> = merge.new.iter().filter(is_open).collect();
     if open.is_empty() {
         return Ok(());
     }
 
-    let evidence = options.state.map(|state| state.evidence(actual.live));
-    let evidence = evidence.as_ref();
+    let evidence = merge.evidence(&merge.masked);
     let tables = [&ACTIONS[..], &CONDITIONAL, &UNCHANGEABLE];
     let sender = Sender {
         verdicts,
         evidence,
-        ignore_changes: options.ignore_changes,
+        ignore_changes: merge.options.ignore_changes,
         exempt: tables
             .into_iter()
             .flat_map(|table| updates::rows(table, resource))

@@ -7,45 +7,34 @@
 //! Conditionally create-only values are not resent without a verdict for it. The handler's previous model lacks them,
 //! so it would see a change and reject the update, as for the snapshot that a database was restored from.
 
-use std::cell::OnceCell;
-
 use value::{Map, PropertyPath, Value};
 
 use super::omit::{Verdict, Verdicts};
-use super::resent_list::{History, Obstacle, Site};
+use super::resent_list::{Obstacle, Site};
+use crate::change::patch::cfn_member;
 use crate::change::patch::document::Patch;
 use crate::change::patch::edit::whole;
 use crate::change::patch::live::{Found, LiveObject, LiveValue};
-use crate::change::patch::{Options, Update, cfn_member};
+use crate::change::patch::merge::Merge;
 use crate::compare::input_context::InputPath;
 use crate::model::convert::to_cfn::empty_like;
 use crate::model::convert::{ConvertError, Select, value_to_cfn};
 use crate::model::marks::Mark;
-use crate::model::place::{Object, Place, Shape};
+use crate::model::place::{Place, Shape};
 
 /// Adds the write-only values of the program to a patch.
-pub(crate) fn add(
-    patch: &mut Patch,
-    verdicts: &Verdicts,
-    object: Object,
-    (update, options): (Update<'_>, Options<'_>),
-    actual: LiveObject<'_>,
-    at: InputPath<'_>,
-) -> Result<(), ConvertError> {
+pub(super) fn add(merge: &Merge<'_>, patch: &mut Patch, verdicts: &Verdicts) -> Result<(), ConvertError> {
+    let object = merge.object();
     if !object.marks().below(Mark::WriteOnly) {
         return Ok(());
     }
-    let sender = Sender { verdicts, update, options, live: actual.live, history: OnceCell::new() };
-    sender.members(patch, Shape::Declared(object), update.new, actual, &PropertyPath::new(), at)
+    let (actual, at) = (merge.unmasked.root(), merge.transforms.root().second);
+    Sender { merge, verdicts }.members(patch, Shape::Declared(object), merge.new, actual, &PropertyPath::new(), at)
 }
 
 struct Sender<'a> {
+    merge: &'a Merge<'a>,
     verdicts: &'a Verdicts,
-    update: Update<'a>,
-    options: Options<'a>,
-    live: &'a Map,
-    /// Only the few types with write-only values in lists need it.
-    history: OnceCell<History<'a>>,
 }
 
 impl Sender<'_> {
@@ -92,7 +81,7 @@ impl Sender<'_> {
         let Some(found) = actual else {
             // Add the first missing ancestor as a whole, unless that would bring back a list that someone has removed.
             let was_removed =
-                has_resent_list(new, place) && self.site(path).is_some_and(|it| it.was_removed(new, place));
+                has_resent_list(new, place) && Site::at(self.merge, path).is_some_and(|it| it.was_removed(new, place));
             if !was_removed && let Some(json) = value_to_cfn(new, place, Select::Updatable)? {
                 patch.add(json);
             }
@@ -126,7 +115,7 @@ impl Sender<'_> {
         at: InputPath<'_>,
     ) -> Result<(), ConvertError> {
         let from_program = || whole::merged(place, Some(new), new, actual, at);
-        let list = match self.site(path).map(|site| site.value(new, place, actual, at)) {
+        let list = match Site::at(self.merge, path).map(|site| site.value(new, place, actual, at)) {
             None => from_program()?,
             Some(Ok(list)) => list,
             Some(Err(Obstacle::Unconvertible(error))) => return Err(error),
@@ -142,17 +131,6 @@ impl Sender<'_> {
         }
         Ok(())
     }
-
-    /// Returns `None` without a state.
-    fn site(&self, path: &PropertyPath) -> Option<Site<'_>> {
-        let state = self.options.state?;
-        let history = self.history.get_or_init(|| History {
-            evidence: state.evidence(self.live),
-            origins: self.options.origins(self.update, self.live),
-            ignore_changes: self.options.ignore_changes,
-        });
-        Some(Site::at(history, path))
-    }
 }
 
 /// Whether the value is or contains a readable list with a write-only value.
@@ -164,7 +142,7 @@ fn has_resent_list(value: &Value, place: Place) -> bool {
 }
 
 /// Whether the value contains a write-only value that is resent by default.
-pub(crate) fn has_resendable_value(value: &Value, place: Place) -> bool {
+pub(super) fn has_resendable_value(value: &Value, place: Place) -> bool {
     if place.is_fixed() || value.is_null() {
         return false;
     }
