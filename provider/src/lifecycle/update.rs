@@ -191,11 +191,16 @@ impl<T: CloudControl> Updater<'_, T> {
             self.cloud.warn(self.calls.update.urn, &warning).await;
         }
 
-        let restored = self.only_restored(&state, write, &model);
-        let keeps_mark = restored.as_ref().is_some_and(|restored| restored.are_ignored);
+        // The mark of an earlier failure stays if the program ignores all that it would send, and nothing else is sent.
+        let restored = self.restored(&state, write);
+        let is_ignored = restored.as_ref().is_some_and(|restored| restored.are_ignored);
+        let idle = is_ignored.then(|| self.idle_without_mark(&state, write, &model)).flatten();
+        let keeps_mark = idle.is_some();
         let state = if keeps_mark { Cow::Owned(state.into_owned().without_unsent()) } else { state };
+        // Otherwise only an error says whether the mark was the reason to send, which takes a second patch of this read.
+        let restored = restored.filter(|_| !is_ignored).map(|restored| (restored, model.clone()));
 
-        let Sent { outcome, preserved } = self.send(&state, write, model).await?;
+        let Sent { outcome, preserved } = self.send(&state, write, model, idle).await?;
         let sent = preserved.as_ref().map_or(write, |it| Write { old: &it.old, new: &it.new, ..write });
         for warning in preserved.iter().flat_map(|preserved| advice::ignored::warnings(preserved, &self.plan)) {
             self.cloud.warn(self.calls.update.urn, &warning).await;
@@ -232,6 +237,8 @@ impl<T: CloudControl> Updater<'_, T> {
             }
             UpdateOutcome::Failed { base, failure, open_request } => {
                 let open_request = open_request.or(still_open.filter(|_| !failure.error.accepted).map(str::to_owned));
+                let restored = restored
+                    .and_then(|(restored, model)| self.idle_without_mark(&state, write, &model).map(|_| restored));
                 let (partial, message) = self.failed(&state, write, &base, failure, open_request, restored)?;
                 (partial, Some(message))
             }
@@ -280,14 +287,21 @@ impl<T: CloudControl> Updater<'_, T> {
         Intent { resource_type, schema: self.schema, state, plan: &self.plan, old, new, ignore_changes }
     }
 
-    /// The inputs that the mark of an earlier failure sends, if the update has nothing else to send.
-    fn only_restored(&self, state: &StoredState, write: Write<'_>, model: &Model) -> Option<Restored> {
-        let unmarked = state.awaits_restore().then(|| state.clone().without_unsent())?;
-        let decision = patch::decide(self.intent(&unmarked, write), model, None).ok()?;
+    /// The inputs that the mark of an earlier failure sends, if there are any.
+    fn restored(&self, state: &StoredState, write: Write<'_>) -> Option<Restored> {
+        if !state.awaits_restore() {
+            return None;
+        }
         let masked = state.masked_inputs(write.live).map(|masked| masked.paths()).unwrap_or_default();
-        matches!(decision, Decision::Send { patch, .. } if patch.is_empty())
-            .then(|| Restored::of(self.resource_type, state, masked, &self.sides.ignore_changes))
+        Some(Restored::of(self.resource_type, state, masked, &self.sides.ignore_changes))
             .filter(|restored| !restored.paths.is_empty())
+    }
+
+    /// The decision for a state without that mark, if it is to send nothing.
+    fn idle_without_mark(&self, state: &StoredState, write: Write<'_>, model: &Model) -> Option<Decision> {
+        let unmarked = state.clone().without_unsent();
+        let decision = patch::decide(self.intent(&unmarked, write), model, None).ok();
+        decision.filter(|decision| matches!(decision, Decision::Send { patch, .. } if patch.is_empty()))
     }
 
     async fn read(&self) -> Result<Model, UpdateError> {
@@ -304,7 +318,14 @@ impl<T: CloudControl> Updater<'_, T> {
         convert::from_cfn(model, resource.properties()).map_err(|error| unconvertible(resource, &error))
     }
 
-    async fn send(&self, state: &StoredState, write: Write<'_>, model: Model) -> Result<Sent, Failure> {
+    /// `decided` is the decision for `model`, if the caller has it.
+    async fn send(
+        &self,
+        state: &StoredState,
+        write: Write<'_>,
+        model: Model,
+        mut decided: Option<Decision>,
+    ) -> Result<Sent, Failure> {
         let resource = self.resource_type.resource;
         let secrets = self.secrets(state, write.new, [write.live.clone()]);
         let update = cloud_control::Operation { secrets: Some(&secrets), ..self.calls.update.clone() };
@@ -316,7 +337,8 @@ impl<T: CloudControl> Updater<'_, T> {
         let patch = |model: &Model, message: Option<&str>| {
             let names = |name: &str| message.is_some_and(|message| advice::refusal::names(message, resource, name));
             let refusal = message.map(|message| Refusal { message, names: &names });
-            match patch::decide(intent, model, refusal).map_err(|error| unconvertible(resource, &error))? {
+            let decision = decided.take().map_or_else(|| patch::decide(intent, model, refusal), Ok);
+            match decision.map_err(|error| unconvertible(resource, &error))? {
                 Decision::Send { patch, preserved, overwritten } => {
                     unreadable.extend(patch.unreadable().iter().copied());
                     sent = preserved;
