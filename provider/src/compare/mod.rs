@@ -310,6 +310,14 @@ impl Comparison {
     }
 }
 
+/// Whether both are absent, or equal apart from secret marks.
+pub(crate) fn is_equal(one: Option<&Value>, other: Option<&Value>) -> bool {
+    match one.zip(other) {
+        Some((one, other)) => value::equality::equal_ignoring_secrets(one, other),
+        None => one.or(other).is_none(),
+    }
+}
+
 /// Whether two inputs, or two reads, mean the same. Secret marks do not count, and no property transform applies.
 pub(crate) fn is_equivalent(one: &Value, other: &Value, place: Place) -> bool {
     Comparison::desired(Secrecy::Ignored).matches(one, other, place)

@@ -3,6 +3,17 @@
 //! Handlers report SUCCESS for requests that they ignore in part. Adding `objectLockEnabled` to a bucket changes nothing,
 //! and removing `maxSessionDuration` from a role keeps its value. Only the read after the write shows that.
 //!
+//! A new input is not compared with that read, which may have AWS's form of it, but with `applied`: the input that a
+//! refresh would store. For example, an update and its read give:
+//!
+//! | property | `old` | `new` | `after` | `applied` | finding |
+//! |---|---|---|---|---|---|
+//! | `retention` | 7 | 30 | 7 | 7 | ineffective |
+//! | `period` | `30 minutes` | `60 minutes` | `1 hour` | `60 minutes` | none: it is AWS's form |
+//! | `description` | `a` | `b` | absent | `b` | unconfirmed: AWS may never return it |
+//! | `maxSessionDuration` | 7200 | absent | 7200 | absent | retained |
+//! | `limits`, a map | `{a: 1}` | `{a: 1, b: 2}` | `{a: 9, b: 2}` | `{a: 9, b: 2}` | none: `a` is drift, and was not edited |
+//!
 //! Some cases are not found:
 //!
 //! - A property that was removed from a list element is reported only if its other values identify the element, and
@@ -20,9 +31,9 @@ use super::last_write::is_another_value;
 use super::stored::StoredState;
 use super::{expected, is_empty};
 use crate::compare::pairing::{By, Fallback, Pairs};
-use crate::compare::{hints, is_default, matching, satisfies};
+use crate::compare::{hints, is_default, is_equal, matching, satisfies};
 use crate::model::marks::Mark;
-use crate::model::place::{Object, Place, Shape, present};
+use crate::model::place::{Object, Place, Shape, items, present};
 use crate::model::resource_type::ResourceType;
 
 /// Property paths whose change AWS does not show.
@@ -36,14 +47,15 @@ pub(crate) struct Unapplied {
     pub(crate) retained: Vec<(String, Option<String>)>,
 }
 
-/// One path around a write.
+/// The resource, or one value of it, around a write.
 #[derive(Clone, Copy)]
-struct Versions<'a> {
-    old: Option<&'a Value>,
-    new: Option<&'a Value>,
+struct Versions<T> {
+    old: T,
+    new: T,
     /// The input that a refresh would store.
-    applied: Option<&'a Value>,
-    live: Option<&'a Value>,
+    applied: T,
+    /// The read after the write.
+    after: T,
 }
 
 impl Unapplied {
@@ -51,12 +63,12 @@ impl Unapplied {
     pub(crate) fn of_create(state: &StoredState, resource_type: ResourceType) -> Self {
         let object = Object::of(resource_type);
         let mut unapplied = Self::of_update(&Map::new(), state, object);
-        let (Some(inputs), live) = (state.inputs(), state.outputs()) else { return unapplied };
-        let absent = expected::after_create(inputs, live, object);
+        let (Some(inputs), after) = (state.inputs(), state.outputs()) else { return unapplied };
+        let absent = expected::after_create(inputs, after, object);
         for (name, input) in inputs {
             let place = object.member(name).1;
             let differs = |actual: &Value| is_another_value(resource_type, input.unsecret(), actual.unsecret(), place);
-            if absent.contains_key(name) || (place.is_immutable() && live.get(name).is_some_and(differs)) {
+            if absent.contains_key(name) || (place.is_immutable() && after.get(name).is_some_and(differs)) {
                 unapplied.unconfirmed.push(name.clone());
             }
         }
@@ -66,13 +78,13 @@ impl Unapplied {
     /// Compares the state after an update with the inputs that were applied before it.
     pub(crate) fn of_update(olds: &Map, state: &StoredState, object: Object) -> Self {
         let mut unapplied = Self::default();
-        let (Some(news), live) = (state.inputs(), state.outputs()) else { return unapplied };
+        let (Some(news), after) = (state.inputs(), state.outputs()) else { return unapplied };
         // Fast path: most reads repeat the inputs.
-        let is_repeated = news.iter().all(|(name, input)| live.get(name) == Some(input));
-        let applied = if is_repeated { None } else { Some(state.applied(live)) };
-        let listed = state.listed(olds, live);
-        let maps = [olds, news, applied.as_ref().unwrap_or(news), &listed];
-        unapplied.members(maps, Shape::Declared(object), &PropertyPath::new());
+        let is_repeated = news.iter().all(|(name, input)| after.get(name) == Some(input));
+        let applied = if is_repeated { None } else { Some(state.applied(after)) };
+        let listed = state.listed(olds, after);
+        let versions = Versions { old: olds, new: news, applied: applied.as_ref().unwrap_or(news), after: &*listed };
+        unapplied.members(versions, Shape::Declared(object), &PropertyPath::new());
         unapplied
     }
 
@@ -81,124 +93,137 @@ impl Unapplied {
         self.ineffective.is_empty() && self.retained.is_empty()
     }
 
-    fn members(&mut self, maps: [&Map; 4], shape: Shape, path: &PropertyPath) {
-        let [olds, news, ..] = maps;
-        for name in news.keys().chain(olds.keys().filter(|name| !news.contains_key(*name))) {
+    fn members(&mut self, versions: Versions<&Map>, shape: Shape, path: &PropertyPath) {
+        let Versions { old, new, .. } = versions;
+        for name in new.keys().chain(old.keys().filter(|name| !new.contains_key(*name))) {
             let Some(place) = shape.part(name) else { continue };
             let property = if let Shape::Declared(object) = shape { object.member(name).0 } else { None };
-            let [old, new, applied, live] = maps.map(|members| present(members.get(name)));
-            self.value(Versions { old, new, applied, live }, place, property, &path.join(name.as_str()));
+            self.value(versions.map(|members| present(members.get(name))), place, property, &path.join(name.as_str()));
         }
     }
 
-    fn value(&mut self, versions: Versions<'_>, place: Place, property: Option<Property>, path: &PropertyPath) {
-        let Versions { old, new, applied, live } = versions;
-        let is_unchanged = old.zip(new).is_some_and(|(old, new)| equal_ignoring_secrets(old, new));
-        if is_unchanged || place.is_write_only() || place.marks.covered(Mark::ReadOnly) {
+    fn value(
+        &mut self,
+        versions: Versions<Option<&Value>>,
+        place: Place,
+        property: Option<Property>,
+        path: &PropertyPath,
+    ) {
+        let Versions { old, new, applied, after } = versions;
+        if is_equal(old, new) || place.is_write_only() || place.marks.covered(Mark::ReadOnly) {
             return;
         }
 
-        // The keys of a secret object stay out of messages, because it does not match these patterns.
-        if let (Some(input @ Value::Object(_)), Some(Value::Object(_))) = (new.or(old), live)
-            && let shape @ Shape::Declared(_) = place.shape(input)
-            && !old.is_some_and(Value::is_secret)
-        {
+        if let Some(shape) = versions.shape_to_judge_by_property(place) {
             let none = Map::new();
-            let maps = [old, new, applied, live].map(|value| value.and_then(|value| value.unsecret().as_object()));
-            return self.members(maps.map(|members| members.unwrap_or(&none)), shape, path);
+            let objects = versions.map(|value| value.and_then(|value| value.unsecret().as_object()).unwrap_or(&none));
+            return self.members(objects, shape, path);
         }
 
-        self.retained_in_elements(versions, place, path);
-        if let Some((new, applied)) = new.zip(applied)
-            && is_sent_part_applied((old, new), applied, place)
-        {
-            return;
-        }
-
-        match (old, new, live) {
-            (_, Some(new), _) if applied.is_none_or(|applied| !equal_ignoring_secrets(applied, new)) => {
+        self.find_retained_in_elements(versions, place, path);
+        match (old, new, after) {
+            (_, Some(new), _) if !applied.is_some_and(|applied| shows_edit(old, new, applied, place)) => {
                 self.ineffective.push(path.to_string());
             }
-            (Some(_), Some(new), None) if expected::is_expected(new, place, property) => {
+            (Some(_), Some(input), None) if is_equal(new, applied) && expected::is_expected(input, place, property) => {
                 self.unconfirmed.push(path.to_string());
             }
-            (Some(old), None, Some(live)) if is_retained(old, live, place, property) => {
-                let is_printable = !old.contains_secret() && !live.contains_secret();
-                self.retained.push((path.to_string(), hints::as_text(live).filter(|_| is_printable).map(Into::into)));
+            (Some(old), None, Some(after)) if is_retained(old, after, place, property) => {
+                let is_printable = !old.contains_secret() && !after.contains_secret();
+                self.retained.push((path.to_string(), hints::as_text(after).filter(|_| is_printable).map(Into::into)));
             }
             _ => {}
         }
     }
 
-    /// Finds the retained values in the edited elements of a list. A position alone does not identify an element.
-    fn retained_in_elements(&mut self, versions: Versions<'_>, place: Place, path: &PropertyPath) {
-        let (Some(Value::Array(olds)), Some(list @ Value::Array(news)), Some(Value::Array(live))) =
-            (versions.old, versions.new, versions.live)
+    /// Searches the edited elements of a list. A position alone does not identify an element.
+    fn find_retained_in_elements(&mut self, versions: Versions<Option<&Value>>, place: Place, path: &PropertyPath) {
+        let (Some(Value::Array(olds)), Some(list @ Value::Array(news)), Some(Value::Array(afters))) =
+            (versions.old, versions.new, versions.after)
         else {
             return;
         };
         let Shape::Items(element) = place.shape(list) else { return };
-        if news == live || place.holds_tags() {
+        if news == afters || place.holds_tags() {
             return;
         }
 
         let unchanged: HashSet<_> = olds.iter().map(matching::hash).collect();
-        let [new_to_old, new_to_live] =
-            [olds, live].map(|other| Pairs::of(news, other, element, By::UniqueString(Fallback::None)));
+        let [new_to_old, new_to_after] =
+            [olds, afters].map(|other| Pairs::of(news, other, element, By::UniqueString(Fallback::None)));
         for (index, new) in news.iter().enumerate().filter(|(_, new)| !unchanged.contains(&matching::hash(new))) {
-            let (old @ Some(_), live @ Some(_)) = (new_to_old.second_of(index), new_to_live.second_of(index)) else {
+            let (Some(old), Some(after)) = (new_to_old.second_of(index), new_to_after.second_of(index)) else {
                 continue;
             };
-            let versions = Versions { old, new: Some(new), applied: Some(new), live };
+            // The caller judges the list's additions and changes as a whole, so only removals count here.
             let mut found = Self::default();
-            found.value(versions, element, None, &path.join(index));
+            found.value(Versions { old, new, applied: new, after }.map(Some), element, None, &path.join(index));
             self.retained.append(&mut found.retained);
         }
     }
 }
 
-/// Whether a map or list differs from the program's only in entries that the write did not change.
-fn is_sent_part_applied((old, new): (Option<&Value>, &Value), applied: &Value, place: Place) -> bool {
+impl<T> Versions<T> {
+    fn map<U>(self, part: impl FnMut(T) -> U) -> Versions<U> {
+        let [old, new, applied, after] = [self.old, self.new, self.applied, self.after].map(part);
+        Versions { old, new, applied, after }
+    }
+}
+
+impl Versions<Option<&Value>> {
+    /// The shape of a declared object that the read has too. A secret one is judged whole, so that no message has its keys.
+    fn shape_to_judge_by_property(self, place: Place) -> Option<Shape> {
+        let (Some(input @ Value::Object(_)), Some(Value::Object(_))) = (self.new.or(self.old), self.after) else {
+            return None;
+        };
+        let shape = place.shape(input);
+        (matches!(shape, Shape::Declared(_)) && !self.old.is_some_and(Value::is_secret)).then_some(shape)
+    }
+}
+
+/// Whether `applied` has all that the edit from `old` to `new` changes. A map or list may differ in its other entries.
+fn shows_edit(old: Option<&Value>, new: &Value, applied: &Value, place: Place) -> bool {
     let (old, new, applied) = (old.map(Value::unsecret), new.unsecret(), applied.unsecret());
     match (new, applied, place.shape(new)) {
-        _ if equal_ignoring_secrets(new, applied) || place.may_hold_policy() => false,
-        (Value::Object(news), Value::Object(actual), shape) => {
-            let olds = old.and_then(Value::as_object);
-            news.keys().chain(olds.into_iter().flat_map(Map::keys)).all(|key| {
-                let [old, new, actual] = [olds, Some(news), Some(actual)].map(|side| present(side?.get(key)));
-                let is_equal = |other: Option<&Value>| match new.zip(other) {
-                    Some((new, other)) => equal_ignoring_secrets(new, other),
-                    None => new.or(other).is_none(),
-                };
-                let parts = new.zip(actual).zip(shape.part(key));
-                is_equal(old)
-                    || is_equal(actual)
-                    || parts.is_some_and(|((new, actual), place)| is_sent_part_applied((old, new), actual, place))
-            })
+        _ if equal_ignoring_secrets(new, applied) => true,
+        _ if place.may_hold_policy() => false,
+        (Value::Object(new), Value::Object(applied), shape) => {
+            shows_edited_entries(old.and_then(Value::as_object), new, applied, shape)
         }
-        (Value::Array(news), Value::Array(actual), Shape::Items(element)) => {
-            let olds = old.and_then(Value::as_array).unwrap_or_default();
-            let new_to_actual = Pairs::of(news, actual, element, By::Alignment);
-            let kept: HashSet<_> = news.iter().map(matching::hash).collect();
-            let dropped: Vec<_> = olds.iter().filter(|old| !kept.contains(&matching::hash(old))).cloned().collect();
-            let dropped_to_actual = Pairs::of(&dropped, actual, element, By::Content);
-
-            let is_applied = |(new, actual): (&Value, Option<&Value>)| {
-                actual
-                    .is_some_and(|it| equal_ignoring_secrets(new, it) || is_sent_part_applied((None, new), it, element))
-            };
-            new_to_actual.iter().all(is_applied)
-                && new_to_actual.unpaired_seconds().into_iter().all(|at| dropped_to_actual.first_of(at).is_none())
-                && (place.is_set() || !new_to_actual.is_reordered())
+        (Value::Array(new), Value::Array(applied), Shape::Items(element)) => {
+            let new_to_applied = Pairs::of(new, applied, element, By::Alignment);
+            new_to_applied.iter().all(|(new, applied)| applied.is_some_and(|it| shows_edit(None, new, it, element)))
+                && (place.is_set() || !new_to_applied.is_reordered())
+                && !keeps_dropped_element([items(old), new, applied], &new_to_applied, element)
         }
         _ => false,
     }
 }
 
+/// Whether `applied` shows the edit of each entry that is added, changed or removed.
+fn shows_edited_entries(old: Option<&Map>, new: &Map, applied: &Map, shape: Shape) -> bool {
+    new.keys().chain(old.into_iter().flat_map(Map::keys)).all(|key| {
+        let [old, new, applied] = [old, Some(new), Some(applied)].map(|side| present(side?.get(key)));
+        match (new, applied, shape.part(key)) {
+            _ if is_equal(new, old) => true,
+            (Some(new), Some(applied), Some(place)) => shows_edit(old, new, applied, place),
+            _ => is_equal(new, applied),
+        }
+    })
+}
+
+/// Whether an element of `applied` that is none of the new ones is one that the edit has removed or changed.
+fn keeps_dropped_element([old, new, applied]: [&[Value]; 3], new_to_applied: &Pairs<'_>, element: Place) -> bool {
+    let kept: HashSet<_> = new.iter().map(matching::hash).collect();
+    let dropped: Vec<_> = old.iter().filter(|old| !kept.contains(&matching::hash(old))).cloned().collect();
+    let dropped_to_applied = Pairs::of(&dropped, applied, element, By::Content);
+    new_to_applied.unpaired_seconds().into_iter().any(|at| dropped_to_applied.first_of(at).is_some())
+}
+
 /// Whether a removed input is still in effect, other than by being the default.
-fn is_retained(old: &Value, live: &Value, place: Place, property: Option<Property>) -> bool {
+fn is_retained(old: &Value, after: &Value, place: Place, property: Option<Property>) -> bool {
     !is_empty(old.unsecret())
         && !is_default(old, place, property)
-        && !is_empty(live.unsecret())
-        && satisfies(old, live, place)
+        && !is_empty(after.unsecret())
+        && satisfies(old, after, place)
 }

@@ -4,9 +4,10 @@
 //! is interrupted, they lack the key and `sent` names it. If a later read has the key, it joins the inputs, so
 //! reverting the program removes it. If not, the program's value is still a difference.
 
-use value::{Map, PropertyPath, Value};
+use value::{Map, PropertyPath};
 
 use super::{Creation, Origin, Pending, StoredState};
+use crate::compare::is_equal;
 use crate::inputs::validate::{Schema, exclusive};
 use crate::model::marks::Mark;
 use crate::model::place::Object;
@@ -321,8 +322,8 @@ impl StoredState {
                 let outer = unapplied_writes::outside_lists(&path);
                 let input = value_at(new, &outer);
                 // An edit of a list sends all of it, and may shift the indexes.
-                let is_addressable = outer == path || is_same_read(value_at(old, &outer), input);
-                is_addressable && !is_same_read(input, value_at(&confirmed, &outer))
+                let is_addressable = outer == path || is_equal(value_at(old, &outer), input);
+                is_addressable && !is_equal(input, value_at(&confirmed, &outer))
             };
             state.unapplied = self.still_unapplied(&[live, &after]);
             state.unapplied.retain(|path| PropertyPath::parse(path).is_ok_and(holds));
@@ -363,7 +364,7 @@ impl StoredState {
         let mut inputs = old.clone();
         sent.claim(&mut inputs, &self.listed(old, &after), live, self.resource_type);
         let mut rewritten = changed.clone();
-        rewritten.retain(|name, _| !is_same_read(live.get(name), after.get(name)));
+        rewritten.retain(|name, _| !is_equal(live.get(name), after.get(name)));
 
         let creation = if self.creation() == Creation::Unread { Creation::Complete } else { self.creation() };
         let state = Self {
@@ -405,12 +406,5 @@ impl Write<'_> {
     fn changed(self) -> Map {
         let changed = self.new.iter().filter(|(name, value)| self.old.get(*name) != Some(value));
         changed.map(|(name, value)| (name.clone(), value.clone())).collect()
-    }
-}
-
-fn is_same_read(one: Option<&Value>, other: Option<&Value>) -> bool {
-    match (one, other) {
-        (Some(one), Some(other)) => value::equality::equal_ignoring_secrets(one, other),
-        (one, other) => one.is_none() && other.is_none(),
     }
 }

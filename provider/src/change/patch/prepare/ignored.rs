@@ -23,7 +23,7 @@ use crate::compare::input_context::{At, InputPath};
 use crate::compare::pairing::three_way::{ListVersions, Pairing};
 use crate::compare::pairing::{By, Fallback, Pairs};
 use crate::compare::transforms::EditTransforms;
-use crate::compare::{hints, is_equivalent};
+use crate::compare::{hints, is_equal, is_equivalent};
 use crate::model::ignore_changes::IgnoreChanges;
 use crate::model::marks::Mark;
 use crate::model::place::{Object, Place, Shape, items, member, present, unsecret_mut};
@@ -354,11 +354,4 @@ fn rests<'p>(patterns: &[Pattern<'p>], step: &Segment) -> Vec<Pattern<'p>> {
 
 fn selects(segment: &Segment, step: &Segment) -> bool {
     segment == step || matches!(segment, Segment::Key(key) if key == "*")
-}
-
-fn is_equal(one: Option<&Value>, other: Option<&Value>) -> bool {
-    match one.zip(other) {
-        Some((one, other)) => equal_ignoring_secrets(one, other),
-        None => one.or(other).is_none(),
-    }
 }
