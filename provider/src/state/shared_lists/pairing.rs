@@ -21,6 +21,10 @@ impl Digests {
         Self(ids.into_iter().map(digest).collect())
     }
 
+    pub(super) fn add(&mut self, mut other: Self) {
+        self.0.append(&mut other.0);
+    }
+
     pub(super) fn contains(&self, id: &str) -> bool {
         !self.0.is_empty() && self.0.contains(&digest(id))
     }
@@ -98,5 +102,14 @@ impl Pairing {
 
     pub(super) fn live_ids(&self) -> BTreeSet<&str> {
         self.live.iter().map(Key::id).collect()
+    }
+
+    pub(super) fn live_ids_except(&self, indexes: &BTreeSet<usize>) -> BTreeSet<&str> {
+        self.live.iter().enumerate().filter(|(at, _)| !indexes.contains(at)).map(|(_, key)| key.id()).collect()
+    }
+
+    /// The keys of the live entries that matched loosely.
+    pub(super) fn loose_keys(&self) -> impl Iterator<Item = &Key> {
+        self.loose.iter().map(|at| &self.live[*at])
     }
 }

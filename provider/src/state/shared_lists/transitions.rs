@@ -1,11 +1,21 @@
 //! The effects of writes and reads on [`Ownership`].
+//!
+//! An entry that the stored inputs lack is foreign, unless it is *held*. For example, a role lists the policy `logs`, and
+//! another resource has attached `data`:
+//!
+//! | event | stored inputs | read | notes |
+//! |---|---|---|---|
+//! | an update adds `audit`, and fails | `[logs]` | `[logs, data, audit]` | `audit` is held; `data` was there before |
+//! | a refresh | `[logs, audit]` | the same | none; a program without `audit` now plans its removal |
+//! | someone renames `logs` to `old`, and a refresh follows | `[audit]` | `[old, data, audit]` | `old` is a suspect |
+//! | the program lists `old`, and an update succeeds | `[audit, old]` | the same | none |
+//!
+//! Every write also notes which [loose matches](super::pairing) it has proven.
 
-use std::collections::BTreeSet;
-
-use value::Map;
+use value::{Map, Value};
 
 use super::pairing::{Digests, Pairing};
-use super::{Compared, Ownership, is_first_set};
+use super::{Compared, Ownership, Split, is_first_set};
 use crate::model::resource_type::ResourceType;
 use crate::model::shared_lists::{self, Key};
 use crate::state::stored::Write;
@@ -30,7 +40,7 @@ impl Ownership {
 
     /// The record after a successful update.
     pub(crate) fn updated(&self, resource_type: ResourceType, write: Write<'_>, after: &Map) -> Self {
-        let mut record = self.with_resolved(resource_type, write, after);
+        let mut record = self.with_proven_matches(resource_type, write, after);
         for list in shared_lists::of(resource_type.cfn_type()) {
             let (Some(split), Some(old), Some(new)) = (
                 self.split(list, write.old, write.new, write.live),
@@ -40,12 +50,10 @@ impl Ownership {
                 record.0.remove(list.path);
                 continue;
             };
-            let written = old.pairing.live.iter().enumerate().filter(|(at, _)| !split.carried.contains(at));
-            let written: BTreeSet<&str> = written.map(|(_, key)| key.id()).collect();
-            let held = new.unlisted(|id| written.contains(id) || old.notes.held.contains(id));
-            let suspects = new.unlisted(|id| old.notes.suspects.contains(id));
-            // Under `ignoreChanges`, an unchanged list is the state's and not the program's.
-            let verified = !new.listed.is_empty() && (old.notes.verified || old.pairing.listed != new.pairing.listed);
+
+            let verified = new.comes_from_program(&old);
+            let held = new.surviving_own_entries(&old, &split);
+            let suspects = new.remaining_suspects();
             let notes = record.notes(list);
             (notes.verified, notes.held, notes.suspects) = (verified, held, suspects);
         }
@@ -54,40 +62,28 @@ impl Ownership {
 
     /// The record after an update of which any part may be applied, now or later.
     pub(crate) fn update_failed(&self, resource_type: ResourceType, write: Write<'_>, after: &Map) -> Self {
-        let mut record = self.with_resolved(resource_type, write, after);
-        for Compared { list, pairing, .. } in self.compare_all(resource_type, write.new, write.live) {
-            // An entry that was there before stays foreign if the program is reverted.
-            let (before, default) = (pairing.live_ids(), list.default_keys());
-            let now = record.compare(list, write.new, after).map(|now| now.pairing);
-            let loose = now.iter().flat_map(|now| now.loose.iter().map(|at| &now.live[*at]));
-            let sent = pairing.listed.iter().chain(loose).map(Key::id).filter(|id| !before.contains(id));
-            let default = default.iter().filter(|_| is_first_set(list, write.old, write.new));
+        let mut record = self.with_proven_matches(resource_type, write, after);
+        for sent in self.compare_all(resource_type, write.new, write.live) {
+            let list = sent.list;
+            let added = sent.possibly_added(record.compare(list, write.new, after));
             let notes = record.notes(list);
-            notes.held.0.append(&mut Digests::of(sent.chain(default.map(Key::id))).0);
-            notes.verified |= is_first_set(list, write.old, write.new);
+            notes.held.add(added);
+
+            // The update was to remove AWS's own entries too.
+            if is_first_set(list, write.old, write.new) {
+                notes.held.add(Digests::of(list.default_keys().iter().map(Key::id)));
+                notes.verified = true;
+            }
         }
         record
     }
 
-    /// Notes the loose matches after a write: those that were certain before it, and those that it added.
-    fn with_resolved(&self, resource_type: ResourceType, write: Write<'_>, after: &Map) -> Self {
+    fn with_proven_matches(&self, resource_type: ResourceType, write: Write<'_>, after: &Map) -> Self {
         let mut record = self.clone();
         for old in self.compare_all(resource_type, write.old, write.live) {
-            let list = old.list;
-            let (Some(listed), Some(live)) = (list.entries(write.new), list.entries(after)) else { continue };
-            let own = old.pairing.certain();
-            let others = old.pairing.live.iter().enumerate().filter(|(at, _)| !own.contains(at));
-            let others: BTreeSet<&str> = others.map(|(_, key)| key.id()).collect();
-            let candidates: Vec<_> =
-                live.iter().filter(|entry| !others.contains(list.key(entry).id())).cloned().collect();
-            let mut resolved = Digests::default();
-            // A failed update leaves the old inputs in the state.
-            for listed in [listed, old.listed] {
-                let pairing = Pairing::new(list, listed, &candidates, &Digests::default());
-                let keys = pairing.loose.iter().map(|at| &pairing.live[*at]);
-                resolved.0.append(&mut Digests::of(keys.flat_map(|key| [key.id(), key.base.as_str()])).0);
+            if let (Some(new), Some(after)) = (old.list.entries(write.new), old.list.entries(after)) {
+                record.notes(old.list).resolved = old.loose_matches_proven_by(new, after);
             }
-            record.notes(list).resolved = resolved;
         }
         record
     }
@@ -100,10 +96,10 @@ impl Ownership {
     pub(crate) fn observed(&self, resource_type: ResourceType, inputs: &Map, earlier: &Map, live: &Map) -> Self {
         let mut record = self.clone();
         for now in self.compare_all(resource_type, inputs, live) {
-            let Some(then) = self.compare(now.list, inputs, earlier).map(|then| then.pairing) else { continue };
-            if then.partners.iter().zip(&now.pairing.partners).any(|(then, now)| then.is_some() && now.is_none()) {
-                let known = then.live_ids();
-                record.notes(now.list).suspects.0.append(&mut now.unlisted(|id| !known.contains(id)).0);
+            if let Some(then) = self.compare(now.list, inputs, earlier)
+                && now.has_lost_an_entry_since(&then)
+            {
+                record.notes(now.list).suspects.add(now.foreign_entries_since(&then));
             }
         }
         record
@@ -119,8 +115,7 @@ impl Ownership {
         let is_exclusive = resource_type.tags.has_exclusive_lists(resource_type.cfn_type());
         for list in shared_lists::of(resource_type.cfn_type()) {
             let has_foreign = is_exclusive && list.is_set(inputs) && self.add_foreign(list, inputs, live, |_| true);
-            let suspects =
-                self.compare(list, inputs, live).map(|now| now.unlisted(|id| now.notes.suspects.contains(id)));
+            let suspects = self.compare(list, inputs, live).map(|now| now.remaining_suspects());
             let notes = record.notes(list);
             notes.verified &= !has_foreign;
             (notes.held, notes.suspects) = (Digests::default(), suspects.unwrap_or_default());
@@ -152,6 +147,56 @@ impl Write<'_> {
 }
 
 impl Compared<'_> {
+    /// Whether the list of a successful update has only a program's entries. Under `ignoreChanges`, an unchanged list is
+    /// the state's and not the program's.
+    fn comes_from_program(&self, old: &Compared<'_>) -> bool {
+        !self.listed.is_empty() && (old.notes.verified || old.pairing.listed != self.pairing.listed)
+    }
+
+    /// The entries that an update has left although the program dropped them: those that it did not carry, or were held.
+    fn surviving_own_entries(&self, old: &Compared<'_>, split: &Split) -> Digests {
+        let own = old.pairing.live_ids_except(&split.carried);
+        self.unlisted(|id| own.contains(id) || old.notes.held.contains(id))
+    }
+
+    /// The suspects that are neither gone nor listed.
+    fn remaining_suspects(&self) -> Digests {
+        self.unlisted(|id| self.notes.suspects.contains(id))
+    }
+
+    /// The entries that a failed update of this list has sent, also as the read `after` it spells them. One that was there
+    /// before does not count, so that it stays foreign if the program is reverted.
+    fn possibly_added(&self, after: Option<Compared<'_>>) -> Digests {
+        let existing = self.pairing.live_ids();
+        let respelled = after.iter().flat_map(|after| after.pairing.loose_keys());
+        Digests::of(self.pairing.listed.iter().chain(respelled).map(Key::id).filter(|id| !existing.contains(id)))
+    }
+
+    /// The ids and bases of the loose matches in the read `after` a write that replaces this list with `new`. Only an
+    /// entry that was certainly the program's before the write, or that the write has added, can be one.
+    fn loose_matches_proven_by(&self, new: &[Value], after: &[Value]) -> Digests {
+        let others = self.pairing.live_ids_except(&self.pairing.certain());
+        let candidates: Vec<_> = after.iter().filter(|it| !others.contains(self.list.key(it).id())).cloned().collect();
+
+        let mut proven = Digests::default();
+        // A failed update leaves the old inputs in the state.
+        for listed in [new, self.listed] {
+            let pairing = Pairing::new(self.list, listed, &candidates, &Digests::default());
+            proven.add(Digests::of(pairing.loose_keys().flat_map(|key| [key.id(), key.base.as_str()])));
+        }
+        proven
+    }
+
+    fn has_lost_an_entry_since(&self, earlier: &Compared<'_>) -> bool {
+        let mut partners = earlier.pairing.partners.iter().zip(&self.pairing.partners);
+        partners.any(|(then, now)| then.is_some() && now.is_none())
+    }
+
+    fn foreign_entries_since(&self, earlier: &Compared<'_>) -> Digests {
+        let known = earlier.pairing.live_ids();
+        self.unlisted(|id| !known.contains(id))
+    }
+
     /// The chosen live entries among those that the inputs do not list.
     fn unlisted(&self, chooses: impl Fn(&str) -> bool) -> Digests {
         Digests::of(self.pairing.foreign().into_iter().map(|at| self.pairing.live[at].id()).filter(|id| chooses(id)))
