@@ -14,10 +14,10 @@ use crate::state::outline::Outline;
 use ending::Ending;
 use tracking::{Receipt, RecordedCreate};
 
+pub(crate) use create::ownership::is_generated;
 pub use deadline::DEFAULT_DEADLINE;
 pub(crate) use deadline::UNBOUNDED;
 pub use error::{CloudError, CloudErrorKind, CreateFailure, UpdateFailure};
-pub(crate) use ownership::is_generated;
 
 mod adopt;
 pub mod api;
@@ -38,17 +38,14 @@ mod grants;
 mod lookalike;
 pub(crate) mod message_patterns;
 pub mod model;
-mod name_check;
 mod neighbors;
 mod new_roles;
 pub mod notices;
 mod outcome;
-mod ownership;
 mod polling;
 mod progress;
 mod read_back;
 mod resubmit;
-mod resume;
 pub mod retry;
 mod retry_clock;
 pub(crate) mod retry_status;
@@ -59,8 +56,6 @@ mod siblings;
 pub mod status;
 pub mod tap;
 pub(crate) mod tracking;
-mod turns;
-mod verdict;
 mod wind_down;
 
 /// The Cloud Control client of a configured provider.

@@ -4,11 +4,11 @@ use std::time::Duration;
 
 use super::api::RequestError;
 use super::codes::Conflict;
+use super::create::ownership::{ReportedResource, is_same_resource};
 use super::ending::Ending;
 use super::error::{CloudError, CloudErrorKind};
 use super::event::Event;
 use super::failure::{Context, seconds};
-use super::ownership::{ReportedResource, is_same_resource};
 
 /// An operation that succeeded.
 pub(super) struct Finished {

@@ -8,12 +8,12 @@ use tokio::time::{Instant, sleep, timeout};
 use super::api::{Api, RequestError};
 use super::client::{BEST_EFFORT_TIMEOUT, Client};
 use super::codes::handler_code;
+use super::create::name_check::explicit_identifier;
+use super::create::ownership::ReportedResource;
 use super::error::{CloudError, CloudErrorKind};
 use super::failure::Context;
 use super::lookalike::is_lookalike;
-use super::name_check::explicit_identifier;
 use super::outcome::read_interrupted;
-use super::ownership::ReportedResource;
 use super::{Created, Model, Operation, backoff, model};
 use crate::aws::rate_limit;
 

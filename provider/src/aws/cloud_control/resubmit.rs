@@ -4,10 +4,10 @@ use serde_json::Value as Json;
 
 use super::api::{Api, Mutation};
 use super::client::Client;
+use super::create::ownership::{Provenance, ReportedResource, is_explicit};
 use super::message_patterns::{ASSUME_ROLE_DENIED, ROLE_NOT_PROPAGATED, contains_any};
 use super::neighbors::FailedRequest;
 use super::outcome::OperationFailure;
-use super::ownership::{Provenance, ReportedResource, is_explicit};
 use super::retry::{self, PROPAGATION_WINDOW, Retry, RoleMention};
 use super::retry_clock::Policy;
 use super::siblings::Sibling;

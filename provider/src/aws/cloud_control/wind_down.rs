@@ -12,12 +12,12 @@ use super::api::{Api, Mutation};
 use super::attempt::{Submission, Watch};
 use super::awaiter::{Awaiter, End, Step};
 use super::client::Client;
+use super::create::name_check::NameCheck;
+use super::create::ownership::{Provenance, ReportedResource};
 use super::event::Event;
 use super::model;
-use super::name_check::NameCheck;
 use super::notices::NoticeKind;
 use super::outcome::Interrupt;
-use super::ownership::{Provenance, ReportedResource};
 
 /// The timeout of the status line, the final poll and CancelResourceRequest after an interruption.
 const CANCEL_GRACE: Duration = Duration::from_millis(400);

@@ -9,15 +9,15 @@ use std::sync::{Arc, Mutex, PoisonError};
 use tokio::sync::{Mutex as Queue, OwnedMutexGuard};
 use tokio::time::Instant;
 
-use super::api::{Api, Mutation};
-use super::client::Client;
-use super::outcome::OperationFailure;
-use super::{Operation, model};
+use crate::aws::cloud_control::api::{Api, Mutation};
+use crate::aws::cloud_control::client::Client;
+use crate::aws::cloud_control::outcome::OperationFailure;
+use crate::aws::cloud_control::{Operation, model};
 use crate::model::writes;
 
 /// The queue of each type and parent.
 #[derive(Debug, Default)]
-pub(super) struct Turns(Mutex<HashMap<String, Arc<Queue<()>>>>);
+pub(crate) struct Turns(Mutex<HashMap<String, Arc<Queue<()>>>>);
 
 impl Turns {
     fn queue(&self, type_name: &str, mutation: Mutation<'_>) -> Option<Arc<Queue<()>>> {
@@ -31,7 +31,7 @@ impl Turns {
 impl<A: Api> Client<A> {
     /// Waits until no other create of this process runs under the same parent. The turn lasts for one attempt, so that a
     /// create does not hold up the others while it pauses before a retry.
-    pub(super) async fn wait_for_turn(
+    pub(in crate::aws::cloud_control) async fn wait_for_turn(
         &self,
         operation: &Operation<'_>,
         mutation: Mutation<'_>,

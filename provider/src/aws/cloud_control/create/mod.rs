@@ -1,4 +1,4 @@
-//! One call of create: the read before it, its requests, and what [`super::verdict`] makes of a failure.
+//! One call of create: the read before it, its requests, and what [`mod@verdict`] makes of a failure.
 
 use serde_json::Value as Json;
 use tokio::time::Instant;
@@ -9,17 +9,23 @@ use super::client::{BEST_EFFORT_TIMEOUT, Client, MAX_DEADLINE};
 use super::codes::Conflict;
 use super::ending::Ending;
 use super::error::{CloudErrorKind, CreateFailure};
-use super::name_check::NameCheck;
 use super::outcome::{Finished, OperationFailure};
-use super::ownership::{Provenance, ReportedResource};
-use super::resume::EarlierCreate;
 use super::tracking::{Existence, Receipt};
-use super::verdict::{Facts, Note, Read, Resource, Verdict, verdict};
 use super::{CloudControl as _, Created, Model, Operation};
 use crate::aws::journal::{Entry, Outcome};
 use crate::process::clock;
 use crate::state::outline::Outline;
 use crate::state::stored::Creation;
+use name_check::NameCheck;
+use ownership::{Provenance, ReportedResource};
+use resume::EarlierCreate;
+use verdict::{Facts, Note, Read, Resource, Verdict, verdict};
+
+pub(super) mod name_check;
+pub(super) mod ownership;
+mod resume;
+pub(super) mod turns;
+mod verdict;
 
 /// One call of create, across its requests.
 pub(super) struct Creator<'a, A> {

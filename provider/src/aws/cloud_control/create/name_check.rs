@@ -11,11 +11,11 @@ use serde_json::Value as Json;
 use tokio::sync::OnceCell;
 use tokio::time::{Instant, timeout};
 
-use super::api::Api;
-use super::client::{BEST_EFFORT_TIMEOUT, Client};
-use super::error::{CloudError, CloudErrorKind};
 use super::ownership::{Provenance, ReportedResource};
-use super::{CloudControl as _, Operation};
+use crate::aws::cloud_control::api::Api;
+use crate::aws::cloud_control::client::{BEST_EFFORT_TIMEOUT, Client};
+use crate::aws::cloud_control::error::{CloudError, CloudErrorKind};
+use crate::aws::cloud_control::{CloudControl as _, Operation};
 use crate::aws::identity::Session;
 use crate::aws::partition::Partition;
 use crate::aws::rate_limit;
@@ -23,7 +23,7 @@ use crate::model::{existence, writes};
 
 /// The result of reading, before the create, the identifier that the desired state specifies.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub(super) enum NameCheck {
+pub(crate) enum NameCheck {
     /// There was no read, or it failed.
     #[default]
     Unknown,
@@ -32,7 +32,7 @@ pub(super) enum NameCheck {
 }
 
 impl NameCheck {
-    pub(super) fn free_identifier(&self) -> Option<&str> {
+    pub(crate) fn free_identifier(&self) -> Option<&str> {
         match self {
             Self::Free(identifier) => Some(identifier),
             Self::Unknown | Self::Taken(_) => None,
@@ -42,9 +42,9 @@ impl NameCheck {
 
 /// What a client knows about the identifiers that programs choose.
 #[derive(Default)]
-pub(super) struct Names {
+pub(crate) struct Names {
     /// The caller deletes the resource of a failed create at once.
-    pub(super) rolls_back: bool,
+    pub(crate) rolls_back: bool,
     /// With rollbacks, what the latest read before a create found.
     taken: Identifiers,
     /// What this client has deleted, and a stale read may still return.
@@ -74,7 +74,7 @@ impl Identifiers {
 }
 
 impl Names {
-    pub(super) fn freed(&self, type_name: &str, identifier: &str) {
+    pub(crate) fn freed(&self, type_name: &str, identifier: &str) {
         self.freed.set(type_name, identifier, true);
     }
 
@@ -93,7 +93,7 @@ impl Names {
     }
 
     /// The caller's ARN, from the same call.
-    pub(super) async fn caller(&self) -> Option<&str> {
+    pub(crate) async fn caller(&self) -> Option<&str> {
         self.account().await?;
         self.session.as_ref()?.known_caller()
     }
@@ -200,7 +200,7 @@ impl<A: Api> Client<A> {
 }
 
 /// The primary identifier, if the desired state has all of its parts.
-pub(super) fn explicit_identifier(resource: Resource, desired: &Json) -> Option<String> {
+pub(crate) fn explicit_identifier(resource: Resource, desired: &Json) -> Option<String> {
     let parts =
         resource.primary_identifier().iter().map(|path| match value_at(resource.properties(), desired, path)? {
             Json::String(text) if !text.is_empty() => Some(text.clone()),

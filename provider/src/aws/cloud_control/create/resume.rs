@@ -23,20 +23,20 @@
 use metadata::view::Operation as Handler;
 use tokio::time::Instant;
 
-use super::api::Api;
-use super::awaiter::Awaiter;
-use super::client::{BEST_EFFORT_TIMEOUT, Client};
-use super::ending::{Cause, Ending};
-use super::error::{CloudErrorKind, CreateFailure};
-use super::event::Event;
-use super::outcome::interrupted;
-use super::{CloudControl as _, Operation};
+use crate::aws::cloud_control::api::Api;
+use crate::aws::cloud_control::awaiter::Awaiter;
+use crate::aws::cloud_control::client::{BEST_EFFORT_TIMEOUT, Client};
+use crate::aws::cloud_control::ending::{Cause, Ending};
+use crate::aws::cloud_control::error::{CloudErrorKind, CreateFailure};
+use crate::aws::cloud_control::event::Event;
+use crate::aws::cloud_control::outcome::interrupted;
+use crate::aws::cloud_control::{CloudControl as _, Operation};
 use crate::aws::journal::decide::{self, Resume};
 use crate::aws::journal::{Entry, Outcome};
 use crate::state::outline::Outline;
 
 /// The effect of an earlier process's create.
-pub(super) enum EarlierCreate {
+pub(crate) enum EarlierCreate {
     /// Nothing to resume or record.
     Nothing,
     /// A create with different inputs that left no provable resource. Holds the outline of those inputs.
@@ -49,7 +49,7 @@ pub(super) enum EarlierCreate {
 
 impl<A: Api> Client<A> {
     /// Looks up an interrupted create. Waits for one with different inputs, and warns about one that cannot be resumed.
-    pub(super) async fn unfinished(
+    pub(in crate::aws::cloud_control) async fn unfinished(
         &self,
         operation: &Operation<'_>,
         document: &str,
