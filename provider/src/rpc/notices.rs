@@ -9,7 +9,7 @@ use value::Map;
 use super::{Field, InFlight, Provider, decode, subject};
 use crate::aws::cloud_control::event::Event;
 use crate::aws::cloud_control::notices::{NoticeKind, Notices};
-use crate::aws::cloud_control::{retry_status, tap};
+use crate::aws::cloud_control::{retry, tap};
 use crate::diagnostics::redact::Secrets;
 use crate::model::place::Object;
 use crate::resources::Kind;
@@ -41,7 +41,7 @@ impl Provider {
                 run.operations.run_until_cancelled(self.engine.status(urn, &line)).await;
             })
         };
-        retry_status::reporting(rpc, Box::new(redact), show).await
+        retry::status::reporting(rpc, Box::new(redact), show).await
     }
 }
 

@@ -1,7 +1,7 @@
 //! Implements [`CloudControl`] over an [`Api`], adding polling, retries and read-after-write.
 //!
-//! Pure decision logic is in [`super::awaiter`], [`super::backoff`], [`super::retry`], `retry_clock`, `adopt`,
-//! `ownership` and `verdict`.
+//! Pure decision logic is in [`super::awaiter`], [`super::backoff`], [`super::retry`], `retry::clock`, `adopt`,
+//! `create::ownership` and `create::verdict`.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -21,14 +21,14 @@ use super::create::turns::Turns;
 use super::ending::Ending;
 use super::error::{CloudError, CloudErrorKind, CreateFailure, UpdateFailure};
 use super::failure::{Context, Location};
-use super::grants::Grants;
-use super::neighbors::Neighbors;
-use super::new_roles::NewRoles;
 use super::notices::{NoticeKind, Notices, Once};
 use super::outcome::{Finished, read_interrupted};
 use super::read_back::{ReadBackError, malformed};
-use super::retry_clock::Attempts;
-use super::siblings::Siblings;
+use super::retry::clock::Attempts;
+use super::retry::grants::Grants;
+use super::retry::neighbors::Neighbors;
+use super::retry::new_roles::NewRoles;
+use super::retry::siblings::Siblings;
 use super::tracking::{Receipt, RecordedCreate};
 use super::{CloudControl, Created, Model, Operation};
 use crate::aws::journal::Journal;

@@ -11,7 +11,7 @@ use super::client::Client;
 use super::notices::NoticeKind;
 use super::outcome::Interrupt;
 use super::progress::Progress;
-use super::{Operation, backoff, retry_status};
+use super::{Operation, backoff, retry};
 use crate::aws::identity::codes::Kind;
 use crate::aws::rate_limit::{self, throttled_time};
 
@@ -41,7 +41,7 @@ impl<A: Api> Client<A> {
             let line = watch.and_then(|watch| {
                 let Operation { secrets, .. } = watch.operation;
                 let line = progress.line(watch.started.elapsed(), watch.mutation.name(), awaiter.last(), *secrets)?;
-                Some(retry_status::with_cause(line, watch.cause))
+                Some(retry::status::with_cause(line, watch.cause))
             });
             let pause = async {
                 let mut pause = std::pin::pin!(sleep(after));

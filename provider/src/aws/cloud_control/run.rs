@@ -15,12 +15,12 @@ use super::codes::handler_code;
 use super::create::ownership::ReportedResource;
 use super::ending::Ending;
 use super::event::Event;
-use super::neighbors::FailedRequest;
 use super::notices::NoticeKind;
 use super::outcome::{Finished, OperationFailure, join_identifiers};
-use super::retry_clock::{Policy, Remaining, RetryClock};
-use super::siblings::Sibling;
-use super::{CloudControl as _, Operation, retry_status};
+use super::retry::clock::{Policy, Remaining, RetryClock};
+use super::retry::neighbors::FailedRequest;
+use super::retry::siblings::Sibling;
+use super::{CloudControl as _, Operation, retry};
 use crate::aws::rate_limit::throttled_time;
 
 /// The facts of one call that decide about its retries.
@@ -106,7 +106,7 @@ impl<A: Api> Client<A> {
             match adoption.filter(|adoption| !is_interrupted && adoption.is_new(followed, awaited)) {
                 Some(Resolution::Follow { request_token }) => {
                     let text = format!("following a request already in progress (request token {request_token})");
-                    let text = retry_status::with_cause(text, submission.cause.as_deref());
+                    let text = retry::status::with_cause(text, submission.cause.as_deref());
                     self.show_status(operation, deadline, &text).await;
                     submission.adopted = Some(request_token);
                     continue;
@@ -115,7 +115,7 @@ impl<A: Api> Client<A> {
                     waited_for.clone_from(&event.request_token);
                     let token = event.request_token.as_deref().unwrap_or_default();
                     let text = format!("waiting for another operation on the resource (request token {token})");
-                    let text = retry_status::with_cause(text, submission.cause.as_deref());
+                    let text = retry::status::with_cause(text, submission.cause.as_deref());
                     self.show_status(operation, deadline, &text).await;
                     let handler = match event.operation.as_deref() {
                         Some("CREATE") => Handler::Create,
@@ -192,8 +192,8 @@ impl<A: Api> Client<A> {
         let now = Instant::now();
         let next_attempt = now + retries.clock.pause(policy, remaining, (self.jitter)(), failure.retry_after);
         let time = remaining.time.map(|time| time.min(retries.deadline.saturating_duration_since(now)));
-        let cause = retry_status::note_cause(code, &failure.message, operation.secrets);
-        let line = retry_status::retrying(Remaining { time, ..remaining }, &cause);
+        let cause = retry::status::note_cause(code, &failure.message, operation.secrets);
+        let line = retry::status::retrying(Remaining { time, ..remaining }, &cause);
         submission.cause = Some(cause);
         // The cause does not wait for the read, which rarely forbids the retry.
         let ((), is_safe) =

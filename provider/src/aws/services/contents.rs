@@ -8,7 +8,7 @@ use super::client::Request;
 use super::endpoint::escape;
 use super::objects::{CHECKSUM, checksum, ignore_missing};
 use super::{ObjectLocation, ServiceError, Services};
-use crate::aws::cloud_control::{CloudErrorKind, retry_status};
+use crate::aws::cloud_control::{CloudErrorKind, retry};
 use crate::aws::service_table::Service;
 
 const DELETE_OBJECTS: &str = "DeleteObjects";
@@ -192,7 +192,7 @@ async fn delete_with_retries<F: Future<Output = Result<Vec<KeyError>, ServiceErr
         }
         let error = error.to_error().request;
         let attempts = Some(retries.max_attempts() - failures);
-        retry_status::report_call(error.call, error.code().unwrap_or_default(), &error.message, attempts);
+        retry::status::report_call(error.call, error.code().unwrap_or_default(), &error.message, attempts);
         let delay = retries.initial_backoff().saturating_mul(2_u32.saturating_pow(failures.saturating_sub(1)));
         tokio::time::sleep(delay.min(retries.max_backoff())).await;
     }

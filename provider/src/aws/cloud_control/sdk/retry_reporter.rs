@@ -13,8 +13,7 @@ use aws_smithy_types::retry::RetryConfig;
 use serde_json::Value as Json;
 
 use super::{code_name, transport_error};
-use crate::aws::cloud_control::retry::is_handler_crash;
-use crate::aws::cloud_control::retry_status;
+use crate::aws::cloud_control::retry::{self, is_handler_crash};
 use crate::aws::identity::retry::MAX_HANDLER_CRASHES;
 
 /// Register it after `RetryPolicy`, which may lower the number of attempts.
@@ -49,13 +48,13 @@ impl Intercept for RetryReporter {
             Some(response) => {
                 let (code, message) = describe(error, response);
                 let max = if is_handler_crash(&code) { max_attempts.min(MAX_HANDLER_CRASHES) } else { max_attempts };
-                retry_status::report_call(call.name(), &code, &message, Some(max.saturating_sub(attempt).max(1)));
+                retry::status::report_call(call.name(), &code, &message, Some(max.saturating_sub(attempt).max(1)));
             }
             // The limit depends on whether the endpoint has ever responded.
             None if error.is_timeout_error() => {
-                retry_status::report_call(call.name(), "", "the request timed out", None);
+                retry::status::report_call(call.name(), "", "the request timed out", None);
             }
-            None => retry_status::report_call(call.name(), "", &transport_error(error).1, None),
+            None => retry::status::report_call(call.name(), "", &transport_error(error).1, None),
         }
         Ok(())
     }

@@ -5,10 +5,10 @@
 
 use std::time::Duration;
 
-use super::backoff;
-use super::codes::Conflict;
-use super::message_patterns::{THROTTLED, contains_any};
-use super::retry::{Retry, is_handler_crash};
+use super::{Retry, is_handler_crash};
+use crate::aws::cloud_control::backoff;
+use crate::aws::cloud_control::codes::Conflict;
+use crate::aws::cloud_control::message_patterns::{THROTTLED, contains_any};
 use crate::aws::identity::retry::MAX_HANDLER_CRASHES;
 
 /// How long a service's own failures are retried by default. Handlers also report mistakes in the inputs as such.
@@ -18,7 +18,7 @@ const MAX_WINDOW_PAUSE: Duration = Duration::from_secs(5);
 
 /// The kind of a failure that is retried.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Policy {
+pub(crate) enum Policy {
     /// Throttling or a concurrent operation. Only attempts limit it, and its time does not count.
     Wait,
     /// An outage or an internal error.
@@ -29,7 +29,7 @@ pub(super) enum Policy {
 
 impl Policy {
     /// Returns `None` for a failure that is final.
-    pub(super) fn of(retry: Retry, code: &str, message: &str) -> Option<Self> {
+    pub(crate) fn of(retry: Retry, code: &str, message: &str) -> Option<Self> {
         let is_wait = code == "Throttling"
             || Conflict::of(code) == Some(Conflict::Concurrent)
             || contains_any(message, THROTTLED);
@@ -44,22 +44,22 @@ impl Policy {
 
 /// The limit that `maxRetries` sets.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Attempts {
-    pub(super) max: u32,
+pub(crate) struct Attempts {
+    pub(crate) max: u32,
     /// Whether the user chose it. It then limits all attempts together, and replaces [`SERVICE_FAILURE_WINDOW`].
-    pub(super) is_explicit: bool,
+    pub(crate) is_explicit: bool,
 }
 
 /// The limits that remain before a retry.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) struct Remaining {
-    pub(super) time: Option<Duration>,
-    pub(super) attempts: Option<u32>,
+pub(crate) struct Remaining {
+    pub(crate) time: Option<Duration>,
+    pub(crate) attempts: Option<u32>,
 }
 
 /// The failures of one operation so far.
 #[derive(Debug)]
-pub(super) struct RetryClock {
+pub(crate) struct RetryClock {
     limit: Attempts,
     waits: u32,
     service_failures: u32,
@@ -69,12 +69,12 @@ pub(super) struct RetryClock {
 }
 
 impl RetryClock {
-    pub(super) fn new(limit: Attempts) -> Self {
+    pub(crate) fn new(limit: Attempts) -> Self {
         Self { limit, waits: 0, service_failures: 0, window_failures: 0, crashes: 0 }
     }
 
     /// Records a failure at the time `counted` on the clock. Returns what remains, or `None` if the retries have ended.
-    pub(super) fn fail(&mut self, policy: Policy, counted: Duration) -> Option<Remaining> {
+    pub(crate) fn fail(&mut self, policy: Policy, counted: Duration) -> Option<Remaining> {
         let Attempts { max, is_explicit } = self.limit;
         let is_crash = policy == Policy::ServiceFailure { is_crash: true };
         self.crashes = if is_crash { self.crashes + 1 } else { 0 };
@@ -97,7 +97,7 @@ impl RetryClock {
     }
 
     /// Returns the pause after the failure that [`Self::fail`] has just recorded. `jitter` is in 0..1.
-    pub(super) fn pause(
+    pub(crate) fn pause(
         &mut self,
         policy: Policy,
         remaining: Remaining,

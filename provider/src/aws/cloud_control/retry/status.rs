@@ -8,8 +8,8 @@ use std::time::Duration;
 
 use tokio::sync::mpsc;
 
-use super::progress::one_line;
-use super::retry_clock::Remaining;
+use super::clock::Remaining;
+use crate::aws::cloud_control::progress::one_line;
 use crate::diagnostics::redact::Secrets;
 
 tokio::task_local! {
@@ -67,7 +67,7 @@ pub(crate) fn report_call(call: &str, code: &str, message: &str, attempts: Optio
 }
 
 /// Describes the failure for which an operation is retried. AWS's message is quoted only if `secrets` is known.
-pub(super) fn note_cause(code: &str, message: &str, secrets: Option<&Secrets>) -> String {
+pub(in crate::aws::cloud_control) fn note_cause(code: &str, message: &str, secrets: Option<&Secrets>) -> String {
     let message = secrets.map(|secrets| secrets.hide(message.to_owned()));
     // The RPC knows further secrets, such as the keys of secret maps.
     let in_rpc = RPC.try_with(|rpc| {
@@ -79,12 +79,12 @@ pub(super) fn note_cause(code: &str, message: &str, secrets: Option<&Secrets>) -
 }
 
 /// Returns the line that announces a retry of an operation.
-pub(super) fn retrying(remaining: Remaining, cause: &str) -> String {
+pub(in crate::aws::cloud_control) fn retrying(remaining: Remaining, cause: &str) -> String {
     format!("{cause}; retrying{}", limit(remaining))
 }
 
 /// Repeats the cause of the latest retry in a status that replaces its line.
-pub(super) fn with_cause(line: String, cause: Option<&str>) -> String {
+pub(in crate::aws::cloud_control) fn with_cause(line: String, cause: Option<&str>) -> String {
     match cause {
         Some(cause) => format!("{cause}; retrying: {line}"),
         None => line,

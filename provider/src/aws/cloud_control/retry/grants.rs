@@ -9,17 +9,17 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use value::{Map, Value};
 
-use super::api::{Api, Mutation};
-use super::client::Client;
-use super::ending::Ending;
-use super::model;
 use super::neighbors::FailedRequest;
-use super::retry::{self, Retry, RoleMention};
+use crate::aws::cloud_control::api::{Api, Mutation};
+use crate::aws::cloud_control::client::Client;
+use crate::aws::cloud_control::ending::Ending;
+use crate::aws::cloud_control::model;
+use crate::aws::cloud_control::retry::{self, Retry, RoleMention};
 use crate::aws::denial;
 use crate::model::writes;
 
 #[derive(Debug, Default)]
-pub(super) struct Grants {
+pub(crate) struct Grants {
     /// The provider's `roleArn`, as which the handlers run.
     handler_role: Option<Role>,
     /// The roles in the inputs of each update, by URN. Its patch omits those that have not changed.
@@ -93,7 +93,11 @@ impl<A: Api> Client<A> {
     }
 
     /// Returns the policy for a denial that may end when a grant has spread.
-    pub(super) async fn grant_verdict(&self, failed: FailedRequest<'_>, ending: Ending) -> Retry {
+    pub(in crate::aws::cloud_control) async fn grant_verdict(
+        &self,
+        failed: FailedRequest<'_>,
+        ending: Ending,
+    ) -> Retry {
         let FailedRequest { operation, mutation, code, message, .. } = failed;
         // Cloud Control denies its own API by IAM alone, before a handler runs.
         let is_data_access = matches!(ending, Ending::Failed(_))

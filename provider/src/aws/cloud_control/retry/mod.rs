@@ -12,6 +12,14 @@ use super::message_patterns::{
 };
 use crate::aws::denial;
 
+pub(super) mod clock;
+pub(super) mod grants;
+pub(super) mod neighbors;
+pub(super) mod new_roles;
+mod resubmit;
+pub(super) mod siblings;
+pub(crate) mod status;
+
 /// The retry policy for a failure.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Retry {

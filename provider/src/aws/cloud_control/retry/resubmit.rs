@@ -2,20 +2,20 @@
 
 use serde_json::Value as Json;
 
-use super::api::{Api, Mutation};
-use super::client::Client;
-use super::create::ownership::{Provenance, ReportedResource, is_explicit};
-use super::message_patterns::{ASSUME_ROLE_DENIED, ROLE_NOT_PROPAGATED, contains_any};
+use super::clock::Policy;
 use super::neighbors::FailedRequest;
-use super::outcome::OperationFailure;
-use super::retry::{self, PROPAGATION_WINDOW, Retry, RoleMention};
-use super::retry_clock::Policy;
 use super::siblings::Sibling;
-use super::{Operation, model};
+use crate::aws::cloud_control::api::{Api, Mutation};
+use crate::aws::cloud_control::client::Client;
+use crate::aws::cloud_control::create::ownership::{Provenance, ReportedResource, is_explicit};
+use crate::aws::cloud_control::message_patterns::{ASSUME_ROLE_DENIED, ROLE_NOT_PROPAGATED, contains_any};
+use crate::aws::cloud_control::outcome::OperationFailure;
+use crate::aws::cloud_control::retry::{self, PROPAGATION_WINDOW, Retry, RoleMention};
+use crate::aws::cloud_control::{Operation, model};
 use crate::aws::denial;
 
 /// What a read must show before a new request.
-pub(super) enum Precondition {
+pub(crate) enum Precondition {
     None,
     /// The resource with this identifier is not found, or the read fails.
     NotFoundOrUnknown(String),
@@ -33,7 +33,7 @@ struct ByRole {
 impl<A: Api> Client<A> {
     /// Decides whether a failure calls for a new request. For a create, that depends on what the failed one may have
     /// created. `by_grant` is the [`Self::grant_verdict`], and `sibling` is `None` for other operations.
-    pub(super) fn resubmission(
+    pub(in crate::aws::cloud_control) fn resubmission(
         &self,
         failed: FailedRequest<'_>,
         failure: &OperationFailure,
@@ -89,7 +89,11 @@ impl<A: Api> Client<A> {
     }
 
     /// Reads the resource of a precondition, and returns whether that is met.
-    pub(super) async fn is_met(&self, operation: &Operation<'_>, precondition: &Precondition) -> bool {
+    pub(in crate::aws::cloud_control) async fn is_met(
+        &self,
+        operation: &Operation<'_>,
+        precondition: &Precondition,
+    ) -> bool {
         match precondition {
             Precondition::None => true,
             Precondition::NotFoundOrUnknown(id) => !matches!(self.read_once(operation, id).await, Ok(Some(_))),
