@@ -2,6 +2,7 @@
 
 pub mod cloud_control;
 pub(crate) mod denial;
+mod http;
 pub mod identity;
 mod inventory;
 pub mod journal;

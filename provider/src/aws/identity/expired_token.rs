@@ -22,11 +22,11 @@ impl Storable for Repeated {
     type Storer = StoreReplace<Self>;
 }
 
-pub(super) fn before_attempt(config: &mut ConfigBag) {
+pub(in crate::aws) fn before_attempt(config: &mut ConfigBag) {
     config.interceptor_state().store_put(SignedWith::default());
 }
 
-pub(super) fn after_attempt(response: &mut HttpResponse, config: &mut ConfigBag) {
+pub(in crate::aws) fn after_attempt(response: &mut HttpResponse, config: &mut ConfigBag) {
     if config.load::<Repeated>().is_none()
         && is_expired_token(response)
         && config.load::<SignedWith>().is_some_and(SignedWith::drop_from_cache)
@@ -36,7 +36,7 @@ pub(super) fn after_attempt(response: &mut HttpResponse, config: &mut ConfigBag)
     }
 }
 
-pub(super) fn is_repeated(response: &HttpResponse) -> bool {
+pub(in crate::aws) fn is_repeated(response: &HttpResponse) -> bool {
     response.extension::<Repeated>().is_some()
 }
 

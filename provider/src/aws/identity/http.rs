@@ -16,7 +16,9 @@ use cfn::json::depth;
 use value::MAX_DEPTH;
 
 use super::causes::{causes, root};
-use super::{Proxies, Transport, Trust, process_variable};
+use super::{Proxies, process_variable};
+use crate::aws::http::tls::Trust;
+use crate::aws::http::transport::Transport;
 use crate::config;
 
 /// Must leave room for one range of an S3 download (`RANGE_BYTES`). Cloud Control limits models to 256 Ki characters.

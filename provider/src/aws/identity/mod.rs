@@ -20,6 +20,9 @@ use aws_types::region::Region;
 use tokio::sync::OnceCell;
 
 use crate::aws::cloud_control::notices::Notices;
+use crate::aws::http::tls::Trust;
+use crate::aws::http::transport::Transport;
+use crate::aws::http::{CONNECT_TIMEOUT, retry, user_agent};
 use crate::aws::rate_limit::RateLimiter;
 use crate::config::{self, Configuration, Connection, Environment};
 
@@ -28,12 +31,10 @@ pub use account::IdentityError;
 pub use diagnosis::MissingCredentials;
 use local_endpoint::AwsWarning;
 use rejection::{Signer, signs_with_settings};
-use resolve::Proxies;
+pub(super) use resolve::{Proxies, decode};
 pub(crate) use resolve::{Resolver, ServiceUrls};
 pub(crate) use shared_failure::LastFailure;
-use tls::Trust;
 pub(crate) use transient::{is_transient, is_transient_status};
-use transport::Transport;
 
 mod account;
 mod cache;
@@ -41,24 +42,16 @@ pub(crate) mod causes;
 pub(crate) mod codes;
 pub mod credentials;
 mod diagnosis;
-mod expired_token;
+pub(super) mod expired_token;
 pub mod http;
 mod local_endpoint;
 pub(crate) mod rejection;
 mod resolve;
-pub(crate) mod retry;
 mod roles;
 mod shared_failure;
 mod sources;
-mod system_roots;
-mod tls;
-mod transient;
-mod transport;
-mod untrusted;
-pub(crate) mod user_agent;
+pub(super) mod transient;
 
-/// The limit for name lookup, TCP, proxy and TLS together. A refused connection or an unknown host fails at once.
-const CONNECT_TIMEOUT: Duration = Duration::from_secs(30);
 /// The timeout of one HTTP request, which may include a resource handler running for up to 30 s.
 const ATTEMPT_TIMEOUT: Duration = Duration::from_secs(75);
 const MAX_BACKOFF: Duration = Duration::from_secs(20);

@@ -32,7 +32,7 @@ pub(super) fn failure(diagnosis: MissingCredentials, transient: bool) -> Credent
 }
 
 /// Whether a request failed in the network or at a gateway.
-pub(super) fn is_outage(error: &(dyn Error + 'static)) -> bool {
+pub(in crate::aws) fn is_outage(error: &(dyn Error + 'static)) -> bool {
     causes(error).any(|cause| {
         cause.downcast_ref::<ConnectorError>().is_some_and(|error| error.is_io() || error.is_timeout())
             || matches!(cause.downcast_ref(), Some(RejectedResponse::Html { status }) if is_transient_status(*status))

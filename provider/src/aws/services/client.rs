@@ -27,8 +27,9 @@ use super::clock::AwsClock;
 use super::endpoint::query_string;
 use super::error::{self, S3Failures, ServiceError};
 use super::objects::RANGE_BYTES;
+use crate::aws::http::retry::RetryPolicy;
+use crate::aws::http::user_agent::UserAgent;
 use crate::aws::identity::rejection::{Signer, signs_with_settings};
-use crate::aws::identity::retry::RetryPolicy;
 use crate::aws::identity::{self, LastFailure, ServiceUrls, Session};
 use crate::aws::service_table::{Service, Variant};
 use crate::config::Configuration;
@@ -180,7 +181,7 @@ impl Services {
             .interceptor(self.clock.clone())
             .retry_classifier(self.clock.clone())
             .with_connection_poisoning()
-            .interceptor(identity::user_agent::UserAgent)
+            .interceptor(UserAgent)
             .interceptor(Signer { region: region.clone(), keys_are_settings: self.keys_are_settings })
             .serializer(move |()| {
                 let builder = http::Request::builder().method(method).uri(&path);

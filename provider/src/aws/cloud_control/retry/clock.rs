@@ -9,7 +9,7 @@ use super::{Retry, is_handler_crash};
 use crate::aws::cloud_control::backoff;
 use crate::aws::cloud_control::codes::Conflict;
 use crate::aws::cloud_control::message_patterns::{THROTTLED, contains_any};
-use crate::aws::identity::retry::MAX_HANDLER_CRASHES;
+use crate::aws::http::retry::MAX_HANDLER_CRASHES;
 
 /// How long a service's own failures are retried by default. Handlers also report mistakes in the inputs as such.
 const SERVICE_FAILURE_WINDOW: Duration = Duration::from_secs(90);

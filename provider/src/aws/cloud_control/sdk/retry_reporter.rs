@@ -14,7 +14,7 @@ use serde_json::Value as Json;
 
 use super::{code_name, transport_error};
 use crate::aws::cloud_control::retry::{self, is_handler_crash};
-use crate::aws::identity::retry::MAX_HANDLER_CRASHES;
+use crate::aws::http::retry::MAX_HANDLER_CRASHES;
 
 /// Register it after `RetryPolicy`, which may lower the number of attempts.
 #[derive(Debug)]

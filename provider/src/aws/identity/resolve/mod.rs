@@ -22,8 +22,8 @@ use crate::config::{self, ConfigError, Connection, Environment};
 use profiles::{Profile, Profiles};
 
 pub(crate) use endpoints::ServiceUrls;
-pub(super) use ini::decode;
-pub(super) use proxy::Proxies;
+pub(in crate::aws) use ini::decode;
+pub(in crate::aws) use proxy::Proxies;
 
 mod chain;
 mod describe;

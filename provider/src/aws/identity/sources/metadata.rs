@@ -13,10 +13,10 @@ use hyper::{Method, Request, Uri};
 use tokio::sync::Mutex;
 
 use super::document::{Document, MAX_BYTES};
+use crate::aws::http::transport::Transport;
 use crate::aws::identity::MissingCredentials;
 use crate::aws::identity::causes::root;
 use crate::aws::identity::transient::{failure, is_transient_status};
-use crate::aws::identity::transport::Transport;
 use crate::config::Secret;
 
 const ECS_AGENT: IpAddr = IpAddr::V4(Ipv4Addr::new(169, 254, 170, 2));

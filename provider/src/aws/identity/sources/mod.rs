@@ -9,8 +9,8 @@ use aws_types::SdkConfig;
 
 use super::roles::{Origin, Role};
 use super::transient::failure;
-use super::transport::Transport;
 use super::{MissingCredentials, roles, sts_client};
+use crate::aws::http::transport::Transport;
 use crate::config::{self, Configuration, NOT_SENDABLE, WebIdentity, sendable};
 
 pub(super) use login::Login;

@@ -17,8 +17,8 @@ use rustls::pki_types::{CertificateDer, ServerName, UnixTime};
 use rustls::server::ParsedCertificate;
 use rustls::{CertificateError, ClientConfig, DigitallySignedStruct, Error, RootCertStore, SignatureScheme};
 
-use super::resolve::decode;
-use super::{MissingCredentials, system_roots, untrusted};
+use super::{system_roots, untrusted};
+use crate::aws::identity::{MissingCredentials, decode};
 
 /// Read during the first handshake.
 static SYSTEM_ROOTS: LazyLock<Roots> = LazyLock::new(|| Roots::new(system_roots::load()));
@@ -47,7 +47,7 @@ fn system_verifier() -> Option<Box<dyn ServerCertVerifier>> {
 
 /// The certificates that are accepted.
 #[derive(Debug)]
-pub(super) enum Trust {
+pub(crate) enum Trust {
     System,
     Bundle(Roots),
     /// The `insecure` setting: any certificate, for any name.
@@ -56,7 +56,7 @@ pub(super) enum Trust {
 
 /// Trusted certificates.
 #[derive(Debug)]
-pub(super) struct Roots {
+pub(crate) struct Roots {
     store: RootCertStore,
     certificates: Vec<CertificateDer<'static>>,
 }
@@ -71,7 +71,7 @@ impl Roots {
 
 impl Trust {
     /// Trusts only the certificates in a PEM file. Entries that do not parse are skipped.
-    pub(super) fn bundle(path: &str) -> Result<Self, MissingCredentials> {
+    pub(crate) fn bundle(path: &str) -> Result<Self, MissingCredentials> {
         let invalid = |reason: &str| {
             let what = format!("failed to load the CA bundle {path}: {reason}");
             MissingCredentials::new(what, "correct AWS_CA_BUNDLE, or ca_bundle in the profile")

@@ -28,9 +28,9 @@ use aws_smithy_types::config_bag::{ConfigBag, Storable, StoreReplace};
 use aws_smithy_types::retry::{ErrorKind, RetryConfig};
 use tokio::time::Instant;
 
-use super::causes::causes;
-use super::expired_token;
-use super::transient::is_outage;
+use crate::aws::identity::causes::causes;
+use crate::aws::identity::expired_token;
+use crate::aws::identity::transient::{is_outage, is_transient};
 use crate::config::Configuration;
 
 /// Consecutive attempts that may end with a handler's InternalFailure, which is usually deterministic.
@@ -68,7 +68,7 @@ impl RetryPolicy {
     }
 
     /// Makes every failure after `deadline` final.
-    pub(super) fn until(self, deadline: Instant) -> Self {
+    pub(crate) fn until(self, deadline: Instant) -> Self {
         Self { deadline: Some(deadline), ..self }
     }
 
@@ -147,7 +147,7 @@ impl ClassifyRetry for RetryPolicy {
             (None, Some(error)) if is_untrusted(error) => RetryAction::RetryForbidden,
             (None, Some(error)) if is_outage(error) => RetryAction::transient_error(),
             // Credentials worked before, so their source exists.
-            (None, None) if self.has_responded() && super::is_transient(error) => RetryAction::transient_error(),
+            (None, None) if self.has_responded() && is_transient(error) => RetryAction::transient_error(),
             _ => RetryAction::NoActionIndicated,
         }
     }
