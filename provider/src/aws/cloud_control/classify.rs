@@ -5,6 +5,11 @@
 
 use crate::aws::identity::codes::Kind;
 
+#[doc(hidden)]
+pub use released::Blame;
+
+mod released;
+
 /// A class of error codes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum ErrorClass {
@@ -56,17 +61,6 @@ pub enum ErrorClass {
     Validation,
     /// An unrecognized code.
     Other,
-}
-
-/// The party responsible for an error.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Blame {
-    /// The user: the program, the permissions, the account.
-    User,
-    /// The service or another caller.
-    Service,
-    /// The provider or a proxy.
-    Provider,
 }
 
 /// Known error codes, without the `Exception` suffix.
@@ -135,35 +129,6 @@ impl ErrorClass {
     /// Returns this module's codes, without the `Exception` suffix, and their classes. [`Self::of`] recognizes more.
     pub fn known() -> impl Iterator<Item = (&'static str, Self)> {
         CODES.into_iter()
-    }
-
-    /// Returns the party that is usually responsible.
-    pub fn blame(self) -> Blame {
-        match self {
-            Self::AccessDenied
-            | Self::AlreadyExists
-            | Self::GeneralService
-            | Self::Hook
-            | Self::InvalidCredentials
-            | Self::InvalidRequest
-            | Self::NotFound
-            | Self::NotUpdatable
-            | Self::RegionDisabled
-            | Self::ServiceLimitExceeded
-            | Self::TypeNotFound
-            | Self::UnsupportedAction
-            | Self::Validation => Blame::User,
-            Self::ConcurrentOperation
-            | Self::HandlerFailure
-            | Self::NotStabilized
-            | Self::PrivateType
-            | Self::RequestUnknown
-            | Self::ResourceConflict
-            | Self::ServiceFailure
-            | Self::Throttling
-            | Self::Other => Blame::Service,
-            Self::ClientTokenConflict | Self::Unreadable => Blame::Provider,
-        }
     }
 }
 

@@ -6,6 +6,11 @@ use aws_smithy_types::date_time::Format;
 use super::Entry;
 use crate::diagnostics::commands::ProviderFlags;
 
+#[doc(hidden)]
+pub use released::unresumable_warning;
+
+mod released;
+
 /// The way to start a create.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Resume {
@@ -89,11 +94,6 @@ pub fn other_provider_warning(entry: &Entry) -> String {
 }
 
 /// Returns the warning for an interrupted create that cannot be resumed. `exists` is whether a read found it.
-pub fn unresumable_warning(entry: &Entry, identifier: Option<&str>, exists: bool) -> String {
-    unresumable_warning_with(&ProviderFlags::default(), entry, identifier, exists)
-}
-
-/// [`unresumable_warning`] for a configured provider.
 pub(crate) fn unresumable_warning_with(
     provider: &ProviderFlags,
     entry: &Entry,

@@ -39,6 +39,7 @@ mod mentions;
 pub(super) mod patch_size;
 pub(super) mod refusal;
 pub(super) mod refused_update;
+mod released;
 pub(super) mod replacement;
 mod service_errors;
 pub(super) mod shared_lists;
@@ -51,6 +52,8 @@ mod unwritten;
 pub(crate) use access_denied::actions as iam_actions;
 use interrupted::{REFRESH_FIRST, RESUME, RETRY};
 use refused_update::Attempt;
+#[doc(hidden)]
+pub use released::no_update;
 use replacement::Order;
 
 /// Returns a failure with this message and the error's gRPC code.
@@ -336,11 +339,6 @@ fn safeguard(resource: Resource, message: &str) -> Option<(Topic, &'static str)>
     } else {
         None
     }
-}
-
-/// Returns the failure for updating a type that has no update handler, for a caller without the inputs.
-pub fn no_update(resource: Resource, urn: &Urn) -> Failure {
-    no_update_handler(resource, urn, Order::default())
 }
 
 /// Returns the failure for updating a type that has no update handler.
