@@ -29,3 +29,8 @@ impl Deref for ResourceType {
         &self.resource
     }
 }
+
+/// Whether a type token is that of an `ExtensionResource`.
+pub(crate) fn is_extension(token: &str) -> bool {
+    token.ends_with(":ExtensionResource")
+}

@@ -9,6 +9,7 @@ use crate::aws::cloud_control::message_patterns::{ROLE_NOT_PROPAGATED, contains_
 use crate::aws::denial;
 use crate::diagnostics::commands;
 use crate::diagnostics::manual::{Advice, Topic};
+use crate::model::resource_type::is_extension;
 use crate::model::writes;
 
 /// Returns the advice for a message that reports a denial.
@@ -34,7 +35,7 @@ pub(super) fn advice(resource: Resource, operation: Operation, message: &str) ->
     // IAM names whom it has denied, which may be a role that the resource uses.
     let identity = if message.contains(" is not authorized") { "the identity that AWS names" } else { "the caller" };
     let token = resource.token();
-    let is_explained = token.starts_with("aws-native:") && !token.ends_with(":ExtensionResource");
+    let is_explained = token.starts_with("aws-native:") && !is_extension(token);
     let explain = is_explained.then(|| format!("`{}`", commands::own(&format!("explain {token}"))));
     let step = match (action.map(|action| denial::next_step(identity, action, message)), explain) {
         (Some(step), Some(explain)) => Some(format!("{step}; {explain} lists all that it needs")),

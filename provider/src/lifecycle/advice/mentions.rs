@@ -5,6 +5,7 @@
 use metadata::view::{Properties, Resource, Type};
 
 use crate::aws::cloud_control::message_patterns::BOILERPLATE;
+use crate::model::resource_type::is_extension;
 
 pub(super) const MAX_LISTED: usize = 5;
 /// Generous: AWS messages have at most 2,048 characters.
@@ -71,7 +72,7 @@ pub(super) fn last_name(path: &str) -> &str {
 
 /// A property's path as the program spells it. An `ExtensionResource` has all properties inside one input.
 pub(super) fn as_input(resource: Resource, path: &str) -> String {
-    if resource.token().ends_with(":ExtensionResource") { format!("properties.{path}") } else { path.to_owned() }
+    if is_extension(resource.token()) { format!("properties.{path}") } else { path.to_owned() }
 }
 
 /// Whether the first few words, joined, are `name`.

@@ -6,6 +6,7 @@
 use serde_json::{Value as Json, json};
 
 use super::redact::{Redactor, secret_content, unwrapped};
+use crate::model::resource_type::is_extension;
 use crate::state::credentials;
 use crate::state::stored::logged;
 use crate::state_keys;
@@ -35,9 +36,7 @@ pub(super) fn learn_generated_credentials(line: &Json, redactor: &mut Redactor) 
             let inputs = unwrapped(logged::inputs(state));
             learn_in(urn.type_token(), state);
             learn_in(urn.type_token(), inputs);
-            if let Some(type_name) =
-                inputs["type"].as_str().filter(|_| urn.type_token().ends_with(":ExtensionResource"))
-            {
+            if let Some(type_name) = inputs["type"].as_str().filter(|_| is_extension(urn.type_token())) {
                 learn_in(type_name, &state["outputs"]);
             }
         }
