@@ -5,7 +5,7 @@
 
 use value::{Map, Value};
 
-use crate::diagnostics::suggest;
+use crate::diagnostics::{suggest, unknown_property};
 use crate::model::containers::Container;
 use crate::model::requests::{ChangeKind, CheckFailure, CheckResult, DiffResult};
 use crate::resources::Kind;
@@ -33,10 +33,10 @@ impl ForceDestroy {
     pub(crate) fn check(self, kind: Kind, checked: &mut CheckResult) {
         for failure in &mut checked.failures {
             if is_bucket(kind)
-                && failure.reason == format!("unknown property {}", failure.property)
+                && failure.reason == unknown_property::plain(&failure.property)
                 && suggest::closest(&failure.property, [NAME, "forceDelete", "emptyOnDelete"].into_iter()).is_some()
             {
-                failure.reason += &format!("; did you mean {NAME:?}?");
+                failure.reason = unknown_property::with_suggestion(&failure.property, NAME);
             }
         }
         if self.0.as_ref().is_some_and(|value| !matches!(value.unsecret(), Value::Bool(_) | Value::Unknown(_))) {

@@ -10,6 +10,7 @@ use super::findings::Finding;
 use super::messages::{self, DisplayValue};
 use super::path::{Path, Step};
 use crate::diagnostics::suggest::closest;
+use crate::diagnostics::unknown_property;
 use crate::model::convert::{MAX_EXACT_INTEGER, kind_name};
 use crate::model::requests::CheckFailure;
 use crate::model::{union, writes};
@@ -42,11 +43,12 @@ fn explain_delete_option(resource: Resource, failure: &mut CheckFailure) {
     let name = &failure.property;
     if writes::is_delete_option(name) && resource.properties().get(name).is_none() {
         let effect = writes::delete_effect(resource.cfn_type()).map(|effect| format!(", which {effect}"));
-        failure.reason = format!(
-            "unknown property {name}: Cloud Control has no options for a delete{}; remove the input, and use the \
-             resource option `retainOnDelete` if the resource must stay",
+        let explanation = format!(
+            "Cloud Control has no options for a delete{}; remove the input, and use the resource option \
+             `retainOnDelete` if the resource must stay",
             effect.unwrap_or_default()
         );
+        failure.reason = unknown_property::with_explanation(name, &explanation);
     }
 }
 
@@ -88,14 +90,14 @@ impl<'a> Validator<'a> {
 
     fn unknown_property(&mut self, name: &str, properties: Properties) {
         if properties.get(name).is_some() {
-            self.fail(|path| format!("unknown property {path}: it is a read-only output"));
+            self.fail(|path| unknown_property::with_explanation(path, "it is a read-only output"));
             return;
         }
         let names = properties.iter().filter(|property| property.input()).map(Property::name);
         let suggestion = closest(name, names);
         self.fail(|path| match suggestion {
-            Some(suggestion) => format!("unknown property {path}; did you mean {suggestion:?}?"),
-            None => format!("unknown property {path}"),
+            Some(suggestion) => unknown_property::with_suggestion(path, suggestion),
+            None => unknown_property::plain(path),
         });
     }
 
