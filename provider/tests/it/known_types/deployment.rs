@@ -1,13 +1,15 @@
-//! One resource of a real type, against a cloud that applies each patch.
+//! One resource of a real type, against a cloud that applies each patch. [`Record`] makes the calls.
+//!
+//! Unlike in a `Stack`, the program skips Check, and the engine's inputs follow the checkpoint.
 
-use provider::lifecycle::{CreateRequest, DiffRequest, DiffResult, Failure, ReadRequest, UpdateRequest};
+use provider::lifecycle::{DiffResult, Failure};
 use provider::state::checkpoint;
 use serde_json::Value as Json;
 use value::Map;
 
 use crate::known_types::resource;
 use crate::support::fake_cloud::{FakeCloud, service_error};
-use crate::support::lifecycle::{create, diff, read, update};
+use crate::support::record::Record;
 use crate::support::values::{props, urn};
 
 /// How the resource came into the state.
@@ -39,9 +41,9 @@ impl Deployment {
             deployment.cloud.with(|script| script.model = Some(live.clone()));
         } else {
             deployment.cloud.with(|script| script.dictated = Some(live.clone()));
-            let (urn, properties) = (urn("thing"), props(program.clone()));
-            let request = CreateRequest { urn, properties, timeout: None, reads_first: false, preview: false };
-            deployment.state = create(resource(token), request, &deployment.cloud).await.unwrap().properties;
+            let mut record = deployment.record();
+            record.create(&props(program.clone()), &deployment.cloud).await.unwrap();
+            deployment.state = record.state;
         }
         deployment.cloud.with(|script| script.dictated = None);
         if history == History::Switched {
@@ -61,8 +63,14 @@ impl Deployment {
         deployment
     }
 
-    fn id(&self) -> String {
-        vec!["a"; resource(self.token).primary_identifier().len()].join("|")
+    /// The engine's record for the next call. Tests edit the state between calls.
+    fn record(&self) -> Record {
+        let resource = resource(self.token);
+        let id = vec!["a"; resource.primary_identifier().len()].join("|");
+        let mut record = Record::new(resource, urn("thing"), &id, self.state.clone());
+        record.engine_inputs = self.engine_inputs.as_ref().or(checkpoint::inputs(&self.state)).cloned();
+        record.ignore_changes = self.ignore_changes.clone();
+        record
     }
 
     pub fn model(&self) -> Json {
@@ -82,9 +90,10 @@ impl Deployment {
     }
 
     pub async fn refresh(&mut self) {
-        let properties = Some(self.state.clone()).filter(|state| !state.is_empty());
-        let request = ReadRequest { id: self.id(), urn: urn("thing"), properties, inputs: None, timeout: None };
-        self.state = read(resource(self.token), request, &self.cloud).await.unwrap().unwrap().properties;
+        let mut record = self.record();
+        record.engine_inputs = None;
+        record.read(&self.cloud).await.unwrap();
+        self.state = record.state;
     }
 
     /// Makes every later write read as `respell` rewrites it.
@@ -95,51 +104,35 @@ impl Deployment {
     /// Returns the model that the handler got.
     pub async fn update(&mut self, program: &Json) -> Result<Json, Failure> {
         let (mut model, sent) = (self.model(), self.cloud.patches().len());
-        let result = update(resource(self.token), self.request(program, false), &self.cloud).await;
-        if let Ok(state) | Err(Failure::InitFailed { properties: state, .. }) = &result {
-            self.state = state.clone();
-        }
+        let mut record = self.record();
+        let result = record.update(&props(program.clone()), &self.cloud).await;
+        self.state = record.state;
         if let Some(patch) = self.cloud.patches()[sent..].last() {
             json_patch::patch(&mut model, &serde_json::from_value::<json_patch::Patch>(patch.clone()).unwrap())
                 .unwrap();
         }
-        result.map(|_| model)
+        result.map(|()| model)
     }
 
     /// Returns the warnings of an update's preview.
     pub async fn preview(&self, program: &Json) -> String {
         let cloud = FakeCloud::default();
-        update(resource(self.token), self.request(program, true), &cloud).await.unwrap();
+        self.record().preview(&props(program.clone()), &cloud).await.unwrap();
         cloud.with(|script| script.warnings.join("\n"))
     }
 
     /// Returns the outputs of an update's preview.
     pub async fn predicted(&self, program: &Json) -> Map {
-        update(resource(self.token), self.request(program, true), &FakeCloud::default()).await.unwrap()
-    }
-
-    fn request(&self, program: &Json, preview: bool) -> UpdateRequest {
-        UpdateRequest {
-            id: self.id(),
-            urn: urn("thing"),
-            olds: self.state.clone(),
-            news: props(program.clone()),
-            old_inputs: self.engine_inputs.as_ref().or(checkpoint::inputs(&self.state)).cloned(),
-            ignore_changes: self.ignore_changes.clone(),
-            timeout: None,
-            reads_first: false,
-            preview,
-        }
+        self.record().preview(&props(program.clone()), &FakeCloud::default()).await.unwrap()
     }
 
     pub fn diff(&self, program: &Json) -> DiffResult {
-        let UpdateRequest { id, urn, olds, news, old_inputs, ignore_changes, .. } = self.request(program, true);
-        diff(resource(self.token), &DiffRequest { id, urn, olds, news, old_inputs, ignore_changes })
+        self.record().diff(&props(program.clone()))
     }
 
     /// The detailed diff, as in `Delete tags[1]`.
     pub fn plan(&self, program: &Json) -> Vec<String> {
-        self.diff(program).detailed.iter().map(|(path, kind)| format!("{kind:?} {path}")).collect()
+        self.record().plan(&props(program.clone()))
     }
 
     /// Takes the warnings since the last call.
