@@ -37,7 +37,8 @@ fn pages_beside_the_code_are_checked() {
 
 #[test]
 fn links_source_paths_and_make_targets_exist() {
-    let makefile = fs::read_to_string(repository().join("Makefile")).unwrap();
+    let makefiles = files().into_iter().filter(|file| file == "Makefile" || file.starts_with("scripts/make/"));
+    let makefile: String = makefiles.map(|file| fs::read_to_string(repository().join(file)).unwrap()).collect();
     let is_broken_code = |code: &str| {
         if let Some(target) = code.strip_prefix("make ").and_then(|rest| rest.split(' ').next()) {
             return !makefile.contains(&format!("\n{target}:"));
