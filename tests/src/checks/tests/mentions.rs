@@ -38,7 +38,7 @@ impl Mention<'_> {
 fn is_shipped(file: &str) -> bool {
     let is_program = |folder: &str| folder != "tests" && ALLOWED.iter().any(|(name, _)| *name == folder);
     match Vec::from_iter(file.split('/')).as_slice() {
-        ["Makefile"] => true,
+        ["Makefile"] | ["scripts", "make", _] => true,
         ["scripts", ..] => file.ends_with(".sh") || file.ends_with(".py"),
         [folder, "src", rest @ ..] if is_program(folder) => {
             file.ends_with(".rs") && !rest.contains(&"tests") && !rest.contains(&"tests.rs")
