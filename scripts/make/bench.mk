@@ -32,8 +32,9 @@ bench-discover: build ## Measure a discovery of 1,000 and 10,000 resources, and 
 	@python3 -B scripts/converter/bench_discover.py bin
 
 .PHONY: bench-doctor
-bench-doctor: provider ## Measure the CPU time of `doctor` on 1,000 and 10,000 resources
-	@python3 -B scripts/bench_doctor.py bin/$(PLUGIN)
+bench-doctor: generate ## Measure how the CPU time of `doctor` grows from 1,000 to 10,000 resources
+	@$(BUILD) --bin $(PLUGIN)
+	@python3 -B scripts/bench_doctor.py $(TARGET)/debug/$(PLUGIN)
 
 .PHONY: bench-emulator
 bench-emulator: generate ## Measure the emulator's throughput, latency and memory
