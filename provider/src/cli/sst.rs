@@ -1,4 +1,7 @@
 //! Projects of SST, which writes a new `Pulumi.yaml` for each run and loads plugins only from its own cache.
+//!
+//! The recipe sets `protectData` only for lasting stages, because `sst remove` would otherwise fail halfway on the stage
+//! of a pull request.
 
 use std::env::consts::OS;
 use std::fs;

@@ -27,6 +27,9 @@
 //! - A later Go provider may parse the setting differently.
 //! - Removing it takes an `up` with this provider. If the preview fails on a type that this provider lacks,
 //!   `up --skip-preview` fails too, but can still unlock the stack.
+//!
+//! The Automation API of Node.js and Python removes the `plugins` block when it saves project settings. That of other
+//! languages has not been tried.
 
 use std::collections::BTreeMap;
 

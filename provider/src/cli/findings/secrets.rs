@@ -11,6 +11,9 @@ use crate::resources::extension;
 use crate::state::{credentials, masks};
 
 /// Names the inputs with a secret that the outputs repeat in clear.
+///
+/// The Go provider also drops the marks in an `ExtensionResource`'s inputs, so its secrets show only after an `up` with
+/// this provider.
 pub(super) fn in_clear(record: &Record) -> Option<Finding> {
     let (inputs, outputs) = match record.token() {
         extension::TOKEN => (
