@@ -31,6 +31,10 @@
 //! If the model has `Logging: {Level: info}`, the patch replaces `/Logging/Level`. If the model lacks `Logging`, that
 //! operation would fail, so the patch adds `/Logging` as a whole.
 //!
+//! Reordering an ordered list is an edit, so `edit` sends that list in the program's order, and the values of others follow
+//! their items. Reordering an unordered list is no edit. If its items have write-only values, `resend` still sends it with
+//! any other change, in the live order.
+//!
 //! The passes share some names. `model` is the live value under CloudFormation names, and `live` is the same under SDK
 //! names. A `Place` is the schema's type and marks at a path, and a row is an entry of a table in `cf-schemas/semantics`.
 //! A mask is a placeholder such as `****`, which AWS returns for a secret. In the passes over lists, a name such as

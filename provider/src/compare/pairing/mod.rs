@@ -76,7 +76,8 @@ pub(crate) enum By {
 }
 
 impl By {
-    /// The evidence with which a patch carries live values into the list at `place`.
+    /// The evidence with which a patch carries live values into the list at `place`. An edited list has three versions,
+    /// so [`three_way`] pairs it instead.
     pub(crate) fn for_patch(place: Place) -> Self {
         if place.is_set() { Self::Name } else { Self::Index }
     }

@@ -1,4 +1,4 @@
-//! The last stage: removes the values that no program wrote, and that must not be sent back.
+//! The last stage that edits the patch: removes the values that no program wrote, and that must not be sent back.
 //!
 //! [`derived`] and [`siblings`] remove what the changes make stale. The others remove what AWS would reject.
 
