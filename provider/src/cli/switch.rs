@@ -228,7 +228,8 @@ fn next_steps(stacks: &[Stack], outcome: &doctor::Outcome) -> Vec<String> {
     if has_pending {
         steps.push(format!(
             "Refresh once, without `--diff`, to encrypt any secret that the Go provider left in clear. Read its preview \
-             first, and decline it if it deletes a resource that exists: the region or the account is then wrong.\
+             first, and decline it if it deletes a resource that exists: the region or the account is then wrong. \
+             The `up` after it encrypts the stack's outputs.\
              {refreshes}"
         ));
     }

@@ -61,9 +61,12 @@ impl Kind {
             Self::ReplaceWith => "Remove `replaceWith`, or make sure that the resource has the option \
                                   `deleteBeforeReplace`, which deletes its data first."
                 .to_owned(),
-            Self::ExportedCredential => "Add `--show-secrets` to each `pulumi stack output` that reads one, or it \
-                                         prints `[secret]`."
-                .to_owned(),
+            Self::ExportedCredential => {
+                "Add `--show-secrets` to each `pulumi stack output` that reads one, or it prints `[secret]`.\n\
+                 They stay in clear until you have run a refresh and then an `up` with this provider.\n\
+                 Rotate the credentials if others can read the state's history or your logs."
+                    .to_owned()
+            }
             Self::CopiedEntry => "Deploy that import in the first `up` after the switch, never with the Go provider, \
                                   and then remove the option.\n\
                                   First read \"If you refreshed with the Go provider\" in the manual's migration.md.\n\

@@ -7,7 +7,8 @@ mod message;
 mod records;
 mod secrets;
 mod separate_entries;
-#[cfg(all(test, feature = "embedded"))]
+#[cfg(test)]
+#[cfg(feature = "embedded")]
 mod tests;
 
 use metadata::view::Resource;
