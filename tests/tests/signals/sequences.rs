@@ -213,10 +213,7 @@ fn a_forced_replacement_that_collides_succeeds_if_it_deletes_first() {
     sandbox.succeed(UP).unwrap();
     let replace = [UP, &["--replace", ORDERS_URN]].concat();
     let output = fails(&sandbox, &replace);
-    assert!(
-        output.contains("If you used `--replace`, read E146. In both cases, do not choose another name"),
-        "{output}"
-    );
+    assert!(output.contains("For `--replace`, see E146. Either way, a new name in AWS deletes"), "{output}");
     sandbox.edit(ORDERS, &format!("{ORDERS}    options: {{ deleteBeforeReplace: true }}\n")).unwrap();
     sandbox.succeed(&replace).unwrap();
 }

@@ -113,9 +113,8 @@ pub(super) fn advice(resource: Resource, urn: &Urn, error: &CloudError, facts: &
         ),
         (Existence::Found(id), None, None) => format!(
             "find out who has \"{id}\".\n  \
-             If you renamed this resource in the program, add its old name to `aliases`. If you used `--replace`, \
-             read E146. In both cases, do not choose another name in AWS, because that deletes the existing resource \
-             with its data.\n  \
+             If you renamed this resource, add its old name to `aliases`. For `--replace`, see E146. \
+             Either way, a new name in AWS deletes the resource and its data.\n  \
              If it is another resource, even in this program, choose another name.\n  \
              If it is yours and no stack manages it, import it:\n    \
              {}",

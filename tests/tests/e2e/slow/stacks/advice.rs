@@ -149,10 +149,7 @@ fn resource_that_a_read_has_found_is_imported_by_the_advised_command_or_option()
 fn name_that_the_stack_has_is_kept_or_freed_as_the_entry_says() {
     let stack = Stack::deployed(&json!({"old": log_group("app")}));
     let error = stack.fail(&json!({"new": log_group("app")}), &[]);
-    assert_contains(
-        &error,
-        &["add its old name to `aliases`", "because that deletes the existing resource with its data"],
-    );
+    assert_contains(&error, &["add its old name to `aliases`", "a new name in AWS deletes the resource and its data"]);
     let alias = setting(&row(&error, "This resource, before"), "aliases", json!([urn("logs:LogGroup", "old")]));
     stack.up(&json!({"new": with_options(log_group("app"), alias)}), &[]);
     assert_eq!(stack.requests("DELETE", "app"), 0);
