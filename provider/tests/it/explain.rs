@@ -29,9 +29,12 @@ fn resource_page_has_every_section() {
         assert!(!page.contains(markup), "{markup} in {page}");
     }
     assert_eq!(page.lines().find(|line| line.chars().count() > 80 && line.trim().contains(' ')), None);
-    for name in ["sqs:Queue", "AWS::SQS::Queue"] {
-        assert_eq!(check(name, &[]), page);
-    }
+    assert_eq!(check("sqs:Queue", &[]), page);
+
+    // CloudFormation's type name adds the names of its properties.
+    let with_names = check("AWS::SQS::Queue", &["\n  fifoQueue: boolean, in CloudFormation: FifoQueue\n"]);
+    let mut lines = with_names.lines().map(|line| line.split(", in CloudFormation: ").next().unwrap());
+    assert_eq!(page.lines().find(|line| !lines.any(|other| other == *line)), None);
 }
 
 #[test]
@@ -131,9 +134,9 @@ fn page_says_if_the_name_means_something_else_in_the_aws_package() {
 fn entry_is_rendered_for_a_terminal() {
     let parts = [
         "E146: Create of an existing resource\n",
-        "\nA resource outside the state\n",
         "\n  - The name belongs to: ",
         "\n    Remedy: ",
+        "\nA resource outside the state\n",
     ];
     for page in [check("E146", &parts), check("E25", &["\n  - Codes: `AccessDenied`\n    Who must act: you\n"])] {
         for markup in ["```", "](", "## ", "**", "|--", ".md#"] {
