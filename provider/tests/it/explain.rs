@@ -34,7 +34,8 @@ fn resource_page_has_every_section() {
     // CloudFormation's type name adds the names of its properties.
     let with_names = check("AWS::SQS::Queue", &["\n  fifoQueue: boolean, in CloudFormation: FifoQueue\n"]);
     let mut lines = with_names.lines().map(|line| line.split(", in CloudFormation: ").next().unwrap());
-    assert_eq!(page.lines().find(|line| !lines.any(|other| other == *line)), None);
+    let mut without_commands = page.lines().filter(|line| !line.contains("explain "));
+    assert_eq!(without_commands.find(|line| !lines.any(|other| other == *line)), None);
 }
 
 #[test]
