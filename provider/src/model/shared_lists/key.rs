@@ -3,6 +3,7 @@
 //! For example, `{ipProtocol: "6", fromPort: 22, toPort: 22, cidrIp: 10.0.0.9/24}` reads back with `tcp` and
 //! `10.0.0.0/24`. Both have one key, and so has that rule with another description.
 
+use std::borrow::Cow;
 use std::net::IpAddr;
 
 use ipnet::IpNet;
@@ -33,17 +34,19 @@ impl Key {
 
 impl SharedList {
     pub(crate) fn key(&self, entry: &Value) -> Key {
-        let mut parts: Vec<String> = self.key.iter().map(|path| self.part(entry, path)).collect();
+        let mut parts: Vec<Cow<'_, str>> = self.key.iter().map(|path| self.part(entry, path)).collect();
         if self.ip_permission
             && let [protocol, from_port, to_port, ..] = parts.as_mut_slice()
         {
             let known = PROTOCOLS.into_iter().find(|(number, name)| protocol == number || protocol == name);
             match known {
-                Some((_, name)) => *protocol = name.to_owned(),
-                None if protocol == "all" => *protocol = "-1".to_owned(),
+                Some((_, name)) => *protocol = name.into(),
+                None if protocol == "all" => *protocol = "-1".into(),
                 None => {}
             }
-            [from_port, to_port].into_iter().filter(|port| known.is_none() || *port == "-1").for_each(String::clear);
+            for port in [from_port, to_port].into_iter().filter(|port| known.is_none() || *port == "-1") {
+                *port = Cow::default();
+            }
         }
         let base = format!("{parts:?}");
         let with = |path: Option<&str>| {
@@ -103,7 +106,10 @@ impl SharedList {
         let mut parts = Vec::new();
         for path in self.key_paths() {
             for (value, is_secret) in leaves(entry, path) {
-                let shown = if is_secret { Some("[secret]".to_owned()) } else { text(value).map(without_credentials) };
+                let shown = match is_secret {
+                    true => Some("[secret]".to_owned()),
+                    false => text(value).map(|text| without_credentials(text.into_owned())),
+                };
                 parts.extend(shown.map(|shown| (lower_first(path.rsplit('/').next().unwrap_or(path)), shown)));
             }
         }
@@ -116,47 +122,55 @@ impl SharedList {
         }
     }
 
-    fn part(&self, entry: &Value, path: &str) -> String {
-        let found = leaves(entry, path).into_iter().filter_map(|(value, _)| text(value));
-        let mut values: Vec<String> =
-            found.map(|value| network(&value).or_else(|| masked_url(&value)).unwrap_or(value)).collect();
+    fn part<'v>(&self, entry: &'v Value, path: &str) -> Cow<'v, str> {
+        let mut values = Vec::new();
+        visit_leaves(entry, false, path, &mut |value, _| values.extend(text(value).map(canonical)));
         values.sort_unstable();
-        let part = values.join("\n");
-        if self.caseless.contains(&path) { part.to_lowercase() } else { part }
+        let part = if values.len() > 1 { values.join("\n").into() } else { values.pop().unwrap_or_default() };
+        if self.caseless.contains(&path) { part.to_lowercase().into() } else { part }
     }
 }
 
 /// The values at a path, and whether each is secret. An unknown stands for everything below it.
 fn leaves<'v>(entry: &'v Value, path: &str) -> Vec<(&'v Value, bool)> {
-    // Most keys are alternatives, of which an entry has few.
-    let first = path.split('/').next().filter(|name| *name != ".");
-    if first.zip(entry.unsecret().as_object()).is_some_and(|(name, properties)| find(properties, name).is_none()) {
-        return Vec::new();
-    }
-
-    let mut found = vec![(entry.unsecret(), entry.is_secret())];
-    for name in path.split('/').filter(|name| *name != ".") {
-        let children = |(value, is_secret): (&'v Value, bool)| {
-            let children: Vec<&Value> = match value {
-                Value::Array(items) if name == "*" => items.iter().collect(),
-                Value::Object(properties) => find(properties, name).map(|(_, child)| child).into_iter().collect(),
-                Value::Unknown(_) => vec![value],
-                _ => Vec::new(),
-            };
-            children.into_iter().map(move |child| (child.unsecret(), is_secret || child.is_secret()))
-        };
-        found = found.into_iter().flat_map(children).collect();
-    }
+    let mut found = Vec::new();
+    visit_leaves(entry, false, path, &mut |value, is_secret| found.push((value, is_secret)));
     found
 }
 
-fn text(value: &Value) -> Option<String> {
+/// [`leaves`] without a vector, because an update computes the key of each entry dozens of times.
+fn visit_leaves<'v>(value: &'v Value, is_in_secret: bool, path: &str, visit: &mut impl FnMut(&'v Value, bool)) {
+    let (is_secret, value) = (is_in_secret || value.is_secret(), value.unsecret());
+    if path.is_empty() || matches!(value, Value::Unknown(_)) {
+        return visit(value, is_secret);
+    }
+
+    let (name, rest) = path.split_once('/').unwrap_or((path, ""));
+    match value {
+        _ if name == "." => visit_leaves(value, is_secret, rest, visit),
+        Value::Array(items) if name == "*" => items.iter().for_each(|item| visit_leaves(item, is_secret, rest, visit)),
+        Value::Object(properties) => {
+            if let Some((_, child)) = find(properties, name) {
+                visit_leaves(child, is_secret, rest, visit);
+            }
+        }
+        _ => {}
+    }
+}
+
+fn text(value: &Value) -> Option<Cow<'_, str>> {
     match value.unsecret() {
-        Value::String(text) => (!text.is_empty()).then(|| text.clone()),
-        Value::Number(number) => Some(number.to_string()),
-        Value::Unknown(_) => Some("[unknown]".to_owned()),
+        Value::String(text) => (!text.is_empty()).then(|| text.into()),
+        Value::Number(number) => Some(number.to_string().into()),
+        Value::Unknown(_) => Some("[unknown]".into()),
         _ => None,
     }
+}
+
+/// What a part's spelling in the program has in common with AWS's.
+fn canonical(text: Cow<'_, str>) -> Cow<'_, str> {
+    let may_be_address_or_url = text.contains(['.', ':']);
+    may_be_address_or_url.then(|| network(&text).or_else(|| masked_url(&text))).flatten().map_or(text, Cow::Owned)
 }
 
 /// An address or a range in canonical form, without host bits.

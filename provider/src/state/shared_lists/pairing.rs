@@ -4,8 +4,9 @@
 //! reads back with the group's id instead. If another resource opens the same ports to another group, two live rules fit,
 //! and only the record of the write that added one of them can decide.
 
-use std::collections::{BTreeMap, BTreeSet, HashMap, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
+use foldhash::{HashMap, HashMapExt};
 use sha2::{Digest as _, Sha256};
 use value::Value;
 
@@ -51,7 +52,7 @@ impl Pairing {
     pub(super) fn new(list: &SharedList, listed: &[Value], live: &[Value], resolved: &Digests) -> Self {
         let (listed, live) = (list.keys(listed), list.keys(live));
         let mut is_taken = vec![false; live.len()];
-        let mut by_id: HashMap<&str, VecDeque<usize>> = HashMap::new();
+        let mut by_id: HashMap<&str, VecDeque<usize>> = HashMap::with_capacity(live.len());
         for (index, key) in live.iter().enumerate() {
             for id in [Some(key.id()), key.alias.as_deref()].into_iter().flatten() {
                 by_id.entry(id).or_default().push_back(index);
