@@ -64,17 +64,16 @@ impl StoredState {
             return Vec::new();
         }
         let (form, tentative) = self.last_write(live).into_forms();
-        let drifted = self.drifted(live);
         let versions = Versions {
             old: Some(olds),
             new: Some(news),
             stored: Some(&self.outputs),
             form: Some(&form),
             tentative: Some(&tentative),
-            drifted: Some(&drifted),
+            drifted: None,
             origins: &self.unwritten,
         };
-        unlisted::find(self.resource_type, versions, &masks::filled(olds, live, self.object()))
+        unlisted::find(self.resource_type, versions, &masks::filled(olds, live, self.object()), || self.drifted(live))
     }
 
     /// The inputs that `live` shows to be applied: what a refresh would store, but after a failed update only for the

@@ -28,7 +28,7 @@ pub(crate) struct Versions<'a, T> {
     pub(crate) form: Option<&'a T>,
     /// A form that may contain drift.
     pub(crate) tentative: Option<&'a T>,
-    /// The inputs that a refresh would store.
+    /// The inputs that a refresh would store. [`find`] computes them if it needs them.
     pub(crate) drifted: Option<&'a T>,
     /// The origins of the values in `stored`.
     pub(crate) origins: &'a Origins,
@@ -54,10 +54,25 @@ pub(crate) fn may_have_any(inputs: [Option<&Value>; 2], live: &Value) -> bool {
 }
 
 /// Returns the lists of `live` that have unlisted entries, outer ones first.
-pub(crate) fn find(resource_type: ResourceType, versions: Versions<'_, Map>, live: &Map) -> Vec<Unlisted> {
+///
+/// `drifted` costs a whole refresh, and matters only if an entry has no partner in the inputs.
+pub(crate) fn find(
+    resource_type: ResourceType,
+    versions: Versions<'_, Map>,
+    live: &Map,
+    drifted: impl FnOnce() -> Map,
+) -> Vec<Unlisted> {
+    search(resource_type, &versions, live)
+        .or_else(|| search(resource_type, &Versions { drifted: Some(&drifted()), ..versions }, live))
+        .unwrap_or_default()
+}
+
+/// Returns `None` if `versions` lacks the drift that the result depends on.
+fn search(resource_type: ResourceType, versions: &Versions<'_, Map>, live: &Map) -> Option<Vec<Unlisted>> {
     let object = Object::of(resource_type);
     let shared = shared_lists::of(resource_type.cfn_type()).map(shared_lists::SharedList::name).collect();
-    let mut search = Search { cfn_type: resource_type.cfn_type(), shared, found: Vec::new() };
+    let drift = if versions.drifted.is_some() { Drift::Given } else { Drift::Omitted };
+    let mut search = Search { cfn_type: resource_type.cfn_type(), shared, drift, found: Vec::new() };
     for (name, live) in live {
         let (Some(property), place) = object.member(name) else { continue };
         let versions = versions.map(versions.origins.part(name), |members| present(members.get(name)));
@@ -83,7 +98,7 @@ pub(crate) fn find(resource_type: ResourceType, versions: Versions<'_, Map>, liv
             entry.label = secrets.hide(std::mem::take(&mut entry.label));
         }
     }
-    search.found
+    (search.drift != Drift::Missed).then_some(search.found)
 }
 
 impl<'a, T> Versions<'a, T> {
@@ -103,7 +118,16 @@ impl<'a, T> Versions<'a, T> {
 struct Search {
     cfn_type: &'static str,
     shared: Vec<String>,
+    drift: Drift,
     found: Vec<Unlisted>,
+}
+
+#[derive(PartialEq)]
+enum Drift {
+    Given,
+    Omitted,
+    /// It was omitted, and an entry has needed it.
+    Missed,
 }
 
 impl Search {
@@ -172,7 +196,13 @@ impl Search {
         let is_same = |(old, new)| is_equivalent(old, new, place);
         site.is_outer_list_changed.get_or_insert_with(|| !old.zip(new).is_some_and(is_same));
 
-        let fates = site.fates(element, live);
+        let is_listed = site.is_listed(element, live);
+        if self.drift != Drift::Given && is_listed.contains(&false) {
+            self.drift = Drift::Missed;
+            return;
+        }
+
+        let fates = site.fates(element, live, &is_listed);
         let known = [old, new, site.versions.stored].into_iter().flat_map(items).collect();
         let labels = Labels { cfn_type: self.cfn_type, element, known, is_secret: site.is_secret };
         let name = labels.namer();
@@ -204,20 +234,25 @@ impl Search {
 }
 
 impl Site<'_> {
-    /// The fate of each live entry of this list that is unlisted.
-    fn fates(&self, element: Place, live: &[Value]) -> Vec<Option<Fate>> {
-        let (origins, is_first_set) = (self.versions.origins, self.versions.old.is_none());
-        let [old, new, stored, form, tentative, drifted] = self.versions.sides().map(items);
+    /// Whether each live entry of this list has a partner in the old or the new inputs. An entry that someone has
+    /// edited is still the same entry, unless its identifier has changed.
+    fn is_listed(&self, element: Place, live: &[Value]) -> Vec<bool> {
+        let owners = |side, by| Pairs::of(items(side), live, element, by).into_first_indexes();
+        let of_old = owners(self.versions.old, By::UniqueString(Fallback::None));
+        let of_new = if of_old.contains(&None) { owners(self.versions.new, By::Name) } else { vec![None; live.len()] };
+        of_old.iter().zip(&of_new).map(|(old, new)| old.or(*new).is_some()).collect()
+    }
 
-        // For each live entry, the index of its partner in each version. An entry that someone has edited is still the
-        // same entry, unless its identifier has changed.
-        let owners = |side, by| Pairs::of(side, live, element, by).into_first_indexes();
-        let of_old = owners(old, By::UniqueString(Fallback::None));
-        let of_new = if of_old.contains(&None) { owners(new, By::Name) } else { vec![None; live.len()] };
-        if of_old.iter().zip(&of_new).all(|(old, new)| old.or(*new).is_some()) {
+    /// The fate of each live entry of this list that is unlisted.
+    fn fates(&self, element: Place, live: &[Value], is_listed: &[bool]) -> Vec<Option<Fate>> {
+        if !is_listed.contains(&false) {
             return vec![None; live.len()];
         }
+        let (origins, is_first_set) = (self.versions.origins, self.versions.old.is_none());
+        let [old, _, stored, form, tentative, drifted] = self.versions.sides().map(items);
 
+        // For each live entry, the index of its partner in each version.
+        let owners = |side, by| Pairs::of(side, live, element, by).into_first_indexes();
         let [of_form, of_tentative, of_drifted] = [form, tentative, drifted].map(|side| owners(side, By::Name));
         let of_stored = owners(stored, By::UniqueString(Fallback::Similarity));
         // If AWS has reformatted an input, only the last read connects it to its live entry. That read may also have a
@@ -232,7 +267,7 @@ impl Site<'_> {
         };
         let is_own = |at: usize| {
             let input = of_stored[at].and_then(|read| old_to_stored.first_of(read));
-            of_old[at].or(of_new[at]).is_some() || input.is_some_and(|input| !is_swapped(at, input))
+            is_listed[at] || input.is_some_and(|input| !is_swapped(at, input))
         };
 
         // A refresh would not add these entries to the inputs, or the program sets this list for the first time.
