@@ -46,6 +46,8 @@ struct Rule {
     /// CloudFormation names and `*`, separated by `/`. It is empty for the resource as a whole.
     path: &'static str,
     json: &'static str,
+    /// Whether a finding may be about a date, and so count although the deployed inputs have it.
+    has_dates: bool,
     schema: OnceLock<Option<Schema>>,
 }
 
@@ -109,50 +111,22 @@ impl RuleSet {
 
     /// Adds the new findings in the checked inputs to the warnings or the failures.
     pub(crate) fn check(&self, subject: Subject<'_>, checked: &mut CheckResult) {
-        let mut found = self.findings(subject, &checked.inputs);
+        let all = self.of_type(subject.cfn_type);
+        if all.is_empty() {
+            return;
+        }
+        let has_no_new_findings = is_plain_repetition(subject.olds, &checked.inputs);
+        let rules = Vec::from_iter(all.iter().filter(|rule| rule.has_dates || !has_no_new_findings));
+
+        let mut found = findings(&rules, subject, &checked.inputs);
         if !found.is_empty() && !subject.olds.is_empty() {
-            let mut is_new = self.which_are_new(subject, &checked.inputs).into_iter();
+            let mut is_new = which_are_new(&rules, subject, &checked.inputs).into_iter();
             found.retain(|finding| is_new.next() != Some(false) || finding.is_dated);
         }
         let (failures, warnings): (Vec<_>, Vec<_>) =
             found.into_iter().partition(|finding| subject.strict && !finding.is_dated);
         checked.warnings.extend(reported(&warnings).into_iter().map(|warning| warning.reason));
         checked.failures.extend(reported(&failures));
-    }
-
-    /// For each finding in `news`, whether the old inputs lack it. Marking a value as secret changes only its message.
-    fn which_are_new(&self, subject: Subject<'_>, news: &Map) -> Vec<bool> {
-        let mut existing = Existing::of(self.findings(subject, &revealed(subject.olds)));
-        self.findings(subject, &revealed(news)).iter().map(|finding| !existing.take(finding)).collect()
-    }
-
-    fn findings(&self, subject: Subject<'_>, inputs: &Map) -> Vec<Finding> {
-        let rules = self.of_type(subject.cfn_type);
-        // Most rules are about properties that the inputs lack, and then the inputs need not be translated.
-        if rules.is_empty()
-            || subject.layout.names(inputs).is_some_and(|names| !rules.iter().any(|rule| rule.may_apply(&names)))
-        {
-            return Vec::new();
-        }
-        let mut start = Position::default();
-        let resource = match subject.layout {
-            Layout::Sdk(properties) => Instance::root(inputs, properties),
-            Layout::Nested(name) => {
-                let Some(properties) = inputs.get(name) else { return Vec::new() };
-                start.path.push(Step::Member(name));
-                Instance::free_form(properties)
-            }
-        };
-        let mut found = Vec::new();
-        for rule in rules.iter().filter(|rule| !(subject.is_ignored)(rule.name)) {
-            locate(&resource, rule.path, start.clone(), &mut |instance, position| {
-                let Some(root) = rule.root() else { return };
-                let substitutions = root.text("substitutions").and_then(|name| resource.member(name));
-                let context = Context { rule: rule.name, budget: Evaluator::new(), substitutions, now: subject.now };
-                found.extend(apply(&context, instance, root, position));
-            });
-        }
-        found
     }
 
     fn of_type(&self, cfn_type: &str) -> Arc<[Rule]> {
@@ -175,8 +149,53 @@ impl RuleSet {
         let (locations, json) = after.lines().next()?.split_once('\t')?;
         let location = locations.split(' ').next()?;
         let (found, path) = location.split_once('/').unwrap_or((location, ""));
-        (found == cfn_type).then(|| Rule { name, path, json, schema: OnceLock::new() })
+        (found == cfn_type).then(|| Rule {
+            name,
+            path,
+            json,
+            has_dates: json.contains(r#""lifecycle""#),
+            schema: OnceLock::new(),
+        })
     }
+}
+
+/// Whether the inputs are the deployed ones, without a secret or an unknown, which would change their findings.
+fn is_plain_repetition(olds: &Map, news: &Map) -> bool {
+    !olds.is_empty() && olds == news && !news.values().any(|value| value.contains_secret() || value.contains_unknown())
+}
+
+/// For each finding in `news`, whether the old inputs lack it. Marking a value as secret changes only its message.
+fn which_are_new(rules: &[&Rule], subject: Subject<'_>, news: &Map) -> Vec<bool> {
+    let mut existing = Existing::of(findings(rules, subject, &revealed(subject.olds)));
+    findings(rules, subject, &revealed(news)).iter().map(|finding| !existing.take(finding)).collect()
+}
+
+fn findings(rules: &[&Rule], subject: Subject<'_>, inputs: &Map) -> Vec<Finding> {
+    // Most rules are about properties that the inputs lack, and then the inputs need not be translated.
+    if rules.is_empty()
+        || subject.layout.names(inputs).is_some_and(|names| !rules.iter().any(|rule| rule.may_apply(&names)))
+    {
+        return Vec::new();
+    }
+    let mut start = Position::default();
+    let resource = match subject.layout {
+        Layout::Sdk(properties) => Instance::root(inputs, properties),
+        Layout::Nested(name) => {
+            let Some(properties) = inputs.get(name) else { return Vec::new() };
+            start.path.push(Step::Member(name));
+            Instance::free_form(properties)
+        }
+    };
+    let mut found = Vec::new();
+    for rule in rules.iter().filter(|rule| !(subject.is_ignored)(rule.name)) {
+        locate(&resource, rule.path, start.clone(), &mut |instance, position| {
+            let Some(root) = rule.root() else { return };
+            let substitutions = root.text("substitutions").and_then(|name| resource.member(name));
+            let context = Context { rule: rule.name, budget: Evaluator::new(), substitutions, now: subject.now };
+            found.extend(apply(&context, instance, root, position));
+        });
+    }
+    found
 }
 
 /// Visits each value at a location.

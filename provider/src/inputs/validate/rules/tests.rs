@@ -366,7 +366,8 @@ fn runtime_warns_from_its_date_and_never_fails() {
 
 #[test]
 fn rule_is_skipped_only_without_the_properties_that_it_needs() {
-    let rule = |path, json| super::Rule { name: "E0000", path, json, schema: std::sync::OnceLock::new() };
+    let rule =
+        |path, json| super::Rule { name: "E0000", path, json, has_dates: false, schema: std::sync::OnceLock::new() };
     let conditional = r#"{"if": {"required": ["A", "B"]}, "then": {"required": ["C"]}}"#;
     assert!(rule("", conditional).may_apply(&["A", "B"]) && !rule("", conditional).may_apply(&["A", "C"]));
     assert!(rule("A/*/B", conditional).may_apply(&["A"]) && !rule("A/*/B", conditional).may_apply(&["B"]));

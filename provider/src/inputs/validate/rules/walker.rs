@@ -52,12 +52,16 @@ pub(super) struct Position<'a> {
 impl<'a> Position<'a> {
     pub(super) fn below(&self, parent: &Instance<'_>, step: Step<'a>) -> Self {
         let mut position = self.clone();
-        if parent.secret {
-            position.is_in_secret = true;
-        } else {
-            position.path.push(step);
-        }
+        position.descend(parent, step);
         position
+    }
+
+    fn descend(&mut self, parent: &Instance<'_>, step: Step<'a>) {
+        if parent.secret {
+            self.is_in_secret = true;
+        } else {
+            self.path.push(step);
+        }
     }
 }
 
@@ -400,10 +404,18 @@ impl<'a> Walker<'a> {
     }
 
     fn at(&mut self, parent: &Instance<'_>, step: Step<'a>, visit: impl FnOnce(&mut Self) -> Validity) -> Validity {
-        let below = self.position.as_ref().map(|position| position.below(parent, step));
-        let outer = std::mem::replace(&mut self.position, below);
+        // A large document has too many values to copy the path for each.
+        let Some(position) = &mut self.position else { return visit(self) };
+        let was_in_secret = position.is_in_secret;
+        position.descend(parent, step);
         let validity = visit(self);
-        self.position = outer;
+
+        if let Some(position) = &mut self.position {
+            position.is_in_secret = was_in_secret;
+            if !parent.secret {
+                position.path.pop();
+            }
+        }
         validity
     }
 
