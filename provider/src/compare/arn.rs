@@ -1,8 +1,8 @@
 //! Compares ARNs with the names and IDs that they end in.
 
 use std::cell::OnceCell;
-use std::collections::{HashMap, HashSet};
 
+use foldhash::{HashMap, HashSet};
 use value::Value;
 
 /// The longest ARN that IAM accepts. A longer string is a document, and no name is a suffix of it.
@@ -40,41 +40,51 @@ pub fn is_arn(text: &str) -> bool {
 pub fn is_dropped(old: &Value, new: &Value, live: &Value) -> bool {
     let indexed = OnceCell::new();
     old.any(&|part| {
-        let Some(text) = part.as_str() else { return false };
+        let Some(text) = part.as_str().filter(|text| is_arn(text) || text.len() <= MAX_LENGTH) else { return false };
         let indexed = indexed.get_or_init(|| StringIndex::of(new, live));
         !indexed.new.contains(text) && !indexed.live.contains(text) && (is_arn(text) || indexed.changed_prefix(text))
     })
 }
 
-/// An index of the strings in the new inputs and the live value.
+/// An index of the strings in the new inputs and the live value. Most edits need only `new` and `live`.
 struct StringIndex<'v> {
     new: HashSet<&'v str>,
     live: HashSet<&'v str>,
-    live_lowercase: HashSet<String>,
+    live_lowercase: OnceCell<HashSet<String>>,
     /// Lowercased new strings, by those of their suffixes that occur in the live value.
-    by_suffix: HashMap<String, Vec<String>>,
+    by_suffix: OnceCell<HashMap<String, Vec<String>>>,
 }
 
 impl<'v> StringIndex<'v> {
     fn of(new: &'v Value, live: &'v Value) -> Self {
-        let (new, live) = (strings(new), strings(live));
-        let live_lowercase: HashSet<String> = live.iter().filter_map(|text| folded(text)).collect();
-        let mut by_suffix: HashMap<String, Vec<String>> = HashMap::new();
-        for lower in new.iter().filter_map(|text| folded(text)) {
-            for suffix in suffixes(&lower).filter(|suffix| live_lowercase.contains(*suffix)) {
-                by_suffix.entry(suffix.to_owned()).or_default().push(lower.clone());
-            }
-        }
-        Self { new, live, live_lowercase, by_suffix }
+        Self { new: strings(new), live: strings(live), live_lowercase: OnceCell::new(), by_suffix: OnceCell::new() }
     }
 
     /// Whether `text` was changed to a string with the same suffix, and the live value has only that suffix.
     fn changed_prefix(&self, text: &str) -> bool {
         let Some(lower) = folded(text) else { return false };
-        suffixes(&lower).filter(|suffix| self.live_lowercase.contains(*suffix)).any(|suffix| {
-            self.by_suffix
+        self.live_suffixes(&lower).any(|suffix| {
+            self.by_suffix()
                 .get(suffix)
                 .is_some_and(|others| others.iter().any(|other| share_only_suffix(suffix, &lower, other)))
+        })
+    }
+
+    /// The suffixes of a string in lower case that occur in the live value.
+    fn live_suffixes<'t>(&self, lower: &'t str) -> impl Iterator<Item = &'t str> {
+        let lowercased = || self.live.iter().filter_map(|text| folded(text)).collect();
+        suffixes(lower).filter(move |suffix| self.live_lowercase.get_or_init(lowercased).contains(*suffix))
+    }
+
+    fn by_suffix(&self) -> &HashMap<String, Vec<String>> {
+        self.by_suffix.get_or_init(|| {
+            let mut by_suffix: HashMap<String, Vec<String>> = HashMap::default();
+            for lower in self.new.iter().filter_map(|text| folded(text)) {
+                for suffix in self.live_suffixes(&lower) {
+                    by_suffix.entry(suffix.to_owned()).or_default().push(lower.clone());
+                }
+            }
+            by_suffix
         })
     }
 }
@@ -90,7 +100,7 @@ fn suffixes(text: &str) -> impl Iterator<Item = &str> {
 }
 
 fn strings(value: &Value) -> HashSet<&str> {
-    let mut found = HashSet::new();
+    let mut found = HashSet::default();
     let mut pending = vec![value];
     while let Some(value) = pending.pop() {
         match value {
@@ -223,7 +233,7 @@ mod tests {
         let rule = "pass tls any any -> 10.0.0.0/8 443 (sid:1;)\n";
         for (part, count, expected) in [(state, 40, 1), (state, 4000, 0), (rule, 40, 1), (rule, 4000, 0)] {
             let (new, live) = (Value::from(format!("{}/name", part.repeat(count))), Value::from("name"));
-            assert_eq!(StringIndex::of(&new, &live).by_suffix.len(), expected, "{count} of {part}");
+            assert_eq!(StringIndex::of(&new, &live).by_suffix().len(), expected, "{count} of {part}");
         }
 
         // The longest ARN still counts as changed if only its name stays.

@@ -73,7 +73,19 @@ fn time(text: &str) -> Option<DateTime> {
 /// The address, and the length of its prefix if it is a block.
 fn address(text: &str) -> Option<(Ipv6Addr, Option<&str>)> {
     let (address, bits) = text.split_once('/').map_or((text, None), |(address, bits)| (address, Some(bits)));
-    address.contains(':').then(|| address.parse().ok()).flatten().map(|address| (address, bits))
+    let parsed = || long_form(address).or_else(|| address.parse().ok());
+    address.contains(':').then(parsed).flatten().map(|address| (address, bits))
+}
+
+/// Reads eight groups of four digits faster than the standard parser. WAF returns thousands of addresses in that form.
+fn long_form(address: &str) -> Option<Ipv6Addr> {
+    const LENGTH: usize = 39;
+    let mut characters = <&[u8; LENGTH]>::try_from(address.as_bytes()).ok()?.iter().enumerate();
+    let bits = characters.try_fold(0, |bits: u128, (index, character)| match index % 5 {
+        4 => (*character == b':').then_some(bits),
+        _ => Some(bits << 4 | u128::from(char::from(*character).to_digit(16)?)),
+    });
+    bits.map(Ipv6Addr::from_bits)
 }
 
 #[cfg(test)]
@@ -91,6 +103,12 @@ mod tests {
             ("2001:DB8:0::/32", "2001:db8::/32", true),
             ("2001:db8:0:0:0:0:0:1", "2001:db8::1", true),
             ("::/0", "0::/0", true),
+            ("2001:db8::fe:1/128", "2001:0DB8:0000:0000:0000:0000:00fe:0001/128", true),
+            ("2001:db8::fe:1", "2001:0db8:0000:0000:0000:0000:00fe:0002", false),
+            ("2001:db8::fe:1", "2001:0db8:0000:0000:0000:0000:00fe-0001", false),
+            ("2001:db8::fe:1", "2001:0db8:0000:0000:0000:0000:00fe:+001", false),
+            // As long as the long form.
+            ("1:2:3:4:5:6:a0a:a0a", "0001:0002:0003:0004:005:006:10.10.10.10", true),
             ("2001:db8::/32", "2001:db8::/48", false),
             ("2001:db8::/32", "2001:db8::", false),
             ("2001:db8::1", "2001:db8::2", false),

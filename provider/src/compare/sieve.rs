@@ -142,13 +142,13 @@ impl Spelling {
             Value::Bool(boolean) => (Kind::Bool, u64::from(*boolean)),
             // A service may round to single precision. Adding zero removes the sign of a zero.
             Value::Number(number) => (Kind::Number, u64::from((*number as f32 + 0.0).to_bits())),
+            Value::String(text) if let Some(meaning) = scalars::meaning(text) => (Kind::Text, hash_of(meaning)),
             Value::String(text) => {
                 let is_folded = !text.ends_with('.')
                     && text.bytes().all(|it| it.is_ascii() && !it.is_ascii_uppercase() && it != b'\\');
                 let folded =
                     if is_folded { Cow::Borrowed(text) } else { Cow::Owned(hints::undotted(text).to_lowercase()) };
-                let kind = if arn::is_arn(&folded) { Kind::Arn } else { Kind::Text };
-                (kind, scalars::meaning(text).map_or_else(|| hash_of(folded), hash_of))
+                (if arn::is_arn(&folded) { Kind::Arn } else { Kind::Text }, hash_of(folded))
             }
             _ => return None,
         };

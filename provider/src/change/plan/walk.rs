@@ -154,7 +154,7 @@ impl<'a> Walk<'a> {
                     false => self.lists(one, other, element),
                 }
             }
-            _ if self.is_no_op(old, new, live, place) => {}
+            _ if !place.is_document() && self.is_no_op(old, new, live, place) => {}
             _ => self.emit(Change::Update, place, Some(old), Some(new)),
         }
     }
