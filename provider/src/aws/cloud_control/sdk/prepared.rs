@@ -4,6 +4,9 @@
 //! first use of an operation starts a request only to take the result of that setup, and stops it before it is serialized.
 //! Real requests pass that result to the SDK's orchestrator, which still resolves credentials and the endpoint, signs,
 //! retries and parses. The components are shared with the client, so both have one credential cache and one clock skew.
+//!
+//! This saves about a sixth of the provider's CPU time in `make scale`: 5.1 s instead of 6.1 s, as medians of five runs
+//! with the build of `make dist`. To measure it again, let `read_before_serialization` return at once.
 
 use std::error::Error;
 use std::fmt::Debug;
