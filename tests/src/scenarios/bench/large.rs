@@ -35,7 +35,7 @@
 //! A run is complete if it ends within 60 s, Diff does not contradict the scenario, and the cloud has the program's
 //! entries at the end.
 //! Otherwise the report shows a dash, and the reason follows its table.
-//! The Go provider has no Glue table.
+//! The Go provider has a Glue table only if it is built from recent schemas.
 
 mod alteration;
 mod cloud;
