@@ -33,9 +33,11 @@ fn resource_page_has_every_section() {
 
     // CloudFormation's type name adds the names of its properties.
     let with_names = check("AWS::SQS::Queue", &["\n  fifoQueue: boolean, in CloudFormation: FifoQueue\n"]);
-    let mut lines = with_names.lines().map(|line| line.split(", in CloudFormation: ").next().unwrap());
-    let mut without_commands = page.lines().filter(|line| !line.contains("explain "));
-    assert_eq!(without_commands.find(|line| !lines.any(|other| other == *line)), None);
+    let note = "  CloudFormation's name follows each input, and `required` marks those that AWS\n  \
+                requires. In an SDK, you can omit a required name that the provider generates.\n";
+    let rest = with_names.replace(note, "").replace("explain AWS::SQS::Queue.", "explain aws-native:sqs:Queue.");
+    let lines = rest.lines().map(|line| line.split(", in CloudFormation: ").next().unwrap());
+    assert_eq!(Vec::from_iter(lines), Vec::from_iter(page.lines()));
 }
 
 #[test]
