@@ -55,10 +55,8 @@ var languages = []language{
 		project: func(directory string, project workspace.Project, program *pcl.Program) error {
 			return python.GenerateProject(directory, project, program, nil, "", "")
 		},
-		generate: func(_ *schema.PackageSpec, pkg *schema.Package) (map[string][]byte, error) {
-			return python.GeneratePackage("pulumi-language-python", pkg, nil, noLoader)
-		},
-		extras: pythonReadme,
+		generate: pythonPackage,
+		extras:   pythonReadme,
 	},
 	{
 		name:     "nodejs",

@@ -1,6 +1,7 @@
 """Constructs every resource of a package schema through the installed Python SDK, on the engine's mocks.
 
 Each resource gets a value for every input. The mocks return the inputs as outputs.
+Each getter function is called too, and returns a value for every output. No enum has the value that it gets.
 Usage: python resources.py SCHEMA
 """
 
@@ -21,17 +22,18 @@ PRIMITIVES = {"string": "text", "integer": 1, "number": 1.5, "boolean": True}
 
 
 class Echo(pulumi.runtime.Mocks):
-    """Records the inputs of each resource by its name."""
+    """Records the inputs of each resource by its name. Every function returns `result`."""
 
     def __init__(self) -> None:
         self.inputs: dict[str, Json] = {}
+        self.result: Json = {}
 
     def new_resource(self, args: pulumi.runtime.MockResourceArgs) -> tuple[str, Json]:
         self.inputs[args.name] = args.inputs
         return "id", args.inputs
 
-    def call(self, args: pulumi.runtime.MockCallArgs) -> tuple[Json, None]:
-        return {}, None
+    def call(self, args: pulumi.runtime.MockCallArgs) -> tuple[Json, list[tuple[str, str]]]:
+        return self.result, []
 
 
 class Sampler:
@@ -64,7 +66,7 @@ class Sampler:
     def named(self, token: str) -> Any:
         definition = self.types[token]
         if "enum" in definition:
-            return definition["enum"][0]["value"]
+            return PRIMITIVES[definition["type"]]
         specs = definition.get("properties", {})
         if token in self.seen:
             specs = {name: specs[name] for name in definition.get("required", [])}
@@ -72,14 +74,14 @@ class Sampler:
         return self.properties(specs)
 
 
-def resource_class(token: str) -> Any:
-    _, module, name = token.split(":")
+def module_of(token: str) -> Any:
+    module = token.split(":")[1]
     scope = pulumi_aws_native if module == "index" else getattr(pulumi_aws_native, module, None)
-    return getattr(scope or getattr(pulumi_aws_native, f"{module}_"), name)
+    return scope or getattr(pulumi_aws_native, f"{module}_")
 
 
 async def construct(mocks: Echo, token: str, inputs: Json) -> None:
-    cls = resource_class(token)
+    cls = getattr(module_of(token), token.split(":")[2])
     parameters = list(inspect.signature(cls._internal_init).parameters)[3:-1]
     keywords = {parameter.replace("_", ""): parameter for parameter in parameters}
     resource = cls(token, **{keywords[key.lower().replace("_", "")]: value for key, value in inputs.items()})
@@ -87,6 +89,13 @@ async def construct(mocks: Echo, token: str, inputs: Json) -> None:
     await asyncio.gather(*(output.future() for output in outputs))
     if mocks.inputs[token] != inputs:
         raise ValueError(f"sent {mocks.inputs[token]} for {inputs}")
+
+
+def call(mocks: Echo, token: str, result: Json) -> None:
+    module = module_of(token)
+    names = {name.replace("_", ""): name for name in dir(module) if inspect.isfunction(getattr(module, name))}
+    mocks.result = result
+    getattr(module, names[token.split(":")[2].lower()])()
 
 
 async def check(schema: Json) -> int:
@@ -99,6 +108,9 @@ async def check(schema: Json) -> int:
         inputs = Sampler(schema["types"]).properties(spec.get("inputProperties", {}))
         try:
             await construct(mocks, token, inputs)
+            getter = ":get".join(token.rsplit(":", 1))
+            if function := schema["functions"].get(getter):
+                call(mocks, getter, Sampler(schema["types"]).properties(function["outputs"]["properties"]))
         except (AssertionError, AttributeError, KeyError, TypeError, ValueError) as error:
             failures += 1
             print(f"{token}: {type(error).__name__}: {str(error)[-300:]}")
