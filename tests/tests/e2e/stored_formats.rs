@@ -16,6 +16,7 @@ mod release_1_85_1004;
 mod release_1_85_1005;
 mod release_1_85_1006;
 mod release_1_85_1007;
+mod release_1_85_1008;
 mod run;
 mod stack;
 mod state;
