@@ -29,8 +29,8 @@ use crate::source::merge::MergeReport;
 use crate::source::semantics::{Effects, Semantics, Unused};
 use crate::source::skip::{Skip, SkipReason};
 use crate::source::supported::Supported;
+use cfn::ResourceSchema;
 use cfn::schema::{Fault, document, faults};
-use cfn::{ResourceSchema, TypeName};
 use metadata::model;
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -182,7 +182,7 @@ pub fn generate_with_examples(input: Input, baseline: Option<&Baseline>, _docume
 }
 
 fn generate_from(input: Input, baseline: Option<&Baseline>, examples: &[written::File]) -> Output {
-    let mut output = lower_all(input, baseline, examples, is_first_party);
+    let mut output = lower_all(input, baseline, examples, PackageKind::BuiltIn);
     if baseline.is_some() {
         widen::apply(&mut output.package, &mut output.resources);
         header::add_force_destroy(&mut output.package);
@@ -191,12 +191,12 @@ fn generate_from(input: Input, baseline: Option<&Baseline>, examples: &[written:
     output
 }
 
-/// `shares_types` selects the resources whose nested types a later resource may overwrite, as in the Go provider.
+/// Lowers every schema, without the steps that follow for only one kind of package.
 pub(crate) fn lower_all(
     mut input: Input,
     baseline: Option<&Baseline>,
     examples: &[written::File],
-    shares_types: fn(&TypeName) -> bool,
+    kind: PackageKind,
 ) -> Output {
     let mut sources = std::mem::take(&mut input.sources);
     sources.sort_by(|a, b| (type_name(a), &a.file).cmp(&(type_name(b), &b.file)));
@@ -213,7 +213,7 @@ pub(crate) fn lower_all(
     let run = std::thread::scope(|scope| {
         let (sender, prepared) = std::sync::mpsc::sync_channel(MAX_QUEUED_SCHEMAS);
         scope.spawn(move || sources.into_iter().map(prepare).all(|source| sender.send(source).is_ok()));
-        lower_in_order(prepared, &input, baseline, shares_types)
+        lower_in_order(prepared, &input, baseline, kind)
     });
     let output = run.finish(input.availability, &input.docs_source, &input.semantics, examples);
     Output { names: input.names, ..output }
@@ -223,10 +223,10 @@ fn lower_in_order(
     sources: impl IntoIterator<Item = (Source, Option<Found>)>,
     input: &Input,
     baseline: Option<&Baseline>,
-    shares_types: fn(&TypeName) -> bool,
+    kind: PackageKind,
 ) -> Run {
     let mut run = Run::new(input);
-    // Without a baseline, the result is the Go generator's.
+    // Without a baseline, the last object of a name wins, as in the Go generator.
     let merges_types = baseline.is_some();
     let empty = Baseline::default();
     let baseline = baseline.unwrap_or(&empty);
@@ -263,15 +263,21 @@ fn lower_in_order(
         let is_changed = retired::add_properties(&mut schema, &names.token, baseline);
         let found = found.filter(|_| !is_changed);
         let traced_file = input.trace.then_some(file.as_str());
-        let context =
-            Context { resolver: &resolver, baseline, earlier_types: &run.package.types, semantics: &input.semantics };
+        let context = Context {
+            resolver: &resolver,
+            baseline,
+            earlier_types: &run.package.types,
+            semantics: &input.semantics,
+            kind,
+        };
         match resource::assemble(&schema, names, found, context, traced_file) {
             Ok(mut resource) => {
                 let to_warning = |fault: Fault| format!("{name} ({file}) at {}: {}", fault.pointer, fault.what);
                 resource.findings.warnings.extend(faults.into_iter().map(to_warning));
 
                 resolver.reserve_tokens(std::mem::take(&mut resource.substitutes));
-                if !shares_types(&schema.type_name) {
+                // As in the Go provider, a later resource may overwrite the nested types of one of AWS's own.
+                if kind == PackageKind::Standalone || !is_first_party(&schema.type_name) {
                     resolver.reserve_tokens(resource.types.keys().cloned());
                 }
                 for (token, registered) in resource.types.iter_mut().filter(|_| merges_types) {

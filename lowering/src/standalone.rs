@@ -40,7 +40,7 @@ impl Standalone {
     ) -> Result<(Self, Vec<model::Resource>), Vec<Skip>> {
         let mut skips: Vec<Skip> = sources.iter().filter_map(unmanageable).collect();
         let input = Input { semantics, runtime: false, ..Input::new(sources) };
-        let mut output = lower_all(input, None, &[], |_| false);
+        let mut output = lower_all(input, None, &[], PackageKind::Standalone);
         skips.extend(output.skips);
         if !skips.is_empty() {
             return Err(skips);
@@ -205,6 +205,35 @@ mod tests {
             (&nested["next"], "replacement", false),
             // Only the built-in package empties a repository.
             (&inputs["emptyOnDelete"], "has no effect", true),
+        ] {
+            assert_eq!(property["description"].as_str().unwrap().contains(note), expected, "{property}");
+        }
+    }
+
+    #[test]
+    fn nested_outputs_say_that_aws_sets_them() {
+        let endpoint = json!({"$ref": "#/definitions/Endpoint"});
+        let schema = json!({
+            "typeName": "AWS::Zoo::Ant",
+            "definitions": {"Endpoint": {"type": "object", "properties": {"Arn": {}, "Host": {}, "Port": {}, "Zone": {}}}},
+            "properties": {"Id": {}, "Reader": endpoint, "Writer": endpoint},
+            "primaryIdentifier": ["/properties/Id"],
+            "readOnlyProperties": [
+                "/properties/Reader/Arn", "/properties/Writer/Arn", "/properties/Reader/Port", "/properties/Reader/Zone",
+            ],
+            "createOnlyProperties": ["/properties/Reader/Zone"],
+            "handlers": {"create": {}, "read": {}, "update": {}, "delete": {}},
+        });
+        let sources = vec![Source::from_document("ant", schema)];
+        let schema = Standalone::lower("my", sources, Semantics::default()).unwrap().0.schema();
+        let nested = &schema["types"]["my:zoo:AntEndpoint"]["properties"];
+        let reader = &schema["resources"]["my:zoo:Ant"]["inputProperties"]["reader"];
+        for (property, note, expected) in [
+            (reader, "\nFor `arn`, `port`: Read-only: AWS sets it.", true),
+            (&nested["arn"], "\nRead-only: AWS sets it.", true),
+            (&nested["port"], "\nDepending on the enclosing input: Read-only: AWS sets it.", true),
+            (&nested["host"], "Read-only", false),
+            (&nested["zone"], "Read-only", false),
         ] {
             assert_eq!(property["description"].as_str().unwrap().contains(note), expected, "{property}");
         }

@@ -237,3 +237,60 @@ fn runtime_type_has_every_listed_json_type() {
         }
     }
 }
+
+fn closed() -> Value {
+    json!({"type": "object", "additionalProperties": false})
+}
+
+#[test]
+fn new_definition_without_properties_is_a_class_only_if_it_forbids_every_key() {
+    let patterns = |second: Value| json!({"type": "object", "additionalProperties": false, "patternProperties": {"^a": string(), "^b": second}});
+    for (definition, expected) in [
+        (json!({"type": "object"}), "any"),
+        (json!({"type": ["object", "string"], "additionalProperties": true, "properties": {}}), "any"),
+        (patterns(json!({"type": "string", "maxLength": 9})), "{string}"),
+        (patterns(json!({"type": "integer"})), "{(string|integer)}"),
+        (closed(), "ref CageGate"),
+    ] {
+        // As a new type, and as a new property of a released one.
+        let refreshed = refresh(&release(cage(json!({}), json!({}))), Some(defined("Gate", &definition)));
+        for output in [release(defined("Gate", &definition)), refreshed] {
+            assert_eq!(output_type(&output, "door"), expected, "{definition}");
+            assert_eq!(zoo_types(&output).is_empty(), definition != closed(), "{definition}");
+        }
+    }
+}
+
+#[test]
+fn released_marker_stays_a_class_and_released_document_stays_untyped() {
+    let open = json!({"type": "object"});
+    assert_preserved(defined("Gate", &closed()), Some(defined("Gate", &open)));
+    assert_preserved(defined("Gate", &open), Some(defined("Gate", &arm("Version"))));
+}
+
+#[test]
+fn released_class_of_a_document_stays_beside_an_untyped_value_whatever_its_schema_gains() {
+    let policy = |node: Value, definition: Value| {
+        let (properties, definitions) = (json!({"Policy": node}), json!({"Policy": definition}));
+        json!({"typeName": "AWS::Lex::ResourcePolicy", "properties": properties, "definitions": definitions})
+    };
+    let reference = || json!({"$ref": "#/definitions/Policy"});
+    let class = "aws-native:lex:ResourcePolicyPolicy";
+    let mut output = release(policy(reference(), closed()));
+    for document in [
+        policy(reference(), json!({"type": "object"})),
+        policy(reference(), object(json!({"Version": string(), "Statement": {}}))),
+        policy(arm("Version"), json!({})),
+    ] {
+        output = refresh(&output, Some(document.clone()));
+        let package = serde_json::to_value(&output.package).unwrap();
+        let arms = json!([{"$ref": "pulumi.json#/Any"}, {"$ref": format!("#/types/{class}")}]);
+        for section in ["inputProperties", "properties"] {
+            assert_eq!(package["resources"]["aws-native:lex:ResourcePolicy"][section]["policy"]["oneOf"], arms);
+        }
+        assert_eq!(package["types"][class], json!({"type": "object"}), "{document}");
+        // The provider sends the keys of an object without properties as they are written.
+        let resource = view(&output, "AWS::Lex::ResourcePolicy");
+        assert_eq!((&resource.properties[0].ty, resource.types[0].properties.len()), (&Type::Object(0), 0));
+    }
+}

@@ -5,6 +5,7 @@
 //!
 //! | Note | Source |
 //! |---|---|
+//! | Read-only | Nested read-only paths, which the SDKs offer because inputs and outputs share their types |
 //! | Changes force replacement | Create-only paths, parts of the identifier, nested names in `names.yaml`, and every input of a type without an update handler |
 //! | Changes may need a replacement, or AWS rejects them | Conditionally create-only paths and tags that are not updatable, corrected by `updates.yaml` |
 //! | Write-only, and advice on a removal | Write-only paths, `updates.yaml` |

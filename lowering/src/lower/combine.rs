@@ -137,6 +137,19 @@ pub(crate) fn merge_object_union(definition: &Node) -> Option<Node> {
     Some(Node { properties, ..without_union(definition) })
 }
 
+/// Rewrites a map with several key patterns to a map with one.
+pub(crate) fn merge_key_patterns(node: &Node) -> Option<Node> {
+    if node.map_value().is_some() || !node.properties.is_empty() {
+        return None;
+    }
+    let mut values: Vec<Node> = node.pattern_properties.nodes().cloned().collect();
+    values.dedup();
+    let value = if values.len() > 1 { Node { any_of: values, ..Node::default() } } else { values.pop()? };
+    let mut map = Node { types: node.types, ..Node::default() };
+    map.pattern_properties.insert(".*".to_owned(), value);
+    Some(map)
+}
+
 /// Adds the properties that only the node's alternatives declare, as optional. Conflicting declarations become a union.
 ///
 /// The parts of `allOf` count as alternatives. A node without properties of its own is returned unchanged.

@@ -2,7 +2,7 @@
 
 use crate::compat::baseline::{Baseline, property_type};
 use crate::compat::names::{Claim, Claims, Resolver};
-use crate::docs;
+use crate::docs::{self, notes::PackageKind};
 use crate::lower::autoname::{self, Candidate};
 use crate::lower::create_only;
 use crate::lower::getter;
@@ -71,6 +71,7 @@ pub(crate) struct Context<'a> {
     /// The types of earlier resources.
     pub earlier_types: &'a BTreeMap<Token, TypeDefinition>,
     pub semantics: &'a Semantics,
+    pub kind: PackageKind,
 }
 
 /// Lowers `schema`. `found` is the result of [`unordered::find`], if the caller has it. Records a trace if `traced_file`
@@ -79,11 +80,13 @@ pub(crate) fn assemble(
     schema: &ResourceSchema,
     names: Names,
     found: Option<unordered::Found>,
-    Context { resolver, baseline, earlier_types, semantics }: Context<'_>,
+    Context { resolver, baseline, earlier_types, semantics, kind }: Context<'_>,
     traced_file: Option<&str>,
 ) -> Result<Resource, LowerError> {
     let (paths, listed) = (Paths::new(schema), Listed::new(schema));
     let mut builder = TypeBuilder::new(schema, &names, resolver, baseline, earlier_types);
+    // Without a name lock, removing a class could rename other types. `standalone` untypes the references instead.
+    builder.keeps_empty_classes = kind == PackageKind::Standalone;
     builder.trace = traced_file.map(|_| Recorder::new(schema));
     let (properties, tags) = top_level(schema, &names, &paths, &listed, &mut builder)?;
     builder.restore_unreferenced_types()?;

@@ -3,6 +3,7 @@
 //! Each node yields a [`TypeSpec`] for the package schema and a runtime type for the metadata. Resources in a module
 //! may share and overwrite package types, but each has a private copy of its runtime types.
 
+mod documents;
 mod enums;
 mod objects;
 mod restore;
@@ -11,7 +12,7 @@ mod unions;
 
 use crate::compat::baseline::Baseline;
 use crate::compat::names::Resolver;
-use crate::lower::combine::{merge_object_union, with_members_of_alternatives};
+use crate::lower::combine::{merge_key_patterns, merge_object_union, with_members_of_alternatives};
 use crate::lower::model::Registered;
 use crate::lower::pointers::declaring;
 use crate::lower::trace::{NodeIndex, Recorder};
@@ -121,6 +122,8 @@ pub(crate) struct TypeBuilder<'a> {
     names: &'a Names,
     resolver: &'a Resolver<'a>,
     pub(crate) baseline: &'a Baseline,
+    /// Whether a definition without properties still becomes a class.
+    pub(crate) keeps_empty_classes: bool,
     /// The released type of the position being lowered.
     released: Option<TypeSpec>,
     /// Indices into `view` of the objects that were rebuilt from the baseline.
@@ -165,6 +168,7 @@ impl<'a> TypeBuilder<'a> {
             names,
             resolver,
             baseline,
+            keeps_empty_classes: false,
             released: None,
             restored: HashMap::new(),
             successors: HashMap::new(),
@@ -280,6 +284,14 @@ impl<'a> TypeBuilder<'a> {
             None
         };
         let node = merged.as_ref().unwrap_or(definition);
+        let implied_object = !node.properties.is_empty() || !node.pattern_properties.is_empty();
+        let is_object = match node.types.first() {
+            Some(first) => first == JsonType::Object,
+            None => implied_object,
+        };
+        let is_document = is_object && self.is_document(node);
+        let map = is_document.then(|| merge_key_patterns(node)).flatten();
+        let node = map.as_ref().unwrap_or(node);
 
         if let Some(value) = node.map_value() {
             self.note(Rule::MapDefinition);
@@ -293,12 +305,10 @@ impl<'a> TypeBuilder<'a> {
             }));
         }
 
-        let implied_object = !node.properties.is_empty() || !node.pattern_properties.is_empty();
-        let is_object = match node.types.first() {
-            Some(first) => first == JsonType::Object,
-            None => implied_object,
-        };
-        if is_object {
+        if is_document {
+            self.note(Rule::FreeForm);
+            Ok(Typed::any())
+        } else if is_object {
             self.note(Rule::ObjectDefinition);
             self.note(naming);
             self.definition_object(name, &type_name, node)

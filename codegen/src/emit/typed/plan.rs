@@ -236,6 +236,12 @@ impl<'a> Planner<'a> {
                 let first = if let TypeSpec::Union(specs) = spec { specs.first() } else { Some(spec) };
                 (arms.first().unwrap_or(&property.ty), first)
             }
+            // The class of a free-form document follows an untyped arm that only the SDKs have.
+            (Type::Union(arms), Some(TypeSpec::Union(specs)))
+                if matches!((arms.first(), specs.first()), (Some(Type::Object(_)), Some(TypeSpec::Any))) =>
+            {
+                (&Type::Any, None)
+            }
             unchanged => unchanged,
         }
     }

@@ -3,6 +3,7 @@
 /// A statement about an input. Descriptions list them in this order.
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) enum Note {
+    ReadOnly,
     Replaces,
     Unchangeable,
     Conditional,
@@ -13,6 +14,7 @@ pub(super) enum Note {
 impl Note {
     pub(super) fn text(&self) -> &str {
         match self {
+            Self::ReadOnly => "Read-only: AWS sets it.",
             Self::Replaces => "Changes force replacement.",
             Self::Unchangeable => "AWS rejects changes after creation.",
             Self::Conditional => "Changes may need a replacement: if AWS rejects the update, use `replaceOnChanges`.",

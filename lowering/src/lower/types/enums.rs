@@ -42,25 +42,22 @@ const TYPE_NAMES_BY_TYPE: &[(&str, &str, &str, &str)] = &[
 ];
 
 /// Values that a schema omits. Columns: token, value, reason.
-const MISSING_VALUES: &[(&str, &str, &str)] = &[(
-    "aws-native:efs:FileSystemProtectionReplicationOverwriteProtection",
-    "REPLICATING",
-    "the service returns it, and published SDKs have it",
-)];
+const MISSING_VALUES: &[(&str, &str, &str)] = &[
+    (
+        "aws-native:dynamodb:GlobalTableReplicaSpecificationGlobalTableSettingsReplicationMode",
+        "ENABLED_WITH_OVERRIDES",
+        "the service returns it for a table in several regions, and the schema's transform names it",
+    ),
+    (
+        "aws-native:efs:FileSystemProtectionReplicationOverwriteProtection",
+        "REPLICATING",
+        "the service returns it, and published SDKs have it",
+    ),
+];
 
 /// Shared enums for which the longer of two value lists is published. Columns: token, reason.
 const LONGER_LIST: &[(&str, &str)] =
     &[("aws-native:mediaconnect:FlowSourceProtocol", "the list of FlowSource is behind that of Flow")];
-
-/// Enums whose published version drops values with a duplicate member name. Columns: module, type name.
-const FIRST_ONLY: &[(&str, &str)] = &[
-    ("ec2", "Ec2FleetSpotOptionsRequestAllocationStrategy"),
-    ("ec2", "SpotFleetRequestConfigDataExcessCapacityTerminationPolicy"),
-    ("eks", "NodegroupCapacityType"),
-    ("s3", "BucketNoncurrentVersionTransitionStorageClass"),
-    ("s3", "BucketTransitionStorageClass"),
-    ("ses", "ConfigurationSetEventDestinationDimensionConfigurationDimensionValueSource"),
-];
 
 impl TypeBuilder<'_> {
     /// Lowers a string enum.
@@ -108,26 +105,23 @@ impl TypeBuilder<'_> {
         strings: &[String],
         description: Option<Text>,
     ) -> Token {
-        let first_only = publishes_first_only(&wanted);
         let own = released.map_or_else(|| self.resolver.enums(self.names, name), |token| vec![local_name(token)]);
         let (rules, (token, definition)) = match own.as_slice() {
             [] => {
-                let members = members(strings, first_only, &Locked::default());
+                let members = members(strings, &Locked::default());
                 let definition = EnumType { description, values: members.values };
                 (members.rules, self.unlocked_enum(name, &wanted, definition))
             }
             [first, others @ ..] => {
                 let own = match others {
                     [] => first,
-                    _ => self
-                        .closest_match(&own, &members(strings, first_only, &Locked::default()).values)
-                        .unwrap_or(first),
+                    _ => self.closest_match(&own, &members(strings, &Locked::default()).values).unwrap_or(first),
                 };
                 let token = if *own == name { wanted.clone() } else { self.token(own) };
                 let locked = self.resolver.members(&self.names.module, own).collect();
-                let members = members(strings, first_only, &locked);
+                let members = members(strings, &locked);
                 let rules = match &self.trace {
-                    Some(_) => rules_with_lock(strings, first_only, &members),
+                    Some(_) => rules_with_lock(strings, &members),
                     None => Vec::new(),
                 };
 
@@ -209,24 +203,9 @@ fn merge_shared(token: &str, existing: &EnumType, definition: EnumType) -> EnumT
     EnumType { description: definition.description, values }
 }
 
-fn publishes_first_only(token: &str) -> bool {
-    FIRST_ONLY.iter().any(|(module, name)| token.strip_prefix("aws-native:") == Some(&format!("{module}:{name}")))
-}
-
 fn same_members(a: &[EnumValue], b: &[EnumValue]) -> bool {
     fn names(of: &[EnumValue]) -> HashSet<&str> {
         of.iter().map(|value| value.name.as_str()).collect()
     }
     a.len() == b.len() && names(a) == names(b)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn some_published_enums_keep_the_first_of_equal_names() {
-        assert!(publishes_first_only("aws-native:s3:BucketTransitionStorageClass"));
-        assert!(!publishes_first_only("aws-native:zoo:BucketTransitionStorageClass"));
-    }
 }

@@ -7,7 +7,7 @@
 use super::{TypeBuilder, Typed};
 use crate::compat::inventory::TypeFacts;
 use crate::compat::names::NameStatus;
-use crate::lower::combine::{flatten, merge_object_union, without_union};
+use crate::lower::combine::{flatten, merge_key_patterns, merge_object_union, without_union};
 use crate::lower::retired;
 use crate::package::rules::Rule;
 use crate::package::{Token, TypeSpec};
@@ -51,6 +51,9 @@ impl TypeBuilder<'_> {
     /// Like `classify`, but prefers the released type.
     pub(super) fn classify_stable(&mut self, parent: &str, node: &Node) -> Result<Typed, LowerError> {
         let Some(released) = self.released.clone() else { return self.classify(parent, node) };
+        if let Some(document) = self.released_document(node)? {
+            return Ok(document);
+        }
         if retired::is_placeholder(node) || retired::is_retired_resource(self.schema) || self.refines(&released, node) {
             return self.restore(&released);
         }
@@ -153,17 +156,4 @@ impl TypeBuilder<'_> {
 /// Returns the last part of a token.
 pub(super) fn local_name(token: &str) -> &str {
     token.rsplit(':').next().unwrap_or(token)
-}
-
-/// Rewrites a map with several key patterns to a map with one.
-fn merge_key_patterns(node: &Node) -> Option<Node> {
-    if node.map_value().is_some() || !node.properties.is_empty() {
-        return None;
-    }
-    let mut values: Vec<Node> = node.pattern_properties.nodes().cloned().collect();
-    values.dedup();
-    let value = if values.len() > 1 { Node { any_of: values, ..Node::default() } } else { values.pop()? };
-    let mut map = Node { types: node.types, ..Node::default() };
-    map.pattern_properties.insert(".*".to_owned(), value);
-    Some(map)
 }

@@ -12,12 +12,6 @@ pub struct ExpectedFailure {
 
 pub const ALL: &[ExpectedFailure] = &[
     ExpectedFailure {
-        types: &["AWS::MediaPackage::Asset"],
-        step: Step::Create,
-        message: "missing required property egressEndpoints",
-        reason: "the required properties of egressEndpoints are read-only",
-    },
-    ExpectedFailure {
         types: &["AWS::SageMaker::ExperimentTrialComponent"],
         step: Step::Create,
         message: "does not support CREATE",

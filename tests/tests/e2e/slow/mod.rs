@@ -6,6 +6,7 @@ mod credential_advice;
 mod default_tags;
 mod generated_model;
 mod hand_written_in_engine;
+mod imported_values;
 mod interop;
 #[cfg(unix)]
 mod lock;

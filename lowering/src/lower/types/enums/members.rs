@@ -17,8 +17,8 @@ pub(super) struct Members<'t> {
 }
 
 /// Names the distinct values in order. Locked values keep their names, unless another locked value has taken the name.
-/// Later values with a duplicate name are numbered, or dropped if `publishes_first_only` is set.
-pub(super) fn members<'t>(values: &'t [String], publishes_first_only: bool, locked: &Locked<'_>) -> Members<'t> {
+/// Later values with a duplicate name are numbered.
+pub(super) fn members<'t>(values: &'t [String], locked: &Locked<'_>) -> Members<'t> {
     let mut known = HashSet::new();
     let values: Vec<&str> = values.iter().map(String::as_str).filter(|value| known.insert(*value)).collect();
     let mut taken: HashSet<String> = HashSet::new();
@@ -47,7 +47,6 @@ pub(super) fn members<'t>(values: &'t [String], publishes_first_only: bool, lock
     for (name, value) in names.into_iter().zip(values) {
         let (name, rule) = match name {
             Some(name) => name,
-            None if publishes_first_only => continue,
             None => (numbered(member_name(value).0, &mut next, &mut taken), Rule::MemberNumbered),
         };
         members.rules.push((value, rule));
@@ -57,12 +56,8 @@ pub(super) fn members<'t>(values: &'t [String], publishes_first_only: bool, lock
 }
 
 /// Attributes each name to the rule that would produce it without the lock, or else to the lock.
-pub(super) fn rules_with_lock<'t>(
-    strings: &'t [String],
-    publishes_first_only: bool,
-    locked: &Members<'t>,
-) -> Vec<(&'t str, Rule)> {
-    let unlocked = members(strings, publishes_first_only, &Locked::default());
+pub(super) fn rules_with_lock<'t>(strings: &'t [String], locked: &Members<'t>) -> Vec<(&'t str, Rule)> {
+    let unlocked = members(strings, &Locked::default());
     let names = unlocked.values.iter().map(|value| value.name.as_str());
     let unlocked: BTreeMap<&str, (&str, Rule)> =
         unlocked.rules.iter().zip(names).map(|((value, rule), name)| (*value, (name, *rule))).collect();
@@ -137,13 +132,8 @@ mod tests {
             (&["", "A"], &[("Empty", ""), ("A", "A")]),
             (&["GET", "*"], &[("Get", "GET"), ("", "*")]),
         ] {
-            check(values, false, expected);
+            check(values, expected);
         }
-    }
-
-    #[test]
-    fn published_enums_keep_the_first_of_equal_names() {
-        check(&["GLACIER", "Glacier", "x"], true, &[("Glacier", "GLACIER"), ("X", "x")]);
     }
 
     #[test]
@@ -172,19 +162,19 @@ mod tests {
                 .map(|(value, text, gone)| (*value, Member { text: (*text).to_owned(), gone: *gone }))
                 .collect();
             let locked = locked.iter().map(|(value, member)| (*value, member)).collect();
-            check_locked(values, false, &locked, expected);
+            check_locked(values, &locked, expected);
         }
     }
 
     #[track_caller]
-    fn check(values: &[&str], publishes_first_only: bool, expected: &[(&str, &str)]) {
-        check_locked(values, publishes_first_only, &Locked::default(), expected);
+    fn check(values: &[&str], expected: &[(&str, &str)]) {
+        check_locked(values, &Locked::default(), expected);
     }
 
     #[track_caller]
-    fn check_locked(values: &[&str], publishes_first_only: bool, locked: &Locked<'_>, expected: &[(&str, &str)]) {
+    fn check_locked(values: &[&str], locked: &Locked<'_>, expected: &[(&str, &str)]) {
         let strings: Vec<String> = values.iter().map(|value| (*value).to_owned()).collect();
-        let members = members(&strings, publishes_first_only, locked);
+        let members = members(&strings, locked);
         let found: Vec<_> = members.values.iter().map(|member| (member.name.as_str(), member.value.as_str())).collect();
         assert_eq!(found, expected, "{values:?}");
     }
