@@ -11,6 +11,7 @@ mod describe;
 mod documentation;
 mod explain;
 mod export;
+mod fidelity;
 mod files;
 mod generate;
 mod inputs;

@@ -66,7 +66,8 @@ pub fn report(workspace: &Workspace, console: &Console, input: &InputArgs, optio
     }
 
     let run = pipeline::run_with(workspace, console, input, accepted, pipeline::Keep::default())?;
-    let changes = review(workspace, base, path, &before, &run, run.inventory())?;
+    let mut changes = review(workspace, base, path, &before, &run, run.inventory())?;
+    changes.add_gaps(run.fidelity(workspace)?.new);
 
     let text = match options.json {
         true => serde_json::to_string_pretty(&changes)? + "\n",

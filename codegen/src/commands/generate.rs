@@ -12,6 +12,7 @@ use super::accepted::{self, Accepted};
 use super::cache::Cache;
 use super::console::{Console, counted};
 use super::documentation::{self, Documentation};
+use super::fidelity::{Findings, LIMITS};
 use super::output::{Committed, Differences};
 use super::pipeline::{Download, Run};
 use super::selection::Selection;
@@ -24,7 +25,7 @@ use super::{InputArgs, changes, names, ownership, pipeline, stamp};
 #[derive(Debug, Default, Args)]
 pub struct Options {
     /// Fail on a defective schema or missing documentation and, with the pinned schemas, on an overlay that does not
-    /// apply, an unused semantics entry, an input that the SDK types lack or an unaccepted breaking change
+    /// apply, an unused semantics entry, a value that the SDK types cannot hold or an unaccepted breaking change
     #[arg(long)]
     strict: bool,
     /// List every skipped schema and every warning
@@ -171,7 +172,8 @@ impl Job<'_> {
         }
         let compare = || changes::since_accepted(workspace, &mut run);
         let mut review = stages.stage("inventory and change report", compare, |_| 0)?;
-        self.enforce(&run, review.as_ref())?;
+        let fidelity = stages.stage("fidelity check", || self.check_fidelity(&mut run), |_| 0)?;
+        self.enforce(&run, review.as_ref(), &fidelity)?;
 
         let mut summary = Summary::new(&run, dest.folder);
         let mut committed = if self.writes_checkout() { run.committed(workspace)? } else { Vec::new() };
@@ -182,6 +184,10 @@ impl Job<'_> {
             }
         } else if let Some(review) = &review {
             summary.add_pending(review, dest.folder, self.writes_checkout());
+        }
+        // Accepting a state does not accept its limits.
+        if let Some(review) = &mut review {
+            review.add_gaps(fidelity.new);
         }
         let changes = report::review(review.as_ref())?;
         let remarks = run.messages(options.verbose);
@@ -197,8 +203,23 @@ impl Job<'_> {
         Ok(())
     }
 
+    /// Runs the fidelity check, and adds a warning for each finding.
+    fn check_fidelity(&self, run: &mut Run) -> Result<Findings> {
+        let mut findings = run.fidelity(self.workspace)?;
+        // Other schemas need not have the limits of the pinned ones.
+        if !self.input.is_pinned_package() {
+            findings.obsolete.clear();
+        }
+        run.remarks.extend(findings.new.iter().chain(&findings.obsolete).map(|line| format!("warning: {line}")));
+        if !findings.new.is_empty() {
+            run.remarks
+                .push(format!("correct such a schema or its type with an overlay, or list the place in {LIMITS}"));
+        }
+        Ok(findings)
+    }
+
     /// Fails if the result must not be written.
-    fn enforce(&self, run: &Run, review: Option<&Review>) -> Result<()> {
+    fn enforce(&self, run: &Run, review: Option<&Review>, fidelity: &Findings) -> Result<()> {
         if self.workspace.is_refreshing() {
             run.require_readable().context("the new version has a malformed schema, so the pins are unchanged")?;
         }
@@ -222,6 +243,12 @@ impl Job<'_> {
         }
         if is_gated && run.unreachable_inputs > 0 {
             return reject(format!("the SDK types lack {}", counted(run.unreachable_inputs, "input")), "--strict");
+        }
+        if is_gated && !fidelity.new.is_empty() {
+            return reject(format!("the SDK types cannot hold {}", counted(fidelity.new.len(), "value")), "--strict");
+        }
+        if is_gated && !fidelity.obsolete.is_empty() {
+            return reject(format!("{LIMITS} has unused entries"), "--strict");
         }
 
         let breaking = review.map(|review| review.lines(Impact::Breaking)).unwrap_or_default();

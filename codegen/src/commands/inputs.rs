@@ -9,13 +9,13 @@ use super::files::list_folder;
 use super::selection::Selection;
 use super::stamp::Paths;
 use super::workspace::{MANIFEST, Workspace};
-use super::{InputArgs, rules};
+use super::{InputArgs, fidelity, rules};
 
 /// Returns the input files, including this executable, or `None` if they cannot be determined.
 pub fn list(workspace: &Workspace, input: &InputArgs) -> Result<Option<Paths>> {
     let Ok(program) = env::current_exe() else { return Ok(None) };
     let mut files = vec![program, workspace.lock(), workspace.download().join(npm::ARCHIVE)];
-    files.push(workspace.root().join(MANIFEST));
+    files.extend([MANIFEST, fidelity::LIMITS].map(|path| workspace.root().join(path)));
     files.extend(list_folder(&workspace.overlays_folder())?);
     files.extend(list_folder(&workspace.inventory())?);
     files.extend(list_folder(&workspace.semantics_folder())?);

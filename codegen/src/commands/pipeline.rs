@@ -24,7 +24,7 @@ use super::schemas::{self, Document, Files};
 use super::selection::Selection;
 use super::timing::Stages;
 use super::workspace::{PINS, Workspace};
-use super::{InputArgs, baseline, inventory, manifest, parallel, skips, unsupported_types};
+use super::{InputArgs, baseline, fidelity, inventory, manifest, parallel, skips, unsupported_types};
 
 /// Whether an input was cached or had to be downloaded or unpacked.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -345,6 +345,10 @@ impl Run {
 
     pub fn inventory(&self) -> Inventory {
         Inventory::of(&self.output)
+    }
+
+    pub fn fidelity(&self, workspace: &Workspace) -> Result<fidelity::Findings> {
+        fidelity::check(workspace, &self.output, |name| Some(&self.documents.get(name)?.text))
     }
 
     pub fn constraints(&self) -> Constraints {

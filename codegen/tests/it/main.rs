@@ -20,6 +20,7 @@ mod examples;
 mod explain;
 mod explain_command;
 mod fetching;
+mod fidelity;
 mod goldens;
 mod interruption;
 mod json_schemas;

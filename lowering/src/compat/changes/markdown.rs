@@ -13,6 +13,9 @@ const ADVICE: &str = "Deprecate first: unless AWS's behavior really changed, und
 const DEPLOYMENT_ADVICE: &str = "Programs keep compiling. Check warns about inputs that the new schemas reject, and fails under \
                                  `strictValidation`.\nUndo what only cfn-lint demands with an overlay; `make compare-schemas` finds it.";
 
+const GAP_ADVICE: &str = "The schema allows these values, but an SDK cannot write or read them. Correct the schema or its \
+                          type with an overlay, or list the place with a reason in `cf-schemas/limits.yaml`.";
+
 const DATA_ADVICE: &str = "`protectData` does not cover these types. If deleting one removes content that no program declares, \
                            add it to `stateful` in `cf-schemas/semantics/existence.yaml`.\nThe signs are only hints: a type \
                            without any can hold data too.";
@@ -31,11 +34,17 @@ impl Review {
         if let Some(limits) = self.limits {
             let _ = writeln!(text, "\n{limits}");
         }
-        if self.changes.is_empty() && self.rules.is_empty() {
+        if self.changes.is_empty() && self.rules.is_empty() && self.gaps.is_empty() {
             text.push_str("\nNothing changes for users.\n");
         }
         self.write_section(&mut text, Section::Breaking, "Breaking", ADVICE);
         self.write_section(&mut text, Section::Deployment, "Can fail or behave differently on AWS", DEPLOYMENT_ADVICE);
+        if !self.gaps.is_empty() {
+            let _ = writeln!(text, "\n## Values that the package cannot hold ({})\n\n{GAP_ADVICE}\n", self.gaps.len());
+        }
+        for line in &self.gaps {
+            let _ = writeln!(text, "- {}", code(line));
+        }
         if !self.rules.is_empty() {
             let advice =
                 "Check warns about inputs that break these rules. Correct or omit one in `cf-schemas/rules.yaml`.";

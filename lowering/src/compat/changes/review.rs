@@ -57,6 +57,9 @@ pub struct Review {
     /// The changes to the rules that Check takes from cfn-lint.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(super) rules: Vec<String>,
+    /// The values that the package cannot hold, apart from the accepted limits.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(super) gaps: Vec<String>,
     /// The new types that `protectData` does not cover.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(super) unprotected: Vec<Unprotected>,
@@ -117,6 +120,7 @@ impl Review {
             changes: Vec::new(),
             rows: Vec::new(),
             rules: Vec::new(),
+            gaps: Vec::new(),
             unprotected: Vec::new(),
             owners,
             removed_owners: BTreeMap::new(),
@@ -168,6 +172,11 @@ impl Review {
     /// Lists the changes to the rules that Check takes from cfn-lint, one line for each.
     pub fn add_rules(&mut self, lines: Vec<String>) {
         self.rules.extend(lines);
+    }
+
+    /// Lists the values that the schemas allow and the package cannot hold, one line for each.
+    pub fn add_gaps(&mut self, lines: Vec<String>) {
+        self.gaps.extend(lines);
     }
 
     /// Lists the new `resources` that are not `stateful` in `existence.yaml`, if that is among the semantics `files`.
