@@ -232,9 +232,12 @@ impl Place {
             || self.accepts_cfn_names()
     }
 
-    /// Whether this is a union whose first arm is untyped, so that keys may be CloudFormation or SDK names.
+    /// Whether keys may be CloudFormation or SDK names, because this is a union with an untyped arm, which comes first or
+    /// stands beside an arm with declared properties.
     pub(crate) fn accepts_cfn_names(self) -> bool {
-        matches!(self.ty, Type::Union(arms) if matches!(arms.iter().next(), Some(Type::Any)))
+        let Type::Union(arms) = self.ty else { return false };
+        let untyped = arms.iter().position(|arm| matches!(arm, Type::Any));
+        untyped.is_some_and(|position| position == 0 || arms.iter().any(holds_objects))
     }
 
     /// Whether a string here is an IP address or block, judging by the name of its property or list.
@@ -297,6 +300,14 @@ impl Shape {
             Self::Items(element) => Some(element),
             Self::Leaf => None,
         }
+    }
+}
+
+/// Whether a type is an object type, or a list or map of one.
+fn holds_objects(ty: Type) -> bool {
+    match ty {
+        Type::Array(element) | Type::Map(element) => holds_objects(element.get()),
+        other => matches!(other, Type::Object(_)),
     }
 }
 

@@ -226,3 +226,16 @@ fn a_generated_name_stays_if_its_property_is_no_longer_autonamed() {
         assert_eq!(check(thing, request, &Settings::default()).unwrap().inputs, props(expected));
     }
 }
+
+#[test]
+fn keys_that_the_go_provider_respelled_in_a_refresh_plan_nothing() {
+    let program = |name: &str| json!({ "keySchema": [{ "AttributeName": name, "KeyType": "HASH" }] });
+    let refreshed_by_go = json!({ "keySchema": [{ "attributeName": "id", "keyType": "HASH" }] });
+    let model = json!({ "KeySchema": [{ "AttributeName": "id", "KeyType": "HASH" }] });
+    assert_equivalent("dynamodb:Table", program("id"), model.clone());
+
+    let table = resource("dynamodb:Table");
+    assert!(!planned(table, &refreshed_by_go, &program("ID"), &model).detailed.is_empty());
+    assert_ne!(patched(table, &refreshed_by_go, &program("ID"), &model), json!([]));
+    assert_drift("dynamodb:Table", program("ID"), model);
+}
