@@ -3,6 +3,7 @@
 # Makes the SDKs and shows that they work: within budget, every Python file compiles and a program runs against the engine's
 # library, the whole Node SDK and a program type-check, the Go SDK declares nothing twice and a program builds. The tests
 # of gen-sdk then show that each of these checks fails on an SDK that is broken. Downloads stay in target/check-sdk.
+# The Python program that an import prints deploys on the emulator.
 # The examples type-check, the .NET SDK parses, and a slim Java SDK (all of it with WHOLE_JAVA=1) compiles and deploys.
 # Without a JDK and Maven, Java is only generated, unless JAVA_CHECKS=required.
 set -euo pipefail
@@ -94,7 +95,7 @@ python_examples() {
 }
 
 deploy_java() { PATH=$(dirname "$work")/debug:$root/bin/tools:$PATH tools/check-sdk/java/deploy.sh "$work/classes" "$work/jars"; }
-go_examples() { scripts/go.sh -C tools/check-sdk/go run ./typecheck "$root/sdk" "$examples"/go/*/main.go; }
+go_examples() { scripts/go.sh -C tools/check-sdk/go run ./typecheck "$root/sdk" released/main.go "$examples"/go/*/main.go; }
 
 # The SDK is installed as people install it, since it reads its version from the installed package.
 run_python() {
@@ -103,6 +104,12 @@ run_python() {
   cp -R "$root/sdk/python" "$build"
   "$python" -m pip install --quiet --disable-pip-version-check --no-deps --no-build-isolation --no-compile --force-reinstall "$build" &&
     rm -rf "$build" && "$python" "$root/tools/check-sdk/python/program.py"
+}
+
+deploy_imports() {
+  local binaries=${work%/*}/debug version
+  version=$("$binaries/pulumi-resource-aws-native" --version | cut -d ' ' -f 2)
+  BINARIES=$binaries SDK_VERSION=$version INTERPRETER=$work/python/bin/python "$work/python/bin/python" -B tests/extras/test_generated.py
 }
 
 construct_resources() {
@@ -127,7 +134,10 @@ check_python() {
   step "the Python SDK is made, within budget" generate python
   step "every Python file compiles" "$work/python/bin/python" tools/check-sdk/python/check.py sdk/python
   step "a Python program runs" run_python
-  step "Python constructs every resource" construct_resources
+  step "Python reads untyped outputs and new enum values" "$work/python/bin/python" -B tools/check-sdk/python/outputs.py
+  step "Python constructs every resource and calls its getter" construct_resources
+  step "the Pulumi CLI" scripts/tools.sh pulumi
+  step "the Python program that an import prints deploys" deploy_imports
   step "the Python examples type-check" python_examples
 }
 
@@ -140,7 +150,7 @@ check_nodejs() {
 check_go() {
   step "the Go SDK is made, within budget" generate go
   step "a Go program builds" build_go
-  step "the Go examples type-check" go_examples
+  step "the Go examples and the released names type-check" go_examples
 }
 
 check_dotnet() {

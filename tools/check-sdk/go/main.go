@@ -3,6 +3,7 @@ package main
 
 import (
 	"github.com/pulumi/pulumi-aws-native/sdk/go/aws/devopsagent"
+	"github.com/pulumi/pulumi-aws-native/sdk/go/aws/s3tables"
 	"github.com/pulumi/pulumi-aws-native/sdk/go/aws/sqs"
 	"github.com/pulumi/pulumi/sdk/v3/go/pulumi"
 	"github.com/pulumi/pulumi/sdk/v3/go/pulumi/config"
@@ -23,6 +24,24 @@ func main() {
 			return err
 		}
 		ctx.Export("arn", queue.Arn)
-		return nil
+		return declarePolicy(ctx)
 	})
+}
+
+// declarePolicy writes a free-form document whose released class has no fields.
+func declarePolicy(ctx *pulumi.Context) error {
+	bucket := config.Require(ctx, "bucket")
+	_, err := s3tables.NewTableBucketPolicy(ctx, "policy", &s3tables.TableBucketPolicyArgs{
+		TableBucketArn: pulumi.String(bucket),
+		ResourcePolicy: pulumi.Map{
+			"Version": pulumi.String("2012-10-17"),
+			"Statement": pulumi.Array{pulumi.Map{
+				"Effect":    pulumi.String("Deny"),
+				"Principal": pulumi.String("*"),
+				"Action":    pulumi.String("s3tables:DeleteTable"),
+				"Resource":  pulumi.Sprintf("%s/table/*", bucket),
+			}},
+		},
+	})
+	return err
 }
