@@ -50,7 +50,7 @@ func usedModules(name string, directories []string) (map[string]bool, error) {
 	token := regexp.MustCompile(regexp.QuoteMeta(name) + `:(\w+)[:/]`)
 	for _, directory := range directories {
 		err := filepath.WalkDir(directory, func(path string, _ fs.DirEntry, err error) error {
-			if err != nil || filepath.Ext(path) != ".pp" {
+			if err != nil || (filepath.Ext(path) != ".pp" && filepath.Base(path) != stateFile) {
 				return err
 			}
 			source, err := os.ReadFile(path)

@@ -12,10 +12,11 @@ import (
 	"strings"
 )
 
-const usage = `usage: bind-pcl --schema FILE [--languages pcl,python,nodejs,go] [--json] DIRECTORY...
+const usage = `usage: bind-pcl --schema FILE [--languages import,pcl,python,nodejs,go] [--json] DIRECTORY...
 
 Binds the project in each DIRECTORY, and writes it in each language but pcl to DIRECTORY.LANGUAGE.
 Prints the diagnostics and fails on errors. With --json, prints one line per project and language instead.
+The language import first writes DIRECTORY/main.pp, as "pulumi import" does for the state in DIRECTORY/resource.json.
 `
 
 var errFindings = errors.New("some projects have errors")

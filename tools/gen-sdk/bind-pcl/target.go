@@ -32,7 +32,7 @@ func newTarget(language string, spec *schema.PartialPackageSpec) (*target, error
 	}
 	t := &target{language: language, loader: loader, options: []pcl.BindOption{pcl.Cache(pcl.NewPackageCache())}}
 	switch language {
-	case "pcl":
+	case "import", "pcl":
 	case "python":
 		t.options = append(t.options, pcl.PreferOutputVersionedInvokes)
 		t.generate = func(directory string, project workspace.Project, program *pcl.Program) error {
@@ -48,7 +48,7 @@ func newTarget(language string, spec *schema.PartialPackageSpec) (*target, error
 			return gogen.GenerateProject(directory, project, program, nil)
 		}
 	default:
-		return nil, fmt.Errorf("unknown language %q; expected pcl, python, nodejs or go", language)
+		return nil, fmt.Errorf("unknown language %q; expected import, pcl, python, nodejs or go", language)
 	}
 	return t, nil
 }
@@ -61,10 +61,7 @@ func (t *target) convert(directory string) (outcome result) {
 			outcome.Errors = append(outcome.Errors, fmt.Sprint("panic: ", reason))
 		}
 	}()
-	program, diagnostics, err := pcl.BindDirectory(directory, t.loader, t.options...)
-	if err == nil && !diagnostics.HasErrors() && t.generate != nil {
-		err = t.write(directory, program)
-	}
+	diagnostics, err := t.run(directory)
 	var generated hcl.Diagnostics
 	if errors.As(err, &generated) {
 		diagnostics = append(diagnostics, generated...)
@@ -79,6 +76,22 @@ func (t *target) convert(directory string) (outcome result) {
 		}
 	}
 	return outcome
+}
+
+func (t *target) run(directory string) (hcl.Diagnostics, error) {
+	if t.language == "import" {
+		return nil, printImport(directory, t.loader)
+	}
+	options := t.options
+	if isImported(directory) {
+		// The importer has bound the program strictly, and tells the language host not to.
+		options = append(pcl.NonStrictBindOptions(), options...)
+	}
+	program, diagnostics, err := pcl.BindDirectory(directory, t.loader, options...)
+	if err == nil && !diagnostics.HasErrors() && t.generate != nil {
+		err = t.write(directory, program)
+	}
+	return diagnostics, err
 }
 
 func (t *target) write(directory string, program *pcl.Program) error {
