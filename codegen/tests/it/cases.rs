@@ -65,20 +65,18 @@ fn free_form_values_are_known_as_free_form() {
             "Nested": {"type": "array", "items": {"properties": {"PolicyDocument": {"type": "object"}}}}
         }),
         json!({
-            "Marker": {"type": "object"}, "Policy": {"type": ["object", "string"]},
+            "Marker": {"type": ["object", "string"], "additionalProperties": false}, "Policy": {"type": "object"},
             "Patterns": {"patternProperties": {"^a": text(), "^b": text()}}
         }),
     );
     let cage = view(&output, "AWS::Zoo::Cage");
-    for name in ["assumeRolePolicyDocument", "free"] {
+    for name in ["assumeRolePolicyDocument", "free", "policy"] {
         assert_eq!((own_type(&output, name), output_type(&output, name).as_str()), (&Type::Any, "any"), "{name}");
     }
-    let Type::Union(policy) = own_type(&output, "policy") else { unreachable!("expected an object or a string") };
-    check_names(cage, &policy[0], &[]);
-    assert_eq!(policy[1..], [Type::String]);
-    for name in ["marker", "patterns"] {
-        check_names(cage, own_type(&output, name), &[]);
-    }
+    let Type::Union(marker) = own_type(&output, "marker") else { unreachable!("expected an object or a string") };
+    check_names(cage, &marker[0], &[]);
+    assert_eq!(marker[1..], [Type::String]);
+    assert_eq!(own_type(&output, "patterns"), &Type::Map(Box::new(Type::String)));
     let types: Vec<_> = cage.types.iter().flat_map(|object| &object.properties).map(|member| &member.ty).collect();
     assert_eq!(types, [&Type::Map(Box::new(Type::String)), &Type::Any]);
 }

@@ -45,7 +45,7 @@ fn definitions_are_named_with_the_resource() {
     // The prefixed name belongs to another definition.
     check("Bar", to("Bar"), json!({"Bar": object(), "CageBar": object()}), "ref Bar", &["Bar"]);
     check("Names", to("Names"), json!({"Names": {"type": "array", "items": {"type": "string"}}}), "[string]", &[]);
-    check("Blob", to("Blob"), json!({"Blob": {"type": "object"}}), "ref CageBlob", &["CageBlob"]);
+    check("Blob", to("Blob"), json!({"Blob": {"type": "object"}}), "any", &[]);
     check("Text", to("Text"), json!({"Text": {"type": ["string", "object"]}}), "any", &[]);
     check("Gone", to("Gone"), json!({}), "any", &[]);
     check("Other", json!({"$ref": "#/properties/Other"}), json!({}), "any", &[]);
@@ -70,7 +70,7 @@ fn maps_and_their_limit() {
     let text = || json!({"type": "string"});
     let inline = || json!({"properties": {"A": {"type": "string"}}});
     check("Lock", to("Lock"), json!({"Lock": map(inline())}), "{ref LockValueProperties}", &["LockValueProperties"]);
-    let bar = json!({"type": "object", "properties": {}});
+    let bar = json!({"type": "object", "properties": {}, "additionalProperties": false});
     check("M1", to("M"), json!({"M": map(array(to("Bar"))), "Bar": bar}), "{any}", &["CageBar"]);
     check("M2", to("M"), json!({"M": map(map(array(text())))}), "{{[string]}}", &[]);
     check("M3", to("M"), json!({"M": map(map(map(array(text()))))}), "{any}", &[]);

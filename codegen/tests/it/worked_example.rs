@@ -68,7 +68,7 @@ fn outputs_and_inputs() {
         "awsId! string",
         "born string",
         "diet! ref DbAnimalDiet",
-        "extra ref DbAnimalRaw",
+        "extra any",
         "habitat ref DbAnimalHabitat",
         "keeperArn* string",
         "labels {string}",
@@ -97,14 +97,12 @@ fn nested_types() {
         "DbAnimalDiet",
         "DbAnimalDietMode",
         "DbAnimalHabitat",
-        "DbAnimalRaw",
         "DbAnimalTag",
         "SizeProperties",
     ];
     assert_eq!(zoo_types(&output), expected);
     assert_eq!(members(&output, "DbAnimalDiet"), ["mealArns [string]", "mode!* ref DbAnimalDietMode"]);
     assert_eq!(members(&output, "DbAnimalHabitat"), ["cage string", "field integer"]);
-    assert_eq!(members(&output, "DbAnimalRaw"), [""; 0]);
     assert_eq!(members(&output, "SizeProperties"), ["kg! number"]);
     let TypeDefinition::Enum(EnumType { values, .. }) = &output.package.types["aws-native:zoo:DbAnimalDietMode"] else {
         unreachable!("a string enum is an enum type")
