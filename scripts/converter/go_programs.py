@@ -22,12 +22,12 @@ BUILD = (str(ROOT / "scripts/go.sh"), "build", "-gcflags=github.com/pulumi/pulum
 def check(cases: Sequence[Case], package_schema: Path, work: Path) -> list[Failure]:
     """Returns the programs that are not generated or do not compile."""
     schema = slim_schema(cases, package_schema, work)
-    module = _prepare(schema, work / "go")
+    module = prepare(schema, work / "go")
     not_generated = {failure.case: failure for failure in bind.generate(cases, schema, "go")}
     return [failure for case in cases if (failure := not_generated.get(case) or _compile(case, module))]
 
 
-def _prepare(schema: Path, directory: Path) -> Path:
+def prepare(schema: Path, directory: Path) -> Path:
     """Generates the SDK, and returns an empty module that depends on it."""
     sdk, module = directory / "sdk", directory / "programs"
     command = [str(TOOLS / "gen-sdk"), "go", "--schema", str(schema), "--out", str(sdk), "--version", VERSION]

@@ -47,16 +47,16 @@ def check(cases: Sequence[Case], package_schema: Path, work: Path) -> list[Failu
 def compile_all(cases: Sequence[Case], package_schema: Path, work: Path) -> list[Failure]:
     """Returns the programs that do not bind strictly, or do not type-check as Python or TypeScript."""
     failures, generated = _compile(cases, package_schema, work)
-    return failures + _type_check_python(generated, work)
+    return failures + type_check_python(generated, work)
 
 
 def _compile(cases: Sequence[Case], package_schema: Path, work: Path) -> tuple[list[Failure], list[Case]]:
     """Also returns the cases for which both programs were generated."""
-    schema = _prepare(cases, package_schema, work)
+    schema = prepare(cases, package_schema, work)
     not_compiled = [failure for language in LANGUAGES for failure in bind.generate(cases, schema, language)]
     not_generated = {failure.case for failure in not_compiled}
     generated = [case for case in cases if case not in not_generated]
-    not_compiled += _compile_typescript(generated, work)
+    not_compiled += compile_typescript(generated, work)
     not_compiled += [failure for case in generated if (failure := _compile_python(case))]
     return not_compiled, generated
 
@@ -84,7 +84,7 @@ def slim_schema(cases: Sequence[Case], package: Path, work: Path) -> Path:
     return schema
 
 
-def _prepare(cases: Sequence[Case], package: Path, work: Path) -> Path:
+def prepare(cases: Sequence[Case], package: Path, work: Path) -> Path:
     """Generates the SDKs of the services that `cases` use, and installs the compiler. Returns the SDKs' schema."""
     schema = slim_schema(cases, package, work)
     sdk = work / "sdk"
@@ -106,7 +106,7 @@ def _prepare(cases: Sequence[Case], package: Path, work: Path) -> Path:
     return schema
 
 
-def _compile_typescript(cases: Sequence[Case], work: Path) -> list[Failure]:
+def compile_typescript(cases: Sequence[Case], work: Path) -> list[Failure]:
     """Compiles all programs in one run, with the options that Pulumi generated, to `work / "javascript"`."""
     if not cases:
         return []
@@ -137,7 +137,7 @@ def _compile_typescript(cases: Sequence[Case], work: Path) -> list[Failure]:
     unparsed = [failure for failure in failures if re.match(r"tsc: TS1\d{3}:", failure.cause)]
     if unparsed:
         broken = {failure.case for failure in unparsed}
-        return unparsed + _compile_typescript([case for case in cases if case not in broken], work)
+        return unparsed + compile_typescript([case for case in cases if case not in broken], work)
     link = work / "javascript/node_modules/@pulumi/aws-native"
     link.parent.mkdir(parents=True)
     link.symlink_to(work / "javascript/sdk/nodejs")
@@ -154,7 +154,7 @@ def _compile_python(case: Case) -> Failure | None:
     return None
 
 
-def _type_check_python(cases: Sequence[Case], work: Path) -> list[Failure]:
+def type_check_python(cases: Sequence[Case], work: Path) -> list[Failure]:
     """Checks all programs in one run of Pyright. As in check-sdk, a warning fails too."""
     if not cases:
         return []

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Runs a script of this directory with its tools, in a Python that has both Pulumi's library and ministack.
+# Runs a script of this directory, or one that uses its modules, with its tools,
+# in a Python that has both Pulumi's library and ministack.
 # usage: run.sh SCRIPT ARGUMENT...; make installs the first Python environment.
 set -euo pipefail
 cd "$(dirname "$0")/../.."

@@ -59,6 +59,10 @@ class Emulator:
                 self._ssm("PutParameter", {"Name": name, "Value": value, "Type": "String", "Overwrite": True})
         return template
 
+    def cloud_control(self, operation: str, request: object) -> Any:
+        headers = {"X-Amz-Target": f"CloudApiService.{operation}", "Content-Type": "application/x-amz-json-1.0"}
+        return self._call("POST", "/", request, headers)
+
     def _ssm(self, operation: str, request: object) -> Any:
         headers = {"X-Amz-Target": f"AmazonSSM.{operation}", "Content-Type": "application/x-amz-json-1.1"}
         return self._call("POST", "/", request, headers)

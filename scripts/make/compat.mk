@@ -126,6 +126,13 @@ desired-states: generate $(GRPC_PYTHON) ## Check the provider against public tem
 	@$(TARGET)/replay/bin/python -B scripts/compat/desired_states.py $(TARGET)/debug/pulumi-resource-aws-native \
 		"$(FACTS)/reference/desired-states.jsonl.gz" --at-least 1680 -v
 
+.PHONY: import-round-trip
+import-round-trip: pulumi generate $(GRPC_PYTHON) ## Import resources, then deploy and type-check the printed code: FACTS=DIR [PARTS=recordings,types,...] [SAMPLE=N] [ONLY=REGEX] [PROVIDER=FILE]
+	@$(REQUIRE_FACTS)
+	@$(BUILD) $(addprefix --bin ,$(PLUGIN) pulumi-language-yaml cloudcontrol-emulator)
+	@scripts/converter/run.sh ../compat/import_round_trip.py $(TARGET)/debug "$(FACTS)" --work $(TARGET)/import-round-trip \
+		$(if $(PARTS),--parts "$(PARTS)") $(if $(SAMPLE),--sample $(SAMPLE)) --only='$(value ONLY)' $(if $(PROVIDER),--provider "$(PROVIDER)")
+
 .PHONY: check-converter
 check-converter: pulumi generate $(GRPC_PYTHON) ## Convert, deploy and compile public templates: FACTS=DIR [PERCENT=100] [SEED=N] [ONLY=REGEX] [STEPS=bind,...] [RESUME=1]
 	@$(REQUIRE_FACTS)
