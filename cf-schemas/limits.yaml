@@ -1,7 +1,8 @@
 # The values that the schemas allow and the package cannot hold; see docs/dev/sdk-compatibility.md.
-# `make generate` warns about any other, and about an entry that no longer applies. Copy the place from its warning.
+# `make generate` warns about any other. Copy the quoted place from its warning. With the pinned schemas alone, it also
+# warns about an entry that does not apply.
 #
-# kind    class-without-fields, missing-member, missing-enum-value, missing-type or large-integer.
+# kind    class-without-fields, missing-member, missing-enum-value, missing-type, large-integer or not-checked.
 # reason  Why the limit stays.
 # places  MODULE:OWNER.PROPERTY, where the owner is a resource or a class. A missing value or type follows after a space.
 - kind: class-without-fields

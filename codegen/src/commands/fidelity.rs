@@ -16,6 +16,7 @@ use anyhow::Result;
 use codegen::Output;
 use codegen::source::yaml::{self, Located};
 use serde::Deserialize;
+use serde_json::Value;
 
 use super::files::read_optional;
 use super::workspace::Workspace;
@@ -52,13 +53,14 @@ impl fmt::Display for Gap {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (kind, cause) = match self.kind {
             Kind::ClassWithoutFields => ("class-without-fields", "the schema allows keys, but the class has none"),
-            Kind::MissingMember => ("missing-member", "the package lacks this property of the schema"),
+            Kind::MissingMember => ("missing-member", "the package lacks this property, or further keys for *"),
             Kind::MissingEnumValue => ("missing-enum-value", "the enum lacks this value of the schema"),
-            Kind::MissingType => ("missing-type", "the schema also allows this type"),
+            Kind::MissingType => ("missing-type", "the schema allows this type for the value or for an element"),
             Kind::LargeInteger => ("large-integer", "the schema allows more than the 32 bits of C# and Java"),
             Kind::NotChecked => ("not-checked", "the schema has too many combinations to compare"),
         };
-        write!(formatter, "{}: {cause} ({kind})", self.place)
+        // As a JSON string, the place can be pasted into the YAML file whatever its value has.
+        write!(formatter, "{}: {cause} ({kind})", Value::from(self.place.as_str()))
     }
 }
 

@@ -212,8 +212,9 @@ impl Job<'_> {
         }
         run.remarks.extend(findings.new.iter().chain(&findings.obsolete).map(|line| format!("warning: {line}")));
         if !findings.new.is_empty() {
-            run.remarks
-                .push(format!("correct such a schema or its type with an overlay, or list the place in {LIMITS}"));
+            run.remarks.push(format!(
+                "correct such a schema or its type with an overlay, or list the quoted place under its kind in {LIMITS}"
+            ));
         }
         Ok(findings)
     }

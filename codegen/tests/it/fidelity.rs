@@ -9,7 +9,7 @@ use crate::checkout::{pin, run, schema, write};
 
 const LIMITS: &str = "cf-schemas/limits.yaml";
 const LIMIT: &str = "- kind: large-integer\n  reason: Released.\n  places: [some:Thing.size]\n";
-const GAP: &str = "some:Thing.size: the schema allows more than the 32 bits of C# and Java (large-integer)";
+const GAP: &str = "\"some:Thing.size\": the schema allows more than the 32 bits of C# and Java (large-integer)";
 
 fn with_size(type_name: &str, maximum: u64) -> String {
     let mut document: Value = schema(type_name, "Name").parse().unwrap();
@@ -63,5 +63,5 @@ fn added_schema_only_gets_a_warning() {
     let checkout = accepted();
     write(&checkout.path().join("mine/store.json"), with_size("Acme::Data::Store", 1 << 40).as_bytes());
     let (has_succeeded, _, error) = run(checkout.path(), &["generate", "--strict", "--add", "mine"]);
-    assert!(has_succeeded && error.contains("warning: acmedata:Store.size: the schema allows more"), "{error}");
+    assert!(has_succeeded && error.contains("warning: \"acmedata:Store.size\": the schema allows more"), "{error}");
 }

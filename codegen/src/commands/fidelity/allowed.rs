@@ -125,10 +125,10 @@ pub(super) fn listed_values(node: &Value) -> impl Iterator<Item = &Value> {
 
 /// Whether a subschema states that its integers can exceed 32 bits. Most have no bound, and those do not count.
 pub(super) fn allows_large_integer(node: &Value) -> bool {
-    let is_large = |bound: &Value| bound.as_f64().is_some_and(|it| it > i32::MAX.into() || it < i32::MIN.into());
-    let maximum = node.get("maximum").or(node.get("exclusiveMaximum"));
-    let mut bounds = maximum.into_iter().chain(node.get("minimum")).chain(listed_values(node));
-    bounds.any(is_large) || (maximum.is_none() && node.get("format").is_some_and(|format| format == "int64"))
+    let maximum = node["maximum"].as_f64().or(node["exclusiveMaximum"].as_f64().map(|bound| bound - 1.0));
+    let others = listed_values(node).chain([&node["minimum"], &node["default"]]).filter_map(Value::as_f64);
+    others.chain(maximum).any(|it| it > i32::MAX.into() || it < i32::MIN.into())
+        || (maximum.is_none() && node.get("format").is_some_and(|format| format == "int64"))
 }
 
 /// The subschemas of the elements, also of a tuple.
@@ -154,7 +154,7 @@ pub(super) fn members<'s>(node: &'s Value, keyword: &str) -> impl Iterator<Item 
 ///
 /// A transform maps an input to what AWS returns for it, so it can name a value that the property's `enum` lacks.
 pub(super) fn transform_results(expression: &str) -> Vec<&str> {
-    let parts = Vec::from_iter(expression.split('"'));
+    let parts = Vec::from_iter(expression.split(['"', '\'']));
     let is_result = |before: &str, after: &str| {
         let (before, after) = (before.trim_end(), after.trim_start());
         (before.is_empty() || before.ends_with(['?', ':']) || before.ends_with("$OR"))

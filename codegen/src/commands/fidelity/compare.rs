@@ -247,7 +247,7 @@ impl<'a> Walk<'a, '_> {
 
     fn report(&mut self, kind: Kind, (token, name): Place<'_>, missing: Option<&str>) {
         let owner = token.split_once(':').map_or(token, |(_, rest)| rest);
-        let missing = missing.map(|text| format!(" {}", text.escape_debug())).unwrap_or_default();
+        let missing = missing.map(|text| format!(" {text}")).unwrap_or_default();
         self.gaps.insert(Gap { kind, place: format!("{owner}.{name}{missing}") });
     }
 }

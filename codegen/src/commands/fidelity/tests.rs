@@ -106,6 +106,8 @@ fn integer_is_large_only_if_the_schema_says_so() {
         (json!({"type": "array", "items": {"type": "integer", "format": "int64"}}), true),
         (json!({"type": "integer", "format": "int64", "maximum": 100}), false),
         (json!({"type": "number", "maximum": 1_u64 << 40}), false),
+        (json!({"type": "integer", "default": 1_u64 << 32}), true),
+        (json!({"type": "integer", "exclusiveMaximum": 1_u64 << 31}), false),
         (json!({"type": "integer"}), false),
     ] {
         let expected = Vec::from_iter(is_large.then(|| (Kind::LargeInteger, "zoo:CageDoor.width".to_owned())));
@@ -116,7 +118,7 @@ fn integer_is_large_only_if_the_schema_says_so() {
 #[test]
 fn results_of_a_transform_and_defaults_are_values_of_the_enum() {
     let mut schema = cage(json!({"Mode": {"type": "string", "enum": ["ON", "OFF"], "default": "AUTO"}}));
-    let transform = r#"Mode = "on" ? "ON" : "PARTLY_ON" $OR $join([Mode, "."]) $OR "UNSET" $OR "x" & Mode"#;
+    let transform = r#"Mode = "on" ? "ON" : "PARTLY_ON" $OR $join([Mode, "."]) $OR 'UNSET' $OR "x" & Mode"#;
     schema["propertyTransform"] = json!({"/properties/Doors/*/Mode": transform, "/properties/Arn": r#""none""#});
     let missing = |value| (Kind::MissingEnumValue, format!("zoo:CageDoor.mode {value}"));
     assert_eq!(gaps(&schema, |_| {}), ["AUTO", "PARTLY_ON", "UNSET"].map(missing));
@@ -166,6 +168,17 @@ fn accepted_limit_covers_only_its_own_kind_place_and_value() {
         expected
     );
     assert_eq!(set_aside(found.into(), "# None.\n").unwrap().new.len(), 3);
+}
+
+#[test]
+fn place_of_a_warning_can_be_pasted() {
+    for value in ["", "it's \"on\"", "a: b # c", "one\ntwo"] {
+        let gap = Gap { kind: Kind::MissingEnumValue, place: format!("zoo:Cage.mode {value}") };
+        let warning = gap.to_string();
+        let (place, _) = warning.rsplit_once(": the enum lacks").unwrap();
+        let limits = format!("- kind: missing-enum-value\n  reason: Retired.\n  places:\n    - {place}\n");
+        assert_eq!(set_aside([gap].into(), &limits).unwrap(), Findings::default(), "{limits}");
+    }
 }
 
 #[test]

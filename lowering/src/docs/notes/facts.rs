@@ -67,9 +67,11 @@ impl Facts {
         resource.create_only.iter().chain(identifier).for_each(|path| self.add(resource, path, Note::Replaces));
         resource.conditional_create_only.iter().for_each(|path| self.add(resource, path, Note::Conditional));
         resource.write_only.iter().for_each(|path| self.add(resource, path, Note::WriteOnly));
-        // A top-level path is either no input or has a notice. A path that is also create-only can be set at first.
-        let read_only =
-            resource.read_only.iter().filter(|path| path.contains('/') && !resource.create_only.contains(path));
+        // A top-level path is either no input or has a notice, and the note on an object covers its members.
+        let is_outermost =
+            |path: &str| path.rsplit_once('/').is_some_and(|(parent, _)| !is_within(parent, &resource.read_only));
+        // A path that is also create-only can be set at first.
+        let read_only = resource.read_only.iter().filter(|it| is_outermost(it) && !resource.create_only.contains(it));
         read_only.for_each(|path| self.add(resource, path, Note::ReadOnly));
         if let Some(tags) = resource.tags.as_ref().filter(|tags| !tags.updatable) {
             self.add(resource, &tags.property, Note::Conditional);

@@ -36,6 +36,9 @@ pub(super) fn members<'t>(values: &'t [String], locked: &Locked<'_>) -> Members<
         locked.iter().filter(|(value, member)| is_reserved(value, member)).map(|(_, member)| member.text.clone()),
     );
 
+    // The name that SDK generators give the member which has none here.
+    taken.extend(values.contains(&"*").then(|| "Asterisk".to_owned()));
+
     // Plain names come first, so that a number never takes the name of another value.
     for (name, value) in names.iter_mut().zip(&values) {
         *name = name.take().or_else(|| Some(member_name(value)).filter(|(plain, _)| taken.insert(plain.clone())));
@@ -131,6 +134,7 @@ mod tests {
             ),
             (&["", "A"], &[("Empty", ""), ("A", "A")]),
             (&["GET", "*"], &[("Get", "GET"), ("", "*")]),
+            (&["Asterisk", "*"], &[("Asterisk2", "Asterisk"), ("", "*")]),
         ] {
             check(values, expected);
         }
