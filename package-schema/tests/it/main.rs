@@ -57,6 +57,16 @@ fn suggestions_cover_misspellings_and_wrong_modules() {
 }
 
 #[test]
+fn suggestion_ignores_underscores_and_prefers_an_omitted_word() {
+    let closest = |name| package_schema::closest(name, ["expirationDate", "expirationInDays", "id"]);
+    for name in ["expirationDays", "expiration_days"] {
+        assert_eq!(closest(name), Some("expirationInDays"));
+    }
+    assert_eq!(closest("expiration_data"), Some("expirationDate"));
+    assert_eq!(closest("__id"), Some("id"));
+}
+
+#[test]
 fn resources_have_typed_properties_and_aliases() {
     let bucket = package().resources.get("aws:s3/bucket:Bucket").unwrap().unwrap();
     let inputs = &bucket.inputs.properties;

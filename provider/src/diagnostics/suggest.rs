@@ -1,6 +1,8 @@
 //! "Did you mean" suggestions.
 
 /// Returns the closest name within an edit distance of a third of the length (1 to 3), ignoring case and separators.
+///
+/// A tie goes to a name that only adds letters, because omitting a word is likelier than mistyping several letters.
 pub fn closest<'n>(misspelled: &str, names: impl Iterator<Item = &'n str>) -> Option<&'n str> {
     /// Longer than any property name. Bounds the quadratic cost.
     const MAX_LENGTH: usize = 100;
@@ -9,8 +11,12 @@ pub fn closest<'n>(misspelled: &str, names: impl Iterator<Item = &'n str>) -> Op
         return None;
     }
     let max_distance = (folded.len() / 3).clamp(1, 3);
-    let ranked = names.map(|name| (strsim::generic_levenshtein(&folded, &fold(name)), name));
-    ranked.filter(|(distance, _)| *distance <= max_distance).min().map(|(_, name)| name)
+    let ranked = names.map(|name| {
+        let candidate = fold(name);
+        let distance = strsim::generic_levenshtein(&folded, &candidate);
+        (distance, folded.len() + distance != candidate.len(), name)
+    });
+    ranked.filter(|(distance, ..)| *distance <= max_distance).min().map(|(.., name)| name)
 }
 
 fn fold(name: &str) -> Vec<u8> {
@@ -35,5 +41,13 @@ mod tests {
         fn check(wrong: &str, expected: Option<&str>) {
             assert_eq!(closest(wrong, ["bucketName", "tags", "versioningConfiguration"].into_iter()), expected);
         }
+    }
+
+    #[test]
+    fn tie_goes_to_the_name_with_an_omitted_word() {
+        let names = || ["expirationDate", "expirationInDays", "transitionDate", "transitionInDays"].into_iter();
+        assert_eq!(closest("expiration_days", names()), Some("expirationInDays"));
+        assert_eq!(closest("TransitionDays", names()), Some("transitionInDays"));
+        assert_eq!(closest("expiration_data", names()), Some("expirationDate"));
     }
 }
