@@ -80,6 +80,14 @@ impl Project {
         binary
     }
 
+    /// The major and the minor version of the Pulumi CLI.
+    #[cfg(unix)]
+    fn engine_version(&self) -> (u32, u32) {
+        let printed = output(&mut self.sandbox.command(&["version"]).unwrap(), 0);
+        let mut parts = printed.trim_start_matches('v').split('.').map(|part| part.parse().unwrap());
+        (parts.next().unwrap(), parts.next().unwrap())
+    }
+
     fn assert_deploys(&self) {
         self.sandbox.up().unwrap();
         assert_eq!(crate::support::stack_outputs(&self.sandbox)["account"], "123456789012");
@@ -253,7 +261,10 @@ fn doctor_applies_stack_settings_and_prints_no_secret() {
 #[test]
 fn doctor_fails_on_a_missing_stack_or_an_unreachable_endpoint() {
     let mut project = Project::new();
-    assert_contains(&project.run(&["doctor", "--stack", "missing"], 1), &["stack        FAILED", "environment only"]);
+    assert_contains(
+        &project.run(&["doctor", "--stack", "missing"], 1),
+        &["stack        FAILED", "environment only"],
+    );
 
     let closed = std::net::TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap();
     project.sandbox.set_env("AWS_ENDPOINT_URL_CLOUDCONTROL", &format!("http://user:hidden@{closed}"));

@@ -79,6 +79,10 @@ mod slow {
     #[test]
     fn file_backend_without_projects_keeps_its_short_names() {
         let mut project = Project::new();
+        // Pulumi 3.277 has removed that layout.
+        if project.engine_version() >= (3, 277) {
+            return;
+        }
         let backend = tempfile::tempdir().unwrap();
         project.sandbox.set_env("PULUMI_BACKEND_URL", &format!("file://{}", backend.path().display()));
         project.sandbox.set_env("PULUMI_DIY_BACKEND_LEGACY_LAYOUT", "true");
