@@ -140,21 +140,12 @@ mod slow {
         assert_contains(&project.run(&SWITCH, 0), &[OTHER_BUILD, "copy this binary over that file"]);
     }
 
-    #[tokio::test]
-    async fn strict_doctor_still_waits_for_the_state_and_the_name_when_a_plain_one_has_given_up() {
+    #[test]
+    fn doctor_waits_for_a_slow_state_and_for_the_name() {
         let project = Project::new();
         project.run(&SWITCH, 0);
-        let (busy, waiting) = (project.write_to_home("busy", ""), project.sandbox.home().join("waiting"));
-        project.wrap_cli(&format!("while [ $1 = stack ] && [ -e {busy:?} ]; do touch {waiting:?}; sleep 0.2; done"));
-
-        let mut command = project.sandbox.process(&built(PLUGIN).unwrap()).unwrap();
-        let strict = std::thread::spawn(move || output(command.args(["doctor", "--strict"]), 0));
-        while !waiting.exists() && !strict.is_finished() {
-            tokio::time::sleep(std::time::Duration::from_millis(20)).await;
-        }
-        assert_contains(&project.run(&["doctor"], 0), &["state        not checked", "stack        unknown"]);
-
-        fs::remove_file(busy).unwrap();
-        assert_contains(&strict.join().unwrap(), &["stack        organization/pinned/dev", "lock         locked\n"]);
+        project.wrap_cli("if [ $1 = stack ]; then sleep 11; fi");
+        let expected = ["stack        organization/pinned/dev", "lock         locked\n", "none needs a step"];
+        assert_contains(&project.run(&["doctor"], 0), &expected);
     }
 }
