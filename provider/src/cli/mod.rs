@@ -95,16 +95,17 @@ enum Command {
     /// skipped. Outside a project, `--stack ORG/PROJECT/STACK` checks that stack's state, and the settings come from
     /// the environment. A role or an endpoint that was set without `--path` is a failure.
     ///
-    /// A line `step` names resources that need a step from you, and never changes the exit status. These two show until
-    /// they are repaired: a secret that the state has in clear, and the item of a separate resource that a refresh has
-    /// recorded as inline. The others show until this provider has deployed the stack: a failed run, `emptyOnDelete`,
-    /// `replaceWith` with an explicit name, and an output that becomes secret. They are found without reading any
-    /// secret. The state does not show lookups, the items that AWS services add, or separate resources in other stacks.
+    /// A line `step` names every resource that needs a step from you, and never changes the exit status. These show
+    /// until they are repaired: a secret or a credential that the state has in clear, an interrupted create, and the item
+    /// of a separate resource that a refresh has recorded as inline. A stack output with a credential shows until the
+    /// refresh, although only the `up` after it encrypts that output. The others show until this provider has deployed
+    /// the stack: a failed run, `emptyOnDelete`, and `replaceWith` with an explicit name. They are found without reading
+    /// any secret. The state does not show lookups, the items that AWS services add, or separate resources in other stacks.
     ///
     /// It warns if Pulumi would use the Go provider for a resource in the state, or if this provider lacks its type.
-    /// In a project, it skips the checks of the state if reading it needs a prompt or takes over 10 seconds; `--strict`
-    /// waits five minutes. The line `version` describes the binary that you ran, and `plugin` says if Pulumi would load
-    /// another build of this provider, which is no failure.
+    /// A check that cannot run prints `not checked` and the reason. In a project, it is no failure if reading the state
+    /// needs a prompt or takes over five minutes. The line `version` describes the binary that you ran, and `plugin` says
+    /// if Pulumi would load another build of this provider, which is no failure either.
     ///
     /// Run `--strict` after `pulumi up`, which stores the lock. An unlocked stack passes, and `protectData` is not
     /// required. Only a run shows which version a program requests, so a project on a published SDK passes only if

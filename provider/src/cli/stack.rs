@@ -16,8 +16,8 @@ use crate::config::lock::{self, Setting};
 use crate::diagnostics::commands::Pulumi;
 use crate::state::secrets::secret_if;
 
-/// The limit for a command that the user has reason to wait for.
-pub(super) const LONG_TIMEOUT: Duration = Duration::from_secs(300);
+/// The limit for each command. The export of a large stack from a remote backend can take minutes.
+const TIMEOUT: Duration = Duration::from_secs(300);
 
 pub(super) struct Stack {
     /// `None` if no stack was named, and the CLI does not tell which one is selected.
@@ -54,23 +54,28 @@ pub(super) enum Lock {
 }
 
 impl Stack {
-    /// Reads the stack of this name, or the selected one. `timeout` limits the calls that need the backend's state.
-    pub(super) async fn read(name: Option<&str>, has_project: bool, timeout: Duration) -> Self {
+    /// Reads the stack of this name, or the selected one.
+    pub(super) async fn read(name: Option<&str>, has_project: bool) -> Self {
         let shown = async {
             if name.is_some() {
                 return name.map(str::to_owned);
             }
             // Without `-Q`, the name would select a stack of the user's default organization.
-            let printed = pulumi(&["stack", "--show-name", "-Q"], None, timeout).await.ok()?;
+            let printed = pulumi(&["stack", "--show-name", "-Q"], None).await.ok()?;
             Some(String::from_utf8_lossy(&printed).lines().last()?.trim().to_owned()).filter(|name| !name.is_empty())
         };
-        let (shown, state) = tokio::join!(shown, export(name, timeout));
+        let (shown, state) = tokio::join!(shown, export(name));
         let settings = if has_project { Some(settings(name).await) } else { None };
         Self { name: shown, settings, state }
     }
 
     pub(super) fn settings(&self) -> Option<&Settings> {
         self.settings.as_ref()?.as_ref().ok()
+    }
+
+    /// Whether the stack is in a project, and its settings could not be read.
+    pub(super) fn has_unreadable_settings(&self) -> bool {
+        matches!(self.settings, Some(Err(_)))
     }
 
     /// The setting of the lock in the configuration, if that was read.
@@ -103,7 +108,7 @@ impl Stack {
 
     pub(super) async fn set_lock(&mut self) -> Result<()> {
         let key = format!("aws-native:{}", lock::KEY);
-        pulumi(&["config", "set", "--plaintext", &key, lock::VALUE], self.name.as_deref(), LONG_TIMEOUT).await?;
+        pulumi(&["config", "set", "--plaintext", &key, lock::VALUE], self.name.as_deref()).await?;
         if let Some(Ok(settings)) = &mut self.settings {
             settings.own.insert(lock::KEY.to_owned(), lock::VALUE.into());
         }
@@ -122,17 +127,16 @@ impl Lock {
 }
 
 /// Decrypts the state only if it must, because a backend may record that or need a passphrase for it.
-async fn export(name: Option<&str>, timeout: Duration) -> Result<State> {
+async fn export(name: Option<&str>) -> Result<State> {
     let read = async |arguments: &[&str]| {
-        State::parse(&pulumi(arguments, name, timeout).await?)
-            .context("`pulumi stack export` printed unexpected output")
+        State::parse(&pulumi(arguments, name).await?).context("`pulumi stack export` printed unexpected output")
     };
     let state = read(&["stack", "export"]).await?;
     if state.has_encrypted_lock() { read(&["stack", "export", "--show-secrets"]).await } else { Ok(state) }
 }
 
 async fn settings(name: Option<&str>) -> Result<Settings> {
-    let printed = pulumi(&["config", "--json", "--show-secrets"], name, LONG_TIMEOUT).await?;
+    let printed = pulumi(&["config", "--json", "--show-secrets"], name).await?;
     let entries: BTreeMap<String, ConfigEntry> =
         serde_json::from_slice(&printed).ok().context("`pulumi config --json` printed unexpected output")?;
 
@@ -152,17 +156,33 @@ async fn settings(name: Option<&str>) -> Result<Settings> {
 }
 
 /// Runs a command for a stack without any prompt, and returns its output.
-async fn pulumi(arguments: &[&str], stack: Option<&str>, timeout: Duration) -> Result<Vec<u8>> {
+async fn pulumi(arguments: &[&str], stack: Option<&str>) -> Result<Vec<u8>> {
     let name = Vec::from_iter(arguments.iter().copied().take_while(|word| !word.starts_with('-'))).join(" ");
     let mut command = Command::from(engine::command());
     command.args(arguments).args(["--non-interactive", "--color=never"]);
     command.args(stack.map(|stack| format!("--stack={stack}")));
+    output(command, &name).await
+}
 
-    let output = tokio::time::timeout(timeout, command.stdin(Stdio::null()).kill_on_drop(true).output())
+async fn output(mut command: Command, name: &str) -> Result<Vec<u8>> {
+    let output = tokio::time::timeout(TIMEOUT, command.stdin(Stdio::null()).kill_on_drop(true).output())
         .await
         .ok()
-        .with_context(|| format!("`pulumi {name}` did not finish within {} s", timeout.as_secs()))?
+        .with_context(|| format!("`pulumi {name}` did not finish within {} s", TIMEOUT.as_secs()))?
         .context("failed to run `pulumi`; add it to PATH")?;
     ensure!(output.status.success(), "`pulumi {name}` failed: {}", engine::failure(&output.stderr));
     Ok(output.stdout)
+}
+
+#[cfg(all(test, unix))]
+mod tests {
+    use super::*;
+
+    #[tokio::test(start_paused = true)]
+    async fn command_that_hangs_ends_after_five_minutes() {
+        let mut command = Command::new("sleep");
+        command.arg("1000");
+        let error = output(command, "stack export").await.unwrap_err();
+        assert_eq!(error.to_string(), "`pulumi stack export` did not finish within 300 s");
+    }
 }

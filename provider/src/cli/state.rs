@@ -130,12 +130,12 @@ impl State {
     /// `configured` is the setting of the lock in the stack's configuration, which only a project has.
     pub(super) fn warnings(&self, lookup: &Lookup, configured: Option<Setting>) -> Vec<String> {
         let effect = match (self.is_locked(), configured) {
-            (false, _) => "would refresh and delete its resources, and ignore `protectData`",
-            (true, None | Some(Setting::Lock)) => "would run, and fail on the lock",
-            (true, Some(Setting::Unset | Setting::Other)) => {
+            (false, _) => None,
+            (true, None | Some(Setting::Lock)) => Some("would run, and fail on the lock"),
+            (true, Some(Setting::Unset | Setting::Other)) => Some(
                 "would run. The configuration lacks the lock, so its `up` would remove the lock from the state, and \
-                 ignore `protectData`"
-            }
+                 ignore `protectData`",
+            ),
         };
         let requests: BTreeSet<_> = self.providers.iter().map(|provider| &provider.request).collect();
         requests.iter().filter_map(|request| request.warning(lookup, effect)).collect()
@@ -184,19 +184,28 @@ fn stored_lock(stored: &Json) -> Option<Setting> {
 }
 
 impl Request {
-    fn warning(&self, lookup: &Lookup, effect: &str) -> Option<String> {
+    /// `effect` is what the other provider would do to a locked stack.
+    fn warning(&self, lookup: &Lookup, effect: Option<&str>) -> Option<String> {
         let version = self.version.as_ref();
+        let is_published = version.is_none_or(published_sdk::has_version);
         let served = match lookup.resolve(version) {
             Some(Plugin { origin: Origin::Attached { .. }, .. }) => return None,
             // The check of the plugins reports an unreadable one.
             Some(Plugin { binary, .. }) if is_this_provider(binary).unwrap_or(true) => return None,
             Some(Plugin { origin, .. }) => format!("another provider, from {},", origin.name()),
-            None if self.has_download_url || !version.is_none_or(published_sdk::has_version) => return None,
+            None if self.has_download_url || !is_published => return None,
             None => "the Go provider, once downloaded,".to_owned(),
         };
 
         let request = version.map_or_else(|| "no version".to_owned(), Version::to_string);
         let advice = switch_advice(if version.is_some() { &request } else { "VERSION" });
-        Some(format!("the stack's state requests {request}, so {served} {effect}; {advice}"))
+        let other = if is_published { "the Go provider" } else { "another provider" };
+        Some(match effect {
+            Some(effect) => format!("the stack's state requests {request}, so {served} {effect}; {advice}"),
+            None => format!(
+                "the stack is not switched: its state requests {request}, so {other} still manages it and ignores \
+                 `protectData`. To switch it, {advice}"
+            ),
+        })
     }
 }

@@ -9,7 +9,7 @@ use semver::Version;
 
 use super::plugin_cache::{binary_in, is_this_provider};
 use super::project::{PACKAGE, Project};
-use super::stack::{LONG_TIMEOUT, Lock, Stack};
+use super::stack::{Lock, Stack};
 use super::{PROGRAM, ResourceByToken, VERSION, doctor, parse_version, project_file, project_install};
 use crate::config::lock::{self, Setting};
 use crate::config::old_sdk;
@@ -76,7 +76,7 @@ async fn read_stacks(arguments: &Arguments) -> Result<Vec<Stack>> {
     for name in names {
         // The CLI takes an empty name, as from an unset variable, for the selected stack.
         ensure!(name != Some(""), "`--stack` has an empty name");
-        let stack = Stack::read(name, true, LONG_TIMEOUT).await;
+        let stack = Stack::read(name, true).await;
         let error = stack.state.as_ref().err().or_else(|| stack.settings.as_ref()?.as_ref().err());
         match (error, &stack.name) {
             (None, Some(_)) => stacks.push(stack),
@@ -217,6 +217,9 @@ fn next_steps(stacks: &[Stack], outcome: &doctor::Outcome) -> Vec<String> {
     let mut steps = Vec::new();
     if outcome.has_errors {
         steps.push("Correct what has FAILED above.".to_owned());
+    }
+    if outcome.has_gaps {
+        steps.push("Read the line `resources` above, because not every resource was checked.".to_owned());
     }
     if outcome.has_steps {
         steps.push("Read each `step` above. Some are due before the first `pulumi up`, or in it.".to_owned());

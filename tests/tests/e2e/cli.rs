@@ -263,7 +263,7 @@ fn doctor_fails_on_a_missing_stack_or_an_unreachable_endpoint() {
     let mut project = Project::new();
     assert_contains(
         &project.run(&["doctor", "--stack", "missing"], 1),
-        &["stack        FAILED", "environment only"],
+        &["stack        FAILED", "region       not checked"],
     );
 
     let closed = std::net::TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap();

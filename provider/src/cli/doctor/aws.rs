@@ -4,10 +4,11 @@ use std::collections::BTreeMap;
 use std::io::Write;
 use std::sync::{Arc, OnceLock};
 
-use anyhow::{Result, bail, ensure};
+use anyhow::{Result, anyhow, bail, ensure};
 use aws_sdk_cloudcontrol::error::ProvideErrorMetadata;
 
 use super::report::Report;
+use super::{INVALID_SETTINGS, UNREAD_SETTINGS};
 use crate::aws::identity::{self, Resolver, Session};
 use crate::cli::stack::{Settings, Stack};
 use crate::cli::state::State;
@@ -15,10 +16,23 @@ use crate::cli::variable;
 use crate::config::{self, Configuration, Connection, region};
 use crate::diagnostics::commands::{Argument, Pulumi};
 
+pub(super) const LABELS: [&str; 4] = ["region", "credentials", "account", "endpoint"];
 const ROLE_SETTINGS: [&str; 3] = ["assumeRole", "assumeRoleWithWebIdentity", "assumeRoles"];
 
-/// Without a stack or its settings, checks those of the environment.
-pub(super) async fn check(stack: Option<&Stack>, report: &mut Report<impl Write>) -> Result<()> {
+/// Outside a project or without a stack, checks the settings of the environment.
+pub(super) async fn check(stack: Option<&Stack>, report: &mut Report<impl Write>) {
+    // The environment alone may select another region or account than the stack.
+    if stack.is_some_and(Stack::has_unreadable_settings) {
+        return report.omit(&LABELS, UNREAD_SETTINGS);
+    }
+    if let Err(error) = check_connection(stack, report).await {
+        report.fail("settings", &error);
+        report.omit(&LABELS, INVALID_SETTINGS);
+    }
+}
+
+/// Fails only before it has reported any of [`LABELS`].
+async fn check_connection(stack: Option<&Stack>, report: &mut Report<impl Write>) -> Result<()> {
     let none = Settings::default();
     let Settings { own: settings, classic } = stack.and_then(Stack::settings).unwrap_or(&none);
 
@@ -34,6 +48,7 @@ pub(super) async fn check(stack: Option<&Stack>, report: &mut Report<impl Write>
     let connection = Connection::read(settings, &no_variables)?;
     let resolver = Resolver::load(&connection, &variable);
     let is_explicit = stack.is_some_and(|stack| stack.state.as_ref().is_ok_and(State::has_only_explicit_providers));
+    let has_unread_state = stack.is_some_and(|stack| stack.state.is_err());
     let mut warnings = config::warnings(settings);
     let connected = identity::connect_with(&configuration, &connection, &variable, &mut warnings);
 
@@ -49,8 +64,12 @@ pub(super) async fn check(stack: Option<&Stack>, report: &mut Report<impl Write>
     let session = match connected {
         Err(identity::IdentityError::Config(config::ConfigError::MissingRegion)) if is_explicit => {
             report.line("region", "not set, and not needed, because every resource has an explicit provider");
-            let reason = "no region is set; to check those of the environment, set AWS_REGION";
-            report.line("credentials", &format!("not checked, because {reason}"));
+            report.omit(&LABELS[1..], "no region is set; to check those of the environment, set AWS_REGION");
+            return Ok(());
+        }
+        Err(identity::IdentityError::Config(config::ConfigError::MissingRegion)) if has_unread_state => {
+            report.line("region", "not set; the state was not read, so it is unknown whether a resource needs it");
+            report.omit(&LABELS[1..], "no region is set");
             return Ok(());
         }
         Err(identity::IdentityError::Config(config::ConfigError::MissingRegion)) => {
@@ -61,8 +80,16 @@ pub(super) async fn check(stack: Option<&Stack>, report: &mut Report<impl Write>
 
     report.line("region", &session.region);
     report.line("credentials", &resolver.describe_credentials(&configuration));
-    report.check("account", check_account(&session, &configuration).await);
-    report.check("endpoint", check_endpoint(&session).await);
+    let account = check_account(&session, &configuration).await;
+    let has_account = account.is_ok();
+    report.check("account", account);
+    match check_endpoint(&session).await.transpose() {
+        Some(result) => report.check("endpoint", result),
+        None if has_account => {
+            report.fail("endpoint", &anyhow!("no request was sent; check the credentials and the endpoint URL"));
+        }
+        None => report.omit(&["endpoint"], "no request can be sent until the check of the account passes"),
+    }
     Ok(())
 }
 
@@ -100,17 +127,19 @@ async fn check_account(session: &Session, configuration: &Configuration) -> Resu
 }
 
 /// Any Cloud Control response counts as reachable, because deployments do not need permission for this call.
-async fn check_endpoint(session: &Session) -> Result<String> {
+///
+/// Returns `None` if no request was sent.
+async fn check_endpoint(session: &Session) -> Result<Option<String>> {
     let url = Arc::new(OnceLock::new());
     let resolved = Arc::clone(&url);
     let request = session.cloud_control.list_resource_requests().max_results(1).customize();
     let result =
         request.mutate_request(move |request| drop(resolved.set(config::shown_url(request.uri())))).send().await;
-    let Some(url) = url.get() else { bail!("no request was sent; check the credentials and the endpoint URL") };
+    let Some(url) = url.get() else { return Ok(None) };
     match result {
-        Ok(_) => Ok(format!("{url} is reachable")),
+        Ok(_) => Ok(Some(format!("{url} is reachable"))),
         Err(error) => match (error.code(), error.raw_response()) {
-            (Some(code), _) => Ok(format!("{url} is reachable (ListResourceRequests returned {code})")),
+            (Some(code), _) => Ok(Some(format!("{url} is reachable (ListResourceRequests returned {code})"))),
             (None, Some(response)) => bail!("{url} is not Cloud Control (HTTP {}); check the URL", response.status()),
             (None, None) => {
                 bail!("{}; check the URL and proxy settings", identity::http::describe_transport_error(&error))

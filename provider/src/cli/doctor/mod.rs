@@ -1,10 +1,14 @@
 //! The `doctor` command, which changes nothing.
+//!
+//! A check whose input is missing says so under its own label, and only the cause fails.
 
 mod aws;
 mod report;
+#[cfg(test)]
+#[cfg(feature = "embedded")]
+mod tests;
 
 use std::io::Write;
-use std::time::Duration;
 
 use anyhow::{Result, ensure};
 
@@ -13,7 +17,7 @@ use super::plugin_cache::{PluginCache, binary_in, is_this_provider};
 use super::plugin_lookup::Lookup;
 use super::project::Project;
 use super::sst::Sst;
-use super::stack::{LONG_TIMEOUT, Lock, Stack};
+use super::stack::{Lock, Stack};
 use super::state::State;
 use super::{PROGRAM, ResourceByToken, findings, home, plugin_report, variable};
 use crate::config::lock::{self, Setting};
@@ -21,8 +25,10 @@ use crate::config::redaction;
 use crate::diagnostics::newer;
 use crate::process::engine::{self, OLDEST_VERSION};
 
-const EXPORT_TIMEOUT: Duration = Duration::from_secs(10);
 const GO_PROVIDER: &str = "the Go provider would run";
+const ATTACHED: &str = "the attached provider cannot be identified";
+const UNREAD_SETTINGS: &str = "the stack's settings were not read";
+const INVALID_SETTINGS: &str = "a setting is missing or invalid";
 
 pub(super) async fn run(
     name: Option<&str>,
@@ -36,10 +42,8 @@ pub(super) async fn run(
         Some(sst) => check_sst(&sst, &mut report),
         None => {
             let has_project = project.as_ref().is_ok_and(Option::is_some);
-            // Under `--strict`, giving up on a large state would fail the job.
-            let timeout = if is_strict { LONG_TIMEOUT } else { EXPORT_TIMEOUT };
-            let stack = match has_project || name.is_some() {
-                true => Some(Stack::read(name, has_project, timeout).await),
+            let stack = match has_project || (name.is_some() && project.is_ok()) {
+                true => Some(Stack::read(name, has_project).await),
                 false => None,
             };
             check(project, stack.as_slice(), types, &mut report).await;
@@ -55,13 +59,14 @@ pub(super) async fn run(
 pub(super) struct Outcome {
     pub(super) has_errors: bool,
     pub(super) has_steps: bool,
+    pub(super) has_gaps: bool,
 }
 
 /// Prints the report for stacks of the current project.
 pub(super) async fn report(stacks: &[Stack], types: ResourceByToken, out: &mut impl Write) -> Outcome {
     let mut report = Report::new(out);
     check(Project::find(), stacks, types, &mut report).await;
-    Outcome { has_errors: report.has_errors, has_steps: report.has_steps }
+    Outcome { has_errors: report.has_errors, has_steps: report.has_steps, has_gaps: report.has_gaps }
 }
 
 async fn check(
@@ -76,7 +81,10 @@ async fn check(
         report.line("warning", &warning);
     }
 
-    let project = report.require("project", project).flatten();
+    let Some(project) = report.require("project", project) else {
+        let labels = [&["plugin", "stack", "resources"][..], &aws::LABELS].concat();
+        return report.omit(&labels, "the project file was not read");
+    };
     if let Some(version) = project.as_ref().and_then(Project::unused_copy) {
         let warning = format!(
             "the project is not switched, because `plugins.providers` has no aws-native entry for its copy of this \
@@ -90,26 +98,31 @@ async fn check(
     }
 
     for stack in stacks {
-        report.secrets = stack.settings().map(|settings| redaction::secrets(&settings.own)).unwrap_or_default();
-        // Without a name, the failure of the settings follows under this label.
-        if stack.name.is_some() || stack.settings().is_some() {
-            report.line("stack", stack.name.as_deref().unwrap_or("unknown"));
-        }
-        if let Some(lookup) = &lookup {
-            check_state(stack, lookup, report);
-        }
-        check_types(stack, types, report);
-        check_settings(stack, report);
-        check_resources(stack, types, report);
-        let result = aws::check(Some(stack), report).await;
-        report.require("settings", result);
+        check_stack(stack, lookup.as_ref(), types, report).await;
     }
     if stacks.is_empty() {
         report.skip("stack", "none is named or selected");
         report.line("settings", "environment only");
-        let result = aws::check(None, report).await;
-        report.require("settings", result);
+        report.omit(&["resources"], "no stack was read");
+        aws::check(None, report).await;
     }
+}
+
+async fn check_stack(stack: &Stack, lookup: Option<&Lookup>, types: ResourceByToken, report: &mut Report<impl Write>) {
+    report.secrets = stack.settings().map(|settings| redaction::secrets(&settings.own)).unwrap_or_default();
+    // Without a name, the failure of the settings has this label.
+    if stack.name.is_some() || stack.settings().is_some() {
+        report.line("stack", stack.name.as_deref().unwrap_or("unknown"));
+    }
+    if let Some(Err(error)) = &stack.settings {
+        report.fail("stack", error);
+    }
+
+    check_state(stack, lookup, report);
+    let has_unknown_types = check_types(stack, types, report);
+    check_settings(stack, report);
+    check_resources(stack, types, has_unknown_types, report);
+    aws::check(Some(stack), report).await;
 }
 
 /// Fails no check, because the provider also serves engines that it does not support.
@@ -128,73 +141,86 @@ fn check_engine(report: &mut Report<impl Write>) {
 }
 
 /// Only warns about the state's contents, because the user may not have switched this stack yet.
-fn check_state(stack: &Stack, lookup: &Lookup, report: &mut Report<impl Write>) {
+fn check_state(stack: &Stack, lookup: Option<&Lookup>, report: &mut Report<impl Write>) {
     let has_project = stack.settings.is_some();
-    match stack.state.as_ref().map(|state| state.warnings(lookup, stack.configured_lock())) {
-        Ok(warnings) if warnings.is_empty() => report.line("state", "has no version that another provider would serve"),
-        Ok(warnings) => {
-            report.doubt(GO_PROVIDER);
-            warnings.iter().for_each(|warning| report.line("warning", warning));
-        }
-        Err(error) if has_project => report.skip("state", &format!("{error:#}")),
+    match (&stack.state, lookup) {
+        (Err(error), _) if has_project => report.skip("state", &format!("{error:#}")),
         // Outside a project, no other check would notice a mistyped stack.
-        Err(error) => report.fail("state", error),
+        (Err(error), _) => report.fail("state", error),
+        (Ok(_), None) => report.omit(&["state"], "the plugin that Pulumi would load is unknown"),
+        (Ok(_), Some(lookup)) if lookup.is_attached() => report.omit(&["state"], ATTACHED),
+        (Ok(state), Some(lookup)) => match &state.warnings(lookup, stack.configured_lock())[..] {
+            [] => report.line("state", "has no version that another provider would serve"),
+            warnings => {
+                report.doubt(GO_PROVIDER);
+                warnings.iter().for_each(|warning| report.line("warning", warning));
+            }
+        },
     }
 
     // Only a run shows which version a program requests, and an SDK upgrade changes it before the state.
-    let has_own_sdk = stack.state.as_ref().is_ok_and(State::has_only_own_versions);
+    let Some(lookup) = lookup else { return };
+    let may_have_own_sdk = stack.state.as_ref().ok().is_none_or(State::has_only_own_versions);
     if lookup.is_attached() {
-        report.doubt("the attached provider cannot be identified");
-    } else if has_project && !has_own_sdk && !lookup.always_finds_this_provider() {
+        report.doubt(ATTACHED);
+    } else if has_project && !may_have_own_sdk && !lookup.always_finds_this_provider() {
         report.doubt("the Go provider would run for some SDK versions, because the project is not switched");
     }
 }
 
-fn check_types(stack: &Stack, types: ResourceByToken, report: &mut Report<impl Write>) {
-    let (Ok(state), Some(find)) = (&stack.state, types) else { return };
+/// Returns whether the state has a type that this provider lacks.
+fn check_types(stack: &Stack, types: ResourceByToken, report: &mut Report<impl Write>) -> bool {
+    let (Ok(state), Some(find)) = (&stack.state, types) else { return false };
     let unknown = state.unknown_types(|token| find(token).is_some()).join(", ");
     if !unknown.is_empty() {
         report.doubt("the state has an unknown type");
         let finding = format!("this provider cannot update, refresh or delete these types in the state: {unknown}");
         report.line("warning", &format!("{finding}.\n{}", newer::type_advice()));
     }
+    !unknown.is_empty()
 }
 
 /// Never affects the exit status, on which the CI scripts of earlier releases rely.
-fn check_resources(stack: &Stack, types: ResourceByToken, report: &mut Report<impl Write>) {
-    let (Ok(state), Some(resource_by_token)) = (&stack.state, types) else { return };
-    let Some(records) = &state.records else {
-        return report.line("resources", "not checked, because a record of the state has an unexpected format");
-    };
-    let context = findings::Context {
-        resource_by_token,
-        has_own_providers: state.has_own_providers(),
-        is_protected: stack.protection() == Some((true, false)),
+fn check_resources(stack: &Stack, types: ResourceByToken, has_unknown_types: bool, report: &mut Report<impl Write>) {
+    let found = stack.state.as_ref().ok().ok_or("the state was not read").and_then(|state| {
+        let context = findings::Context {
+            resource_by_token: types.ok_or("this build has no resource metadata")?,
+            has_own_providers: state.has_own_providers(),
+            is_protected: stack.protection() == Some((true, false)),
+            has_unknown_types,
+        };
+        Ok(findings::find(state.records.as_ref().ok_or("a record of the state has an unexpected format")?, context))
+    });
+    report.has_gaps |= !found.as_ref().is_ok_and(findings::Findings::is_complete);
+    let found = match found {
+        Ok(found) => found,
+        Err(reason) => return report.omit(&["resources"], &format!("{reason}; some may need a step")),
     };
 
-    let messages = findings::messages(findings::find(records, context), stack.commands());
-    if messages.is_empty() {
-        report.line("resources", findings::NOTHING_FOUND);
+    if let Some(summary) = findings::summary(&found) {
+        report.line("resources", &summary);
     }
+    let messages = findings::messages(&found, stack.commands());
     messages.iter().for_each(|message| report.line("step", message));
     report.has_steps |= !messages.is_empty();
 }
 
 fn check_settings(stack: &Stack, report: &mut Report<impl Write>) {
-    if let Some(Err(error)) = &stack.settings {
-        report.fail("stack", error);
+    if stack.has_unreadable_settings() {
+        return report.omit(&["protectData", "lock"], UNREAD_SETTINGS);
     }
     let source = if stack.settings().is_some() { "stack configuration and environment" } else { "environment only" };
     report.line("settings", source);
 
-    match stack.protection() {
-        Some((true, false)) => report.line("protectData", "on"),
-        Some((true, true)) => report.line("protectData", "on, except for the resources in `allowDataLoss`"),
-        Some((false, _)) => report.line("protectData", "off"),
-        None => {}
+    match (stack.protection(), stack.settings()) {
+        (Some((true, false)), _) => report.line("protectData", "on"),
+        (Some((true, true)), _) => report.line("protectData", "on, except for the resources in `allowDataLoss`"),
+        (Some((false, _)), _) => report.line("protectData", "off"),
+        (None, Some(_)) => report.omit(&["protectData"], INVALID_SETTINGS),
+        (None, None) => report.omit(&["protectData"], "only a project has the stack's settings"),
     }
 
-    let Some(lock) = stack.lock() else { return report.skip("lock", "the stack was not read") };
+    let Some(lock) = stack.lock() else { return report.skip("lock", "the state was not read") };
     if lock == Lock::Pending {
         report.doubt("the lock is pending");
     }
@@ -230,7 +256,9 @@ fn check_sst(sst: &Sst, report: &mut Report<impl Write>) {
 
     let cache = PluginCache::of_home(sst.home.clone()).directories();
     let (requested, mut is_switched) = (sst.version(), false);
-    for (version, directory) in report.require("plugin", cache).unwrap_or_default() {
+    let cache = report.require("plugin", cache);
+    let is_known = cache.is_some();
+    for (version, directory) in cache.unwrap_or_default() {
         let binary = binary_in(&directory);
         let is_ours = is_this_provider(&binary).unwrap_or(false);
         is_switched |= is_ours && requested.as_ref() == Some(&version);
@@ -241,7 +269,7 @@ fn check_sst(sst: &Sst, report: &mut Report<impl Write>) {
         report.line("plugin", &(found + &note));
     }
 
-    if !is_switched {
+    if is_known && !is_switched {
         report.doubt(GO_PROVIDER);
         let finding = match &requested {
             Some(version) => format!("the project requests {version}, for which SST would run the Go provider"),
@@ -250,4 +278,5 @@ fn check_sst(sst: &Sst, report: &mut Report<impl Write>) {
         report.line("warning", &format!("{finding}.\n{}", sst.recipe(requested.as_ref(), true)));
     }
     report.skip("stack", "only SST can read its settings and its state");
+    report.omit(&[&["resources"][..], &aws::LABELS].concat(), "the stack was not read");
 }

@@ -14,6 +14,8 @@ pub(super) struct Report<W> {
     pub(super) has_errors: bool,
     /// A resource needs a step, which fails nothing.
     pub(super) has_steps: bool,
+    /// Not every resource was checked for steps, which fails nothing either.
+    pub(super) has_gaps: bool,
     /// The findings that fail only under `--strict`.
     pub(super) doubts: Vec<&'static str>,
     pub(super) secrets: Secrets,
@@ -21,7 +23,7 @@ pub(super) struct Report<W> {
 
 impl<W: Write> Report<W> {
     pub(super) fn new(out: W) -> Self {
-        Self { out, has_errors: false, has_steps: false, doubts: Vec::new(), secrets: Secrets::NONE }
+        Self { out, has_errors: false, has_steps: false, has_gaps: false, doubts: Vec::new(), secrets: Secrets::NONE }
     }
 
     pub(super) fn line(&mut self, label: &str, message: &str) {
@@ -48,7 +50,14 @@ impl<W: Write> Report<W> {
 
     pub(super) fn skip(&mut self, label: &str, reason: &str) {
         self.doubt("a check was skipped");
-        self.line(label, &format!("not checked, because {reason}"));
+        self.omit(&[label], reason);
+    }
+
+    /// Reports checks that did not run, without affecting the exit status: their cause does, or they are not needed.
+    pub(super) fn omit(&mut self, labels: &[&str], reason: &str) {
+        for label in labels {
+            self.line(label, &format!("not checked, because {reason}"));
+        }
     }
 
     pub(super) fn doubt(&mut self, finding: &'static str) {

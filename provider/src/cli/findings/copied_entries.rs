@@ -10,7 +10,7 @@ use value::Value;
 
 use super::records::{Record, Records};
 use super::separate_entries::{self, Row};
-use super::{Finding, Kind, message};
+use super::{Finding, Findings, Kind};
 use crate::diagnostics::commands;
 use crate::lifecycle::advice::collision;
 use crate::model::shared_lists::{self, Key, SharedList};
@@ -19,27 +19,60 @@ use crate::state::stored::authorship::removes_only_program_entries;
 /// The separate resources by the id, name or ARN of the resource to which they add.
 type Separate<'a> = HashMap<&'a str, Vec<(&'a Row, &'a Record)>>;
 
-pub(super) fn find<'a>(records: &Records, owners: impl Iterator<Item = (&'a Record, Resource)>) -> Vec<Finding> {
+pub(super) fn find<'a>(records: &Records, owners: impl Iterator<Item = (&'a Record, Resource)>) -> Findings {
     let rows = Vec::from_iter(separate_entries::rows());
     let mut separate = Separate::new();
+    let mut with_secret_owner = HashSet::new();
     for record in records.current() {
         for row in rows.iter().filter(|row| row.token == record.token()) {
             row.owners(record).for_each(|owner| separate.entry(owner).or_default().push((row, record)));
+            if record.inputs.get(row.owner).is_some_and(Value::contains_secret) {
+                with_secret_owner.insert((row.list.cfn_type, row.list.path));
+            }
         }
     }
 
-    let mut findings = Vec::new();
+    let mut findings = Findings::default();
     for (owner, resource) in owners {
         let lists = shared_lists::of(resource.cfn_type());
-        let lists = lists.filter(|list| !removes_only_program_entries(&owner.outputs, list));
-        let names: BTreeSet<_> = lists.flat_map(|list| copied(owner, list, &separate)).collect();
+        let lists = Vec::from_iter(lists.filter(|list| !removes_only_program_entries(&owner.outputs, list)));
+        let names: BTreeSet<_> = lists.iter().flat_map(|list| copied(owner, list, &separate)).collect();
+        let is_unclear = |list: &&SharedList| {
+            may_have_entries(owner, list)
+                && (with_secret_owner.contains(&(list.cfn_type, list.path)) || has_secret_keys(owner, list, &separate))
+        };
         if !names.is_empty() {
             let names = Vec::from_iter(names.iter().map(|name| format!("{name:?}")));
-            let detail = format!("has the items of {}; {}", message::first_few(&names, ", "), import(owner, resource));
-            findings.push(Finding::about(Kind::CopiedEntry, owner, &detail));
+            let detail = format!("has the items of {}; {}", names.join(", "), import(owner, resource));
+            findings.steps.push(Finding::about(Kind::CopiedEntry, owner, &detail));
+        } else if lists.iter().any(is_unclear) {
+            findings.gaps.push(owner.line("a secret hides whether it has the items of a separate resource"));
         }
     }
     findings
+}
+
+fn may_have_entries(owner: &Record, list: &SharedList) -> bool {
+    list.is_secret(&owner.inputs) || list.entries(&owner.inputs).is_some_and(|entries| !entries.is_empty())
+}
+
+/// Whether separate resources add to the list, and an encrypted value prevents the comparison of their entries.
+fn has_secret_keys(owner: &Record, list: &SharedList, separate: &Separate<'_>) -> bool {
+    let any_secret = |entries: &[Value]| entries.iter().any(|entry| list.has_secret_key(entry));
+    let is_secret = list.is_secret(&owner.inputs) || list.entries(&owner.inputs).is_some_and(any_secret);
+    adding_to(owner, list, separate).any(|(row, record)| is_secret || any_secret(&row.entries(record)))
+}
+
+/// The separate resources that add to the owner's list.
+fn adding_to<'a>(
+    owner: &Record,
+    list: &SharedList,
+    separate: &Separate<'a>,
+) -> impl Iterator<Item = (&'a Row, &'a Record)> {
+    // An attachment can be declared at either end. The end that refers to the other has it in its program.
+    let dependencies: HashSet<&str> = owner.dependencies.iter().map(String::as_str).collect();
+    let all = names_of(owner).into_iter().filter_map(|name| separate.get(name)).flatten().copied();
+    all.filter(move |(row, record)| std::ptr::eq(row.list, list) && !dependencies.contains(record.urn.as_str()))
 }
 
 /// The names of the separate resources whose entries the owner's inputs have.
@@ -49,14 +82,10 @@ fn copied<'a>(owner: &Record, list: &SharedList, separate: &Separate<'a>) -> Vec
         return Vec::new();
     }
 
-    // An attachment can be declared at either end. The end that refers to the other has it in its program.
-    let dependencies: HashSet<&str> = owner.dependencies.iter().map(String::as_str).collect();
     let mut managers = HashMap::new();
-    for (row, record) in names_of(owner).into_iter().filter_map(|name| separate.get(name)).flatten() {
-        if std::ptr::eq(row.list, list) && !dependencies.contains(record.urn.as_str()) {
-            let keys = list.keys(&row.entries(record));
-            managers.extend(keys.iter().map(|key| (key.id().to_owned(), record.urn.name())));
-        }
+    for (row, record) in adding_to(owner, list, separate) {
+        let keys = list.keys(&row.entries(record));
+        managers.extend(keys.iter().map(|key| (key.id().to_owned(), record.urn.name())));
     }
     // An encrypted part is missing from the key, which would then fit the wrong entry.
     let manager = |entry: &Value, key: &Key| {

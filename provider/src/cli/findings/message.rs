@@ -2,36 +2,44 @@
 
 use std::collections::BTreeMap;
 
-use super::{Finding, Kind};
+use super::{Finding, Findings, Kind};
 use crate::diagnostics::commands::{Argument, Pulumi};
 
-pub(in crate::cli) const NOTHING_FOUND: &str =
-    "none needs a step; the state does not show lookups, or separate resources in other stacks";
+const NOTHING_FOUND: &str = "none needs a step; the state does not show lookups, or separate resources in other stacks";
 
-/// Many findings of one kind must not bury the others.
-const MAX_NAMED: usize = 5;
-
-pub(in crate::cli) fn messages(findings: Vec<Finding>, pulumi: Pulumi<'_>) -> Vec<String> {
-    let mut kinds: BTreeMap<Kind, Vec<String>> = BTreeMap::new();
-    for Finding { kind, line } in findings {
-        kinds.entry(kind).or_default().push(line);
+/// Names every resource, because the user must act on each. The order in the state varies between deployments.
+pub(in crate::cli) fn messages(findings: &Findings, pulumi: Pulumi<'_>) -> Vec<String> {
+    let mut kinds: BTreeMap<Kind, Vec<&str>> = BTreeMap::new();
+    for Finding { kind, line } in &findings.steps {
+        kinds.entry(*kind).or_default().push(line);
     }
-    let message = |(kind, lines): (Kind, Vec<String>)| {
-        format!("{}:\n  {}\n{}", kind.problem(), first_few(&lines, "\n  "), kind.step(pulumi))
-    };
+    let message =
+        |(kind, lines): (Kind, Vec<&str>)| format!("{}:\n  {}\n{}", kind.problem(), sorted(lines), kind.step(pulumi));
     kinds.into_iter().map(message).collect()
 }
 
-pub(super) fn first_few(items: &[String], separator: &str) -> String {
-    let (named, rest) = items.split_at(items.len().min(MAX_NAMED));
-    let count = if rest.is_empty() { String::new() } else { format!("{separator}and {} more", rest.len()) };
-    named.join(separator) + &count
+/// What was not checked, or else that nothing was found. `None` if the steps say everything.
+pub(in crate::cli) fn summary(Findings { steps, gaps }: &Findings) -> Option<String> {
+    if gaps.is_empty() {
+        return steps.is_empty().then(|| NOTHING_FOUND.to_owned());
+    }
+    let gaps = sorted(gaps.iter().map(String::as_str).collect());
+    Some(format!(
+        "not checked in full:\n  {gaps}\nRead their warnings in the preview, and decline it if it removes an item that \
+         must stay."
+    ))
+}
+
+fn sorted(mut lines: Vec<&str>) -> String {
+    lines.sort_unstable();
+    lines.join("\n  ")
 }
 
 impl Kind {
     fn problem(self) -> &'static str {
         match self {
             Self::FailedRun => "the last run failed, and left these resources unfinished",
+            Self::PendingCreate => "a create of these resources was interrupted, so they may exist outside the state",
             Self::EmptyOnDelete => {
                 "a delete of these repositories will remove their images, because this provider honors `emptyOnDelete`"
             }
@@ -43,7 +51,9 @@ impl Kind {
                 "the next `up` of either provider can remove the items of separate resources, which a refresh has \
                  recorded as inline"
             }
-            Self::ClearSecret => "the state has a secret input of these resources in clear, among their outputs",
+            Self::ClearSecret => {
+                "the state has a secret input or a credential of these resources in clear, among their outputs"
+            }
         }
     }
 
@@ -54,6 +64,12 @@ impl Kind {
                  Correct the cause, and run `{}` until it succeeds.",
                 pulumi.plain("up")
             ),
+            Self::PendingCreate => {
+                "Before the next `up`, which can create a duplicate, follow \"After a kill\" in the manual's \
+                 troubleshooting.md.\n\
+                 Run its refresh only with this provider, after the switch. The state lists these creates until then."
+                    .to_owned()
+            }
             Self::EmptyOnDelete => format!(
                 "If the images must survive, remove that input, or block the delete:\n  {}",
                 pulumi.set_config(&[], "aws-native:protectData", Argument::Known("true"))
@@ -67,8 +83,9 @@ impl Kind {
                  Rotate the credentials if others can read the state's history or your logs."
                     .to_owned()
             }
-            Self::CopiedEntry => "Deploy that import in the first `up` after the switch, never with the Go provider, \
-                                  and then remove the option.\n\
+            Self::CopiedEntry => "Deploy all these imports in the first `up` after the switch, never with the Go \
+                                  provider, and then remove the options.\n\
+                                  In Python, write each as `import_='<ID>'`, with the same id.\n\
                                   First read \"If you refreshed with the Go provider\" in the manual's migration.md.\n\
                                   Nothing is needed if the program itself lists those items inline too."
                 .to_owned(),

@@ -1,6 +1,7 @@
 //! Finds the resources of a stack that need a step from the user around a switch, in the exported state alone.
 //!
-//! A finding has names and ids, and never the value of a property. Secrets are not read, so what they hide is not found.
+//! A finding has names and ids, and never the value of a property. Secrets are not read, so a list that they hide counts as
+//! not checked.
 
 mod copied_entries;
 mod message;
@@ -14,27 +15,36 @@ mod tests;
 use metadata::view::Resource;
 use value::Value;
 
-pub(super) use self::message::{NOTHING_FOUND, messages};
+pub(super) use self::message::{messages, summary};
 use self::records::Record;
 pub(super) use self::records::Records;
 use crate::inputs::autoname::has_generated_name;
 use crate::model::containers::Container;
 
-/// In the order of the report, which is the order in which the steps are due.
+/// In the order of the report. The kind that can remove a permission comes last, where a long report ends.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Kind {
     FailedRun,
+    PendingCreate,
     EmptyOnDelete,
     ReplaceWith,
     ExportedCredential,
-    CopiedEntry,
     ClearSecret,
+    CopiedEntry,
 }
 
 /// A resource or a stack output, as a line of the report.
-pub(super) struct Finding {
+struct Finding {
     kind: Kind,
     line: String,
+}
+
+/// The result of the checks.
+#[derive(Default)]
+pub(super) struct Findings {
+    steps: Vec<Finding>,
+    /// What could not be checked, and why.
+    gaps: Vec<String>,
 }
 
 /// What is known about a stack besides its resources.
@@ -45,36 +55,51 @@ pub(super) struct Context {
     pub(super) has_own_providers: bool,
     /// `protectData` is on, without an exception.
     pub(super) is_protected: bool,
+    pub(super) has_unknown_types: bool,
 }
 
-pub(super) fn find(records: &Records, context: Context) -> Vec<Finding> {
+pub(super) fn find(records: &Records, context: Context) -> Findings {
     let typed = || records.managed().filter_map(|record| Some((record, (context.resource_by_token)(record.token())?)));
 
-    let mut findings = copied_entries::find(records, typed());
-    findings.extend(records.managed().filter_map(secrets::in_clear));
+    let Findings { mut steps, mut gaps } = copied_entries::find(records, typed());
+    if context.has_unknown_types {
+        gaps.push("those of the types that this provider lacks".to_owned());
+    }
+    if !records.is_whole {
+        gaps.push("those whose record in the state has an unexpected format".to_owned());
+    }
+
+    steps.extend(records.managed().filter_map(secrets::in_clear));
+    steps.extend(secrets::exported_credentials(records));
+    steps.extend(records.pending_creates().map(|record| Finding::about(Kind::PendingCreate, record, "")));
 
     // The other findings announce a difference from the Go provider, which is no news after the first deployment.
     if context.has_own_providers || records.managed().any(Record::was_written_by_this_provider) {
-        return findings;
+        return Findings { steps, gaps };
     }
 
-    findings.extend(records.unfinished().map(|(record, sign)| Finding::about(Kind::FailedRun, record, sign)));
-    findings.extend(secrets::exported_credentials(records));
+    steps.extend(records.unfinished().map(|(record, sign)| Finding::about(Kind::FailedRun, record, sign)));
     for (record, resource) in typed() {
         if !context.is_protected && empties_on_delete(record, resource) {
-            findings.push(Finding::about(Kind::EmptyOnDelete, record, ""));
+            steps.push(Finding::about(Kind::EmptyOnDelete, record, ""));
         }
         if record.has_replace_with && has_explicit_name(record, resource) {
-            findings.push(Finding::about(Kind::ReplaceWith, record, ""));
+            steps.push(Finding::about(Kind::ReplaceWith, record, ""));
         }
     }
-    findings
+    Findings { steps, gaps }
+}
+
+impl Findings {
+    /// Whether every check ran on every resource.
+    pub(super) fn is_complete(&self) -> bool {
+        self.gaps.is_empty()
+    }
 }
 
 impl Finding {
     fn about(kind: Kind, record: &Record, detail: &str) -> Self {
-        let separator = if detail.is_empty() { "" } else { ": " };
-        Self { kind, line: format!("{:?} ({}){separator}{detail}", record.urn.name(), record.token()) }
+        Self { kind, line: record.line(detail) }
     }
 }
 

@@ -51,7 +51,11 @@ struct Exported<'a> {
 }
 
 /// The records of every provider, and that of the stack itself.
-pub(in crate::cli) struct Records(Vec<Record>);
+pub(in crate::cli) struct Records {
+    all: Vec<Record>,
+    /// False if a record was skipped, because its URN or its properties cannot be read.
+    pub(super) is_whole: bool,
+}
 
 pub(super) struct Record {
     pub(super) urn: Urn,
@@ -75,22 +79,27 @@ enum Status {
     Replaced,
     /// The resource was deleted, and its replacement is not yet created.
     Deleted,
-    /// The record of a pending operation, which repeats or precedes that of the resource.
+    /// The record of a pending operation other than a create. The next `up` drops it.
     Interrupted,
+    /// The record of a pending create, which stays through every `up` until a refresh clears it.
+    Creating,
 }
 
 impl Records {
     pub(in crate::cli) fn parse(export: &[u8]) -> Option<Self> {
         let deployment = serde_json::from_slice::<Export<'_>>(export).ok()?.deployment.unwrap_or_default();
         let writes = deployment.pending_operations.into_iter().flatten().filter(|it| it.r#type != "reading");
-        let interrupted =
-            writes.filter_map(|it| Some(Record { status: Status::Interrupted, ..Record::of(it.resource)? }));
-        Some(Self(deployment.resources.into_iter().flatten().filter_map(Record::of).chain(interrupted).collect()))
+        let interrupted = writes.map(|it| {
+            let status = if it.r#type == "creating" { Status::Creating } else { Status::Interrupted };
+            Some(Record { status, ..Record::of(it.resource)? })
+        });
+        let read = Vec::from_iter(deployment.resources.into_iter().flatten().map(Record::of).chain(interrupted));
+        Some(Self { is_whole: read.iter().all(Option::is_some), all: read.into_iter().flatten().collect() })
     }
 
     /// The resources that exist and stay, of every provider.
     pub(super) fn current(&self) -> impl Iterator<Item = &Record> {
-        self.0.iter().filter(|record| record.is_managed && matches!(record.status, Status::Complete | Status::Failed))
+        self.all.iter().filter(|record| record.is_managed && matches!(record.status, Status::Complete | Status::Failed))
     }
 
     /// Those of them that this provider serves in place of the Go provider.
@@ -100,9 +109,9 @@ impl Records {
 
     /// The records of `aws-native` resources that a failed run has left, each with the sign of it.
     pub(super) fn unfinished(&self) -> impl Iterator<Item = (&Record, &'static str)> {
-        self.0.iter().filter(|record| record.is_managed && record.is_native()).filter_map(|record| {
+        self.all.iter().filter(|record| record.is_managed && record.is_native()).filter_map(|record| {
             let sign = match record.status {
-                Status::Complete => return None,
+                Status::Complete | Status::Creating => return None,
                 Status::Failed => "its create or update failed",
                 Status::Replaced => "its old resource is not yet deleted",
                 Status::Deleted => "its replacement is not yet created",
@@ -112,8 +121,12 @@ impl Records {
         })
     }
 
+    pub(super) fn pending_creates(&self) -> impl Iterator<Item = &Record> {
+        self.all.iter().filter(|record| record.is_managed && record.is_native() && record.status == Status::Creating)
+    }
+
     pub(super) fn stack_outputs(&self) -> impl Iterator<Item = (&String, &Value)> {
-        self.0.iter().filter(|record| record.token() == STACK_TOKEN).flat_map(|record| &record.outputs)
+        self.all.iter().filter(|record| record.token() == STACK_TOKEN).flat_map(|record| &record.outputs)
     }
 }
 
@@ -132,8 +145,8 @@ impl Record {
         Some(Self {
             urn: Urn::parse(&exported.urn).ok()?,
             id: exported.id,
-            inputs: properties(exported.inputs),
-            outputs: properties(exported.outputs),
+            inputs: properties(exported.inputs)?,
+            outputs: properties(exported.outputs)?,
             dependencies: exported.dependencies.unwrap_or_default(),
             has_replace_with: is_set(&exported.replace_with),
             status,
@@ -144,6 +157,12 @@ impl Record {
 
     pub(super) fn token(&self) -> &str {
         self.urn.type_token()
+    }
+
+    /// The record as a line of the report.
+    pub(super) fn line(&self, detail: &str) -> String {
+        let separator = if detail.is_empty() { "" } else { ": " };
+        format!("{:?} ({}){separator}{detail}", self.urn.name(), self.token())
     }
 
     fn is_native(&self) -> bool {
@@ -157,11 +176,12 @@ impl Record {
     }
 }
 
-/// Properties that are nested too deeply for a provider count as absent.
-fn properties(json: Option<&RawValue>) -> Map {
-    let mut parsed = json.and_then(|json| value::json::parse(json.get().as_bytes()).ok()).unwrap_or_default();
+/// Returns `None` if the properties are not an object, or are nested too deeply for a provider.
+fn properties(json: Option<&RawValue>) -> Option<Map> {
+    let Some(json) = json else { return Some(Map::new()) };
+    let mut parsed = value::json::parse(json.get().as_bytes()).ok()?;
     seal(&mut parsed);
-    parsed.as_object_mut().map(std::mem::take).unwrap_or_default()
+    parsed.as_object_mut().map(std::mem::take)
 }
 
 fn seal(value: &mut Value) {

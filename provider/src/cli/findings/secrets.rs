@@ -1,6 +1,6 @@
 //! The values that the Go provider has stored in clear, and that this provider stores as secrets.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use value::{Map, Value};
 
@@ -10,22 +10,40 @@ use crate::diagnostics::redact::Secrets;
 use crate::resources::extension;
 use crate::state::{credentials, masks};
 
-/// Names the inputs with a secret that the outputs repeat in clear.
+/// Names the outputs that have, in clear, a secret of the inputs or a credential that AWS has generated.
 ///
 /// The Go provider also drops the marks in an `ExtensionResource`'s inputs, so its secrets show only after an `up` with
 /// this provider.
 pub(super) fn in_clear(record: &Record) -> Option<Finding> {
-    let (inputs, outputs) = match record.token() {
-        extension::TOKEN => (
-            record.inputs.get(extension::PROPERTIES)?.as_object()?,
-            record.outputs.get(extension::OUTPUTS)?.as_object()?,
-        ),
-        _ => (&record.inputs, &record.outputs),
-    };
+    let (_, inputs, outputs) = model(record)?;
     let is_exposed = |name: &str, input: &Value| outputs.get(name).is_some_and(|output| exposes(&[input], &[output]));
-    let names = inputs.iter().filter(|(name, input)| input.contains_secret() && is_exposed(name, input));
-    let names = Vec::from_iter(names.map(|(name, _)| name.escape_debug().to_string()));
-    (!names.is_empty()).then(|| Finding::about(Kind::ClearSecret, record, &names.join(", ")))
+    let secrets = inputs.iter().filter(|(name, input)| input.contains_secret() && is_exposed(name, input));
+
+    let credentials = clear_credentials(record);
+    let names = BTreeSet::from_iter(secrets.chain(&credentials).map(|(name, _)| name.escape_debug().to_string()));
+    (!names.is_empty()).then(|| Finding::about(Kind::ClearSecret, record, &Vec::from_iter(names).join(", ")))
+}
+
+/// The type, the inputs and the outputs of the resource in AWS, which an `ExtensionResource` wraps.
+fn model(record: &Record) -> Option<(&str, &Map, &Map)> {
+    if record.token() != extension::TOKEN {
+        return Some((record.token(), &record.inputs, &record.outputs));
+    }
+    Some((
+        record.inputs.get(extension::TYPE).and_then(Value::as_str).unwrap_or_default(),
+        record.inputs.get(extension::PROPERTIES)?.as_object()?,
+        record.outputs.get(extension::OUTPUTS)?.as_object()?,
+    ))
+}
+
+/// The outputs that have a credential in clear, with that credential marked. An encrypted one has nothing readable.
+fn clear_credentials(record: &Record) -> Map {
+    let has_credentials = |(type_name, ..): &(&str, &Map, &Map)| credentials::paths(type_name).next().is_some();
+    let Some((type_name, _, outputs)) = model(record).filter(has_credentials) else { return Map::new() };
+    let mut marked = outputs.clone();
+    credentials::mark(type_name, &mut marked);
+    marked.retain(|_, output| output.any(&|part| part.is_secret() && part.any(&is_readable)));
+    marked
 }
 
 /// Compares the values at one path, of which a list on the way gives several.
@@ -64,15 +82,10 @@ fn is_readable(value: &Value) -> bool {
 }
 
 /// The stack outputs that have, in clear, a credential which AWS has generated for a resource of the stack.
+///
+/// Once a refresh has encrypted the resource's copy, nothing is left to compare the outputs with.
 pub(super) fn exported_credentials(records: &Records) -> Vec<Finding> {
-    let mut marked: Vec<Map> = Vec::new();
-    for record in records.managed().filter(|record| credentials::paths(record.token()).next().is_some()) {
-        let mut outputs = record.outputs.clone();
-        credentials::mark(record.token(), &mut outputs);
-        marked.push(outputs);
-    }
-
-    let known = Secrets::of(&marked);
+    let known = Secrets::of(&Vec::from_iter(records.managed().map(clear_credentials)));
     let has_credential = |value: &Value| value.as_str().is_some_and(|text| known.hide(text.to_owned()) != text);
     let exported = records.stack_outputs().filter(|(_, output)| output.any(&has_credential));
     exported.map(|(name, _)| Finding { kind: Kind::ExportedCredential, line: format!("{name:?}") }).collect()

@@ -8,7 +8,12 @@ use super::*;
 use crate::diagnostics::commands::Pulumi;
 use crate::model::shared_lists;
 
-const GO: Context = Context { resource_by_token: generated::resource, has_own_providers: false, is_protected: false };
+const GO: Context = Context {
+    resource_by_token: generated::resource,
+    has_own_providers: false,
+    is_protected: false,
+    has_unknown_types: false,
+};
 
 struct State(Json);
 
@@ -42,8 +47,12 @@ impl State {
         self.set(name, "/custom", json!(false))
     }
 
-    fn findings(&self, context: Context) -> Vec<Finding> {
+    fn check(&self, context: Context) -> Findings {
         find(&Records::parse(self.0.to_string().as_bytes()).unwrap(), context)
+    }
+
+    fn findings(&self, context: Context) -> Vec<Finding> {
+        self.check(context).steps
     }
 
     fn names_in(&self, context: Context, kind: Kind) -> Vec<String> {
@@ -58,7 +67,7 @@ impl State {
     }
 
     fn report(&self) -> String {
-        messages(self.findings(GO), Pulumi::for_stack(Some("dev"))).join("\n")
+        messages(&self.check(GO), Pulumi::for_stack(Some("dev"))).join("\n")
     }
 }
 
@@ -67,6 +76,14 @@ fn secret() -> Json {
 }
 
 const NONE: [&str; 0] = [];
+/// The resources of `deployed.json` with a credential or a nested secret in clear.
+const IN_CLEAR: [&str; 5] = ["client", "handler", "hidden", "stream", "tagged"];
+const CREDENTIALS: [&str; 2] = ["client", "stream"];
+const DEPLOYED: Context = Context { has_own_providers: true, ..GO };
+
+fn empty() -> State {
+    State(json!({"deployment": {"resources": []}}))
+}
 
 #[test]
 fn refresh_copies_a_separate_policy_and_a_separate_rule() {
@@ -157,7 +174,7 @@ fn every_row_finds_its_entry_and_every_separate_type_has_a_row() {
         }
         // Without a part of the key, an entry would match those of other resources.
         let inputs = Json::from_iter(properties.iter().map(|it| (it.name(), "x")));
-        let state = State(json!({"deployment": {"resources": []}})).add(row.token, "separate", &inputs);
+        let state = empty().add(row.token, "separate", &inputs);
         let records = Records::parse(state.0.to_string().as_bytes()).unwrap();
         let entries = row.entries(records.current().next().unwrap());
         let is_whole = row.sources.iter().any(|(key, _)| *key == ".");
@@ -187,21 +204,21 @@ fn every_row_finds_its_entry_and_every_separate_type_has_a_row() {
 #[test]
 fn nested_secret_is_in_clear_until_a_refresh_encrypts_it() {
     let state = State::read("deployed");
-    assert_eq!(state.names(Kind::ClearSecret), ["handler", "hidden", "tagged"]);
+    assert_eq!(state.names(Kind::ClearSecret), IN_CLEAR);
     assert!(state.report().contains("\"handler\" (aws-native:lambda:Function): environment\n"));
-    assert_eq!(State::read("state").names(Kind::ClearSecret), NONE);
+    assert_eq!(State::read("state").names(Kind::ClearSecret), CREDENTIALS);
 }
 
 #[test]
 fn secret_that_the_outputs_encrypt_mask_or_lack_is_quiet() {
     for variables in [secret(), json!({"STAGE": "prod"}), json!({"PASSWORD": secret()}), json!({"PASSWORD": "****"})] {
         let state = State::read("deployed").set("handler", "/outputs/environment/variables", variables);
-        assert_eq!(state.names(Kind::ClearSecret), ["hidden", "tagged"]);
+        assert_eq!(state.names(Kind::ClearSecret), ["client", "hidden", "stream", "tagged"]);
     }
 
     let reordered = json!([{"key": "token", "value": secret()}, {"key": "team", "value": "core"}]);
     let state = State::read("deployed").set("tagged", "/outputs/tags", reordered);
-    assert_eq!(state.names(Kind::ClearSecret), ["handler", "hidden"]);
+    assert_eq!(state.names(Kind::ClearSecret), ["client", "handler", "hidden", "stream"]);
 }
 
 #[test]
@@ -209,7 +226,7 @@ fn secret_of_an_extension_resource_is_found() {
     let inputs = json!({"type": "AWS::SSM::Parameter", "properties": {"Value": secret()}});
     let state = State::read("state").add("aws-native:index:ExtensionResource", "parameter", &inputs);
     let state = state.set("parameter", "/outputs", json!({"outputs": {"Value": "plain"}}));
-    assert_eq!(state.names(Kind::ClearSecret), ["parameter"]);
+    assert_eq!(state.names(Kind::ClearSecret), ["client", "parameter", "stream"]);
 }
 
 #[test]
@@ -225,7 +242,6 @@ fn failed_run_is_named_by_each_of_its_signs() {
     for line in [
         "\"broken\" (aws-native:logs:LogGroup): its create or update failed",
         "\"renamed\" (aws-native:sqs:Queue): its old resource is not yet deleted",
-        "\"killed\" (aws-native:sns:Topic): an operation was interrupted",
     ] {
         assert!(report.contains(line), "{report}");
     }
@@ -254,10 +270,10 @@ fn output_is_named_only_if_it_has_a_credential_in_clear() {
 #[test]
 fn first_deployment_ends_only_the_findings_that_need_no_repair() {
     let kinds = |state: &State, context| BTreeSet::from_iter(state.findings(context).iter().map(|it| it.kind));
-    let deployed = Context { has_own_providers: true, ..GO };
-    assert_eq!(kinds(&State::read("deployed"), deployed), [Kind::ClearSecret].into());
-    assert_eq!(kinds(&State::read("state"), deployed), [Kind::CopiedEntry].into());
-    assert_eq!(kinds(&State::read("failed"), deployed), [].into());
+    let lasting = [Kind::ExportedCredential, Kind::ClearSecret, Kind::CopiedEntry];
+    assert_eq!(Vec::from_iter(kinds(&State::read("deployed"), DEPLOYED)), lasting[..2]);
+    assert_eq!(kinds(&State::read("state"), DEPLOYED), lasting.into());
+    assert_eq!(kinds(&State::read("failed"), DEPLOYED), [Kind::PendingCreate].into());
 
     let stored = |key: &str, modified: Json| {
         let state = State::read("state").set("audit", "/created", json!("2027-01-01T00:00:00Z"));
@@ -270,7 +286,7 @@ fn first_deployment_ends_only_the_findings_that_need_no_repair() {
 }
 
 #[test]
-fn report_has_no_value_and_counts_what_it_does_not_name() {
+fn report_has_no_value_and_names_every_resource() {
     let mut state = State::read("deployed");
     let credential = state.resource("client")["outputs"]["clientSecret"].as_str().unwrap().to_owned();
     for index in 0..1000 {
@@ -278,12 +294,12 @@ fn report_has_no_value_and_counts_what_it_does_not_name() {
     }
 
     let report = state.report();
-    assert!(report.contains("\n  and 997 more\n") && report.lines().count() < 30, "{report}");
+    assert_eq!(report.matches("(aws-native:ecr:Repository)\n").count(), 1002, "{report}");
     assert!(!report.contains("fixture-") && !report.contains(&credential), "{report}");
 }
 
 #[test]
-fn odd_records_are_skipped() {
+fn odd_records_are_reported_as_not_checked() {
     let deep = format!("{}{}", "[".repeat(2000), "]".repeat(2000));
     let urn = "urn:pulumi:dev::p::aws-native:iam:Role::r";
     for resources in [
@@ -292,6 +308,96 @@ fn odd_records_are_skipped() {
         format!(r#"[{{"urn": "{urn}", "custom": true, "inputs": {{"policies": {deep}}}, "outputs": 1}}]"#),
     ] {
         let records = Records::parse(format!(r#"{{"deployment": {{"resources": {resources}}}}}"#).as_bytes()).unwrap();
-        assert!(find(&records, GO).is_empty());
+        let findings = find(&records, GO);
+        assert!(findings.steps.is_empty());
+        let expected =
+            if resources == "null" { "none needs a step" } else { "not checked in full:\n  those whose record" };
+        assert!(summary(&findings).unwrap().starts_with(expected), "{resources}");
+    }
+}
+
+#[test]
+fn every_role_and_every_separate_policy_is_named_in_order_until_its_import() {
+    let mut state = empty();
+    for role in (0..30).rev().map(|index| format!("role{index:02}")) {
+        let policies =
+            Vec::from_iter((0..7).map(|index| json!({"policyName": format!("{role}-{index}"), "roleName": role})));
+        state = state.add("aws-native:iam:Role", &role, &json!({"roleName": role, "policies": policies}));
+        for policy in &policies {
+            state = state.add("aws-native:iam:RolePolicy", policy["policyName"].as_str().unwrap(), policy);
+        }
+    }
+
+    let report = state.report();
+    let lines = Vec::from_iter(report.lines().filter(|line| line.contains("`import: ")));
+    assert!(lines.len() == 30 && lines.is_sorted(), "{report}");
+    assert!(lines.iter().all(|line| (0..7).all(|index| line.contains(&format!("-{index}\"")))), "{report}");
+    assert!(report.contains("In Python, write each as `import_='<ID>'`"), "{report}");
+
+    let imported = state.set("role00", "/outputs/__unclaimed", json!(true)).names_in(DEPLOYED, Kind::CopiedEntry);
+    assert_eq!((imported.len(), imported[0].as_str()), (29, "role01"));
+    let mixed = State::read("state").report();
+    assert!(mixed.ends_with("lists those items inline too."), "{mixed}");
+}
+
+#[test]
+fn list_that_a_secret_hides_is_reported_as_not_checked() {
+    let gaps = |state: State| {
+        let gaps = state.check(GO).gaps;
+        Vec::from_iter(gaps.iter().map(|line| line.split('"').nth(1).unwrap().to_owned()))
+    };
+    assert_eq!(gaps(State::read("state")), NONE);
+    for (name, pointer, value) in [
+        ("api", "/inputs/policies", secret()),
+        ("api", "/inputs/policies", json!([{"policyName": secret()}])),
+        ("logs", "/inputs/policyName", secret()),
+        ("logs", "/inputs/roleName", secret()),
+    ] {
+        let state = || State::read("state").without("reports").without("worker").set(name, pointer, value.clone());
+        assert_eq!(gaps(state()), ["api"], "{pointer}");
+        assert!(summary(&state().check(GO)).unwrap().starts_with("not checked in full:\n  \"api\" ("));
+        assert_eq!(gaps(state().set("api", "/outputs/__shared", json!({"Policies": true}))), NONE, "{pointer}");
+        assert_eq!(gaps(state().without("logs")), NONE, "{pointer}");
+    }
+}
+
+#[test]
+fn credential_is_named_while_it_is_in_clear_even_without_a_stack_output() {
+    let state = || State::read("state").set("findings-dev", "/outputs", json!({"masked": "********"}));
+    assert_eq!(state().names_in(DEPLOYED, Kind::ClearSecret), CREDENTIALS);
+    assert!(state().report().contains("\"client\" (aws-native:cognito:UserPoolClient): clientSecret\n"));
+
+    for value in [secret(), Json::Null, json!(""), json!("********")] {
+        let state = state().set("client", "/outputs/clientSecret", value);
+        assert_eq!(state.names(Kind::ClearSecret), ["stream"]);
+        assert_eq!(state.names(Kind::ExportedCredential), NONE);
+    }
+}
+
+#[test]
+fn credential_is_found_in_a_list_and_in_an_extension_resource() {
+    let peers = json!({"bgpPeers": [{"asn": "1"}, {"authKey": "generated-key"}]});
+    let inputs = json!({"type": "AWS::IVS::StreamKey", "properties": {}});
+    let state = empty().add("aws-native:directconnect:PrivateVirtualInterface", "link", &peers);
+    let state = state.add("aws-native:index:ExtensionResource", "key", &inputs);
+    let report = state.set("key", "/outputs", json!({"outputs": {"Value": "generated-value"}})).report();
+    assert!(report.contains("Interface): bgpPeers\n") && report.contains("Resource): Value\n"), "{report}");
+    assert!(!report.contains("generated-"), "{report}");
+}
+
+#[test]
+fn pending_create_has_its_own_step_without_a_command() {
+    let mut state = State::read("failed").without("broken");
+    state.resources().retain(|it| it["delete"] != true);
+    let report = state.report();
+    assert!(report.contains("outside the state:\n  \"killed\" (aws-native:sns:Topic)\n"), "{report}");
+    assert!(!report.contains("the last run failed") && !report.contains("pulumi "), "{report}");
+    let manual = include_str!("../../../../docs/user/troubleshooting.md");
+    assert!(report.contains("\"After a kill\"") && manual.contains("\n## After a kill\n"), "{report}");
+
+    for operation in ["updating", "deleting"] {
+        state.0["deployment"]["pending_operations"][0]["type"] = operation.into();
+        assert_eq!(state.names(Kind::PendingCreate), NONE);
+        assert!(state.report().contains("\"killed\" (aws-native:sns:Topic): an operation was interrupted"));
     }
 }

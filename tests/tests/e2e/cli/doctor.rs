@@ -68,7 +68,47 @@ fn stack_is_checked_without_a_project_file() {
     fs::remove_file(project.sandbox.program().join("Pulumi.yaml")).unwrap();
 
     let report = project.run(&["doctor", "--stack", "organization/pinned/dev"], 0);
-    assert_contains(&report, &["no version that another provider", "environment only"]);
+    assert_contains(&report, &["no version that another provider", "environment only", "is reachable"]);
     let report = project.run(&["doctor", "--stack", "organization/pinned/missing"], 1);
-    assert_contains(&report, &["state        FAILED"]);
+    assert_contains(&report, &["state        FAILED", "is reachable"]);
+}
+
+#[test]
+fn unreadable_stack_or_project_is_the_only_failure() {
+    let project = Project::new();
+    project.sandbox.configure("aws-native:region", "us-west-2", true).unwrap();
+    let empty = tempfile::tempdir().unwrap();
+    let check = |arguments: &[&str], variable: Option<(&str, &str)>, label: &str| {
+        let mut command = project.sandbox.process(&built(PLUGIN).unwrap()).unwrap();
+        // The first case has another region in the environment, and the others have none.
+        if arguments.len() < 3 {
+            command.env_remove("AWS_REGION").env_remove("AWS_DEFAULT_REGION");
+        }
+        let report = output(command.args(arguments).envs(variable), 1);
+        assert_eq!(report.matches("FAILED").count(), 1, "{report}");
+        assert_contains(
+            &report,
+            &[&format!("{label:<12} FAILED"), "region       not checked", "endpoint     not checked"],
+        );
+        assert_contains(&report, &["resources    not checked"]);
+    };
+
+    check(&["doctor", "--stack", "mistyped"], None, "stack");
+    check(&["doctor"], Some(("PULUMI_BACKEND_URL", &format!("file://{}", empty.path().display()))), "stack");
+    check(&["doctor"], Some(("PATH", empty.path().to_str().unwrap())), "stack");
+    project.sandbox.succeed(&["stack", "unselect"]).unwrap();
+    check(&["doctor"], None, "stack");
+    project.sandbox.write_program("name: [").unwrap();
+    check(&["doctor", "--stack=dev"], None, "project");
+    assert_eq!(project.cloud.requests().unwrap().len(), 0);
+}
+
+#[test]
+fn missing_credentials_are_the_only_failure() {
+    let mut project = Project::new();
+    project.sandbox.set_env("AWS_ACCESS_KEY_ID", "");
+    project.sandbox.set_env("AWS_SECRET_ACCESS_KEY", "");
+    let report = project.run(&["doctor"], 1);
+    assert_eq!(report.matches("FAILED").count(), 1, "{report}");
+    assert_contains(&report, &["endpoint     not checked"]);
 }

@@ -34,7 +34,8 @@ fn findings_change_no_exit_status_and_end_with_the_printed_import() {
     project.sandbox.up().unwrap();
     assert_eq!(project.cloud.mutations().unwrap().len(), 0);
     assert_eq!(project.cloud.resources("AWS::IAM::RolePolicy").unwrap().len(), 2);
-    assert_contains(&project.run(&["doctor", "--strict"], 0), &[QUIET]);
+    let report = project.run(&["doctor", "--strict"], 0);
+    assert!(!report.contains("import") && !report.contains("\"images\""), "{report}");
 }
 
 #[test]
@@ -49,13 +50,19 @@ fn secret_in_clear_is_named_until_the_printed_refresh() {
 
     project.sandbox.up().unwrap();
     let report = project.run(&["doctor", "--strict"], 0);
-    assert_contains(&report, &["\"handler\" (", "\"tagged\" ("]);
-    assert_eq!(report.matches("\nstep ").count(), 1, "{report}");
+    assert_contains(&report, &["\"handler\" (", "\"tagged\" (", "Client): clientSecret\n", "\"clientSecret\"\n"]);
+    assert_eq!(report.matches("\nstep ").count(), 2, "{report}");
     assert!(project.sandbox.export().unwrap().to_string().contains("fixture-password"));
 
     project.sandbox.succeed(&["refresh", "--yes", "--skip-preview"]).unwrap();
     assert!(!project.sandbox.export().unwrap().to_string().contains("fixture-"));
     assert_contains(&project.run(&["doctor", "--strict"], 0), &[QUIET]);
+
+    let (_, client) = project.cloud.resources("AWS::Cognito::UserPoolClient").unwrap().remove(0);
+    let credential = client["ClientSecret"].as_str().unwrap();
+    assert!(!printed.contains(credential) && !report.contains(credential));
+    project.sandbox.up().unwrap();
+    assert!(!project.sandbox.export().unwrap().to_string().contains(credential));
 }
 
 #[test]
@@ -64,4 +71,28 @@ fn refresh_without_a_deployment_keeps_the_findings() {
     project.run(&["switch", "--as", "1.84.0", "--no-lock"], 0);
     project.sandbox.succeed(&["refresh", "--yes", "--skip-preview"]).unwrap();
     assert_contains(&project.run(&["doctor", "--strict"], 0), &["\"images\" (", "\"api\" ("]);
+}
+
+#[test]
+fn pending_create_is_named_through_successful_runs_until_a_refresh_clears_it() {
+    let project = Project::new();
+    project.run(&["switch", "--as", "1.84.0"], 0);
+    project.sandbox.up().unwrap();
+    let mut state = project.sandbox.export().unwrap();
+    let mut queue = project.sandbox.state().unwrap().remove(0);
+    queue.as_object_mut().unwrap().retain(|key, _| !["id", "outputs"].contains(&key.as_str()));
+    state["deployment"]["pending_operations"] = serde_json::json!([{"resource": queue, "type": "creating"}]);
+    // `pulumi stack import` would drop the operation.
+    let checkpoint = project.sandbox.home().with_file_name("backend").join(".pulumi/stacks/pinned/dev.json");
+    let mut stored: Json = serde_json::from_slice(&fs::read(&checkpoint).unwrap()).unwrap();
+    stored["checkpoint"]["latest"] = state["deployment"].take();
+    fs::write(&checkpoint, stored.to_string()).unwrap();
+
+    project.sandbox.up().unwrap();
+    let report = project.run(&["doctor", "--strict"], 0);
+    assert_contains(&report, &["may exist outside the state:", "\"queue\" (", "\"After a kill\""]);
+    assert!(!report.contains("failed"), "{report}");
+
+    project.sandbox.succeed(&["refresh", "--yes", "--skip-preview", "--clear-pending-creates"]).unwrap();
+    assert_contains(&project.run(&["doctor", "--strict"], 0), &[QUIET]);
 }

@@ -206,7 +206,9 @@ fn doctor_warns_about_each_version_of_the_state_that_another_provider_serves() {
     let report = project.run(&["doctor", "--stack", "dev"], 0);
     let versions = report.split("state requests ").skip(1).map(|rest| rest.split(',').next().unwrap());
     assert_eq!(Vec::from_iter(versions), ["1.70.0", "1.74.1", "1.84.0"], "{report}");
-    assert_contains(&report, &["1.74.1, so the Go provider", "1.84.0, so another provider", "switch --as 1.84.0"]);
+    assert_contains(&report, &["1.74.1, so the Go provider", "1.84.0, so the Go provider", "switch --as 1.84.0"]);
+    assert_eq!(report.matches("warning      the stack is not switched: ").count(), 3, "{report}");
+    assert!(report.contains("still manages it and ignores `protectData`") && !report.contains("delete"), "{report}");
     assert_contains(&project.run(&["doctor"], 0), &["no version that another provider"]);
 }
 
@@ -215,15 +217,22 @@ mod slow {
 
     #[test]
     fn doctor_goes_on_without_the_state() {
-        let project = Project::new();
+        let mut project = Project::new();
         let cli = project.sandbox.home().with_file_name("host").join("pulumi");
+        let skipped = ["state        not checked", "resources    not checked, because the state was not read"];
         for (export, cause) in
-            [("echo 'error: log in' >&2; exit 1", "failed: log in"), ("exec tail -f /dev/null", "within 10 s")]
+            [("echo 'error: log in' >&2; exit 1", "failed: log in"), ("echo '{\"deploy'; exit", "unexpected output")]
         {
             fs::write(&cli, format!("#!/bin/sh\nif [ $1 = stack ]; then {export}; fi\necho '{{}}'\n")).unwrap();
             fs::set_permissions(&cli, fs::Permissions::from_mode(0o755)).unwrap();
-            assert_contains(&project.run(&["doctor"], 0), &["state        not checked", cause, "is reachable"]);
+            assert_contains(&project.run(&["doctor"], 0), &[&skipped[..], &[cause, "is reachable"]].concat());
         }
+
+        // Only the state shows whether every resource has an explicit provider.
+        project.sandbox.set_env("AWS_REGION", "");
+        project.sandbox.set_env("AWS_DEFAULT_REGION", "");
+        assert_contains(&project.run(&["doctor"], 0), &["region       not set", "account      not checked"]);
+        assert_contains(&project.run(&["doctor", "--strict"], 1), &["a check was skipped"]);
     }
 
     #[test]

@@ -1,0 +1,65 @@
+//! The report on a stack of which a part was not read. No case reaches AWS.
+
+use anyhow::anyhow;
+
+use super::*;
+use crate::cli::stack::Settings;
+
+const TYPES: ResourceByToken = Some(generated::resource);
+const EMPTY: &str = r#"{"deployment": {}}"#;
+
+fn stack(settings: Result<Settings>, export: &str) -> Stack {
+    let state = State::parse(export.as_bytes()).ok_or_else(|| anyhow!("the export is damaged"));
+    Stack { name: Some("dev".to_owned()), settings: Some(settings), state }
+}
+
+async fn printed(stack: &Stack) -> String {
+    let mut out = Vec::new();
+    check_stack(stack, None, TYPES, &mut Report::new(&mut out)).await;
+    String::from_utf8(out).unwrap()
+}
+
+#[track_caller]
+fn assert_omitted(report: &str, labels: &[&str], reason: &str) {
+    for label in labels {
+        assert!(report.contains(&format!("{label:<12} not checked, because {reason}")), "{label} in:\n{report}");
+    }
+}
+
+#[tokio::test]
+async fn unreadable_settings_are_the_only_failure() {
+    for export in [EMPTY, "{"] {
+        let report = printed(&stack(Err(anyhow!("incorrect passphrase")), export)).await;
+        assert_eq!(report.matches("FAILED").count(), 1, "{report}");
+        assert!(report.starts_with("stack        dev\nstack        FAILED: incorrect passphrase\n"), "{report}");
+        assert_omitted(&report, &[&["protectData", "lock"][..], &aws::LABELS].concat(), UNREAD_SETTINGS);
+        assert_eq!(report.contains("none needs a step"), export == EMPTY, "{report}");
+    }
+}
+
+#[tokio::test]
+async fn invalid_setting_is_the_only_failure() {
+    let mut settings = Settings::default();
+    settings.own.insert("protectData".to_owned(), "perhaps".into());
+    let report = printed(&stack(Ok(settings), EMPTY)).await;
+    assert_eq!(report.matches("FAILED").count(), 1, "{report}");
+    assert_omitted(&report, &[&["protectData"][..], &aws::LABELS].concat(), INVALID_SETTINGS);
+}
+
+#[test]
+fn resources_that_were_not_checked_say_so_and_fail_nothing() {
+    let odd_record = r#"{"deployment": {"resources": [{"type": "a", "id": 1}]}}"#;
+    for (export, types, has_unknown_types, expected) in [
+        (r#"{"deployment": {"resou"#, TYPES, false, "not checked, because the state was not read"),
+        (odd_record, TYPES, false, "not checked, because a record"),
+        (EMPTY, None, false, "not checked, because this build"),
+        (EMPTY, TYPES, true, "not checked in full"),
+    ] {
+        let mut out = Vec::new();
+        let mut report = Report::new(&mut out);
+        check_resources(&stack(Ok(Settings::default()), export), types, has_unknown_types, &mut report);
+        assert!(report.has_gaps && !report.has_errors && report.doubts.is_empty());
+        let report = String::from_utf8(out).unwrap();
+        assert!(report.starts_with(&format!("resources    {expected}")), "{report}");
+    }
+}
