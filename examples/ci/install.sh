@@ -23,7 +23,10 @@ fi
 # "$provider" install --as VERSION
 
 # In Python, the flag avoids the download of the Go provider. The npm SDK downloads it anyway, and it stays unused.
-pulumi install --no-plugins
+# Pulumi downloads the hosts of YAML and Java here, even if the project names its own. The second attempt lets such a
+# project run without network access.
+PULUMI_DISABLE_AUTOMATIC_PLUGIN_ACQUISITION=false pulumi install --no-plugins ||
+  PULUMI_DISABLE_AUTOMATIC_PLUGIN_ACQUISITION=true pulumi install --no-plugins
 
 # That flag also skips every other plugin, so install each here, with the version of its SDK.
 # pulumi plugin install resource aws VERSION

@@ -12,6 +12,8 @@ use tests::harness::sandbox::Sandbox;
 #[cfg(unix)]
 mod advice;
 #[cfg(unix)]
+mod ci;
+#[cfg(unix)]
 mod doctor;
 #[cfg(unix)]
 mod earlier_versions;
