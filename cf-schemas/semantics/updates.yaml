@@ -6,7 +6,7 @@
 # sources. `evidence` is one of:
 #   seen:     the source reports the behavior on AWS.
 #   handler:  read in the handler's source, given as `repository@commit module files`. AWS may run a newer version.
-#   inferred: anything else, such as an API reference.
+#   inferred: anything else, such as an API reference. Take that from the botocore of scripts/service-names.txt.
 # The provider's build script compiles this file, and its tests check every type and path against the metadata.
 
 # Write-only values that an update omits while they are unchanged: sending them has an effect, and the handler keeps
@@ -680,10 +680,6 @@ conditional:
   - type: AWS::OSIS::Pipeline
     paths: [VpcOptions]
     source: OpenSearch Ingestion API reference, UpdatePipeline
-    evidence: inferred
-  - type: AWS::VpcLattice::ResourceGateway
-    paths: [ResourceConfigDnsResolution]
-    source: VPC Lattice API reference, CreateResourceGateway
     evidence: inferred
   - type: AWS::WAFv2::RuleGroup
     paths: [Capacity]
