@@ -45,8 +45,8 @@ irreparable:
     source: aws/aws-cdk#16869
     evidence: seen
 
-# Top-level outputs that are named like the resource's status, but describe something else. After a failed write, a value
-# that ends in `failed` does not stop the next update. Names that start with `Last` or `Latest` need no entry.
+# Top-level outputs that are named like the resource's status, but describe something else. After a failed write, a failed
+# value in them does not affect the next update. Names that start with `Last` or `Latest` need no entry.
 unrelated-statuses:
   AWS::APIPortal::Portal: [publishStatus]
   AWS::BackupExternal::ResourceProvider: [agentComplianceStatus, agentUpgradeStatus]
@@ -54,11 +54,13 @@ unrelated-statuses:
   AWS::IoT::SoftwarePackageVersion: [sbomValidationStatus]
   AWS::Macie::Member: [relationshipStatus]
   AWS::MemoryDB::Cluster: [parameterGroupStatus]
-  AWS::ODB::AutonomousDatabase: [dataSafeStatus]
+  AWS::ODB::AutonomousDatabase: [dataSafeStatus, databaseManagementStatus, operationsInsightsStatus]
   AWS::RDS::DBInstance: [storageOperationStatus]
   AWS::RTBFabric::ResponderGateway: [certificateAssociationStatus]
   AWS::Redshift::EndpointAuthorization: [clusterStatus]
   AWS::SecurityAgent::TargetDomain: [verificationStatus]
+  AWS::SecurityHub::Connector: [connectorStatus]
+  AWS::SecurityHub::ConnectorV2: [connectorStatus]
 
 # Numbers, booleans and enums for which AWS stores another value than it was given, by SDK name at any depth.
 # For any other such property, another value after a write is reported as ignored.

@@ -48,11 +48,13 @@ pub(super) struct Prepared {
     pub(super) operations: Vec<Json>,
     /// It is shown before the write, so that it survives an interrupted run.
     pub(super) warning: Option<String>,
+    /// Whether it is sent even if it has no operation.
+    pub(super) must_be_sent: bool,
 }
 
 impl From<Vec<Json>> for Prepared {
     fn from(operations: Vec<Json>) -> Self {
-        Self { operations, warning: None }
+        Self { operations, warning: None, must_be_sent: false }
     }
 }
 
@@ -66,8 +68,8 @@ pub(super) async fn converge<E>(
     let mut is_first_attempt = true;
     let mut shown = None;
     loop {
-        let Prepared { operations, warning } = patch(&model)?;
-        if operations.is_empty() {
+        let Prepared { operations, warning, must_be_sent } = patch(&model)?;
+        if operations.is_empty() && !must_be_sent {
             return Ok(UpdateOutcome::Nothing(model));
         }
 

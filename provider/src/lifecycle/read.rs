@@ -3,7 +3,7 @@
 use metadata::view::Operation;
 use value::{Map, Urn};
 
-use super::failed_write::after_request;
+use super::failed_write::{after_request, has_unfinished_update};
 use super::unreadable::ReadFallback;
 use super::{Code, Failure, Lifecycle, ReadFound, ReadRequest, ReadResult, operation, unconvertible};
 use crate::aws::cloud_control::classify::ErrorClass;
@@ -47,13 +47,12 @@ impl Lifecycle<'_> {
             Some(_) => refresh(self, state, &call, &urn, id, cloud).await?,
             None => import(resource_type, state, &call, &id, self.schema().as_deref(), cloud).await?,
         };
-        let Some(Found { id, state, read_error }) = found else { return Ok(None) };
+        let Some(Found { id, state, not_read }) = found else { return Ok(None) };
         let inputs = inputs.unwrap_or_default();
-        let inputs = if read_error.is_some() && !inputs.is_empty() { inputs } else { state.engine_inputs(&inputs) };
-        let message = read_error.or_else(|| match state.open_request() {
-            Some(token) => Some(unfinished::still_running(token)),
-            None if state.is_missing() => Some(unfinished::missing(&id)),
-            None => (state.creation() == Creation::Failed).then(|| unfinished::FAILED_CREATE.to_owned()),
+        let inputs = if not_read.is_some() && !inputs.is_empty() { inputs } else { state.engine_inputs(&inputs) };
+        let message = not_read.or_else(|| match state.is_missing() {
+            true => Some(unfinished::missing(&id)),
+            false => (state.creation() == Creation::Failed).then(|| unfinished::FAILED_CREATE.to_owned()),
         });
         let properties = state.serialize();
         match message {
@@ -67,12 +66,16 @@ struct Found {
     id: String,
     state: StoredState,
     /// The reason why the state has no new read, so that the engine keeps its inputs too.
-    read_error: Option<String>,
+    not_read: Option<String>,
 }
 
 impl Found {
     fn new(id: String, state: StoredState) -> Self {
-        Self { id, state, read_error: None }
+        Self { id, state, not_read: None }
+    }
+
+    fn not_read(id: String, state: StoredState, reason: String) -> Self {
+        Self { id, state, not_read: Some(reason) }
     }
 }
 
@@ -118,7 +121,10 @@ async fn refresh(
     if let Some(token) = state.open_request() {
         match cloud.request_status(call, token, None).await {
             // A read would show nothing final, and NotFound would drop a resource that is about to appear.
-            Ending::Open => return Ok(Some(Found::new(id, state))),
+            Ending::Open => {
+                let reason = unfinished::still_running(token);
+                return Ok(Some(Found::not_read(id, state, reason)));
+            }
             ending if state.creation() == Creation::Open && ending.disowns(state.is_identifier_chosen()) => {
                 if ending == Ending::Failed(Cause::Collision) || !matches!(cloud.find(call, &id).await, Ok(None)) {
                     let facts = collision::Facts {
@@ -152,7 +158,7 @@ async fn refresh(
             }
             // Without a read, a missing resource would be replaced although it may have appeared.
             Err(ReadError { failure, is_lasting: true }) if !state.is_missing() => {
-                return Ok(Some(Found { id, state, read_error: Some(failure.to_string()) }));
+                return Ok(Some(Found::not_read(id, state, failure.to_string())));
             }
             Err(ReadError { failure, .. }) => {
                 return Err(held_stack::with_exclusion(failure, Unfinished::Create, Pulumi::UNKNOWN_STACK, urn));
@@ -172,11 +178,10 @@ async fn refresh(
     };
 
     // The refresh would adopt the values that broke the resource, and no later plan would have an update of it.
-    if state.creation() == Creation::Complete
-        && state.has_pending_write()
+    if has_unfinished_update(&state)
         && let Some(status) = FailedStatus::of(resource, &live)
     {
-        return Ok(Some(Found { id, state, read_error: Some(failed_status::not_refreshed(&status)) }));
+        return Ok(Some(Found::not_read(id, state, failed_status::not_refreshed(&status))));
     }
 
     lifecycle.note_immutable_drift(call.urn, &id, &state, &live);

@@ -19,7 +19,11 @@ pub(super) async fn converge_or_omit<E>(
     model: Model,
     mut patch: impl FnMut(&Model, Option<&str>) -> Result<(Patch, Option<String>), E>,
 ) -> Result<UpdateOutcome, E> {
-    let prepared = |(patch, warning): (Patch, _)| Prepared { operations: patch.into_operations(), warning };
+    let prepared = |(patch, warning): (Patch, _)| Prepared {
+        must_be_sent: patch.must_be_sent,
+        operations: patch.into_operations(),
+        warning,
+    };
     let first = converge(cloud, calls, model, |model| patch(model, None).map(prepared)).await?;
     let UpdateOutcome::Failed { base, failure: refused, open_request: None } = &first else { return Ok(first) };
     let Some(message) = refusal::message(refused) else { return Ok(first) };

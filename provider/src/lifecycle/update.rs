@@ -24,7 +24,7 @@ use super::{Code, Failure, Lifecycle, UpdateRequest, UpdateResult, failed_write,
 use crate::aws::cloud_control::ending::Ending;
 use crate::aws::cloud_control::{self, CloudControl, CloudError, CloudErrorKind, Model, UpdateFailure};
 use crate::change::patch::verify::PatchError;
-use crate::change::patch::{self, Decision, Intent, Preserved, Refusal, Restored, Stop};
+use crate::change::patch::{self, Decision, Intent, Preserved, Refusal, Restored, Retry, Stop};
 use crate::change::plan::{Plan, ignore};
 use crate::change::{obstacles, predict};
 use crate::compare::transforms::report;
@@ -37,6 +37,7 @@ use crate::lifecycle::advice;
 use crate::model::convert;
 use crate::model::place::Object;
 use crate::model::resource_type::ResourceType;
+use crate::model::status::FailedStatus;
 use crate::state::stored::{Creation, StoredState, Write};
 use crate::state::unapplied::Unapplied;
 use crate::state::{self, checkpoint, unlisted};
@@ -159,8 +160,12 @@ impl<T: CloudControl> Updater<'_, T> {
     async fn run(&self, state: &StoredState, news: &Map) -> Result<UpdateResult, UpdateError> {
         let (resource, id) = (self.resource_type.resource, self.calls.identifier);
         let (mut state, still_open) = self.await_open_request(state).await?;
-        let unfinished = failed_write::finished_by(self.request, &state, &self.plan);
-        let broken = |write, read: &Map| failed_write::error(write, resource, self.request, read, || self.order());
+        let finishes_create = failed_write::finishes_create(&state, &self.plan);
+        let finishes_update = failed_write::has_unfinished_update(&state);
+        let broken = |read: &Map| {
+            let status = FailedStatus::of(resource, read).filter(|_| finishes_create)?;
+            Some(advice::failed_status::after_create(resource, &self.request.urn, Some(status), self.order()))
+        };
         // An empty plan finishes a failed write that the state does not record, such as the Go provider's.
         if self.plan.is_empty() && !state.is_unsettled() {
             state = Cow::Owned(state.into_owned().with_unknown_failure());
@@ -174,6 +179,9 @@ impl<T: CloudControl> Updater<'_, T> {
         }
         let live = self.live(&model)?;
         let state = state.with_new_attributes(&live).map_or(state, Cow::Owned);
+        let is_left_failed = finishes_update && FailedStatus::of(resource, &live).is_some();
+        let retry = is_left_failed.then(|| failed_write::retry(self.request, &state)).flatten();
+        let retry = retry.as_ref();
         let none = Map::new();
         let old = match state.has_pending_write() {
             true => {
@@ -194,13 +202,13 @@ impl<T: CloudControl> Updater<'_, T> {
         // The mark of an earlier failure stays if the program ignores all that it would send, and nothing else is sent.
         let restored = self.restored(&state, write);
         let is_ignored = restored.as_ref().is_some_and(|restored| restored.are_ignored);
-        let idle = is_ignored.then(|| self.idle_without_mark(&state, write, &model)).flatten();
+        let idle = is_ignored.then(|| self.idle_without_mark(&state, write, retry, &model)).flatten();
         let keeps_mark = idle.is_some();
         let state = if keeps_mark { Cow::Owned(state.into_owned().without_unsent()) } else { state };
         // Otherwise only an error says whether the mark was the reason to send, which takes a second patch of this read.
         let restored = restored.filter(|_| !is_ignored).map(|restored| (restored, model.clone()));
 
-        let Sent { outcome, preserved } = self.send(&state, write, model, idle).await?;
+        let Sent { outcome, preserved } = self.send(&state, write, retry, model, idle).await?;
         let sent = preserved.as_ref().map_or(write, |it| Write { old: &it.old, new: &it.new, ..write });
         for warning in preserved.iter().flat_map(|preserved| advice::ignored::warnings(preserved, &self.plan)) {
             self.cloud.warn(self.calls.update.urn, &warning).await;
@@ -214,7 +222,7 @@ impl<T: CloudControl> Updater<'_, T> {
                     return Err(unknown_outcome(token).into());
                 }
                 let after = self.live(&model)?;
-                if let Some(message) = unfinished.and_then(|write| broken(write, &after)) {
+                if let Some(message) = broken(&after) {
                     return Err(refused(message).into());
                 }
                 let updated = record(state.updated(sent, after));
@@ -223,7 +231,7 @@ impl<T: CloudControl> Updater<'_, T> {
             // A handler that accepts a patch, even one of tags or resent values, may not repeat what its create failed to do.
             UpdateOutcome::Updated(model) => {
                 let after = self.live(&model)?;
-                match unfinished.filter(|write| *write == Unfinished::Create).and_then(|write| broken(write, &after)) {
+                match broken(&after) {
                     Some(message) if self.plan.is_empty() => return Err(refused(message).into()),
                     Some(message) => (state.update_failed(write, after, None), Some(message)),
                     None => (record(self.verify(&state, sent, after).await), None),
@@ -237,9 +245,15 @@ impl<T: CloudControl> Updater<'_, T> {
             }
             UpdateOutcome::Failed { base, failure, open_request } => {
                 let open_request = open_request.or(still_open.filter(|_| !failure.error.accepted).map(str::to_owned));
-                let restored = restored
-                    .and_then(|(restored, model)| self.idle_without_mark(&state, write, &model).map(|_| restored));
+                let restored = restored.and_then(|(restored, model)| {
+                    self.idle_without_mark(&state, write, retry, &model).map(|_| restored)
+                });
                 let (partial, message) = self.failed(&state, write, &base, failure, open_request, restored)?;
+                // The stored inputs now have the edit, so only this record shows the next run that it has failed.
+                let partial = match retry {
+                    Some(retry) => partial.with_resent(&state, &retry.before),
+                    None => partial,
+                };
                 (partial, Some(message))
             }
         };
@@ -251,6 +265,12 @@ impl<T: CloudControl> Updater<'_, T> {
             if let Some(warning) = held_stack::never_restored(resource, &omitted) {
                 self.cloud.warn(self.calls.update.urn, &warning).await;
             }
+        }
+        if failure.is_none()
+            && finishes_update
+            && let Some(status) = FailedStatus::of(resource, updated.outputs())
+        {
+            self.cloud.warn(self.calls.update.urn, &advice::failed_status::stays_failed(&status)).await;
         }
         let Some(message) = failure else { return Ok(updated.serialize()) };
         let inputs = updated.inputs().cloned().unwrap_or_default();
@@ -282,9 +302,14 @@ impl<T: CloudControl> Updater<'_, T> {
         }
     }
 
-    fn intent<'i>(&'i self, state: &'i StoredState, Write { old, new, .. }: Write<'i>) -> Intent<'i> {
+    fn intent<'i>(
+        &'i self,
+        state: &'i StoredState,
+        Write { old, new, .. }: Write<'i>,
+        retry: Option<&'i Retry>,
+    ) -> Intent<'i> {
         let (resource_type, ignore_changes) = (self.resource_type, &self.sides.ignore_changes);
-        Intent { resource_type, schema: self.schema, state, plan: &self.plan, old, new, ignore_changes }
+        Intent { resource_type, schema: self.schema, state, plan: &self.plan, old, new, ignore_changes, retry }
     }
 
     /// The inputs that the mark of an earlier failure sends, if there are any.
@@ -298,10 +323,18 @@ impl<T: CloudControl> Updater<'_, T> {
     }
 
     /// The decision for a state without that mark, if it is to send nothing.
-    fn idle_without_mark(&self, state: &StoredState, write: Write<'_>, model: &Model) -> Option<Decision> {
+    fn idle_without_mark(
+        &self,
+        state: &StoredState,
+        write: Write<'_>,
+        retry: Option<&Retry>,
+        model: &Model,
+    ) -> Option<Decision> {
         let unmarked = state.clone().without_unsent();
-        let decision = patch::decide(self.intent(&unmarked, write), model, None).ok();
-        decision.filter(|decision| matches!(decision, Decision::Send { patch, .. } if patch.is_empty()))
+        let decision = patch::decide(self.intent(&unmarked, write, retry), model, None).ok();
+        decision.filter(
+            |decision| matches!(decision, Decision::Send { patch, .. } if patch.is_empty() && !patch.must_be_sent),
+        )
     }
 
     async fn read(&self) -> Result<Model, UpdateError> {
@@ -323,6 +356,7 @@ impl<T: CloudControl> Updater<'_, T> {
         &self,
         state: &StoredState,
         write: Write<'_>,
+        retry: Option<&Retry>,
         model: Model,
         mut decided: Option<Decision>,
     ) -> Result<Sent, Failure> {
@@ -331,7 +365,7 @@ impl<T: CloudControl> Updater<'_, T> {
         let update = cloud_control::Operation { secrets: Some(&secrets), ..self.calls.update.clone() };
         let calls = Calls { read: self.calls.read.clone(), update, ..self.calls };
 
-        let intent = self.intent(state, write);
+        let intent = self.intent(state, write, retry);
         let mut unreadable = BTreeSet::new();
         let mut sent = None;
         let patch = |model: &Model, message: Option<&str>| {

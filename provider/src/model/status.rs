@@ -15,7 +15,7 @@ const SUFFIXES: [&str; 3] = ["Status", "State", "Lifecycle"];
 /// These describe an event, as a scheduled query's `lastExecutionStatus` does.
 const EVENT_PREFIXES: [&str; 2] = ["last", "latest"];
 
-/// A status whose value ends in `failed`.
+/// A status that reports a failed write.
 pub(crate) struct FailedStatus<'a> {
     output: &'a str,
     value: &'a str,
@@ -26,7 +26,7 @@ impl<'a> FailedStatus<'a> {
     pub(crate) fn of(resource: Resource, read: &'a Map) -> Option<Self> {
         read.iter().filter(|(output, _)| is_status(resource, output)).find_map(|(output, value)| {
             let value = value.unsecret().as_str()?;
-            value.to_ascii_lowercase().ends_with("failed").then_some(Self { output, value })
+            is_failed(value).then_some(Self { output, value })
         })
     }
 }
@@ -35,6 +35,12 @@ impl fmt::Display for FailedStatus<'_> {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(formatter, "{}: {}", self.output, self.value)
     }
+}
+
+/// As in `UPDATE_FAILED`, `FAILED_UPDATE` and `UPDATE_UNSUCCESSFUL`. `ERROR` often describes health, and not a write.
+fn is_failed(value: &str) -> bool {
+    let value = value.to_ascii_lowercase();
+    value.starts_with("failed") || value.ends_with("failed") || value.ends_with("unsuccessful")
 }
 
 /// An extension resource has CloudFormation's names, and declares only the properties that its program sets.

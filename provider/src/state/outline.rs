@@ -43,6 +43,12 @@ impl Outline {
         self
     }
 
+    /// The paths in the top-level inputs that `inputs` has.
+    pub(super) fn within(mut self, inputs: &Map) -> Self {
+        self.0.retain(|name, _| inputs.contains_key(name));
+        self
+    }
+
     /// The paths of the leaves.
     pub(crate) fn paths(&self) -> Vec<PropertyPath> {
         leaves(&self.0, &PropertyPath::new())

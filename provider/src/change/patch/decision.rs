@@ -10,7 +10,7 @@ use super::document::Patch;
 use super::merge::Draft;
 use super::prepare::carried::Carried;
 use super::verify::PatchError;
-use super::{Entries, Options, Preserved, Refusal, Resend, Update, build};
+use super::{Entries, Options, Preserved, Refusal, Resend, Retry, Update, build};
 use crate::change::plan::Plan;
 use crate::inputs::validate::Schema;
 use crate::model::convert::{self, ConvertError};
@@ -31,6 +31,7 @@ pub(crate) struct Intent<'a> {
     pub(crate) old: &'a Map,
     pub(crate) new: &'a Map,
     pub(crate) ignore_changes: &'a IgnoreChanges,
+    pub(crate) retry: Option<&'a Retry>,
 }
 
 pub(crate) enum Decision {
@@ -60,7 +61,7 @@ pub(crate) enum Stop {
 
 /// Runs the passes of an update on the live `model`. `refusal` is set for a second attempt.
 pub(crate) fn decide(intent: Intent<'_>, model: &Json, refusal: Option<Refusal<'_>>) -> Result<Decision, ConvertError> {
-    let Intent { resource_type, schema, state, plan, old, new, ignore_changes } = intent;
+    let Intent { resource_type, schema, state, plan, old, new, ignore_changes, retry } = intent;
 
     // 1. Give the ignored paths their live values.
     let live =
@@ -75,7 +76,7 @@ pub(crate) fn decide(intent: Intent<'_>, model: &Json, refusal: Option<Refusal<'
 
     // 3. Merge the program into the rest.
     let resend = if state.has_unsent_values() { Resend::Always } else { Resend::WithChanges };
-    let options = Options { resend, schema, ignore_changes, state: Some(state), refusal };
+    let options = Options { resend, schema, ignore_changes, state: Some(state), refusal, retry };
     let update = Update { old: Some(old), new, model: &carried.model };
     let Draft { mut patch, blocking, .. } = build(resource_type, update, options)?;
 

@@ -25,6 +25,8 @@ pub struct Patch {
     pub(super) spares_read_only: bool,
     /// The pointers of the objects that stay for that reason.
     pub(crate) spared: Vec<String>,
+    /// Whether the handler must run even if there is no operation.
+    pub(crate) must_be_sent: bool,
     /// The reasons why the patch must not be sent.
     pub(super) conflicts: Vec<Conflict>,
 }

@@ -74,6 +74,7 @@ pub(crate) use decision::{Decision, Intent, Stop, decide};
 pub(crate) use prepare::ignored::Preserved;
 pub(crate) use prune::refused::Refusal;
 pub(crate) use resend::restored::Restored;
+pub(crate) use resend::retry::Retry;
 pub(crate) use unlisted::Entries;
 
 #[doc(hidden)]
@@ -114,6 +115,8 @@ pub(crate) struct Options<'a> {
     pub state: Option<&'a StoredState>,
     /// Set for a second attempt.
     pub refusal: Option<Refusal<'a>>,
+    /// Set if a failed update has left a failed status, and the program still has its edit.
+    pub retry: Option<&'a Retry>,
 }
 
 /// The two names of a property or map entry.
@@ -157,9 +160,10 @@ fn passes(merge: &Merge<'_>, draft: &mut Draft) -> Result<(), ConvertError> {
     excluded_entries::exempt(merge, draft);
     rejected_items::exempt(merge, draft);
     unlisted::protect(merge, draft)?;
+    resend::retry::add(merge, draft);
 
     // A value that AWS would reject is no reason for an update by itself.
-    if !draft.patch.is_empty() {
+    if !draft.patch.is_empty() || draft.patch.must_be_sent {
         repair::remove(merge, draft)?;
         excluded_entries::remove(merge, draft);
         rejected_items::remove(merge, draft);

@@ -39,17 +39,17 @@ pub(in crate::lifecycle) fn after_create(
     format!("updating resource: {FAILED}{reason}{}", Topic::FAILED_STATUS.step(step))
 }
 
-/// A replacement could lose data, so it is not advised.
-pub(in crate::lifecycle) fn after_update(status: &FailedStatus<'_>) -> String {
-    let step = "revert the change, or fix the cause and deploy another edit of the resource.";
+/// The warning for a run that finishes a failed update. A replacement could lose data, so it is not advised.
+pub(in crate::lifecycle) fn stays_failed(status: &FailedStatus<'_>) -> String {
     format!(
-        "updating resource: {FAILED} ({status}).\n  \
-         It already has the values of the update that failed, so there is nothing to send{}",
-        Topic::FAILED_STATUS.step(step)
+        "the resource has the program's values, but AWS still reports a failed status ({status}). \
+         No later run repeats this update.\n  \
+         next step: check the resource in AWS. If it does not work, fix the cause, and deploy a change of an input \
+         other than its tags."
     )
 }
 
-/// The error with which a refresh preserves the record of that update.
+/// The error with which a refresh preserves the record of a failed update.
 pub(in crate::lifecycle) fn not_refreshed(status: &FailedStatus<'_>) -> String {
     format!("{FAILED} ({status}) after an unfinished update, so it is not refreshed until `pulumi up` succeeds")
 }

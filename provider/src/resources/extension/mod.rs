@@ -26,7 +26,6 @@ use crate::lifecycle::{
 use crate::model::nulls;
 use crate::model::resource_type::ResourceType;
 use crate::model::tags::TagRules;
-use crate::state::stored::StoredState;
 
 use definition::Definition;
 use state::{dropped_properties, flatten_inputs, flatten_state, nest_failure, nest_inputs, nest_state};
@@ -123,7 +122,7 @@ impl Extension {
             urn: request.urn.clone(),
             olds,
             news,
-            old_inputs: Some(old_properties),
+            old_inputs: Some(flatten_inputs(latest(request.old_inputs.as_ref(), old_inputs))),
             ignore_changes: flatten_paths(&request.ignore_changes),
         };
         let diff = lifecycle.diff(&flat);
@@ -175,8 +174,7 @@ impl Extension {
             return self.import(request, cloud, services).await;
         };
         let resource = Definition::parse(inputs)?.metadata(&[&flatten_inputs(inputs)])?;
-        // The engine's copy is newer if settings changed without an update.
-        let settings = request.inputs.as_ref().filter(|inputs| field(inputs, TYPE).is_some()).unwrap_or(inputs);
+        let settings = latest(request.inputs.as_ref(), inputs);
         let flat =
             ReadRequest { properties: Some(flatten_state(&state)), inputs: Some(flatten_inputs(settings)), ..request };
         self.read_as(resource, settings, flat, None, Some(journal), cloud).await
@@ -220,13 +218,10 @@ impl Extension {
         let (old_properties, news) = (flatten_inputs(old_inputs), flatten_inputs(&request.news));
         let dropped = dropped_properties(&request.olds, [&old_properties, &news]);
         let resource = Definition::parse(&request.news)?.metadata(&[&old_properties, &news, &dropped])?;
-        // After a failed update, only the engine's inputs show whether the program retries or reverts it.
-        let is_unfinished = StoredState::has_only_pending_update(&request.olds);
-        let engine_inputs = request.old_inputs.as_ref().filter(|it| is_unfinished && field(it, TYPE).is_some());
         let flat = UpdateRequest {
             olds: flatten_state(&request.olds),
             news,
-            old_inputs: Some(engine_inputs.map_or(old_properties, flatten_inputs)),
+            old_inputs: Some(flatten_inputs(latest(request.old_inputs.as_ref(), old_inputs))),
             ignore_changes: flatten_paths(&request.ignore_changes),
             ..request
         };
@@ -259,6 +254,11 @@ impl Extension {
     fn lifecycle(self, resource: Resource, journal: Option<&Journal>) -> Lifecycle<'_> {
         Lifecycle::new(ResourceType { resource, tags: self.tags }, &None::<Arc<Schema>>, journal)
     }
+}
+
+/// The old inputs of every call, as for a standard resource: the engine's copy, if the caller has sent one.
+fn latest<'a>(engine: Option<&'a Map>, recorded: &'a Map) -> &'a Map {
+    engine.filter(|inputs| field(inputs, TYPE).is_some()).unwrap_or(recorded)
 }
 
 fn unknown_outputs() -> Map {

@@ -380,6 +380,13 @@ impl StoredState {
         state.with_read(inputs, after)
     }
 
+    /// The failed update has also sent `inputs` again, which had already failed in the `earlier` state.
+    pub(crate) fn with_resent(mut self, earlier: &Self, inputs: &Map) -> Self {
+        let resent = earlier.pending.sent.clone().unwrap_or_default().within(inputs);
+        self.pending.sent = Some(self.pending.sent.unwrap_or_default().union(&resent));
+        self
+    }
+
     /// Whether a refresh could not find out by itself what a failed update has applied.
     pub(crate) fn must_remember(&self, write: Write<'_>) -> bool {
         self.changes_hidden_value(write)

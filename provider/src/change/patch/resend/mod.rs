@@ -1,30 +1,35 @@
 //! The third stage: adds the unchanged values that the handler would otherwise lose.
 //!
 //! [`write_only`] adds those that no read returns, and [`unconfirmed`] those that this read lacks or masks. Both follow the
-//! verdicts of [`omit`].
+//! verdicts of [`omit`]. [`retry`] adds the edit of a failed update, although the read has it.
 
 pub(super) mod omit;
 mod resent_list;
 pub(super) mod restored;
+pub(super) mod retry;
 mod unconfirmed;
 mod write_only;
+
+use serde_json::Value as Json;
 
 use super::Resend;
 use super::document::Patch;
 use super::merge::{Draft, Merge};
 use crate::model::convert::ConvertError;
 use crate::model::marks::{Cursor, Mark};
+use crate::model::place::Object;
 
 /// Does nothing unless there is a reason to write: a change, a removed write-only value, or an earlier failure.
 pub(super) fn add(merge: &Merge<'_>, draft: &mut Draft) -> Result<(), ConvertError> {
-    if draft.patch.is_empty() && merge.options.resend == Resend::WithChanges && !merge.has_removal {
+    let follows_failure = merge.options.resend == Resend::Always || merge.options.retry.is_some();
+    if draft.patch.is_empty() && !follows_failure && !merge.has_removal {
         return Ok(());
     }
 
     draft.omitted = omitted_beside_tags(merge, &draft.patch)?;
     add_except(merge, &mut draft.patch, &draft.omitted)?;
     if draft.patch.is_empty() && merge.has_removal {
-        restate_one(merge, &mut draft.patch);
+        restate_one(merge.object(), merge.unmasked.model, &mut draft.patch);
     }
     Ok(())
 }
@@ -52,8 +57,7 @@ fn omitted_beside_tags(merge: &Merge<'_>, changes: &Patch) -> Result<Vec<&'stati
 }
 
 /// Sets one updatable value to what it is, preferably a scalar, because an empty patch would not be sent.
-fn restate_one(merge: &Merge<'_>, patch: &mut Patch) {
-    let (object, model) = (merge.object(), merge.unmasked.model);
+fn restate_one(object: Object, model: &Json, patch: &mut Patch) {
     let is_free = |marks: Cursor| {
         let restrictions = [Mark::CreateOnly, Mark::ReadOnly, Mark::Conditional, Mark::WriteOnly];
         restrictions.into_iter().all(|mark| !marks.covered(mark) && !marks.below(mark))

@@ -57,7 +57,14 @@ fn write_only(resource_type: ResourceType, state: &StoredState, ignore_changes: 
     let object = Object::of(resource_type);
     let model = convert::to_cfn(state.outputs(), object).unwrap_or_default();
     let update = Update { old: Some(inputs), new: inputs, model: &model };
-    let options = Options { resend: Resend::Always, schema: None, ignore_changes, state: Some(state), refusal: None };
+    let options = Options {
+        resend: Resend::Always,
+        schema: None,
+        ignore_changes,
+        state: Some(state),
+        refusal: None,
+        retry: None,
+    };
 
     let mut search = Search { verdicts: Verdicts::of(resource_type.resource, update, options, &[]), paths: Vec::new() };
     search.members(inputs, Shape::Declared(object), &PropertyPath::new(), "");

@@ -10,7 +10,7 @@ use super::super::{Stack, UP, program, urn};
 use super::FAILED;
 
 /// The outputs that describe something other than the resource.
-const UNRELATED: [&str; 10] = [
+const UNRELATED: [&str; 12] = [
     "apiportal:Portal publishStatus",
     "bedrock:RetrievalInstruction lastTransitionStatus",
     "invoicing:ProcurementPortalPreference einvoiceDeliveryPreferenceStatus",
@@ -19,6 +19,8 @@ const UNRELATED: [&str; 10] = [
     "logs:ScheduledQuery lastExecutionStatus",
     "macie:Member relationshipStatus",
     "odb:AutonomousDatabase dataSafeStatus",
+    "odb:AutonomousDatabase databaseManagementStatus",
+    "odb:AutonomousDatabase operationsInsightsStatus",
     "rtbfabric:ResponderGateway certificateAssociationStatus",
     "securityagent:TargetDomain verificationStatus",
 ];
@@ -33,7 +35,8 @@ impl Subject {
     fn of(resource: Resource) -> Option<Self> {
         let status = |property: Property| {
             let Type::Enum(values) = property.ty() else { return None };
-            let is_failed = |value: &&str| value.to_lowercase().ends_with("failed");
+            let is_failed =
+                |value: &&str| ["failed", "unsuccessful"].iter().any(|it| value.to_lowercase().contains(it));
             Some((property, values.iter().find(is_failed)?, values.iter().find(|value| !is_failed(value))?))
         };
         let statuses = Vec::from_iter(resource.properties().iter().filter(|it| !it.input()).filter_map(status));

@@ -1,4 +1,4 @@
-//! The run after a failed write does not accept a resource that AWS has marked as failed.
+//! The run after a failed write, if AWS has marked the resource as failed: it rejects a create, and repeats an update.
 
 use serde_json::{Value as Json, json};
 
@@ -8,6 +8,7 @@ use super::{Stack, advised, assert_contains, resource, with_options};
 mod every_type;
 
 const FAILED: &str = "AWS reports this resource as failed";
+const STAYS_FAILED: &str = "AWS still reports a failed status";
 const NAT: &str = "AWS::EC2::NatGateway";
 const POLICY: &str = "AWS::BedrockAgentCore::Policy";
 const RUNTIME: &str = "AWS::BedrockAgentCore::Runtime";
@@ -130,36 +131,69 @@ fn failed_create_of_the_go_provider_is_not_accepted() {
     stack.follow_replacement(&policy("first"), &error);
 }
 
-#[test]
-fn retry_of_an_update_that_only_adds_an_input_is_not_taken_for_a_revert() {
-    let mut added = runtime(1);
-    added["subject"]["properties"]["description"] = "breaks it".into();
+/// A stack whose update to `edit` AWS has stored and failed.
+fn failed_update(edit: &Json) -> Stack {
     let stack = Stack::deployed(&runtime(1));
     stack.break_next("update", RUNTIME, 1, "UPDATE_FAILED");
-    stack.fail(&added, &[]);
-    for flags in [&[][..], &["--refresh"], &[]] {
-        assert_contains(&stack.fail(&added, flags), &[FAILED]);
-    }
-    stack.up(&runtime(1), &[]);
-    assert_eq!(stack.model(RUNTIME).get("Description"), None);
+    stack.fail(edit, &[]);
+    stack
+}
+
+fn runtime_with(input: &str, version: u8, value: Json) -> Json {
+    let mut resources = runtime(version);
+    resources["subject"]["properties"][input] = value;
+    resources
 }
 
 #[test]
-fn retry_of_an_update_fails_and_its_revert_or_another_edit_succeeds() {
-    for next in [1, 3] {
-        let stack = Stack::deployed(&runtime(1));
-        stack.break_next("update", RUNTIME, 1, "UPDATE_FAILED");
-        stack.fail(&runtime(2), &[]);
+fn same_program_sends_its_failed_edit_until_the_handler_accepts_it() {
+    for edit in [runtime(2), runtime_with("description", 1, "breaks it".into())] {
+        let stack = failed_update(&edit);
         for flags in [&[][..], &["--refresh"]] {
-            let error = stack.fail(&runtime(2), flags);
-            assert_contains(&error, &[FAILED, "(status: UPDATE_FAILED)", "revert the change"]);
-            assert!(!error.contains("--replace"), "{error}");
+            stack.break_next("update", RUNTIME, 1, "UPDATE_FAILED");
+            let error = stack.fail(&edit, flags);
+            assert!(
+                error.contains("NotStabilized") && !error.contains("E230") && !error.contains("--replace"),
+                "{error}"
+            );
         }
 
+        assert_contains(&stack.up(&edit, &["--refresh"]), &[STAYS_FAILED, "(status: UPDATE_FAILED)"]);
+        assert_eq!(stack.requests("UPDATE", &stack.ids(RUNTIME)[0]), 4);
+        stack.up(&edit, &["--refresh", "--expect-no-changes"]);
+    }
+}
+
+#[test]
+fn tag_does_not_hide_a_failed_update_and_the_advised_edit_is_sent() {
+    let stack = failed_update(&runtime(2));
+    let tagged = |version| runtime_with("tags", version, json!({"team": "shop"}));
+    stack.cloud.clear_log().unwrap();
+    assert_contains(&stack.up(&tagged(2), &[]), &[STAYS_FAILED, "deploy a change of an input other than its tags"]);
+    assert_contains(&json!(stack.cloud.mutations().unwrap()[0].patch).to_string(), &["support:2", "shop"]);
+
+    stack.up(&tagged(3), &[]);
+    assert_contains(&stack.model(RUNTIME).to_string(), &["support:3"]);
+}
+
+#[test]
+fn revert_or_another_edit_of_a_failed_update_succeeds() {
+    for next in [1, 3] {
+        let stack = failed_update(&runtime(2));
         stack.up(&runtime(next), &["--refresh"]);
         assert!(stack.model(RUNTIME).to_string().contains(&format!("support:{next}")));
         stack.up(&runtime(next), &["--refresh", "--expect-no-changes"]);
     }
+}
+
+#[test]
+fn failed_revert_of_an_added_input_is_not_sent_again() {
+    let stack = failed_update(&runtime_with("description", 1, "breaks it".into()));
+    stack.break_next("update", RUNTIME, 1, "UPDATE_FAILED");
+    stack.fail(&runtime(1), &[]);
+    stack.deny("update", RUNTIME);
+    assert_contains(&stack.up(&runtime(1), &["--refresh"]), &[STAYS_FAILED]);
+    assert_eq!(stack.model(RUNTIME).get("Description"), None);
 }
 
 #[test]
