@@ -4,7 +4,9 @@
 //! into a stack in another region therefore looks like `prod` after a change of region, except for the name in its URNs.
 //! The Go provider would look for the resources in the new region, and leave those of `prod` alone.
 //!
-//! A stack that was renamed cannot be distinguished from a copy, so the rule applies only while the regions differ.
+//! A stack that was renamed cannot be distinguished from a copy, so the rule applies only while the regions differ. Either
+//! can move a resource with `--replace`, which leaves the old one in AWS. A destroy still fails, because nothing else keeps
+//! it from going on to the source's global resources.
 //!
 //! It does not cover global resources, such as roles, nor a copy whose URNs have the source's names. Nor does it cover
 //! a resource that the source has neither refreshed nor updated since the Go provider or a release before 1.85.1008
@@ -13,7 +15,7 @@
 use sha2::{Digest as _, Sha256};
 use value::Urn;
 
-use super::{Entry, Stack, refused};
+use super::{DeleteAction, Entry, Stack, refused};
 use crate::config::region::is_same;
 use crate::diagnostics::commands::Pulumi;
 use crate::diagnostics::manual::Topic;
@@ -31,10 +33,31 @@ impl Stack<'_> {
         }
     }
 
-    /// Fails for an entry in another region that another stack has recorded. `refusal` is the step that does not run.
+    /// Whether the entry is in another region, and another stack has recorded it.
+    fn is_foreign(self, entry: &Entry) -> bool {
+        let is_other = |owner: &str| owner != digest(&entry.urn);
+        !is_same(&entry.region, self.region) && entry.annotations.stack.as_deref().is_some_and(is_other)
+    }
+
+    /// Decides on a Delete that its table allows. `has_successor` is true if the program's resource is now another entry.
+    pub(super) fn delete_if_owned(self, entry: &Entry, has_successor: bool) -> Result<DeleteAction, Failure> {
+        if !has_successor || !self.is_foreign(entry) {
+            return self.check_owner(entry, "deleted").map(|()| DeleteAction::Proceed);
+        }
+
+        let (id, old) = (&entry.id, self.regions(entry).0);
+        let warning = format!(
+            "{id} leaves the state but stays in {old}, because a stack or project of another name deployed it.\n  \
+             next step: if this stack is a copy of another, no action is needed. If you renamed the stack or moved the \
+             resource into it, delete the old resource in {old} yourself when you no longer need it.{}",
+            Topic::COPIED_STACK
+        );
+        Ok(DeleteAction::Skip { warning })
+    }
+
+    /// Fails for a foreign entry. `refusal` is the step that does not run.
     pub(crate) fn check_owner(self, entry: &Entry, refusal: &str) -> Result<(), Failure> {
-        let is_foreign = |owner: &str| owner != digest(&entry.urn);
-        if is_same(&entry.region, self.region) || !entry.annotations.stack.as_deref().is_some_and(is_foreign) {
+        if !self.is_foreign(entry) {
             return Ok(());
         }
 
@@ -42,8 +65,7 @@ impl Stack<'_> {
         Err(refused(format!(
             "{} was not {refusal}, because a stack or project of another name deployed it in {old}, and this one uses \
              {new}.\n  \
-             next step: if this stack was only renamed, deploy it with the provider's region set to {old} again. \
-             To finish a move to {new} instead, restore its former name for one run with `pulumi stack rename`.\n  \
+             next step: if this stack was only renamed, deploy it with the provider's region set to {old} again.\n  \
              If it is a copy of another, empty the state of the copy, which changes nothing in AWS:\n    \
              {}{}",
             entry.id,

@@ -43,6 +43,9 @@ impl Stack<'_> {
 
         // The plan is that of the URN's current entry. It is empty if this process has not planned that entry.
         let (is_failed_or_skipped, plan) = self.step(urn, |step| (step.is_failed_or_skipped(), step.plan()));
+        // Two entries in different regions can have one id.
+        let has_successor =
+            self.step(urn, |step| step.is_replaced(id)) || plan.as_ref().is_some_and(|plan| !plan.is_elsewhere);
         let plan = plan.unwrap_or_default();
         // A run looks like a revert if the program has this entry's create-only values, or the provider has its region.
         let reverts_inputs =
@@ -59,7 +62,7 @@ impl Stack<'_> {
 
         let kept = |reason: &str| format!("{id} was not deleted: {reason}");
         let reason = match tables::deletion(facts) {
-            Deletion::Delete => return self.check_owner(entry, "deleted").map(|()| DeleteAction::Proceed),
+            Deletion::Delete => return self.delete_if_owned(entry, has_successor),
             Deletion::Spare => {
                 let owner = if claim == Some(Claim::Created) {
                     "the resource that this run created"

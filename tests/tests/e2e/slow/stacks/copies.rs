@@ -2,9 +2,13 @@
 
 use serde_json::{Value as Json, json};
 
-use super::{DESTROY, LOGS, REFRESH, Stack, TABLE, arguments, assert_contains, code_spans, resource, table, urn};
+use super::{
+    DESTROY, LOGS, REFRESH, Stack, TABLE, arguments, assert_contains, code_spans, resource, role, table, urn,
+    with_options,
+};
 
 const FOREIGN: &str = "a stack or project of another name deployed it in eu-west-1";
+const LEFT: &str = "orders leaves the state but stays in eu-west-1";
 
 fn resources(retention: u32) -> Json {
     json!({"orders": table("orders"), "logs": resource("logs:LogGroup", json!({"retentionInDays": retention}))})
@@ -76,7 +80,7 @@ fn stack_that_changes_its_region_updates_and_destroys_its_resources() {
 }
 
 #[test]
-fn renamed_stack_in_another_region_goes_on_with_its_old_region_or_its_old_name() {
+fn renamed_stack_in_another_region_goes_on_with_its_old_region_or_a_provider_for_it() {
     let stack = Stack::deployed(&resources(7));
     stack.rename("prod");
     stack.set_region("eu-west-2");
@@ -85,12 +89,53 @@ fn renamed_stack_in_another_region_goes_on_with_its_old_region_or_its_old_name()
     stack.up(&resources(14), &[]);
 
     stack.set_region("eu-west-2");
-    let moved = urn("dynamodb:Table", "orders").replace(":dev:", ":prod:");
-    let error = stack.fail(&resources(14), &["--replace", &moved]);
-    assert_contains(&error, &["restore its former name for one run with `pulumi stack rename`"]);
-    assert_contains(&super::advice::explained(&error, "E231"), &["pulumi stack rename"]);
-    stack.rename("dev");
-    stack.up(&resources(14), &[]);
-    assert_eq!(stack.regions(), [["eu-west-2"], ["eu-west-1"]]);
-    stack.assert_destroys();
+    let mut pinned = resources(30);
+    pinned["old"] = json!({"type": "pulumi:providers:aws-native", "properties": {"region": "eu-west-1"}});
+    pinned["logs"]["options"] = json!({"provider": "${old}"});
+    stack.up(&pinned, &[]);
+    assert_eq!((stack.model(LOGS)["RetentionInDays"].take(), stack.regions()[1].len()), (30.into(), 1));
+}
+
+#[test]
+fn renamed_stack_moves_a_resource_and_leaves_the_old_one() {
+    let stack = Stack::deployed(&resources(7));
+    stack.rename("prod");
+    stack.set_region("eu-west-2");
+    let replace = ["--replace", &urn("dynamodb:Table", "orders").replace(":dev:", ":prod:")];
+
+    // A move that deletes first does not start.
+    let mut deleting_first = resources(7);
+    deleting_first["orders"] = with_options(table("orders"), json!({"deleteBeforeReplace": true}));
+    let error = stack.fail(&deleting_first, &replace);
+    assert_contains(&super::advice::explained(&error, "E231"), &["without `deleteBeforeReplace`"]);
+    assert_eq!(stack.regions()[0], ["eu-west-1"]);
+
+    assert_contains(&stack.up(&resources(7), &replace), &[LEFT, "delete the old resource in eu-west-1"]);
+    assert_eq!(stack.regions()[0], ["eu-west-1", "eu-west-2"]);
+    stack.delete_in_aws(TABLE, "orders");
+    stack.up(&resources(7), &["--refresh", "--expect-no-changes"]);
+    assert_eq!(stack.regions()[0], ["eu-west-2"]);
+}
+
+#[test]
+fn destroy_of_a_copy_stops_before_the_roles_of_the_source_also_halfway_through_a_move() {
+    let mut program = json!({"access": role(json!({})), "orders": with_options(table("orders"), json!({"dependsOn": ["${access}"]}))});
+    let stack = Stack::deployed(&program);
+    stack.copy();
+    stack.set_region("eu-west-2");
+    stack.up(&program, &[]);
+
+    let assert_stops = |program: &Json| {
+        for flags in [&[][..], &["--run-program"]] {
+            assert_contains(&stack.run(program, &[&DESTROY[..], flags].concat(), false), &[FOREIGN]);
+            assert_eq!((stack.ids("AWS::IAM::Role").len(), stack.regions()[0][0].as_str()), (1, "eu-west-1"));
+        }
+    };
+    assert_stops(&program);
+
+    program["logs"] = with_options(resource("logs:LogGroup", json!({})), json!({"dependsOn": ["${orders}"]}));
+    stack.deny("create", LOGS);
+    stack.fail(&program, &["--replace", &urn("dynamodb:Table", "orders").replace(":dev:", ":copy:")]);
+    assert_eq!(stack.regions()[0].len(), 2);
+    assert_stops(&program);
 }
