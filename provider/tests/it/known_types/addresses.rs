@@ -4,8 +4,7 @@ use std::net::Ipv6Addr;
 
 use serde_json::{Value as Json, json};
 
-use super::deployment::{Deployment, History};
-use super::stack::NOTHING;
+use crate::support::deployment::{Deployment, History, NOTHING};
 
 struct List {
     token: &'static str,
@@ -82,7 +81,7 @@ async fn respelled_list_is_updated_repeatedly_without_a_warning_or_drift() {
             let program = (list.program)(&blocks(count));
             deployment.update(&program).await.unwrap();
             assert_eq!(deployment.model(), list.read(&blocks(count)), "{} {history:?}", list.token);
-            assert_eq!(deployment.warnings(), "", "{} {history:?}", list.token);
+            assert_eq!(deployment.take_warnings(), "", "{} {history:?}", list.token);
         }
 
         deployment.refresh().await;

@@ -7,8 +7,8 @@ use provider::model::place::Object;
 use provider::state::checkpoint::canonical_inputs;
 use serde_json::{Value as Json, json};
 
-use super::deployment::{Deployment, History, with};
 use super::{json_of, outputs};
+use crate::support::deployment::{Deployment, History, with};
 
 const PAGE: &str = include_str!("../../../../docs/dev/comparison.md");
 const PAIRS: &str = include_str!("allowances.md");
@@ -74,7 +74,7 @@ impl Input {
     async fn shows_drift(self, deployment: &mut Deployment, value: &str) -> bool {
         deployment.refresh().await;
         assert!(deployment.diff(&self.program(value)).replaces.is_empty(), "{} {}", self.token(), self.path);
-        !deployment.warnings().is_empty() || self.applies(deployment, value).await
+        !deployment.take_warnings().is_empty() || self.applies(deployment, value).await
     }
 
     /// The ways in which the difference between two values is seen.

@@ -3,8 +3,8 @@
 use serde_json::{Value as Json, json};
 
 use super::allowances::Input;
-use super::deployment::{Deployment, History, with};
 use super::served::Served;
+use crate::support::deployment::{Deployment, History, with};
 use crate::support::fake_cloud::Outcome;
 use crate::support::values::props;
 
@@ -22,7 +22,9 @@ impl Pair {
     }
 
     async fn import(self) -> Deployment {
-        Deployment::import(self.input.token(), &self.input.model(self.read)).await
+        let mut deployment = Deployment::imported(self.input.token(), &self.input.model(self.read)).await;
+        deployment.next_run();
+        deployment
     }
 
     /// A state whose checkpoint is the read.
@@ -68,7 +70,7 @@ async fn import_and_go_refresh_cause_no_replacement_and_no_rollout() {
             deployment.refresh().await;
             assert_eq!(deployment.cloud.patches(), [] as [Json; 0]);
             assert_eq!(deployment.plan(&pair.program()), [] as [&str; 0]);
-            assert_eq!(deployment.warnings(), "");
+            assert_eq!(deployment.take_warnings(), "");
         }
     }
 }
@@ -77,7 +79,7 @@ async fn import_and_go_refresh_cause_no_replacement_and_no_rollout() {
 async fn imported_elements_may_have_defaults_and_another_order() {
     let live = |name: &str| json!({ "Name": name, "Cpu": 0, "Links": [format!("arn:aws:ecs:::{name}")] });
     let task =
-        Deployment::import("ecs:TaskDefinition", &json!({ "ContainerDefinitions": [live("b"), live("a")] })).await;
+        Deployment::imported("ecs:TaskDefinition", &json!({ "ContainerDefinitions": [live("b"), live("a")] })).await;
 
     let own = |name: &str| json!({ "name": name, "links": [name] });
     assert_only_warns(&task, &json!({ "containerDefinitions": [own("a"), own("b")] }));
@@ -136,7 +138,7 @@ async fn after_a_failed_write_only_a_new_edit_replaces() {
 #[tokio::test]
 async fn later_runs_of_an_import_remember_its_first_program() {
     let pair = service();
-    let mut state = pair.import().await.state;
+    let mut state = pair.import().await.state.clone();
     state.insert("__marked".to_owned(), true.into());
 
     // The first run sent no update, so only the engine has its inputs, until a refresh overwrites them.
@@ -162,7 +164,7 @@ async fn one_update_settles_a_name_without_a_row_but_not_a_wildcard() {
             assert!(input.applies(&mut deployment, written).await);
             let warning =
                 if is_form { "again returns a value for value that differs" } else { "may have ignored the value" };
-            assert!(deployment.warnings().contains(warning), "{written}");
+            assert!(deployment.take_warnings().contains(warning), "{written}");
 
             deployment.refresh().await;
             assert_eq!(deployment.plan(&pair.program()).is_empty(), is_form, "{written}");

@@ -3,8 +3,8 @@
 use provider::lifecycle::{Code, Failure};
 use serde_json::json;
 
-use super::deployment::{Deployment, History, with};
 use super::{json_of, outputs, resource};
+use crate::support::deployment::{Deployment, History, with};
 
 #[tokio::test]
 async fn an_update_that_needs_a_replacement_fails_before_it_writes() {
@@ -16,7 +16,7 @@ async fn an_update_that_needs_a_replacement_fails_before_it_writes() {
         let old = json_of(outputs(resource(token), &live));
         let new = with(&old, &edit);
         for mut deployment in
-            [Deployment::import(token, &live).await, Deployment::new(History::Created, token, &old, &live).await]
+            [Deployment::imported(token, &live).await, Deployment::new(History::Created, token, &old, &live).await]
         {
             assert_eq!(deployment.diff(&new).replaces, [name]);
             assert_eq!(deployment.preview(&new).await, "");

@@ -4,10 +4,10 @@ use provider::change::predict;
 use serde_json::{Value as Json, json};
 use value::Map;
 
-use super::deployment::with;
 use super::resource;
-use super::stack::{NOTHING, Stack};
 use super::values::{props, state};
+use crate::support::deployment::{Deployment, NOTHING, with};
+use crate::support::fake_cloud::Outcome;
 
 const MACHINE: &str = "stepfunctions:StateMachine";
 
@@ -55,7 +55,7 @@ fn cases(input: &Json, text: &str) -> [(&'static str, Json, Json, &'static str);
 
 /// The debug format of a value omits its secrets.
 #[track_caller]
-fn assert_hidden(stack: &Stack) {
+fn assert_hidden(stack: &Deployment) {
     let printed = format!("{:?} {:?} {}", stack.state, stack.inputs(), stack.warnings());
     assert!(!printed.contains("canary"), "{printed}");
 }
@@ -64,15 +64,15 @@ fn assert_hidden(stack: &Stack) {
 async fn echo_is_secret_after_a_create_a_rotation_and_a_refresh_and_is_no_drift() {
     let [first, second] = ["canary1", "canary2"].map(|text| cases(&secret(text), text));
     for ((token, program, live, output), (_, rotated, after, _)) in first.into_iter().zip(second) {
-        let mut stack = Stack::created(token, &program, &live).await;
+        let mut stack = Deployment::created(token, &program, &live).await;
         assert!(stack.state[output].is_secret(), "{program}");
         assert_hidden(&stack);
 
-        stack.update(&rotated, &after).await;
+        stack.update_to(&rotated, &after).await;
         assert_hidden(&stack);
         assert_eq!(stack.warnings(), "", "{program}");
 
-        assert_hidden(stack.refresh(&after).await);
+        assert_hidden(stack.refresh_to(&after).await);
         assert_eq!(stack.inputs(), props(rotated));
     }
 }
@@ -81,35 +81,35 @@ async fn echo_is_secret_after_a_create_a_rotation_and_a_refresh_and_is_no_drift(
 async fn echo_of_a_plain_input_stays_plain_beside_another_secret() {
     for (token, program, live, output) in cases(&json!("shown"), "shown") {
         let role = if token == MACHINE { "roleArn" } else { "executionRoleArn" };
-        let mut stack = Stack::created(token, &with(&program, &json!({role: secret("r")})), &live).await;
-        assert!(!stack.refresh(&live).await.state[output].contains_secret(), "{program}");
+        let mut stack = Deployment::created(token, &with(&program, &json!({role: secret("r")})), &live).await;
+        assert!(!stack.refresh_to(&live).await.state[output].contains_secret(), "{program}");
     }
 }
 
 #[tokio::test]
 async fn other_outputs_with_the_text_of_the_secret_stay_plain() {
     let live = with(&live_machine("us-east-1"), &json!({"Arn": "arn:aws:states:us-east-1:1:stateMachine:m"}));
-    let stack = Stack::created(MACHINE, &machine(secret("us-east-1")), &live).await;
+    let stack = Deployment::created(MACHINE, &machine(secret("us-east-1")), &live).await;
     assert!(!stack.state["arn"].is_secret());
 }
 
 #[tokio::test]
 async fn drifted_definition_is_secret_in_the_refreshed_inputs() {
     let program = machine(secret("canary"));
-    let mut stack = Stack::created(MACHINE, &program, &live_machine("canary")).await;
-    assert_hidden(stack.refresh(&live_machine("edited canary")).await);
+    let mut stack = Deployment::created(MACHINE, &program, &live_machine("canary")).await;
+    assert_hidden(stack.refresh_to(&live_machine("edited canary")).await);
     assert_eq!(stack.plan(&program), ["Update definitionString"]);
 
-    stack.update(&program, &live_machine("canary")).await;
-    assert_eq!(stack.refresh(&live_machine("canary")).await.plan(&program), NOTHING);
+    stack.update_to(&program, &live_machine("canary")).await;
+    assert_eq!(stack.refresh_to(&live_machine("canary")).await.plan(&program), NOTHING);
 }
 
 #[tokio::test]
 async fn refresh_encrypts_what_an_earlier_provider_stored_in_clear_but_not_the_template() {
     let program = machine(secret("canary"));
-    let mut stack = Stack::created(MACHINE, &program, &live_machine("canary")).await;
+    let mut stack = Deployment::created(MACHINE, &program, &live_machine("canary")).await;
     stack.state.extend(props(json!({"definitionString": definition("canary")})));
-    assert_hidden(stack.refresh(&live_machine("canary")).await);
+    assert_hidden(stack.refresh_to(&live_machine("canary")).await);
     assert_eq!(stack.inputs(), props(program));
 
     for (input, stored, read, is_input_secret) in [
@@ -118,33 +118,33 @@ async fn refresh_encrypts_what_an_earlier_provider_stored_in_clear_but_not_the_t
         ("constant", "constant", "constant", false),
     ] {
         let inputs = with(&machine(secret("canary")), &json!({"definitionString": definition(input)}));
-        let mut stack = Stack::new(MACHINE, state(json!({"definitionString": definition(stored)}), inputs));
-        assert_hidden(stack.refresh(&live_machine(read)).await);
+        let mut stack = Deployment::stored(MACHINE, state(json!({"definitionString": definition(stored)}), inputs));
+        assert_hidden(stack.refresh_to(&live_machine(read)).await);
         assert_eq!(stack.inputs()["definitionString"].is_secret(), is_input_secret, "{input}; {read}");
     }
 }
 
 #[tokio::test]
 async fn echo_is_secret_after_a_failed_update_that_added_the_secret() {
-    let mut stack = Stack::created(MACHINE, &machine(json!("plain")), &live_machine("plain")).await;
-    stack.fails = true;
-    stack.update(&machine(secret("canary")), &live_machine("canary")).await;
+    let mut stack = Deployment::created(MACHINE, &machine(json!("plain")), &live_machine("plain")).await;
+    stack.aws().outcome = Outcome::FailsAfterEffect;
+    stack.update_to(&machine(secret("canary")), &live_machine("canary")).await;
     assert_hidden(&stack);
-    assert_hidden(stack.refresh(&live_machine("canary")).await);
+    assert_hidden(stack.refresh_to(&live_machine("canary")).await);
 }
 
 #[tokio::test]
 async fn echo_is_secret_if_only_an_earlier_create_had_the_secret() {
     let pending = json!({"create": "unread", "sent": {"definition": {"Comment": true}}});
-    let mut stack = Stack::new(MACHINE, state(json!({"__pending": pending}), json!({"roleArn": "r"})));
-    assert_hidden(stack.refresh(&live_machine("canary")).await);
+    let mut stack = Deployment::stored(MACHINE, state(json!({"__pending": pending}), json!({"roleArn": "r"})));
+    assert_hidden(stack.refresh_to(&live_machine("canary")).await);
 }
 
 #[tokio::test]
 async fn echo_is_plain_again_once_the_read_lacks_the_secret() {
     for read in ["canary", "plain"] {
-        let mut stack = Stack::created(MACHINE, &machine(secret("canary")), &live_machine("canary")).await;
-        stack.update(&machine(json!("plain")), &live_machine(read)).await;
+        let mut stack = Deployment::created(MACHINE, &machine(secret("canary")), &live_machine("canary")).await;
+        stack.update_to(&machine(json!("plain")), &live_machine(read)).await;
         assert_eq!(stack.state["definitionString"].is_secret(), read == "canary");
     }
 }

@@ -4,10 +4,9 @@ use provider::model::convert::to_cfn;
 use provider::model::place::Object;
 use serde_json::{Value as Json, json};
 
-use super::deployment::{Deployment, History, with};
 use super::resource;
-use super::stack::NOTHING;
 use super::values::props;
+use crate::support::deployment::{Deployment, History, NOTHING, with};
 
 const NAMES: [&str; 2] = ["searchString", "searchStringBase64"];
 /// A string under each of the names.
@@ -84,7 +83,7 @@ fn assert_lacks_secrets(printed: &str) {
 /// The debug format of a value omits its secrets.
 #[track_caller]
 fn assert_hidden(deployment: &Deployment) {
-    assert_lacks_secrets(&format!("{:?} {}", deployment.state, deployment.warnings()));
+    assert_lacks_secrets(&format!("{:?} {}", deployment.state, deployment.take_warnings()));
 }
 
 #[tokio::test]
@@ -145,7 +144,7 @@ async fn message_about_a_rotated_value_has_neither_encoding() {
 
             // The update warns, or stops at an entry of a nested list.
             let error = deployment.update(&program).await.err();
-            let printed = format!("{error:?} {}", deployment.warnings());
+            let printed = format!("{error:?} {}", deployment.take_warnings());
             assert!(printed.contains("[secret]"), "{printed}");
             assert_lacks_secrets(&printed);
         }

@@ -2,8 +2,8 @@
 
 use serde_json::{Value as Json, json};
 
-use super::deployment::{Deployment, History, with};
 use super::{json_of, outputs, resource};
+use crate::support::deployment::{Deployment, History, with};
 
 /// A model with `value` at a path, in which `*` is the only element of a list.
 fn nested(path: &str, value: Json) -> Json {

@@ -1,4 +1,4 @@
-//! The update after a failed write, and the status that AWS gives the resource. The tests with the engine cover every type.
+//! The update after a failed create, and the status that AWS gives the resource. The tests with the engine cover every type.
 
 use provider::lifecycle::Failure;
 use serde_json::{Value as Json, json};
@@ -59,18 +59,17 @@ async fn accepted_patch_completes_a_failed_create_only_if_the_status_recovers() 
 }
 
 #[tokio::test]
-async fn retry_of_a_removal_fails_too() {
-    let (old, new) = (json!({"name": "a", "description": "needed"}), json!({"name": "a"}));
-    let (mut record, cloud, _) = created("bedrockagentcore:PolicyEngine", &old, json!({}), Outcome::Succeeds).await;
-    cloud.with(|script| {
-        (script.outcome, script.made_by_update) = (Outcome::FailsAfterEffect, Some(json!({"Status": "UPDATE_FAILED"})));
-    });
-    for is_retry in [false, true] {
-        let error = record.update(&props(new.clone()), &cloud).await.unwrap_err().to_string();
-        assert_eq!(error.contains(FAILED), is_retry, "{error}");
+async fn other_spellings_count_after_a_failed_create_unless_they_describe_something_else() {
+    for (token, made, is_failed) in [
+        ("datazone:DataSource", json!({"Status": "FAILED_CREATION"}), true),
+        ("bedrock:KnowledgeBase", json!({"Status": "UPDATE_UNSUCCESSFUL"}), true),
+        ("securityhub:Connector", json!({"ConnectorStatus": "FAILED_TO_CONNECT"}), false),
+        ("odb:AutonomousDatabase", json!({"DatabaseManagementStatus": "FAILED_ENABLING"}), false),
+    ] {
+        let (mut record, cloud, _) = created(token, &json!({}), made, Outcome::FailsAfterEffect).await;
+        let result = record.update(&Map::new(), &cloud).await;
+        assert_eq!(result.err().map(|error| error.to_string().contains(FAILED)), is_failed.then_some(true), "{token}");
     }
-    record.update(&props(old), &cloud).await.unwrap();
-    assert_eq!(cloud.model()["Description"], "needed");
 }
 
 #[tokio::test]

@@ -2,7 +2,7 @@
 
 use serde_json::{Value as Json, json};
 
-use super::deployment::{Deployment, History, with};
+use crate::support::deployment::{Deployment, History, with};
 
 const HISTORIES: [History; 3] = [History::Created, History::Switched, History::Imported];
 

@@ -5,10 +5,9 @@ use provider::model::convert::to_cfn;
 use provider::model::place::Object;
 use serde_json::{Value as Json, json};
 
-use super::deployment::{Deployment, History, with};
 use super::resource;
-use super::stack::NOTHING;
 use super::values::props;
+use crate::support::deployment::{Deployment, History, NOTHING, with};
 
 const FIREWALLS: [&str; 2] = ["wafv2:WebAcl", "wafv2:RuleGroup"];
 
@@ -39,7 +38,7 @@ fn tagged(program: &Json) -> Json {
 
 /// The debug format of a value omits its secrets.
 fn in_clear(deployment: &Deployment) -> String {
-    format!("{:?} {}", deployment.state, deployment.warnings())
+    format!("{:?} {}", deployment.state, deployment.take_warnings())
 }
 
 async fn refusal(deployment: &mut Deployment, program: &Json) -> String {
@@ -72,7 +71,7 @@ async fn foreign_string_match_stays_in_one_encoding_and_stops_only_an_edit_of_th
             deployment.ignore_changes = Vec::from_iter(is_ignored.then(|| "rules".to_owned()));
             let expected = model(token, &tagged(&add(json!({"byteMatchStatement": sent}))));
             assert_eq!(deployment.update(&tagged(&program)).await.unwrap(), expected);
-            assert_eq!(deployment.warnings(), "");
+            assert_eq!(deployment.take_warnings(), "");
         }
     }
 }

@@ -3,9 +3,9 @@
 use serde_json::{Value as Json, json};
 
 use crate::known_types::served::Served;
-use crate::known_types::stack::{NOTHING, Stack};
 use crate::known_types::values::state;
 use crate::known_types::{patched, planned, resource};
+use crate::support::deployment::{Deployment, NOTHING};
 use crate::support::models;
 
 fn with(base: &Json, name: &str, value: Json) -> Json {
@@ -17,7 +17,7 @@ fn with(base: &Json, name: &str, value: Json) -> Json {
 #[test]
 fn a_part_of_the_identifier_replaces_unless_it_is_respelled() {
     let record = json!({ "hostedZoneId": "Z", "name": "*.example.com", "type": "A", "setIdentifier": "a", "ttl": "1" });
-    let stack = Stack::new("route53:RecordSet", state(record.clone(), record.clone()));
+    let stack = Deployment::stored("route53:RecordSet", state(record.clone(), record.clone()));
     for (name, value) in [("name", "b.example.com"), ("type", "AAAA"), ("setIdentifier", "b")] {
         assert_eq!(stack.plan(&with(&record, name, json!(value))), [format!("UpdateReplace {name}")]);
     }
@@ -54,7 +54,7 @@ async fn a_part_of_the_identifier_replaces_an_extension_resource() {
 fn a_change_of_the_nested_name_replaces() {
     let program = |input| json!({ "catalogId": "1", "databaseInput": input });
     let outputs = with(&program(json!({ "name": "sales" })), "databaseName", json!("sales"));
-    let stack = Stack::new("glue:Database", state(outputs, program(json!({ "name": "sales" }))));
+    let stack = Deployment::stored("glue:Database", state(outputs, program(json!({ "name": "sales" }))));
     assert_eq!(stack.plan(&program(json!({ "name": "orders" }))), ["UpdateReplace databaseInput.name"]);
     assert_eq!(stack.plan(&program(json!({ "name": "Sales" }))), NOTHING);
     let moved = with(&program(json!({})), "databaseName", json!("sales"));

@@ -4,9 +4,8 @@ use provider::lifecycle::{DiffRequest, Failure};
 use provider::state::checkpoint;
 use serde_json::{Value as Json, json};
 
-use super::deployment::{Deployment, History, with};
 use super::resource;
-use super::stack::NOTHING;
+use crate::support::deployment::{Deployment, History, NOTHING, with};
 use crate::support::fake_cloud::{Outcome, service_error};
 use crate::support::lifecycle::diff;
 use crate::support::values::{props, urn};
@@ -86,7 +85,7 @@ async fn a_new_entry_gets_its_value_and_the_others_keep_those_of_aws() {
             let program = (list.program)(&[("a", 2), ("b", 5), ("c", 7)]);
             let model = deployment.update(&program).await.unwrap();
             assert_eq!(model, (list.live)(&[("a", 1), ("b", number), ("c", 7)]), "{}", list.ignored);
-            assert_eq!(deployment.warnings(), "", "{}", list.ignored);
+            assert_eq!(deployment.take_warnings(), "", "{}", list.ignored);
             let passed = props((list.program)(&[("a", 1), ("b", 5), ("c", 7)]));
             assert_eq!(checkpoint::inputs(&deployment.state), Some(&passed));
             assert_eq!(deployment.plan(&program), NOTHING);
@@ -109,7 +108,7 @@ async fn a_value_that_the_engine_copies_to_another_entry_is_not_sent() {
             let mut deployment = list.deployed(&written, &[("a", 1), ("b", 400)]).await;
             let program = (list.program)(edit);
             assert_eq!(deployment.update(&program).await.unwrap(), (list.live)(expected), "{}", list.ignored);
-            let warnings = deployment.warnings();
+            let warnings = deployment.take_warnings();
             assert!(
                 warnings.contains("although the plan showed another")
                     && warnings.replace("\n  ", " ").lines().count() == 1,
@@ -126,7 +125,7 @@ async fn a_renamed_entry_stops_the_update_only_until_a_read_has_its_value() {
         let program = (list.program)(&[("a", 1), ("c", 5)]);
         let mut deployment = list.deployed(&[("a", 1), ("b", 5)], &[("a", 9), ("b", 5)]).await;
         assert_eq!(deployment.update(&program).await.unwrap(), (list.live)(&[("a", 9), ("c", 5)]));
-        assert_eq!(deployment.warnings(), "");
+        assert_eq!(deployment.take_warnings(), "");
 
         let mut deployment = list.deployed(&[("a", 1), ("b", 5)], &[("a", 1), ("b", 400)]).await;
         let Err(Failure::Refused { message, .. }) = deployment.update(&program).await else { panic!("{}", list.token) };
@@ -141,7 +140,7 @@ async fn a_renamed_entry_stops_the_update_only_until_a_read_has_its_value() {
         deployment.update(&with(&(list.program)(&[("a", 1), ("b", 5)]), &tags)).await.unwrap();
         deployment.update(&with(&program, &tags)).await.unwrap();
         assert!(
-            deployment.warnings().contains("does not keep its values that `ignoreChanges` lists"),
+            deployment.take_warnings().contains("does not keep its values that `ignoreChanges` lists"),
             "{}",
             list.token
         );
@@ -237,7 +236,7 @@ async fn an_ignored_secret_stays_marked_when_the_value_of_aws_is_sent() {
         json!([{"Key": "a", "Value": "canary"}, {"Key": "b", "Value": "first"}])
     );
     // `Debug` hides exactly the marked values.
-    assert!(!format!("{:?} {}", deployment.state, deployment.warnings()).contains("canary"));
+    assert!(!format!("{:?} {}", deployment.state, deployment.take_warnings()).contains("canary"));
 }
 
 #[tokio::test]
@@ -250,7 +249,10 @@ async fn an_ignored_value_in_a_policy_causes_no_warning() {
     deployment.ignore_changes = vec!["assumeRolePolicyDocument.Version".to_owned()];
     deployment.set("/AssumeRolePolicyDocument/Version", "2".into());
     let model = deployment.update(&json!({"assumeRolePolicyDocument": policy("1", "b")})).await.unwrap();
-    assert_eq!((model, deployment.warnings()), (json!({"AssumeRolePolicyDocument": policy("2", "b")}), String::new()));
+    assert_eq!(
+        (model, deployment.take_warnings()),
+        (json!({"AssumeRolePolicyDocument": policy("2", "b")}), String::new())
+    );
 }
 
 #[tokio::test]
@@ -267,7 +269,7 @@ async fn success_is_checked_against_the_ignored_values_of_the_last_patch() {
 
     let model = deployment.update(&(STRATEGY.program)(&[("a", 5), ("b", 1)])).await.unwrap();
     assert_eq!(model, (STRATEGY.live)(&[("a", 500), ("b", 1)]));
-    assert_eq!(deployment.warnings(), "");
+    assert_eq!(deployment.take_warnings(), "");
 }
 
 #[tokio::test]
@@ -295,7 +297,7 @@ async fn a_value_that_was_removed_in_aws_stays_out_of_a_resent_list() {
             let actions = &deployment.update(&program(priority)).await.unwrap()["Actions"];
             assert_eq!(actions[1], shifted, "{ignored} {priority}");
             assert_eq!(actions[0]["AuthenticateOidcConfig"]["ClientSecret"], "s");
-            assert_eq!(deployment.warnings(), "", "{ignored} {priority}");
+            assert_eq!(deployment.take_warnings(), "", "{ignored} {priority}");
         }
     }
 }

@@ -3,8 +3,8 @@
 use provider::lifecycle::Failure;
 use serde_json::{Value as Json, json};
 
-use super::deployment::{Deployment, History, with};
 use super::{json_of, outputs, resource};
+use crate::support::deployment::{Deployment, History, with};
 
 const GROUP: &str = "ec2:SecurityGroup";
 const ADDRESS: &str = "securityGroupIngress[0].cidrIp";

@@ -3,8 +3,7 @@
 use provider::state::checkpoint;
 use serde_json::{Value as Json, json};
 
-use super::deployment::{Deployment, History, with};
-use super::stack::NOTHING;
+use crate::support::deployment::{Deployment, History, NOTHING, with};
 use crate::support::values::props;
 
 struct Case {
@@ -75,14 +74,17 @@ async fn a_refresh_warns_and_plans_nothing_and_the_program_can_adopt_the_value()
             deployment.cloud.set(with(&live, &drift));
             for _ in 0..2 {
                 deployment.refresh().await;
-                assert!(deployment.warnings().starts_with(&format!("{path} changed in AWS")), "{token} {history:?}");
+                assert!(
+                    deployment.take_warnings().starts_with(&format!("{path} changed in AWS")),
+                    "{token} {history:?}"
+                );
                 assert_eq!(deployment.plan(&program), NOTHING, "{token} {history:?}");
             }
             let adopted = with(&program, &adoption);
             assert_eq!(deployment.plan(&adopted), NOTHING, "{token} {history:?}");
             deployment.update(&adopted).await.unwrap();
             deployment.refresh().await;
-            assert_eq!((deployment.warnings(), deployment.cloud.requests()), (String::new(), vec![]), "{token}");
+            assert_eq!((deployment.take_warnings(), deployment.cloud.requests()), (String::new(), vec![]), "{token}");
             // The way back is an edit.
             assert_eq!(deployment.diff(&program).replaces.len(), 1, "{token} {history:?}");
         }
@@ -130,7 +132,7 @@ async fn description_does_not_stand_for_an_arn_that_ends_in_it() {
         let mut deployment = Deployment::new(History::Created, token, &program, &live).await;
         deployment.cloud.set(json!({cfn_name: "arn:aws:s3:::reports"}));
         deployment.refresh().await;
-        assert!(deployment.warnings().starts_with(&format!("{name} changed in AWS")), "{token}");
+        assert!(deployment.take_warnings().starts_with(&format!("{name} changed in AWS")), "{token}");
         assert_eq!(deployment.plan(&program), NOTHING, "{token}");
     }
 }

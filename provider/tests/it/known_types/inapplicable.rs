@@ -3,9 +3,8 @@
 use provider::lifecycle::CreateRequest;
 use serde_json::{Value as Json, json};
 
-use super::deployment::{Deployment, History};
 use super::resource;
-use super::stack::NOTHING;
+use crate::support::deployment::{Deployment, History, NOTHING};
 use crate::support::fake_cloud::FakeCloud;
 use crate::support::lifecycle::create;
 use crate::support::values::{props, urn};

@@ -2,8 +2,8 @@
 
 use serde_json::{Value as Json, json};
 
-use super::deployment::{Deployment, History};
 use super::{json_of, outputs, resource};
+use crate::support::deployment::{Deployment, History};
 
 /// A list whose entries have no key, and a property that someone may set in one of them.
 struct List {
@@ -70,7 +70,7 @@ async fn foreign_value_survives_an_edit_of_every_entry_at_any_length() {
         expected.pointer_mut(list.pointer).unwrap()[7][list.foreign] = json!(true);
         let sent = deployment.update(&list.program(length, true)).await.unwrap();
         assert!(sent == expected, "{} {length}: {}", list.token, sent.pointer(list.pointer).unwrap()[7]);
-        assert_eq!(deployment.warnings(), "", "{} {length}", list.token);
+        assert_eq!(deployment.take_warnings(), "", "{} {length}", list.token);
     }
 }
 

@@ -3,8 +3,7 @@
 use provider::state::checkpoint;
 use serde_json::{Value as Json, json};
 
-use super::deployment::{Deployment, History, with};
-use super::stack::NOTHING;
+use crate::support::deployment::{Deployment, History, NOTHING, with};
 use crate::support::fake_cloud::Outcome;
 use crate::support::values::{props, val};
 
@@ -99,7 +98,7 @@ async fn an_unrelated_update_sends_the_programs_value() {
                 assert_eq!(deployment.preview(&program).await, "", "{}", case.token);
                 let model = deployment.update(&program).await.unwrap();
                 assert_eq!(model.pointer(case.pointer).unwrap(), "one", "{} {history:?}", case.token);
-                assert_eq!(deployment.warnings(), "", "{}", case.token);
+                assert_eq!(deployment.take_warnings(), "", "{}", case.token);
             }
         }
     }
@@ -116,7 +115,7 @@ async fn a_mask_that_was_recorded_as_a_spelling_is_not_sent() {
     let program = with(&(case.program)(secret("one"), "1"), &json!({"tags": [{"key": "a", "value": "b"}]}));
     assert_eq!(deployment.update(&program).await.unwrap()["Parameters"]["Password"], "one");
     deployment.refresh().await;
-    assert_eq!((deployment.plan(&program), deployment.warnings()), (vec![], String::new()));
+    assert_eq!((deployment.plan(&program), deployment.take_warnings()), (vec![], String::new()));
 }
 
 #[tokio::test]
@@ -126,7 +125,7 @@ async fn a_rotated_secret_causes_no_warning_and_no_drift() {
         let program = (case.program)(secret("two"), "1");
         assert_eq!(deployment.update(&program).await.unwrap().pointer(case.pointer).unwrap(), "two");
         deployment.refresh().await;
-        assert_eq!((deployment.plan(&program), deployment.warnings()), (vec![], String::new()), "{}", case.token);
+        assert_eq!((deployment.plan(&program), deployment.take_warnings()), (vec![], String::new()), "{}", case.token);
         assert!(!format!("{:?}", deployment.state).contains("two"), "{}", case.token);
     }
 }
@@ -153,7 +152,7 @@ async fn an_import_records_no_mask_and_the_preview_asks_for_the_value() {
             json!({"stages": [{"name": "source", "actions": [{"name": "get", "configuration": {"Repo": "s"}}]}]}),
         ),
     ] {
-        let mut deployment = Deployment::import(case.token, &case.live).await;
+        let mut deployment = Deployment::imported(case.token, &case.live).await;
         let imported = super::json_of(checkpoint::inputs(&deployment.state).unwrap().clone());
         assert!(!imported.to_string().contains("****"), "{imported}");
         deployment.refresh().await;
@@ -169,8 +168,8 @@ async fn an_import_records_no_mask_and_the_preview_asks_for_the_value() {
 #[tokio::test]
 async fn a_mask_that_an_earlier_import_printed_is_named() {
     let case = stack();
-    let mut deployment = Deployment::import(case.token, &case.live).await;
-    checkpoint::put(&mut deployment.state, props((case.program)("****".into(), "1")));
+    let mut deployment = Deployment::imported(case.token, &case.live).await;
+    deployment.store_inputs((case.program)("****".into(), "1"));
     assert!(deployment.preview(&(case.program)("****".into(), "2")).await.contains("overwrite parameters.Password"));
 }
 
@@ -178,7 +177,7 @@ async fn a_mask_that_an_earlier_import_printed_is_named() {
 async fn a_masked_create_only_value_does_not_replace_an_import() {
     let live = json!({"TopicArn": "t", "Protocol": "https", "Endpoint": "https://u:****@example.com/in"});
     let program = json!({"topicArn": "t", "protocol": "https", "endpoint": secret("https://u:pw@example.com/in")});
-    let mut deployment = Deployment::import("sns:Subscription", &live).await;
+    let mut deployment = Deployment::imported("sns:Subscription", &live).await;
     assert_eq!(deployment.plan(&program), NOTHING);
     deployment.update(&program).await.unwrap();
     assert_eq!(deployment.cloud.requests(), []);

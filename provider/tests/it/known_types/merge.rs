@@ -4,7 +4,7 @@ use provider::lifecycle::Failure;
 use serde_json::{Value as Json, json};
 use value::{Map, Value};
 
-use super::deployment::{Deployment, History};
+use crate::support::deployment::{Deployment, History};
 use crate::support::values::props;
 
 #[tokio::test]
@@ -248,7 +248,7 @@ async fn a_value_of_unknown_origin_goes_once_aws_refuses_it() {
             assert_eq!(deployment.update(&new).await.unwrap(), expected, "{token} {history:?}");
             assert_eq!(deployment.cloud.requests().len(), 2);
             assert_eq!(
-                deployment.warnings(),
+                deployment.take_warnings(),
                 format!(
                     "AWS rejected the update with a message that mentions or may concern {path}, which the program \
                      does not set.\n  \
@@ -288,7 +288,7 @@ async fn other_failures_are_not_retried() {
         deployment.refuse(code, message);
         let failure = deployment.update(&scaling(8, 4)).await.unwrap_err();
         assert!(matches!(&failure, Failure::Refused { message: text, .. } if text.contains(message)), "{failure:?}");
-        assert_eq!((deployment.cloud.requests().len(), deployment.warnings()), (1, String::new()));
+        assert_eq!((deployment.cloud.requests().len(), deployment.take_warnings()), (1, String::new()));
     }
 }
 

@@ -7,8 +7,8 @@ use serde_json::{Value as Json, json};
 use value::Value;
 
 use crate::known_types::resource;
-use crate::known_types::stack::{NOTHING, Stack};
 use crate::known_types::values::{props, urn, val};
+use crate::support::deployment::{Deployment, NOTHING};
 use crate::support::lifecycle::check;
 
 fn name_with(resource: Resource, logical: &str, (olds, news): (Json, Json)) -> Option<Value> {
@@ -128,9 +128,9 @@ async fn name_that_is_excluded_or_given_in_a_nested_property_is_not_generated() 
         let mut named = program.clone();
         named[resource(token).auto_name().unwrap().property] = "web-dd5306f".into();
         for inputs in [&named, &program] {
-            let mut stack = Stack::created(token, inputs, &live).await;
+            let mut stack = Deployment::created(token, inputs, &live).await;
             assert_eq!(stack.check(&program).inputs, props(inputs.clone()), "{token}");
-            assert_eq!(stack.refresh(&live).await.plan(&program), NOTHING, "{token}");
+            assert_eq!(stack.refresh_to(&live).await.plan(&program), NOTHING, "{token}");
         }
     }
     assert_eq!(name("xray:SamplingRule", "web", json!({}), json!({ "samplingRule": "$unknown" })), None);

@@ -2,9 +2,8 @@
 
 use serde_json::{Value as Json, json};
 
-use super::deployment::{Deployment, History, with};
-use super::stack::NOTHING;
 use super::{json_of, outputs, resource};
+use crate::support::deployment::{Deployment, History, NOTHING, with};
 
 /// A list or map of a type. Its entries are written as `a=1 b=2`.
 #[derive(Debug, Clone, Copy)]
@@ -51,7 +50,7 @@ impl Entries {
         deployment.cloud.with(|script| script.dictated = Some(self.model(after)));
         deployment.update(&self.program(program)).await.unwrap();
         deployment.cloud.with(|script| script.dictated = None);
-        deployment.warnings()
+        deployment.take_warnings()
     }
 
     /// The number of changes that `program` plans after a refresh that reads `live`.
@@ -74,7 +73,7 @@ async fn new_attribute_is_no_drift_until_its_value_changes() {
             {
                 assert_eq!(list.drift(&mut deployment, program, live).await, changes, "{list:?} {history:?} {live}");
             }
-            assert_eq!(deployment.warnings(), "");
+            assert_eq!(deployment.take_warnings(), "");
         }
     }
 }
@@ -170,6 +169,6 @@ async fn new_key_of_any_other_list_is_reported() {
         let mut deployment = list.deploy(History::Created, "a=1", "x=0 a=1").await;
         let changes = list.drift(&mut deployment, "a=1", "x=0 a=1 custom:role=admin").await;
         // A user's attributes are create-only, so their drift is a warning.
-        assert!(changes > 0 || deployment.warnings().contains("userAttributes"), "{list:?}");
+        assert!(changes > 0 || deployment.take_warnings().contains("userAttributes"), "{list:?}");
     }
 }

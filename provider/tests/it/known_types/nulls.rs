@@ -2,12 +2,11 @@
 
 use provider::lifecycle::DiffResult;
 use serde_json::{Value as Json, json};
-use value::Map;
 
 use crate::known_types::json_of;
 use crate::known_types::served::Served;
-use crate::known_types::stack::{NOTHING, Stack};
 use crate::known_types::values::state;
+use crate::support::deployment::{Deployment, NOTHING};
 
 fn rule(codes: &Json) -> (Json, Json) {
     let pattern = json!({ "detail": { "errorCode": codes } });
@@ -94,24 +93,24 @@ async fn null_properties_of_a_readable_document_are_patched_and_refreshed() {
 async fn nulls_that_only_one_side_has_are_not_drift() {
     let ((plain, plain_live), (null, null_live)) = (model(&json!({ "a": 1 })), model(&json!({ "a": 1, "b": null })));
     // The Go provider left nulls out of its outputs.
-    let mut stack = Stack::new("apigateway:Model", state(plain.clone(), plain.clone()));
-    assert_eq!(stack.refresh(&null_live).await.diff(&plain), DiffResult::default());
+    let mut stack = Deployment::stored("apigateway:Model", state(plain.clone(), plain.clone()));
+    assert_eq!(stack.refresh_to(&null_live).await.diff(&plain), DiffResult::default());
     // AWS does not return the null.
-    let mut stack = Stack::created("apigateway:Model", &null, &plain_live).await;
-    assert_eq!(stack.refresh(&plain_live).await.diff(&null), DiffResult::default());
+    let mut stack = Deployment::created("apigateway:Model", &null, &plain_live).await;
+    assert_eq!(stack.refresh_to(&plain_live).await.diff(&null), DiffResult::default());
 }
 
 #[tokio::test]
 async fn a_null_that_an_earlier_provider_dropped_does_not_replace() {
     let program = |settings| json!({ "name": "c", "securityConfiguration": settings });
     let old = program(json!({ "a": [1], "b": {} }));
-    let stack = Stack::new("emr:SecurityConfiguration", state(old.clone(), old));
+    let stack = Deployment::stored("emr:SecurityConfiguration", state(old.clone(), old));
     let diff = stack.diff(&program(json!({ "a": [1, null], "b": { "c": null } })));
     assert!(diff.detailed.is_empty() && !diff.record_only, "{diff:?}");
     assert!(diff.warnings[0].contains("without the nulls in securityConfiguration"), "{diff:?}");
 
     let old = program(json!({ "a": null }));
-    let stack = Stack::new("emr:SecurityConfiguration", state(old.clone(), old));
+    let stack = Deployment::stored("emr:SecurityConfiguration", state(old.clone(), old));
     assert_eq!(stack.plan(&program(json!({}))), ["DeleteReplace securityConfiguration.a"]);
 }
 
@@ -137,7 +136,7 @@ fn nulls_that_mean_unset_are_removed() {
             json!({ "filterPolicy": { "a": [null] }, "deliveryPolicy": {} }),
         ),
     ] {
-        let mut inputs = Stack::new(token, Map::new()).check(&program).inputs;
+        let mut inputs = Deployment::undeployed(token).check(&program).inputs;
         inputs.retain(|name, _| program.get(name).is_some());
         assert_eq!(json_of(inputs), expected, "{token}");
     }

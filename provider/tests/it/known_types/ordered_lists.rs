@@ -3,9 +3,8 @@
 use metadata::view::{Resource, Type};
 use serde_json::{Value as Json, json};
 
-use super::deployment::{Deployment, History};
-use super::stack::NOTHING;
 use super::{json_of, outputs};
+use crate::support::deployment::{Deployment, History, NOTHING};
 
 struct List {
     resource: Resource,
@@ -160,7 +159,7 @@ async fn command_that_the_handler_reads_into_a_set_does_not_drift() {
     for (written, read, edited) in [("npm run start", "start npm run", "npm run test"), ("sh -c a", "a -c sh", "sh a")]
     {
         let (program, read) = (list.program(&model(written)), model(read));
-        let imported = Deployment::import("lightsail:Container", &read).await;
+        let imported = Deployment::imported("lightsail:Container", &read).await;
         let switched = Deployment::new(History::Switched, "lightsail:Container", &program, &read).await;
 
         for mut deployment in [imported, switched] {

@@ -3,7 +3,7 @@
 use provider::lifecycle::{Code, Failure};
 use serde_json::{Value as Json, json};
 
-use super::deployment::{Deployment, History};
+use crate::support::deployment::{Deployment, History};
 
 const LIMIT: usize = 262_144;
 const TOO_LONG: &str = "1 validation error detected: Value at 'patchDocument' failed to satisfy constraint: Member \

@@ -2,11 +2,10 @@
 
 use provider::lifecycle::DiffRequest;
 use serde_json::{Value as Json, json};
-use value::Map;
 
-use crate::known_types::stack::{NOTHING, Stack};
 use crate::known_types::values::{props, state, urn};
 use crate::known_types::{json_of, patched, planned, refreshed, resource};
+use crate::support::deployment::{Deployment, NOTHING};
 use crate::support::lifecycle::diff;
 
 fn deletes_first(token: &str, old: &Json, change: Json) -> bool {
@@ -104,7 +103,7 @@ async fn only_the_encoding_that_the_program_gives_is_sent() {
             );
         }
     }
-    let imported = Stack::imported("wafv2:WebAcl", &live).await.inputs();
+    let imported = Deployment::imported("wafv2:WebAcl", &live).await.inputs();
     assert_eq!(json_of(imported), json!({ "rules": [rule("a", json!({ "searchString": "/admin" }))] }));
 }
 
@@ -137,8 +136,8 @@ async fn addresses_and_prefix_list_entries_are_sets() {
     ] {
         let entry = |side: usize| move |n| keys.map_or(json!(range(n)), |keys| json!({ keys[side]: range(n) }));
         let program = |first| json!({ list: (first..=1000).map(entry(0)).collect::<Json>() });
-        let mut stack = Stack::new(token, state(program(1), program(1)));
-        stack.refresh(&json!({ live_list: (1..=1000).rev().map(entry(1)).collect::<Json>() })).await;
+        let mut stack = Deployment::stored(token, state(program(1), program(1)));
+        stack.refresh_to(&json!({ live_list: (1..=1000).rev().map(entry(1)).collect::<Json>() })).await;
         assert_eq!(stack.plan(&program(1)), NOTHING);
         assert_eq!(stack.plan(&program(0)), [format!("Add {list}[0]")]);
     }
@@ -150,7 +149,7 @@ fn one_new_policy_statement_or_action_is_one_change() {
         let statement = |n| json!({ "Effect": "Allow", "Action": action, "Resource": format!("r{n}") });
         json!({ "policyDocument": { "Statement": (first..=50).map(statement).collect::<Json>() } })
     };
-    let plan = |old: Json, new: Json| Stack::new("iam:ManagedPolicy", state(old.clone(), old)).plan(&new);
+    let plan = |old: Json, new: Json| Deployment::stored("iam:ManagedPolicy", state(old.clone(), old)).plan(&new);
     assert_eq!(plan(policy(1, json!("a")), policy(0, json!(["a"]))), ["Add policyDocument.Statement[0]"]);
     assert_eq!(plan(policy(0, json!("a")), policy(1, json!("a"))), ["Delete policyDocument.Statement[0]"]);
     let (old, new) = (policy(50, json!(["b", "c"])), policy(50, json!(["a", "b", "c"])));
@@ -178,7 +177,7 @@ fn long_lists_are_matched_like_short_ones() {
 fn check_warns_about_a_desired_state_above_the_limit() {
     let warnings = |body: String| {
         let program = json!({ "dashboardName": "$unknown", "dashboardBody": { "$secret": body } });
-        Stack::new("cloudwatch:Dashboard", Map::new()).check(&program).warnings
+        Deployment::undeployed("cloudwatch:Dashboard").check(&program).warnings
     };
     assert_eq!(warnings("é".repeat(260_000)), NOTHING);
     for body in ["x".repeat(270_000), "\"".repeat(135_000)] {

@@ -2,9 +2,9 @@
 
 use serde_json::{Value as Json, json};
 
-use super::deployment::{Deployment, History};
 use super::resource;
 use super::values::val;
+use crate::support::deployment::{Deployment, History};
 
 const DATABASE: &str = "rds:DbInstance";
 const NAME: &str = "dbInstanceIdentifier";
@@ -21,7 +21,7 @@ async fn unchanged_identifier_keeps_its_stored_form() {
             Deployment::new(History::Created, token, &json!({name: "Orders"}), &live).await,
             // The Go provider's refresh has copied the read to the inputs.
             Deployment::new(History::Switched, token, &json!({name: "orders"}), &live).await,
-            Deployment::import(token, &live).await,
+            Deployment::imported(token, &live).await,
         ] {
             let program = json!({name: "Orders", "tags": [{"key": "team", "value": "a"}]});
             assert_eq!(deployment.predicted(&program).await[name], val(json!("orders")), "{token}");

@@ -2,7 +2,7 @@
 
 use serde_json::{Value as Json, json};
 
-use super::deployment::{Deployment, History, with};
+use crate::support::deployment::{Deployment, History, with};
 
 const HISTORIES: [History; 3] = [History::Created, History::Switched, History::Imported];
 const REFUSAL: &str = "Service com.amazonaws.vpce.eu-central-1.vpce-svc-1 only supports the full-access endpoint policy. \
@@ -52,7 +52,7 @@ async fn a_refused_default_policy_goes_in_the_second_attempt() {
         assert_eq!(endpoint.update(&program(true)).await.unwrap(), model(true, &Json::Null), "{history:?}");
         let patches = endpoint.cloud.patches();
         assert!(patches.len() == 2 && !patches[0].to_string().contains("PolicyDocument"), "{patches:?}");
-        let warnings = endpoint.warnings();
+        let warnings = endpoint.take_warnings();
         assert!(warnings.contains("policyDocument, which the program does not set"), "{warnings}");
         assert_eq!(warnings.matches("policyDocument").count(), 1, "{warnings}");
 
@@ -63,12 +63,12 @@ async fn a_refused_default_policy_goes_in_the_second_attempt() {
 
 #[tokio::test]
 async fn the_update_that_takes_over_an_import_drops_only_the_default_policy() {
-    let mut endpoint = Deployment::import("ec2:VpcEndpoint", &model(false, &full_access())).await;
+    let mut endpoint = Deployment::imported("ec2:VpcEndpoint", &model(false, &full_access())).await;
     endpoint.refuse("GeneralServiceException", REFUSAL);
     assert_eq!(endpoint.update(&program(true)).await.unwrap(), model(true, &Json::Null));
 
     let restricted = model(false, &policy(json!({"Action": "sqs:SendMessage"})));
-    assert_no_second_attempt(Deployment::import("ec2:VpcEndpoint", &restricted).await, &program(true), REFUSAL).await;
+    assert_no_second_attempt(Deployment::imported("ec2:VpcEndpoint", &restricted).await, &program(true), REFUSAL).await;
 }
 
 #[tokio::test]
@@ -76,7 +76,7 @@ async fn the_first_attempt_keeps_the_default_policy() {
     for history in HISTORIES {
         let mut endpoint = endpoint(history, &full_access()).await;
         assert_eq!(endpoint.update(&program(true)).await.unwrap(), model(true, &full_access()), "{history:?}");
-        assert_eq!((endpoint.cloud.patches().len(), endpoint.warnings()), (1, String::new()));
+        assert_eq!((endpoint.cloud.patches().len(), endpoint.take_warnings()), (1, String::new()));
     }
 }
 
@@ -140,7 +140,7 @@ async fn only_a_delivery_to_a_bucket_keeps_its_s3_settings() {
             }
         }
 
-        let imported = Deployment::import("logs:Delivery", &live).await;
+        let imported = Deployment::imported("logs:Delivery", &live).await;
         let inputs = provider::state::checkpoint::inputs(&imported.state).unwrap();
         assert_eq!(inputs.contains_key("s3SuffixPath"), stays, "{destination}");
         assert!(stays || !inputs.contains_key("s3EnableHiveCompatiblePath"), "{destination}");

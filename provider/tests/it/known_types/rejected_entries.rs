@@ -2,9 +2,8 @@
 
 use serde_json::{Value as Json, json};
 
-use super::deployment::{Deployment, History, with};
 use super::served::Served;
-use super::stack::NOTHING;
+use crate::support::deployment::{Deployment, History, NOTHING, with};
 
 const HISTORIES: [History; 3] = [History::Created, History::Switched, History::Imported];
 const DOMAIN: &str = "opensearchservice:Domain";
@@ -40,7 +39,7 @@ async fn an_option_goes_only_while_it_is_unwritten_and_off() {
                     domain(size, sent),
                     "{history:?} {options}"
                 );
-                assert_eq!(deployment.warnings(), "", "{history:?} {options}");
+                assert_eq!(deployment.take_warnings(), "", "{history:?} {options}");
             }
         }
     }
@@ -83,8 +82,8 @@ async fn a_new_feature_stops_an_edit_of_the_list_only_if_it_is_enabled() {
 #[tokio::test]
 async fn an_imported_option_that_is_on_is_compared_like_any_other() {
     let program = json!({"ebsOptions": {"volumeSize": 10}, "advancedOptions": {"own": "1", "other": "false"}});
-    assert_eq!(Deployment::import(DOMAIN, &domain(10, Some("false"))).await.plan(&program), NOTHING);
-    let plan = Deployment::import(DOMAIN, &domain(10, Some("true"))).await.plan(&program);
+    assert_eq!(Deployment::imported(DOMAIN, &domain(10, Some("false"))).await.plan(&program), NOTHING);
+    let plan = Deployment::imported(DOMAIN, &domain(10, Some("true"))).await.plan(&program);
     assert_eq!(plan, [format!("Delete advancedOptions.{OPTION}")]);
 }
 

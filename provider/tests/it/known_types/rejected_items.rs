@@ -2,8 +2,7 @@
 
 use serde_json::{Value as Json, json};
 
-use super::deployment::{Deployment, History, with};
-use super::stack::NOTHING;
+use crate::support::deployment::{Deployment, History, NOTHING, with};
 
 const TARGET: &str = "bedrockagentcore:GatewayTarget";
 const HEADER: &str = "x-amzn-bedrock-agentcore-policy-session-id";
@@ -39,7 +38,7 @@ async fn header_goes_with_whatever_it_leaves_empty() {
                     (&json!("b"), &sent),
                     "{history:?}"
                 );
-                assert_eq!(target.warnings(), "", "{history:?} {metadata}");
+                assert_eq!(target.take_warnings(), "", "{history:?} {metadata}");
             }
         }
     }
@@ -49,7 +48,7 @@ async fn header_goes_with_whatever_it_leaves_empty() {
 async fn header_that_an_import_has_copied_into_the_program_goes_too() {
     let metadata = json!({"AllowedRequestHeaders": ["x-a", HEADER]});
     let program = listing(&["x-a", HEADER]);
-    let mut target = Deployment::import(TARGET, &live(&metadata)).await;
+    let mut target = Deployment::imported(TARGET, &live(&metadata)).await;
     assert_eq!(target.plan(&program), NOTHING);
 
     let model = target.update(&with(&program, &json!({"description": "b"}))).await.unwrap();

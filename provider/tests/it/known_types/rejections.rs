@@ -2,9 +2,8 @@
 
 use serde_json::{Value as Json, json};
 
-use super::deployment::{Deployment, History};
-use super::stack::NOTHING;
 use super::{planned, resource};
+use crate::support::deployment::{Deployment, History, NOTHING};
 
 fn warnings(token: &str, old: Json, new: Json, live: Json) -> String {
     let plan = planned(resource(token), &old, &new, &live);
@@ -159,7 +158,7 @@ async fn public_key_can_change_only_its_comment_and_final_newline() {
         ("comment", "b", false),
         ("encodedKey", "a\nb", false),
     ] {
-        let mut key = Deployment::import("cloudfront:PublicKey", &live).await;
+        let mut key = Deployment::imported("cloudfront:PublicKey", &live).await;
         let mut program =
             json!({"publicKeyConfig": {"callerReference": "a", "comment": "new", "encodedKey": "a\nb", "name": "a"}});
         program["publicKeyConfig"][name] = value.into();

@@ -2,8 +2,8 @@
 
 use serde_json::{Value as Json, json};
 
-use super::deployment::{Deployment, History, with};
 use super::{json_of, outputs, resource};
+use crate::support::deployment::{Deployment, History, with};
 
 const FIREWALL: &str = "route53resolver:FirewallRuleGroup";
 const TRUST: Option<&str> = Some("TRUST_REDIRECTION_DOMAIN");
@@ -14,7 +14,7 @@ async fn warnings(token: &'static str, old: &Json, new: &Json, read: &Json) -> S
     let mut deployment = Deployment::new(History::Created, token, &program(old), old).await;
     deployment.cloud.with(|script| script.dictated = Some(read.clone()));
     deployment.update(&program(new)).await.unwrap();
-    deployment.warnings()
+    deployment.take_warnings()
 }
 
 fn rules(entries: &[(&str, Option<&str>)]) -> Json {

@@ -3,8 +3,8 @@
 use provider::lifecycle::Failure;
 use serde_json::{Value as Json, json};
 
-use super::deployment::{Deployment, History, with};
 use super::values::props;
+use crate::support::deployment::{Deployment, History, with};
 use crate::support::fake_cloud::service_error;
 
 async fn assert_redacted(deployment: &mut Deployment, program: &Json, is_applied: bool) {

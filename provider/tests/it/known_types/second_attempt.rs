@@ -2,7 +2,7 @@
 
 use serde_json::{Value as Json, json};
 
-use super::deployment::{Deployment, History, with};
+use crate::support::deployment::{Deployment, History, with};
 
 /// A refused update. `edit` is a merge patch of the program.
 struct Case {

@@ -2,8 +2,8 @@
 
 use serde_json::{Value as Json, json};
 
-use super::stack::{NOTHING, Stack};
 use super::{patched, resource};
+use crate::support::deployment::{Deployment, NOTHING};
 
 const TEMPLATE: &str = r#"{"StartAt":"A","States":{"A":{"Type":"Task","Resource":"${fn}","End":true}}}"#;
 
@@ -17,19 +17,19 @@ fn live(function: &str) -> Json {
 
 #[tokio::test]
 async fn changed_substitution_sends_the_template_and_leaves_no_drift() {
-    let mut stack = Stack::created("stepfunctions:StateMachine", &program("one"), &live("one")).await;
-    assert_eq!(stack.refresh(&live("one")).await.plan(&program("two")), ["Update definitionSubstitutions.fn"]);
+    let mut stack = Deployment::created("stepfunctions:StateMachine", &program("one"), &live("one")).await;
+    assert_eq!(stack.refresh_to(&live("one")).await.plan(&program("two")), ["Update definitionSubstitutions.fn"]);
     assert_eq!(
-        stack.update(&program("two"), &live("two")).await,
+        stack.update_to(&program("two"), &live("two")).await,
         json!([
             {"op": "replace", "path": "/DefinitionString", "value": TEMPLATE},
             {"op": "add", "path": "/DefinitionSubstitutions", "value": {"fn": "two"}},
         ])
     );
     assert_eq!(stack.warnings(), "");
-    assert_eq!(stack.refresh(&live("two")).await.plan(&program("two")), NOTHING);
+    assert_eq!(stack.refresh_to(&live("two")).await.plan(&program("two")), NOTHING);
     // A return to the earlier expansion is drift.
-    assert_ne!(stack.refresh(&live("one")).await.plan(&program("two")), NOTHING);
+    assert_ne!(stack.refresh_to(&live("one")).await.plan(&program("two")), NOTHING);
 }
 
 #[test]

@@ -1,11 +1,9 @@
 //! Entries that AWS still returns after an update has removed them.
 
-use provider::state::checkpoint;
 use serde_json::json;
 
-use super::deployment::{Deployment, History};
 use super::new_attributes::{BALANCER, Entries, GROUP, LISTENER, POOL};
-use super::values::props;
+use crate::support::deployment::{Deployment, History};
 
 const OPTIONS: Entries = Entries { token: "opensearchservice:Domain", path: "AdvancedOptions", fields: None };
 const DETAILS: Entries = Entries { token: "cognito:UserPoolIdentityProvider", path: "ProviderDetails", fields: None };
@@ -109,7 +107,7 @@ async fn warning_names_the_keys_that_the_go_provider_did_not_store_unless_they_a
         ] {
             let mut deployment = entries.deploy(History::Switched, "a=1", live).await;
             // Its refresh stores an empty object for an entry that the program lacks.
-            checkpoint::put(&mut deployment.state, props(json!({name: [{}, second, {"key": "a", "value": "1"}]})));
+            deployment.store_inputs(json!({name: [{}, second, {"key": "a", "value": "1"}]}));
 
             let warnings = entries.update(&mut deployment, "a=1", live).await;
             assert!(warnings.contains(&format!(r#"remove: "x", {label}."#)), "{entries:?}: {warnings}");

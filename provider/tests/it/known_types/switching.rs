@@ -5,8 +5,8 @@ use provider::lifecycle::{CheckRequest, CheckResult, Settings};
 use provider::state::checkpoint;
 
 use super::served::Served;
-use super::stack::NOTHING;
 use super::*;
+use crate::support::deployment::NOTHING;
 use crate::support::lifecycle::{check, embedded_schema};
 use crate::support::samples::samples_of;
 

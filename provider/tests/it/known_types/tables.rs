@@ -2,8 +2,8 @@
 
 use serde_json::{Value as Json, json};
 
-use super::stack::Stack;
 use super::{json_of, outputs};
+use crate::support::deployment::Deployment;
 
 fn table(text: &str) -> Json {
     serde_saphyr::from_str(text).unwrap()
@@ -18,7 +18,7 @@ fn complaints(cfn_type: &Json, path: &str, value: Json) -> Vec<String> {
     let resource = generated::resource_by_cfn(cfn_type.as_str().unwrap()).unwrap();
     let model =
         path.rsplit('/').fold(value, |value, name| if name == "*" { json!([value]) } else { json!({name: value}) });
-    let stack = Stack::new(resource.token().trim_start_matches("aws-native:"), value::Map::new());
+    let stack = Deployment::undeployed(resource.token().trim_start_matches("aws-native:"));
     let result = stack.check(&json_of(outputs(resource, &model)));
     let failures = result.failures.iter().map(|failure| format!("{}: {}", failure.property, failure.reason));
     // The other inputs of the resource are missing, so only a message that starts with the path counts.
@@ -64,7 +64,7 @@ fn every_value_passes_check() {
 #[test]
 fn delete_option_of_the_classic_provider_is_rejected_with_the_effect_of_a_delete() {
     let reason = |token: &str, name: &str| {
-        let result = Stack::new(token, value::Map::new()).check(&json!({name: "x"}));
+        let result = Deployment::undeployed(token).check(&json!({name: "x"}));
         result.failures.iter().find(|failure| failure.property == name).map(|failure| failure.reason.clone())
     };
     for (token, name, effect) in [

@@ -2,8 +2,8 @@
 
 use serde_json::{Value as Json, json};
 
-use super::deployment::{Deployment, History, with};
 use super::{json_of, outputs, resource};
+use crate::support::deployment::{Deployment, History, with};
 
 const HISTORIES: [History; 3] = [History::Created, History::Switched, History::Imported];
 
@@ -104,7 +104,6 @@ async fn a_value_that_only_a_create_takes_warns_when_it_changes() {
         ("mediapackage:OriginEndpoint", "ChannelId", json!("a"), json!("b"), may_fail),
         ("mediapackagev2:OriginEndpoint", "ContainerType", json!("TS"), json!("CMAF"), may_fail),
         ("networkfirewall:Firewall", "TransitGatewayId", json!("tgw-a"), json!("tgw-b"), may_fail),
-        ("vpclattice:ResourceGateway", "ResourceConfigDnsResolution", json!("PUBLIC"), json!("IN_VPC"), may_fail),
         ("wafv2:RuleGroup", "Capacity", json!(10), json!(20), may_fail),
     ] {
         let [old, new] = [old, new].map(|value| with(&json!({}), &json!({name: value})));
@@ -116,6 +115,11 @@ async fn a_value_that_only_a_create_takes_warns_when_it_changes() {
         ("appsync:GraphQlApi", json!({"Visibility": "GLOBAL"}), json!({"Visibility": "GLOBAL", "XrayEnabled": true})),
         ("batch:JobQueue", json!({"SchedulingPolicyArn": "arn:a"}), json!({"SchedulingPolicyArn": "arn:b"})),
         ("cloudtrail:EventDataStore", json!({}), json!({"KmsKeyId": "alias/a"})),
+        (
+            "vpclattice:ResourceGateway",
+            json!({"ResourceConfigDnsResolution": "PUBLIC"}),
+            json!({"ResourceConfigDnsResolution": "IN_VPC"}),
+        ),
     ] {
         assert_eq!(warnings(token, &old, &new).await, "", "{token}");
     }

@@ -2,8 +2,7 @@
 
 use serde_json::{Value as Json, json};
 
-use super::deployment::{Deployment, History, with};
-use super::stack::NOTHING;
+use crate::support::deployment::{Deployment, History, NOTHING, with};
 use crate::support::fake_cloud::Outcome;
 
 #[tokio::test]
@@ -144,7 +143,7 @@ async fn an_object_whose_removal_is_refused_stays_whole() {
             deployment.update(&rest).await.unwrap();
             assert_eq!(with(&deployment.model(), &json!({"Tags": null})), live, "{token}");
             assert_eq!(deployment.model().get("Tags").is_some(), rest != json!({}), "{token}");
-            assert!(deployment.warnings().contains(&format!("rejected the removal of {name}, so")), "{token}");
+            assert!(deployment.take_warnings().contains(&format!("rejected the removal of {name}, so")), "{token}");
         }
     }
 }

@@ -1,14 +1,12 @@
 //! Tags and list entries that neither the old nor the new program has.
 
 use provider::lifecycle::Failure;
-use provider::state::checkpoint;
 use serde_json::{Value as Json, json};
 use value::Value;
 
-use super::deployment::{Deployment, History, with};
-use super::stack::NOTHING;
+use crate::support::deployment::{Deployment, History, NOTHING, with};
 use crate::support::fake_cloud::Outcome;
-use crate::support::values::{props, urn};
+use crate::support::values::urn;
 
 fn add(deployment: &Deployment, pointer: &str, entry: Json) {
     deployment.cloud.with(|script| {
@@ -33,9 +31,9 @@ async fn a_tag_that_a_service_needs_is_never_removed() {
         add(&deployment, "/Tags", json!({"Key": key, "Value": ""}));
         assert_eq!(deployment.update(&program("b")).await.unwrap()["Tags"], read_tags(&[("team", "b"), (key, "")]));
         deployment.refresh().await;
-        assert_eq!((deployment.plan(&program("b")), deployment.warnings()), (vec![], String::new()));
+        assert_eq!((deployment.plan(&program("b")), deployment.take_warnings()), (vec![], String::new()));
         // The Go provider's refresh puts it into the inputs.
-        checkpoint::put(&mut deployment.state, props(json!({"tags": tags(&[("team", "b"), (key, "")])})));
+        deployment.store_inputs(json!({"tags": tags(&[("team", "b"), (key, "")])}));
         assert_eq!(deployment.plan(&program("b")), NOTHING);
         assert_eq!(deployment.update(&json!({})).await.unwrap()["Tags"], read_tags(&[(key, "")]));
     }
@@ -81,7 +79,7 @@ async fn a_foreign_tag_survives_edits_until_a_plan_shows_it() {
             for team in ["b", "c"] {
                 let model = deployment.update(&program(&[("team", team)])).await.unwrap();
                 assert_eq!(model, live(&[("team", team), ("backup", "daily")]), "{token} {is_first_tag}");
-                assert_eq!(deployment.warnings(), "", "{token}");
+                assert_eq!(deployment.take_warnings(), "", "{token}");
             }
 
             deployment.refresh().await;
@@ -128,6 +126,18 @@ async fn a_new_entry_of_an_unordered_list_stops_the_update() {
     add(&deployment, "/Replicas", json!({"Region": "us-east-1"}));
     let model = stopped_then_refreshed(&mut deployment, &table(true), "replicas: \"us-east-1\"").await;
     assert_eq!(model, json!({"Replicas": [{"Region": "eu-west-1", "DeletionProtectionEnabled": true}]}));
+}
+
+#[tokio::test]
+async fn the_error_names_every_entry_that_stops_the_update() {
+    let live = json!({"Addresses": ["10.0.0.0/8"]});
+    let mut deployment =
+        Deployment::new(History::Created, "wafv2:IpSet", &json!({"addresses": ["10.0.0.0/8"]}), &live).await;
+    let added = Vec::from_iter((0..60).map(|index| format!("192.0.2.{index}/32")));
+    added.iter().for_each(|address| add(&deployment, "/Addresses", json!(address)));
+
+    let error = format!("{:?}", deployment.update(&json!({"addresses": ["10.0.0.0/9"]})).await.unwrap_err());
+    assert!(added.iter().all(|address| error.contains(address)), "{error}");
 }
 
 #[tokio::test]
@@ -208,7 +218,7 @@ async fn a_program_can_repeat_a_change_made_by_hand() {
                 Deployment::new(History::Created, token, &program(&["a", "b"]), &live(&["a", "b"])).await;
             deployment.cloud.set(live(&["a", "x"]));
             assert_eq!(deployment.update(&program(edit)).await.unwrap(), live(edit), "{token}");
-            assert_eq!(deployment.warnings(), "", "{token}");
+            assert_eq!(deployment.take_warnings(), "", "{token}");
         }
     }
 }
@@ -355,10 +365,10 @@ async fn success_is_checked_against_what_was_sent() {
         deployment.set(&format!("{pointer}/B"), "changed".into());
         deployment.set(&format!("{pointer}/C"), "added".into());
         deployment.update(&new).await.unwrap();
-        assert_eq!(deployment.warnings(), "", "{token}");
+        assert_eq!(deployment.take_warnings(), "", "{token}");
         deployment.cloud.with(|script| script.outcome = Outcome::IsIgnored);
         deployment.update(&ignored).await.unwrap();
-        assert!(deployment.warnings().contains("does not return the program's value"), "{token}");
+        assert!(deployment.take_warnings().contains("does not return the program's value"), "{token}");
     }
 }
 
@@ -375,10 +385,10 @@ async fn restricting_egress_removes_both_default_rules() {
         )
         .await;
         deployment.refresh().await;
-        assert_eq!(deployment.warnings(), "");
+        assert_eq!(deployment.take_warnings(), "");
         let model = deployment.update(&json!({ "securityGroupEgress": rules })).await.unwrap();
         assert_eq!(model["SecurityGroupEgress"].as_array().unwrap().len(), remaining);
-        let warnings = deployment.warnings();
+        let warnings = deployment.take_warnings();
         assert!(warnings.contains("0.0.0.0/0") && warnings.contains("::/0"), "{warnings}");
     }
 }
@@ -396,13 +406,13 @@ async fn a_foreign_entry_of_a_shared_list_gets_one_warning() {
             deployment.cloud.set(foreign.clone());
             match is_seen_by_update {
                 true => _ = deployment.update(&json!({"tags": tags(&[("a", "b")])})).await.unwrap(),
-                false => deployment.refresh().await,
+                false => _ = deployment.refresh().await,
             }
-            let warnings = deployment.warnings();
+            let warnings = deployment.take_warnings();
             assert!(warnings.contains(named) && warnings.replace("\n  ", " ").lines().count() == 1, "{warnings}");
             assert_eq!(deployment.cloud.with(|script| script.information.concat()), "");
             deployment.refresh().await;
-            assert_eq!(deployment.warnings(), "");
+            assert_eq!(deployment.take_warnings(), "");
             assert!(deployment.cloud.with(|script| script.information.concat().contains(named)));
         }
     }
@@ -420,13 +430,13 @@ async fn the_secret_of_a_foreign_entry_is_marked() {
             deployment.cloud.set(foreign.clone());
             match is_seen_by_update {
                 true => _ = deployment.update(&json!({"tags": tags(&[("a", "b")])})).await.unwrap(),
-                false => deployment.refresh().await,
+                false => _ = deployment.refresh().await,
             }
             let has_canary =
                 |value: &Value| value.any(&|part| part.as_str().is_some_and(|text| text.contains("canary")));
             assert!(deployment.state.values().any(has_canary), "{token}");
             // `Debug` hides exactly the marked values.
-            assert!(!format!("{:?} {}", deployment.state, deployment.warnings()).contains("canary"), "{token}");
+            assert!(!format!("{:?} {}", deployment.state, deployment.take_warnings()).contains("canary"), "{token}");
         }
     }
 }

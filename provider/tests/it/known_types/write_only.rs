@@ -2,12 +2,13 @@
 
 use serde_json::{Value as Json, json};
 
-use super::stack::{NOTHING, Stack};
+use crate::support::deployment::{Deployment, NOTHING};
+use crate::support::fake_cloud::Outcome;
 
 /// Creates a resource and changes top-level inputs, with null for a removal. Returns the patch and the warnings.
 pub(super) async fn edit(token: &str, old: &Json, change: Json, live: &Json) -> (Json, String) {
-    let mut stack = Stack::created(token, old, live).await;
-    let patch = stack.update(&with(old, change), live).await;
+    let mut stack = Deployment::created(token, old, live).await;
+    let patch = stack.update_to(&with(old, change), live).await;
     // The stub's model never changes.
     let warnings = stack.warnings();
     let mut is_kept = true;
@@ -42,7 +43,7 @@ const CAUSE: &str =
 #[tokio::test]
 async fn removed_replica_source_warns_and_advises_no_replacement() {
     let (old, live) = (json!({"sourceDbInstanceIdentifier": "primary"}), json!({"Engine": "mysql"}));
-    let plan = Stack::created("rds:DbInstance", &old, &live).await.diff(&json!({}));
+    let plan = Deployment::created("rds:DbInstance", &old, &live).await.diff(&json!({}));
     assert!(plan.replaces.is_empty() && plan.warnings.is_empty(), "{plan:?}");
     let warning = format!(
         "removing sourceDbInstanceIdentifier has {CAUSE}\n  \
@@ -190,10 +191,10 @@ async fn value_that_acts_is_recorded_but_not_sent_after_an_import() {
     let (tags, live) = (tags().0, json!({"Tags": [{"Key": "k", "Value": "v"}]}));
     let source = ("rds:DbInstance", "sourceDbInstanceIdentifier", "/SourceDBInstanceIdentifier");
     for (token, name, path) in acting().into_iter().chain([source]) {
-        let (mut stack, program) = (Stack::imported(token, &live).await, with(&tags, json!({name: "one"})));
+        let (mut stack, program) = (Deployment::imported(token, &live).await, with(&tags, json!({name: "one"})));
         let plan = stack.diff(&program);
         assert!(plan.record_only && plan.detailed.is_empty(), "{token}: {plan:?}");
-        assert_eq!(stack.update(&program, &live).await, json!([]), "{token}");
+        assert_eq!(stack.update_to(&program, &live).await, json!([]), "{token}");
         assert_eq!(
             stack.warnings(),
             format!(
@@ -205,17 +206,17 @@ async fn value_that_acts_is_recorded_but_not_sent_after_an_import() {
         );
         assert_eq!(stack.plan(&program), NOTHING);
         let changed = with(&tags, json!({name: "two"}));
-        assert_eq!(stack.update(&changed, &live).await, json!([add(path, json!("two"))]), "{token}");
+        assert_eq!(stack.update_to(&changed, &live).await, json!([add(path, json!("two"))]), "{token}");
     }
 }
 
 #[tokio::test]
 async fn failed_update_does_not_make_the_next_one_restore_a_snapshot() {
     let old = json!({"snapshotName": "nightly", "subnetIds": ["a"]});
-    let mut stack = Stack::created("redshiftserverless:Workgroup", &old, &json!({})).await;
-    stack.fails = true;
-    stack.update(&with(&old, json!({"subnetIds": ["b"]})), &json!({"BaseCapacity": 8})).await;
-    assert_eq!(stack.update(&old, &json!({"BaseCapacity": 8})).await, json!([add("/SubnetIds", json!(["a"]))]));
+    let mut stack = Deployment::created("redshiftserverless:Workgroup", &old, &json!({})).await;
+    stack.aws().outcome = Outcome::FailsAfterEffect;
+    stack.update_to(&with(&old, json!({"subnetIds": ["b"]})), &json!({"BaseCapacity": 8})).await;
+    assert_eq!(stack.update_to(&old, &json!({"BaseCapacity": 8})).await, json!([add("/SubnetIds", json!(["a"]))]));
 }
 
 #[tokio::test]

@@ -2,8 +2,8 @@
 
 use serde_json::{Value as Json, json};
 
-use super::stack::{NOTHING, Stack};
 use super::{GROUP, INGRESS, ROLE, group, live_group_rule, live_role, live_rule, policies, role, rule, with};
+use crate::support::deployment::{Deployment, NOTHING};
 
 fn ingress(rules: Json) -> Json {
     group("securityGroupIngress", rules)
@@ -50,12 +50,12 @@ async fn a_respelled_entry_is_neither_foreign_nor_left_behind() {
         ("iam:User", "groups", "/Groups", json!("admins"), json!("Admins"), json!("Auditors")),
     ];
     for (token, name, pointer, own, live, foreign) in rules.into_iter().chain(others) {
-        let mut stack = Stack::from_go(token, &json!({ name: [own] }), json!({ &pointer[1..]: [foreign, live] }));
-        let information = stack.refresh().await.aws.information.clone();
+        let mut stack = Deployment::from_go(token, &json!({ name: [own] }), json!({ &pointer[1..]: [foreign, live] }));
+        let information = stack.next_run().refresh().await.aws().information.clone();
         assert_eq!(stack.inputs()[name].as_array().unwrap().len(), 1, "{own}");
         assert_eq!(information.len(), 1, "{own}");
 
-        let mut stack = Stack::from_go(token, &json!({ name: [own] }), json!({ &pointer[1..]: [foreign, live] }));
+        let mut stack = Deployment::from_go(token, &json!({ name: [own] }), json!({ &pointer[1..]: [foreign, live] }));
         stack.up(&json!({})).await;
         assert_eq!(*stack.list(pointer), [foreign], "{own}");
     }
@@ -78,17 +78,17 @@ fn resolve_names(model: &mut Json) {
 async fn a_rule_by_group_name_is_not_confused_with_one_for_another_group() {
     let own = ingress(json!([named_rule("app")]));
     for first in [own.clone(), ingress(json!([]))] {
-        let mut stack = Stack::new(GROUP);
-        stack.aws.respell = Some(resolve_names);
+        let mut stack = Deployment::undeployed(GROUP);
+        stack.aws().respell = Some(resolve_names);
         stack.up(&first).await;
         stack.list(INGRESS).insert(0, live_group_rule("sg-other"));
         stack.up(&own).await;
-        assert_eq!(stack.refresh().await.plan(&own), NOTHING);
+        assert_eq!(stack.next_run().refresh().await.plan(&own), NOTHING);
         stack.up(&ingress(json!([named_rule("app"), rule(22, "10.0.0.0/8")]))).await;
         let expected = [live_group_rule("sg-app"), live_rule(22, "10.0.0.0/8"), live_group_rule("sg-other")];
         assert_eq!(*stack.list(INGRESS), expected);
         stack.up(&ingress(json!([rule(22, "10.0.0.0/8")]))).await;
-        assert_eq!(stack.aws.warnings, NOTHING);
+        assert_eq!(stack.aws().warnings, NOTHING);
         assert_eq!(*stack.list(INGRESS), expected[1..]);
     }
 }
@@ -97,7 +97,7 @@ async fn a_rule_by_group_name_is_not_confused_with_one_for_another_group() {
 async fn an_entry_that_fits_several_live_ones_removes_none() {
     let live = [live_group_rule("sg-other"), live_group_rule("sg-app")];
     let model = json!({ "GroupName": "web", "GroupDescription": "web", "SecurityGroupIngress": live });
-    let mut stack = Stack::from_go(GROUP, &ingress(json!([named_rule("app")])), model);
+    let mut stack = Deployment::from_go(GROUP, &ingress(json!([named_rule("app")])), model);
     stack.up(&ingress(json!([named_rule("app"), rule(22, "10.0.0.0/8")]))).await;
     assert_eq!(stack.list(INGRESS)[1..], live);
     stack.up(&ingress(json!([rule(22, "10.0.0.0/8")]))).await;
@@ -114,21 +114,21 @@ async fn secret_entries_are_matched_and_never_shown() {
         json!({ "$secret": [rule(22, "203.0.113.7/32")] }),
     ];
     for list in lists {
-        let mut stack = Stack::created(GROUP, &ingress(list.clone())).await;
+        let mut stack = Deployment::deployed(GROUP, &ingress(list.clone())).await;
         stack.list(INGRESS).push(live_group_rule("sg-app"));
-        assert_eq!(stack.refresh().await.plan(&ingress(list.clone())), NOTHING);
-        let mut shown = stack.aws.information.clone();
+        assert_eq!(stack.next_run().refresh().await.plan(&ingress(list.clone())), NOTHING);
+        let mut shown = stack.aws().information.clone();
 
         // The changed entry still has the secret range.
         stack.list(INGRESS)[0]["ToPort"] = json!(23);
-        stack.refresh().await.assert_warning(&["[secret]"]);
-        shown.extend(stack.aws.warnings.iter().chain(&stack.aws.information).cloned());
+        stack.next_run().refresh().await.assert_warning(&["[secret]"]);
+        shown.extend(stack.cloud.with(|aws| [&aws.warnings[..], &aws.information].concat()));
 
         stack.list(INGRESS)[0]["ToPort"] = json!(22);
-        let mut stack = Stack::from_go(GROUP, &ingress(list), stack.model().clone());
+        let mut stack = Deployment::from_go(GROUP, &ingress(list), stack.model());
         stack.up(&ingress(json!([]))).await;
         stack.assert_warning(&["[secret]"]);
-        shown.extend(stack.aws.warnings.clone());
+        shown.extend(stack.aws().warnings.clone());
         assert_eq!(*stack.list(INGRESS), [live_group_rule("sg-app")]);
         assert!(!shown.concat().contains("203.0"), "{shown:?}");
     }
@@ -137,23 +137,24 @@ async fn secret_entries_are_matched_and_never_shown() {
 #[tokio::test]
 async fn a_foreign_url_is_shown_without_its_token() {
     let subscription = json!({ "Protocol": "https", "Endpoint": "https://u:canary@a.test/canary?canary" });
-    let mut stack = Stack::created("sns:Topic", &json!({ "topicName": "t" })).await;
+    let mut stack = Deployment::deployed("sns:Topic", &json!({ "topicName": "t" })).await;
     stack.list("/Subscription").push(subscription.clone());
-    stack.refresh().await.assert_warning(&["{protocol: https, endpoint: [secret]}"]);
+    stack.next_run().refresh().await.assert_warning(&["{protocol: https, endpoint: [secret]}"]);
     // An import cannot tell which entries are foreign.
-    let mut stack = Stack::imported("sns:Topic", json!({ "TopicName": "t", "Subscription": [subscription] })).await;
+    let mut stack =
+        Deployment::imported("sns:Topic", &json!({ "TopicName": "t", "Subscription": [subscription] })).await;
     stack.up(&json!({ "topicName": "t" })).await;
-    assert!(stack.aws.warnings.concat().contains("{protocol: https, endpoint: https://a.test/…}"));
+    assert!(stack.aws().warnings.concat().contains("{protocol: https, endpoint: https://a.test/…}"));
 }
 
 #[tokio::test]
 async fn unknowns_in_a_preview_remove_nothing() {
     for list in [json!("$unknown"), json!(["$unknown"]), json!([{ "policyName": "$unknown" }])] {
-        let mut stack = Stack::imported(ROLE, live_role("data logs")).await;
+        let mut stack = Deployment::imported(ROLE, &live_role("data logs")).await;
         let program = with(role(""), "policies", list);
         let plan = stack.plan(&program);
         assert!(!plan.is_empty() && !plan.concat().contains("Delete"), "{plan:?}");
-        stack.preview(&program).await;
+        stack.next_run().predicted(&program).await;
         stack.up(&role("logs audit")).await;
         assert_eq!(policies(&stack), "audit data logs");
     }

@@ -5,11 +5,10 @@ mod failures;
 mod keys;
 mod ownership;
 mod safeguards;
-mod stack;
 
 use serde_json::{Value as Json, json};
 
-use stack::Stack;
+use crate::support::deployment::Deployment;
 
 const APPEARED: &str = "has new items that this resource does not list inline";
 const ROLE: &str = "iam:Role";
@@ -44,16 +43,17 @@ fn live_role(policies: &str) -> Json {
 }
 
 /// A role to which a separate resource has added the policy `data`.
-async fn shared_role(policies: &str) -> Stack {
-    let mut stack = Stack::created(ROLE, &role(policies)).await;
+async fn shared_role(policies: &str) -> Deployment {
+    let mut stack = Deployment::deployed(ROLE, &role(policies)).await;
     stack.list("/Policies").insert(0, live_policy("data"));
-    stack.refresh().await.assert_warning(&[APPEARED, "in policies: data.\n"]);
+    stack.next_run().refresh().await.assert_warning(&[APPEARED, "in policies: data.\n"]);
     stack
 }
 
 /// The sorted names of the role's policies in AWS.
-fn policies(stack: &Stack) -> String {
-    let list = stack.model()["Policies"].as_array().into_iter().flatten();
+fn policies(stack: &Deployment) -> String {
+    let model = stack.model();
+    let list = model["Policies"].as_array().into_iter().flatten();
     let mut names: Vec<_> = list.map(|policy| policy["PolicyName"].as_str().unwrap()).collect();
     names.sort_unstable();
     names.join(" ")

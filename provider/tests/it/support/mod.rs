@@ -1,5 +1,7 @@
 //! Test doubles and sample data that the tests share.
 
+#[cfg(feature = "embedded")]
+pub mod deployment;
 pub mod engine;
 pub mod fake_cloud;
 pub mod handler;

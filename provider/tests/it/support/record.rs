@@ -83,7 +83,12 @@ impl Record {
 
     pub async fn update(&mut self, news: &Map, cloud: &FakeCloud) -> Result<(), Failure> {
         let result = lifecycle::update(self.resource_type, self.request(news), cloud).await;
-        self.store(result.map(|state| (state, news.clone())))
+        // The engine stores only the outputs of a failed update, and keeps its old inputs.
+        if let Err(Failure::InitFailed { properties, .. }) = &result {
+            self.state = properties.clone();
+        }
+        (self.state, self.engine_inputs) = (result?, Some(news.clone()));
+        Ok(())
     }
 
     /// Returns the outputs of an update's preview.

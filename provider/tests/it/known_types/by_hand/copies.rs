@@ -65,7 +65,7 @@ async fn edit_beside(
     scene.by_hand(json!([changed, other(1)]));
 
     let sent = scene.edit(json!([written, other(2)])).await.unwrap();
-    (sent[0].clone(), scene.deployment.warnings())
+    (sent[0].clone(), scene.deployment.take_warnings())
 }
 
 #[tokio::test]
@@ -127,5 +127,5 @@ async fn a_value_that_merely_equals_a_kept_one_is_named() {
     scene.by_hand(rate(with(&by("IP"), &json!({"EvaluationWindowSec": 600}))));
 
     scene.edit(rate(by("CONSTANT"))).await.unwrap();
-    assert_has(&scene.deployment.warnings(), "evaluationWindowSec (name \"a\") was 600");
+    assert_has(&scene.deployment.take_warnings(), "evaluationWindowSec (name \"a\") was 600");
 }

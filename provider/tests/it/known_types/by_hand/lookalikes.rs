@@ -52,7 +52,7 @@ async fn an_unchanged_list_is_sent_without_live_values_and_names_them() {
             let mut scene = list.deploy_read_as(history, entries.clone(), &read).await;
             assert_eq!(scene.edit_other().await, Ok(entries.clone()), "{history:?}");
 
-            let warnings = scene.deployment.warnings();
+            let warnings = scene.deployment.take_warnings();
             for part in [OMITS, "was \"a\" in AWS", "was \"b\" in AWS"] {
                 assert_has(&warnings, part);
             }
@@ -74,7 +74,7 @@ async fn an_edited_list_is_sent_without_live_values_and_names_them() {
             let mut scene = list.deploy_read_as(history, entries.clone(), &read).await;
             assert_eq!(scene.edit(new.clone()).await, Ok(new.clone()), "{history:?}");
 
-            let warnings = scene.deployment.warnings();
+            let warnings = scene.deployment.take_warnings();
             assert_has(&warnings, OMITS);
             assert_has(&warnings, "was \"b\" in AWS");
         }
@@ -87,7 +87,7 @@ async fn an_option_that_was_set_by_hand_is_named_and_stops_nothing() {
         let mut scene = TUNNELS.deploy_read_as(History::Created, tunnels(), &read).await;
         scene.by_hand(assigned_with_timeout(40));
         assert_eq!(scene.edit_other().await, Ok(tunnels()));
-        assert_has(&scene.deployment.warnings(), "[0].dpdTimeoutSeconds (tunnelInsideCidr \"b\") was 40");
+        assert_has(&scene.deployment.take_warnings(), "[0].dpdTimeoutSeconds (tunnelInsideCidr \"b\") was 40");
     }
 }
 
@@ -104,7 +104,7 @@ async fn an_ignored_value_stops_the_update_until_the_program_tells_the_entries_a
         scene.deployment.ignore_changes.clear();
         let sent = scene.edit(json!([ranged("key1", "a"), ranged("key2", "b")])).await;
         assert_eq!(sent, Ok(json!([ranged("key1", "a"), timed(&ranged("key2", "b"), 40)])));
-        assert!(!scene.deployment.warnings().contains(OMITS), "{ignored}");
+        assert!(!scene.deployment.take_warnings().contains(OMITS), "{ignored}");
     }
 }
 
@@ -139,7 +139,7 @@ async fn entries_that_a_read_tells_apart_keep_their_live_values() {
     let mut deployment = Deployment::new(History::Created, TUNNELS.token, &program, &live).await;
     let sent = deployment.update(&TUNNELS.program(&tunnels(), 1)).await.unwrap();
     assert_eq!(sent.pointer(TUNNELS.pointer), Some(&described));
-    assert_eq!(deployment.warnings(), "");
+    assert_eq!(deployment.take_warnings(), "");
 }
 
 #[tokio::test]
@@ -151,7 +151,7 @@ async fn the_warning_hides_the_values_of_a_secret_list() {
     let mut deployment = Deployment::new(History::Created, TUNNELS.token, &program("v0"), &live).await;
     deployment.update(&program("v1")).await.unwrap();
 
-    let warnings = deployment.warnings();
+    let warnings = deployment.take_warnings();
     assert_has(&warnings, "tunnelInsideCidr was [secret]");
     assert!(!warnings.contains("canary"), "{warnings}");
 }

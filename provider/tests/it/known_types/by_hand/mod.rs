@@ -5,8 +5,8 @@
 use provider::lifecycle::Failure;
 use serde_json::{Value as Json, json};
 
-use super::deployment::{Deployment, History, with};
 use super::{json_of, outputs, resource};
+use crate::support::deployment::{Deployment, History, with};
 use crate::support::handler::without;
 
 mod copies;
@@ -119,7 +119,7 @@ impl Scene {
 
     #[track_caller]
     fn assert_quiet(&self) {
-        assert_eq!(self.deployment.warnings(), "");
+        assert_eq!(self.deployment.take_warnings(), "");
     }
 }
 

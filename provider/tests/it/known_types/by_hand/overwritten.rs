@@ -33,7 +33,7 @@ async fn an_edited_list_is_sent_whole_and_names_what_it_overwrites() {
             scene.by_hand(changed.clone());
             assert_eq!(scene.edit(new.clone()).await, Ok(new.clone()));
 
-            let warnings = scene.deployment.warnings();
+            let warnings = scene.deployment.take_warnings();
             assert_has(&warnings, named);
             assert_eq!(warnings.matches("overwrites").count(), 1, "{warnings}");
         }
@@ -52,7 +52,7 @@ async fn drift_that_an_unrelated_update_has_stored_is_still_named() {
         scene.assert_quiet();
 
         scene.edit(json!([rule("logs", 30), rule("tmp", 2)])).await.unwrap();
-        assert_has(&scene.deployment.warnings(), named);
+        assert_has(&scene.deployment.take_warnings(), named);
     }
 }
 
@@ -63,7 +63,7 @@ async fn the_value_of_an_entry_that_is_named_like_a_credential_is_hidden() {
         let mut scene = list.deploy(History::Created, json!([{"Name": name, "Value": "unset"}])).await;
         scene.by_hand(json!([{"Name": name, "Value": "real"}]));
         scene.edit(json!([{"Name": name, "Value": "unset"}, {"Name": "A", "Value": "b"}])).await.unwrap();
-        assert_has(&scene.deployment.warnings(), shown);
+        assert_has(&scene.deployment.take_warnings(), shown);
     }
 }
 
@@ -86,16 +86,15 @@ async fn a_planned_change_or_a_reordered_read_is_not_named() {
 }
 
 #[tokio::test]
-async fn ten_values_are_named_even_if_the_write_fails() {
+async fn every_value_is_named_even_if_the_write_fails() {
     let rules = |count: u32, days| Json::from_iter((0..count).map(|id| rule(&id.to_string(), days)));
-    let mut scene = RULES.deploy(History::Created, rules(12, 30)).await;
-    scene.by_hand(rules(12, 3650));
+    let mut scene = RULES.deploy(History::Created, rules(120, 30)).await;
+    scene.by_hand(rules(120, 3650));
     scene.deployment.refuse("ServiceInternalError", "failed");
-    scene.deployment.update(&RULES.program(&rules(13, 30), 0)).await.unwrap_err();
+    scene.deployment.update(&RULES.program(&rules(121, 30), 0)).await.unwrap_err();
 
-    let warnings = scene.deployment.warnings();
-    assert_eq!(warnings.matches("was 3650").count(), 10, "{warnings}");
-    assert_has(&warnings, "and 2 more");
+    let warnings = scene.deployment.take_warnings();
+    assert_eq!(warnings.matches("was 3650").count(), 120, "{warnings}");
 }
 
 #[tokio::test]
@@ -113,7 +112,7 @@ async fn a_value_in_the_place_of_a_secret_is_hidden() {
         deployment.set("/Tags/0/Value", json!("rotated"));
         deployment.update(&json!({"tags": tags("two")})).await.unwrap();
 
-        let warnings = deployment.warnings();
+        let warnings = deployment.take_warnings();
         assert_has(&warnings, "was [secret]");
         assert!(!warnings.contains("rotated") && !warnings.contains("hunter22"), "{warnings}");
     }

@@ -103,6 +103,17 @@ async fn an_unclear_edit_stops_only_for_a_foreign_value() {
 }
 
 #[tokio::test]
+async fn an_unclear_edit_goes_on_if_every_entry_has_the_same_foreign_value() {
+    let cached = |code, path| with(&page(code, path), &json!({"ErrorCachingMinTTL": 77}));
+    for history in HISTORIES {
+        let mut scene = ERROR_PAGES.deploy(history, json!([page(403, "/a"), page(404, "/b")])).await;
+        scene.by_hand(json!([cached(403, "/a"), cached(404, "/b")]));
+        let edited = scene.edit(json!([page(404, "/a"), page(403, "/b")])).await;
+        assert_eq!(edited, Ok(json!([cached(404, "/a"), cached(403, "/b")])), "{history:?}");
+    }
+}
+
+#[tokio::test]
 async fn a_stop_blames_no_one_for_a_value_of_unknown_origin() {
     let api = with(&behavior("/api/*", "a"), &json!({"AllowedMethods": ["GET", "HEAD", "PUT"]}));
     for (list, old, default, new, step) in [

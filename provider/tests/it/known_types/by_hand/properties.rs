@@ -127,7 +127,7 @@ impl Trial {
         let new = if random.once_in(4) { old.clone() } else { generator.edited(old.clone()) };
         scene.revision += 1;
         let after = scene.edit(json!(new)).await;
-        Self { key: family.key.name(), old, new, before, changed, after, warnings: scene.deployment.warnings() }
+        Self { key: family.key.name(), old, new, before, changed, after, warnings: scene.deployment.take_warnings() }
     }
 
     /// The version of `entry` in another list.

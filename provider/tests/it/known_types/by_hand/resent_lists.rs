@@ -55,7 +55,7 @@ async fn changes_survive_unrelated_updates_until_a_refresh_shows_them() {
             scene.deployment.refresh().await;
             assert!(!scene.deployment.plan(&list.program(&entries, scene.revision)).is_empty(), "{changed}");
             assert_eq!(scene.edit(entries.clone()).await, Ok(entries.clone()), "{changed}");
-            assert!(!scene.deployment.warnings().contains("overwrites"), "{changed}");
+            assert!(!scene.deployment.take_warnings().contains("overwrites"), "{changed}");
         }
     }
 }

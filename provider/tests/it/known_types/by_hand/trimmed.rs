@@ -33,7 +33,7 @@ async fn new_priority(history: History, added: &Json, is_first: bool) -> (Json, 
 
     let program = with(&CONDITIONS.program(&scene.entries, 0), &json!({"priority": 20}));
     let sent = scene.deployment.update(&program).await.unwrap();
-    (sent["Conditions"].clone(), scene.deployment.warnings())
+    (sent["Conditions"].clone(), scene.deployment.take_warnings())
 }
 
 #[tokio::test]
@@ -75,7 +75,7 @@ async fn a_condition_that_would_be_removed_is_reported() {
             let own = read(&path("/a"), json!(["/a"]));
             let mut scene = CONDITIONS.deploy_read_as(history, json!([path("/a")]), &json!([own])).await;
             scene.by_hand(json!([own, read(&header(), json!([]))]));
-            let report = scene.edit(edit).await.err().unwrap_or_else(|| scene.deployment.warnings());
+            let report = scene.edit(edit).await.err().unwrap_or_else(|| scene.deployment.take_warnings());
             assert_has(&report, "http-header");
         }
     }

@@ -225,7 +225,11 @@ impl<'a> Run<'a> {
         let old = self.stack.state[index].clone();
         self.stack.state[index] = match self.own_process().update(resource, &old, &inputs, self.is_preview) {
             Ok(outputs) => self.entry(resource, old.id, inputs, outputs),
-            Err(error) => self.write_failed(resource, &error).unwrap_or(old),
+            // The engine keeps its old inputs, whatever the error has.
+            Err(error) => match self.write_failed(resource, &error) {
+                Some(partial) => Entry { inputs: old.inputs, ..partial },
+                None => old,
+            },
         };
     }
 
