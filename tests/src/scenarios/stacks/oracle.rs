@@ -60,7 +60,7 @@ impl Run<'_> {
         self.foreign_resources(past)?;
         for (program, slot, node) in self.nodes() {
             self.replacement(slot, node, program, past)?;
-            self.location(slot, node, program)?;
+            self.location(slot, node, program, past)?;
         }
         self.deletions(past)?;
         self.orphans(past, exceptions)?;
@@ -106,7 +106,7 @@ impl Run<'_> {
     }
 
     /// A new resource is in its provider's region, and only a forced replacement moves an existing one there.
-    fn location(&self, slot: usize, node: &Node, program: &Program) -> Verdict {
+    fn location(&self, slot: usize, node: &Node, program: &Program, past: &Past) -> Verdict {
         let new = self.after.entry(&node.urn()).and_then(|entry| self.after.resource(entry));
         let Some(new) = new.map(|new| &new.identity).filter(|new| self.before.find(new).is_none()) else {
             return Ok(());
@@ -114,7 +114,12 @@ impl Run<'_> {
         if new.is_outside(program.region_of(node)) {
             return Err("a resource is created outside its provider's region");
         }
-        let old = self.before.entry_of(node).filter(|old| !old.is_deleted).and_then(|old| self.before.resource(old));
+        // A create that left nothing has nothing to move, even if someone else has taken the name in its entry.
+        let exists = |old: &&Entry| {
+            let is_taken = old.has_errors && past.foreign.iter().any(|identity| old.lists(identity));
+            !old.is_deleted && !is_taken
+        };
+        let old = self.before.entry_of(node).filter(exists).and_then(|old| self.before.resource(old));
         match old.is_some_and(|old| old.identity.region != new.region) && !self.is_forced(slot, node) {
             true => Err("a resource moves to another region without `--replace`"),
             false => Ok(()),
