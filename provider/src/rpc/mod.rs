@@ -159,9 +159,11 @@ impl Provider {
     /// Shows warnings on a resource, as one message: each message waits for the engine. Cancel ends the wait.
     async fn warn(&self, urn: &str, warnings: &[String]) {
         let warnings = Vec::from_iter(warnings.iter().map(|warning| subject::named(urn, warning)));
-        let Some(text) = merge(&warnings) else { return };
+        if warnings.is_empty() {
+            return;
+        }
         let run = self.run();
-        let text = run.configured.secrets().hide(text);
+        let text = run.configured.secrets().hide(warnings.join("\n"));
         tap::record_message("warning", &text);
         if self.logs_warnings() {
             tracing::warn!("{text}");
@@ -184,17 +186,6 @@ impl Provider {
     }
 }
 
-/// Joins warnings into one message. Beyond a dozen, they are only counted.
-fn merge(warnings: &[String]) -> Option<String> {
-    const MAX_WARNINGS: usize = 12;
-    let left = warnings.len().saturating_sub(MAX_WARNINGS);
-    let mut text = warnings.iter().take(MAX_WARNINGS).map(String::as_str).collect::<Vec<_>>().join("\n");
-    if left > 0 {
-        text.push_str(&format!("\nand {left} more"));
-    }
-    (!text.is_empty()).then_some(text)
-}
-
 /// The version of the provider and of its package.
 pub const VERSION: &str = env!("CARGO_PKG_VERSION");
 
@@ -202,18 +193,3 @@ pub const VERSION: &str = env!("CARGO_PKG_VERSION");
 type Field = Option<bytes::Bytes>;
 
 use pulumirpc as pb;
-
-#[cfg(test)]
-mod tests {
-    use super::merge;
-
-    #[test]
-    fn warnings_become_one_message() {
-        let warnings = |count: usize| (0..count).map(|index| format!("w{index}")).collect::<Vec<_>>();
-        assert_eq!(merge(&[]), None);
-        assert_eq!(merge(&warnings(1)).as_deref(), Some("w0"));
-        assert_eq!(merge(&warnings(2)).as_deref(), Some("w0\nw1"));
-        let text = merge(&warnings(1000)).unwrap_or_default();
-        assert!(text.ends_with("\nw11\nand 988 more"), "{text}");
-    }
-}

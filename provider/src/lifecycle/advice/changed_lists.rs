@@ -12,15 +12,15 @@ const LOOKALIKES: &str =
 
 /// The warning before a write that undoes changes in AWS, or removes its values.
 pub(in crate::lifecycle) fn overwritten(overwritten: &Overwritten) -> Option<String> {
-    let Overwritten { named, unnamed, omitted, unnamed_omitted } = overwritten;
-    let changes = listing(named, *unnamed).map(|(lists, lines)| {
+    let Overwritten { changes, omitted } = overwritten;
+    let changes = listing(changes).map(|(lists, lines)| {
         format!(
             "this update overwrites changes to {lists} that were made outside the program:\n{lines}\n  \
              The plan did not show this, because an update sends the whole list even if you edit only one item.\n  \
              next step: to get a change back, make it in the program and deploy again."
         )
     });
-    let omissions = listing(omitted, *unnamed_omitted).map(|(lists, lines)| {
+    let omissions = listing(omitted).map(|(lists, lines)| {
         format!(
             "this update removes values that AWS has in {lists}:\n{lines}\n  \
              {LOOKALIKES} The update sends those items as the program has them.\n  \
@@ -32,15 +32,14 @@ pub(in crate::lifecycle) fn overwritten(overwritten: &Overwritten) -> Option<Str
 }
 
 /// The lists that have the values, and a line for each value. Returns `None` if there are none.
-fn listing(named: &[OverwrittenValue], unnamed: usize) -> Option<(String, String)> {
-    let mut lists: Vec<_> = named.iter().filter_map(|value| value.path.split('[').next()).collect();
+fn listing(values: &[OverwrittenValue]) -> Option<(String, String)> {
+    let mut lists: Vec<_> = values.iter().filter_map(|value| value.path.split('[').next()).collect();
     lists.dedup();
     if lists.is_empty() {
         return None;
     }
 
-    let mut lines: Vec<_> = named.iter().map(describe).collect();
-    lines.extend((unnamed > 0).then(|| format!("    and {unnamed} more")));
+    let lines: Vec<_> = values.iter().map(describe).collect();
     Some((lists.join(", "), lines.join("\n")))
 }
 

@@ -14,8 +14,6 @@ use crate::state::stored::StoredState;
 use crate::state::unlisted::Fate;
 use crate::state::{immutable, masks};
 
-const MAX_ENTRIES: usize = 20;
-
 /// The warnings for an update, and its preview, about masks that it sends and entries that it removes.
 pub(in crate::lifecycle) fn of_update(resource_type: ResourceType, sides: &Sides<'_>, plan: &Plan) -> Vec<String> {
     let (state, news) = (&sides.state, &*sides.news);
@@ -114,7 +112,5 @@ pub(in crate::lifecycle) fn earlier_refresh(resource: Resource, sides: &Sides<'_
 }
 
 fn describe(Entries { path, labels }: &Entries) -> String {
-    let (shown, rest) = labels.split_at(labels.len().min(MAX_ENTRIES));
-    let rest = if rest.is_empty() { String::new() } else { format!(" and {} more", rest.len()) };
-    format!("in {path}: {}{rest}", shown.join(", "))
+    format!("in {path}: {}", labels.join(", "))
 }

@@ -7,8 +7,8 @@ use crate::model::resource_type::ResourceType;
 use crate::state::shared_lists::{Finding, Foreign, ListUpdate};
 use crate::state::stored::{StoredState, Write};
 
-/// A service may register hundreds of targets.
-const MAX_ENTRIES: usize = 50;
+/// A service may register hundreds of targets. Only information is shortened, because a warning asks for a step on each.
+const MAX_KNOWN_ENTRIES: usize = 50;
 
 /// The one warning after a refresh or an update about the entries that the read `earlier` lacked.
 pub(in crate::lifecycle) fn new_entries(state: &StoredState, earlier: &Map) -> Option<String> {
@@ -27,9 +27,15 @@ pub(in crate::lifecycle) fn new_entries(state: &StoredState, earlier: &Map) -> O
 
 /// The information after a refresh about the other foreign entries.
 pub(in crate::lifecycle) fn foreign(state: &StoredState, earlier: &Map) -> Vec<String> {
-    messages(&state.foreign_entries(earlier, Foreign::Known), |list, entries| {
-        format!("{list} also has items that this resource does not list inline, and updates preserve them: {entries}")
-    })
+    let message = |Finding { list, entries }: &Finding| {
+        let (shown, rest) = entries.split_at(entries.len().min(MAX_KNOWN_ENTRIES));
+        let rest = if rest.is_empty() { String::new() } else { format!(" and {} more in the outputs", rest.len()) };
+        let shown = shown.join(", ");
+        format!(
+            "{list} also has items that this resource does not list inline, and updates preserve them: {shown}{rest}"
+        )
+    };
+    state.foreign_entries(earlier, Foreign::Known).iter().map(message).collect()
 }
 
 /// The warnings after a refresh.
@@ -121,10 +127,5 @@ pub(in crate::lifecycle) fn unidentified(
 }
 
 fn messages(findings: &[Finding], describe: impl Fn(&str, &str) -> String) -> Vec<String> {
-    let message = |Finding { list, entries }: &Finding| {
-        let (shown, rest) = entries.split_at(entries.len().min(MAX_ENTRIES));
-        let rest = if rest.is_empty() { String::new() } else { format!(" and {} more in the outputs", rest.len()) };
-        describe(list, &format!("{}{rest}", shown.join(", ")))
-    };
-    findings.iter().map(message).collect()
+    findings.iter().map(|Finding { list, entries }| describe(list, &entries.join(", "))).collect()
 }

@@ -5,9 +5,10 @@ use std::path::PathBuf;
 
 use super::exclude::pattern_for;
 
-const MAX_WARNING_LINES: usize = 100;
+/// A package manager can link thousands of folders. The other notes ask for a step, so all of them are shown.
+const MAX_COPY_NOTES: usize = 100;
 
-/// Strings are paths in the zip file. The notes that can mean a leak come first, because a long warning is cut.
+/// Strings are paths in the zip file. The notes that can mean a leak come first.
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Note {
     /// The pattern at `place` starts with a folder's path on disk, `prefix`, instead of its path in the zip file.
@@ -42,9 +43,16 @@ pub(super) fn warning(notes: &BTreeSet<Note>, is_secret: bool) -> Option<String>
         return Some(lines.join("\n"));
     }
 
-    let mut lines = Vec::from_iter(notes.iter().take(MAX_WARNING_LINES).map(Note::line));
-    if notes.len() > MAX_WARNING_LINES {
-        lines.push(format!("and {} more", notes.len() - MAX_WARNING_LINES));
+    let (mut lines, mut copies) = (Vec::new(), 0_usize);
+    for note in notes {
+        let is_about_copy = matches!(note, Note::Copied { .. } | Note::Hidden(_));
+        copies += usize::from(is_about_copy);
+        if !is_about_copy || copies <= MAX_COPY_NOTES {
+            lines.push(note.line());
+        }
+    }
+    if copies > MAX_COPY_NOTES {
+        lines.push(format!("and {} more about links that leave the folder", copies - MAX_COPY_NOTES));
     }
     Some(lines.join("\n"))
 }
@@ -94,5 +102,21 @@ impl Note {
                  exclude the link too"
             }
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_notes_without_a_step_are_counted() {
+        let notes = (0..120).flat_map(|index| {
+            let name = index.to_string();
+            [Note::Hidden(name.clone().into()), Note::Broken { link: name.clone(), target: name }]
+        });
+        let warning = warning(&notes.collect(), false).unwrap_or_default();
+        assert_eq!((warning.matches("hidden name").count(), warning.matches("is broken").count()), (100, 120));
+        assert!(warning.ends_with("\nand 20 more about links that leave the folder"), "{warning}");
     }
 }

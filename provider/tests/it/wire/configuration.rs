@@ -70,3 +70,27 @@ async fn the_account_guard_holds_even_without_validation() {
     provider().configure(guarded(json!({}))).await.unwrap();
     assert_eq!(server.count("getcalleridentity"), 3);
 }
+
+#[tokio::test]
+#[cfg(feature = "embedded")]
+async fn every_warning_of_a_call_is_shown_in_one_message() {
+    use protocol::engine::EngineClient;
+    use provider::rpc::{Catalog, Knowledge, Provider};
+
+    let engine = crate::support::engine::RecordingEngine::default();
+    let address = engine.listen().await;
+    let catalog = Catalog { resource: generated::resource, package_schema: b"" };
+    let cancel = tokio_util::sync::CancellationToken::new();
+    let provider = Provider::new(catalog, EngineClient::attached(&address), &cancel, |_| None)
+        .with_knowledge(Knowledge { schema: crate::support::lifecycle::embedded_schema, ..Knowledge::NONE });
+    provider.configure(configure(&format!("http://{address}"), json!({}))).await.unwrap();
+
+    let tags = Vec::from_iter((0..30).map(|index| json!({"key": format!("k{index}"), "value": "v".repeat(300)})));
+    let urn = "urn:pulumi:dev::shop::aws-native:logs:LogGroup::logs".to_owned();
+    let request = pb::CheckRequest { urn, news: structure(json!({"tags": tags})), ..Default::default() };
+    provider.check(Request::new(request)).await.unwrap();
+
+    let logs = engine.take();
+    let [log] = &logs[..] else { panic!("{logs:?}") };
+    assert!((0..30).all(|index| log.message.contains(&format!("tags[{index}]"))), "{}", log.message);
+}

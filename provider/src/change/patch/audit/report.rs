@@ -3,6 +3,8 @@
 //! No program has marked a value that someone has set in AWS. It therefore counts as secret if any entry of its list has a
 //! secret in the same place or its other encoding, or if its entry's key or a name on its path suggests a credential.
 
+use std::collections::HashMap;
+
 use value::{Map, PropertyPath, Segment, Value};
 
 use super::{Entry, Loss};
@@ -13,18 +15,12 @@ use crate::model::place::{Object, Place, Shape, items};
 use crate::model::resource_type::ResourceType;
 use crate::state::unlisted::{HIDDEN, Labels, is_named_like_a_credential};
 
-const MAX_NAMED_VALUES: usize = 10;
-/// Enough for every option of both tunnels of a VPN connection.
-const MAX_NAMED_OMISSIONS: usize = 50;
-
-/// The changes in AWS that an update undoes.
+/// The changes in AWS that an update undoes. All are named, because the warning may be the only record of them.
 #[derive(Default)]
 pub(crate) struct Overwritten {
-    pub(crate) named: Vec<OverwrittenValue>,
-    pub(crate) unnamed: usize,
+    pub(crate) changes: Vec<OverwrittenValue>,
     /// The values that it omits because no read tells their entries apart.
     pub(crate) omitted: Vec<OverwrittenValue>,
-    pub(crate) unnamed_omitted: usize,
 }
 
 pub(crate) struct OverwrittenValue {
@@ -49,6 +45,9 @@ struct Peers<'a> {
     printable: PropertyPath,
 }
 
+/// By path, with every index set to 0. A search for each value of a long list would take quadratic time.
+type PeersCache<'a> = HashMap<PropertyPath, Peers<'a>>;
+
 impl<'a> Reporter<'a> {
     pub(in crate::change::patch) fn overwritten(&self, losses: &[Loss<'_>], omissions: &[Loss<'_>]) -> Overwritten {
         if losses.is_empty() && omissions.is_empty() {
@@ -57,47 +56,54 @@ impl<'a> Reporter<'a> {
 
         // A value may also repeat a secret of another property.
         let secrets = Secrets::of(self.known.iter().copied());
-        let name = |loss: &Loss<'_>| OverwrittenValue {
-            path: self.printable(&loss.path).to_string(),
-            entry: loss.entry.as_ref().and_then(|entry| self.key(entry)).map(|key| secrets.hide(key)),
-            value: loss.live.map(|live| secrets.hide(self.value(live, loss))),
+        let mut cache = PeersCache::new();
+        let mut name = |loss: &Loss<'_>| {
+            let key = loss.entry.as_ref().and_then(|entry| self.key(entry, self.cached_peers(&entry.path, &mut cache)));
+            let peers = self.cached_peers(&loss.path, &mut cache);
+            let printable = loss.path.segments().iter().take(peers.printable.segments().len());
+            OverwrittenValue {
+                path: printable.cloned().collect::<PropertyPath>().to_string(),
+                entry: key.map(|key| secrets.hide(key)),
+                value: loss.live.map(|live| secrets.hide(self.value(live, loss, peers))),
+            }
         };
-        Overwritten {
-            named: losses.iter().take(MAX_NAMED_VALUES).map(name).collect(),
-            unnamed: losses.len().saturating_sub(MAX_NAMED_VALUES),
-            omitted: omissions.iter().take(MAX_NAMED_OMISSIONS).map(name).collect(),
-            unnamed_omitted: omissions.len().saturating_sub(MAX_NAMED_OMISSIONS),
-        }
+        Overwritten { changes: losses.iter().map(&mut name).collect(), omitted: omissions.iter().map(name).collect() }
     }
 
     pub(in crate::change::patch) fn printable(&self, path: &PropertyPath) -> PropertyPath {
         self.peers(path).printable
     }
 
-    fn key(&self, entry: &Entry<'_>) -> Option<String> {
-        let Peers { values, is_secret, .. } = self.peers(&entry.path);
+    fn key(&self, entry: &Entry<'_>, Peers { values, is_secret, .. }: &Peers<'_>) -> Option<String> {
         let key = identifier_of(entry.value, entry.place).unwrap_or(entry.value);
         let mut members = entry.value.as_object().into_iter().flatten();
         let name = members.find(|(_, member)| std::ptr::eq(*member, key)).map_or("item", |(name, _)| name.as_str());
 
         let has_secret_key = |peer: &&Value| peer.get(name).unwrap_or(peer).contains_secret();
-        let is_hidden = is_secret || is_named_like_a_credential(name) || values.iter().any(has_secret_key);
+        let is_hidden = *is_secret || is_named_like_a_credential(name) || values.iter().any(has_secret_key);
         (key.as_str().is_some() && !is_hidden)
             .then(|| format!("{name} {}", self.describe(key, entry.place, Vec::new())))
     }
 
-    fn value(&self, value: &Value, loss: &Loss<'_>) -> String {
-        let Peers { values, is_secret, .. } = self.peers(&loss.path);
+    fn value(&self, value: &Value, loss: &Loss<'_>, Peers { values, is_secret, .. }: &Peers<'_>) -> String {
         let key = loss.entry.as_ref().and_then(|entry| identifier_of(entry.value, entry.place)?.unsecret().as_str());
-        if is_secret || key.is_some_and(is_named_like_a_credential) {
+        if *is_secret || key.is_some_and(is_named_like_a_credential) {
             HIDDEN.to_owned()
         } else {
-            self.describe(value, loss.place, values)
+            self.describe(value, loss.place, values.clone())
         }
     }
 
     fn describe(&self, value: &Value, place: Place, known: Vec<&Value>) -> String {
         Labels { cfn_type: self.resource_type.cfn_type(), element: place, known, is_secret: false }.in_full(value)
+    }
+
+    fn cached_peers<'c>(&self, path: &PropertyPath, cache: &'c mut PeersCache<'a>) -> &'c Peers<'a> {
+        let steps = path.segments().iter().map(|step| match step {
+            Segment::Index(_) => Segment::Index(0),
+            Segment::Key(_) => step.clone(),
+        });
+        cache.entry(steps.collect()).or_insert_with_key(|path| self.peers(path))
     }
 
     fn peers(&self, path: &PropertyPath) -> Peers<'a> {
