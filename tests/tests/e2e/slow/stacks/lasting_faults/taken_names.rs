@@ -1,8 +1,13 @@
 //! AWS cancels or forgets a create that a run has lost sight of, and someone else may take its name.
 
-use serde_json::{Value as Json, json};
+use std::time::Duration;
 
-use super::super::{BUCKET, DESTROY, LOGS, Stack, TABLE, advised, assert_contains, log_group, resource, table, urn};
+use serde_json::{Value as Json, json};
+use tests::harness::engine::{Engine, plugins, signal};
+
+use super::super::{
+    BUCKET, DESTROY, LOGS, Stack, TABLE, UP, advised, assert_contains, log_group, program, resource, table, urn,
+};
 use super::{bucket, failing, impatient};
 
 const MAY_BE_FOREIGN: &str = "so the name may be someone else's";
@@ -72,16 +77,42 @@ fn no_command_deletes_or_adopts_the_name() {
 fn own_resource_of_a_forgotten_create_returns_with_the_printed_import() {
     let (stack, resources) = (Stack::new(), only(log_group("files")));
     stack.cloud.complete(&stack.abandon_create(LOGS, &resources)).unwrap();
+    assert_returns_with_the_printed_import(&stack, &resources);
+}
+
+/// A known issue: the state does not distinguish a resumed create from one with an explicit name.
+#[test]
+#[allow(clippy::disallowed_methods, reason = "polls other processes")]
+fn generated_name_of_a_resumed_and_forgotten_create_is_disowned_and_returns_with_the_printed_import() {
+    let (stack, subject) = (Stack::new(), resource("logs:LogGroup", json!({})));
+    stack.sandbox.write_program(&program(&json!({"subject": subject}))).unwrap();
+    stack.always("create", LOGS, json!({"stuck": {}}));
+    let engine = Engine::start(&stack.sandbox, &UP).unwrap();
+    let pause = |_| {
+        std::thread::sleep(Duration::from_millis(20));
+        stack.running_requests().pop()
+    };
+    (0..3000).find_map(pause).unwrap();
+    plugins(engine.id()).iter().for_each(|pid| signal("KILL", &pid.to_string()).unwrap());
+    engine.wait().unwrap();
+
+    let resources = only(subject);
+    stack.cloud.complete(&stack.abandon_create(LOGS, &resources)).unwrap();
+    assert_returns_with_the_printed_import(&stack, &resources);
+}
+
+fn assert_returns_with_the_printed_import(stack: &Stack, resources: &Json) {
+    let id = stack.ids(LOGS).remove(0);
     stack.forget_requests(LOGS);
-    let output = stack.run(&resources, &["refresh", "--yes", "--skip-preview"], true);
+    let output = stack.run(resources, &["refresh", "--yes", "--skip-preview"], true);
     assert!(stack.sandbox.state().unwrap().is_empty(), "{output}");
 
     stack.cloud.clear_rules().unwrap();
     let command = output.lines().map(str::trim).find_map(|line| line.strip_prefix("pulumi import ")).expect(&output);
     let arguments = ["import", "--yes"].into_iter().chain(super::super::arguments(command));
     stack.sandbox.succeed(&Vec::from_iter(arguments)).unwrap();
-    stack.up(&resources, &[]);
-    assert_eq!(stack.requests("CREATE", "files"), 1);
+    stack.up(resources, &[]);
+    assert_eq!((stack.requests("CREATE", &id), stack.ids(LOGS)), (1, vec![id]));
     stack.assert_destroys();
 }
 
