@@ -186,7 +186,9 @@ impl Case {
         if self.fault == Fault::FailedStatus {
             let retry = stack.sandbox.run(&UP).unwrap();
             let is_named = retry.all().contains("AWS reports this resource as failed");
-            assert!(!retry.ok && is_named == is_recorded, "{}", retry.all());
+            let is_resent = retry.all().contains("operation UPDATE failed");
+            let is_update = self.step == Step::Update;
+            assert!(!retry.ok && [is_named, is_resent] == [is_recorded && !is_update, is_update], "{}", retry.all());
         }
 
         let reverted = beside(original.clone(), 14);
