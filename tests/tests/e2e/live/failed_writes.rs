@@ -13,7 +13,7 @@ const NAT_GATEWAY: &str = "AWS::EC2::NatGateway";
 const ENDPOINT: &str = "AWS::EC2::VPCEndpoint";
 
 const CREATE: &str = "the run after a failed create accepts no failed policy";
-const UPDATE: &str = "the run after a failed update accepts no failed policy";
+const UPDATE: &str = "the run after a failed update repairs the policy";
 const NAT: &str = "the run after a failed create accepts no failed NAT gateway";
 const EDIT: &str = "an endpoint of a service without policies can be updated";
 
@@ -70,6 +70,13 @@ fn healthy_with(target: &str, policy: &Json) -> Option<(&'static str, Json)> {
     (is_updated(policy) && names_target).then(|| ("/Status", "ACTIVE".into()))
 }
 
+/// Whether the policy of that check has got its edit in an update that has not failed.
+fn is_retried(cloud: &Cloud, policy: &Json) -> bool {
+    let mut calls = cloud.mutations().unwrap().into_iter();
+    is_updated(policy)
+        && calls.any(|call| call.type_name == POLICY && json!(call.patch).to_string().contains("-late___"))
+}
+
 mod slow {
     use tests::harness::proxy::Phase;
 
@@ -82,18 +89,26 @@ mod slow {
             fail("create", NAT_GATEWAY, &leaving(1.0, "failed")),
             reject_endpoint_policy(),
         ];
-        let revert: Change = |_, policy| healthy_with("early", policy);
-        let Output { ok, err, report, .. } = check(&rules, vec![leaving(1.0, "UPDATE_FAILED")], vec![(POLICY, revert)]);
+        let repair: Change = |cloud, policy| is_retried(cloud, policy).then(|| ("/Status", "ACTIVE".into()));
+        let Output { ok, err, report, .. } = check(&rules, vec![leaving(1.0, "UPDATE_FAILED")], vec![(POLICY, repair)]);
         assert!(ok, "{err}{report}");
-        for (claim, status, remedy) in [
-            (CREATE, "Status CREATE_FAILED", "; a replacement succeeds"),
-            (UPDATE, "Status UPDATE_FAILED", "; a revert succeeds"),
-            (NAT, "no status", ""),
-        ] {
+        for (claim, status, remedy) in
+            [(CREATE, "Status CREATE_FAILED", "; a replacement succeeds"), (NAT, "no status", "")]
+        {
             let read = format!("a read has {status} and all inputs; the next run refuses the resource");
             assert_line(&report, &format!("- ok: {claim}: {read}"), &format!("succeeds and leaves {status}{remedy}"));
         }
+        let read = format!("- ok: {UPDATE}: a read has Status UPDATE_FAILED and all inputs");
+        assert_line(&report, &read, "sends the unchanged model, which reaches the handler");
         assert_line(&report, &format!("- ok: {EDIT}"), r#"rejects an update that keeps the policy {"Statement""#);
+    }
+
+    #[test]
+    fn check_fails_if_the_unchanged_model_leaves_the_policy_failed() {
+        let frozen: Change = |_, policy| is_updated(policy).then(|| ("/UpdatedAt", "2030-01-01T00:00:00Z".into()));
+        let Output { ok, report, .. } = check(&[], vec![leaving(1.0, "UPDATE_FAILED")], vec![(POLICY, frozen)]);
+        assert!(!ok, "{report}");
+        assert_line(&report, &format!("- FAILED: {UPDATE}"), "sends the unchanged model, which has no effect");
     }
 
     #[test]
@@ -152,11 +167,7 @@ mod slow {
         assert_line(&report, &format!("- ok: {CREATE}"), "an empty patch succeeds and leaves Status ACTIVE");
         let refused = "an empty patch fails (InvalidRequest: nothing to update) and leaves";
         assert_line(&report, &format!("- ok: {NAT}"), &format!("{refused} no status"));
-        assert_line(
-            &report,
-            &format!("- FAILED: {UPDATE}"),
-            &format!("{refused} Status UPDATE_FAILED; a revert fails"),
-        );
+        assert_line(&report, &format!("- FAILED: {UPDATE}"), "sends the unchanged model, which AWS rejects");
         assert_line(&report, &format!("- FAILED: {EDIT}"), "the update changed the policy");
     }
 

@@ -1,4 +1,4 @@
-//! Checks that the run after a failed write does not accept the failed resource.
+//! Checks that the run after a failed create does not accept the resource, and that the run after a failed update repairs it.
 //!
 //! Each write fails because another resource is missing. The check then adds that resource, as a user would, and reports
 //! what a read returns, how the next run ends and what an empty patch does. The Go provider sends such a patch.
@@ -14,7 +14,7 @@ use super::network::Network;
 use super::stack::{Stack, entries};
 use super::tool_gateway::{POLICY, ToolGateway};
 
-/// Part of the provider's error when it has nothing to send to a failed resource.
+/// Part of the provider's error when it has nothing to send after a failed create.
 const REFUSAL: &str = "AWS reports this resource as failed";
 
 /// What became of a failed resource.
@@ -34,14 +34,17 @@ pub(super) fn policy_create(stack: &Stack<'_>) -> Result<Finding> {
     };
     gateway.add_target("late")?;
 
-    let examination = examine(&mut failed, &inputs, "--replace")?;
-    examination.with_remedy("a replacement", || {
+    let examination = examine(&mut failed, &inputs)?;
+    examination.with_replacement(|| {
         failed.deployed.delete()?;
         expect_healthy(&stack.create(POLICY, &inputs)?)
     })
 }
 
 /// The edit names a tool that the gateway does not have yet.
+///
+/// If AWS stores that edit, the next run sends a patch that changes nothing in the model. The provider assumes that the
+/// handler still gets it and calls the service, so the check fails unless the policy recovers.
 pub(super) fn policy_update(stack: &Stack<'_>) -> Result<Finding> {
     let gateway = ToolGateway::create(stack)?;
     gateway.add_target("early")?;
@@ -52,11 +55,27 @@ pub(super) fn policy_update(stack: &Stack<'_>) -> Result<Finding> {
     };
     gateway.add_target("late")?;
 
-    let examination = examine(&mut failed, &new, "revert")?;
-    examination.with_remedy("a revert", || match failed.run(&old)? {
-        NextRun::Failed(message) => bail!(message),
-        NextRun::Succeeded | NextRun::Recreates => expect_healthy(&failed.deployed),
-    })
+    let (model, unapplied) = read_back(&failed)?;
+    let read = describe_read(model.as_ref(), &unapplied);
+    let is_unchanged = unapplied.is_empty() && model.as_ref().is_some_and(|model| !is_healthy(model));
+    let sent = "the next run sends the unchanged model";
+    let outcome = match failed.run(&new)? {
+        NextRun::Failed(message) if is_unchanged => bail!("{read}; {sent}, which AWS rejects: {message}"),
+        NextRun::Failed(message) => {
+            ensure!(!unapplied.is_empty(), "{read}, and the next run fails for another reason: {message}");
+            if let NextRun::Failed(revert) = failed.run(&old)? {
+                bail!("{read}; the next run fails ({message}); a revert fails: {revert}");
+            }
+            format!("the next run fails ({message}); a revert succeeds")
+        }
+        NextRun::Succeeded | NextRun::Recreates if is_unchanged => {
+            ensure!(failed.deployed.read()? != model, "{read}; {sent}, which has no effect");
+            format!("{sent}, which reaches the handler")
+        }
+        NextRun::Succeeded | NextRun::Recreates => "the next run succeeds".to_owned(),
+    };
+    expect_healthy(&failed.deployed).with_context(|| format!("{read}; {outcome}"))?;
+    Ok(Finding::Observed(format!("{read}; {outcome}")))
 }
 
 /// The VPC has no internet gateway yet. The check does not replace the NAT gateway, because a working one is billed.
@@ -71,20 +90,30 @@ pub(super) fn nat_gateway(stack: &Stack<'_>) -> Result<Finding> {
         Attempt::Untested(reason) => return Ok(Finding::Untested(reason)),
     };
     network.gateway()?;
-    Ok(Finding::Observed(examine(&mut failed, &inputs, "--replace")?.observations.join("; ")))
+    Ok(Finding::Observed(examine(&mut failed, &inputs)?.observations.join("; ")))
 }
 
-/// Fails if the next run succeeds while AWS shows no healthy status, or refuses without `advice`.
-fn examine(failed: &mut Failed<'_>, inputs: &Json, advice: &str) -> Result<Examination> {
+/// The model of a failed resource, and the names of the sent properties that it lacks.
+fn read_back(failed: &Failed<'_>) -> Result<(Option<Json>, Vec<String>)> {
     let desired = failed.deployed.subject.desired(Some(&failed.sent))?;
     let model = failed.deployed.read()?;
     let unapplied = desired.iter().filter(|(name, value)| !model.as_ref().is_some_and(|it| covers(&it[name], value)));
-    let unapplied = Vec::from_iter(unapplied.map(|(name, _)| name.as_str()));
-    let read = match &model {
+    let unapplied = unapplied.map(|(name, _)| name.clone()).collect();
+    Ok((model, unapplied))
+}
+
+fn describe_read(model: Option<&Json>, unapplied: &[String]) -> String {
+    match model {
         None => "a read does not find the resource".to_owned(),
         Some(model) if unapplied.is_empty() => format!("a read has {} and all inputs", describe(model)),
         Some(model) => format!("a read has {}, but not the sent {}", describe(model), unapplied.join(", ")),
-    };
+    }
+}
+
+/// Fails if the run after a failed create succeeds while AWS shows no healthy status, or advises no replacement.
+fn examine(failed: &mut Failed<'_>, inputs: &Json) -> Result<Examination> {
+    let (model, unapplied) = read_back(failed)?;
+    let read = describe_read(model.as_ref(), &unapplied);
 
     let next_run = failed.run(inputs)?;
     let outcome = match &next_run {
@@ -94,7 +123,7 @@ fn examine(failed: &mut Failed<'_>, inputs: &Json, advice: &str) -> Result<Exami
             "the next run succeeds with a healthy resource".to_owned()
         }
         NextRun::Failed(message) if message.contains(REFUSAL) => {
-            ensure!(message.contains(advice), "{read}, and the error does not mention `{advice}`: {message}");
+            ensure!(message.contains("--replace"), "{read}, and the error does not mention `--replace`: {message}");
             "the next run refuses the resource".to_owned()
         }
         NextRun::Failed(message) => {
@@ -111,10 +140,10 @@ fn examine(failed: &mut Failed<'_>, inputs: &Json, advice: &str) -> Result<Exami
 
 impl Examination {
     /// Follows the provider's advice, if the user would need it.
-    fn with_remedy(mut self, remedy: &str, apply: impl FnOnce() -> Result<()>) -> Result<Finding> {
+    fn with_replacement(mut self, apply: impl FnOnce() -> Result<()>) -> Result<Finding> {
         if self.is_blocked {
-            apply().with_context(|| format!("{}; {remedy} fails", self.observations.join("; ")))?;
-            self.observations.push(format!("{remedy} succeeds"));
+            apply().with_context(|| format!("{}; a replacement fails", self.observations.join("; ")))?;
+            self.observations.push("a replacement succeeds".to_owned());
         }
         Ok(Finding::Observed(self.observations.join("; ")))
     }
@@ -133,9 +162,12 @@ fn empty_patch(deployed: &Deployed<'_>) -> Result<String> {
 /// The handler has waited for the final status, so one read is enough.
 fn expect_healthy(deployed: &Deployed<'_>) -> Result<()> {
     let model = deployed.read()?.context("the resource is gone")?;
-    let is_healthy = status(&model).is_some_and(|(_, value)| !value.to_lowercase().ends_with("failed"));
-    ensure!(is_healthy, "AWS then shows {}", describe(&model));
+    ensure!(is_healthy(&model), "AWS then shows {}", describe(&model));
     Ok(())
+}
+
+fn is_healthy(model: &Json) -> bool {
+    status(model).is_some_and(|(_, value)| !value.to_lowercase().ends_with("failed"))
 }
 
 /// The name and the value of the model's status.

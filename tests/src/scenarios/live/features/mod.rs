@@ -160,7 +160,7 @@ static FREE: Suite = Suite {
         ("builder", "an imported Image Builder configuration can be updated", rejected_reads::image_infrastructure),
         ("delivery", "a delivery to a log group can be tagged", rejected_reads::log_delivery),
         ("cedar", "the run after a failed create accepts no failed policy", failed_writes::policy_create),
-        ("revert", "the run after a failed update accepts no failed policy", failed_writes::policy_update),
+        ("revert", "the run after a failed update repairs the policy", failed_writes::policy_update),
     ],
 };
 
