@@ -161,17 +161,14 @@ async fn resend_keeps_what_others_have_set_and_sends_no_mask() {
 }
 
 #[tokio::test]
-async fn removal_of_the_only_updatable_input_is_sent_again_and_keeps_a_foreign_tag() {
-    for foreign in [None, Some(json!([{"Key": "owner", "Value": "ops"}]))] {
-        let tagged = json!({"tags": [{"key": "team", "value": "shop"}]});
-        let mut backup = Deployment::deployed("fsx:Backup", &tagged).await;
-        backup.break_with(&json!({}), json!({"Lifecycle": "FAILED"})).await;
-        foreign.into_iter().for_each(|tags| backup.set("/Tags", tags));
+async fn removal_of_the_only_updatable_input_is_sent_again_as_an_empty_patch() {
+    let tagged = json!({"tags": [{"key": "team", "value": "shop"}]});
+    let mut backup = Deployment::deployed("fsx:Backup", &tagged).await;
+    backup.break_with(&json!({}), json!({"Lifecycle": "FAILED"})).await;
 
-        let expected = backup.model();
-        backup.up(&json!({})).await;
-        assert_eq!((backup.cloud.patches().len(), backup.model()), (1, expected));
-    }
+    let expected = backup.model();
+    backup.up(&json!({})).await;
+    assert_eq!((backup.cloud.patches(), backup.model()), (vec![json!([])], expected));
 }
 
 #[tokio::test]

@@ -81,7 +81,7 @@ fn subjects() -> Vec<Subject> {
             let name = output.cfn_name();
             let (failed, healthy) = match output.ty() {
                 Type::Enum(values) => {
-                    (values.iter().filter(is_failed).last()?, values.iter().find(|it| !is_failed(it))?)
+                    (values.iter().filter(is_failed).max()?, values.iter().find(|it| !is_failed(it))?)
                 }
                 // Few types with actions list their statuses.
                 Type::String if !actions.is_empty() && (name.ends_with("Status") || name.ends_with("State")) => {
