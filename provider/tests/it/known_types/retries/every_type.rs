@@ -176,8 +176,10 @@ impl Subject {
         let mut retried = scene.clone();
         for failure in [Some(&self.healthy), None] {
             let run = self.run(&mut retried, &self.failed, new, failure).await;
-            let is_repeatable =
-                first.operations.iter().any(|it| it["op"] != "remove") && new.contains_key(input.name());
+            // Neither a removal nor an empty object has a value to restate.
+            let has_value = |it: &Json| it["op"] != "remove" && it["value"] != json!({});
+            let mut edits = first.operations.iter().filter(|it| overlap(it["path"].as_str().unwrap(), &pointer));
+            let is_repeatable = edits.any(has_value) && new.contains_key(input.name());
             let is_sent = if is_repeatable { run.touches(&pointer) } else { run.is_sent };
             check(is_sent && run.is_ok == failure.is_none(), "the edit is sent again", &run);
             check(run.warnings.contains(STAYS_FAILED) == run.is_ok, "a success quotes the status", &run);
