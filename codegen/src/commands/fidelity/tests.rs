@@ -67,7 +67,8 @@ fn faithful_package_has_no_gap() {
 #[test]
 fn planted_faults_are_found() {
     let marker = || TypeSpec::Ref("aws-native:zoo:CageMarker".into());
-    let faults: [(Kind, &str, &dyn Fn(&mut Output)); 10] = [
+    type Plant<'a> = &'a dyn Fn(&mut Output);
+    let faults: [(Kind, &str, Plant<'_>); 10] = [
         (Kind::ClassWithoutFields, "zoo:CageDoor.policy", &|it| retype(door(it), "policy", marker())),
         (Kind::ClassWithoutFields, "zoo:CageDoor.labels", &|it| retype(door(it), "labels", marker())),
         (Kind::MissingMember, "zoo:CageDoor.labels *", &|it| retype(door(it), "labels", TypeSpec::Ref(DOOR.into()))),
