@@ -35,12 +35,12 @@ use crate::inputs::autoname::origin::NameOrigin;
 use crate::inputs::validate::Schema;
 use crate::lifecycle::advice;
 use crate::model::convert;
-use crate::model::place::Object;
+use crate::model::place::{Object, Shape};
 use crate::model::resource_type::ResourceType;
 use crate::model::status::FailedStatus;
 use crate::state::stored::{Creation, StoredState, Write};
 use crate::state::unapplied::Unapplied;
-use crate::state::{self, checkpoint, unlisted};
+use crate::state::{self, checkpoint, new_keys, unlisted};
 use crate::state_keys;
 
 impl Lifecycle<'_> {
@@ -159,6 +159,7 @@ struct Sent {
 impl<T: CloudControl> Updater<'_, T> {
     async fn run(&self, state: &StoredState, news: &Map) -> Result<UpdateResult, UpdateError> {
         let (resource, id) = (self.resource_type.resource, self.calls.identifier);
+        let was_open = state.open_request().is_some();
         let (mut state, still_open) = self.await_open_request(state).await?;
         let finishes_create = failed_write::finishes_create(&state, &self.plan);
         let finishes_update = failed_write::has_unfinished_update(&state);
@@ -189,6 +190,11 @@ impl<T: CloudControl> Updater<'_, T> {
                 // An entry that has appeared since the plan may be anyone's.
                 let unlisted = state.unlisted(self.sides.recorded().inputs.unwrap_or(&none), news, &live);
                 unlisted::remove(&unlisted, &live, &mut applied, Object::of(self.resource_type));
+                // So may a key of a map, unless the stored read is older than the end of the failed update.
+                if finishes_update && !was_open {
+                    let known = [self.sides.recorded().inputs, Some(state.outputs())];
+                    new_keys::remove(&mut applied, Shape::Declared(state.object()), news, known);
+                }
                 // The ignored paths take their values from `news`, so that drift there does not enter the patch.
                 Cow::Owned(ignore::with_old_values(&self.sides.ignore_changes, news, applied))
             }

@@ -48,8 +48,8 @@ impl Stack<'_> {
         let (id, old) = (&entry.id, self.regions(entry).0);
         let warning = format!(
             "{id} leaves the state but stays in {old}, because a stack or project of another name deployed it.\n  \
-             next step: if this stack is a copy of another, no action is needed. If you renamed the stack or moved the \
-             resource into it, delete the old resource in {old} yourself when you no longer need it.{}",
+             next step: if this stack is a copy of another, do not destroy it, because both still share global resources \
+             such as roles. If you renamed the stack or moved the resource into it, delete the old resource in {old} yourself when you no longer need it.{}",
             Topic::COPIED_STACK
         );
         Ok(DeleteAction::Skip { warning })

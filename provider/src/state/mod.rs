@@ -11,6 +11,7 @@ pub mod import;
 pub mod interrupted_update;
 pub(crate) mod last_write;
 pub(crate) mod masks;
+pub(crate) mod new_keys;
 pub(crate) mod origins;
 pub(crate) mod outline;
 pub(crate) mod reads;

@@ -42,7 +42,7 @@ pub(in crate::lifecycle) fn after_create(
 /// The warning for a run that finishes a failed update. A replacement could lose data, so it is not advised.
 pub(in crate::lifecycle) fn stays_failed(status: &FailedStatus<'_>) -> String {
     format!(
-        "the resource has the program's values, but AWS still reports a failed status ({status}). \
+        "this run has finished the failed update, but AWS still reports a failed status ({status}). \
          No later run repeats this update.\n  \
          next step: check the resource in AWS. If it does not work, fix the cause, and deploy a change of an input \
          other than its tags."

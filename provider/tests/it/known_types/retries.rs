@@ -183,3 +183,28 @@ async fn status_of_an_earlier_upgrade_does_not_block_an_edit_that_aws_has_comple
     workspace.assert_warning(&[STAYS_FAILED, "VERSION_UPDATE_FAILED"]);
     assert!(!workspace.state.contains_key("__pending") && workspace.model()["Description"] == "two");
 }
+
+#[tokio::test]
+async fn variable_that_was_added_after_the_failure_survives_a_retry_and_a_revert() {
+    let program = |variables: Json| with(&runtime("v1"), &json!({"environmentVariables": variables}));
+    let (old, new) = (program(json!({"MODE": "one"})), program(json!({"MODE": "two", "ADDED": "yes"})));
+    for status in ["UPDATE_FAILED", "READY"] {
+        for (next, expected) in [
+            (&new, json!({"MODE": "two", "ADDED": "yes", "LATE": "by hand"})),
+            // The variable that the failed update has added still goes.
+            (&old, json!({"MODE": "one", "LATE": "by hand"})),
+        ] {
+            let mut deployment = Deployment::deployed(RUNTIME, &old).await;
+            deployment.break_with(&new, json!({"Status": status})).await;
+            deployment.set("/EnvironmentVariables/LATE", json!("by hand"));
+            deployment.up(next).await;
+            assert_eq!(deployment.model()["EnvironmentVariables"], expected, "{status}");
+            if *next == new {
+                assert_eq!(deployment.sent().len(), usize::from(status != "READY"), "{:?}", deployment.sent());
+            }
+
+            deployment.refresh_to(&deployment.model()).await;
+            assert!(deployment.plan(next).concat().contains("LATE"), "{status}: {:?}", deployment.plan(next));
+        }
+    }
+}
