@@ -50,7 +50,7 @@ fn definitions_are_named_with_the_resource() {
     check("Gone", to("Gone"), json!({}), "any", &[]);
     check("Other", json!({"$ref": "#/properties/Other"}), json!({}), "any", &[]);
     let patterns = json!({"type": "object", "patternProperties": {"a": {}, "b": {}}});
-    check("Two", to("Two"), json!({"Two": patterns}), "ref CageTwo", &["CageTwo"]);
+    check("Two", to("Two"), json!({"Two": patterns}), "{any}", &[]);
 }
 
 #[test]
