@@ -4,8 +4,10 @@
 //! index of a string, so a record contains no pointers for the loader to relocate. Offset 0 is the header and therefore
 //! means "none" everywhere.
 //!
+//! Nested `&'static` structs would need those relocations at every start, which were measured at about 8 ms and 11 MB.
+//!
 //! If every word fits into 16 bits, as in nearly all records, the stored list is [`PACKED`] followed by two words per
-//! `u32`, the first in the low half. Offsets always count unpacked words.
+//! `u32`, the first in the low half. That saves about 1 MiB. Offsets always count unpacked words.
 //!
 //! | structure | words |
 //! |---|---|

@@ -1,7 +1,8 @@
 //! The owned metadata model, which the generator builds and [`crate::encode()`] encodes.
 //!
-//! Each [`Resource`] has its own copy of its nested types, because two resources can share a type token yet define
-//! different properties.
+//! Each [`Resource`] has its own copy of its nested types, so shared types are stored repeatedly. Two resources in a
+//! module can define the same type token with different properties, and the last one wins in the package schema, as in
+//! the Go provider. Looking up nested types by token would therefore lose properties.
 //!
 //! Paths are SDK names joined by `/`, with `*` for array elements and map values (`rules/*/expirationInDays`). A
 //! top-level `Id` is `awsId`.

@@ -1,4 +1,7 @@
-//! Lists the files that a run reads, for the stamp. Add any new input to [`list`].
+//! Lists the files that a run reads, for the stamp.
+//!
+//! `generate` skips a run whose inputs and outputs are unchanged. Add any new input to [`list`], or runs may be skipped
+//! wrongly until `--force` is used.
 
 use std::env;
 

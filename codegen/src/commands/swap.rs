@@ -1,11 +1,18 @@
 //! Replaces a set of files atomically.
 //!
+//! A run replaces hundreds of files, some of them checked in, and an interruption must not leave a mix. Swapping a
+//! directory symlink would be atomic, but Cargo would then rebuild everything. The files are therefore committed with a
+//! journal:
+//!
 //! 1. New contents are written to a staging folder.
 //! 2. A journal is renamed into place. This is the commit point.
 //! 3. The journal's idempotent [`Step`]s run, and the journal is removed.
 //!
 //! `generate` and `accept` first replay any journal that they find. [`SEAL`] is absent while crate files change, so a
 //! mix of old and new files does not compile.
+//!
+//! `check` only reports an interrupted swap. A journal may name only the paths that this module allows, so a new file
+//! outside the output folder must be added to those.
 
 use std::fs;
 use std::io;

@@ -1,4 +1,7 @@
 //! Changes a generated name that the service would reject, as little as possible.
+//!
+//! If a pattern would reject the name, the first variant that matches is used: separators for offending characters,
+//! lowercase, the prefix `r-`, the pattern's literal prefix or suffix, uppercase, then letters for digits.
 
 use value::{Map, Unknown, Value};
 

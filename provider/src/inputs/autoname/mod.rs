@@ -1,7 +1,8 @@
 //! Generates names for resources that the program does not name.
 //!
-//! For a given seed, names that AWS accepts are identical to the Go provider's. As there, lengths are in bytes. Schemas
-//! count characters, so a non-ASCII name may be shorter than allowed.
+//! Names derive from the engine's seed, so that preview and update agree. For a given seed, names that AWS accepts are
+//! identical to the Go provider's, so that a migrated program gets the names that it would have had. As there, lengths
+//! are in bytes. Schemas count characters, so a non-ASCII name may be shorter than allowed.
 //!
 //! A name that `pulumi:autonaming` dictates, with `mode: verbatim` or `enforce`, is never adjusted. It is validated as
 //! if the program had set it.

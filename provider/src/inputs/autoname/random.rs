@@ -2,7 +2,7 @@
 //!
 //! Implements C2SP `chacha8rand`, which the Go provider uses: the ChaCha8 keystream with the constants and counter
 //! subtracted and four blocks interleaved. Go provider releases before February 2026 used ChaCha12, but existing names
-//! are never regenerated.
+//! are never regenerated. The names of those releases cannot serve as test vectors.
 
 use rand_chacha::ChaCha8Rng;
 use rand_chacha::rand_core::{Rng, SeedableRng};

@@ -1,9 +1,16 @@
 //! Validates inputs against the metadata and the CloudFormation schema.
 //!
-//! Wrong types, missing required properties and unknown names are failures. Other schema violations are warnings unless
-//! `strictValidation` is set, because schemas lag behind services. Secret values are validated but not quoted, and neither
-//! are the keys inside them. Unknowns pass. Not every keyword is checked; `format` is ignored because
-//! services accept more than it allows.
+//! A general validator such as `jsonschema` knows no unknowns, secrets or SDK names, and quotes values in its messages.
+//! It also lacks Java regular expressions and cfn-lint keywords such as `requiredXor`. This module therefore walks the
+//! inputs and the schema itself.
+//!
+//! Wrong types, missing required properties and unknown names are failures, as in the Go provider. Other schema
+//! violations are warnings unless `strictValidation` is set, because schemas lag behind services.
+//!
+//! Secret values are validated, but no message reveals their value, their length or the keys inside them. A rule is
+//! skipped if an unknown, a possibly incomplete secret or an overly expensive check leaves it undetermined. Generated
+//! names are not validated. Not every keyword is checked; `format` is ignored because services accept more than it
+//! allows.
 
 use std::collections::HashSet;
 

@@ -4,16 +4,24 @@
 //!
 //! | the value | goes if |
 //! |---|---|
-//! | was filled in | the refusal names or quotes it, or it is named after a switch that the update turns off |
-//! | is directly beside a nested change | the refusal names it |
+//! | was filled in, at any depth | the refusal names the property or quotes its value |
+//! | was filled in, and its name starts with that of a feature that the update turns off | AWS refuses the update for any reason |
+//! | is directly beside a changed property of a nested object, where the Go provider always drops it | the refusal names it |
 //! | violates the schema | the refusal names it |
 //! | is an empty list or map | the refusal names an object around it |
-//! | is exactly a default under `rejected-defaults` | the refusal has the row's word |
+//! | is exactly a default under `rejected-defaults` in `updates.yaml`, such as an endpoint's full-access policy | the refusal has the row's word |
 //! | has a key that the refusal calls extraneous | always |
 //!
-//! Only the last row applies to a value that protects, unless the update turns its feature off. For example, the refusal of
-//! a public ACL names the bucket's public access block, which stays. A value such as `NoEncryptionConfig` protects nothing,
-//! and is listed as `not-protective`.
+//! Errors contain words such as "name" and "type" for many reasons. A property whose name is one word therefore counts
+//! as named only at the top level, in an object that the program changes, or if the refusal also names an object around
+//! it.
+//!
+//! A refusal may well name a setting such as `DeletionProtection`, and the refusal of a public ACL names the bucket's
+//! public access block. So only the last row applies to a value whose name is `protective` in `updates.yaml`, unless
+//! the update turns its feature off. A list that has items stays too, because they may be other resources.
+//!
+//! A value such as `NoEncryptionConfig` only states the absence of a protection, and is listed as `not-protective`.
+//! That is never inferred from `false`, because `PubliclyAccessible: false` protects.
 
 use std::collections::HashSet;
 

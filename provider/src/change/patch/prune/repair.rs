@@ -2,10 +2,15 @@
 //!
 //! The handler gets the live model with the patch applied, and a read often returns what a write rejects:
 //!
-//! | kind | example | known from |
-//! |---|---|---|
-//! | an empty value | `Description: ""` against a pattern, `TagFilters: [null]` | the schema, or `rejected-empty` |
-//! | an excluded value | `Iops` beside `VolumeType: gp2` | the schema, or `excluded` |
+//! | value | example | known from | removed |
+//! |---|---|---|---|
+//! | empty and invalid | `Description: ""` against a pattern, `TagFilters: [null]` | the schema, or `rejected-empty` | in every update |
+//! | of a `oneOf` or `anyOf` alternative that the program did not select | `RoleArn` beside `localRoleName` | the schema | in every update |
+//! | excluded by `requiredXor`, `dependentExcluded` or `not` | `SubnetMappings` beside `subnets` | the schema | if the excluding input changes, or if it is empty |
+//! | rejected by the handler alone | `Iops` beside `VolumeType: gp2` | `excluded` in `updates.yaml` | as that row specifies |
+//!
+//! The third kind is not removed in every update, because cfn-lint added those keywords, and AWS returns models that
+//! violate them.
 //!
 //! A valid empty value, such as `Block: {}`, stays. So does any other invalid value, because it may have been set
 //! outside Pulumi.

@@ -7,6 +7,9 @@
 //! Only a filled-in value goes, and only beside a changed property of a nested object. Others may go in a
 //! [second attempt](super::refused). A conditionally create-only value goes only beside a change of another one, because
 //! its removal could turn a harmless update into a rollout.
+//!
+//! A filled-in value stays at the top level, under `ignoreChanges`, and if the schema requires it or `updates.yaml`
+//! lists it as `kept`.
 
 use std::collections::HashSet;
 
