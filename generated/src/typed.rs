@@ -4,6 +4,11 @@
 //! - Deserialization is lossless. Unknown or unexpectedly null properties go to `other`, unknown enum values go to
 //!   `Other`, and integers stay integers.
 //! - A value of the wrong type is an error that includes its path, except in a union, where it goes to `Other`.
+//!
+//! The provider does not use the structs, for three reasons. Its values can be unknown or secret at any depth, which a
+//! plain struct cannot express. One implementation that reads metadata serves every type, also those of a user's
+//! schemas, which arrive at run time. And just checking the structs of all services takes minutes and several GiB,
+//! which every user's build would pay.
 
 #[allow(unused_macros, reason = "which of these are used depends on the services that are turned on")]
 mod macros;

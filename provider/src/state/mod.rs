@@ -1,4 +1,17 @@
 //! Builds the inputs and outputs to store after a write, refresh or import.
+//!
+//! The rules for updates and refreshes use these names for the versions of a resource, or of one value of it:
+//!
+//! | name | meaning |
+//! |---|---|
+//! | `old`, `new` | The inputs that count as applied, and the program's. As in Pulumi's protocol, a request's `olds` are instead the stored outputs |
+//! | `stored` | The read in the state |
+//! | `returned` | `stored`, with the values that AWS should have returned |
+//! | `live`, `after` | The reads before and after a write |
+//! | `model` | A read under CloudFormation names. All the others have SDK names |
+//! | `form` | AWS's form of `old` |
+//! | `drifted` | The inputs with the drift in `live` |
+//! | `patched` | `live` with the patch applied |
 
 pub(crate) mod adoption;
 pub(crate) mod credentials;

@@ -2,22 +2,27 @@
 //!
 //! Start reading at [`decide`], which wraps the [`passes`]. Their folders are the stages, and a new rule belongs in one:
 //!
-//! | stage | purpose |
-//! |---|---|
-//! | [`prepare`] | restates the inputs, and sets aside the live entries that are not the program's |
-//! | [`edit`] | applies the program's changes |
-//! | [`resend`] | adds the unchanged values that the read does not show |
-//! | [`prune`] | removes the live values that are stale or that AWS would reject |
-//! | [`audit`] | finds the changes of others in lists that the result undoes |
+//! | stage | purpose | example |
+//! |---|---|---|
+//! | [`prepare`] | restates the inputs, and sets aside the live entries that are not the program's | an ignored path gets its live value |
+//! | [`edit`] | applies the program's changes | a changed list is sent whole, and each element keeps what AWS added to its live partner |
+//! | [`resend`] | adds the unchanged values that the read does not show | a write-only password goes into the live element that clearly is the program's |
+//! | [`prune`] | removes the live values that are stale or that AWS would reject | `Iops` goes when the volume type becomes `gp2` |
+//! | [`audit`] | checks what the result does to the changes of others, and warns or stops | an edited list resets a value that someone has changed |
+//!
+//! The entries that `prepare` sets aside are put back before the audit.
 //!
 //! The handler gets the live model with the patch applied, and treats every value in it as a write. What becomes of a live
 //! value depends on its origin, which [`crate::state::origins`] tracks:
 //!
 //! | origin | in the result | module |
 //! |---|---|---|
-//! | the program wrote it | as in the new program; a removed object goes whole | `walk`, `whole` |
-//! | AWS filled it in | removed if a property beside it in a nested object changes | `siblings` |
-//! | someone else set it, or unknown | kept, unless the program's inputs exclude it or it is empty and invalid | `derived`, `repair`, `excluded_entries`, `rejected_items` |
+//! | the program wrote it | as in the new program; a removed object goes whole, except for its create-only values; tags are removed one by one | `walk`, `whole` |
+//! | AWS filled it in: it appeared with one of our writes and is unchanged since | removed if a property directly beside it in a nested object changes | `siblings` |
+//! | someone else set or changed it, or unknown, as after an import or in older state | kept, unless it is derived from a changed input, the program's inputs exclude it, or it is empty and invalid | `derived`, `repair`, `excluded_entries`, `rejected_items` |
+//!
+//! A value is derived from an input if it is another name of the same reference, or a property of a list element whose
+//! type, mode or protocol changes.
 //!
 //! `unconfirmed` adds the program's values that the model lacks or masks, `unlisted` protects the entries that others
 //! have added to a list, `ignored` keeps live values under `ignoreChanges`, and `refused` makes the patch of a second attempt.
@@ -35,9 +40,9 @@
 //! their items. Reordering an unordered list is no edit. If its items have write-only values, `resend` still sends it with
 //! any other change, in the live order.
 //!
-//! The passes share some names. `model` is the live value under CloudFormation names, and `live` is the same under SDK
-//! names. A `Place` is the schema's type and marks at a path, and a row is an entry of a table in `cf-schemas/semantics`.
-//! A mask is a placeholder such as `****`, which AWS returns for a secret. In the passes over lists, a name such as
+//! The passes share some names. [`crate::state`] lists those of the versions of a resource, such as `model` and `live`.
+//! A `Place` is the schema's type and marks at a path, and a row is an entry of a table in `cf-schemas/semantics`. A
+//! mask is a placeholder such as `****`, which AWS returns for a secret. In the passes over lists, a name such as
 //! `new_to_live` is a [pairing](crate::compare::pairing) of the new list with the live one.
 
 mod audit;
