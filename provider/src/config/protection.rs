@@ -2,6 +2,16 @@
 //!
 //! A destroy may run without the stack's config, as it always does under SST. The copy has a private key, because under
 //! their own names the settings would count as set in the program, which the config cannot override.
+//!
+//! CheckConfig adds `__stackProtection` to the inputs of every explicit provider, including a package's, as in
+//! `{"protectData": true, "allowDataLoss": ["orders"]}`. Both fields are optional, and neither is secret. CheckConfig
+//! computes the key anew each time, omits it without the settings, and preserves the old value if one of them is
+//! invalid. DiffConfig reports a change of it as an update, because the engine configures an unchanged provider with
+//! its old inputs.
+//!
+//! The stored `protectData` applies unless the run sets `protectData` itself. The stored `allowDataLoss` is ignored if
+//! the run sets either setting, even to an empty list. A provider to which the program passes `protectData` ignores the
+//! key, as do the Go provider and releases up to 1.85.1006.
 
 use std::collections::BTreeMap;
 

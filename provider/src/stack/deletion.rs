@@ -1,4 +1,13 @@
 //! Gathers the facts of the Delete table, and reports its result.
+//!
+//! The row "Failed or skipped" can hang a run in one rare case. One commit removes `replaceWith: [table]` from a log
+//! group, and renames the table under `deleteBeforeReplace`. Under `--continue-on-error`, the group's Update comes
+//! first and fails. The engine then deletes the group because its old entry has `replaceWith`, and sends no probe that
+//! would clear the fact. The Delete fails, and the engine waits until Ctrl-C. Both resources stay. If the commit keeps
+//! the option, nothing hangs.
+//!
+//! Do not allow that Delete to end the hang: the group would be deleted and not created again. That is what happens
+//! with the Go provider, and with this one if the Update succeeds.
 
 use value::Map;
 

@@ -1,5 +1,10 @@
 //! Finds the second identifier of a resource, where AWS accepts one part as a name or as an ARN.
 //!
+//! For example, an ECS service has the two ids `SERVICE_ARN|shop` and `SERVICE_ARN|arn:aws:ecs:…:cluster/shop`.
+//! `name-or-arn-parts` in `existence.yaml` lists such parts. The ARN must be in the entry's region and the provider's
+//! account. A provider that has not looked up its account takes it from the resource's own ARN, and only turns a name
+//! into an ARN. An import by a JSON id stores the plain id.
+//!
 //! An entry claims both, and its Delete looks for claims on both. A key stays the digest of one identifier, so the
 //! processes of earlier releases see these claims whichever identifier they have, and theirs count here.
 //!

@@ -6,6 +6,10 @@
 //! An event is *unanswered* if it times out, is canceled, or gets a response that is invalid or over 16 MiB. A *late
 //! response* arrives after the wait has ended; later runs look for it for seven days from the event.
 //!
+//! If a response has no physical id, Create uses the request id, and Update keeps the current id. If the function
+//! responds twice, the first response that the provider reads counts. If a different one follows within 250 ms, the
+//! provider warns.
+//!
 //! | What happened | Events of the next `pulumi up` |
 //! |---|---|
 //! | Create failed | Delete, if the response named a physical id. Then Create |
@@ -17,7 +21,8 @@
 //!
 //! `pulumi destroy` also sends Delete for each of these ids. A clean-up that fails is a warning; previews then show an
 //! update, and each run tries again. Only two events are tried once: the rollback B → A before another Update, and a
-//! Delete for an id that no successful response has named.
+//! Delete for an id that no successful response has named. A canceled rollback is an error, and the next run repeats
+//! it.
 //!
 //! If a replacement has the old resource's physical id, the Delete for the old one would destroy both. It is omitted,
 //! even in a later run, but only if one provider instance manages both resources.

@@ -1,6 +1,19 @@
 //! The stored state of a custom resource: its type, parser and serializer.
 //!
 //! The outputs and `__inputs` are the Go provider's. It ignores the other keys and drops them in its next update.
+//!
+//! Each failure that needs a clean-up is recorded in a reserved output:
+//!
+//! | key | records that |
+//! |---|---|
+//! | `__createFailed` | Create failed with a physical id. Without one, nothing is stored |
+//! | `__unconfirmed` | Create was unanswered |
+//! | `__unfinished.failedUpdate` | An Update failed or was unanswered |
+//! | `__unfinished.unanswered` | That Update was unanswered |
+//! | `__unfinished.abandoned` | A failed Update named another physical id |
+//! | `__replaced` | An Update returned a new physical id, and the Delete for the old one failed |
+//!
+//! `__createRequest` distinguishes a replacement from the old resource if both have the same physical id.
 
 use std::collections::BTreeMap;
 
