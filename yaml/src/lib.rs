@@ -16,6 +16,10 @@
 //! | `project` | programs, package declarations and data files on disk |
 //! | `rpc` | gRPC services and clients |
 //! | `cli` | the command line |
+//!
+//! Each module's comment explains its design. Start with `rpc/session.rs` for a run, `rpc/schemas.rs` for the loading
+//! of schemas, and `pcl.rs` for conversions. A conversion turns some functions of the `std` package into extensions, so
+//! that they need no plugin.
 
 // Internal. A plain `doc(hidden)` would also turn off the `missing_docs` lint.
 #![cfg_attr(doc, doc(hidden))]

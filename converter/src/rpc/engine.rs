@@ -2,6 +2,10 @@
 //!
 //! Such a CLI would read each resource instead. That fails for a guard or a custom resource, stores secrets in clear, and
 //! makes the first `pulumi up` send the write-only values.
+//!
+//! [Pulumi 3.255.0](https://github.com/pulumi/pulumi/pull/23987) is the first that accepts this state. An older engine
+//! is recognized by the fields of its request. That version comes from the engine's source; the tests run only the
+//! pinned one.
 
 use std::path::Path;
 
