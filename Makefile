@@ -169,7 +169,7 @@ ifndef ONLY
 	$(BUILD) $(TYPED) --example queue
 	$(TEST) --workspace $(TYPED) --test types
 	$(TARGET)/replay/bin/python -B -m unittest discover --quiet -s scripts/compat
-	python3 -B -m unittest discover --quiet -s scripts -p test_release.py
+	PYTHONPATH=scripts python3 -B -m unittest --quiet test_ci test_release
 endif
 	@test -n "$(FACTS)" || echo "skipped: the tests against recordings of the Go provider need FACTS=DIR, see docs/dev/testing.md"
 

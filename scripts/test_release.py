@@ -277,56 +277,6 @@ class Platforms(InFolder):
         self.assertIn("`rustup target add aarch64-apple-darwin`", output)
 
 
-@unittest.skipUnless(os.uname().sysname == "Linux", "the script needs a newer bash than macOS has")
-class Stages(InFolder):
-    """Runs `.ci/run` with stand-ins for the programs that it calls."""
-
-    def setUp(self) -> None:
-        super().setUp()
-        for name in ("run", "turns", "turns.tsv", "recordings.sha256"):
-            self.write(f".ci/{name}", (SCRIPTS.parent / ".ci" / name).read_text())
-        for tool in ("cargo", "sha256sum", "shellcheck", "javac", "mvn", "initdb"):
-            self.write(f"path/{tool}", "#!/bin/sh\n")
-        for program in ("target/debug/matrix", "scripts/go.sh", "scripts/tools.sh"):
-            self.write(program, "#!/bin/sh\n")
-        self.write("path/git", "#!/bin/sh\necho 1234567\n")
-        self.write("path/make", '#!/bin/sh\n[ "$1" != "$FAILING" ]\n')
-        self.write("facts/reference/file", "")
-
-    def steps(self, stage: str, status: int = 0, **variables: str) -> list[str]:
-        defaults = {"STAGE": stage, "FULL": "1" if stage in ("", "turns") else "0", "TURN": "", "FACTS": "facts"}
-        output = self.execute(".ci/run", status=status, **defaults | variables)
-        return re.findall(r"^==> (.*)", output, re.MULTILINE)
-
-    def test_jobs_of_the_workflow_run_every_check_once(self) -> None:
-        workflow = (SCRIPTS.parent / ".github/workflows/check.yml").read_text()
-        (stages,) = re.findall(r"stage: \[(.*)\]", workflow)
-        steps = [step for stage in stages.split(", ") for step in self.steps(stage)]
-        everything = self.steps("")
-
-        self.assertEqual(set(steps), set(everything))
-        self.assertLessEqual({"make lint", "make test", "make test-slow", "make replay", "make parity"}, set(steps))
-        for step in set(steps):
-            if not step.startswith(("make generate", "make pulumi", "cargo build")):
-                self.assertEqual(steps.count(step), 1, step)
-
-    def test_failed_check_fails_its_stage(self) -> None:
-        checks = [("lint", "check-api"), ("test", "check-published"), ("slow", "test-slow"), ("recordings", "replay")]
-        for stage, check in [*checks, ("recordings", "drift"), ("turns", "conformance")]:
-            for selected in (stage, ""):
-                with self.subTest(check=check, selected=selected):
-                    self.steps(selected, status=1, FAILING=check)
-
-    def test_stage_that_cannot_run_is_rejected(self) -> None:
-        self.assertIn("unknown STAGE 'tests'", self.execute(".ci/run", status=2, STAGE="lint,tests"))
-        self.assertIn("unknown STAGE 'tests'", self.execute(".ci/run", status=2, STAGE="lint\ntests"))
-        self.assertIn("unknown TURN 'og'", self.execute(".ci/run", status=2, TURN="go\nog"))
-        for selection in ({"TURN": "go"}, {"FULL": "1"}):
-            self.assertIn("add `turns` to STAGE", self.execute(".ci/run", status=2, STAGE="test", **selection))
-        self.assertIn("needs FACTS", self.execute(".ci/run", status=1, STAGE="recordings", FACTS=""))
-        self.assertNotIn("make replay", self.steps("", FACTS=""))
-
-
 class Merge(InFolder):
     def build(self, platform: str, wheel: str = "wheel") -> Path:
         """Returns the provider's archive."""

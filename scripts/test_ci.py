@@ -1,0 +1,79 @@
+"""Tests `.ci/run`, with stand-ins for the programs that it calls."""
+
+import os
+import re
+import unittest
+
+from test_release import SCRIPTS, InFolder
+
+
+@unittest.skipUnless(os.uname().sysname == "Linux", "the script needs a newer bash than macOS has")
+class Stages(InFolder):
+    def setUp(self) -> None:
+        super().setUp()
+        for name in ("run", "steps.sh", "turns", "turns.tsv", "recordings.sha256"):
+            self.write(f".ci/{name}", (SCRIPTS.parent / ".ci" / name).read_text())
+        for tool in ("cargo", "sha256sum", "shellcheck", "javac", "mvn", "initdb"):
+            self.write(f"path/{tool}", "#!/bin/sh\n")
+        for program in ("target/debug/matrix", "scripts/go.sh", "scripts/tools.sh"):
+            self.write(program, "#!/bin/sh\n")
+        self.write("path/git", "#!/bin/sh\necho 1234567\n")
+        self.write("path/make", '#!/bin/sh\ncase " $FAILING " in *" $1 "*) exit 2 ;; esac\n')
+        self.write("facts/reference/file", "")
+
+    def output(self, stage: str, status: int = 0, **variables: str) -> str:
+        defaults = {"STAGE": stage, "FULL": "1" if stage in ("", "turns") else "0", "TURN": "", "FACTS": "facts"}
+        return self.execute(".ci/run", status=status, **defaults | variables)
+
+    def steps(self, stage: str, status: int = 0, **variables: str) -> list[str]:
+        return re.findall(r"^==> (.*)", self.output(stage, status, **variables), re.MULTILINE)
+
+    def test_jobs_of_the_workflow_run_every_check_once(self) -> None:
+        workflow = (SCRIPTS.parent / ".github/workflows/check.yml").read_text()
+        (stages,) = re.findall(r"stage: \[(.*)\]", workflow)
+        steps = [step for stage in stages.split(", ") for step in self.steps(stage)]
+        everything = self.steps("")
+
+        self.assertEqual(set(steps), set(everything))
+        self.assertLessEqual({"make lint", "make test", "make test-slow", "make replay", "make parity"}, set(steps))
+        for step in set(steps):
+            if not step.startswith(("make generate", "make pulumi", "cargo build")):
+                self.assertEqual(steps.count(step), 1, step)
+
+    def test_failed_check_fails_its_stage(self) -> None:
+        checks = [("lint", "check-api"), ("test", "check-published"), ("slow", "test-slow"), ("recordings", "replay")]
+        for stage, check in [*checks, ("recordings", "drift"), ("turns", "conformance")]:
+            for selected in (stage, ""):
+                with self.subTest(check=check, selected=selected):
+                    self.steps(selected, status=1, FAILING=check)
+
+    def test_every_failed_check_is_reported_with_its_command(self) -> None:
+        # A step of the foreground, of each job in the background, and of a turn.
+        failing = "lint test real-edits check-published check-static"
+        self.assertEqual(sorted(self.steps("", status=1, FAILING=failing)), sorted(self.steps("")))
+
+        report = self.output("", status=1, FAILING=failing).split("Failed steps.")[1]
+        export, *commands = re.findall(r"^  (.*)", report, re.MULTILINE)
+        seed = 0x1234567
+        expected = ["check-published", "check-static", "lint", f"real-edits SAMPLE={seed}", "test"]
+        self.assertEqual(sorted(commands), [f"make {arguments}" for arguments in expected])
+        variables = self.execute("bash", "-c", f'{export}; echo "$POSTGRES $FACTS"')
+        self.assertEqual(variables, f"required {self.work}/facts\n")
+
+    def test_failed_build_ends_the_run_and_keeps_earlier_failures(self) -> None:
+        for build in ("generate", "pulumi"):
+            self.assertNotIn("make test", self.steps("", status=1, FAILING=build))
+
+        self.write("path/cargo", "#!/bin/sh\nexit 101\n")
+        output = self.output("", status=1, FAILING="check-api")
+        self.assertNotIn("==> make test", output)
+        self.assertRegex(output, r"(?s)ended early.*\n  make check-api\n  cargo build --quiet --workspace --bins\n")
+
+    def test_stage_that_cannot_run_is_rejected(self) -> None:
+        self.assertIn("unknown STAGE 'tests'", self.execute(".ci/run", status=2, STAGE="lint,tests"))
+        self.assertIn("unknown STAGE 'tests'", self.execute(".ci/run", status=2, STAGE="lint\ntests"))
+        self.assertIn("unknown TURN 'og'", self.execute(".ci/run", status=2, TURN="go\nog"))
+        for selection in ({"TURN": "go"}, {"FULL": "1"}):
+            self.assertIn("add `turns` to STAGE", self.execute(".ci/run", status=2, STAGE="test", **selection))
+        self.assertIn("needs FACTS", self.execute(".ci/run", status=1, STAGE="recordings", FACTS=""))
+        self.assertNotIn("make replay", self.steps("", FACTS=""))
