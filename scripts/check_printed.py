@@ -1,6 +1,10 @@
 """Checks that the code which `pulumi import` prints can name only what the published Python SDK has.
 
-See docs/dev/sdk-compatibility.md. `make check-published` runs this script.
+`make check-published` runs this script. provider/compat/missing-from-published-sdk.tsv lists the names that the SDK
+lacks. GetSchema replaces a listed enum with a string, and a listed object type with the SDK's name for it or else an
+untyped value. The CLI caches the result, and `install` clears that cache. Inputs and resources stay in the schema,
+because YAML hosts check programs against it. The other enums keep their newer values, because a string would not
+compile in their place in Go.
 """
 
 import argparse

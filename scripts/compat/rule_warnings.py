@@ -1,4 +1,12 @@
-"""Judges Check's warnings from cfn-lint's rules."""
+"""Judges Check's warnings from cfn-lint's rules.
+
+`make desired-states` and `make live-models` fail on any such warning that provider/compat/desired-states.tsv does not
+list for that record. `make live-models` also imports each recording, and fails on any finding of a rule or a schema in
+those inputs, with or without `strictValidation`.
+
+Warnings about deprecated runtimes are not listed, because they depend on the date. Each must name the record's runtime
+and a past date.
+"""
 
 import re
 from datetime import UTC, datetime

@@ -1,4 +1,8 @@
 //! The `compare` command: lists what a second source specifies differently about the same types.
+//!
+//! It applies the overlays to the first source, and lists the differences in identifiers, handlers, marks and required
+//! inputs, and the limits and enums that are stricter than the second source's. Properties that only one side has,
+//! limits that the second source does not state, and patterns are not compared.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;

@@ -8,6 +8,9 @@
 //! | Determine which values a subschema allows | `allowed` |
 //! | Compare them with the type of each input and output | `compare` |
 //! | Set aside the limits in `cf-schemas/limits.yaml` | here |
+//!
+//! `Kind` has the kinds of finding. An object with declared properties counts as having only those, unless it also has
+//! a schema for further keys.
 
 use std::collections::BTreeSet;
 use std::fmt;
@@ -32,12 +35,18 @@ pub const LIMITS: &str = "cf-schemas/limits.yaml";
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 enum Kind {
+    /// The schema allows keys where the package has a class without fields.
     ClassWithoutFields,
+    /// The schema allows a property that the resource or class lacks, or (`*`) further keys by a pattern.
     MissingMember,
+    /// The enum lacks a value that is in `enum`, `const`, `default` or the result of a property transform.
     MissingEnumValue,
+    /// The schema allows another type, such as a string in place of a list.
     MissingType,
+    /// The schema allows an integer above 32 bits, by a bound, a listed value or the format `int64`. An integer with
+    /// none of these does not count.
     LargeInteger,
-    /// The comparison of a resource was too long to finish.
+    /// The schema allows so many combinations that the comparison of the resource has stopped.
     NotChecked,
 }
 

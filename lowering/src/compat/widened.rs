@@ -1,4 +1,11 @@
 //! Inputs that accept a second type because an existing SDK declares it, from `data/widened-inputs.tsv`.
+//!
+//! A `string` or `any` row means that the SDK takes any string or any value. A `map` row widens only the provider, and
+//! an overlay gives the list's elements a `mapKey`.
+//!
+//! The matching outputs are widened too, because the Python SDK fails on an output that is not a member of its enum. In
+//! a regenerated SDK, an output of type enum or string is a plain string, as in the published SDK, and the other unions
+//! are untyped in Go and Python. The typed Rust modules keep the type that they were released with.
 
 use crate::package::TypeSpec;
 use crate::package::tokens::PACKAGE;

@@ -6,6 +6,12 @@
 //! SDK generators omit classes that no resource refers to, and programs use those of the arms, such as
 //! `GuardHookS3LocationArray` in Go. So the arms become the properties of an overlay resource, for which the generators
 //! emit no class.
+//!
+//! That resource is the module's `UntypedUnionArms`, and it cannot be created.
+//!
+//! For programs, TypeScript then accepts more, and in .NET and Java the property becomes a plain object. Python does
+//! not translate the keys of a dict in a union or an untyped value. The provider's Check therefore translates
+//! `attribute_name` to `attributeName` if all keys belong to one object arm and no arm is a map.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,10 @@
 //! Rebuilds the CloudFormation schema of a retired resource from the inventory, for the provider and the emulator.
+//!
+//! The schema serves until the real one returns. It has names, types, required flags, the identifier, the create-only,
+//! read-only and write-only marks and all five handlers, but no descriptions, constraints, transforms, unordered lists,
+//! timeouts or permissions.
+//!
+//! This applies to the pinned schemas and `--source aws` only, because other sources may select types on purpose.
 
 use super::{Baseline, RETIRED_KEYWORD, as_object, parse_type};
 use crate::compat::inventory::{Members, ResourceFacts, TypeFacts, tokens_in};

@@ -1,4 +1,7 @@
 //! Renders the change report as Markdown.
+//!
+//! Added types, and those that only removed resources used, are counted per resource. The signs that a new type may
+//! hold data come from its name, its property names and the permissions of its delete handler.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;

@@ -1,4 +1,38 @@
 //! The programs of `cf-schemas/examples`, and the check that one still fits the package.
+//!
+//! # Format
+//!
+//! A file has a header, then `---`, then Pulumi YAML without `name` and `runtime`. Descriptions show only the title and
+//! the program.
+//!
+//! ```yaml
+//! title: A log group that retains events for 30 days
+//! types: [logs:LogGroup]
+//! edits:
+//!   - { from: "30", to: "90" }
+//! steps: { logGroup: update }
+//! ---
+//! resources:
+//!   logGroup:
+//!     type: aws-native:logs:LogGroup
+//!     properties:
+//!       retentionInDays: 30
+//! ```
+//!
+//! - `types`: the resources that show this program. Each type has at most one.
+//! - `edits`: strings that the test replaces. Each must occur once in the program, or in the project's `file` if the
+//!   edit names one.
+//! - `steps`: every resource that the edits change, with `update` or `replace`.
+//! - `project`, which is optional: a folder whose `Pulumi.yaml` has the program, after its first blank line. The file
+//!   then ends with the header.
+//!
+//! # Programs that compile in every language
+//!
+//! - Use references only where a string or an untyped value is expected.
+//! - Where a string is required, use `id` or an output that is always set; an optional one does not compile in Go or
+//!   Java.
+//! - Of a union of objects, set the required properties of only one member; the conversion picks the type by them.
+//! - A map of objects does not compile in Java.
 
 use std::collections::BTreeMap;
 

@@ -2,6 +2,10 @@
 //!
 //! Such a definition is an untyped value, or a map if it has key patterns, because a class without fields could hold
 //! nothing. It remains a class if it forbids every key, or if its position was released with a class.
+//!
+//! Where such a released input has content, as a table bucket's policy does, its type is a union of an untyped value
+//! and that class, even if the schema gains properties. `RELEASED_CLASSES` lists those classes. The untyped arm must
+//! not be a map, or the Python that an import prints respells the document's keys.
 
 use super::{TypeBuilder, Typed};
 use crate::package::tokens::PACKAGE;
