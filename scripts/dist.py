@@ -1,5 +1,13 @@
 #!/usr/bin/env python3
-"""Packs built binaries into release archives, with checksums, license notices, schema.json and the companion packages."""
+"""Packs built binaries into release archives, with checksums, license notices, schema.json and the companion packages.
+
+Each .tar.gz archive includes LICENSE and these notices:
+
+- THIRD-PARTY-NOTICES.txt covers the crates, Rust's standard library and the sources of the embedded data. On Linux, it
+  also covers the GNU C library, with the build machine's source package of it.
+- COPYRIGHT-library.html covers Rust's standard library and its dependencies, in full. It comes from the toolchain; with
+  one that lacks it, this script warns and omits it.
+"""
 
 import argparse
 import gzip

@@ -2,6 +2,8 @@
 """Merges the output of dist.py from several platforms into one release, and prints a note about each that it lacks.
 
 A platform is withheld if its files fail their checksums, or if its schema or companion packages differ from the majority's.
+
+SHA256SUMS lists only the published files, and the release notes name each missing platform.
 """
 
 import argparse

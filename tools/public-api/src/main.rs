@@ -11,6 +11,9 @@
 //!
 //! The members of a type that has no public path are not listed, nor is whether a returned future is `Send`.
 //!
+//! The check compares lines as text, so some compatible changes fail, such as a more general parameter type or a move
+//! to another crate. Keep the old item as a wrapper in that case.
+//!
 //! The JSON format is unstable. After a compiler upgrade, select the matching versions in this tool's `Cargo.toml`.
 
 mod files;
