@@ -1,6 +1,47 @@
 # Writes that AWS's handlers reject or ignore although the schema allows them, and values that only reads add.
-# README.md in this folder describes the format. The provider's tables in cf-schemas/semantics/ are written
+# emulator/docs/realistic-models.md has their limits. The provider's tables in cf-schemas/semantics/ are written
 # separately, so that each checks the other. An error code that a source does not give is assumed to be InvalidRequest.
+#
+# Each type has a list of rules, with these fields:
+#
+# paths      The properties, as JSON pointers.
+# then       The effect on each of `paths`; see below.
+# when       Conditions, which must all hold; README.md in this folder has their format. `blocks` ignores them.
+# siblings   Like `when`, but relative to each object that has the property, such as one list item. `keep`, `ignore`,
+#            `blocks` and `stack-template` ignore them.
+# tags-only  `true` restricts a rule to the updates that change nothing but `Tags`, and `false` to the others.
+# matching   A pattern that restricts `reject`, `not-found` and `contents` to some values.
+# always     With `true`, the rule applies in every profile, as most that keep a write-only value do.
+# source     The report or reference.
+# evidence   `seen` on AWS, or `inferred`.
+#
+# The effects:
+#
+# echo: {value, beside}
+#     Reads return `value` for a missing property or an empty list, even if the schema rejects it; with `beside`, only
+#     next to that property. A web ACL has `Description: ""`, which fails its next update.
+# echo-json: POINTER
+#     Reads return that write-only document, serialized, for a missing property.
+# derive: VALUE
+#     Like `echo`, but a string that starts with `/` is a pointer into the stored object that has the property.
+#     A listener rule's condition gets its `Values` from `/PathPatternConfig/Values`.
+# stack-template
+#     Reads mask the `NoEcho` parameters of that template as `****`, and return its outputs. An update that keeps a mask
+#     stores it.
+# reject: {on, code, message}
+#     A create or update (or only the one in `on`) fails if its model has the property. `code` defaults to
+#     InvalidRequest.
+# keep
+#     An update without the property, or with `{}`, preserves the stored value, as for a role's `MaxSessionDuration`.
+# ignore
+#     An update succeeds without changing the property.
+# not-found
+#     The create succeeds, but reads, updates and deletes report NotFound, as for a schedule outside the default group.
+# contents: {message}
+#     A property outside the schema, hidden from reads, makes deletes fail.
+# blocks: {type, message}
+#     The resource that the property identifies cannot be deleted while this one exists, nor at the first attempt within
+#     a minute afterwards.
 
 AWS::AmazonMQ::Broker:
   - paths: [/Configuration, /EngineVersion, /Users]
