@@ -4,6 +4,11 @@
 # and runs tests/extras. The SDKs are those of examples/python and examples/typescript.
 # With TEST, such as Lifecycle or Guide, only those tests run, and mypy does not. Manual runs only if it is named,
 # and also installs the npm packages of tests/extras/manual.
+#
+# The type checks are `mypy --strict` and `tsc --strict`. A program is deployed, updated and destroyed in the real
+# engine on the emulator. It runs through the Automation API, not under a language host, and a stand-in replaces the Go
+# provider. Guide deploys the programs of the Lambda tutorial, examples/typescript-function/README.md. It uses Pulumi's
+# language hosts if they are on PATH, and otherwise the Automation API. docs/dev/manual.md describes Manual.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 root=$PWD

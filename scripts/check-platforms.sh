@@ -2,6 +2,10 @@
 # usage: check-platforms.sh TARGET[,TARGET...] PROGRAM...
 # Checks the shipped programs for other systems, on Linux for amd64, and installs the tools for that.
 # `make check-platforms` first builds the native programs that the lifecycles use.
+#
+# It installs Rust's targets with rustup, and Debian's packages as root or through `sudo` without a password; otherwise
+# it names what is missing. Wine starts only in a network namespace with nothing but loopback, which needs root or user
+# namespaces.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 fail() { echo "check-platforms: $*" >&2; exit 1; }

@@ -1,7 +1,21 @@
 """Runs the sweeps with two provider binaries, and lists every response, request to AWS and message that differs.
 
-No rule accepts a difference; exact/normalize.py has the few values that are replaced. Recordings are cached in --work.
+The sweeps are `replay`, `real-edits`, `drift` and `unplanned-writes`, and `schema` requests each binary's package
+schema. They change one thing at a time, which hardly tests how list entries are paired, so `lists` adds trials with
+several changes at once. The comparison covers the responses with their secret values, the requests to AWS, the messages
+to the engine, and standard error. No rule accepts a difference; exact/normalize.py has the few values that are
+replaced. The command also fails if a sweep or a provider crashes, an RPC times out, or a sweep runs no trial.
+
+Differences are grouped by their path, and strings also by their changed words. The output has a count and an example
+for the largest groups of each kind. --work, which is target/compare for `make compare`, has the rest:
+
+  groups.txt         Every group.
+  differences.jsonl  Every difference, with its group's number, its case and both values.
+  recordings         A cache, keyed by the binary, the scripts, the data and the options. Nothing prunes it.
+
+Check's warnings about deprecated runtimes depend on the date, so delete the cache if one of those differs.
 If the two files are identical, the second is recorded anew, which shows whether the sweeps are deterministic.
+With PROVIDER=FILE, `make compare` takes that binary and builds nothing.
 
 The exit status is 0 without a difference, 1 with one, and 2 if a sweep failed or recorded nothing.
 """

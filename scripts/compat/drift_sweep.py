@@ -3,6 +3,14 @@
 Each trial changes the live model at one path that the program declares, then calls Read, Diff, Check, Diff and Update.
 drift/oracle.py has the right outcomes. provider/compat/drift.tsv lists the repairs that are known to fail. Any other
 fault fails the check, and so does an entry whose trial ran without that fault.
+
+The oracle counts three kinds of change without judging them: an added property, a minor engine version, and the order
+of a list that is not known to be ordered. The removal of a `false`, a zero or a default may go unseen.
+
+drift.tsv can list only a failed repair, never an unseen change or a dropped edit. It lists every failure of the default
+seed. --sample takes a part of the same trials, so a commit fails only for its own faults. Run other seeds to find new
+ones. To repeat a failure, pass its history, kind of change, type and path to --only, as in
+`created swap WAFv2::WebACL DefaultAction`.
 """
 
 import argparse

@@ -1,12 +1,17 @@
-"""Imports resources with `pulumi import`, and checks the code that it prints. See docs/dev/checks.md.
+"""Imports resources with `pulumi import`, and checks the code that it prints. It has six parts:
 
-recordings  the YAML that the CLI prints for each resource recorded on AWS deploys without a write
+recordings  the real CLI imports each resource recorded on AWS from a stub, and the printed YAML deploys without a write
 types       the same for one resource of each type, with as many properties as the emulator can generate
 typescript, python, go
             the code that Pulumi's libraries print for each recording type-checks against a generated SDK
 decode      a generated Python SDK reads each recording's outputs, as a resource and as the result of its `get` function
 
-Each failure must be in provider/compat/import-round-trip.tsv with its exact outcome.
+Each failure must be in provider/compat/import-round-trip.tsv. An entry names one recording or type, and excuses only
+its exact write or its first compiler error. To list a failure, copy its `FAILED` line without that word, and add the
+cause.
+
+A sample has 100 recordings and 100 types. CI samples the first two parts, and its turn `imports` runs everything.
+The printed programs stay in --work, which is target/import-round-trip for `make import-round-trip`.
 """
 
 import argparse

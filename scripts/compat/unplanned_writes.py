@@ -2,6 +2,22 @@
 
 Each trial calls Create, changes the live model, and then calls Check, Diff and Update. The value must stay on its
 entry, unless the plan shows its path, or the run stops or warns about it. unplanned/oracle.py has the exact rules.
+
+For example, a lifecycle rule's expiration is raised in the console, and the program then adds a tag. The expiration
+must stay. The oracle skips a trial in which a second value of the edited list item also changes, if no key identifies
+that item with certainty or the list is shared. There is no table of exceptions.
+
+A trial's name, which --only matches, starts with its history, change, depth, edit and path, as in
+`created set entry append S3::Bucket LifecycleConfiguration.Rules.ExpirationInDays`.
+
+A provider that always stops would pass, so compare the outcomes before and after a change:
+
+  make drift MODE=unplanned-writes FACTS=DIR SAVE=target/before.jsonl
+  make drift MODE=unplanned-writes FACTS=DIR BASELINE=target/before.jsonl
+
+SAVE writes one line of JSON for each trial, with its models, plan, patch and messages. BASELINE lists each changed
+outcome, and also fails if a value is no longer kept. This mode takes no PEER, and the default mode of `make drift`
+takes neither of these two. To run another binary, pass it to this script.
 """
 
 import argparse

@@ -4,6 +4,12 @@ The model must be valid, have the program's values, and lose only what the rules
 Further scenarios alter the reads, add tags and list entries in AWS, edit under `ignoreChanges`, and change create-only
 values before a refresh.
 provider/compat/updated-models.tsv lists the exceptions. Any other fault fails the check, and so does an unused entry.
+
+Any change to a model other than the program's values needs a rule of the merge
+(docs/decisions/0004-patches-use-the-live-model.md) or a row in cf-schemas/semantics/.
+
+With --peer, edits/peer.py also compares the two providers. The check then fails if our state is more than 15% larger,
+or if the Go provider sends a value of the program that ours omits without a rule.
 """
 
 import argparse

@@ -1,6 +1,13 @@
 """Measures the conversion of a discovery on the emulator, and fails if it misses a limit.
 
 usage: bench_discover.py BINARIES
+
+The discovery has five types, and these limits:
+
+  200 MiB  Memory for 10,000 resources.
+  12       CPU for 10,000 resources, to that of 1,000.
+  1.15     Time at 30 reads per second, to the shortest possible. Translation starts after the last read, so this ratio
+           is higher when reads are faster.
 """
 
 import json

@@ -1,4 +1,12 @@
-"""Checks the CloudFormation converter against a corpus of public templates. See docs/dev/checks.md."""
+"""Checks the CloudFormation converter against a corpus of public templates.
+
+It counts the templates that convert and bind with no placeholder, and, of those without custom resources, the ones that
+deploy on the emulator and then preview empty. It also compares their values with those that ministack, an independent
+evaluator, resolves, and compiles a sample of them in Python and TypeScript.
+
+The step `go` runs `go build` on a sample; see go_programs.py. CI omits it, because its SDK takes more than ten minutes.
+The projects and logs stay in target/check-converter/cases. README.md describes the expected failures.
+"""
 
 import argparse
 import json
@@ -174,7 +182,7 @@ class Check:
 
 
 def main() -> int:
-    parser = argparse.ArgumentParser(description=__doc__)
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("binaries", type=Path, help="the directory with the built binaries")
     parser.add_argument("facts", type=Path, help="the directory that has reference/templates.tar.gz")
     parser.add_argument("--percent", type=float, default=100, help="the size of the sample")

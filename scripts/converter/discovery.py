@@ -6,6 +6,17 @@ A resource is named with `--resource` only if its type cannot be listed, or if t
 A reference counts as invented unless the converted template has it, directly or through one other resource.
 Each missed or invented reference is a failure. No run may write, the first preview must be empty, and the import must
 store every config value that AWS returns. The edit may replace nothing, and a refresh must then leave an empty preview.
+
+The script counts:
+
+- The templates that are imported whole, with no write, no `pulumi config set` and an empty preview.
+- Their references that are recovered. Those that are missed are mostly write-only values, and names inside other
+  strings.
+- Their resources with an edit that replaces nothing and leaves an empty preview.
+- The planted secrets that appear in a file or an output.
+
+With --types (COMPILE=1), it type-checks the programs with Pyright and as TypeScript, where config for a write-only list
+of enum values needs a cast.
 """
 
 import argparse
@@ -56,7 +67,7 @@ class Result:
 
 
 def main() -> int:
-    parser = argparse.ArgumentParser(description=__doc__)
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("binaries", type=Path, help="the directory of the plugins and the emulator")
     parser.add_argument("facts", type=Path)
     parser.add_argument("--count", type=int, default=50)

@@ -1,4 +1,12 @@
-"""Compiles the Go that Pulumi's generator writes, against an SDK from our schema."""
+"""Compiles the Go that Pulumi's generator writes, against an SDK from our schema.
+
+`make check-converter STEPS=go SEED=8306` runs `go build` on a sample of 100, drawn from the templates that bind.
+Nothing was tuned on it, and no program is run. To avoid compiling the whole SDK, use `go/types` instead, on all files
+of each program and without the SDK's function bodies.
+
+Many programs do not type-check, because of faults in Pulumi's generator. Most fail on a value of the wrong type, such
+as an output where a string is expected, or on a missing import of `strings`.
+"""
 
 import os
 import re

@@ -1,6 +1,19 @@
 """Decodes calls without loss, and replaces the values that differ between two runs of the same code.
 
 Each replacement applies to one field or phrase, and only to a value of the expected form.
+
+Only these values may differ, each with what still counts as a difference:
+
+- The time in `__created`: a time that is neither within the call nor the request's, or a renewed time in place of a
+  kept one.
+- A request's `ClientToken`: a reused token in place of a new one, or the reverse.
+- The date, signature, invocation id and length in the HTTP headers: the access key, region, service and attempt number.
+- A continuation token of List: a token in another format.
+- The time at which a create was interrupted: a time outside the sweep.
+- The number of retries within a time limit, and their countdown: the limit, any retry that differs from the others,
+  and fewer than three retries.
+- The port of the scripted AWS, and the binary's path: any other address or path.
+- The binary's version, in the error for an unknown token: any other mention of a version.
 """
 
 import math

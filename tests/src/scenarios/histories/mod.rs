@@ -8,6 +8,10 @@
 //! | `observation`, `oracle` | what the user sees, and the invariants |
 //! | `shrink`, `report` | presents failures |
 //!
+//! A history is ten commands for one resource, with edits, drift and faults between them. The report prints each
+//! failure as a shortened history, in the text form of `history`. Save one in `tests/histories/` to make it a
+//! regression test. `make histories REPLAY=FILE` runs one and prints its AWS calls, messages and states.
+//!
 //! Requires Linux, because processes are found through `/proc`.
 
 mod case;

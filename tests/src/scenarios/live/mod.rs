@@ -43,7 +43,9 @@ const ENDPOINT_VARIABLES: [&str; 2] = ["AWS_ENDPOINT_URL", "AWS_ENDPOINT_URL_CLO
 const PRIVATE_VARIABLES: [&str; 5] =
     ["AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY", "AWS_SESSION_TOKEN", "AWS_PROFILE", "HOME"];
 
-/// Tests the provider in an AWS account, by default with resources that are free while idle. See docs/dev/checks.md.
+/// Tests the provider in an AWS account, by default with resources that are free while idle.
+///
+/// See `tests/src/scenarios/live/README.md`.
 #[derive(clap::Parser)]
 #[command(name = "live")]
 pub struct Arguments {

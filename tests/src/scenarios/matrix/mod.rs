@@ -2,6 +2,10 @@
 //!
 //! `lifecycle` and `lookups` define the steps and their assertions, `engine` sends the RPCs, and `report` counts outcomes.
 //! `testbed` is the cloud that the steps run in; `live` runs them in an AWS account.
+//!
+//! Besides a failed step, the matrix fails if a type of `expected_failures` passes, or if a step no longer applies to
+//! enough models. It ignores the order of lists. With `PEER`, the Go provider's Diff need only report a change, because
+//! its SDKs decide replacements.
 
 pub(super) mod engine;
 mod expected_failures;

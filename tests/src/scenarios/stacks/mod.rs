@@ -10,6 +10,18 @@
 //!
 //! Each history has a stack of its own, because one failure postpones every deletion of a run.
 //!
+//! A history has edits, faults, changes of region or account, and reverts. After a failure, a simulated user reverts
+//! the program or runs it again, and literally follows the advice in the errors and in the manual's sections that they
+//! point to. A change to such advice can therefore fail this check.
+//!
+//! Some outcomes are accepted exceptions, such as a resource that `retainOnDelete` leaves outside the state. Each has a
+//! cap, as a percentage of the histories. The run prints how many needed each exception, and fails if that exceeds the
+//! cap by more than three standard deviations.
+//!
+//! Under `--continue-on-error`, the engine deletes a resource that was renamed without an alias, even if the new one
+//! fails (`docs/known-issues.md`). It skips the dependents, so the state then refers to a missing resource, and the
+//! engine rejects that state. Such a history ends early, and another one takes its place.
+//!
 //! # Variables of `make stack-histories`
 //!
 //! - `PEER=DIR`: the Go provider previews each deployed stack, which must plan no replacement, and runs each history that

@@ -9,7 +9,7 @@ use super::network::Network;
 use super::rejected_reads::control;
 use super::stack::{Stack, entries, string, trust_policy};
 
-/// Consecutive Kubernetes versions, both of which EKS must still offer. docs/dev/checks.md names them too.
+/// Consecutive Kubernetes versions, both of which EKS must still offer. `live/README.md` names them too.
 const OLD_VERSION: &str = "1.35";
 const NEW_VERSION: &str = "1.36";
 

@@ -9,7 +9,7 @@ use super::network::Network;
 use super::secrets::marked;
 use super::stack::{Stack, bucket_access};
 
-/// A runtime that Synthetics must still offer. docs/dev/checks.md names it too.
+/// A runtime that Synthetics must still offer. `live/README.md` names it too.
 const CANARY_RUNTIME: &str = "syn-nodejs-puppeteer-13.0";
 
 /// It protects nothing: the user is off and in no group, and the endpoint has no server.
