@@ -17,7 +17,7 @@ class Stages(InFolder):
             self.write(f"path/{tool}", "#!/bin/sh\n")
         for program in ("target/debug/matrix", "scripts/go.sh", "scripts/tools.sh"):
             self.write(program, "#!/bin/sh\n")
-        self.write("path/git", "#!/bin/sh\necho 1234567\n")
+        self.write("path/git", '#!/bin/sh\n[ "$1" != rev-parse ] || echo "${COMMIT:-1234567}"\n')
         self.write("path/make", '#!/bin/sh\ncase " $FAILING " in *" $1 "*) exit 2 ;; esac\n')
         self.write("facts/reference/file", "")
 
@@ -68,6 +68,33 @@ class Stages(InFolder):
         output = self.output("", status=1, FAILING="check-api")
         self.assertNotIn("==> make test", output)
         self.assertRegex(output, r"(?s)ended early.*\n  make check-api\n  cargo build --quiet --workspace --bins\n")
+
+    def test_no_turn_runs_by_default(self) -> None:
+        self.assertEqual(self.steps("turns", FULL="0"), [])
+        turns = set(self.steps("turns")) - set(self.steps("", FULL="0"))
+        expected = {"make check-clients", "make check-types", "make emulator-differential", "make check-sst"}
+        self.assertLessEqual(expected, turns)
+
+    def test_resumed_run_repeats_only_the_failed_turns_with_their_samples(self) -> None:
+        def checks(status: int = 0, **variables: str) -> list[str]:
+            steps = self.steps("turns", status, **variables)
+            return sorted(step for step in steps if not step.startswith(("make generate", "make pulumi", "cargo")))
+
+        everything = checks(status=1, FAILING="conformance check-discovery")
+        failed = [f"make check-discovery COUNT=4 SEED={0x1234567}", "make conformance", "make interop-yaml"]
+        self.assertEqual(checks(RESUME="1", COMMIT="89abcde"), failed)
+        self.assertEqual(checks(RESUME="1"), [])
+
+        # A later failure withdraws a pass.
+        checks(status=1, FULL="0", TURN="sst", FAILING="check-sst")
+        self.assertEqual(checks(RESUME="1"), ["make check-sst"])
+        self.assertEqual(checks(), everything)
+
+    def test_turn_that_was_skipped_has_not_passed(self) -> None:
+        self.steps("", FACTS="")
+        resumed = self.steps("turns", RESUME="1")
+        self.assertIn("make parity", resumed)
+        self.assertNotIn("make check-sst", resumed)
 
     def test_stage_that_cannot_run_is_rejected(self) -> None:
         self.assertIn("unknown STAGE 'tests'", self.execute(".ci/run", status=2, STAGE="lint,tests"))

@@ -41,7 +41,7 @@ jobs:
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - name: Run every turn but those of other platforms, whose failure must not withhold the whole release
         run: |
-          turns=$(FULL=1 .ci/turns 0 | grep -vxE 'windows|arm64|macos' | paste -sd ,)
+          turns=$(FULL=1 .ci/turns | grep -vxE 'windows|arm64|macos' | paste -sd ,)
           TURN=$turns .ci/run
       - run: make check-git-install
       - run: make provider && bin/pulumi-resource-aws-native --version

@@ -2,6 +2,11 @@
 
 ##@ Compatibility checks
 
+.PHONY: check-release
+check-release: ## Run every turn of CI, as a release requires: FACTS=DIR [RESUME=1 omits those that have passed]
+	@$(REQUIRE_FACTS)
+	@env -u MAKEFLAGS -u MAKELEVEL STAGE=turns FULL=1 .ci/run
+
 .PHONY: check-changes
 check-changes: ## Fail on breaking API changes [BASE=origin/main]
 	@$(BUILD) --bin pulumi-gen-aws-native

@@ -40,11 +40,10 @@ fn checkout(added: &str) -> TempDir {
 }
 
 /// The turns, or the error.
-fn turns(checkout: &TempDir, seed: usize, variables: &[(&str, &str)]) -> Result<String, String> {
+fn turns(checkout: &TempDir, variables: &[(&str, &str)]) -> Result<String, String> {
     let output = Command::new("bash")
         .arg(checkout.path().join(".ci/turns"))
-        .arg(seed.to_string())
-        .envs([("FULL", ""), ("TURN", ""), ("BASE", "")])
+        .envs([("FULL", ""), ("TURN", ""), ("BASE", ""), ("RESUME", ""), ("CARGO_TARGET_DIR", "")])
         .envs(variables.iter().copied())
         .output()
         .unwrap();
@@ -56,37 +55,51 @@ fn turns(checkout: &TempDir, seed: usize, variables: &[(&str, &str)]) -> Result<
 
 #[test]
 fn changed_paths_add_their_turns() {
-    let selected = |added, turn| turns(&checkout(added), 0, &[("BASE", "HEAD~"), ("TURN", turn)]).unwrap();
-    assert_eq!(selected("yaml/src/lib.rs", ""), "python yaml");
+    let selected = |added, turn| turns(&checkout(added), &[("BASE", "HEAD~"), ("TURN", turn)]).unwrap();
+    assert_eq!(selected("yaml/src/lib.rs", ""), "yaml");
     assert_eq!(selected("yaml/src/lib.rs", "yaml"), "yaml");
     assert_eq!(selected("converter/src/lib.rs", "go"), "go templates discovery");
-    assert_eq!(selected("README.md", ""), "python manual");
-    assert_eq!(selected("CONTRIBUTING.md", ""), "python");
+    assert_eq!(selected("README.md", ""), "manual");
+    assert_eq!(selected("CONTRIBUTING.md", ""), "");
 
     let checkout = checkout("CONTRIBUTING.md");
     fs::create_dir(checkout.path().join("lowering")).unwrap();
     fs::write(checkout.path().join("lowering/untracked.rs"), "").unwrap();
-    assert_eq!(turns(&checkout, 0, &[("BASE", "HEAD")]).unwrap(), "python parity");
+    assert_eq!(turns(&checkout, &[("BASE", "HEAD")]).unwrap(), "parity");
 }
 
 #[test]
-fn seed_selects_one_turn_unless_turns_are_listed() {
+fn turns_run_only_on_request() {
     let checkout = checkout("yaml/src/lib.rs");
     let all = Vec::from_iter(table().into_iter().map(|(turn, _)| turn));
-    assert_eq!(Vec::from_iter((0..all.len()).map(|seed| turns(&checkout, seed, &[]).unwrap())), all);
-    assert_eq!(turns(&checkout, 0, &[("FULL", "1")]).unwrap(), all.join(" "));
+    assert_eq!(turns(&checkout, &[]).unwrap(), "");
+    assert_eq!(turns(&checkout, &[("FULL", "1")]).unwrap(), all.join(" "));
     for list in ["parity,go", "go parity", "go, parity,go"] {
-        assert_eq!(turns(&checkout, 0, &[("TURN", list)]).unwrap(), "go parity");
+        assert_eq!(turns(&checkout, &[("TURN", list)]).unwrap(), "go parity");
     }
+}
+
+#[test]
+fn resumed_run_omits_a_passed_turn_unless_its_paths_have_changed() {
+    let checkout = checkout("yaml/src/lib.rs");
+    let records = checkout.path().join("target/turns");
+    fs::create_dir_all(&records).unwrap();
+    for (turn, revision) in [("go", "HEAD~"), ("yaml", "HEAD~"), ("sst", "a commit that is gone")] {
+        fs::write(records.join(turn), revision).unwrap();
+    }
+    let selected = |resume| turns(&checkout, &[("TURN", "go,java,sst,yaml"), ("RESUME", resume)]).unwrap();
+    assert_eq!(selected("1"), "java sst yaml");
+    assert_eq!(selected("0"), "go java sst yaml");
 }
 
 #[test]
 fn bad_settings_are_rejected() {
     let checkout = checkout("README.md");
-    let error = |variable| turns(&checkout, 0, &[variable]).unwrap_err();
+    let error = |variable| turns(&checkout, &[variable]).unwrap_err();
     assert!(error(("TURN", "go,jawa")).contains("unknown TURN 'jawa'"));
     assert!(error(("TURN", " ")).contains("unknown TURN ''"));
     assert!(error(("FULL", "yes")).contains("expected 1 or 0"));
+    assert!(error(("RESUME", "yes")).contains("RESUME is 'yes'"));
     assert!(error(("BASE", "nowhere")).contains("BASE 'nowhere'"));
 }
 
