@@ -156,8 +156,9 @@ check: generate ## Run the unit and in-process tests, which need only Cargo [ONL
 	@$(call require_match,$(CARGO_ONLY) --)
 	$(TEST) $(QUIET) $(CARGO_ONLY) -- $(or $(ONLY),--skip $(SLOW))
 
+# The provider compiles the rows of `cf-schemas/semantics` itself, so a new one needs no run of the generator.
 .PHONY: check-provider
-check-provider: generate ## Run only the provider's part of those, from an unoptimized build that compiles faster [ONLY=NAME]
+check-provider: $(if $(wildcard generated/report/.stamp),,generate) ## Run only the provider's part of those, from an unoptimized build that compiles faster [ONLY=NAME]
 	@$(call require_match,$(PROVIDER_ONLY) --)
 	$(TEST) $(QUIET) $(PROVIDER_ONLY) -- $(or $(ONLY),--skip $(SLOW))
 
