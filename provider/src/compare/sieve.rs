@@ -55,25 +55,24 @@ impl<'a> Sieve<'a> {
         let mut sieve =
             Self { comparison, element, by_spelling: Vec::new(), by_kind: HashMap::new(), opaque: Vec::new() };
         for (index, item) in items.iter().enumerate() {
-            sieve.insert(index, item, element, 0);
+            sieve.insert(index, item, &|| Some(element), 0);
         }
         sieve.by_spelling.sort_unstable();
         sieve
     }
 
-    fn insert(&mut self, index: usize, value: &Value, place: Place, path: u64) {
+    /// `place` searches the schema, which most scalars do not need.
+    fn insert(&mut self, index: usize, value: &Value, place: &dyn Fn() -> Option<Place>, path: u64) {
         let value = value.unsecret();
         if let Value::Object(members) = value {
-            let shape = place.shape(value);
+            let Some(shape) = place().map(|place| place.shape(value)) else { return };
             for (name, member) in members {
-                if let Some(place) = shape.part(name) {
-                    self.insert(index, member, place, hash_of((path, name)));
-                }
+                self.insert(index, member, &|| shape.part(name), hash_of((path, name)));
             }
         } else if let Some(spelling) = Spelling::of(value, path) {
             self.by_spelling.push((hash_of(spelling), index));
             self.by_kind.entry((path, spelling.kind)).or_default().push(index);
-            if holds_objects(place) && value.as_str().is_some_and(may_be_json) {
+            if value.as_str().is_some_and(may_be_json) && place().is_some_and(holds_objects) {
                 self.opaque.push(index);
             }
         }
@@ -122,10 +121,13 @@ impl<'a> Sieve<'a> {
             object @ Value::Object(members) if holds_objects(place) => {
                 let shape = place.shape(object);
                 for (name, member) in members.iter().filter(|(name, _)| place.shows(name)) {
-                    let Some(place) = shape.part(name) else { continue };
-                    let may_be_absent = matches!(shape, Shape::Declared(object)
-                        if self.comparison.absence_matches(member, place, object.member(name).0));
-                    if !may_be_absent {
+                    let required_place = if let Shape::Declared(object) = shape {
+                        let (property, place) = object.member(name);
+                        (!self.comparison.absence_matches(member, place, property)).then_some(place)
+                    } else {
+                        shape.part(name)
+                    };
+                    if let Some(place) = required_place {
                         self.require(member, place, hash_of((path, name)), required);
                     }
                 }
