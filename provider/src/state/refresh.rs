@@ -262,8 +262,11 @@ fn list(
 ) -> Value {
     let mut actual = owned(actual, place);
     actual.retain(|item| !is_placeholder(item, element) || items.contains(item));
-    let [input_to_returned, input_to_live] =
-        [returned, &actual].map(|read| Pairs::of(items, read, (element, at), By::UniqueString(Fallback::Position)));
+    let pair = |read| Pairs::of(items, read, (element, at), By::UniqueString(Fallback::Position));
+    // The two reads are equal unless something has drifted.
+    let input_to_earlier = (returned != actual).then(|| pair(returned));
+    let input_to_live = pair(&actual);
+    let input_to_returned = input_to_earlier.as_ref().unwrap_or(&input_to_live);
 
     let mut order: Vec<usize> = (0..actual.len()).collect();
     if place.is_set() {
