@@ -18,7 +18,7 @@ pub mod split;
 mod unknowns;
 
 use std::cell::{OnceCell, RefCell};
-use std::collections::{BTreeSet, HashMap};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::fmt;
 use std::rc::Rc;
 
@@ -56,6 +56,8 @@ pub struct Transforms<'a> {
     constants: Constants,
     document: OnceCell<Json>,
     unknowns: OnceCell<Unknowns>,
+    /// The rules that have been split. One rule serves every element of a list.
+    alternatives: RefCell<BTreeMap<Rule, Rc<[Alternative<'static>]>>>,
     results: RefCell<HashMap<String, Rc<Vec<Outcome>>>>,
     /// The results of expressions on scalars, which the elements of a long list often share.
     evaluations: RefCell<HashMap<Evaluation, Option<Json>>>,
@@ -88,6 +90,7 @@ impl<'a> Transforms<'a> {
             constants,
             document: OnceCell::new(),
             unknowns: OnceCell::new(),
+            alternatives: RefCell::default(),
             results: RefCell::default(),
             evaluations: RefCell::default(),
             budget: Rc::default(),
@@ -149,7 +152,7 @@ impl<'a> Transforms<'a> {
     /// Whether the rule's first alternative maps two inputs to the same result.
     pub(super) fn alike(&self, steps: &[Step<'_>], rule: Rule, other: &Self, other_steps: &[Step<'_>]) -> bool {
         let Some((leaf, other_leaf)) = self.leaf(steps).zip(other.leaf(other_steps)) else { return false };
-        let alternatives = split::alternatives(rule.expression);
+        let alternatives = self.alternatives(rule);
         let Some(first) = alternatives.first().filter(|first| first.reads(&leaf.name)) else { return false };
         let values = leaf.value(self.document()).zip(other_leaf.value(other.document()));
         let Some((value, other_value)) = values.filter(|(value, other_value)| may_be_equivalent(value, other_value))
@@ -165,6 +168,11 @@ impl<'a> Transforms<'a> {
 
     fn leaf(&self, steps: &[Step<'_>]) -> Option<Leaf> {
         Leaf::find(self.desired, self.object, self.unknowns.get_or_init(|| Unknowns::of(self.desired)), steps)
+    }
+
+    fn alternatives(&self, rule: Rule) -> Rc<[Alternative<'static>]> {
+        let split = || split::alternatives(rule.expression).into();
+        Rc::clone(self.alternatives.borrow_mut().entry(rule).or_insert_with(split))
     }
 
     /// Returns the declared inputs under CloudFormation names, without unknowns.
@@ -185,10 +193,10 @@ impl<'a> Transforms<'a> {
             return Rc::clone(outcomes);
         }
         let mut outcomes = Vec::new();
-        for alternative in split::alternatives(rule.expression) {
+        for alternative in self.alternatives(rule).iter() {
             let constant = !alternative.reads(&leaf.name);
-            for context in leaf.contexts(self.document(), &alternative) {
-                let value = self.evaluated(rule, &alternative, &context.members);
+            for context in leaf.contexts(self.document(), alternative) {
+                let value = self.evaluated(rule, alternative, &context.members);
                 outcomes.extend(value.map(|value| Outcome { value, constant }));
             }
         }
@@ -218,16 +226,12 @@ impl<'a> Transforms<'a> {
         };
         may_stand_in(live)
             && may_be_equivalent(desired, live)
-            && split::alternatives(rule.expression).iter().filter(|alternative| alternative.reads(&leaf.name)).any(
-                |alternative| {
-                    let result = self.result(leaf, rule, alternative, desired);
-                    result
-                        .as_ref()
-                        .is_some_and(|result| may_stand_in(result) && !is_shared_fragment(result, desired, live))
-                        && result == self.result(leaf, rule, alternative, live)
-                        && self.depends(leaf, rule, alternative, desired)
-                },
-            )
+            && self.alternatives(rule).iter().filter(|alternative| alternative.reads(&leaf.name)).any(|alternative| {
+                let result = self.result(leaf, rule, alternative, desired);
+                result.as_ref().is_some_and(|result| may_stand_in(result) && !is_shared_fragment(result, desired, live))
+                    && result == self.result(leaf, rule, alternative, live)
+                    && self.depends(leaf, rule, alternative, desired)
+            })
     }
 
     /// Whether an alternative's result depends on the leaf's value.

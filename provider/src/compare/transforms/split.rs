@@ -9,6 +9,8 @@ pub struct Alternative<'e> {
     pub text: Cow<'e, str>,
     /// The expression without the contents of string and regex literals.
     code: String,
+    /// The names in `code`, in order.
+    words: Vec<String>,
 }
 
 impl<'e> Alternative<'e> {
@@ -16,7 +18,8 @@ impl<'e> Alternative<'e> {
     fn of(source: &'e str, code: &mut String, escaped: &mut bool) -> Self {
         let text = source.trim();
         let text = if std::mem::take(escaped) { Cow::Owned(unescaped(text)) } else { Cow::Borrowed(text) };
-        Self { text, code: std::mem::take(code) }
+        let words = code.split(|character| !is_name_char(character)).filter(|word| !word.is_empty());
+        Self { text, words: words.map(str::to_owned).collect(), code: std::mem::take(code) }
     }
 
     /// Whether the expression may read this property: its name occurs outside literals, ignoring case.
@@ -26,7 +29,11 @@ impl<'e> Alternative<'e> {
 
     /// Returns the expression's spelling of a property name. Some rules write `KmsKeyId` for `KMSKeyId`.
     pub fn spelling(&self, name: &str) -> Option<&str> {
-        let is_name_char = |character: char| character.is_alphanumeric() || character == '_' || character == '$';
+        if name.chars().all(is_name_char) {
+            return closest(name, self.words.iter().map(String::as_str).filter(|word| word.eq_ignore_ascii_case(name)));
+        }
+
+        // A map's key, such as `a-b`, can span several words.
         let (all, wanted) = (self.code.to_ascii_lowercase(), name.to_ascii_lowercase());
         // ASCII lowercasing preserves byte offsets.
         let found = all.match_indices(&wanted).filter_map(|(start, _)| {
@@ -34,10 +41,17 @@ impl<'e> Alternative<'e> {
             let (spelled, after) = rest.split_at_checked(name.len())?;
             (!before.ends_with(is_name_char) && !after.starts_with(is_name_char)).then_some(spelled)
         });
-        let mut found = found.filter(|spelled| !spelled.is_empty()).peekable();
-        let first = found.peek().copied();
-        found.find(|spelled| *spelled == name).or(first)
+        closest(name, found)
     }
+}
+
+fn is_name_char(character: char) -> bool {
+    character.is_alphanumeric() || character == '_' || character == '$'
+}
+
+/// The exact spelling if there is one, and otherwise the first.
+fn closest<'s>(name: &str, spellings: impl Iterator<Item = &'s str>) -> Option<&'s str> {
+    spellings.min_by_key(|spelled| *spelled != name)
 }
 
 /// The alternatives of an expression, in order.
@@ -147,5 +161,9 @@ mod tests {
         assert_eq!(spelling("$join([\"a\", KmsKeyId])", "KMSKeyId").as_deref(), Some("KmsKeyId"));
         assert_eq!(spelling("KmsKeyId & KMSKeyId", "KMSKeyId").as_deref(), Some("KMSKeyId"));
         assert_eq!(spelling("é.Name", "name").as_deref(), Some("Name"));
+        assert_eq!(spelling("KmsKeyId & kmskeyid", "KMSKeyId").as_deref(), Some("KmsKeyId"));
+        assert_eq!(spelling("`A-b` & `a-b`", "a-b").as_deref(), Some("a-b"));
+        assert_eq!(spelling("`xa-b` & `A-b`", "a-b").as_deref(), Some("A-b"));
+        assert_eq!(spelling("a & b", "a-b"), None);
     }
 }
