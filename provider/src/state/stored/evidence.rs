@@ -70,10 +70,9 @@ impl StoredState {
             stored: Some(&self.outputs),
             form: Some(&form),
             tentative: Some(&tentative),
-            drifted: None,
             origins: &self.unwritten,
         };
-        unlisted::find(self.resource_type, versions, &masks::filled(olds, live, self.object()), || self.drifted(live))
+        unlisted::find(self.resource_type, &versions, &masks::filled(olds, live, self.object()), || self.drifted(live))
     }
 
     /// The inputs that `live` shows to be applied: what a refresh would store, but after a failed update only for the

@@ -1,5 +1,7 @@
 //! The traversal that finds unlisted entries and decides their fate.
 
+use std::cell::LazyCell;
+
 use metadata::model::EqualityHint;
 use metadata::view::Type;
 use value::equality::equal_ignoring_secrets;
@@ -28,14 +30,16 @@ pub(crate) struct Versions<'a, T> {
     pub(crate) form: Option<&'a T>,
     /// A form that may contain drift.
     pub(crate) tentative: Option<&'a T>,
-    /// The inputs that a refresh would store. [`find`] computes them if it needs them.
-    pub(crate) drifted: Option<&'a T>,
     /// The origins of the values in `stored`.
     pub(crate) origins: &'a Origins,
 }
 
+/// Computes the input that a refresh would store at one path.
+type Drifted<'a> = &'a dyn Fn() -> Option<&'a Value>;
+
 struct Site<'a> {
     versions: Versions<'a, Value>,
+    drifted: Drifted<'a>,
     steps: Vec<Segment>,
     cfn_steps: Vec<String>,
     path: PropertyPath,
@@ -48,9 +52,7 @@ struct Site<'a> {
 
 /// A quick test of a live value against the old and the new input. Most are scalars, or read as they were written.
 pub(crate) fn may_have_any(inputs: [Option<&Value>; 2], live: &Value) -> bool {
-    matches!(live.unsecret(), Value::Array(_) | Value::Object(_))
-        && inputs != [None, None]
-        && !inputs.contains(&Some(live))
+    is_container(live) && inputs != [None, None] && !inputs.contains(&Some(live))
 }
 
 /// Returns the lists of `live` that have unlisted entries, outer ones first.
@@ -58,21 +60,14 @@ pub(crate) fn may_have_any(inputs: [Option<&Value>; 2], live: &Value) -> bool {
 /// `drifted` costs a whole refresh, and matters only if an entry has no partner in the inputs.
 pub(crate) fn find(
     resource_type: ResourceType,
-    versions: Versions<'_, Map>,
+    versions: &Versions<'_, Map>,
     live: &Map,
     drifted: impl FnOnce() -> Map,
 ) -> Vec<Unlisted> {
-    search(resource_type, &versions, live)
-        .or_else(|| search(resource_type, &Versions { drifted: Some(&drifted()), ..versions }, live))
-        .unwrap_or_default()
-}
-
-/// Returns `None` if `versions` lacks the drift that the result depends on.
-fn search(resource_type: ResourceType, versions: &Versions<'_, Map>, live: &Map) -> Option<Vec<Unlisted>> {
+    let drifted = LazyCell::new(drifted);
     let object = Object::of(resource_type);
     let shared = shared_lists::of(resource_type.cfn_type()).map(shared_lists::SharedList::name).collect();
-    let drift = if versions.drifted.is_some() { Drift::Given } else { Drift::Omitted };
-    let mut search = Search { cfn_type: resource_type.cfn_type(), shared, drift, found: Vec::new() };
+    let mut search = Search { cfn_type: resource_type.cfn_type(), shared, found: Vec::new() };
     for (name, live) in live {
         let (Some(property), place) = object.member(name) else { continue };
         let versions = versions.map(versions.origins.part(name), |members| present(members.get(name)));
@@ -81,6 +76,7 @@ fn search(resource_type: ResourceType, versions: &Versions<'_, Map>, live: &Map)
         }
         let site = Site {
             versions,
+            drifted: &|| present(drifted.get(name)),
             steps: vec![name.as_str().into()],
             cfn_steps: vec![property.cfn_name().to_owned()],
             path: PropertyPath::new().join(name.as_str()),
@@ -98,7 +94,7 @@ fn search(resource_type: ResourceType, versions: &Versions<'_, Map>, live: &Map)
             entry.label = secrets.hide(std::mem::take(&mut entry.label));
         }
     }
-    (search.drift != Drift::Missed).then_some(search.found)
+    search.found
 }
 
 impl<'a, T> Versions<'a, T> {
@@ -106,28 +102,19 @@ impl<'a, T> Versions<'a, T> {
         Versions::of(self.sides().map(|side| part(side?)), origins)
     }
 
-    fn sides(&self) -> [Option<&'a T>; 6] {
-        [self.old, self.new, self.stored, self.form, self.tentative, self.drifted]
+    fn sides(&self) -> [Option<&'a T>; 5] {
+        [self.old, self.new, self.stored, self.form, self.tentative]
     }
 
-    fn of([old, new, stored, form, tentative, drifted]: [Option<&'a T>; 6], origins: &'a Origins) -> Self {
-        Self { old, new, stored, form, tentative, drifted, origins }
+    fn of([old, new, stored, form, tentative]: [Option<&'a T>; 5], origins: &'a Origins) -> Self {
+        Self { old, new, stored, form, tentative, origins }
     }
 }
 
 struct Search {
     cfn_type: &'static str,
     shared: Vec<String>,
-    drift: Drift,
     found: Vec<Unlisted>,
-}
-
-#[derive(PartialEq)]
-enum Drift {
-    Given,
-    Omitted,
-    /// It was omitted, and an entry has needed it.
-    Missed,
 }
 
 impl Search {
@@ -163,7 +150,8 @@ impl Search {
                     let Some(place) = shape.part(name) else { continue };
                     let origins = site.versions.origins.part(name);
                     let versions = site.versions.map(origins, |value| place::member(Some(value), name));
-                    self.value(place, member, site.below(shape, name.as_str().into(), versions));
+                    let drifted: Drifted<'_> = &|| place::member((site.drifted)(), name);
+                    self.value(place, member, site.below(shape, name.as_str().into(), versions, drifted));
                 }
             }
             (Value::Array(items), Shape::Items(element))
@@ -196,13 +184,7 @@ impl Search {
         let is_same = |(old, new)| is_equivalent(old, new, place);
         site.is_outer_list_changed.get_or_insert_with(|| !old.zip(new).is_some_and(is_same));
 
-        let is_listed = site.is_listed(element, live);
-        if self.drift != Drift::Given && is_listed.contains(&false) {
-            self.drift = Drift::Missed;
-            return;
-        }
-
-        let fates = site.fates(element, live, &is_listed);
+        let fates = site.fates(element, live);
         let known = [old, new, site.versions.stored].into_iter().flat_map(items).collect();
         let labels = Labels { cfn_type: self.cfn_type, element, known, is_secret: site.is_secret };
         let name = labels.namer();
@@ -212,7 +194,7 @@ impl Search {
             self.found.push(site.unlisted(entries));
         }
 
-        if live.iter().any(|item| hints::as_text(item.unsecret()).is_none()) {
+        if live.iter().any(may_contain_entries) {
             let positions: Vec<_> = (0..live.len()).filter(|at| fates[*at].is_none()).collect();
             self.elements(element, live, &positions, &site);
         }
@@ -221,16 +203,32 @@ impl Search {
     /// Searches inside the program's elements of a list, which are at `positions`.
     fn elements(&mut self, element: Place, live: &[Value], positions: &[usize], site: &Site<'_>) {
         let own: Vec<_> = positions.iter().map(|at| live[*at].clone()).collect();
-        let sides = site.versions.sides().map(|side| Pairs::of(items(side), &own, element, By::Alignment));
+        let pair = |side| Pairs::of(items(side), &own, element, By::Alignment);
+        let sides = site.versions.sides().map(pair);
+        let drifted_to_own = LazyCell::new(|| pair((site.drifted)()));
         let [_, new_to_own, stored_to_own, ..] = &sides;
         // Skip an element that the program removes, because its inner lists are removed with it.
         for (at, item) in own.iter().enumerate().filter(|(at, _)| new_to_own.first_of(*at).is_some()) {
             let origins = site.versions.origins;
             let origins = stored_to_own.first_index(at).map_or(&Origins::Foreign, |at| origins.part(&at.to_string()));
             let versions = Versions::of(sides.each_ref().map(|side| side.first_of(at)), origins);
-            self.value(element, item, site.below(Shape::Items(element), positions[at].into(), versions));
+            let drifted: Drifted<'_> = &|| drifted_to_own.first_of(at);
+            self.value(element, item, site.below(Shape::Items(element), positions[at].into(), versions, drifted));
         }
     }
+}
+
+/// Whether an element is a list, or may contain a list or tags. Most have only scalars.
+fn may_contain_entries(item: &Value) -> bool {
+    match item.unsecret() {
+        Value::Array(_) => true,
+        Value::Object(members) => members.values().any(is_container),
+        _ => false,
+    }
+}
+
+fn is_container(value: &Value) -> bool {
+    matches!(value.unsecret(), Value::Array(_) | Value::Object(_))
 }
 
 impl Site<'_> {
@@ -244,12 +242,14 @@ impl Site<'_> {
     }
 
     /// The fate of each live entry of this list that is unlisted.
-    fn fates(&self, element: Place, live: &[Value], is_listed: &[bool]) -> Vec<Option<Fate>> {
+    fn fates(&self, element: Place, live: &[Value]) -> Vec<Option<Fate>> {
+        let is_listed = self.is_listed(element, live);
         if !is_listed.contains(&false) {
             return vec![None; live.len()];
         }
         let (origins, is_first_set) = (self.versions.origins, self.versions.old.is_none());
-        let [old, _, stored, form, tentative, drifted] = self.versions.sides().map(items);
+        let [old, _, stored, form, tentative] = self.versions.sides().map(items);
+        let drifted = items((self.drifted)());
 
         // For each live entry, the index of its partner in each version.
         let owners = |side, by| Pairs::of(side, live, element, by).into_first_indexes();
@@ -296,11 +296,11 @@ impl Site<'_> {
         }
     }
 
-    fn below<'a>(&self, shape: Shape, step: Segment, versions: Versions<'a, Value>) -> Site<'a> {
+    fn below<'a>(&self, shape: Shape, step: Segment, versions: Versions<'a, Value>, drifted: Drifted<'a>) -> Site<'a> {
         let Self { is_secret, is_outer_list_changed, is_extended, .. } = *self;
         let path = if is_secret { self.path.clone() } else { self.path.join(step.clone()) };
         let cfn_steps = self.cfn_steps.iter().cloned().chain([cfn_step(shape, &step)]).collect();
         let steps = self.steps.iter().cloned().chain([step]).collect();
-        Site { versions, steps, cfn_steps, path, is_secret, is_outer_list_changed, is_extended }
+        Site { versions, drifted, steps, cfn_steps, path, is_secret, is_outer_list_changed, is_extended }
     }
 }
