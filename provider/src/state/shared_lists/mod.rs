@@ -169,7 +169,13 @@ impl Ownership {
 
     /// Decides which entries a patch from `olds` to `news` carries along. Returns `None` if a side is not a list.
     pub(crate) fn split(&self, list: &'static SharedList, olds: &Map, news: &Map, live: &Map) -> Option<Split> {
-        let (old, new) = (self.compare(list, olds, live)?, self.compare(list, news, live)?);
+        self.split_compared(&self.compare(list, olds, live)?, ListUpdate { olds, news, live })
+    }
+
+    /// The same for a caller that has already compared the old inputs with the read.
+    fn split_compared(&self, old: &Compared<'_>, ListUpdate { olds, news, live }: ListUpdate<'_>) -> Option<Split> {
+        let list = old.list;
+        let new = self.compare(list, news, live)?;
         // A loose match proves nothing for a new entry, which no write has added yet.
         let (mut own, mut exact) = (old.pairing.certain(), new.pairing.certain());
         new.pairing.loose.iter().for_each(|at| _ = exact.remove(at));
@@ -190,7 +196,23 @@ impl Ownership {
     }
 
     fn compare_all<'a>(&'a self, resource_type: ResourceType, inputs: &'a Map, live: &'a Map) -> Vec<Compared<'a>> {
-        shared_lists::of(resource_type.cfn_type()).filter_map(|list| self.compare(list, inputs, live)).collect()
+        self.compare_if(resource_type, inputs, live, |_| true)
+    }
+
+    /// Compares only the lists that a cheap test selects, because a comparison computes the key of every entry.
+    fn compare_if<'a>(
+        &'a self,
+        resource_type: ResourceType,
+        inputs: &'a Map,
+        live: &'a Map,
+        selects: impl Fn(&SharedList) -> bool,
+    ) -> Vec<Compared<'a>> {
+        let lists = shared_lists::of(resource_type.cfn_type()).filter(|list| selects(list));
+        lists.filter_map(|list| self.compare(list, inputs, live)).collect()
+    }
+
+    fn has_suspects(&self, list: &SharedList) -> bool {
+        self.0.get(list.path).is_some_and(|notes| !notes.suspects.0.is_empty())
     }
 
     fn notes(&mut self, list: &SharedList) -> &mut Notes {

@@ -53,11 +53,15 @@ impl Ownership {
         kind: Foreign,
     ) -> Vec<Finding> {
         let mut findings = Vec::new();
-        for compared in self.compare_all(resource_type, inputs, reads.live) {
+        let may_have_any = |list: &SharedList| kind != Foreign::Suspect || self.has_suspects(list);
+        for compared in self.compare_if(resource_type, inputs, reads.live, may_have_any) {
+            let mut foreign = compared.pairing.foreign();
+            if foreign.is_empty() {
+                continue;
+            }
+
             let earlier_keys = keys_in(compared.list, reads.earlier);
             let earlier_ids = ids_of(&earlier_keys);
-
-            let mut foreign = compared.pairing.foreign();
             foreign.retain(|&at| compared.foreign_kind(at, &earlier_ids) == Some(kind));
             findings.extend(Finding::of(compared.list, reads.live, &foreign));
         }
@@ -105,11 +109,8 @@ impl Ownership {
     /// The entries that an update removes although they may have come from a refresh and not from the program.
     pub(crate) fn unverified(&self, resource_type: ResourceType, update: ListUpdate<'_>) -> Vec<Finding> {
         let mut findings = Vec::new();
-        for old in self.compare_all(resource_type, update.olds, update.live) {
+        for old in self.compare_if(resource_type, update.olds, update.live, |list| !self.is_verified(list)) {
             let Some(new) = self.compare(old.list, update.news, update.live) else { continue };
-            if old.notes.verified {
-                continue;
-            }
 
             // Dropping an entry removes nothing if AWS lacks it, or if the new inputs match it under another key.
             let still_listed = new.pairing.certain();
@@ -123,12 +124,11 @@ impl Ownership {
     /// AWS's own entries that an update removes by first setting their list. A separate resource can look the same.
     pub(crate) fn replaced_defaults(&self, resource_type: ResourceType, update: ListUpdate<'_>) -> Vec<Finding> {
         let mut findings = Vec::new();
-        for new in self.compare_all(resource_type, update.news, update.live) {
-            if is_first_set(new.list, update.olds, update.news) {
-                let mut defaults = new.pairing.foreign();
-                defaults.retain(|&at| new.list.is_default(&new.live[at]));
-                findings.extend(Finding::of(new.list, update.live, &defaults));
-            }
+        let is_new = |list: &SharedList| is_first_set(list, update.olds, update.news);
+        for new in self.compare_if(resource_type, update.news, update.live, is_new) {
+            let mut defaults = new.pairing.foreign();
+            defaults.retain(|&at| new.list.is_default(&new.live[at]));
+            findings.extend(Finding::of(new.list, update.live, &defaults));
         }
         findings
     }
@@ -137,7 +137,7 @@ impl Ownership {
     pub(crate) fn unidentified(&self, resource_type: ResourceType, update: ListUpdate<'_>) -> Vec<Finding> {
         let mut findings = Vec::new();
         for old in self.compare_all(resource_type, update.olds, update.live) {
-            let Some(split) = self.split(old.list, update.olds, update.news, update.live) else { continue };
+            let Some(split) = self.split_compared(&old, update) else { continue };
             // A dropped entry can stay only as one of the live entries that the patch carries along.
             if split.carried.is_empty() {
                 continue;

@@ -15,9 +15,9 @@
 use value::{Map, Value};
 
 use super::pairing::{Digests, Pairing};
-use super::{Compared, Ownership, Split, is_first_set};
+use super::{Compared, ListUpdate, Ownership, Split, is_first_set};
 use crate::model::resource_type::ResourceType;
-use crate::model::shared_lists::{self, Key};
+use crate::model::shared_lists::{self, Key, SharedList};
 use crate::state::stored::Write;
 
 impl Ownership {
@@ -40,19 +40,19 @@ impl Ownership {
 
     /// The record after a successful update.
     pub(crate) fn updated(&self, resource_type: ResourceType, write: Write<'_>, after: &Map) -> Self {
-        let mut record = self.with_proven_matches(resource_type, write, after);
+        let update = ListUpdate { olds: write.old, news: write.new, live: write.live };
+        let olds = self.compare_all(resource_type, write.old, write.live);
+        let mut record = self.with_proven_matches(&olds, write.new, after);
         for list in shared_lists::of(resource_type.cfn_type()) {
-            let (Some(split), Some(old), Some(new)) = (
-                self.split(list, write.old, write.new, write.live),
-                self.compare(list, write.old, write.live),
-                record.compare(list, write.new, after),
-            ) else {
+            let old = olds.iter().find(|old| old.list.path == list.path);
+            let split = old.and_then(|old| self.split_compared(old, update));
+            let (Some(old), Some(split), Some(new)) = (old, split, record.compare(list, write.new, after)) else {
                 record.0.remove(list.path);
                 continue;
             };
 
-            let verified = new.comes_from_program(&old);
-            let held = new.surviving_own_entries(&old, &split);
+            let verified = new.comes_from_program(old);
+            let held = new.surviving_own_entries(old, &split);
             let suspects = new.remaining_suspects();
             let notes = record.notes(list);
             (notes.verified, notes.held, notes.suspects) = (verified, held, suspects);
@@ -62,7 +62,8 @@ impl Ownership {
 
     /// The record after an update of which any part may be applied, now or later.
     pub(crate) fn update_failed(&self, resource_type: ResourceType, write: Write<'_>, after: &Map) -> Self {
-        let mut record = self.with_proven_matches(resource_type, write, after);
+        let olds = self.compare_all(resource_type, write.old, write.live);
+        let mut record = self.with_proven_matches(&olds, write.new, after);
         for sent in self.compare_all(resource_type, write.new, write.live) {
             let list = sent.list;
             let added = sent.possibly_added(record.compare(list, write.new, after));
@@ -78,10 +79,11 @@ impl Ownership {
         record
     }
 
-    fn with_proven_matches(&self, resource_type: ResourceType, write: Write<'_>, after: &Map) -> Self {
+    /// `olds` compares the old inputs with the read before the write.
+    fn with_proven_matches(&self, olds: &[Compared<'_>], news: &Map, after: &Map) -> Self {
         let mut record = self.clone();
-        for old in self.compare_all(resource_type, write.old, write.live) {
-            if let (Some(new), Some(after)) = (old.list.entries(write.new), old.list.entries(after)) {
+        for old in olds {
+            if let (Some(new), Some(after)) = (old.list.entries(news), old.list.entries(after)) {
                 record.notes(old.list).resolved = old.loose_matches_proven_by(new, after);
             }
         }
@@ -95,7 +97,8 @@ impl Ownership {
     /// appears at the same time is noted too. Removing `suspects` from the output `__shared` dismisses that warning.
     pub(crate) fn observed(&self, resource_type: ResourceType, inputs: &Map, earlier: &Map, live: &Map) -> Self {
         let mut record = self.clone();
-        for now in self.compare_all(resource_type, inputs, live) {
+        let has_changed = |list: &SharedList| list.entries(earlier) != list.entries(live);
+        for now in self.compare_if(resource_type, inputs, live, has_changed) {
             if let Some(then) = self.compare(now.list, inputs, earlier)
                 && now.has_lost_an_entry_since(&then)
             {
@@ -115,7 +118,8 @@ impl Ownership {
         let is_exclusive = resource_type.tags.has_exclusive_lists(resource_type.cfn_type());
         for list in shared_lists::of(resource_type.cfn_type()) {
             let has_foreign = is_exclusive && list.is_set(inputs) && self.add_foreign(list, inputs, live, |_| true);
-            let suspects = self.compare(list, inputs, live).map(|now| now.remaining_suspects());
+            let now = if self.has_suspects(list) { self.compare(list, inputs, live) } else { None };
+            let suspects = now.map(|now| now.remaining_suspects());
             let notes = record.notes(list);
             notes.verified &= !has_foreign;
             (notes.held, notes.suspects) = (Digests::default(), suspects.unwrap_or_default());
