@@ -156,7 +156,8 @@ check: generate ## Run the unit and in-process tests, which need only Cargo [ONL
 	@$(call require_match,$(CARGO_ONLY) --)
 	$(TEST) $(QUIET) $(CARGO_ONLY) -- $(or $(ONLY),--skip $(SLOW))
 
-# The provider compiles the rows of `cf-schemas/semantics` itself, so a new one needs no run of the generator.
+# The provider compiles most tables of `cf-schemas/semantics` itself, so a new row there needs no run of the generator.
+# A row of equality.yaml, sets.yaml or name-limits.yaml takes effect only after `make generate`.
 .PHONY: check-provider
 check-provider: $(if $(wildcard generated/report/.stamp),,generate) ## Run only the provider's part of those, from an unoptimized build that compiles faster [ONLY=NAME]
 	@$(call require_match,$(PROVIDER_ONLY) --)
@@ -169,16 +170,18 @@ test: pulumi generate $(GRPC_PYTHON) ## Run the tests of `check` and the main en
 ifndef ONLY
 	$(BUILD) $(TYPED) --example queue
 	$(TEST) --workspace $(TYPED) --test types
-	$(TARGET)/replay/bin/python -B -m unittest discover --quiet -s scripts/compat
-	PYTHONPATH=scripts python3 -B -m unittest --quiet test_ci test_release
 endif
 	@test -n "$(FACTS)" || echo "skipped: the tests against recordings of the Go provider need FACTS=DIR, see docs/dev/testing.md"
 
 .PHONY: test-slow
-test-slow: pulumi generate $(GRPC_PYTHON) $(SAM_PYTHON) $(SDK_PYTHON) ## Run the other tests: sweeps, and most with the Pulumi engine [FACTS=DIR] [ONLY=NAME] [TEST_ENGINE=cli] [TIMES=1]
+test-slow: pulumi generate $(GRPC_PYTHON) $(SAM_PYTHON) $(SDK_PYTHON) ## Run the other tests: sweeps, most with the Pulumi engine, and those of scripts [FACTS=DIR] [ONLY=NAME] [TEST_ENGINE=cli] [TIMES=1]
 	@scripts/tools.sh gen-sdk pulumi-session
 	@$(call require_match,--workspace --)
 	$(SESSION) $(TIER) $(or $(ONLY),$(SLOW))
+ifndef ONLY
+	$(TARGET)/replay/bin/python -B -m unittest discover --quiet -s scripts/compat
+	PYTHONPATH=scripts python3 -B -m unittest --quiet test_ci test_release
+endif
 
 .PHONY: lint
 lint: generate ## Check formatting and run the linters

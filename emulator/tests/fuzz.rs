@@ -190,44 +190,49 @@ fn run(body: fn(&str), inputs: impl Strategy<Value = String>) {
     }
 }
 
-#[test]
-fn request_bodies_never_panic() {
-    let thing = json!({"TypeName": "Test::Fuzz::Thing", "DesiredState": "{\"Name\":\"a\",\"Part\":\"b\"}", "Identifier": "a|b", "PatchDocument": "[]", "RequestToken": "t"});
-    run(fuzz::request_body, text(with(thing)));
-}
+mod slow {
+    use super::*;
 
-#[test]
-fn patches_never_panic() {
-    let operation = with(json!({"op": "replace", "path": "/Name", "value": 1}));
-    run(fuzz::patch_document, text(proptest::collection::vec(operation, 0..6).prop_map(Value::from)));
-}
+    #[test]
+    fn request_bodies_never_panic() {
+        let thing = json!({"TypeName": "Test::Fuzz::Thing", "DesiredState": "{\"Name\":\"a\",\"Part\":\"b\"}", "Identifier": "a|b", "PatchDocument": "[]", "RequestToken": "t"});
+        run(fuzz::request_body, text(with(thing)));
+    }
 
-#[test]
-fn identifiers_never_panic() {
-    run(fuzz::identifier, prop_oneof![text(document()), "[ -~]{0,20}", "\\PC{0,20}"]);
-}
+    #[test]
+    fn patches_never_panic() {
+        let operation = with(json!({"op": "replace", "path": "/Name", "value": 1}));
+        run(fuzz::patch_document, text(proptest::collection::vec(operation, 0..6).prop_map(Value::from)));
+    }
 
-#[test]
-fn schemas_never_panic() {
-    let schema = json!({
-        "typeName": "Test::Fuzz::Thing", "properties": {"Name": {"type": "string"}}, "primaryIdentifier": ["/properties/Name"],
-        "handlers": {"create": {}, "read": {}, "update": {}, "delete": {}, "list": {}},
-    });
-    let inner = (with(schema), document()).prop_map(|(mut schema, any)| {
-        schema["properties"] = json!({"Name": {"type": "string"}, "Other": any});
-        schema
-    });
-    run(fuzz::schema_file, text(inner));
-}
+    #[test]
+    fn identifiers_never_panic() {
+        run(fuzz::identifier, prop_oneof![text(document()), "[ -~]{0,20}", "\\PC{0,20}"]);
+    }
 
-#[test]
-fn replay_logs_never_panic() {
-    let decision = json!([{"rule": "r", "subject": "s", "occurrence": 1, "then": {"fail": {"code": "NotStabilized"}}}]);
-    run(fuzz::log_file, text(with(json!({"operation": "CreateResource", "decisions": decision}))));
-}
+    #[test]
+    fn schemas_never_panic() {
+        let schema = json!({
+            "typeName": "Test::Fuzz::Thing", "properties": {"Name": {"type": "string"}}, "primaryIdentifier": ["/properties/Name"],
+            "handlers": {"create": {}, "read": {}, "update": {}, "delete": {}, "list": {}},
+        });
+        let inner = (with(schema), document()).prop_map(|(mut schema, any)| {
+            schema["properties"] = json!({"Name": {"type": "string"}, "Other": any});
+            schema
+        });
+        run(fuzz::schema_file, text(inner));
+    }
 
-#[test]
-fn profiles_never_panic() {
-    let rule = json!({"when": {"operation": "create"}, "then": {"throttle": {}}});
-    run(fuzz::profile_file, text(prop_oneof![with(rule.clone()), with(json!({"rules": [rule]}))]));
+    #[test]
+    fn replay_logs_never_panic() {
+        let decision =
+            json!([{"rule": "r", "subject": "s", "occurrence": 1, "then": {"fail": {"code": "NotStabilized"}}}]);
+        run(fuzz::log_file, text(with(json!({"operation": "CreateResource", "decisions": decision}))));
+    }
+
+    #[test]
+    fn profiles_never_panic() {
+        let rule = json!({"when": {"operation": "create"}, "then": {"throttle": {}}});
+        run(fuzz::profile_file, text(prop_oneof![with(rule.clone()), with(json!({"rules": [rule]}))]));
+    }
 }

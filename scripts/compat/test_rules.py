@@ -1,4 +1,4 @@
-"""Tests the matcher of `make replay` and its conditions on small records. `make test` runs them; they need no recordings."""
+"""Tests the matcher of `make replay` and its conditions on small records. They need no recordings."""
 
 import tempfile
 import unittest

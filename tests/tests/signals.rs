@@ -15,11 +15,6 @@ use tests::harness::engine::{Engine, is_running, plugin_behind, signal};
 use tests::harness::proxy::{Call, Phase, Proxy, Verdict};
 use tests::harness::sandbox::Sandbox;
 
-#[path = "signals/ownership.rs"]
-mod ownership;
-#[path = "signals/sequences.rs"]
-mod sequences;
-
 const TIMEOUT: Duration = Duration::from_secs(60);
 
 /// A role whose create never finishes but has an identifier from the start.
@@ -66,7 +61,7 @@ impl Fixture {
             Verdict::Go
         };
         let proxy = Proxy::start(cloud.url(), Arc::new(listener)).unwrap();
-        let sandbox = Sandbox::of_text(program, proxy.url()).unwrap();
+        let sandbox = Sandbox::of_text(program, proxy.url()).unwrap().with_cli();
         Self { cloud, sandbox, delivered }
     }
 
@@ -135,65 +130,76 @@ fn wait_for_exit(pid: u32) {
     }
 }
 
-#[test]
-fn interrupted_engine_reports_the_pending_create() {
-    let fixture = Fixture::new();
-    let (engine, plugin) = fixture.waiting();
-    signal("INT", &engine.id().to_string()).unwrap();
-    let output = engine.wait().unwrap();
-    assert!(!output.ok, "{}", output.all());
-    fixture.assert_reported(&output.all());
-    wait_for_exit(plugin);
-    // The service returned an identifier, so it is in the state.
-    assert_eq!(fixture.sandbox.state().unwrap()[0]["id"], fixture.cloud.accepted().unwrap()[0]["event"]["Identifier"]);
-    fixture.assert_recovers();
-}
+#[path = "signals"]
+mod slow {
+    mod ownership;
+    mod sequences;
 
-#[test]
-fn signaled_provider_reports_the_pending_create() {
-    for name in ["INT", "TERM"] {
+    use super::*;
+
+    #[test]
+    fn interrupted_engine_reports_the_pending_create() {
         let fixture = Fixture::new();
         let (engine, plugin) = fixture.waiting();
-        signal(name, &plugin.to_string()).unwrap();
-        wait_for_exit(plugin);
+        signal("INT", &engine.id().to_string()).unwrap();
         let output = engine.wait().unwrap();
-        assert!(!output.ok, "{name}: {}", output.all());
+        assert!(!output.ok, "{}", output.all());
         fixture.assert_reported(&output.all());
+        wait_for_exit(plugin);
+        // The service returned an identifier, so it is in the state.
         assert_eq!(
             fixture.sandbox.state().unwrap()[0]["id"],
             fixture.cloud.accepted().unwrap()[0]["event"]["Identifier"]
         );
         fixture.assert_recovers();
     }
-}
 
-/// The generated name is reused, so a new create would collide on every run.
-#[test]
-fn killed_create_is_updated_if_the_program_changed() {
-    let fixture = Fixture::of(GENERATED);
-    let (engine, plugin) = fixture.waiting();
-    for process in [engine.id(), plugin] {
-        signal("KILL", &process.to_string()).unwrap();
+    #[test]
+    fn signaled_provider_reports_the_pending_create() {
+        for name in ["INT", "TERM"] {
+            let fixture = Fixture::new();
+            let (engine, plugin) = fixture.waiting();
+            signal(name, &plugin.to_string()).unwrap();
+            wait_for_exit(plugin);
+            let output = engine.wait().unwrap();
+            assert!(!output.ok, "{name}: {}", output.all());
+            fixture.assert_reported(&output.all());
+            assert_eq!(
+                fixture.sandbox.state().unwrap()[0]["id"],
+                fixture.cloud.accepted().unwrap()[0]["event"]["Identifier"]
+            );
+            fixture.assert_recovers();
+        }
     }
-    assert!(!engine.wait().unwrap().ok);
-    wait_for_exit(plugin);
-    fixture.cloud.complete(&fixture.token()).unwrap();
-    fixture.cloud.clear_rules().unwrap();
-    fixture.sandbox.repair_checkpoint().unwrap();
-    fixture.sandbox.succeed(&["cancel", "--yes"]).unwrap();
-    fixture.sandbox.edit("one", "two").unwrap();
 
-    let output = fixture.sandbox.run(&["up", "--yes", "--skip-preview"]).unwrap();
-    for part in [
-        "created this resource with different inputs; it is now in the state",
-        "next step: run the command again; the resource is in the state and will be refreshed first",
-    ] {
-        assert!(!output.ok && output.all().contains(part), "{part:?} is not in {}", output.all());
+    /// The generated name is reused, so a new create would collide on every run.
+    #[test]
+    fn killed_create_is_updated_if_the_program_changed() {
+        let fixture = Fixture::of(GENERATED);
+        let (engine, plugin) = fixture.waiting();
+        for process in [engine.id(), plugin] {
+            signal("KILL", &process.to_string()).unwrap();
+        }
+        assert!(!engine.wait().unwrap().ok);
+        wait_for_exit(plugin);
+        fixture.cloud.complete(&fixture.token()).unwrap();
+        fixture.cloud.clear_rules().unwrap();
+        fixture.sandbox.repair_checkpoint().unwrap();
+        fixture.sandbox.succeed(&["cancel", "--yes"]).unwrap();
+        fixture.sandbox.edit("one", "two").unwrap();
+
+        let output = fixture.sandbox.run(&["up", "--yes", "--skip-preview"]).unwrap();
+        for part in [
+            "created this resource with different inputs; it is now in the state",
+            "next step: run the command again; the resource is in the state and will be refreshed first",
+        ] {
+            assert!(!output.ok && output.all().contains(part), "{part:?} is not in {}", output.all());
+        }
+        fixture.sandbox.up().unwrap();
+        assert!(fixture.sandbox.preview().unwrap().is_empty());
+        let roles = fixture.cloud.resources("AWS::IAM::Role").unwrap();
+        assert_eq!(roles.len(), 1, "{roles:?}");
+        assert_eq!(roles[0].1["Description"], "two");
+        assert_eq!(fixture.sandbox.state().unwrap()[0]["id"], roles[0].0.as_str());
     }
-    fixture.sandbox.up().unwrap();
-    assert!(fixture.sandbox.preview().unwrap().is_empty());
-    let roles = fixture.cloud.resources("AWS::IAM::Role").unwrap();
-    assert_eq!(roles.len(), 1, "{roles:?}");
-    assert_eq!(roles[0].1["Description"], "two");
-    assert_eq!(fixture.sandbox.state().unwrap()[0]["id"], roles[0].0.as_str());
 }

@@ -85,20 +85,6 @@ fn recursion_without_an_object_is_rejected() {
 }
 
 #[test]
-fn oversized_schemas_are_skipped() {
-    let to = |index: usize| json!({"$ref": format!("#/definitions/D{index}")});
-    let chain: serde_json::Map<String, Value> = (0..5000).map(|index| (format!("D{index}"), to(index + 1))).collect();
-    let text = reason(json!({"A": to(0)}), chain.into());
-    assert!(text.starts_with("#/definitions/D199: types nest deeper than 200 levels; simplify it upstream "), "{text}");
-
-    let tree: serde_json::Map<String, Value> =
-        (0..60).map(|index| (format!("D{index}"), json!({"oneOf": [to(index + 1), to(index + 1)]}))).collect();
-    let text = reason(json!({"A": to(0)}), tree.into());
-    let message = ": the schema expands to more than 1000000 nodes; simplify it upstream or with";
-    assert!(text.starts_with("#/definitions/D") && text.contains(message), "{text}");
-}
-
-#[test]
 fn collision_error_names_both_properties() {
     let text = reason(json!({"VPCId": {"type": "string"}, "VpcId": {"type": "string"}}), json!({}));
     let step = "both become vpcId; remove or rename one of them upstream or with an overlay";
@@ -190,4 +176,26 @@ fn non_fatal_problems_are_warnings() {
         json!({"A": {"type": "string", "maxLenght": 3}}),
         "#/properties/A/maxLenght: unknown keyword ignored; correct its spelling, or remove it",
     );
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn oversized_schemas_are_skipped() {
+        let to = |index: usize| json!({"$ref": format!("#/definitions/D{index}")});
+        let chain: serde_json::Map<String, Value> =
+            (0..5000).map(|index| (format!("D{index}"), to(index + 1))).collect();
+        let text = reason(json!({"A": to(0)}), chain.into());
+        assert!(
+            text.starts_with("#/definitions/D199: types nest deeper than 200 levels; simplify it upstream "),
+            "{text}"
+        );
+
+        let tree: serde_json::Map<String, Value> =
+            (0..60).map(|index| (format!("D{index}"), json!({"oneOf": [to(index + 1), to(index + 1)]}))).collect();
+        let text = reason(json!({"A": to(0)}), tree.into());
+        let message = ": the schema expands to more than 1000000 nodes; simplify it upstream or with";
+        assert!(text.starts_with("#/definitions/D") && text.contains(message), "{text}");
+    }
 }

@@ -47,7 +47,7 @@ impl Sandbox {
     /// Copies `examples/{example}`, installs the plugin from its archive and creates the stack `dev`. AWS calls go to
     /// `endpoint` with fake credentials. Every command starts the real CLI, as a user's does.
     pub fn new(example: &str, endpoint: &str) -> Result<Self> {
-        let sandbox = Self { uses_session: false, ..Self::empty(endpoint)? };
+        let sandbox = Self::empty(endpoint)?.with_cli();
         copy_folder(&binaries::repository().join("examples").join(example), &sandbox.program())?;
         sandbox.install_plugin()?;
         sandbox.succeed(&["stack", "init", "dev"])?;
@@ -102,6 +102,12 @@ impl Sandbox {
         let shared = shared_environment().map(|(name, value)| (name, value.to_owned()));
         let environment = shared.chain(environment).map(|(name, value)| (name.to_owned(), value)).collect();
         Ok(Self { session: Mutex::default(), uses_session: session::is_selected()?, folder, environment })
+    }
+
+    /// Makes every command start the real CLI, also in the slow tier. This is for tests of what only the CLI does.
+    #[must_use]
+    pub fn with_cli(self) -> Self {
+        Self { uses_session: false, ..self }
     }
 
     /// Replaces a string that must occur exactly once in the program.

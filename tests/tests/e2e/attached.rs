@@ -19,27 +19,6 @@ resources:
   orders: {type: 'aws-native:logs:LogGroup', properties: {logGroupName: orders, retentionInDays: 7}}
 ";
 
-#[test]
-fn attached_provider_serves_run_after_run() {
-    let cloud = Cloud::start().unwrap();
-    let mut sandbox = Sandbox::of_text(PROGRAM, cloud.url()).unwrap();
-    let log = sandbox.home().join("rpc.jsonl");
-    let mut command = sandbox.process(&built("pulumi-resource-aws-native").unwrap()).unwrap();
-    let provider = Service::start(command.env("PULUMI_AWS_NATIVE_RPC_LOG", &log)).unwrap();
-    sandbox.set_env("PULUMI_DEBUG_PROVIDERS", &format!("aws-native:{}", provider.address));
-
-    // The engine sends Cancel between the preview and the update.
-    sandbox.succeed(&["up", "--yes"]).unwrap();
-    sandbox.configure("aws-native:defaultTags", r#"{"tags": {"team": "a"}}"#, false).unwrap();
-    sandbox.up().unwrap();
-    assert_eq!(cloud.all_resources().unwrap()[0].2["Tags"], json!([{"Key": "team", "Value": "a"}]));
-    // A run does not delete what it has created, but a later run must.
-    sandbox.succeed(&["destroy", "--yes", "--skip-preview"]).unwrap();
-    assert_eq!(cloud.all_resources().unwrap(), []);
-    let log = std::fs::read_to_string(log).unwrap();
-    assert!(["Create", "Update", "Delete"].iter().all(|method| log.contains(&format!("/{method}\""))), "{log}");
-}
-
 async fn attach(provider: &Provider, engine: &TcpListener) {
     let address = engine.local_addr().unwrap().to_string();
     provider.client().attach(rpc::PluginAttach { address }).await.unwrap();
@@ -80,4 +59,29 @@ async fn run_without_cancel_ends_only_when_its_engine_is_gone() {
     drop((first, second));
     attach(&provider, &third).await;
     provider.0.configure(&other).await.unwrap();
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn attached_provider_serves_run_after_run() {
+        let cloud = Cloud::start().unwrap();
+        let mut sandbox = Sandbox::of_text(PROGRAM, cloud.url()).unwrap().with_cli();
+        let log = sandbox.home().join("rpc.jsonl");
+        let mut command = sandbox.process(&built("pulumi-resource-aws-native").unwrap()).unwrap();
+        let provider = Service::start(command.env("PULUMI_AWS_NATIVE_RPC_LOG", &log)).unwrap();
+        sandbox.set_env("PULUMI_DEBUG_PROVIDERS", &format!("aws-native:{}", provider.address));
+
+        // The engine sends Cancel between the preview and the update.
+        sandbox.succeed(&["up", "--yes"]).unwrap();
+        sandbox.configure("aws-native:defaultTags", r#"{"tags": {"team": "a"}}"#, false).unwrap();
+        sandbox.up().unwrap();
+        assert_eq!(cloud.all_resources().unwrap()[0].2["Tags"], json!([{"Key": "team", "Value": "a"}]));
+        // A run does not delete what it has created, but a later run must.
+        sandbox.succeed(&["destroy", "--yes", "--skip-preview"]).unwrap();
+        assert_eq!(cloud.all_resources().unwrap(), []);
+        let log = std::fs::read_to_string(log).unwrap();
+        assert!(["Create", "Update", "Delete"].iter().all(|method| log.contains(&format!("/{method}\""))), "{log}");
+    }
 }

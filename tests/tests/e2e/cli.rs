@@ -10,27 +10,11 @@ use tests::harness::cloud::Cloud;
 use tests::harness::sandbox::Sandbox;
 
 #[cfg(unix)]
-mod advice;
-#[cfg(unix)]
 mod ci;
-#[cfg(unix)]
-mod doctor;
-#[cfg(unix)]
-mod earlier_versions;
 #[cfg(unix)]
 mod engines;
 #[cfg(unix)]
-mod findings;
-#[cfg(unix)]
-mod lookup;
-#[cfg(unix)]
 mod newer;
-#[cfg(unix)]
-mod sst;
-#[cfg(unix)]
-mod switch;
-#[cfg(unix)]
-mod switch_command;
 
 const PLUGIN: &str = "pulumi-resource-aws-native";
 const VERSION: &str = env!("CARGO_PKG_VERSION");
@@ -56,7 +40,7 @@ impl Project {
 
     fn of(program: &str) -> Self {
         let cloud = Cloud::start().unwrap();
-        let sandbox = Sandbox::of_text(program, cloud.url()).unwrap();
+        let sandbox = Sandbox::of_text(program, cloud.url()).unwrap().with_cli();
         fs::remove_dir_all(sandbox.home().join("plugins")).unwrap();
         Self { sandbox, cloud }
     }
@@ -168,143 +152,161 @@ fn schema_names_the_equivalents_of_a_missing_type() {
     }
 }
 
-#[test]
-fn install_switches_a_project_and_uninstall_restores_the_go_plugin() {
-    let project = Project::new();
-    let binary = project.install_other_plugin("the Go plugin");
-    let cached_schema = project.write_to_home("schemas/aws-native-1.84.0.json", "{}");
-    assert_contains(&project.run(&["doctor"], 0), &["1.84.0: another provider, from the plugin cache"]);
-
-    // A second installation must not back up this provider over the Go plugin.
-    for version in ["1.84.0", "v1.84.0"] {
-        assert_contains(&project.run(&["install", "--as", version], 0), &["Kept the previous plugin"]);
-    }
-    assert!(!cached_schema.exists());
-    project.run(&["install"], 0);
-    assert_contains(&project.run(&["doctor"], 0), &["1.84.0: this provider", &format!("{VERSION}: this provider")]);
-    project.assert_deploys();
-
-    assert_contains(&project.run(&["uninstall"], 0), &["Restored", &format!("Removed aws-native {VERSION}")]);
-    assert_contains(&project.run(&["uninstall", "--as", "1.84.0"], 1), &["not this provider"]);
-    assert_eq!(fs::read_to_string(binary).unwrap(), "the Go plugin");
-    assert!(!cached_schema.exists());
-}
-
-#[test]
-fn install_rejects_bad_versions_and_never_overwrites_a_backup() {
-    let project = Project::new();
-    for version in ["1.84", "latest", "../../x"] {
-        assert_contains(&project.run(&["install", "--as", version], 2), &["expected a full version"]);
-    }
-    project.install_other_plugin("first");
-    project.run(&["install", "--as", "1.84.0"], 0);
-    let binary = project.install_other_plugin("second");
-    assert_contains(&project.run(&["install", "--as", "1.84.0"], 1), &["already holds a different plugin"]);
-    assert_eq!(fs::read_to_string(binary.with_extension("original")).unwrap(), "first");
-    assert_eq!(fs::read_to_string(binary).unwrap(), "second");
-}
-
-#[test]
-fn install_replaces_an_interrupted_download() {
-    let project = Project::new();
-    let binary = project.install_other_plugin("truncated");
-    let marker = project.write_to_home("plugins/resource-aws-native-v1.84.0.partial", "");
-    project.run(&["install", "--as", "1.84.0"], 0);
-    assert!(!marker.exists());
-    project.run(&["uninstall"], 0);
-    assert!(!binary.exists());
-}
-
-#[test]
-fn project_plugin_serves_resources_and_functions_of_any_version() {
-    let project = Project::new();
-    project.install_other_plugin("the Go plugin");
-    let directory = built(PLUGIN).unwrap().with_file_name("");
-    let program = format!("\u{feff}{PROGRAM}plugins:\n  providers: [{{name: aws-native, path: {directory:?}}}]\n");
-    project.sandbox.write_program(&program.replace('\n', "\r\n")).unwrap();
-    let report = project.run(&["doctor"], 0);
-    assert_contains(&report, &["any version: this provider, from the project file"]);
-    assert!(!report.contains("plugin cache"), "{report}");
-    output(Command::new(built("pulumi-language-yaml").unwrap()).arg("check").arg(project.sandbox.program()), 0);
-    project.assert_deploys();
-}
-
-#[test]
-fn uninstall_warns_of_a_plugin_on_path() {
-    let mut project = Project::new();
-    project.sandbox.set_env("PATH", built(PLUGIN).unwrap().parent().unwrap().to_str().unwrap());
-    project.sandbox.set_env("PULUMI_IGNORE_AMBIENT_PLUGINS", "false");
-    assert_contains(&project.run(&["uninstall"], 0), &["because it is on PATH"]);
-}
-
-#[test]
-fn doctor_applies_stack_settings_and_prints_no_secret() {
-    let project = Project::new();
-    let endpoint = format!("{}/ is reachable", project.cloud.url());
-    assert_contains(&project.run(&["doctor"], 0), &["eu-west-1", "access keys from the environment", &endpoint]);
-
-    project.sandbox.configure("aws-native:region", "us-west-2", false).unwrap();
-    project.sandbox.configure("aws-native:accessKey", "hidden-access-key", true).unwrap();
-    project.sandbox.configure("aws-native:secretKey", "hidden-secret-key", true).unwrap();
-    let mistyped = serde_json::json!({"secretsmanger": project.cloud.url()});
-    project.sandbox.configure("aws-native:endpoints", &mistyped.to_string(), false).unwrap();
-    let report = project.run(&["doctor", "--stack", "dev"], 0);
-    assert_contains(&report, &["warning", "secretsmanger", "secretsmanager"]);
-    assert_contains(&report, &["us-west-2", "access keys from the provider configuration", "123456789012"]);
-    assert!(!report.contains("hidden"), "{report}");
-
-    for key in ["protectData", "roleArn"] {
-        project.sandbox.configure(&format!("aws-native:{key}"), "hidden-value", true).unwrap();
-        let report = project.run(&["doctor"], 1);
-        assert!(report.contains(key) && !report.contains("hidden"), "{report}");
-    }
-}
-
-#[test]
-fn doctor_fails_on_a_missing_stack_or_an_unreachable_endpoint() {
-    let mut project = Project::new();
-    assert_contains(
-        &project.run(&["doctor", "--stack", "missing"], 1),
-        &["stack        FAILED", "region       not checked"],
-    );
-
-    let closed = std::net::TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap();
-    project.sandbox.set_env("AWS_ENDPOINT_URL_CLOUDCONTROL", &format!("http://user:hidden@{closed}"));
-    let report = project.run(&["doctor"], 1);
-    assert_contains(&report, &["endpoint     FAILED", &closed.to_string()]);
-    assert!(!report.contains("hidden"), "{report}");
-}
-
-#[test]
-fn region_of_an_unnamed_default_profile_warns() {
-    const WARNING: &str = "the region us-east-1 comes from the AWS profile `default`, because aws-native has no region";
-    let mut project = Project::new();
-    let profiles = project.write_to_home("profiles", "[default]\nregion = us-east-1\n");
-    let sandbox = &mut project.sandbox;
-    sandbox.use_plugin("1.84.0", &built(PLUGIN).unwrap()).unwrap();
-    sandbox.set_env("AWS_CONFIG_FILE", profiles.to_str().unwrap());
-    sandbox.set_env("AWS_REGION", "");
-    sandbox.set_env("AWS_DEFAULT_REGION", "");
-    sandbox.configure("aws:region", "eu-west-1", false).unwrap();
-    let warnings = |command: &str, variable: Option<(&str, &str)>| {
-        let mut command = sandbox.command(&[command, "--yes", "--skip-preview", "--diff"]).unwrap();
-        output(command.envs(variable), 0).matches(WARNING).count()
-    };
-
-    assert_eq!(warnings("up", None), 1);
-    assert_eq!(warnings("refresh", None), 0);
-    assert_eq!(warnings("up", Some(("AWS_PROFILE", "default"))), 0);
-    assert_eq!(warnings("up", Some(("AWS_REGION", "us-east-1"))), 0);
-    sandbox.configure("aws-native:region", "us-east-1", false).unwrap();
-    assert_eq!(warnings("up", None), 0);
-
-    let explicit = "resources:\n  other: {type: 'pulumi:providers:aws-native', options: {version: 1.84.0}}\n";
-    sandbox.edit("resources:\n", explicit).unwrap();
-    assert_eq!(warnings("up", None), 1);
-}
-
 mod slow {
+    #[cfg(unix)]
+    mod advice;
+    #[cfg(unix)]
+    mod doctor;
+    #[cfg(unix)]
+    mod earlier_versions;
+    #[cfg(unix)]
+    mod findings;
+    #[cfg(unix)]
+    mod lookup;
+    #[cfg(unix)]
+    mod sst;
+    #[cfg(unix)]
+    mod switch;
+    #[cfg(unix)]
+    mod switch_command;
+
     use super::*;
+
+    #[test]
+    fn install_switches_a_project_and_uninstall_restores_the_go_plugin() {
+        let project = Project::new();
+        let binary = project.install_other_plugin("the Go plugin");
+        let cached_schema = project.write_to_home("schemas/aws-native-1.84.0.json", "{}");
+        assert_contains(&project.run(&["doctor"], 0), &["1.84.0: another provider, from the plugin cache"]);
+
+        // A second installation must not back up this provider over the Go plugin.
+        for version in ["1.84.0", "v1.84.0"] {
+            assert_contains(&project.run(&["install", "--as", version], 0), &["Kept the previous plugin"]);
+        }
+        assert!(!cached_schema.exists());
+        project.run(&["install"], 0);
+        assert_contains(&project.run(&["doctor"], 0), &["1.84.0: this provider", &format!("{VERSION}: this provider")]);
+        project.assert_deploys();
+
+        assert_contains(&project.run(&["uninstall"], 0), &["Restored", &format!("Removed aws-native {VERSION}")]);
+        assert_contains(&project.run(&["uninstall", "--as", "1.84.0"], 1), &["not this provider"]);
+        assert_eq!(fs::read_to_string(binary).unwrap(), "the Go plugin");
+        assert!(!cached_schema.exists());
+    }
+
+    #[test]
+    fn install_rejects_bad_versions_and_never_overwrites_a_backup() {
+        let project = Project::new();
+        for version in ["1.84", "latest", "../../x"] {
+            assert_contains(&project.run(&["install", "--as", version], 2), &["expected a full version"]);
+        }
+        project.install_other_plugin("first");
+        project.run(&["install", "--as", "1.84.0"], 0);
+        let binary = project.install_other_plugin("second");
+        assert_contains(&project.run(&["install", "--as", "1.84.0"], 1), &["already holds a different plugin"]);
+        assert_eq!(fs::read_to_string(binary.with_extension("original")).unwrap(), "first");
+        assert_eq!(fs::read_to_string(binary).unwrap(), "second");
+    }
+
+    #[test]
+    fn install_replaces_an_interrupted_download() {
+        let project = Project::new();
+        let binary = project.install_other_plugin("truncated");
+        let marker = project.write_to_home("plugins/resource-aws-native-v1.84.0.partial", "");
+        project.run(&["install", "--as", "1.84.0"], 0);
+        assert!(!marker.exists());
+        project.run(&["uninstall"], 0);
+        assert!(!binary.exists());
+    }
+
+    #[test]
+    fn project_plugin_serves_resources_and_functions_of_any_version() {
+        let project = Project::new();
+        project.install_other_plugin("the Go plugin");
+        let directory = built(PLUGIN).unwrap().with_file_name("");
+        let program = format!("\u{feff}{PROGRAM}plugins:\n  providers: [{{name: aws-native, path: {directory:?}}}]\n");
+        project.sandbox.write_program(&program.replace('\n', "\r\n")).unwrap();
+        let report = project.run(&["doctor"], 0);
+        assert_contains(&report, &["any version: this provider, from the project file"]);
+        assert!(!report.contains("plugin cache"), "{report}");
+        output(Command::new(built("pulumi-language-yaml").unwrap()).arg("check").arg(project.sandbox.program()), 0);
+        project.assert_deploys();
+    }
+
+    #[test]
+    fn uninstall_warns_of_a_plugin_on_path() {
+        let mut project = Project::new();
+        project.sandbox.set_env("PATH", built(PLUGIN).unwrap().parent().unwrap().to_str().unwrap());
+        project.sandbox.set_env("PULUMI_IGNORE_AMBIENT_PLUGINS", "false");
+        assert_contains(&project.run(&["uninstall"], 0), &["because it is on PATH"]);
+    }
+
+    #[test]
+    fn doctor_applies_stack_settings_and_prints_no_secret() {
+        let project = Project::new();
+        let endpoint = format!("{}/ is reachable", project.cloud.url());
+        assert_contains(&project.run(&["doctor"], 0), &["eu-west-1", "access keys from the environment", &endpoint]);
+
+        project.sandbox.configure("aws-native:region", "us-west-2", false).unwrap();
+        project.sandbox.configure("aws-native:accessKey", "hidden-access-key", true).unwrap();
+        project.sandbox.configure("aws-native:secretKey", "hidden-secret-key", true).unwrap();
+        let mistyped = serde_json::json!({"secretsmanger": project.cloud.url()});
+        project.sandbox.configure("aws-native:endpoints", &mistyped.to_string(), false).unwrap();
+        let report = project.run(&["doctor", "--stack", "dev"], 0);
+        assert_contains(&report, &["warning", "secretsmanger", "secretsmanager"]);
+        assert_contains(&report, &["us-west-2", "access keys from the provider configuration", "123456789012"]);
+        assert!(!report.contains("hidden"), "{report}");
+
+        for key in ["protectData", "roleArn"] {
+            project.sandbox.configure(&format!("aws-native:{key}"), "hidden-value", true).unwrap();
+            let report = project.run(&["doctor"], 1);
+            assert!(report.contains(key) && !report.contains("hidden"), "{report}");
+        }
+    }
+
+    #[test]
+    fn doctor_fails_on_a_missing_stack_or_an_unreachable_endpoint() {
+        let mut project = Project::new();
+        assert_contains(
+            &project.run(&["doctor", "--stack", "missing"], 1),
+            &["stack        FAILED", "region       not checked"],
+        );
+
+        let closed = std::net::TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap();
+        project.sandbox.set_env("AWS_ENDPOINT_URL_CLOUDCONTROL", &format!("http://user:hidden@{closed}"));
+        let report = project.run(&["doctor"], 1);
+        assert_contains(&report, &["endpoint     FAILED", &closed.to_string()]);
+        assert!(!report.contains("hidden"), "{report}");
+    }
+
+    #[test]
+    fn region_of_an_unnamed_default_profile_warns() {
+        const WARNING: &str =
+            "the region us-east-1 comes from the AWS profile `default`, because aws-native has no region";
+        let mut project = Project::new();
+        let profiles = project.write_to_home("profiles", "[default]\nregion = us-east-1\n");
+        let sandbox = &mut project.sandbox;
+        sandbox.use_plugin("1.84.0", &built(PLUGIN).unwrap()).unwrap();
+        sandbox.set_env("AWS_CONFIG_FILE", profiles.to_str().unwrap());
+        sandbox.set_env("AWS_REGION", "");
+        sandbox.set_env("AWS_DEFAULT_REGION", "");
+        sandbox.configure("aws:region", "eu-west-1", false).unwrap();
+        let warnings = |command: &str, variable: Option<(&str, &str)>| {
+            let mut command = sandbox.command(&[command, "--yes", "--skip-preview", "--diff"]).unwrap();
+            output(command.envs(variable), 0).matches(WARNING).count()
+        };
+
+        assert_eq!(warnings("up", None), 1);
+        assert_eq!(warnings("refresh", None), 0);
+        assert_eq!(warnings("up", Some(("AWS_PROFILE", "default"))), 0);
+        assert_eq!(warnings("up", Some(("AWS_REGION", "us-east-1"))), 0);
+        sandbox.configure("aws-native:region", "us-east-1", false).unwrap();
+        assert_eq!(warnings("up", None), 0);
+
+        let explicit = "resources:\n  other: {type: 'pulumi:providers:aws-native', options: {version: 1.84.0}}\n";
+        sandbox.edit("resources:\n", explicit).unwrap();
+        assert_eq!(warnings("up", None), 1);
+    }
 
     #[test]
     fn release_archives_deploy_the_published_sdk_and_serve_a_download_url() {

@@ -120,13 +120,17 @@ fn changed(path: &str, kind: &str) -> (String, String) {
     (path.to_owned(), kind.to_owned())
 }
 
-#[test]
-fn stack_deploys_and_destroys_under_fault_injection() {
-    let mut output = String::new();
-    let evidence = create_and_destroy("chaos", 4, &mut |line| output += &format!("{line}\n")).unwrap();
-    assert_eq!(evidence.weather.len(), 2, "each command records its faults: {output}");
-    let with_faults = evidence.weather.iter().filter(|weather| **weather != Default::default()).count();
-    assert!(with_faults > 0, "no fault was injected: {output}");
-    assert_eq!(output.matches("injected faults: ").count(), with_faults, "{output}");
-    assert_eq!(evidence.repeated, output.matches("retrying pulumi").count());
+mod slow {
+    use super::*;
+
+    #[test]
+    fn stack_deploys_and_destroys_under_fault_injection() {
+        let mut output = String::new();
+        let evidence = create_and_destroy("chaos", 4, &mut |line| output += &format!("{line}\n")).unwrap();
+        assert_eq!(evidence.weather.len(), 2, "each command records its faults: {output}");
+        let with_faults = evidence.weather.iter().filter(|weather| **weather != Default::default()).count();
+        assert!(with_faults > 0, "no fault was injected: {output}");
+        assert_eq!(output.matches("injected faults: ").count(), with_faults, "{output}");
+        assert_eq!(evidence.repeated, output.matches("retrying pulumi").count());
+    }
 }

@@ -95,44 +95,44 @@ fn java_example_uses_the_library_that_the_sdk_is_compiled_against() {
     assert_eq!(version("examples/java"), version("tools/check-sdk/java"));
 }
 
-#[test]
-fn network_example_spreads_subnets_over_zones() {
-    assert_eq!(run_yaml("network")["subnets"], json!(["10.20.0.0/24 in eu-west-1a", "10.20.1.0/24 in eu-west-1b"]));
-}
-
-#[test]
-fn instance_example_deploys_updates_and_destroys() {
-    let cloud = Cloud::start().unwrap();
-    let sandbox = sandbox("instance", &cloud);
-    sandbox.succeed(&["up", "--yes"]).unwrap();
-    let created = stack_outputs(&sandbox);
-    assert_eq!(created["latestImage"], "al2023-ami-2023.9.20251208.0-kernel-6.1-arm64");
-    sandbox.configure("instanceType", "t4g.micro", false).unwrap();
-    sandbox.up().unwrap();
-    let [(id, model)] = cloud.resources("AWS::EC2::Instance").unwrap().try_into().unwrap();
-    assert_eq!((&json!(id), &model["InstanceType"]), (&created["instanceId"], &json!("t4g.micro")));
-    assert!(model["ImageId"].as_str().unwrap().starts_with("ami-") && model["SubnetId"].is_string(), "{model}");
-    assert_settled(&sandbox);
-    assert_destroys(&sandbox, &cloud);
-}
-
-/// Other tests read the checkpoint, which is faster.
-#[test]
-fn harness_exports_what_the_cli_does() {
-    let cloud = Cloud::start().unwrap();
-    let sandbox = sandbox("network", &cloud);
-    sandbox.up().unwrap();
-    let exported: Json = serde_json::from_str(&sandbox.succeed(&["stack", "export"]).unwrap().out).unwrap();
-    assert_eq!(sandbox.export().unwrap(), exported);
-}
-
-#[test]
-fn serverless_api_example_builds_its_url() {
-    assert!(run_yaml("serverless-api")["url"].as_str().unwrap().ends_with(".execute-api.eu-west-1.amazonaws.com"));
-}
-
 mod slow {
     use super::*;
+
+    #[test]
+    fn network_example_spreads_subnets_over_zones() {
+        assert_eq!(run_yaml("network")["subnets"], json!(["10.20.0.0/24 in eu-west-1a", "10.20.1.0/24 in eu-west-1b"]));
+    }
+
+    #[test]
+    fn instance_example_deploys_updates_and_destroys() {
+        let cloud = Cloud::start().unwrap();
+        let sandbox = sandbox("instance", &cloud);
+        sandbox.succeed(&["up", "--yes"]).unwrap();
+        let created = stack_outputs(&sandbox);
+        assert_eq!(created["latestImage"], "al2023-ami-2023.9.20251208.0-kernel-6.1-arm64");
+        sandbox.configure("instanceType", "t4g.micro", false).unwrap();
+        sandbox.up().unwrap();
+        let [(id, model)] = cloud.resources("AWS::EC2::Instance").unwrap().try_into().unwrap();
+        assert_eq!((&json!(id), &model["InstanceType"]), (&created["instanceId"], &json!("t4g.micro")));
+        assert!(model["ImageId"].as_str().unwrap().starts_with("ami-") && model["SubnetId"].is_string(), "{model}");
+        assert_settled(&sandbox);
+        assert_destroys(&sandbox, &cloud);
+    }
+
+    /// Other tests read the checkpoint, which is faster.
+    #[test]
+    fn harness_exports_what_the_cli_does() {
+        let cloud = Cloud::start().unwrap();
+        let sandbox = sandbox("network", &cloud).with_cli();
+        sandbox.up().unwrap();
+        let exported: Json = serde_json::from_str(&sandbox.succeed(&["stack", "export"]).unwrap().out).unwrap();
+        assert_eq!(sandbox.export().unwrap(), exported);
+    }
+
+    #[test]
+    fn serverless_api_example_builds_its_url() {
+        assert!(run_yaml("serverless-api")["url"].as_str().unwrap().ends_with(".execute-api.eu-west-1.amazonaws.com"));
+    }
 
     #[test]
     fn python_example_runs_on_the_published_sdk() {

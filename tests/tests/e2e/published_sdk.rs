@@ -97,44 +97,6 @@ async fn redrive_policy_equals_the_object_that_aws_returns() {
     }
 }
 
-#[test]
-fn yaml_host_accepts_published_strings() {
-    let program = "
-name: published
-runtime: yaml
-resources:
-  queue:
-    type: aws-native:sqs:Queue
-    properties:
-      redrivePolicy:
-        fn::toJSON: {deadLetterTargetArn: 'arn:aws:sqs:us-east-1:123456789012:dead', maxReceiveCount: 3}
-  function:
-    type: aws-native:lambda:Function
-    properties: {runtime: nodejs99.x, handler: index.run, role: 'arn:aws:iam::123456789012:role/app', code: {zipFile: x}}
-";
-    let cloud = Cloud::start().unwrap();
-    let output = Sandbox::of_text(program, cloud.url()).unwrap().succeed(&["preview"]).unwrap().all();
-    assert!(output.contains("3 to create"), "{output}");
-}
-
-#[test]
-fn stack_with_a_retired_type_is_refreshed_and_destroyed() {
-    let program = "
-name: retired
-runtime: yaml
-resources:
-  application:
-    type: aws-native:iotfleethub:Application
-    properties: {roleArn: 'arn:aws:iam::123456789012:role/app', tags: [{key: team, value: a}]}
-";
-    let cloud = Cloud::start().unwrap();
-    let sandbox = Sandbox::of_text(program, cloud.url()).unwrap();
-    sandbox.up().unwrap();
-    assert_eq!(cloud.resources("AWS::IoTFleetHub::Application").unwrap().len(), 1);
-    assert_settled(&sandbox);
-    assert_destroys(&sandbox, &cloud);
-}
-
 fn existing(id: &str) -> Recorded {
     Recorded { id: id.to_owned(), inputs: json!({}), state: json!({"__inputs": {}}) }
 }
@@ -180,6 +142,44 @@ async fn request_parameters_need_distinct_map_keys() {
 
 mod slow {
     use super::*;
+
+    #[test]
+    fn yaml_host_accepts_published_strings() {
+        let program = "
+name: published
+runtime: yaml
+resources:
+  queue:
+    type: aws-native:sqs:Queue
+    properties:
+      redrivePolicy:
+        fn::toJSON: {deadLetterTargetArn: 'arn:aws:sqs:us-east-1:123456789012:dead', maxReceiveCount: 3}
+  function:
+    type: aws-native:lambda:Function
+    properties: {runtime: nodejs99.x, handler: index.run, role: 'arn:aws:iam::123456789012:role/app', code: {zipFile: x}}
+";
+        let cloud = Cloud::start().unwrap();
+        let output = Sandbox::of_text(program, cloud.url()).unwrap().succeed(&["preview"]).unwrap().all();
+        assert!(output.contains("3 to create"), "{output}");
+    }
+
+    #[test]
+    fn stack_with_a_retired_type_is_refreshed_and_destroyed() {
+        let program = "
+name: retired
+runtime: yaml
+resources:
+  application:
+    type: aws-native:iotfleethub:Application
+    properties: {roleArn: 'arn:aws:iam::123456789012:role/app', tags: [{key: team, value: a}]}
+";
+        let cloud = Cloud::start().unwrap();
+        let sandbox = Sandbox::of_text(program, cloud.url()).unwrap();
+        sandbox.up().unwrap();
+        assert_eq!(cloud.resources("AWS::IoTFleetHub::Application").unwrap().len(), 1);
+        assert_settled(&sandbox);
+        assert_destroys(&sandbox, &cloud);
+    }
 
     /// `make check-published` ensures that the generated resources include all published ones.
     #[tokio::test]

@@ -29,40 +29,40 @@ async fn throttled_read_slows_the_next_ones() {
     assert!(started.elapsed() > Duration::from_millis(800), "{:?}", started.elapsed());
 }
 
-#[tokio::test]
-async fn throughput_benchmark_drives_both_providers() {
-    for name in ["pulumi-resource-aws-native", "null-provider"] {
-        let usage = throughput::measure(&built(name).unwrap(), 70).await.unwrap();
-        assert!(usage.create > 0.0 && usage.lifecycle > usage.create, "{name}: {usage:?}");
-    }
-}
-
-#[tokio::test]
-async fn call_benchmark_measures_each_provider() {
-    let mut providers = Vec::new();
-    for name in ["pulumi-resource-aws-native", "null-provider"] {
-        let mut provider = Provider::start(&built(name).unwrap()).await.unwrap();
-        provider.configure().await.unwrap();
-        providers.push(provider);
-    }
-    let costs = Provider::check_and_diff_in_turns(&mut providers, 260).await.unwrap();
-    assert_eq!(costs.concat().into_iter().filter(|cost| *cost > 0.0).count(), 4, "{costs:?}");
-}
-
-/// The null provider only echoes its inputs, so a row that it completed would have verified nothing.
-#[tokio::test]
-async fn large_benchmark_completes_each_row_only_if_the_cloud_has_the_edit() {
-    let binaries = ["pulumi-resource-aws-native", "null-provider"].map(|name| built(name).unwrap());
-    let mut providers = large::Providers::new(&binaries);
-
-    for case in large::Case::all() {
-        let [costs] = providers.measure(case, [4], 1).await.unwrap();
-        assert!(matches!(costs[..], [Ok(cpu), Err(_)] if cpu > 0.0), "{case}: {costs:?}");
-    }
-}
-
 mod slow {
     use super::*;
+
+    #[tokio::test]
+    async fn throughput_benchmark_drives_both_providers() {
+        for name in ["pulumi-resource-aws-native", "null-provider"] {
+            let usage = throughput::measure(&built(name).unwrap(), 70).await.unwrap();
+            assert!(usage.create > 0.0 && usage.lifecycle > usage.create, "{name}: {usage:?}");
+        }
+    }
+
+    #[tokio::test]
+    async fn call_benchmark_measures_each_provider() {
+        let mut providers = Vec::new();
+        for name in ["pulumi-resource-aws-native", "null-provider"] {
+            let mut provider = Provider::start(&built(name).unwrap()).await.unwrap();
+            provider.configure().await.unwrap();
+            providers.push(provider);
+        }
+        let costs = Provider::check_and_diff_in_turns(&mut providers, 260).await.unwrap();
+        assert_eq!(costs.concat().into_iter().filter(|cost| *cost > 0.0).count(), 4, "{costs:?}");
+    }
+
+    /// The null provider only echoes its inputs, so a row that it completed would have verified nothing.
+    #[tokio::test]
+    async fn large_benchmark_completes_each_row_only_if_the_cloud_has_the_edit() {
+        let binaries = ["pulumi-resource-aws-native", "null-provider"].map(|name| built(name).unwrap());
+        let mut providers = large::Providers::new(&binaries);
+
+        for case in large::Case::all() {
+            let [costs] = providers.measure(case, [4], 1).await.unwrap();
+            assert!(matches!(costs[..], [Ok(cpu), Err(_)] if cpu > 0.0), "{case}: {costs:?}");
+        }
+    }
 
     #[test]
     fn a_hundred_resources_at_once_are_created_changed_and_destroyed() {

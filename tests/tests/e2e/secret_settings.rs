@@ -83,26 +83,30 @@ async fn keys_of_secret_maps_stay_out_of_failures_plans_and_errors() {
     assert_error(rejected, "the tag [secret] is reserved");
 }
 
-#[test]
-fn preview_prints_no_part_of_a_secret_setting() {
-    let cloud = Cloud::start().unwrap();
-    let program = "name: p\nruntime: yaml\nresources:\n  queue: {type: 'aws-native:sqs:Queue'}\n  \
-                   other: {type: 'pulumi:providers:aws-native', properties: {region: eu-west-1, \
-                   roleArn: {fn::secret: {fn::fromBase64: Y2FuYXJ5}}}}\n";
-    let sandbox = Sandbox::of_text(program, cloud.url()).unwrap();
-    let explicit = sandbox.run(&["preview"]).unwrap().all();
-    sandbox.configure("aws-native:assumeRole", r#"{"roleArn": "canary"}"#, true).unwrap();
-    sandbox.write_program(program.split("  other").next().unwrap()).unwrap();
-    for output in [explicit, sandbox.run(&["preview"]).unwrap().all()] {
-        assert!(output.contains("the value is not an ARN") && !output.contains("canary"), "{output}");
-    }
-}
+mod slow {
+    use super::*;
 
-#[test]
-fn pulumi_do_configures_the_provider_from_a_file() {
-    let cloud = Cloud::start().unwrap();
-    let sandbox = Sandbox::of_text("name: empty\nruntime: yaml\n", cloud.url()).unwrap();
-    std::fs::write(sandbox.program().join("provider.pp"), "region = \"eu-west-3\"\n").unwrap();
-    let command = ["do", "aws-native:index:getRegion", "--provider-file", "provider.pp", "--input", "pcl"];
-    assert!(sandbox.succeed(&command).unwrap().out.contains("eu-west-3"));
+    #[test]
+    fn preview_prints_no_part_of_a_secret_setting() {
+        let cloud = Cloud::start().unwrap();
+        let program = "name: p\nruntime: yaml\nresources:\n  queue: {type: 'aws-native:sqs:Queue'}\n  \
+                       other: {type: 'pulumi:providers:aws-native', properties: {region: eu-west-1, \
+                       roleArn: {fn::secret: {fn::fromBase64: Y2FuYXJ5}}}}\n";
+        let sandbox = Sandbox::of_text(program, cloud.url()).unwrap().with_cli();
+        let explicit = sandbox.run(&["preview"]).unwrap().all();
+        sandbox.configure("aws-native:assumeRole", r#"{"roleArn": "canary"}"#, true).unwrap();
+        sandbox.write_program(program.split("  other").next().unwrap()).unwrap();
+        for output in [explicit, sandbox.run(&["preview"]).unwrap().all()] {
+            assert!(output.contains("the value is not an ARN") && !output.contains("canary"), "{output}");
+        }
+    }
+
+    #[test]
+    fn pulumi_do_configures_the_provider_from_a_file() {
+        let cloud = Cloud::start().unwrap();
+        let sandbox = Sandbox::of_text("name: empty\nruntime: yaml\n", cloud.url()).unwrap();
+        std::fs::write(sandbox.program().join("provider.pp"), "region = \"eu-west-3\"\n").unwrap();
+        let command = ["do", "aws-native:index:getRegion", "--provider-file", "provider.pp", "--input", "pcl"];
+        assert!(sandbox.succeed(&command).unwrap().out.contains("eu-west-3"));
+    }
 }

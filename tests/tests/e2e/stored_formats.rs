@@ -1,7 +1,9 @@
 //! Opens files that releases wrote: 1.85.0 here, the first 1.85.1000 in `journal`, `stack` and `tools`, and each later
 //! one in its own module. The fixtures must never be regenerated.
 //!
-//! `make test` runs one test for each format of each release. The others are in modules named `slow`.
+//! The README in each folder of `tests/states` gives the history of its fixtures.
+//!
+//! `make test` starts the engine only for the newest release's stack. The other tests that need it are in modules named `slow`.
 
 mod bucket;
 mod function;
@@ -60,22 +62,6 @@ fn load(name: &str, cloud: &Cloud) -> Sandbox {
 }
 
 #[test]
-fn released_stack_state_plans_nothing_and_can_be_updated() {
-    assert!(["\"__inputs\"", "\"__imported\""].iter().all(|key| read("state.json").contains(key)));
-    let cloud = Cloud::start().unwrap();
-    let sandbox = Sandbox::of_program("released", cloud.url()).unwrap();
-    load_recorded_stack("release-1.85.0", &cloud, &sandbox);
-    assert_eq!(sandbox.preview().unwrap().steps, []);
-    assert_settled(&sandbox);
-    sandbox.edit("visibilityTimeout: 60", "visibilityTimeout: 90").unwrap();
-    sandbox.up().unwrap();
-    let patches: Vec<_> = cloud.mutations().unwrap().into_iter().map(|call| call.patch).collect();
-    assert_eq!(patches, [[json!({"op": "replace", "path": "/VisibilityTimeout", "value": 90})]]);
-    assert!(!sandbox.export().unwrap().to_string().contains("released-password"));
-    assert_destroys(&sandbox, &cloud);
-}
-
-#[test]
 fn released_name_lock_keeps_every_name() {
     let entries =
         |lock: &str| lock.lines().filter(|line| !line.starts_with('#')).map(str::to_owned).collect::<Vec<_>>();
@@ -114,4 +100,24 @@ fn released_journal_resumes_its_create() {
     assert_eq!(entry.request_token.as_deref(), Some("6ff49fb6-bede-46b8-a6fc-704af33b7dc9"));
     assert!(entry.is_of(r#"{"LogGroupName":"lg-53c8d9d","RetentionInDays":7}"#));
     assert_eq!(journal.name(URN, "logGroupName").as_deref(), Some("lg-53c8d9d"));
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn released_stack_state_plans_nothing_and_can_be_updated() {
+        assert!(["\"__inputs\"", "\"__imported\""].iter().all(|key| read("state.json").contains(key)));
+        let cloud = Cloud::start().unwrap();
+        let sandbox = Sandbox::of_program("released", cloud.url()).unwrap();
+        load_recorded_stack("release-1.85.0", &cloud, &sandbox);
+        assert_eq!(sandbox.preview().unwrap().steps, []);
+        assert_settled(&sandbox);
+        sandbox.edit("visibilityTimeout: 60", "visibilityTimeout: 90").unwrap();
+        sandbox.up().unwrap();
+        let patches: Vec<_> = cloud.mutations().unwrap().into_iter().map(|call| call.patch).collect();
+        assert_eq!(patches, [[json!({"op": "replace", "path": "/VisibilityTimeout", "value": 90})]]);
+        assert!(!sandbox.export().unwrap().to_string().contains("released-password"));
+        assert_destroys(&sandbox, &cloud);
+    }
 }

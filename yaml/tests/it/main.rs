@@ -7,8 +7,11 @@ mod fake_engine;
 mod fake_methods;
 mod golden;
 mod host;
-mod limits;
 mod manual;
 mod resource_limits;
 mod service;
 mod transcript;
+
+mod slow {
+    mod limits;
+}

@@ -128,31 +128,33 @@ async fn headers_that_an_earlier_import_did_not_record_are_kept_or_named() {
     );
 }
 
-#[test]
-fn site_example_deploys_updates_and_destroys_beside_foreign_objects() {
-    let cloud = Cloud::start().unwrap();
-    let sandbox = Sandbox::of_folder(&repository().join("examples/static-site"), cloud.url()).unwrap();
-    sandbox.succeed(&["up", "--yes"]).unwrap();
-    let site = format!("{}/{}", cloud.url(), stack_outputs(&sandbox)["bucket"].as_str().unwrap());
-    let kind =
-        |key: &str| ureq::get(format!("{site}/{key}")).call().ok().map(|it| it.headers()["content-type"].clone());
-    assert_eq!([kind("index.html").unwrap(), kind("css/site.css").unwrap()], ["text/html", "text/css"]);
-    ureq::put(format!("{site}/uploads/foreign")).send("kept").unwrap();
-
-    let www = sandbox.program().join("www");
-    fs::rename(www.join("css/site.css"), www.join("about us.html")).unwrap();
-    let steps = Vec::from_iter(
-        sandbox.preview().unwrap().steps.into_iter().map(|step| format!("{} {}", step.operation, step.name)),
-    );
-    assert_eq!(steps, ["create pages-about us.html", "delete pages-css/site.css"]);
-    sandbox.up().unwrap();
-    assert!(kind("css/site.css").is_none() && kind("about%20us.html").is_some() && kind("uploads/foreign").is_some());
-    assert_settled(&sandbox);
-    assert_destroys(&sandbox, &cloud);
-}
-
 mod slow {
     use super::*;
+
+    #[test]
+    fn site_example_deploys_updates_and_destroys_beside_foreign_objects() {
+        let cloud = Cloud::start().unwrap();
+        let sandbox = Sandbox::of_folder(&repository().join("examples/static-site"), cloud.url()).unwrap();
+        sandbox.succeed(&["up", "--yes"]).unwrap();
+        let site = format!("{}/{}", cloud.url(), stack_outputs(&sandbox)["bucket"].as_str().unwrap());
+        let kind =
+            |key: &str| ureq::get(format!("{site}/{key}")).call().ok().map(|it| it.headers()["content-type"].clone());
+        assert_eq!([kind("index.html").unwrap(), kind("css/site.css").unwrap()], ["text/html", "text/css"]);
+        ureq::put(format!("{site}/uploads/foreign")).send("kept").unwrap();
+
+        let www = sandbox.program().join("www");
+        fs::rename(www.join("css/site.css"), www.join("about us.html")).unwrap();
+        let steps = Vec::from_iter(
+            sandbox.preview().unwrap().steps.into_iter().map(|step| format!("{} {}", step.operation, step.name)),
+        );
+        assert_eq!(steps, ["create pages-about us.html", "delete pages-css/site.css"]);
+        sandbox.up().unwrap();
+        assert!(
+            kind("css/site.css").is_none() && kind("about%20us.html").is_some() && kind("uploads/foreign").is_some()
+        );
+        assert_settled(&sandbox);
+        assert_destroys(&sandbox, &cloud);
+    }
 
     #[tokio::test]
     async fn settings_on_ministack() {

@@ -36,48 +36,52 @@ async fn unknown_input_names_the_section_unless_it_has_another_explanation() {
     assert!(error.contains("read-only output") && !error.contains("generator.md"), "{error}");
 }
 
-#[test]
-fn yaml_host_names_the_section_for_a_type_and_for_an_input() {
-    let cloud = Cloud::start().unwrap();
-    let program = "name: newer\nruntime: yaml\nresources:
+mod slow {
+    use super::*;
+
+    #[test]
+    fn yaml_host_names_the_section_for_a_type_and_for_an_input() {
+        let cloud = Cloud::start().unwrap();
+        let program = "name: newer\nruntime: yaml\nresources:
   beacon: {type: 'aws-native:lantern:Beacon'}
   queue: {type: 'aws-native:sqs:Queue', properties: {recallDepth: 3}}\n";
-    let printed = Sandbox::of_text(program, cloud.url()).unwrap().run(&["preview"]).unwrap().all();
-    assert_eq!(printed.matches(SECTION).count(), 2, "{printed}");
-}
+        let printed = Sandbox::of_text(program, cloud.url()).unwrap().run(&["preview"]).unwrap().all();
+        assert_eq!(printed.matches(SECTION).count(), 2, "{printed}");
+    }
 
-#[test]
-fn switch_and_doctor_name_only_the_types_that_this_provider_cannot_serve() {
-    let project = Project::new();
-    let import = |tokens: &[&str]| {
-        let resources = Vec::from_iter(tokens.iter().enumerate().map(|(index, token)| {
-            let urn = format!("urn:pulumi:dev::pinned::{token}::r{index}");
-            json!({"urn": urn, "type": token, "custom": !token.ends_with("Component")})
-        }));
-        let state = json!({"version": 3, "deployment": {"resources": resources}});
-        let file = project.write_to_home("state.json", &state.to_string());
-        project.sandbox.succeed(&["stack", "import", "--file", file.to_str().unwrap()]).unwrap();
-    };
-    let retired = "aws-native:datasync:StorageSystem";
-    let served = [
-        "aws-native:sqs:Queue",
-        "aws-native:index:ExtensionResource",
-        "aws-native:cloudformation:CustomResourceEmulator",
-        "aws-native:s3:BucketObject",
-        retired,
-        "aws-native:index:Component",
-        "aws-native-next:lantern:Beacon",
-    ];
-    // Cloud Control does not support the second, according to this build's schemas.
-    let unknown = ["aws-native:lantern:Beacon", "aws-native:appmesh:Mesh", "aws-native:lantern:Beacon"];
+    #[test]
+    fn switch_and_doctor_name_only_the_types_that_this_provider_cannot_serve() {
+        let project = Project::new();
+        let import = |tokens: &[&str]| {
+            let resources = Vec::from_iter(tokens.iter().enumerate().map(|(index, token)| {
+                let urn = format!("urn:pulumi:dev::pinned::{token}::r{index}");
+                json!({"urn": urn, "type": token, "custom": !token.ends_with("Component")})
+            }));
+            let state = json!({"version": 3, "deployment": {"resources": resources}});
+            let file = project.write_to_home("state.json", &state.to_string());
+            project.sandbox.succeed(&["stack", "import", "--file", file.to_str().unwrap()]).unwrap();
+        };
+        let retired = "aws-native:datasync:StorageSystem";
+        let served = [
+            "aws-native:sqs:Queue",
+            "aws-native:index:ExtensionResource",
+            "aws-native:cloudformation:CustomResourceEmulator",
+            "aws-native:s3:BucketObject",
+            retired,
+            "aws-native:index:Component",
+            "aws-native-next:lantern:Beacon",
+        ];
+        // Cloud Control does not support the second, according to this build's schemas.
+        let unknown = ["aws-native:lantern:Beacon", "aws-native:appmesh:Mesh", "aws-native:lantern:Beacon"];
 
-    import(&[&served[..], &unknown[..]].concat());
-    let warning = "these types in the state: aws-native:appmesh:Mesh, aws-native:lantern:Beacon.\n";
-    assert_contains(&project.run(&["switch", "--as", "1.84.0"], 0), &[warning, SECTION]);
-    assert_contains(&project.run(&["doctor"], 0), &[warning]);
-    assert_contains(&project.run(&["doctor", "--strict"], 1), &["--strict: the state has an unknown type\n"]);
+        import(&[&served[..], &unknown[..]].concat());
+        let warning = "these types in the state: aws-native:appmesh:Mesh, aws-native:lantern:Beacon.\n";
+        assert_contains(&project.run(&["switch", "--as", "1.84.0"], 0), &[warning, SECTION]);
+        assert_contains(&project.run(&["doctor"], 0), &[warning]);
+        assert_contains(&project.run(&["doctor", "--strict"], 1), &["--strict: the state has an unknown type\n"]);
 
-    import(&served);
-    let report = project.run(&["doctor", "--strict"], 0);
-    assert!(!report.contains("warning"), "{report}");
+        import(&served);
+        let report = project.run(&["doctor", "--strict"], 0);
+        assert!(!report.contains("warning"), "{report}");
+    }
 }

@@ -122,13 +122,6 @@ fn assert_fails(output: &CliOutput, expected: &[&str]) {
 }
 
 #[test]
-fn demo_converts_deploys_and_adopts() {
-    let mut output = Vec::new();
-    convert::demo(&mut output).unwrap();
-    assert_contains(&String::from_utf8(output).unwrap(), &["aws-native:iam:RolePolicy", "Adopted 5 resources"]);
-}
-
-#[test]
 fn command_writes_pcl_and_overwrites_only_with_force() {
     let templates = Templates::new(&[("jobs.yaml", QUEUE), ("out/main.pp", "mine")]);
     assert_fails(&templates.command(&["convert", "--out", "out"]), &["overwrite files in out: main.pp", "--force"]);

@@ -14,38 +14,6 @@ pub(super) fn parent_of(urls: &[&str]) -> String {
 }
 
 #[test]
-fn nested_templates_deploy_as_components() {
-    let app = "Resources:
-  Mail:
-    Type: AWS::CloudFormation::Stack
-    Properties: {TemplateURL: ./parts/queue.yaml, Parameters: {Name: mail}}
-  Reports:
-    Type: AWS::CloudFormation::Stack
-    Properties: {TemplateURL: parts/../parts/queue.yaml, Parameters: {Name: reports}}
-Outputs:
-  MailQueue: {Value: !GetAtt Mail.Outputs.QueueName}
-";
-    let queue = "Parameters:
-  Name: {Type: String}
-Resources:
-  Queue: {Type: AWS::SQS::Queue, Properties: {QueueName: !Ref Name}}
-  Logs: {Type: AWS::CloudFormation::Stack, Properties: {TemplateURL: logs.json}}
-Outputs:
-  QueueName: {Value: !GetAtt Queue.QueueName}
-";
-    let logs = json!({"Resources": {"Group": {"Type": "AWS::Logs::LogGroup"}}}).to_string();
-    let templates = Templates::new(&[("app.yaml", app), ("parts/queue.yaml", queue), ("parts/logs.json", &logs)]);
-    templates.deploy("app.yaml");
-
-    let state = templates.sandbox.state().unwrap();
-    let mut names: Vec<_> = state.iter().map(|it| it["urn"].as_str().unwrap().rsplit("::").next().unwrap()).collect();
-    names.sort_unstable();
-    assert_eq!(names, ["Mail-Logs-Group", "Mail-Queue", "Reports-Logs-Group", "Reports-Queue"]);
-    assert_eq!(stack_outputs(&templates.sandbox).as_object().unwrap().values().collect::<Vec<_>>(), ["mail"]);
-    assert_eq!(templates.read("Main.yaml").matches("aws-native:sqs:Queue").count(), 1);
-}
-
-#[test]
 fn cdk_asset_is_followed_and_a_remote_template_stays_a_stack() {
     let stack = |asset: &str| {
         json!({
@@ -93,4 +61,41 @@ fn depth_and_total_size_are_limited() {
     templates.write("loop.json", &json!({"Transform": "AWS::LanguageExtensions", "Resources": resources}).to_string());
     templates.write("loops.yaml", &parent_of(&["loop.json"; 10]));
     templates.assert_rejects("loops.yaml", &["error: loops.yaml:", "the nested stacks add up to more than"]);
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn nested_templates_deploy_as_components() {
+        let app = "Resources:
+  Mail:
+    Type: AWS::CloudFormation::Stack
+    Properties: {TemplateURL: ./parts/queue.yaml, Parameters: {Name: mail}}
+  Reports:
+    Type: AWS::CloudFormation::Stack
+    Properties: {TemplateURL: parts/../parts/queue.yaml, Parameters: {Name: reports}}
+Outputs:
+  MailQueue: {Value: !GetAtt Mail.Outputs.QueueName}
+";
+        let queue = "Parameters:
+  Name: {Type: String}
+Resources:
+  Queue: {Type: AWS::SQS::Queue, Properties: {QueueName: !Ref Name}}
+  Logs: {Type: AWS::CloudFormation::Stack, Properties: {TemplateURL: logs.json}}
+Outputs:
+  QueueName: {Value: !GetAtt Queue.QueueName}
+";
+        let logs = json!({"Resources": {"Group": {"Type": "AWS::Logs::LogGroup"}}}).to_string();
+        let templates = Templates::new(&[("app.yaml", app), ("parts/queue.yaml", queue), ("parts/logs.json", &logs)]);
+        templates.deploy("app.yaml");
+
+        let state = templates.sandbox.state().unwrap();
+        let mut names: Vec<_> =
+            state.iter().map(|it| it["urn"].as_str().unwrap().rsplit("::").next().unwrap()).collect();
+        names.sort_unstable();
+        assert_eq!(names, ["Mail-Logs-Group", "Mail-Queue", "Reports-Logs-Group", "Reports-Queue"]);
+        assert_eq!(stack_outputs(&templates.sandbox).as_object().unwrap().values().collect::<Vec<_>>(), ["mail"]);
+        assert_eq!(templates.read("Main.yaml").matches("aws-native:sqs:Queue").count(), 1);
+    }
 }

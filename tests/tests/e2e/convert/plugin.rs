@@ -18,39 +18,43 @@ fn only_template_is_found_and_deployed_with_its_warning_shown() {
     assert_eq!(templates.models("AWS::SQS::Queue")[0]["DelaySeconds"], 5);
 }
 
-#[test]
-fn errors_are_reported_together_and_leave_no_project() {
-    let template = "Resources:
+mod slow {
+    use super::*;
+
+    #[test]
+    fn errors_are_reported_together_and_leave_no_project() {
+        let template = "Resources:
   First: {Type: AWS::SQS::Queue, Properties: {QueueName: !Ref Absent}}
   Second: {Type: AWS::SQS::Queue, DependsOn: Frist}
 ";
-    let templates = Templates::new(&[("jobs.yaml", template)]);
-    let expected = ["error: jobs.yaml:2,", "Absent", "error: jobs.yaml:3,", "next step: did you mean `First`?"];
-    assert_fails(&templates.convert(&["jobs.yaml"]), &expected);
-    assert_eq!(fs::read_dir(templates.sandbox.program()).unwrap().count(), 1);
-}
+        let templates = Templates::new(&[("jobs.yaml", template)]);
+        let expected = ["error: jobs.yaml:2,", "Absent", "error: jobs.yaml:3,", "next step: did you mean `First`?"];
+        assert_fails(&templates.convert(&["jobs.yaml"]), &expected);
+        assert_eq!(fs::read_dir(templates.sandbox.program()).unwrap().count(), 1);
+    }
 
-#[test]
-fn existing_files_are_overwritten_only_with_force() {
-    let templates = Templates::new(&[("jobs.yaml", QUEUE), ("Main.yaml", "mine")]);
-    assert_fails(&templates.convert(&[]), &["could overwrite", "Main.yaml", "--out DIR", "--force"]);
-    assert!(templates.read("Main.yaml") == "mine" && !templates.has("Pulumi.yaml"));
-    assert!(templates.convert(&["--force"]).ok);
-    assert_contains(&templates.read("Main.yaml"), &["aws-native:sqs:Queue"]);
-}
+    #[test]
+    fn existing_files_are_overwritten_only_with_force() {
+        let templates = Templates::new(&[("jobs.yaml", QUEUE), ("Main.yaml", "mine")]);
+        assert_fails(&templates.convert(&[]), &["could overwrite", "Main.yaml", "--out DIR", "--force"]);
+        assert!(templates.read("Main.yaml") == "mine" && !templates.has("Pulumi.yaml"));
+        assert!(templates.convert(&["--force"]).ok);
+        assert_contains(&templates.read("Main.yaml"), &["aws-native:sqs:Queue"]);
+    }
 
-#[test]
-fn wrong_arguments_are_explained() {
-    let templates = Templates::new(&[]);
-    assert_fails(&templates.convert(&[]), &["found no CloudFormation template", "--stack NAME"]);
-    templates.write("a.yaml", QUEUE);
-    templates.write("b.template", QUEUE);
-    assert_fails(&templates.convert(&[]), &["found 2 templates", "a.yaml, b.template"]);
-    assert_fails(&templates.convert(&["a.yaml", "--stack", "a"]), &["cannot be used with"]);
-    assert_fails(&templates.convert(&["--help"]), &["Usage: pulumi convert --from cloudformation", "--profile"]);
+    #[test]
+    fn wrong_arguments_are_explained() {
+        let templates = Templates::new(&[]);
+        assert_fails(&templates.convert(&[]), &["found no CloudFormation template", "--stack NAME"]);
+        templates.write("a.yaml", QUEUE);
+        templates.write("b.template", QUEUE);
+        assert_fails(&templates.convert(&[]), &["found 2 templates", "a.yaml, b.template"]);
+        assert_fails(&templates.convert(&["a.yaml", "--stack", "a"]), &["cannot be used with"]);
+        assert_fails(&templates.convert(&["--help"]), &["Usage: pulumi convert --from cloudformation", "--profile"]);
 
-    templates.sandbox.write_program("name: jobs\nruntime: yaml\n").unwrap();
-    templates.sandbox.init_stack().unwrap();
-    let import = templates.sandbox.run(&["import", "--from", "cloudformation", "--yes"]).unwrap();
-    assert_fails(&import, &["--stack <NAME>"]);
+        templates.sandbox.write_program("name: jobs\nruntime: yaml\n").unwrap();
+        templates.sandbox.init_stack().unwrap();
+        let import = templates.sandbox.run(&["import", "--from", "cloudformation", "--yes"]).unwrap();
+        assert_fails(&import, &["--stack <NAME>"]);
+    }
 }

@@ -8,6 +8,7 @@ mod generated_model;
 mod hand_written_in_engine;
 mod imported_values;
 mod interop;
+mod live;
 #[cfg(unix)]
 mod lock;
 mod matrix;
@@ -18,6 +19,7 @@ mod printed_code;
 mod rule_warnings;
 mod secrets;
 mod shared_lists;
+mod soak;
 mod stacks;
 mod yaml_editor;
 mod yaml_loops;

@@ -22,16 +22,6 @@ use crate::support::assert_settled;
 
 const ANSWERED_TYPE: &str = "AWS::SNS::Topic";
 
-#[test]
-fn interrupted_creates_resume_without_duplicates() {
-    let (cloud, sandbox) = load();
-    let before = identifiers(&cloud);
-    let output = sandbox.up().unwrap().all();
-    assert_recovered(&cloud, &sandbox, &before);
-    let lost = &before.iter().find(|(type_name, _)| type_name == ANSWERED_TYPE).unwrap().1;
-    assert!(output.contains(lost), "the answered create is not reported:\n{output}");
-}
-
 /// Asserts that the state has every earlier resource but the answered one, and that only two were created.
 #[track_caller]
 fn assert_recovered(cloud: &Cloud, sandbox: &Sandbox, before: &[(String, String)]) {
@@ -113,6 +103,16 @@ pub(super) fn shift_times(json: &mut Json, seconds: i64) {
 
 mod slow {
     use super::*;
+
+    #[test]
+    fn interrupted_creates_resume_without_duplicates() {
+        let (cloud, sandbox) = load();
+        let before = identifiers(&cloud);
+        let output = sandbox.up().unwrap().all();
+        assert_recovered(&cloud, &sandbox, &before);
+        let lost = &before.iter().find(|(type_name, _)| type_name == ANSWERED_TYPE).unwrap().1;
+        assert!(output.contains(lost), "the answered create is not reported:\n{output}");
+    }
 
     #[test]
     fn interrupted_create_is_adopted_by_a_changed_program() {

@@ -1,4 +1,4 @@
-//! Opens what the second 1.85.1000 stored. `tests/states/README.md` gives the history of each fixture.
+//! Opens what the second 1.85.1000 stored.
 //!
 //! The tests assert plans, requests and the resulting resources, never the keys, so they hold for any later format.
 

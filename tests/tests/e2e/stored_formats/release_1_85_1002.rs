@@ -1,4 +1,4 @@
-//! Opens what release 1.85.1002 stored. `tests/states/README.md` gives the history of each fixture.
+//! Opens what release 1.85.1002 stored.
 //!
 //! The tests assert plans, requests and the resulting resources, never the keys, so they hold for any later format.
 

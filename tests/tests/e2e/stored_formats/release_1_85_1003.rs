@@ -1,4 +1,4 @@
-//! Opens what release 1.85.1003 stored. `tests/states/README.md` gives the history of each fixture.
+//! Opens what release 1.85.1003 stored.
 
 mod config_keys;
 // Creating a link on Windows requires a privilege.

@@ -1,4 +1,4 @@
-//! Opens what release 1.85.1004 stored. `tests/states/README.md` gives the history of each fixture.
+//! Opens what release 1.85.1004 stored.
 
 // On Windows, the plugin's file has another name.
 #[cfg(unix)]

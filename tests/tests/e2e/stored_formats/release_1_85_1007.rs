@@ -1,4 +1,4 @@
-//! Opens what release 1.85.1007 stored. `tests/states/README.md` gives the history of each fixture.
+//! Opens what release 1.85.1007 stored.
 
 use serde_json::Value as Json;
 use tests::harness::cloud::Cloud;
@@ -37,27 +37,27 @@ fn with_stack(sandbox: &Sandbox) -> Vec<String> {
     names
 }
 
-#[test]
-fn stored_protection_plans_nothing_and_holds_without_the_config() {
-    let (cloud, sandbox) = open("protected");
-    assert_eq!(steps(&sandbox), [""; 0]);
-    assert_eq!(destroy_without_config(&cloud, &sandbox, &[]), ["protected"]);
-}
-
-#[test]
-fn refresh_records_the_stack_of_regional_resources_without_a_write_or_a_plan() {
-    let (cloud, sandbox) = open("stack");
-    assert_eq!(steps(&sandbox), [""; 0]);
-    assert_eq!(with_stack(&sandbox), [""; 0]);
-
-    assert_settled(&sandbox);
-    assert_eq!(with_stack(&sandbox), ["queue", "table"]);
-    let calls = cloud.mutations().unwrap();
-    assert!(calls.is_empty(), "{calls:?}");
-}
-
 mod slow {
     use super::*;
+
+    #[test]
+    fn stored_protection_plans_nothing_and_holds_without_the_config() {
+        let (cloud, sandbox) = open("protected");
+        assert_eq!(steps(&sandbox), [""; 0]);
+        assert_eq!(destroy_without_config(&cloud, &sandbox, &[]), ["protected"]);
+    }
+
+    #[test]
+    fn refresh_records_the_stack_of_regional_resources_without_a_write_or_a_plan() {
+        let (cloud, sandbox) = open("stack");
+        assert_eq!(steps(&sandbox), [""; 0]);
+        assert_eq!(with_stack(&sandbox), [""; 0]);
+
+        assert_settled(&sandbox);
+        assert_eq!(with_stack(&sandbox), ["queue", "table"]);
+        let calls = cloud.mutations().unwrap();
+        assert!(calls.is_empty(), "{calls:?}");
+    }
 
     /// The region of each resource, sorted.
     fn regions(cloud: &Cloud) -> Vec<String> {

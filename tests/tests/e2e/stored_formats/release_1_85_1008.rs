@@ -1,4 +1,4 @@
-//! Opens what release 1.85.1008 stored. `tests/states/README.md` gives the history of each fixture.
+//! Opens what release 1.85.1008 stored.
 
 use super::release::{Release, assert_contains, steps};
 use crate::support::{assert_destroys, assert_settled};

@@ -1,7 +1,7 @@
 //! Continues a stack in which the first 1.85.1000 left every combination of reserved keys that it writes.
 //!
 //! The tests assert plans and requests, never the keys themselves, so they hold for any later stored format.
-//! `tests/states/README.md` gives the history and the keys of each resource.
+//! The README of the release's folder gives the history and the keys of each resource.
 
 use std::collections::BTreeMap;
 use std::sync::mpsc::{Receiver, channel};
@@ -38,15 +38,6 @@ const CHANGES: [(&str, &str, &[&str]); 18] = [
     ("update-failed", "update", &[]),
     ("update-unknown", "update", &["/Description", "/KmsKeyId", "/SecretString"]),
 ];
-
-#[test]
-fn up_finishes_what_was_left_and_changes_nothing_else() {
-    let (cloud, sandbox, events) = start();
-    assert_up_makes_the_changes(&cloud, &sandbox, &events);
-    sandbox.succeed(&["refresh", "--yes", "--skip-preview"]).unwrap();
-    assert_eq!(plan(&sandbox), BTreeMap::new());
-    assert!(!sandbox.export().unwrap().to_string().contains("-password"));
-}
 
 #[track_caller]
 fn assert_up_makes_the_changes(cloud: &Cloud, sandbox: &Sandbox, events: &Receiver<String>) {
@@ -123,6 +114,15 @@ fn start() -> (Cloud, Sandbox, Receiver<String>) {
 
 mod slow {
     use super::*;
+
+    #[test]
+    fn up_finishes_what_was_left_and_changes_nothing_else() {
+        let (cloud, sandbox, events) = start();
+        assert_up_makes_the_changes(&cloud, &sandbox, &events);
+        sandbox.succeed(&["refresh", "--yes", "--skip-preview"]).unwrap();
+        assert_eq!(plan(&sandbox), BTreeMap::new());
+        assert!(!sandbox.export().unwrap().to_string().contains("-password"));
+    }
 
     #[test]
     fn refresh_preserves_what_was_left_and_later_changes_are_exact() {

@@ -33,36 +33,40 @@ fn changes_are_explained_targeted_and_applied() {
     assert_eq!(rest, ["private same complete", "public update complete", "vpc same complete", "web delete complete"]);
 }
 
-#[test]
-fn failures_name_their_cause() {
-    let mut ubx = Ubx::start(&example().unwrap()).unwrap();
-    assert_fails(&ubx, &["destroy"], "stack \"network\" does not exist");
-    let absent = ubx.sandbox.home().join("absent");
-    assert_fails(&ubx, &["apply", &format!("--backend=file://{}", absent.display())], "cannot open the backend");
-    assert!(!absent.exists());
-    let uri = ubx.run(&["compile", IR_FILE]).unwrap();
-    assert_contains(&ubx.run(&["destroy", &uri, "--stack=other"]).unwrap_err().to_string(), &["belongs to stack"]);
-
-    ubx.cloud.rule(&json!({"when": {"operation": "create"}, "then": {"fail": {"code": "AccessDenied"}}})).unwrap();
-    let output = ubx.client(&["apply", &uri, "--json"]).unwrap().output().unwrap();
-    let events = Events::parse(&String::from_utf8_lossy(&output.stdout));
-    assert_eq!(events.operations, ["vpc create failed"]);
-    assert_contains(&events.error, &["vpc: ", "AccessDenied"]);
-    assert_contains(&events.diagnostics.concat(), &["AccessDenied"]);
-
-    ubx.restart("PULUMI_CONFIG_PASSPHRASE", "wrong").unwrap();
-    assert_fails(&ubx, &["apply"], "incorrect passphrase for the stack");
-}
-
-#[test]
-fn plan_reports_errors_that_compile_cannot_see() {
-    let props = json!([{"key": "log_group_class", "value": "misspelled"}]);
-    let resources = json!([{"name": "logs", "type_path": ["aws", "logs", "LogGroup"], "props": props}]);
-    assert_fails(&Ubx::start(&json!({"stack_name": "s", "resources": resources})).unwrap(), &["plan"], "misspelled");
-}
-
 mod slow {
     use super::*;
+
+    #[test]
+    fn failures_name_their_cause() {
+        let mut ubx = Ubx::start(&example().unwrap()).unwrap();
+        assert_fails(&ubx, &["destroy"], "stack \"network\" does not exist");
+        let absent = ubx.sandbox.home().join("absent");
+        assert_fails(&ubx, &["apply", &format!("--backend=file://{}", absent.display())], "cannot open the backend");
+        assert!(!absent.exists());
+        let uri = ubx.run(&["compile", IR_FILE]).unwrap();
+        assert_contains(&ubx.run(&["destroy", &uri, "--stack=other"]).unwrap_err().to_string(), &["belongs to stack"]);
+
+        ubx.cloud.rule(&json!({"when": {"operation": "create"}, "then": {"fail": {"code": "AccessDenied"}}})).unwrap();
+        let output = ubx.client(&["apply", &uri, "--json"]).unwrap().output().unwrap();
+        let events = Events::parse(&String::from_utf8_lossy(&output.stdout));
+        assert_eq!(events.operations, ["vpc create failed"]);
+        assert_contains(&events.error, &["vpc: ", "AccessDenied"]);
+        assert_contains(&events.diagnostics.concat(), &["AccessDenied"]);
+
+        ubx.restart("PULUMI_CONFIG_PASSPHRASE", "wrong").unwrap();
+        assert_fails(&ubx, &["apply"], "incorrect passphrase for the stack");
+    }
+
+    #[test]
+    fn plan_reports_errors_that_compile_cannot_see() {
+        let props = json!([{"key": "log_group_class", "value": "misspelled"}]);
+        let resources = json!([{"name": "logs", "type_path": ["aws", "logs", "LogGroup"], "props": props}]);
+        assert_fails(
+            &Ubx::start(&json!({"stack_name": "s", "resources": resources})).unwrap(),
+            &["plan"],
+            "misspelled",
+        );
+    }
 
     #[test]
     fn example_runs_in_both_runtimes() {

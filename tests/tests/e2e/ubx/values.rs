@@ -54,11 +54,6 @@ fn check(runtime: &str) {
     assert_fails(&ubx, &["destroy"], "incorrect passphrase for the stack");
 }
 
-#[test]
-fn yaml_preserves_strings_and_hides_secrets() {
-    check("yaml");
-}
-
 /// An IR with each top-level input whose type declares no properties, and with a nested one.
 fn free_form_inputs(document: &Json) -> Json {
     let prompt = json!({"prompt_configurations": [{"additional_model_request_fields": document}]});
@@ -96,6 +91,11 @@ fn free_form_inputs_of_real_types_compile() {
 
 mod slow {
     use super::*;
+
+    #[test]
+    fn yaml_preserves_strings_and_hides_secrets() {
+        check("yaml");
+    }
 
     #[test]
     fn python_preserves_strings_and_hides_secrets() {

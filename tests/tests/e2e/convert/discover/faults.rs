@@ -116,20 +116,24 @@ fn too_many_resources_are_rejected_before_they_are_read() {
     assert_contains(&String::from_utf8_lossy(&output.stderr), &["limit of 25000 resources", "--service"]);
 }
 
-#[test]
-fn bad_filters_are_rejected_before_any_request() {
-    let account = Templates::new(&[("cut.json", "{\"deployment\": {")]);
-    for (flag, value, expected) in [
-        ("--type", "s3:Buckett", ["unknown resource type `s3:Buckett`", "s3:Bucket`"]),
-        ("--service", "lamda", ["unknown service `lamda`", "lambda"]),
-        ("--tag", "=shop", ["malformed", "KEY=VALUE"]),
-        ("--tag", "Key=team,Values=shop", ["malformed", "KEY=VALUE"]),
-        ("--resource", "s3:Bucket", ["has no id", "TYPE=ID"]),
-        ("--state", "cut.json", ["cut.json:1:16", "pulumi stack export"]),
-        ("--state", "absent.json", ["failed to read the state absent.json", "pulumi stack export"]),
-    ] {
-        assert_fails(&account.command(&["discover", flag, value]), &expected);
+mod slow {
+    use super::*;
+
+    #[test]
+    fn bad_filters_are_rejected_before_any_request() {
+        let account = Templates::new(&[("cut.json", "{\"deployment\": {")]);
+        for (flag, value, expected) in [
+            ("--type", "s3:Buckett", ["unknown resource type `s3:Buckett`", "s3:Bucket`"]),
+            ("--service", "lamda", ["unknown service `lamda`", "lambda"]),
+            ("--tag", "=shop", ["malformed", "KEY=VALUE"]),
+            ("--tag", "Key=team,Values=shop", ["malformed", "KEY=VALUE"]),
+            ("--resource", "s3:Bucket", ["has no id", "TYPE=ID"]),
+            ("--state", "cut.json", ["cut.json:1:16", "pulumi stack export"]),
+            ("--state", "absent.json", ["failed to read the state absent.json", "pulumi stack export"]),
+        ] {
+            assert_fails(&account.command(&["discover", flag, value]), &expected);
+        }
+        assert_fails(&account.convert(&["--type", "s3:Bucket"]), &["add `--discover`"]);
+        assert!(account.cloud.requests().unwrap().is_empty());
     }
-    assert_fails(&account.convert(&["--type", "s3:Bucket"]), &["add `--discover`"]);
-    assert!(account.cloud.requests().unwrap().is_empty());
 }

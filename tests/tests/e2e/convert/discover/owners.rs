@@ -45,35 +45,6 @@ fn states_are_matched_without_an_arn_and_in_either_spelling() {
 }
 
 #[test]
-fn global_resources_need_the_stacks_of_every_region() {
-    let mut account = Templates::new(&[]);
-    account.create("AWS::IAM::Role", &role("deploy", "/"));
-    account.create("AWS::Logs::LogGroup", &json!({"LogGroupName": "deploy"}));
-    let member = |type_name| json!({"type": type_name, "physicalId": "deploy"});
-    let resources = json!({"Role": member("AWS::IAM::Role"), "Logs": member("AWS::Logs::LogGroup")});
-    let url = format!("{}/_emu/stacks?account={ACCOUNT}&region=us-east-1", account.cloud.url());
-    ureq::put(url).send_json(json!({"CDKToolkit": {"template": "", "resources": resources}})).unwrap();
-    let filters = ["--type", "iam:Role,logs:LogGroup"];
-    let result = account.discover(&filters);
-    assert_eq!((column(&result, "resources", "name"), &result["complete"]), (vec!["deployLogGroup"], &json!(true)));
-    assert_contains(column(&result, "leftOut", "detail")[0], &["us-east-1", "stack/CDKToolkit/"]);
-
-    let stacks = Endpoint::scripted(|head, _| match head.contains("/us-east-1/") {
-        true => Reply::Says(
-            403,
-            "text/xml",
-            "<ErrorResponse><Error><Code>AccessDenied</Code></Error></ErrorResponse>".into(),
-        ),
-        false => Reply::Says(200, "text/xml", "<Response><DescribeStacksResult/></Response>".into()),
-    });
-    let stacks = stacks.unwrap();
-    account.sandbox.set_env("AWS_ENDPOINT_URL_CLOUDFORMATION", stacks.url());
-    assert_eq!(account.discover(&filters)["complete"], false);
-    let converted = account.convert(&[&["--discover"], &filters[..]].concat());
-    assert_contains(&converted.all(), &["other regions", "in us-east-1", "the discovery is partial"]);
-}
-
-#[test]
 fn resource_of_several_types_has_one_declaration_and_one_owner() {
     let account = Templates::realistic();
     let group = json!({"DBSubnetGroupName": "db", "DBSubnetGroupDescription": "db", "SubnetIds": ["subnet-1"]});
@@ -140,23 +111,6 @@ fn every_type_is_accounted_for_and_an_unused_service_is_no_problem() {
     let output = account.command(&[&["discover"], &filters[..]].concat());
     assert!(output.ok && !output.out.contains("grant"), "{}", output.all());
     assert_contains(&output.out, &["Not enabled in this account: Macie.", "listed only in us-east-1"]);
-}
-
-#[test]
-fn rules_that_a_controller_adds_to_a_group_are_left_out() {
-    let account = Templates::new(&[]);
-    let rule = |port, text| json!({"IpProtocol": "tcp", "FromPort": port, "ToPort": port, "CidrIp": "10.0.0.0/8", "Description": text});
-    let inline = [rule(22, "mine"), rule(30101, "kubernetes.io/rule/nlb/health=a6ba247c8d1e94b0691e80c29a769193")];
-    let group = json!({"GroupName": "nodes", "GroupDescription": "nodes", "SecurityGroupIngress": inline});
-    let mut separate = rule(8080, "elbv2.k8s.aws/targetGroupBinding=shared");
-    separate["GroupId"] = account.create("AWS::EC2::SecurityGroup", &group).into();
-    account.create("AWS::EC2::SecurityGroupIngress", &separate);
-    let filters = ["--type", "ec2:SecurityGroup,ec2:SecurityGroupIngress"];
-    assert_contains(&account.take_over(&filters, &[]), &["run by Kubernetes"]);
-    let program = account.read("Main.yaml");
-    assert!(program.contains("fromPort: 22") && program.matches("fromPort").count() == 1, "{program}");
-    let included = account.discover(&[&filters[..], &["--include", "controller"]].concat());
-    assert_eq!(included["leftOut"], json!([]));
 }
 
 #[test]
@@ -252,5 +206,55 @@ fn keys_that_override_the_profile_cause_a_warning() {
     for command in [&["discover", "--type", "sqs:Queue"][..], &["convert", "--out", "out", "--stack", "shop"]] {
         assert_contains(&account.command(command).err, &[WARNING]);
         assert!(!account.command(&[command, &["--profile", "dev"]].concat()).err.contains("AWS_PROFILE"));
+    }
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn global_resources_need_the_stacks_of_every_region() {
+        let mut account = Templates::new(&[]);
+        account.create("AWS::IAM::Role", &role("deploy", "/"));
+        account.create("AWS::Logs::LogGroup", &json!({"LogGroupName": "deploy"}));
+        let member = |type_name| json!({"type": type_name, "physicalId": "deploy"});
+        let resources = json!({"Role": member("AWS::IAM::Role"), "Logs": member("AWS::Logs::LogGroup")});
+        let url = format!("{}/_emu/stacks?account={ACCOUNT}&region=us-east-1", account.cloud.url());
+        ureq::put(url).send_json(json!({"CDKToolkit": {"template": "", "resources": resources}})).unwrap();
+        let filters = ["--type", "iam:Role,logs:LogGroup"];
+        let result = account.discover(&filters);
+        assert_eq!((column(&result, "resources", "name"), &result["complete"]), (vec!["deployLogGroup"], &json!(true)));
+        assert_contains(column(&result, "leftOut", "detail")[0], &["us-east-1", "stack/CDKToolkit/"]);
+
+        let stacks = Endpoint::scripted(|head, _| match head.contains("/us-east-1/") {
+            true => Reply::Says(
+                403,
+                "text/xml",
+                "<ErrorResponse><Error><Code>AccessDenied</Code></Error></ErrorResponse>".into(),
+            ),
+            false => Reply::Says(200, "text/xml", "<Response><DescribeStacksResult/></Response>".into()),
+        });
+        let stacks = stacks.unwrap();
+        account.sandbox.set_env("AWS_ENDPOINT_URL_CLOUDFORMATION", stacks.url());
+        assert_eq!(account.discover(&filters)["complete"], false);
+        let converted = account.convert(&[&["--discover"], &filters[..]].concat());
+        assert_contains(&converted.all(), &["other regions", "in us-east-1", "the discovery is partial"]);
+    }
+
+    #[test]
+    fn rules_that_a_controller_adds_to_a_group_are_left_out() {
+        let account = Templates::new(&[]);
+        let rule = |port, text| json!({"IpProtocol": "tcp", "FromPort": port, "ToPort": port, "CidrIp": "10.0.0.0/8", "Description": text});
+        let inline = [rule(22, "mine"), rule(30101, "kubernetes.io/rule/nlb/health=a6ba247c8d1e94b0691e80c29a769193")];
+        let group = json!({"GroupName": "nodes", "GroupDescription": "nodes", "SecurityGroupIngress": inline});
+        let mut separate = rule(8080, "elbv2.k8s.aws/targetGroupBinding=shared");
+        separate["GroupId"] = account.create("AWS::EC2::SecurityGroup", &group).into();
+        account.create("AWS::EC2::SecurityGroupIngress", &separate);
+        let filters = ["--type", "ec2:SecurityGroup,ec2:SecurityGroupIngress"];
+        assert_contains(&account.take_over(&filters, &[]), &["run by Kubernetes"]);
+        let program = account.read("Main.yaml");
+        assert!(program.contains("fromPort: 22") && program.matches("fromPort").count() == 1, "{program}");
+        let included = account.discover(&[&filters[..], &["--include", "controller"]].concat());
+        assert_eq!(included["leftOut"], json!([]));
     }
 }

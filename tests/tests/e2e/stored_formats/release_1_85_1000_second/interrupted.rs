@@ -13,27 +13,6 @@ use super::{Bucket, RELEASE, complete_requests, serve_function};
 /// The endpoint during the recording, which is part of the names of the upload records.
 const RECORDED_ENDPOINT: &str = "http://127.0.0.1:40171";
 
-#[test]
-fn creates_and_uploads_resume_without_duplicates_and_events_are_reported() {
-    let (cloud, sandbox) = load();
-    let (resources, objects) = (identifiers(&cloud), Bucket(&cloud).objects());
-    let output = sandbox.up().unwrap().all();
-    assert_eq!(identifiers(&cloud), resources);
-    let state = sandbox.state().unwrap();
-    for (_, identifier) in resources.iter().filter(|(type_name, _)| type_name != "AWS::S3::Bucket") {
-        assert!(state.iter().any(|resource| resource["id"] == **identifier), "{identifier}");
-    }
-    for report in ["with the physical id lost-physical-id", "a response at s3://files/responses/"] {
-        assert!(output.contains(report), "expected {report:?} in:\n{output}");
-    }
-
-    // The object at the explicit key is recognized by its owner mark, and the generated key is the same again.
-    let mut now = Bucket(&cloud).objects();
-    assert_eq!(now.remove("large.bin").unwrap(), "small");
-    assert_eq!(now, objects);
-    assert_eq!(Bucket(&cloud).uploads(), [""; 0]);
-}
-
 fn load() -> (Cloud, Sandbox) {
     let (cloud, sandbox) = restore(&RELEASE.path("interrupted"));
     Bucket(&cloud).restore(&RELEASE.json("interrupted/objects.json"));
@@ -68,6 +47,27 @@ fn prefix(resource: &str, endpoint: &str) -> String {
 
 mod slow {
     use super::*;
+
+    #[test]
+    fn creates_and_uploads_resume_without_duplicates_and_events_are_reported() {
+        let (cloud, sandbox) = load();
+        let (resources, objects) = (identifiers(&cloud), Bucket(&cloud).objects());
+        let output = sandbox.up().unwrap().all();
+        assert_eq!(identifiers(&cloud), resources);
+        let state = sandbox.state().unwrap();
+        for (_, identifier) in resources.iter().filter(|(type_name, _)| type_name != "AWS::S3::Bucket") {
+            assert!(state.iter().any(|resource| resource["id"] == **identifier), "{identifier}");
+        }
+        for report in ["with the physical id lost-physical-id", "a response at s3://files/responses/"] {
+            assert!(output.contains(report), "expected {report:?} in:\n{output}");
+        }
+
+        // The object at the explicit key is recognized by its owner mark, and the generated key is the same again.
+        let mut now = Bucket(&cloud).objects();
+        assert_eq!(now.remove("large.bin").unwrap(), "small");
+        assert_eq!(now, objects);
+        assert_eq!(Bucket(&cloud).uploads(), [""; 0]);
+    }
 
     #[test]
     fn changed_program_removes_what_the_killed_run_wrote() {

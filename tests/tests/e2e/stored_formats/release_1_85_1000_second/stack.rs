@@ -39,39 +39,6 @@ struct Stack {
     open_requests: Vec<String>,
 }
 
-#[test]
-fn up_finishes_what_was_left_and_later_changes_are_exact() {
-    let stack = Stack::load();
-    let Stack { cloud, sandbox, .. } = &stack;
-    let mut plan = stack.plan();
-    let is_removal_shown = plan.remove(REFRESHED_ROLE).is_some();
-    assert_eq!(plan, STEPS.map(|(name, step)| (name.to_owned(), step.to_owned())).into());
-    stack.assert_up_finishes(&[], &[]);
-    let has_separate_policy = stack.model("AWS::IAM::Role", REFRESHED_ROLE).to_string().contains("\"data\"");
-    assert!(has_separate_policy || is_removal_shown);
-
-    let edited =
-        [("AWS::ECR::Repository", "repository"), ("AWS::DynamoDB::Table", "table"), ("AWS::IAM::Role", "role")];
-    let models = || edited.map(|(type_name, identifier)| stack.model(type_name, identifier));
-    let mut expected = models();
-    for (from, to) in [("\"MUTABLE\"", "\"IMMUTABLE\""), ("\"STANDARD\"", "\"STANDARD_INFREQUENT_ACCESS\"")] {
-        sandbox.edit(from, to).unwrap();
-    }
-    sandbox.edit("\"role\", \"maxSessionDuration\": 3600", "\"role\", \"maxSessionDuration\": 7200").unwrap();
-    sandbox.edit("\"fn::stringAsset\": \"first\"", "\"fn::stringAsset\": \"second\"").unwrap();
-    stack.up(&[]);
-    // The values that AWS or another resource added stay: `RegistryId`, `RecoveryPeriodInDays` and the policy `data`.
-    expected[0]["ImageTagMutability"] = "IMMUTABLE".into();
-    expected[1]["TableClass"] = "STANDARD_INFREQUENT_ACCESS".into();
-    expected[2]["MaxSessionDuration"] = 7200.into();
-    // The release's emulator stored this list empty, and today's omits an empty shared list after a write.
-    expected[2].as_object_mut().unwrap().remove("ManagedPolicyArns");
-    assert_eq!(models(), expected);
-    assert_eq!(Bucket(cloud).objects()["explicit.txt"], "second");
-
-    assert!(!sandbox.export().unwrap().to_string().contains("-password"));
-}
-
 impl Stack {
     fn load() -> Self {
         let cloud = RELEASE.recent_cloud("stack");
@@ -190,6 +157,39 @@ fn by_resource(events: &Receiver<String>) -> Vec<String> {
 
 mod slow {
     use super::*;
+
+    #[test]
+    fn up_finishes_what_was_left_and_later_changes_are_exact() {
+        let stack = Stack::load();
+        let Stack { cloud, sandbox, .. } = &stack;
+        let mut plan = stack.plan();
+        let is_removal_shown = plan.remove(REFRESHED_ROLE).is_some();
+        assert_eq!(plan, STEPS.map(|(name, step)| (name.to_owned(), step.to_owned())).into());
+        stack.assert_up_finishes(&[], &[]);
+        let has_separate_policy = stack.model("AWS::IAM::Role", REFRESHED_ROLE).to_string().contains("\"data\"");
+        assert!(has_separate_policy || is_removal_shown);
+
+        let edited =
+            [("AWS::ECR::Repository", "repository"), ("AWS::DynamoDB::Table", "table"), ("AWS::IAM::Role", "role")];
+        let models = || edited.map(|(type_name, identifier)| stack.model(type_name, identifier));
+        let mut expected = models();
+        for (from, to) in [("\"MUTABLE\"", "\"IMMUTABLE\""), ("\"STANDARD\"", "\"STANDARD_INFREQUENT_ACCESS\"")] {
+            sandbox.edit(from, to).unwrap();
+        }
+        sandbox.edit("\"role\", \"maxSessionDuration\": 3600", "\"role\", \"maxSessionDuration\": 7200").unwrap();
+        sandbox.edit("\"fn::stringAsset\": \"first\"", "\"fn::stringAsset\": \"second\"").unwrap();
+        stack.up(&[]);
+        // The values that AWS or another resource added stay: `RegistryId`, `RecoveryPeriodInDays` and the policy `data`.
+        expected[0]["ImageTagMutability"] = "IMMUTABLE".into();
+        expected[1]["TableClass"] = "STANDARD_INFREQUENT_ACCESS".into();
+        expected[2]["MaxSessionDuration"] = 7200.into();
+        // The release's emulator stored this list empty, and today's omits an empty shared list after a write.
+        expected[2].as_object_mut().unwrap().remove("ManagedPolicyArns");
+        assert_eq!(models(), expected);
+        assert_eq!(Bucket(cloud).objects()["explicit.txt"], "second");
+
+        assert!(!sandbox.export().unwrap().to_string().contains("-password"));
+    }
 
     #[test]
     fn refresh_preserves_what_was_left_and_finds_the_expected_value_missing() {

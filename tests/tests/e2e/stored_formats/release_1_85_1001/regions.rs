@@ -9,20 +9,6 @@ use super::super::state::State;
 use super::RELEASE;
 use crate::support::{assert_destroys, load_recorded_stack};
 
-#[test]
-fn up_after_half_a_move_deletes_the_replaced_resources_and_moves_no_other() {
-    let (cloud, sandbox) = load_half_a_move();
-    sandbox.up().unwrap();
-    let mut requests =
-        Vec::from_iter(cloud.mutations().unwrap().into_iter().map(|it| it.operation + " " + &it.type_name));
-    requests.sort();
-    assert_eq!(requests, ["DeleteResource AWS::EC2::VPC", "DeleteResource AWS::SNS::Topic"]);
-    // The managed policy is global.
-    assert_eq!(regions(&cloud), ["", "eu-west-1", "eu-west-1", "eu-west-2", "eu-west-2"]);
-    sandbox.succeed(&["refresh", "--yes", "--skip-preview"]).unwrap();
-    assert_destroys(&sandbox, &cloud);
-}
-
 fn load_half_a_move() -> (Cloud, Sandbox) {
     let cloud = Cloud::start().unwrap();
     let sandbox = Sandbox::of_folder(&RELEASE.path("moving"), cloud.url()).unwrap();
@@ -41,6 +27,20 @@ fn regions(cloud: &Cloud) -> Vec<String> {
 
 mod slow {
     use super::*;
+
+    #[test]
+    fn up_after_half_a_move_deletes_the_replaced_resources_and_moves_no_other() {
+        let (cloud, sandbox) = load_half_a_move();
+        sandbox.up().unwrap();
+        let mut requests =
+            Vec::from_iter(cloud.mutations().unwrap().into_iter().map(|it| it.operation + " " + &it.type_name));
+        requests.sort();
+        assert_eq!(requests, ["DeleteResource AWS::EC2::VPC", "DeleteResource AWS::SNS::Topic"]);
+        // The managed policy is global.
+        assert_eq!(regions(&cloud), ["", "eu-west-1", "eu-west-1", "eu-west-2", "eu-west-2"]);
+        sandbox.succeed(&["refresh", "--yes", "--skip-preview"]).unwrap();
+        assert_destroys(&sandbox, &cloud);
+    }
 
     #[test]
     fn destroy_after_half_a_move_empties_both_regions() {

@@ -46,28 +46,32 @@ fn accepted_constraints_show_changes_that_only_a_deployment_notices() {
     }
 }
 
-#[test]
-fn import_adds_exactly_the_discovered_resources_and_names_one_that_has_changed() {
-    const LOG_GROUP: &str = "AWS::Logs::LogGroup";
-    let cloud = RELEASE.cloud("discovered");
-    cloud.create_resource("eu-west-1", LOG_GROUP, &json!({"LogGroupName": "later"})).unwrap();
-    let mut sandbox = convert::sandbox(&cloud).unwrap();
-    sandbox.write_program("name: shop\nruntime: yaml\n").unwrap();
-    fs::copy(RELEASE.path("discovered/discovery.json"), sandbox.program().join("discovery.json")).unwrap();
-    sandbox.init_stack().unwrap();
-    // The search takes its region from the manifest.
-    sandbox.set_env("AWS_REGION", "us-east-1");
-    let preview = ["import", "--from", "cloudformation", "--generate-code=false", "--preview-only", "--"];
-    let import = [&preview[..], &["--discover", "--type", "logs:LogGroup,sqs:Queue"]].concat();
-    let output = sandbox.succeed(&import).unwrap().all();
-    assert!(!output.contains("AWS has changed"), "{output}");
-    for expected in ["ordersLogGroup import", "jobsQueue import", "2 to import"] {
-        assert_contains(&output, expected);
-    }
+mod slow {
+    use super::*;
 
-    cloud.drift(LOG_GROUP, "orders", &json!([{"op": "replace", "path": "/RetentionInDays", "value": 30}])).unwrap();
-    let output = sandbox.succeed(&import).unwrap().all();
-    for expected in ["the program may not match ordersLogGroup", "2 to import", "--discover --type"] {
-        assert_contains(&output, expected);
+    #[test]
+    fn import_adds_exactly_the_discovered_resources_and_names_one_that_has_changed() {
+        const LOG_GROUP: &str = "AWS::Logs::LogGroup";
+        let cloud = RELEASE.cloud("discovered");
+        cloud.create_resource("eu-west-1", LOG_GROUP, &json!({"LogGroupName": "later"})).unwrap();
+        let mut sandbox = convert::sandbox(&cloud).unwrap();
+        sandbox.write_program("name: shop\nruntime: yaml\n").unwrap();
+        fs::copy(RELEASE.path("discovered/discovery.json"), sandbox.program().join("discovery.json")).unwrap();
+        sandbox.init_stack().unwrap();
+        // The search takes its region from the manifest.
+        sandbox.set_env("AWS_REGION", "us-east-1");
+        let preview = ["import", "--from", "cloudformation", "--generate-code=false", "--preview-only", "--"];
+        let import = [&preview[..], &["--discover", "--type", "logs:LogGroup,sqs:Queue"]].concat();
+        let output = sandbox.succeed(&import).unwrap().all();
+        assert!(!output.contains("AWS has changed"), "{output}");
+        for expected in ["ordersLogGroup import", "jobsQueue import", "2 to import"] {
+            assert_contains(&output, expected);
+        }
+
+        cloud.drift(LOG_GROUP, "orders", &json!([{"op": "replace", "path": "/RetentionInDays", "value": 30}])).unwrap();
+        let output = sandbox.succeed(&import).unwrap().all();
+        for expected in ["the program may not match ordersLogGroup", "2 to import", "--discover --type"] {
+            assert_contains(&output, expected);
+        }
     }
 }

@@ -19,36 +19,36 @@ fn patches(cloud: &Cloud) -> Vec<String> {
     patches
 }
 
-#[test]
-fn up_finishes_what_was_left_and_changes_nothing_else() {
-    let cloud = RELEASE.recent_cloud("stack");
-    complete_requests(&cloud);
-    RELEASE.load_stack("stack", &cloud).up().unwrap();
-    let describe = |call: LoggedCall| {
-        let paths = Vec::from_iter(call.patch.iter().map(|it| it["path"].as_str().unwrap()));
-        format!("{} {} {}", call.operation, call.type_name, paths.join(" ")).trim_end().to_owned()
-    };
-    let mut requests = Vec::from_iter(cloud.mutations().unwrap().into_iter().map(describe));
-    requests.sort();
-    let expected = [
-        // `missing`
-        "CreateResource AWS::Logs::LogGroup",
-        // `orders` and `named`, which were replaced
-        "DeleteResource AWS::DynamoDB::Table",
-        "DeleteResource AWS::Logs::LogGroup",
-        // `suspects`
-        "UpdateResource AWS::EC2::SecurityGroup /SecurityGroupIngress",
-        // `failed-update`, `failed-create` and `imported-secret`
-        "UpdateResource AWS::SecretsManager::Secret /Description /SecretString",
-        "UpdateResource AWS::SecretsManager::Secret /SecretString",
-        "UpdateResource AWS::SecretsManager::Secret /SecretString",
-    ];
-    assert_eq!(requests, expected);
-    assert_eq!(["orders", "named"].map(|identifier| model(&cloud, identifier)), [None, None]);
-}
-
 mod slow {
     use super::*;
+
+    #[test]
+    fn up_finishes_what_was_left_and_changes_nothing_else() {
+        let cloud = RELEASE.recent_cloud("stack");
+        complete_requests(&cloud);
+        RELEASE.load_stack("stack", &cloud).up().unwrap();
+        let describe = |call: LoggedCall| {
+            let paths = Vec::from_iter(call.patch.iter().map(|it| it["path"].as_str().unwrap()));
+            format!("{} {} {}", call.operation, call.type_name, paths.join(" ")).trim_end().to_owned()
+        };
+        let mut requests = Vec::from_iter(cloud.mutations().unwrap().into_iter().map(describe));
+        requests.sort();
+        let expected = [
+            // `missing`
+            "CreateResource AWS::Logs::LogGroup",
+            // `orders` and `named`, which were replaced
+            "DeleteResource AWS::DynamoDB::Table",
+            "DeleteResource AWS::Logs::LogGroup",
+            // `suspects`
+            "UpdateResource AWS::EC2::SecurityGroup /SecurityGroupIngress",
+            // `failed-update`, `failed-create` and `imported-secret`
+            "UpdateResource AWS::SecretsManager::Secret /Description /SecretString",
+            "UpdateResource AWS::SecretsManager::Secret /SecretString",
+            "UpdateResource AWS::SecretsManager::Secret /SecretString",
+        ];
+        assert_eq!(requests, expected);
+        assert_eq!(["orders", "named"].map(|identifier| model(&cloud, identifier)), [None, None]);
+    }
 
     #[tokio::test]
     async fn value_that_the_create_ignored_is_sent_with_the_next_update() {

@@ -7,11 +7,6 @@ use tests::harness::cloud::Cloud;
 use super::super::release::steps;
 use super::RELEASE;
 
-#[test]
-fn discovery_keeps_its_config_keys() {
-    check("discovered", &RELEASE.cloud("discovered"), &["--discover", "--type", "ecs:TaskDefinition"]);
-}
-
 /// A preview fails if the program reads a key that the stack's config lacks.
 fn check(folder: &str, cloud: &Cloud, source: &[&str]) {
     let sandbox = RELEASE.open_project(folder, cloud);
@@ -33,6 +28,11 @@ fn check(folder: &str, cloud: &Cloud, source: &[&str]) {
 
 mod slow {
     use super::*;
+
+    #[test]
+    fn discovery_keeps_its_config_keys() {
+        check("discovered", &RELEASE.cloud("discovered"), &["--discover", "--type", "ecs:TaskDefinition"]);
+    }
 
     #[test]
     fn adoption_keeps_its_config_keys() {

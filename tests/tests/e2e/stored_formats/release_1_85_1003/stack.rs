@@ -5,22 +5,22 @@ use serde_json::json;
 use super::super::release::{assert_contains, model, steps};
 use super::RELEASE;
 
-#[test]
-fn next_update_sends_the_dropped_reorder_and_keeps_the_ignored_value() {
-    let cloud = RELEASE.cloud("stack");
-    let sandbox = RELEASE.open_project("stack", &cloud);
-    assert_eq!(steps(&sandbox), ["reordered update"]);
-
-    sandbox.edit("second/", "third/").unwrap();
-    sandbox.up().unwrap();
-    let (_, resolver) = cloud.resources("AWS::AppSync::Resolver").unwrap().remove(0);
-    assert_eq!(resolver["PipelineConfig"]["Functions"], json!(["authorize", "fetch"]));
-    let rule = &model(&cloud, "ignored").unwrap()["LifecycleConfiguration"]["Rules"][0];
-    assert_eq!((&rule["Prefix"], &rule["ExpirationInDays"]), (&json!("third/"), &json!(90)));
-}
-
 mod slow {
     use super::*;
+
+    #[test]
+    fn next_update_sends_the_dropped_reorder_and_keeps_the_ignored_value() {
+        let cloud = RELEASE.cloud("stack");
+        let sandbox = RELEASE.open_project("stack", &cloud);
+        assert_eq!(steps(&sandbox), ["reordered update"]);
+
+        sandbox.edit("second/", "third/").unwrap();
+        sandbox.up().unwrap();
+        let (_, resolver) = cloud.resources("AWS::AppSync::Resolver").unwrap().remove(0);
+        assert_eq!(resolver["PipelineConfig"]["Functions"], json!(["authorize", "fetch"]));
+        let rule = &model(&cloud, "ignored").unwrap()["LifecycleConfiguration"]["Rules"][0];
+        assert_eq!((&rule["Prefix"], &rule["ExpirationInDays"]), (&json!("third/"), &json!(90)));
+    }
 
     #[test]
     fn separate_policy_needs_one_stored_refresh() {

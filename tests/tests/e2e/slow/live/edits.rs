@@ -4,6 +4,7 @@ use serde_json::json;
 use tests::harness::cloud::Cloud;
 
 use super::features::assert_line;
+use super::{Live, Output, REGION, no_rows, shared_account};
 
 /// Asserts that the checks of a run with `--paid` reach the corrections that they are meant to test.
 pub(super) fn assert_corrected(cloud: &Cloud, report: &str) {
@@ -26,26 +27,21 @@ pub(super) fn assert_corrected(cloud: &Cloud, report: &str) {
     }
 }
 
-mod slow {
-    use super::super::{Live, Output, REGION, no_rows, shared_account};
-    use super::*;
-
-    #[test]
-    fn lost_creates_are_found_without_a_name_in_their_arn_and_buckets_are_emptied() {
-        let (cloud, _) = shared_account();
-        let endpoint = json!({"EndpointIdentifier": "foreign", "EndpointType": "source", "EngineName": "mysql"});
-        cloud.create_resource(REGION, "AWS::DMS::Endpoint", &endpoint).unwrap();
-        let foreign = cloud.all_resources().unwrap();
-        let lost = json!({"fail": {"code": "NotStabilized", "left": "everything", "identifier": "nobody"}});
-        for type_name in ["AWS::DMS::Endpoint", "AWS::DataSync::LocationS3", "AWS::KinesisAnalyticsV2::Application"] {
-            cloud.rule(&json!({"when": {"operation": "create", "type": type_name}, "then": lost})).unwrap();
-        }
-
-        let Output { ok, report, .. } = Live::of_types(cloud.url(), "features", no_rows()).wait();
-        assert!(!ok && report.contains("Leftovers: 0."), "{report}");
-        for claim in ["a DMS endpoint", "an imported DataSync task", "a Flink application"] {
-            assert_line(&report, &format!("- FAILED: {claim}"), "NotStabilized");
-        }
-        assert_eq!(cloud.all_resources().unwrap(), foreign);
+#[test]
+fn lost_creates_are_found_without_a_name_in_their_arn_and_buckets_are_emptied() {
+    let (cloud, _) = shared_account();
+    let endpoint = json!({"EndpointIdentifier": "foreign", "EndpointType": "source", "EngineName": "mysql"});
+    cloud.create_resource(REGION, "AWS::DMS::Endpoint", &endpoint).unwrap();
+    let foreign = cloud.all_resources().unwrap();
+    let lost = json!({"fail": {"code": "NotStabilized", "left": "everything", "identifier": "nobody"}});
+    for type_name in ["AWS::DMS::Endpoint", "AWS::DataSync::LocationS3", "AWS::KinesisAnalyticsV2::Application"] {
+        cloud.rule(&json!({"when": {"operation": "create", "type": type_name}, "then": lost})).unwrap();
     }
+
+    let Output { ok, report, .. } = Live::of_types(cloud.url(), "features", no_rows()).wait();
+    assert!(!ok && report.contains("Leftovers: 0."), "{report}");
+    for claim in ["a DMS endpoint", "an imported DataSync task", "a Flink application"] {
+        assert_line(&report, &format!("- FAILED: {claim}"), "NotStabilized");
+    }
+    assert_eq!(cloud.all_resources().unwrap(), foreign);
 }

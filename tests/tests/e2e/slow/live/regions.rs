@@ -29,31 +29,27 @@ fn type_that_the_region_lacks_is_skipped() {
     }
 }
 
-mod slow {
-    use super::*;
+#[test]
+fn check_that_needs_a_type_which_the_region_lacks_is_untested() {
+    let (cloud, foreign) = super::shared_account();
+    let missing = json!({"error": {"code": "TypeNotFoundException"}});
+    cloud.rule(&json!({"when": {"type": "AWS::DataSync::Task"}, "then": missing})).unwrap();
+    let arguments = ["--account", ACCOUNT, "--region", NEW_REGION, "--types", "features"];
+    let Output { ok, err, report, .. } = Live::start(cloud.url(), &arguments, no_rows()).wait();
+    assert!(ok && report.contains("AWS::DataSync::Task is not offered in the region"), "{err}{report}");
+    assert_eq!(cloud.all_resources().unwrap(), foreign);
+}
 
-    #[test]
-    fn check_that_needs_a_type_which_the_region_lacks_is_untested() {
-        let (cloud, foreign) = super::super::shared_account();
-        let missing = json!({"error": {"code": "TypeNotFoundException"}});
-        cloud.rule(&json!({"when": {"type": "AWS::DataSync::Task"}, "then": missing})).unwrap();
-        let arguments = ["--account", ACCOUNT, "--region", NEW_REGION, "--types", "features"];
-        let Output { ok, err, report, .. } = Live::start(cloud.url(), &arguments, no_rows()).wait();
-        assert!(ok && report.contains("AWS::DataSync::Task is not offered in the region"), "{err}{report}");
-        assert_eq!(cloud.all_resources().unwrap(), foreign);
-    }
-
-    /// A failed clean-up pauses before its retries, so both runs are concurrent.
-    #[test]
-    fn denied_type_and_type_that_should_be_offered_fail() {
-        std::thread::scope(|scope| {
-            for (region, code) in [(NEW_REGION, "AccessDeniedException"), (REGION, "TypeNotFoundException")] {
-                scope.spawn(move || {
-                    let (Output { ok, report, .. }, _) = run(region, BUCKET, code);
-                    assert!(!ok && report.contains(&format!("- {BUCKET}, Create: ")), "{region}: {report}");
-                    assert!(!report.contains("## Skipped"), "{region}: {report}");
-                });
-            }
-        });
-    }
+/// A failed clean-up pauses before its retries, so both runs are concurrent.
+#[test]
+fn denied_type_and_type_that_should_be_offered_fail() {
+    std::thread::scope(|scope| {
+        for (region, code) in [(NEW_REGION, "AccessDeniedException"), (REGION, "TypeNotFoundException")] {
+            scope.spawn(move || {
+                let (Output { ok, report, .. }, _) = run(region, BUCKET, code);
+                assert!(!ok && report.contains(&format!("- {BUCKET}, Create: ")), "{region}: {report}");
+                assert!(!report.contains("## Skipped"), "{region}: {report}");
+            });
+        }
+    });
 }

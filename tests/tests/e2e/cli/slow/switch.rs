@@ -212,55 +212,51 @@ fn doctor_warns_about_each_version_of_the_state_that_another_provider_serves() {
     assert_contains(&project.run(&["doctor"], 0), &["no version that another provider"]);
 }
 
-mod slow {
-    use super::*;
-
-    #[test]
-    fn doctor_goes_on_without_the_state() {
-        let mut project = Project::new();
-        let cli = project.sandbox.home().with_file_name("host").join("pulumi");
-        let skipped = ["state        not checked", "resources    not checked, because the state was not read"];
-        for (export, cause) in
-            [("echo 'error: log in' >&2; exit 1", "failed: log in"), ("echo '{\"deploy'; exit", "unexpected output")]
-        {
-            fs::write(&cli, format!("#!/bin/sh\nif [ $1 = stack ]; then {export}; fi\necho '{{}}'\n")).unwrap();
-            fs::set_permissions(&cli, fs::Permissions::from_mode(0o755)).unwrap();
-            assert_contains(&project.run(&["doctor"], 0), &[&skipped[..], &[cause, "is reachable"]].concat());
-        }
-
-        // Only the state shows whether every resource has an explicit provider.
-        project.sandbox.set_env("AWS_REGION", "");
-        project.sandbox.set_env("AWS_DEFAULT_REGION", "");
-        assert_contains(&project.run(&["doctor"], 0), &["region       not set", "account      not checked"]);
-        assert_contains(&project.run(&["doctor", "--strict"], 1), &["a check was skipped"]);
+#[test]
+fn doctor_goes_on_without_the_state() {
+    let mut project = Project::new();
+    let cli = project.sandbox.home().with_file_name("host").join("pulumi");
+    let skipped = ["state        not checked", "resources    not checked, because the state was not read"];
+    for (export, cause) in
+        [("echo 'error: log in' >&2; exit 1", "failed: log in"), ("echo '{\"deploy'; exit", "unexpected output")]
+    {
+        fs::write(&cli, format!("#!/bin/sh\nif [ $1 = stack ]; then {export}; fi\necho '{{}}'\n")).unwrap();
+        fs::set_permissions(&cli, fs::Permissions::from_mode(0o755)).unwrap();
+        assert_contains(&project.run(&["doctor"], 0), &[&skipped[..], &[cause, "is reachable"]].concat());
     }
 
-    #[test]
-    fn sdk_before_the_current_names_warns_once_per_run() {
-        for (version, count) in [("0.57.0", 1), ("0.71.0", 1), ("0.72.0", 0)] {
-            let project = Project::new();
-            project.sandbox.use_plugin(version, &built(PLUGIN).unwrap()).unwrap();
-            let explicit = format!(
-                "  other: {{type: 'pulumi:providers:aws-native', options: {{version: {version}}}}}
+    // Only the state shows whether every resource has an explicit provider.
+    project.sandbox.set_env("AWS_REGION", "");
+    project.sandbox.set_env("AWS_DEFAULT_REGION", "");
+    assert_contains(&project.run(&["doctor"], 0), &["region       not set", "account      not checked"]);
+    assert_contains(&project.run(&["doctor", "--strict"], 1), &["a check was skipped"]);
+}
+
+#[test]
+fn sdk_before_the_current_names_warns_once_per_run() {
+    for (version, count) in [("0.57.0", 1), ("0.71.0", 1), ("0.72.0", 0)] {
+        let project = Project::new();
+        project.sandbox.use_plugin(version, &built(PLUGIN).unwrap()).unwrap();
+        let explicit = format!(
+            "  other: {{type: 'pulumi:providers:aws-native', options: {{version: {version}}}}}
   away: {{type: 'aws-native:sqs:Queue', options: {{provider: '${{other}}', version: {version}}}}}\n"
-            );
-            project.sandbox.write_program(&(log_groups(version, &[("home", "")]) + &explicit)).unwrap();
-            for command in ["up", "refresh"] {
-                let printed =
-                    output(&mut project.sandbox.command(&[command, "--yes", "--skip-preview", "--diff"]).unwrap(), 0);
-                assert_eq!(printed.matches("is too old for this provider").count(), count, "{printed}");
-            }
+        );
+        project.sandbox.write_program(&(log_groups(version, &[("home", "")]) + &explicit)).unwrap();
+        for command in ["up", "refresh"] {
+            let printed =
+                output(&mut project.sandbox.command(&[command, "--yes", "--skip-preview", "--diff"]).unwrap(), 0);
+            assert_eq!(printed.matches("is too old for this provider").count(), count, "{printed}");
         }
     }
+}
 
-    #[test]
-    fn package_with_a_low_version_is_not_an_old_sdk() {
-        let cloud = Cloud::with_schemas(&repository().join("examples/package/schemas")).unwrap();
-        let sandbox = Sandbox::of_folder(&repository().join("examples/package"), cloud.url()).unwrap();
-        let plugin = format!("aws-native@{VERSION}");
-        sandbox.succeed(&["package", "add", &plugin, "--", "--name", "acme", "--version", "0.1.0", "schemas"]).unwrap();
-        let printed = sandbox.up().unwrap().all();
-        assert!(!printed.contains("acronyms"), "{printed}");
-        assert_contains(&sandbox.export().unwrap().to_string(), &[r#""version":"0.1.0""#]);
-    }
+#[test]
+fn package_with_a_low_version_is_not_an_old_sdk() {
+    let cloud = Cloud::with_schemas(&repository().join("examples/package/schemas")).unwrap();
+    let sandbox = Sandbox::of_folder(&repository().join("examples/package"), cloud.url()).unwrap();
+    let plugin = format!("aws-native@{VERSION}");
+    sandbox.succeed(&["package", "add", &plugin, "--", "--name", "acme", "--version", "0.1.0", "schemas"]).unwrap();
+    let printed = sandbox.up().unwrap().all();
+    assert!(!printed.contains("acronyms"), "{printed}");
+    assert_contains(&sandbox.export().unwrap().to_string(), &[r#""version":"0.1.0""#]);
 }
