@@ -44,8 +44,10 @@ pub(crate) enum Part {
     Throughput,
     /// The generator's time and memory.
     Generator,
-    /// Pulumi commands on 100 and 1,000 resources.
+    /// Pulumi commands on 20 and 1,000 resources, with handlers that take no time.
     Stacks,
+    /// The same with realistic handler durations and rate limits, which has no target.
+    Realistic,
     /// `up` with ten providers, which has no target.
     Providers,
     /// `up` of a dependency chain.
@@ -76,7 +78,11 @@ impl Arguments {
             *peer = std::path::absolute(&peer)?;
             let generator = generator::PEER_PATHS.iter().filter(|_| self.only.contains(&Part::Generator));
             for path in [PROVIDER].iter().chain(generator).map(|path| peer.join(path)) {
-                ensure!(path.exists(), "{} is missing; see docs/dev/benchmarks.md for what PEER needs", path.display());
+                ensure!(
+                    path.exists(),
+                    "{} is missing; see tests/src/bin/bench/main.rs for what PEER needs",
+                    path.display()
+                );
             }
         }
         if let Some(provider) = &mut self.provider {
@@ -92,10 +98,11 @@ impl Arguments {
         }
         if let Some(chart) = &self.chart {
             ensure!(
-                self.only
-                    .iter()
-                    .any(|part| matches!(part, Part::Stacks | Part::Providers | Part::Chain | Part::RateLimit)),
-                "the chart shows Pulumi commands; add the part stacks, providers, chain or rate-limit"
+                self.only.iter().any(|part| matches!(
+                    part,
+                    Part::Stacks | Part::Realistic | Part::Providers | Part::Chain | Part::RateLimit
+                )),
+                "the chart shows Pulumi commands; add the part stacks, realistic, providers, chain or rate-limit"
             );
             let has_folder = std::path::absolute(chart)?.parent().is_some_and(|folder| folder.is_dir());
             ensure!(

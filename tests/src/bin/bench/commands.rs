@@ -3,14 +3,17 @@
 use std::path::{Path, PathBuf};
 
 use anyhow::Result;
+use serde_json::{Value as Json, json};
 use tests::scenarios::bench::commands::{Comparison, Scenario, time_to_create};
 use tests::scenarios::bench::median;
 use tests::scenarios::bench::table::Row;
 
 use crate::rounds::combine;
 
-/// The commands of a large stack take only seconds, so one run says little.
-const LARGE_STACK_ROUNDS: usize = 5;
+/// The numbers of resources in a small and in a large stack.
+const SIZES: [usize; 2] = [20, 1000];
+/// With instant handlers, a command takes only seconds, so one run says little.
+const ROUNDS: usize = 5;
 
 /// Runs scenarios, and collects their results for the table and the chart.
 pub(crate) struct Commands<'a> {
@@ -22,8 +25,9 @@ pub(crate) struct Commands<'a> {
 
 impl Commands<'_> {
     pub(crate) fn stacks(&mut self) -> Result<Vec<Row>> {
-        self.measure(Scenario::Lifecycle(100), 1)?;
-        let rounds = self.measure(Scenario::Lifecycle(1000), LARGE_STACK_ROUNDS)?;
+        let [small, large] = SIZES.map(Scenario::Lifecycle);
+        self.measure(small, &small.profile(), ROUNDS)?;
+        let rounds = self.measure(large, &large.profile(), ROUNDS)?;
         let [_preview, up, refresh, destroy, update] = std::array::from_fn(|step| step);
         let cpu = |round: &[Comparison], provider: usize| -> Option<f64> {
             [up, update, refresh, destroy].iter().map(|step| Some(round[*step].providers.get(provider)?.cost.cpu)).sum()
@@ -37,16 +41,24 @@ impl Commands<'_> {
         ])
     }
 
+    /// The same commands with handlers that take one to five seconds, and under AWS's rate limits. They mostly wait.
+    pub(crate) fn realistic_stacks(&mut self) -> Result<Vec<Row>> {
+        for (size, rounds) in SIZES.into_iter().zip([3, 1]) {
+            self.measure(Scenario::Lifecycle(size), &json!({"extends": "realistic"}), rounds)?;
+        }
+        Ok(Vec::new())
+    }
+
     /// Measures a scenario that has one command.
     pub(crate) fn single(&mut self, what: &'static str, scenario: Scenario) -> Result<Row> {
-        Ok(beside_floor(what, &self.measure(scenario, 1)?, 0))
+        Ok(beside_floor(what, &self.measure(scenario, &scenario.profile(), 1)?, 0))
     }
 
     /// Returns the commands of each round. The table gets the first round, with the median times of all.
-    fn measure(&mut self, scenario: Scenario, rounds: usize) -> Result<Vec<Vec<Comparison>>> {
+    fn measure(&mut self, scenario: Scenario, profile: &Json, rounds: usize) -> Result<Vec<Vec<Comparison>>> {
         let round = |number| {
             crate::progress(&format!("{scenario}, round {number} of {rounds}"));
-            scenario.compare(self.null_provider, self.providers)
+            scenario.compare_in(profile, self.null_provider, self.providers)
         };
         let rounds: Vec<_> = (1..=rounds).map(round).collect::<Result<_>>()?;
         let mut commands = rounds[0].clone();

@@ -1,4 +1,23 @@
 //! `make bench`: benchmarks the provider and the generator, optionally against the Go implementation.
+//!
+//! It needs Linux and an otherwise idle machine, and measures for over 20 minutes. `--help` lists the parts, which `ONLY`
+//! selects; one that fails does not stop the others. `CHART=FILE` draws the Pulumi commands as an SVG chart.
+//!
+//! Without `PEER`, only this provider is measured, and the targets that refer to Go are not checked. `PEER` is a directory
+//! outside the repository, with these files of version 1.74.1 of pulumi/pulumi-aws-native, at commit 43eed3b017. Only the
+//! part `generator` needs more than the first.
+//!
+//! | In `PEER` | Contents |
+//! |---|---|
+//! | `pulumi-resource-aws-native` | The Go provider |
+//! | `pulumi-gen-aws-native` | Its generator |
+//! | `src/` | Its source, including `aws-cloudformation-schema` and `meta`. The benchmark writes to this folder |
+//! | `aws-cloudformation-user-guide/doc_source` in `src/` | An empty folder |
+//! | `CloudFormationDocumentation.json` in `src/aws-cloudformation-docs` | `{"Types":{}}` |
+//!
+//! The program also runs from a development build, and measures the provider in its own folder or the one that `--provider`
+//! names. With another build of this provider in `PEER`, the ratios compare the two builds, and the targets that refer to Go
+//! have no meaning.
 #![allow(clippy::print_stdout, clippy::print_stderr, reason = "printing the tables is what this program is for")]
 
 use std::io::IsTerminal as _;
@@ -65,6 +84,7 @@ async fn run(arguments: Arguments) -> Result<()> {
                     rows
                 }
                 Part::Stacks => commands.stacks()?,
+                Part::Realistic => commands.realistic_stacks()?,
                 Part::Providers => vec![commands.single("ten providers / floor (s)", Scenario::Providers(100))?],
                 Part::Chain => vec![
                     commands.single("chain / floor (s)", Scenario::Chain(10))?,

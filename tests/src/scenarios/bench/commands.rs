@@ -1,9 +1,16 @@
 //! Benchmarks whole Pulumi commands in the real engine, against the emulator.
+//!
+//! The *floor* of a command is its time with a provider that only echoes its inputs. That provider has no outputs or
+//! secrets, so the floor omits what the engine spends on storing and encrypting those. For a chain, the floor includes the
+//! handler durations. Under the rate limit, it is the time that the reads need at [`RATE`] after a [`BURST`].
+//!
+//! As in a recording of AWS, the response to a submission has no RetryAfter. That of a later status predicts the end
+//! exactly, which is the best case. A chain therefore also runs without any, which shows the provider's own poll schedule.
 
 use std::path::Path;
 
 use anyhow::Result;
-use serde_json::json;
+use serde_json::{Value as Json, json};
 
 use super::programs;
 use super::stack::{Stack, UPDATE};
@@ -57,8 +64,19 @@ impl Scenario {
     /// Runs the scenario with each of `providers`, and with the `null-provider` binary for the engine's share of the floor.
     /// All run one command before any runs the next, so that the compared times are from the same few seconds.
     pub fn compare(self, null_provider: &Path, providers: &[impl AsRef<Path>]) -> Result<Vec<Comparison>> {
-        let engine = self.stack(null_provider, false)?;
-        let stacks: Vec<_> = providers.iter().map(|binary| self.stack(binary.as_ref(), true)).collect::<Result<_>>()?;
+        self.compare_in(&self.profile(), null_provider, providers)
+    }
+
+    /// The same with the given profile of the emulator, in place of the scenario's own.
+    pub fn compare_in(
+        self,
+        profile: &Json,
+        null_provider: &Path,
+        providers: &[impl AsRef<Path>],
+    ) -> Result<Vec<Comparison>> {
+        let engine = self.stack(null_provider, profile, false)?;
+        let stacks = providers.iter().map(|binary| self.stack(binary.as_ref(), profile, true));
+        let stacks: Vec<_> = stacks.collect::<Result<_>>()?;
         let commands: &[_] = match self {
             Self::Lifecycle(_) => &["preview", "up", UPDATE, "refresh", "destroy"],
             Self::RateLimit(_) => &["refresh"],
@@ -81,19 +99,24 @@ impl Scenario {
         Ok(results)
     }
 
+    /// The emulator's profile for this scenario.
+    #[must_use]
+    pub fn profile(self) -> Json {
+        match self {
+            Self::Lifecycle(_) | Self::RateLimit(_) | Self::Providers(_) => json!({}),
+            Self::Chain(_) => json!({"extends": "realistic"}),
+            Self::ChainWithoutRetryAfter(_) => json!({"extends": "realistic", "switches": {"retry-after": "off"}}),
+        }
+    }
+
     /// Prepares a stack for the first command.
-    fn stack(self, provider: &Path, calls_aws: bool) -> Result<Stack> {
-        let (count, program, profile) = match self {
-            Self::Lifecycle(count) | Self::RateLimit(count) => {
-                (count, programs::independent(count, "first"), json!({}))
-            }
-            Self::Providers(count) => (count, programs::with_providers(count), json!({})),
-            Self::Chain(count) => (count, programs::chain(count), json!({"extends": "realistic"})),
-            Self::ChainWithoutRetryAfter(count) => {
-                (count, programs::chain(count), json!({"extends": "realistic", "switches": {"retry-after": "off"}}))
-            }
+    fn stack(self, provider: &Path, profile: &Json, calls_aws: bool) -> Result<Stack> {
+        let (count, program) = match self {
+            Self::Lifecycle(count) | Self::RateLimit(count) => (count, programs::independent(count, "first")),
+            Self::Providers(count) => (count, programs::with_providers(count)),
+            Self::Chain(count) | Self::ChainWithoutRetryAfter(count) => (count, programs::chain(count)),
         };
-        let stack = Stack::new(provider, &program, &profile, count, calls_aws)?;
+        let stack = Stack::new(provider, &program, profile, count, calls_aws)?;
         if matches!(self, Self::RateLimit(_)) {
             stack.measure("up")?;
             stack.cloud.rule(&json!({"then": {"throttle": {"rate": RATE, "burst": BURST}}}))?;
@@ -115,7 +138,8 @@ impl std::fmt::Display for Scenario {
 }
 
 /// Returns the wall time in seconds of an `up` that creates `count` independent resources, `parallel` at a time, with
-/// realistic handler durations and rate limits.
+/// realistic handler durations and rate limits. Those are 30 calls per second for each API action; the limits of
+/// individual services are not simulated.
 pub fn time_to_create(provider: &Path, count: usize, parallel: usize) -> Result<f64> {
     let program = programs::independent(count, "first");
     let mut stack = Stack::new(provider, &program, &json!({"extends": "realistic"}), count, true)?;
