@@ -37,6 +37,18 @@ async fn database_that_becomes_ready_after_a_failed_create_stays() {
     assert!(!record.state.contains_key("__pending") && cloud.requests().len() == 1);
 }
 
+/// A NAT gateway has no status, so only the state shows that its create has failed.
+#[tokio::test]
+async fn no_update_completes_the_failed_create_of_a_nat_gateway() {
+    let program = json!({"subnetId": "subnet-1"});
+    let (mut record, cloud, _) = created("ec2:NatGateway", &program, json!({}), Outcome::FailsAfterEffect).await;
+    record.refresh(&cloud).await;
+
+    let error = record.update(&props(program), &cloud).await.unwrap_err().to_string();
+    assert!(error.contains("no update completes the failed create of an AWS::EC2::NatGateway"), "{error}");
+    assert_eq!(cloud.patches(), [] as [Json; 0]);
+}
+
 #[tokio::test]
 async fn accepted_patch_completes_a_failed_create_only_if_the_status_recovers() {
     for recovers in [true, false] {

@@ -96,6 +96,16 @@ async fn a_new_entry_gets_its_value_and_the_others_keep_those_of_aws() {
 }
 
 #[tokio::test]
+async fn an_unchanged_list_keeps_the_values_of_aws_when_the_entry_around_it_changes() {
+    let (written, live) = ([("a", 1), ("b", 5)], [("a", 1), ("b", 400)]);
+    let mut deployment = WEIGHTS.deployed(&written, &live).await;
+    let (mut program, mut expected) = ((WEIGHTS.program)(&written), (WEIGHTS.live)(&live));
+    program["defaultActions"][0]["order"] = json!(2);
+    expected["DefaultActions"][0]["Order"] = json!(2);
+    assert_eq!(deployment.update(&program).await.unwrap(), expected);
+}
+
+#[tokio::test]
 async fn a_value_that_the_engine_copies_to_another_entry_is_not_sent() {
     let written = [("a", 1), ("b", 2)];
     for list in LISTS {

@@ -90,6 +90,12 @@ async fn json_formatting_is_ignored_unless_the_program_changes_it() {
 }
 
 #[tokio::test]
+async fn numbers_exchanged_between_keys_that_differ_only_in_whitespace_are_drift() {
+    let (own, live) = (r#"{"a b": 1, "ab": 2}"#, r#"{"ab": 1, "a b": 2}"#);
+    assert_drift(mixed_type(), json!({ "text": own }), json!({ "Text": live })).await;
+}
+
+#[tokio::test]
 async fn enum_case_returned_by_the_service_is_ignored() {
     for (name, cfn_name) in [("mode", "Mode"), ("either", "Either")] {
         assert_equivalent(mixed_type(), json!({ name: "enabled" }), json!({ cfn_name: "ENABLED" })).await;

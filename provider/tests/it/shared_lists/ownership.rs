@@ -171,6 +171,14 @@ async fn carried_entries_are_sent_as_read_except_for_invalid_empty_values() {
 }
 
 #[tokio::test]
+async fn an_invalid_foreign_entry_alone_causes_no_write() {
+    let mut stack = shared_role("logs").await;
+    stack.list("/Policies").push(Json::Null);
+    stack.next_run().update(&role("logs")).await.unwrap();
+    assert_eq!(stack.cloud.patches().len(), 0);
+}
+
+#[tokio::test]
 async fn an_extension_resource_shares_the_lists_of_its_type() {
     let server = Server::start(|target, _| match target {
         "getresource" => {

@@ -7,6 +7,7 @@ mod accounts;
 mod candidates;
 mod claims;
 mod commands;
+mod converted;
 mod copies;
 mod delete_table;
 mod driver;

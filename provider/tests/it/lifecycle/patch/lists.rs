@@ -4,6 +4,7 @@ use metadata::model::Type::{Integer, String as Text};
 use serde_json::json;
 
 use super::{check, check_unplanned};
+use crate::lifecycle::equivalence::patched;
 use crate::lifecycle::models::*;
 use crate::lifecycle::types;
 
@@ -30,6 +31,27 @@ fn replaced_lists_preserve_service_added_fields() {
             ] },
         ]),
     );
+}
+
+/// The codes and the paths suggest different partners. An ordinary live value would stop this update.
+#[test]
+fn read_only_and_write_only_values_do_not_stop_an_unclear_edit() {
+    let pages = resource(|model| {
+        let page =
+            object(model, [required("code", Integer), prop("path", Text), prop("made", Text), prop("hidden", Text)]);
+        model.properties = vec![prop("pages", list(page))];
+        model.read_only = paths(&["pages/*/made"]);
+        model.write_only = paths(&["pages/*/hidden"]);
+    });
+    let old = json!({ "pages": [{ "code": 403, "path": "/a" }, { "code": 404, "path": "/b" }] });
+    let new = json!({ "pages": [{ "code": 404, "path": "/a" }, { "code": 403, "path": "/b" }] });
+    let sent = json!([{ "Code": 404, "Path": "/a" }, { "Code": 403, "Path": "/b" }]);
+
+    for name in ["Made", "Hidden"] {
+        let live = json!({ "Pages": [{ "Code": 403, "Path": "/a" }, { "Code": 404, "Path": "/b", name: "x" }] });
+        let expected = json!([{ "op": "replace", "path": "/Pages", "value": sent }]);
+        assert_eq!(patched(pages, &old, &new, &live), expected, "{name}");
+    }
 }
 
 /// Modeled on `AWS::MSK::Replicator`, whose elements have no name but a create-only source.

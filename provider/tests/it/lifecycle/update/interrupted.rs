@@ -1,6 +1,6 @@
 //! State and recovery after failed or interrupted updates.
 
-use metadata::model::Type::String as Text;
+use metadata::model::Type::{Any, String as Text};
 use metadata::view::Resource;
 use provider::aws::cloud_control::{CloudError, CloudErrorKind};
 use provider::lifecycle::{DiffRequest, Failure, ReadRequest, UpdateRequest};
@@ -12,7 +12,7 @@ use super::{request, run};
 use crate::lifecycle::fake_cloud::{FakeCloud, service_error};
 use crate::lifecycle::models::*;
 use crate::lifecycle::types;
-use crate::lifecycle::values::{props, state, urn};
+use crate::lifecycle::values::{props, state, urn, val};
 use crate::support::lifecycle::{self, update};
 
 #[tokio::test]
@@ -41,6 +41,17 @@ async fn failed_update_keeps_old_state_or_returns_partial_state() {
         }
         other => panic!("{other:?}"),
     }
+}
+
+#[tokio::test]
+async fn failed_update_records_the_keys_of_a_map_but_none_inside_its_entries() {
+    let documents = resource(|model| model.properties = vec![prop("documents", map(Any))]);
+    let cloud = FakeCloud::holding(json!({}));
+    cloud.with(|script| script.update_error = Some((service_error("NotStabilized", "slow"), true)));
+
+    let result = run(documents, &cloud, json!({}), json!({ "documents": { "a": { "inner": 1 } } })).await;
+    let Err(Failure::InitFailed { properties, .. }) = result else { panic!("{result:?}") };
+    assert_eq!(properties["__pending"], val(json!({ "sent": { "documents": { "a": false } } })));
 }
 
 /// Drops the tentative record of what the failed update read back.
