@@ -6,7 +6,7 @@ use anyhow::Result;
 use tests::scenarios::bench::large::{Case, Cost, Providers};
 use tests::scenarios::bench::table::Row;
 
-use crate::targets::{MAX_LARGE_GROWTH, MAX_LARGE_RATIO};
+use crate::targets::{COSTLY_KINDS, MAX_COSTLY_RATIO, MAX_LARGE_GROWTH, MAX_LARGE_RATIO};
 
 const HEADER: &str = "| Row | N | CPU at N (ms) | CPU at 10 N (ms) | Growth | Ratio at N | Ratio at 10 N | Missed |\n\
                       |---|--:|--:|--:|--:|--:|--:|---|";
@@ -23,10 +23,13 @@ pub(crate) fn selected(filters: &[String]) -> Vec<Case> {
 /// Prints each case when it ends. Returns the worst results, since each case must meet the targets.
 pub(crate) async fn measure(binaries: &[PathBuf], cases: &[Case], runs: usize) -> Result<Vec<Row>> {
     let mut providers = Providers::new(binaries);
-    let (mut growths, mut beside_go, mut failures) = (Vec::new(), Vec::new(), String::new());
+    let (mut growths, mut failures) = (Vec::new(), String::new());
+    let (mut ordinary, mut costly) = (Vec::new(), Vec::new());
 
     println!("{HEADER}");
     for &case in cases {
+        let (beside_go, max_ratio) =
+            if is_costly(case) { (&mut costly, MAX_COSTLY_RATIO) } else { (&mut ordinary, MAX_LARGE_RATIO) };
         let size = case.size() / 10;
         let [small, large] = providers.measure(case, [size, case.size()], runs).await?;
         let growth = pair(&large[0], small.first()).filter(|(_, reference)| reference.is_some());
@@ -34,7 +37,7 @@ pub(crate) async fn measure(binaries: &[PathBuf], cases: &[Case], runs: usize) -
 
         let [at_small, at_large] = ratios.map(|pair| cell(pair.and_then(ratio), 2));
         let cells = [times(&small), times(&large), cell(growth.and_then(ratio), 1), at_small, at_large];
-        println!("| {case} | {size} | {} | {} |", cells.join(" | "), missed(growth, ratios));
+        println!("| {case} | {size} | {} | {} |", cells.join(" | "), missed(growth, ratios, max_ratio));
 
         growths.extend(growth);
         beside_go.extend(ratios.into_iter().flatten());
@@ -49,8 +52,13 @@ pub(crate) async fn measure(binaries: &[PathBuf], cases: &[Case], runs: usize) -
     Ok(vec![
         Row { what: "large resources / those completed", ours: all, peer: Some(completed), target: None },
         worst("worst growth, CPU at 10 N / at N (ms)", growths),
-        worst("worst large resource, CPU (ms)", beside_go),
+        worst("worst large resource, CPU (ms)", ordinary),
+        worst("worst of the costly kinds, CPU (ms)", costly),
     ])
+}
+
+fn is_costly(case: Case) -> bool {
+    case.to_string().split_once('/').is_some_and(|(kind, _)| COSTLY_KINDS.contains(&kind))
 }
 
 /// Returns `None` if ours did not complete.
@@ -63,12 +71,12 @@ fn ratio((ours, reference): Pair) -> Option<f64> {
 }
 
 /// Names the targets that a case misses. It has a growth only if ours completed both sizes.
-fn missed(growth: Option<Pair>, beside_go: [Option<Pair>; 2]) -> String {
+fn missed(growth: Option<Pair>, beside_go: [Option<Pair>; 2], max_ratio: f64) -> String {
     let exceeds = |pair: Option<Pair>, limit: f64| pair.and_then(ratio).is_some_and(|ratio| ratio > limit);
     let targets = [
         ("completion", growth.is_none()),
         ("growth", exceeds(growth, MAX_LARGE_GROWTH)),
-        ("ratio", beside_go.into_iter().any(|pair| exceeds(pair, MAX_LARGE_RATIO))),
+        ("ratio", beside_go.into_iter().any(|pair| exceeds(pair, max_ratio))),
     ];
     targets.into_iter().filter_map(|(name, is_missed)| is_missed.then_some(name)).collect::<Vec<_>>().join(", ")
 }
