@@ -4,6 +4,7 @@ usage: bench_doctor.py PROVIDER
 
 The states repeat the records of the Go provider that the tests of the findings use, under new names and ids. A script
 stands in for the Pulumi CLI, whose own time is not the provider's. No region is set, so `doctor` calls no AWS API.
+A figure is the median of seven runs. The limit for 10,000 resources is 12 times the CPU time of 1,000.
 """
 
 import json

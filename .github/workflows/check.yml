@@ -21,6 +21,7 @@ jobs:
       matrix:
         stage: [lint, test, slow, recordings, turns]
         # Only this repository can read the recordings. A pull request from a fork needs no secret, and runs without them.
+        # To run the stage `recordings` before the merge, a maintainer pushes the branch to this repository.
         has-recordings:
           - >-
             ${{ (vars.FACTS_REPOSITORY || !github.event.repository.fork) && github.actor != 'dependabot[bot]' &&
@@ -110,6 +111,7 @@ jobs:
         run: "cargo test --locked --package provider --no-fail-fast --lib --test it -- --skip slow::"
 
   # Not part of .ci/run, because the result depends on the day's RustSec database.
+  # It fails on a vulnerability in any Cargo.lock, unless .cargo/audit.toml ignores it with a reason.
   advisories:
     runs-on: ubuntu-24.04
     timeout-minutes: 20

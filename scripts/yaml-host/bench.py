@@ -1,4 +1,9 @@
-"""Measures our YAML host beside the reference host in the real engine, and prints a Markdown table."""
+"""Measures our YAML host beside the reference host in the real engine, and prints a Markdown table.
+
+It compares our host and provider with Pulumi's host and the Go provider, on 100 resources: the host's start, CPU time
+and peak memory, and an unchanged preview. Against a stub of the engine, 10,000 instances of a resource may cost 11
+times the CPU of 1,000. For 2,000 resources that select from 2,000 ids, the limit is 12 times that of 200.
+"""
 
 import argparse
 import json

@@ -1,4 +1,4 @@
-"""Reads the examples of a page of the manual. docs/dev/manual.md describes their format."""
+"""Reads the examples of a page of the manual. manual/README.md describes their format."""
 
 import re
 import textwrap

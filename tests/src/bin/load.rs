@@ -1,4 +1,11 @@
 //! `make bench-emulator`: measures the emulator's throughput, latency, memory and startup time.
+//!
+//! It reports them with the state in memory and on disk; `LOAD="--held 1000 --kept 10000"` makes the run smaller. It uses
+//! SQS queues, the `test` profile and 16 keep-alive connections with one call at a time on each; ListResources uses only
+//! one. Latency runs from the first byte sent to the last received. It also polls 10,000 open requests at once, in a slowed
+//! `realistic` profile.
+//!
+//! Schemas are parsed on first use. `make emulator-types` prints the time and memory that parsing and validation take.
 #![allow(clippy::print_stdout, clippy::print_stderr, reason = "printing the table is what this program is for")]
 
 use anyhow::{Context, Result};

@@ -83,6 +83,9 @@ async fn demo_lumi() -> Result<()> {
 }
 
 /// Prints each method's time beside the plain engine's, for the round with the median ratio.
+///
+/// The reference of Compile is `pulumi preview`, and that of Apply is `pulumi up --skip-preview --refresh`, with
+/// checkpoints. On a backend other than a folder, the server's lock adds three CLI commands to a call.
 fn bench_ubx(count: usize, rounds: u8) -> Result<()> {
     let results: Vec<_> = (0..rounds).map(|round| ubx_round(count, round % 2 == 0)).collect::<Result<_>>()?;
     println!("{count} resources, {rounds} rounds");

@@ -27,7 +27,7 @@ pub struct NameLimit {
     #[serde(default)]
     pub published: Vec<Published>,
     /// Lengths that the pinned schemas now declare. They are retained for parity on older schemas
-    /// (`docs/dev/checks.md`).
+    /// (`codegen/compat/README.md`).
     #[serde(default)]
     pub stated: Vec<Length>,
     /// Link to the documentation of the limit.

@@ -1,4 +1,10 @@
 //! The invariants of the lifecycle. Each function checks one for a type and its inputs.
+//!
+//! - Check is idempotent, and inputs survive the conversion to a model and back.
+//! - An unchanged resource has no diff, also after a refresh. A refresh is idempotent, also after drift.
+//! - A patch produces the desired model.
+//! - The order of an unordered list never matters.
+//! - No secret appears in plaintext.
 
 use metadata::view::{Operation, Resource};
 use provider::lifecycle::Failure;
