@@ -164,7 +164,7 @@ check-provider: $(if $(wildcard generated/report/.stamp),,generate) ## Run only 
 	$(TEST) $(QUIET) $(PROVIDER_ONLY) -- $(or $(ONLY),--skip $(SLOW))
 
 .PHONY: test
-test: pulumi generate $(GRPC_PYTHON) ## Run the tests of `check` and the main end-to-end tests [FACTS=DIR adds the tests of recordings] [ONLY=NAME] [TIMES=1]
+test: pulumi generate ## Run the tests of `check` and the main end-to-end tests [FACTS=DIR adds the tests of recordings] [ONLY=NAME] [TIMES=1]
 	@$(call require_match,--workspace -- --skip $(SLOW))
 	$(TIER) --skip $(SLOW) $(ONLY)
 ifndef ONLY

@@ -5,7 +5,6 @@ mod added_skips;
 mod aws_archives;
 mod bad_input;
 mod bad_schemas;
-mod breaking_gate;
 mod cases;
 mod cases_tags;
 mod change_report;
@@ -14,7 +13,6 @@ mod commands;
 mod common;
 mod compatibility;
 mod create_only_marks;
-mod deployments;
 mod determinism;
 mod examples;
 mod explain;
@@ -25,20 +23,26 @@ mod goldens;
 mod interruption;
 mod json_schemas;
 mod name_lock;
-mod new_types;
 mod one_change;
 mod property_types;
 #[cfg(unix)]
 mod readable_report;
-mod refresh;
 mod released_inventory;
-mod repeated;
 mod report_command;
 mod resource_facts;
 mod rules;
 mod shared_tokens;
 mod sources;
-#[cfg(unix)]
-mod stale_output;
 mod typed_modules;
 mod worked_example;
+
+/// These run the generator many times, through the steps of a schema refresh.
+mod slow {
+    mod breaking_gate;
+    mod deployments;
+    mod new_types;
+    mod refresh;
+    mod repeated;
+    #[cfg(unix)]
+    mod stale_output;
+}

@@ -41,7 +41,7 @@ pub fn stdout_of(command: &mut Command) -> Result<String> {
     Ok(String::from_utf8(output.stdout)?.trim_end().to_owned())
 }
 
-/// The interpreter with `pulumi` and `grpcio` that `make test` installs.
+/// The interpreter with `pulumi` and `grpcio` that `make test-slow` installs.
 pub fn grpc_python() -> PathBuf {
     python_of("replay")
 }

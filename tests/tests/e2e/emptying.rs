@@ -10,7 +10,6 @@ use crate::bucket_object::{BUCKET, Bucket};
 use crate::support::{Lifecycle, Provider, REGION, Recorded, assert_error};
 
 mod histories;
-mod large;
 
 const NOT_EMPTY: &str = "The bucket you tried to delete is not empty";
 
@@ -168,6 +167,8 @@ async fn repository_with_images_is_deleted_only_with_empty_on_delete() {
 }
 
 mod slow {
+    mod large;
+
     use super::*;
 
     #[tokio::test]

@@ -124,37 +124,42 @@ async fn repeated_list_request_returns_the_same_page() {
     }
 }
 
-#[tokio::test]
-async fn listing_ten_thousand_resources_uses_bounded_memory_and_survives_a_failed_page() {
-    let mut calls = 0;
-    // The identifiers alone add up to 10 MB.
-    let endpoint = Endpoint::scripted(move |_, body| {
-        calls += 1;
-        if calls == 50 {
-            return Reply::Says(400, "application/json", json!({"__type": "AccessDeniedException"}).to_string());
-        }
-        let request: Json = serde_json::from_str(body).unwrap();
-        let start: u64 = request["NextToken"].as_str().map_or(0, |token| token.parse().unwrap());
-        let end = start + request["MaxResults"].as_u64().unwrap();
-        let resources: Json = (start..end).map(|index| json!({"Identifier": format!("{index:01000}")})).collect();
-        let response = json!({"ResourceDescriptions": resources, "NextToken": (end < 10_000).then(|| end.to_string())});
-        Reply::Says(200, "application/json", response.to_string())
-    })
-    .unwrap();
-    let provider = Provider::start_with(endpoint.url(), json!({}), &[]).await;
-    let mut next = Some(ListRequest { page_size: 5000, ..request("aws-native:sqs:Queue", &json!({})) });
-    let (mut count, mut memory) = (0, Vec::new());
-    while let Some(request) = next.clone() {
-        match page(&provider, request).await {
-            Ok((ids, following)) => {
-                assert_eq!((ids.len(), ids[0].parse()), (100, Ok(count)));
-                (count, next) = (count + ids.len(), following);
-                memory.push(memory_kib(provider.0.id(), "RssAnon"));
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    async fn listing_ten_thousand_resources_uses_bounded_memory_and_survives_a_failed_page() {
+        let mut calls = 0;
+        // The identifiers alone add up to 10 MB.
+        let endpoint = Endpoint::scripted(move |_, body| {
+            calls += 1;
+            if calls == 50 {
+                return Reply::Says(400, "application/json", json!({"__type": "AccessDeniedException"}).to_string());
             }
-            Err(status) => assert_eq!((status.code(), count), (Code::PermissionDenied, 4900)),
+            let request: Json = serde_json::from_str(body).unwrap();
+            let start: u64 = request["NextToken"].as_str().map_or(0, |token| token.parse().unwrap());
+            let end = start + request["MaxResults"].as_u64().unwrap();
+            let resources: Json = (start..end).map(|index| json!({"Identifier": format!("{index:01000}")})).collect();
+            let response =
+                json!({"ResourceDescriptions": resources, "NextToken": (end < 10_000).then(|| end.to_string())});
+            Reply::Says(200, "application/json", response.to_string())
+        })
+        .unwrap();
+        let provider = Provider::start_with(endpoint.url(), json!({}), &[]).await;
+        let mut next = Some(ListRequest { page_size: 5000, ..request("aws-native:sqs:Queue", &json!({})) });
+        let (mut count, mut memory) = (0, Vec::new());
+        while let Some(request) = next.clone() {
+            match page(&provider, request).await {
+                Ok((ids, following)) => {
+                    assert_eq!((ids.len(), ids[0].parse()), (100, Ok(count)));
+                    (count, next) = (count + ids.len(), following);
+                    memory.push(memory_kib(provider.0.id(), "RssAnon"));
+                }
+                Err(status) => assert_eq!((status.code(), count), (Code::PermissionDenied, 4900)),
+            }
         }
+        assert_eq!(count, 10_000);
+        eprintln!("heap after 1,000 resources: {} KiB; after 10,000: {} KiB", memory[9], memory[99]);
+        assert!(memory[9] > 0 && memory[99] < memory[9] + 6 * 1024, "{memory:?}");
     }
-    assert_eq!(count, 10_000);
-    eprintln!("heap after 1,000 resources: {} KiB; after 10,000: {} KiB", memory[9], memory[99]);
-    assert!(memory[9] > 0 && memory[99] < memory[9] + 6 * 1024, "{memory:?}");
 }

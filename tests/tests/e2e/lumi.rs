@@ -128,13 +128,17 @@ async fn bad_types_and_settings_are_rejected() {
     }
 }
 
-#[test]
-fn python_engine_starts_the_provider_by_its_2017_name() {
-    let cloud = Cloud::start().unwrap();
-    let sandbox = Sandbox::empty(cloud.url()).unwrap();
-    let link = sandbox.home().join("lumi-resource-aws-native");
-    std::os::unix::fs::symlink(built("pulumi-resource-aws-native").unwrap(), &link).unwrap();
-    let mut python = sandbox.process(&grpc_python()).unwrap();
-    stdout_of(python.arg(repository().join("tests/python/grpc_clients.py")).arg("lumi").arg(link)).unwrap();
-    assert_eq!((cloud.accepted().unwrap().len(), cloud.all_resources().unwrap().len()), (3, 0));
+mod slow {
+    use super::*;
+
+    #[test]
+    fn python_engine_starts_the_provider_by_its_2017_name() {
+        let cloud = Cloud::start().unwrap();
+        let sandbox = Sandbox::empty(cloud.url()).unwrap();
+        let link = sandbox.home().join("lumi-resource-aws-native");
+        std::os::unix::fs::symlink(built("pulumi-resource-aws-native").unwrap(), &link).unwrap();
+        let mut python = sandbox.process(&grpc_python()).unwrap();
+        stdout_of(python.arg(repository().join("tests/python/grpc_clients.py")).arg("lumi").arg(link)).unwrap();
+        assert_eq!((cloud.accepted().unwrap().len(), cloud.all_resources().unwrap().len()), (3, 0));
+    }
 }

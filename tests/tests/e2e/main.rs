@@ -17,7 +17,6 @@ mod examples;
 mod extension_resource;
 mod functions;
 mod list;
-mod load;
 mod lookups;
 mod lumi;
 mod lumi_engine;

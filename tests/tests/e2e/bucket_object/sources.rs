@@ -224,24 +224,28 @@ async fn unknown_inputs_are_changes() {
     );
 }
 
-#[cfg(target_os = "linux")]
-#[tokio::test]
-async fn large_file_is_streamed_in_bounded_memory() {
-    use super::relay::{self, Action};
+mod slow {
+    use super::*;
 
-    const SIZE: u64 = 256 << 20;
-    let (_cloud, bucket) = Bucket::on_emulator();
-    // The emulator cannot hold this much, so the relay discards the parts and rejects their completion.
-    let sink = relay::start(&bucket, |head| match &head[0] {
-        line if line.contains("partNumber=") => Action::Respond(200, "etag: e\r\n", ""),
-        line if line.starts_with("POST") && line.contains("uploadId=") => Action::Respond(400, "", "AllPartsSent"),
-        _ => Action::Forward,
-    });
-    let (provider, object) = sink.object().await;
-    let sparse = tempfile::NamedTempFile::new().unwrap();
-    sparse.as_file().set_len(SIZE).unwrap();
-    assert_error(object.create(&at("k", file(&sparse))).await, "AllPartsSent");
-    let status = fs::read_to_string(format!("/proc/{}/status", provider.0.id())).unwrap();
-    let peak_kib: u64 = status.split("VmHWM:").nth(1).unwrap().split_whitespace().next().unwrap().parse().unwrap();
-    assert!(peak_kib * 1024 < SIZE / 2, "{peak_kib} KiB");
+    #[cfg(target_os = "linux")]
+    #[tokio::test]
+    async fn large_file_is_streamed_in_bounded_memory() {
+        use crate::bucket_object::relay::{self, Action};
+
+        const SIZE: u64 = 256 << 20;
+        let (_cloud, bucket) = Bucket::on_emulator();
+        // The emulator cannot hold this much, so the relay discards the parts and rejects their completion.
+        let sink = relay::start(&bucket, |head| match &head[0] {
+            line if line.contains("partNumber=") => Action::Respond(200, "etag: e\r\n", ""),
+            line if line.starts_with("POST") && line.contains("uploadId=") => Action::Respond(400, "", "AllPartsSent"),
+            _ => Action::Forward,
+        });
+        let (provider, object) = sink.object().await;
+        let sparse = tempfile::NamedTempFile::new().unwrap();
+        sparse.as_file().set_len(SIZE).unwrap();
+        assert_error(object.create(&at("k", file(&sparse))).await, "AllPartsSent");
+        let status = fs::read_to_string(format!("/proc/{}/status", provider.0.id())).unwrap();
+        let peak_kib: u64 = status.split("VmHWM:").nth(1).unwrap().split_whitespace().next().unwrap().parse().unwrap();
+        assert!(peak_kib * 1024 < SIZE / 2, "{peak_kib} KiB");
+    }
 }

@@ -9,6 +9,7 @@ mod hand_written_in_engine;
 mod imported_values;
 mod interop;
 mod live;
+mod load;
 #[cfg(unix)]
 mod lock;
 mod matrix;

@@ -173,86 +173,71 @@ fn forgetting_reports_lost_names() {
     assert!(!fs::read_to_string(path.join(NAMES)).unwrap().contains("size"));
 }
 
-mod slow {
-    use super::*;
-
-    #[test]
-    fn damaged_baseline_fails_every_command() {
-        let checkout = checkout();
-        let path = checkout.path();
-        let (inventory, names) =
-            (fs::read_to_string(path.join(MODULE)).unwrap(), fs::read_to_string(path.join(NAMES)).unwrap());
-        // The change that the damage would hide.
-        pin_properties(path, &json!({"Name": {"type": "string"}, "Size": {"type": "string"}}));
-        let differ =
-            "cf-schemas/inventory and cf-schemas/names.lock are inconsistent; restore both from version control";
-        let check = |what: &str, inventory: Option<&str>, names: Option<&str>, messages: &[&str]| {
-            for (file, text) in [(MODULE, inventory), (NAMES, names)] {
-                match text {
-                    Some(text) => write(&path.join(file), text.as_bytes()),
-                    None => fs::remove_file(path.join(file)).unwrap(),
-                }
+#[test]
+fn damaged_baseline_fails_every_command() {
+    let checkout = checkout();
+    let path = checkout.path();
+    let (inventory, names) =
+        (fs::read_to_string(path.join(MODULE)).unwrap(), fs::read_to_string(path.join(NAMES)).unwrap());
+    // The change that the damage would hide.
+    pin_properties(path, &json!({"Name": {"type": "string"}, "Size": {"type": "string"}}));
+    let differ = "cf-schemas/inventory and cf-schemas/names.lock are inconsistent; restore both from version control";
+    let check = |what: &str, inventory: Option<&str>, names: Option<&str>, messages: &[&str]| {
+        for (file, text) in [(MODULE, inventory), (NAMES, names)] {
+            match text {
+                Some(text) => write(&path.join(file), text.as_bytes()),
+                None => fs::remove_file(path.join(file)).unwrap(),
             }
-            let before = written(path);
-            for arguments in [
-                &["generate"][..],
-                &["generate", "--strict", "--force"],
-                &["generate", "--forget-names", "*"],
-                &["report", "--fail-on", "breaking"],
-                &["check"],
-                &["accept"],
-            ] {
-                let (code, _, error) = run(path, arguments);
-                let is_reported = messages.iter().all(|message| error.contains(message));
-                assert!(code == 1 && is_reported, "{what}: {arguments:?}: {code} {error}");
-                assert!(written(path) == before, "{what}: {arguments:?}");
-            }
-        };
-        let marked = inventory.replacen("resource\t", "<<<<<<< HEAD\nresource\t", 1);
-        check(
-            "merge marker",
-            Some(&marked),
-            Some(&names),
-            &["cf-schemas/inventory/some.tsv:", "restore it from version control"],
-        );
-        check(
-            "no file",
-            None,
-            Some(&names),
-            &[differ, "the inventory has no some.tsv, while names.lock has its names"],
-        );
-        let without_size: String = inventory.split_inclusive('\n').filter(|line| !line.contains("size")).collect();
-        let lacking = "the inventory lacks names that names.lock has: aws-native:some:Thing.size";
-        check("no line", Some(&without_size), Some(&names), &[differ, lacking]);
-        let cut = inventory.trim_end();
-        check(
-            "no end of line",
-            Some(cut),
-            Some(&names),
-            &["cf-schemas/inventory/some.tsv:", "the last line is truncated"],
-        );
-        let twice = format!("{inventory}resource\tThing\tAWS::Some::Thing\tgetThing\tname\n");
-        check("twice", Some(&twice), Some(&names), &["cf-schemas/inventory/some.tsv:", "duplicate name"]);
-        check("no lock", Some(&inventory), None, &["cf-schemas/names.lock: is missing, although names were published"]);
-        check("an empty lock", Some(&inventory), Some(""), &["cf-schemas/names.lock:0: the file is truncated"]);
-        check("a cut lock", Some(&inventory), Some(&names[..names.len() / 2]), &["error: cf-schemas/names.lock:"]);
-        let without: String = names.split_inclusive('\n').filter(|line| !line.contains("size")).collect();
-        check("no line in the lock", Some(&inventory), Some(&without), &["lines of the module some are missing: "]);
-        let renamed = names.replace("\tsize\n", "\tsighs\n");
-        check(
-            "another name in the lock",
-            Some(&inventory),
-            Some(&renamed),
-            &[differ, "names.lock lacks names that the inventory has: aws-native:some:Thing.size"],
-        );
+        }
+        let before = written(path);
+        for arguments in [
+            &["generate"][..],
+            &["generate", "--strict", "--force"],
+            &["generate", "--forget-names", "*"],
+            &["report", "--fail-on", "breaking"],
+            &["check"],
+            &["accept"],
+        ] {
+            let (code, _, error) = run(path, arguments);
+            let is_reported = messages.iter().all(|message| error.contains(message));
+            assert!(code == 1 && is_reported, "{what}: {arguments:?}: {code} {error}");
+            assert!(written(path) == before, "{what}: {arguments:?}");
+        }
+    };
+    let marked = inventory.replacen("resource\t", "<<<<<<< HEAD\nresource\t", 1);
+    check(
+        "merge marker",
+        Some(&marked),
+        Some(&names),
+        &["cf-schemas/inventory/some.tsv:", "restore it from version control"],
+    );
+    check("no file", None, Some(&names), &[differ, "the inventory has no some.tsv, while names.lock has its names"]);
+    let without_size: String = inventory.split_inclusive('\n').filter(|line| !line.contains("size")).collect();
+    let lacking = "the inventory lacks names that names.lock has: aws-native:some:Thing.size";
+    check("no line", Some(&without_size), Some(&names), &[differ, lacking]);
+    let cut = inventory.trim_end();
+    check("no end of line", Some(cut), Some(&names), &["cf-schemas/inventory/some.tsv:", "the last line is truncated"]);
+    let twice = format!("{inventory}resource\tThing\tAWS::Some::Thing\tgetThing\tname\n");
+    check("twice", Some(&twice), Some(&names), &["cf-schemas/inventory/some.tsv:", "duplicate name"]);
+    check("no lock", Some(&inventory), None, &["cf-schemas/names.lock: is missing, although names were published"]);
+    check("an empty lock", Some(&inventory), Some(""), &["cf-schemas/names.lock:0: the file is truncated"]);
+    check("a cut lock", Some(&inventory), Some(&names[..names.len() / 2]), &["error: cf-schemas/names.lock:"]);
+    let without: String = names.split_inclusive('\n').filter(|line| !line.contains("size")).collect();
+    check("no line in the lock", Some(&inventory), Some(&without), &["lines of the module some are missing: "]);
+    let renamed = names.replace("\tsize\n", "\tsighs\n");
+    check(
+        "another name in the lock",
+        Some(&inventory),
+        Some(&renamed),
+        &[differ, "names.lock lacks names that the inventory has: aws-native:some:Thing.size"],
+    );
 
-        // Restoring both files repairs the baseline; removing both resets it.
-        write(&path.join(MODULE), inventory.as_bytes());
-        write(&path.join(NAMES), names.as_bytes());
-        assert!(run(path, &["generate", "--strict"]).2.contains("aws-native:some:Thing.size: type changed"));
-        fs::remove_dir_all(path.join("cf-schemas/inventory")).unwrap();
-        fs::remove_file(path.join(NAMES)).unwrap();
-        assert_eq!(run(path, &["generate", "--strict"]).0, 0);
-        assert_eq!(run(path, &["check"]).0, 0);
-    }
+    // Restoring both files repairs the baseline; removing both resets it.
+    write(&path.join(MODULE), inventory.as_bytes());
+    write(&path.join(NAMES), names.as_bytes());
+    assert!(run(path, &["generate", "--strict"]).2.contains("aws-native:some:Thing.size: type changed"));
+    fs::remove_dir_all(path.join("cf-schemas/inventory")).unwrap();
+    fs::remove_file(path.join(NAMES)).unwrap();
+    assert_eq!(run(path, &["generate", "--strict"]).0, 0);
+    assert_eq!(run(path, &["check"]).0, 0);
 }

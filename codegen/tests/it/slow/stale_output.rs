@@ -21,7 +21,7 @@ fn generated_checkout() -> TempDir {
     let checkout = checkout();
     let root = checkout.path();
     write(&root.join("generated/Cargo.toml"), MANIFEST.as_bytes());
-    write(&root.join("generated/build.rs"), include_bytes!("../../../generated/build.rs"));
+    write(&root.join("generated/build.rs"), include_bytes!("../../../../generated/build.rs"));
     write(&root.join("generated/empty.rs"), b"");
 
     generate(root);
