@@ -35,6 +35,8 @@ CLASSES = {"M": "\u0300-\u036f", "S": "$+<=>^`|~", "P": "!-/:-@\\[-`{-~", "L": "
 
 
 def key_pattern(pattern):
+    # Java lets a pattern repeat its final anchor, which changes nothing. Python rejects that.
+    pattern = re.sub(r"(?<!\\)\$\{[1-9]\d*,\d+\}$", "$", pattern)
     return re.sub(r"\\p\{(\w+)\}", lambda match: CLASSES[match[1]], pattern)
 
 
