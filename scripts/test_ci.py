@@ -81,7 +81,8 @@ class Stages(InFolder):
             return sorted(step for step in steps if not step.startswith(("make generate", "make pulumi", "cargo")))
 
         everything = checks(status=1, FAILING="conformance check-discovery")
-        failed = [f"make check-discovery COUNT=4 SEED={0x1234567}", "make conformance", "make interop-yaml"]
+        failed = [step for step in everything if step.split()[1] in ("check-discovery", "conformance", "interop-yaml")]
+        self.assertEqual(len(failed), 3)
         self.assertEqual(checks(RESUME="1", COMMIT="89abcde"), failed)
         self.assertEqual(checks(RESUME="1"), [])
 
@@ -89,6 +90,18 @@ class Stages(InFolder):
         checks(status=1, FULL="0", TURN="sst", FAILING="check-sst")
         self.assertEqual(checks(RESUME="1"), ["make check-sst"])
         self.assertEqual(checks(), everything)
+
+    def test_later_commit_changes_the_samples_of_the_stages_but_of_no_turn(self) -> None:
+        def samples(stage: str, **variables: str) -> set[str]:
+            return {step for step in self.steps(stage, **variables) if re.search("SEED=|SAMPLE=|--seed", step)}
+
+        first = samples("turns")
+        self.assertEqual(len(first), 3)
+        self.assertEqual(samples("turns", COMMIT="89abcde"), first)
+        self.assertEqual(samples("turns", COMMIT="89abcde", FULL="0", TURN="templates,discovery"), first)
+
+        first, later = samples("test,recordings"), samples("test,recordings", COMMIT="89abcde")
+        self.assertEqual(len(first - later), 6)
 
     def test_turn_that_was_skipped_has_not_passed(self) -> None:
         self.steps("", FACTS="")
