@@ -163,36 +163,35 @@ check-provider: $(if $(wildcard generated/report/.stamp),,generate) ## Run only 
 	@$(call require_match,$(PROVIDER_ONLY) --)
 	$(TEST) $(QUIET) $(PROVIDER_ONLY) -- $(or $(ONLY),--skip $(SLOW))
 
+# This recipe and the next two continue after a failure, so that one run shows them all.
 .PHONY: test
 test: pulumi generate ## Run the tests of `check` and the main end-to-end tests [FACTS=DIR adds the tests of recordings] [ONLY=NAME] [TIMES=1]
 	@$(call require_match,--workspace -- --skip $(SLOW))
-	$(TIER) --skip $(SLOW) $(ONLY)
-ifndef ONLY
-	$(BUILD) $(TYPED) --example queue
-	$(TEST) --workspace $(TYPED) --test types
-endif
+	failed=0; $(TIER) --skip $(SLOW) $(ONLY) || failed=1; $(if $(ONLY),exit $$failed;) \
+	$(BUILD) $(TYPED) --example queue && $(TEST) --workspace $(TYPED) --test types || failed=1; \
+	exit $$failed
 	@test -n "$(FACTS)" || echo "skipped: the tests against recordings of the Go provider need FACTS=DIR, see docs/dev/testing.md"
 
 .PHONY: test-slow
 test-slow: pulumi generate $(GRPC_PYTHON) $(SAM_PYTHON) $(SDK_PYTHON) ## Run the other tests: sweeps, most with the Pulumi engine, and those of scripts [FACTS=DIR] [ONLY=NAME] [TEST_ENGINE=cli] [TIMES=1]
 	@scripts/tools.sh gen-sdk pulumi-session
 	@$(call require_match,--workspace --)
-	$(SESSION) $(TIER) $(or $(ONLY),$(SLOW))
-ifndef ONLY
-	$(TARGET)/replay/bin/python -B -m unittest discover --quiet -s scripts/compat
-	PYTHONPATH=scripts python3 -B -m unittest --quiet test_ci test_release
-endif
+	failed=0; $(SESSION) $(TIER) $(or $(ONLY),$(SLOW)) || failed=1; $(if $(ONLY),exit $$failed;) \
+	$(TARGET)/replay/bin/python -B -m unittest discover --quiet -s scripts/compat || failed=1; \
+	PYTHONPATH=scripts python3 -B -m unittest --quiet test_ci test_release || failed=1; \
+	exit $$failed
 
 .PHONY: lint
 lint: generate ## Check formatting and run the linters
-	scripts/lint.sh
-	$(CARGO) fmt --all --check
-	$(WRAPPER) $(CARGO) clippy --workspace --all-targets -- -D warnings
-	$(CARGO) clippy --workspace $(TYPED) --test types --example queue -- -D warnings
+	failed=0; scripts/lint.sh || failed=1; \
+	$(CARGO) fmt --all --check || failed=1; \
+	$(WRAPPER) $(CARGO) clippy --workspace --all-targets --keep-going -- -D warnings || failed=1; \
+	$(CARGO) clippy --workspace $(TYPED) --test types --example queue -- -D warnings || failed=1; \
 	RUSTDOC="$(CURDIR)/tools/public-api/rustdoc.sh" RUSTDOCFLAGS="$(DOC_LINKS)" \
-		$(WRAPPER) $(CARGO) doc $(QUIET) --workspace --no-deps --document-private-items --keep-going --features generated/typed
-	$(CARGO) fmt --manifest-path tools/public-api/Cargo.toml --check
-	$(CARGO) clippy $(API_TOOL) --all-targets -- -D warnings
+		$(WRAPPER) $(CARGO) doc $(QUIET) --workspace --no-deps --document-private-items --keep-going --features generated/typed || failed=1; \
+	$(CARGO) fmt --manifest-path tools/public-api/Cargo.toml --check || failed=1; \
+	$(CARGO) clippy $(API_TOOL) --all-targets -- -D warnings || failed=1; \
+	exit $$failed
 
 .PHONY: generate release-generate provider-generate
 generate: ## Regenerate the package [SCHEMAS=latest|VERSION] [SOURCE=aws|PATH] [ADD=PATH] [REGIONS=a,b] [STRICT=1]

@@ -12,11 +12,16 @@ venv=${CARGO_TARGET_DIR:-target}/lint
 [ -x "$venv/bin/pip" ] || python3 -m venv "$venv"
 "$venv/bin/pip" install --quiet --disable-pip-version-check --no-compile --requirement scripts/lint.txt
 
+# Every linter runs, so that one run shows all findings.
+failed=0
+set +e
+trap 'failed=1' ERR
+
 files '*.sh' .ci/run .ci/turns | xargs shellcheck
 files '*.c' | xargs cc -fsyntax-only -Wall -Wextra -Werror
 files '*.py' | xargs "$venv/bin/ruff" check --no-cache
 files '*.py' | xargs "$venv/bin/ruff" format --no-cache --check ||
-  { echo "lint: run \`$venv/bin/ruff format\` on the files above" >&2; exit 1; }
+  { echo "lint: run \`$venv/bin/ruff format\` on the files above" >&2; failed=1; }
 
 mypy() { xargs "$venv/bin/mypy" --strict --config-file scripts/mypy.ini --cache-dir "$venv/cache"; }
 files '*.py' ':!tests/' ':!tools/extras/' | mypy
@@ -25,7 +30,8 @@ files 'tools/extras/*.py' | mypy
 scripts/reference.sh types
 
 unformatted=$(files '*.go' | xargs "$(go env GOROOT)/bin/gofmt" -l)
-[ -z "$unformatted" ] || { echo "lint: run \`gofmt -w ${unformatted//$'\n'/ }\`" >&2; exit 1; }
+[ -z "$unformatted" ] || { echo "lint: run \`gofmt -w ${unformatted//$'\n'/ }\`" >&2; failed=1; }
 scripts/go.sh run github.com/rhysd/actionlint/cmd/actionlint@v1.7.12 .github/workflows/*.yml examples/ci/deploy.yml
 # gen-java needs a second version of Pulumi, so the turn `java` of .ci/run, which compiles that anyway, vets it.
 for tool in check-clients gen-sdk pulumi-cli; do scripts/go.sh -C "tools/$tool" vet ./...; done
+exit "$failed"

@@ -176,7 +176,7 @@ class Advisories(unittest.TestCase):
 
 
 class Make(InFolder):
-    def make(self, *arguments: str, **variables: str) -> str:
+    def make(self, *arguments: str, status: int = 0, **variables: str) -> str:
         prerequisites = [f"--assume-old={target}" for target in (*GENERATORS, "pulumi")]
         return self.execute(
             "make",
@@ -186,7 +186,7 @@ class Make(InFolder):
             "CARGO=true",
             *prerequisites,
             *arguments,
-            status=0,
+            status=status,
             **variables,
         )
 
@@ -201,6 +201,26 @@ class Make(InFolder):
                 self.make(target)
                 self.assertEqual((self.work / "bin" / program).read_text(), "new")
                 self.assertEqual(running.read(), "old")
+
+    def test_failed_command_fails_its_target_and_hides_no_other(self) -> None:
+        stand_in = '#!/bin/sh\necho "${0##*/} $*" >>calls\n[ "$(wc -l <calls)" != "$FAILING" ]\n'
+        for program in ("path/cargo", "path/python3", "target/replay/bin/python", "scripts/lint.sh"):
+            self.write(program, stand_in)
+        self.write("scripts/tools.sh", "#!/bin/sh\n")
+        installed = [f"--assume-old=target/{name}/installed.txt" for name in ("replay", "sam", "published-sdk")]
+
+        def calls(target: str, failing: int) -> list[str]:
+            log = self.write("calls", "")
+            self.make(target, "CARGO=cargo", *installed, status=2 if failing else 0, FAILING=str(failing))
+            return log.read_text().splitlines()
+
+        for target, count in [("lint", 7), ("test", 3), ("test-slow", 3)]:
+            everything = calls(target, failing=0)
+            self.assertEqual(len(everything), count)
+            for number, call in enumerate(everything, start=1):
+                # The last test needs the example that is built before it.
+                expected = everything[:number] if call.startswith("cargo build") else everything
+                self.assertEqual(calls(target, failing=number), expected, call)
 
     def test_only_the_command_line_selects_platforms(self) -> None:
         self.write("scripts/check-platforms.sh", '#!/bin/sh\necho "$1"\n')
