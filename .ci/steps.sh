@@ -6,6 +6,7 @@ work=$(mktemp -d)
 touch "$work"/{times,skipped,failed,background-tools,background-builds,background-sdk,background-provider}
 # The steps of this job that have failed or were skipped.
 unpassed=0
+interrupted=0
 # The variables that a command needs to behave as it does in this run.
 exported=()
 
@@ -32,15 +33,19 @@ finish() {
         git grep -A3 '^ *#\[ignore = "needs FACTS' -- '*.rs' | sed -n 's/^\(.*\.rs\)-.*fn \([a-z0-9_]*\)().*/  test \2 in \1/p'
     fi
     if [ -s "$work/failed" ]; then
-        [ "$status" = 0 ] || printf '\nThe run ended early, because the remaining steps need a build that failed.\n'
+        [ "$status" = 0 ] || [ "$interrupted" = 1 ] ||
+            printf '\nThe run ended early, because the remaining steps need a build that failed.\n'
         printf '\nFailed steps. To repeat one, run the first line and then its command:\n  export %s\n%s\n' \
             "$(quoted "${exported[@]}")" "$(<"$work/failed")"
         status=1
     fi
+    [ "$interrupted" = 0 ] || printf '\nThe run was interrupted, so some steps did not run.\n'
     rm -r "$work"
     exit "$status"
 }
 trap finish EXIT
+trap 'interrupted=1; exit 130' INT
+trap 'interrupted=1; exit 143' TERM
 
 # Runs a command that later steps need, and records its wall and CPU seconds. A failure ends the run.
 build_step() {
@@ -48,7 +53,9 @@ build_step() {
     echo "==> $*"
     # The subshell keeps a background job that ends meanwhile out of the CPU time.
     (time "$@" 2>&3) 3>&2 2>"$report" || status=$?
-    read -r wall user system <"$report"
+    # If a signal ended the command, bash says so before the times.
+    sed '$d' "$report" >&2
+    read -r wall user system < <(tail -n 1 "$report")
     printf '%7d  %7d  %s\n' "$wall" $((user + system)) "$*$([ "$status" = 0 ] || echo '  FAILED')" >>"$work/times"
     [ "$status" != 0 ] || return 0
     echo "failed: $*" >&2

@@ -69,6 +69,44 @@ class Stages(InFolder):
         self.assertNotIn("==> make test", output)
         self.assertRegex(output, r"(?s)ended early.*\n  make check-api\n  cargo build --quiet --workspace --bins\n")
 
+    def test_step_that_a_signal_ends_is_reported_and_its_job_continues(self) -> None:
+        self.write("target/debug/matrix", "#!/bin/sh\nkill -KILL $$\n")
+        output = self.output("test,recordings", status=1)
+        self.assertIn("==> make replay", output)
+        self.assertRegex(output, r"(?s)Failed steps.*\n  target/debug/matrix --percent")
+
+    def test_interrupted_run_says_so(self) -> None:
+        self.write("path/make", '#!/bin/sh\n[ "$1" != lint ] || kill -TERM "$RUN"\n')
+        output = self.execute("sh", "-c", "RUN=$$ exec .ci/run", status=143, STAGE="lint", FACTS="facts")
+        self.assertIn("The run was interrupted", output)
+        self.assertNotIn("==> make check-api", output)
+
+    def test_options_of_make_in_the_environment_narrow_no_check(self) -> None:
+        self.write("path/make", '#!/bin/sh\n[ -z "$ONLY$UPDATE" ]\n')
+        self.assertIn("make test", self.steps("", ONLY="s3", UPDATE="1"))
+
+    def test_turn_without_commands_fails(self) -> None:
+        self.write(".ci/turns.tsv", "ruby\ttools/ruby\n")
+        self.assertIn("the turn ruby has no commands", self.output("turns", status=1))
+        self.assertFalse((self.work / "target/turns/ruby").exists())
+
+    def test_pass_counts_only_for_the_files_and_commands_that_were_tested(self) -> None:
+        def passes(**variables: str) -> bool:
+            return "The turn sst passed" in self.output("turns", FULL="0", TURN="sst", **variables)
+
+        git = ["git", "-c", "user.name=test", "-c", "user.email=test@example.com"]
+        (self.work / "path/git").unlink()
+        self.write("scripts/check-sst.sh", "broken")
+        for command in (["init"], ["add", ".ci", "scripts"], ["commit", "--message=first"]):
+            self.execute(*git, *command)
+
+        self.write("scripts/check-sst.sh", "repaired")
+        self.assertEqual([passes(), passes(RESUME="1")], [False, True])
+        self.write("scripts/check-sst.sh", "broken")
+        self.assertEqual([passes(RESUME="1"), passes(RESUME="1")], [False, True])
+        self.write(".ci/run", (self.work / ".ci/run").read_text().replace("check-sst", "check-sst COUNT=2"))
+        self.assertFalse(passes(RESUME="1"))
+
     def test_no_turn_runs_by_default(self) -> None:
         self.assertEqual(self.steps("turns", FULL="0"), [])
         turns = set(self.steps("turns")) - set(self.steps("", FULL="0"))
@@ -116,4 +154,5 @@ class Stages(InFolder):
         for selection in ({"TURN": "go"}, {"FULL": "1"}):
             self.assertIn("add `turns` to STAGE", self.execute(".ci/run", status=2, STAGE="test", **selection))
         self.assertIn("needs FACTS", self.execute(".ci/run", status=1, STAGE="recordings", FACTS=""))
+        self.assertIn("typo/reference is not a directory", self.execute(".ci/run", status=1, FACTS="typo"))
         self.assertNotIn("make replay", self.steps("", FACTS=""))

@@ -222,6 +222,12 @@ class Make(InFolder):
                 expected = everything[:number] if call.startswith("cargo build") else everything
                 self.assertEqual(calls(target, failing=number), expected, call)
 
+    def test_check_release_rejects_an_option_that_it_does_not_have(self) -> None:
+        self.write(".ci/run", '#!/bin/sh\necho "$FULL $RESUME"\n')
+        self.assertEqual(self.make("check-release", "FACTS=facts", "RESUME=1"), "1 1\n")
+        for name in ("RESUM", "ONLY", "TURN"):
+            self.assertIn(f"has no option {name};", self.make("check-release", "FACTS=facts", f"{name}=1", status=2))
+
     def test_only_the_command_line_selects_platforms(self) -> None:
         self.write("scripts/check-platforms.sh", '#!/bin/sh\necho "$1"\n')
         self.assertEqual(self.make("check-platforms", "TARGET=windows,macos"), "windows,macos\n")

@@ -66,7 +66,7 @@ jobs:
           cd "$RUNNER_TEMP"
           {
             echo "**The recordings were not available. Run the skipped checks before merging.**"
-            [ "$OUTCOME" = success ] || echo "Another check failed, so the list lacks the steps after it."
+            [ "$OUTCOME" = success ] || echo "Another step failed. If it was a build, the list lacks the steps after it."
             printf '\n~~~\n%s\n~~~\n\n' "$(sed -n '/^Skipped, because FACTS/,$p' test.log | head -c 4000)"
             cat changes.md
           } > body.md

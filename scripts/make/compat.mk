@@ -2,9 +2,14 @@
 
 ##@ Compatibility checks
 
+# A mistyped RESUME would erase the record of the turns that have passed.
+STRAY_OPTIONS = $(filter-out FACTS RESUME TEST_ENGINE CARGO CARGO_TARGET_DIR,$(foreach name,$(.VARIABLES),$(if $(filter command,$(origin $(name))),$(name))))
+
 .PHONY: check-release
 check-release: ## Run every turn of CI, as a release requires: FACTS=DIR [RESUME=1 omits those that have passed]
 	@$(REQUIRE_FACTS)
+	@test -z "$(STRAY_OPTIONS)" || \
+		{ echo "$@: it has no option $(STRAY_OPTIONS); use RESUME=1 to continue, or \`STAGE=turns TURN=NAME .ci/run\` for one turn" >&2; exit 1; }
 	@env -u MAKEFLAGS -u MAKELEVEL STAGE=turns FULL=1 .ci/run
 
 .PHONY: check-changes
