@@ -4,7 +4,7 @@ use value::{Map, Urn};
 
 use crate::diagnostics::commands::Pulumi;
 use crate::model::resource_type::ResourceType;
-use crate::state::shared_lists::{Finding, Foreign, ListUpdate};
+use crate::state::shared_lists::{Finding, Foreign};
 use crate::state::stored::{StoredState, Write};
 
 /// A service may register hundreds of targets. Only information is shortened, because a warning asks for a step on each.
@@ -70,7 +70,7 @@ pub(in crate::lifecycle) fn removed(
 ) -> Vec<String> {
     let Some(olds) = state.inputs() else { return Vec::new() };
     let ownership = state.ownership();
-    let update = ListUpdate { olds, news, live: state.outputs() };
+    let write = Write { old: olds, new: news, live: state.outputs() };
 
     let [up, restore] = ["up", "up --refresh"].map(|command| Pulumi::for_step(urn).plain(command));
     let is_exclusive = resource_type.tags.has_exclusive_lists(resource_type.cfn_type());
@@ -90,14 +90,14 @@ pub(in crate::lifecycle) fn removed(
         }
     };
 
-    let mut warnings = messages(&ownership.unverified(resource_type, update), |list, entries| {
+    let mut warnings = messages(&ownership.unverified(resource_type, write), |list, entries| {
         format!(
             "this update removes items of {list} that the program does not list: {entries}.\n  \
              A refresh or an import may have recorded them for this resource although they belong to another.\n  \
              next step: if another resource manages such an item, {prevention}{remedy}."
         )
     });
-    warnings.extend(messages(&ownership.replaced_defaults(resource_type, update), |list, entries| {
+    warnings.extend(messages(&ownership.replaced_defaults(resource_type, write), |list, entries| {
         format!(
             "setting {list} removes the default items that AWS created: {entries}.\n  \
              next step: to keep one, list it in the program too.\n  \
@@ -114,8 +114,7 @@ pub(in crate::lifecycle) fn unidentified(
     write: Write<'_>,
     urn: &Urn,
 ) -> Vec<String> {
-    let update = ListUpdate { olds: write.old, news: write.new, live: write.live };
-    let findings = state.ownership().unidentified(resource_type, update);
+    let findings = state.ownership().unidentified(resource_type, write);
     messages(&findings, |list, entries| {
         format!(
             "items that you removed from {list} in the program may still be in AWS: {entries}.\n  \

@@ -15,12 +15,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use value::{Map, Value};
 
 use super::secrets::{secret_if, wrap};
+use super::stored::Write;
 use crate::model::place::{items, unsecret_mut};
 use crate::model::resource_type::ResourceType;
 use crate::model::shared_lists::{self, Key, SharedList};
 use pairing::{Digests, Pairing};
 
-pub(crate) use report::{Finding, Foreign, ListUpdate, Reads};
+pub(crate) use report::{Finding, Foreign, Reads};
 
 /// The notes on each shared list of a resource, by path.
 #[derive(Clone, Default)]
@@ -169,11 +170,11 @@ impl Ownership {
 
     /// Decides which entries a patch from `olds` to `news` carries along. Returns `None` if a side is not a list.
     pub(crate) fn split(&self, list: &'static SharedList, olds: &Map, news: &Map, live: &Map) -> Option<Split> {
-        self.split_compared(&self.compare(list, olds, live)?, ListUpdate { olds, news, live })
+        self.split_compared(&self.compare(list, olds, live)?, Write { old: olds, new: news, live })
     }
 
     /// The same for a caller that has already compared the old inputs with the read.
-    fn split_compared(&self, old: &Compared<'_>, ListUpdate { olds, news, live }: ListUpdate<'_>) -> Option<Split> {
+    fn split_compared(&self, old: &Compared<'_>, Write { old: olds, new: news, live }: Write<'_>) -> Option<Split> {
         let list = old.list;
         let new = self.compare(list, news, live)?;
         // A loose match proves nothing for a new entry, which no write has added yet.

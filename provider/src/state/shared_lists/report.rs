@@ -10,6 +10,7 @@ use value::{Map, Value};
 use super::{Compared, Ownership, is_first_set};
 use crate::model::resource_type::ResourceType;
 use crate::model::shared_lists::{self, Key, SharedList};
+use crate::state::stored::Write;
 
 /// Some entries of one list, described without secrets.
 pub(crate) struct Finding {
@@ -32,14 +33,6 @@ pub(crate) enum Foreign {
 #[derive(Clone, Copy)]
 pub(crate) struct Reads<'a> {
     pub(crate) earlier: &'a Map,
-    pub(crate) live: &'a Map,
-}
-
-/// The inputs before and after an update, and the read that it starts from.
-#[derive(Clone, Copy)]
-pub(crate) struct ListUpdate<'a> {
-    pub(crate) olds: &'a Map,
-    pub(crate) news: &'a Map,
     pub(crate) live: &'a Map,
 }
 
@@ -107,45 +100,45 @@ impl Ownership {
     }
 
     /// The entries that an update removes although they may have come from a refresh and not from the program.
-    pub(crate) fn unverified(&self, resource_type: ResourceType, update: ListUpdate<'_>) -> Vec<Finding> {
+    pub(crate) fn unverified(&self, resource_type: ResourceType, write: Write<'_>) -> Vec<Finding> {
         let mut findings = Vec::new();
-        for old in self.compare_if(resource_type, update.olds, update.live, |list| !self.is_verified(list)) {
-            let Some(new) = self.compare(old.list, update.news, update.live) else { continue };
+        for old in self.compare_if(resource_type, write.old, write.live, |list| !self.is_verified(list)) {
+            let Some(new) = self.compare(old.list, write.new, write.live) else { continue };
 
             // Dropping an entry removes nothing if AWS lacks it, or if the new inputs match it under another key.
             let still_listed = new.pairing.certain();
-            let mut removed = old.dropped(update.news);
+            let mut removed = old.dropped(write.new);
             removed.retain(|&at| old.pairing.partners[at].is_some_and(|live_at| !still_listed.contains(&live_at)));
-            findings.extend(Finding::of(old.list, update.olds, &removed));
+            findings.extend(Finding::of(old.list, write.old, &removed));
         }
         findings
     }
 
     /// AWS's own entries that an update removes by first setting their list. A separate resource can look the same.
-    pub(crate) fn replaced_defaults(&self, resource_type: ResourceType, update: ListUpdate<'_>) -> Vec<Finding> {
+    pub(crate) fn replaced_defaults(&self, resource_type: ResourceType, write: Write<'_>) -> Vec<Finding> {
         let mut findings = Vec::new();
-        let is_new = |list: &SharedList| is_first_set(list, update.olds, update.news);
-        for new in self.compare_if(resource_type, update.news, update.live, is_new) {
+        let is_new = |list: &SharedList| is_first_set(list, write.old, write.new);
+        for new in self.compare_if(resource_type, write.new, write.live, is_new) {
             let mut defaults = new.pairing.foreign();
             defaults.retain(|&at| new.list.is_default(&new.live[at]));
-            findings.extend(Finding::of(new.list, update.live, &defaults));
+            findings.extend(Finding::of(new.list, write.live, &defaults));
         }
         findings
     }
 
     /// The entries that the program dropped but that may stay in AWS, because they match no single live entry.
-    pub(crate) fn unidentified(&self, resource_type: ResourceType, update: ListUpdate<'_>) -> Vec<Finding> {
+    pub(crate) fn unidentified(&self, resource_type: ResourceType, write: Write<'_>) -> Vec<Finding> {
         let mut findings = Vec::new();
-        for old in self.compare_all(resource_type, update.olds, update.live) {
-            let Some(split) = self.split_compared(&old, update) else { continue };
+        for old in self.compare_all(resource_type, write.old, write.live) {
+            let Some(split) = self.split_compared(&old, write) else { continue };
             // A dropped entry can stay only as one of the live entries that the patch carries along.
             if split.carried.is_empty() {
                 continue;
             }
 
-            let mut unidentified = old.dropped(update.news);
+            let mut unidentified = old.dropped(write.new);
             unidentified.retain(|&at| old.pairing.partners[at].is_none() || old.pairing.ambiguous.contains(&at));
-            findings.extend(Finding::of(old.list, update.olds, &unidentified));
+            findings.extend(Finding::of(old.list, write.old, &unidentified));
         }
         findings
     }

@@ -15,7 +15,7 @@
 use value::{Map, Value};
 
 use super::pairing::{Digests, Pairing};
-use super::{Compared, ListUpdate, Ownership, Split, is_first_set};
+use super::{Compared, Ownership, Split, is_first_set};
 use crate::model::resource_type::ResourceType;
 use crate::model::shared_lists::{self, Key, SharedList};
 use crate::state::stored::Write;
@@ -40,12 +40,11 @@ impl Ownership {
 
     /// The record after a successful update.
     pub(crate) fn updated(&self, resource_type: ResourceType, write: Write<'_>, after: &Map) -> Self {
-        let update = ListUpdate { olds: write.old, news: write.new, live: write.live };
         let olds = self.compare_all(resource_type, write.old, write.live);
         let mut record = self.with_proven_matches(&olds, write.new, after);
         for list in shared_lists::of(resource_type.cfn_type()) {
             let old = olds.iter().find(|old| old.list.path == list.path);
-            let split = old.and_then(|old| self.split_compared(old, update));
+            let split = old.and_then(|old| self.split_compared(old, write));
             let (Some(old), Some(split), Some(new)) = (old, split, record.compare(list, write.new, after)) else {
                 record.0.remove(list.path);
                 continue;
