@@ -304,3 +304,20 @@ impl Site<'_> {
         Site { versions, drifted, steps, cfn_steps, path, is_secret, is_outer_list_changed, is_extended }
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use value::{Map, Value};
+
+    use super::may_contain_entries;
+
+    #[test]
+    fn secret_marks_hide_no_inner_list() {
+        let object = |member| Value::Object(Map::from([("a".to_owned(), member)]));
+        let list = || Value::Array(Vec::new());
+        for item in [Value::secret(list()), Value::secret(object(list())), object(Value::secret(list()))] {
+            assert!(may_contain_entries(&item), "{item:?}");
+        }
+        assert!(!may_contain_entries(&object(Value::secret(Value::Null))));
+    }
+}

@@ -165,6 +165,28 @@ fn transforms_share_a_budget_and_exhaustion_is_reported_once() {
     assert!(few.warnings.iter().all(|warning| !warning.contains("too large")), "{:?}", few.warnings);
 }
 
+#[tokio::test]
+async fn refresh_reports_an_exhausted_budget_once() {
+    for (count, expected) in [(10, 0), (10_000, 1)] {
+        let rules =
+            |name: &str, letter: &str| Vec::from_iter((0..count).map(|n| json!({name: format!("{letter}{n}")})));
+        let inputs = json!({ "rules": rules("protocol", "A") });
+        let request = ReadRequest {
+            id: "id-1".to_owned(),
+            urn: urn("thing"),
+            properties: Some(state(json!({ "rules": rules("protocol", "a") }), inputs.clone())),
+            inputs: Some(props(inputs)),
+            timeout: None,
+        };
+        let cloud = FakeCloud::holding(json!({ "Rules": rules("Protocol", "c") }));
+        let found = lifecycle::read(cluster(), request, &cloud).await.unwrap().unwrap();
+
+        assert_eq!(found.inputs, props(json!({ "rules": rules("protocol", "c") })));
+        let warnings = cloud.with(|script| std::mem::take(&mut script.warnings));
+        assert_eq!(warnings.iter().filter(|warning| warning.contains("too large to evaluate")).count(), expected);
+    }
+}
+
 #[test]
 fn transform_never_hides_a_program_edit() {
     // Two aliases of one function.
