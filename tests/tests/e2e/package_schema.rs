@@ -7,6 +7,23 @@ use tests::harness::binaries::{built, repository, tools};
 use tests::harness::cloud::Cloud;
 use tests::harness::sandbox::{Sandbox, shared_environment};
 
+#[test]
+fn the_cli_binds_every_resource_type_and_function() {
+    let folder = tempfile::tempdir().unwrap();
+    let schema = folder.path().join("schema.json");
+    let export = Command::new(built("pulumi-gen-aws-native").unwrap()).args(["export", "schema"]).output().unwrap();
+    assert!(export.status.success(), "{}", String::from_utf8_lossy(&export.stderr));
+    std::fs::write(&schema, &export.stdout).unwrap();
+    let check = Command::new(tools().unwrap().join("pulumi"))
+        .args(["schema", "check", "--allow-dangling-references"])
+        .arg(&schema)
+        .env("PULUMI_HOME", folder.path())
+        .envs(shared_environment())
+        .output()
+        .unwrap();
+    assert!(check.status.success(), "{}", String::from_utf8_lossy(&check.stderr));
+}
+
 mod slow {
     use super::*;
 
@@ -71,22 +88,5 @@ mod slow {
         for region in [&schema["provider"]["properties"]["region"], &schema["config"]["variables"]["region"]] {
             assert_eq!(region["$ref"], "#/types/aws-native:index:region");
         }
-    }
-
-    #[test]
-    fn the_cli_binds_every_resource_type_and_function() {
-        let folder = tempfile::tempdir().unwrap();
-        let schema = folder.path().join("schema.json");
-        let export = Command::new(built("pulumi-gen-aws-native").unwrap()).args(["export", "schema"]).output().unwrap();
-        assert!(export.status.success(), "{}", String::from_utf8_lossy(&export.stderr));
-        std::fs::write(&schema, &export.stdout).unwrap();
-        let check = Command::new(tools().unwrap().join("pulumi"))
-            .args(["schema", "check", "--allow-dangling-references"])
-            .arg(&schema)
-            .env("PULUMI_HOME", folder.path())
-            .envs(shared_environment())
-            .output()
-            .unwrap();
-        assert!(check.status.success(), "{}", String::from_utf8_lossy(&check.stderr));
     }
 }
