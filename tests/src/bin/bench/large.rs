@@ -2,11 +2,11 @@
 
 use std::path::PathBuf;
 
+use ::tests::scenarios::bench::large::{Case, Cost, Providers};
+use ::tests::scenarios::bench::table::Row;
 use anyhow::Result;
-use tests::scenarios::bench::large::{Case, Cost, Providers};
-use tests::scenarios::bench::table::Row;
 
-use crate::targets::{COSTLY_KINDS, MAX_COSTLY_RATIO, MAX_LARGE_GROWTH, MAX_LARGE_RATIO};
+use crate::targets::{COSTLY_KINDS, MAX_COSTLY_RATIO, MAX_LARGE_GROWTH, MAX_LARGE_RATIO, NEWER_THAN_GO};
 
 const HEADER: &str = "| Row | N | CPU at N (ms) | CPU at 10 N (ms) | Growth | Ratio at N | Ratio at 10 N | Missed |\n\
                       |---|--:|--:|--:|--:|--:|--:|---|";
@@ -25,11 +25,15 @@ pub(crate) async fn measure(binaries: &[PathBuf], cases: &[Case], runs: usize) -
     let mut providers = Providers::new(binaries);
     let (mut growths, mut failures) = (Vec::new(), String::new());
     let (mut ordinary, mut costly) = (Vec::new(), Vec::new());
+    let (has_peer, mut compared) = (binaries.len() > 1, 0_u32);
 
     println!("{HEADER}");
     for &case in cases {
-        let (beside_go, max_ratio) =
-            if is_costly(case) { (&mut costly, MAX_COSTLY_RATIO) } else { (&mut ordinary, MAX_LARGE_RATIO) };
+        let (beside_go, max_ratio) = if COSTLY_KINDS.contains(&kind(case).as_str()) {
+            (&mut costly, MAX_COSTLY_RATIO)
+        } else {
+            (&mut ordinary, MAX_LARGE_RATIO)
+        };
         let size = case.size() / 10;
         let [small, large] = providers.measure(case, [size, case.size()], runs).await?;
         let growth = pair(&large[0], small.first()).filter(|(_, reference)| reference.is_some());
@@ -37,8 +41,10 @@ pub(crate) async fn measure(binaries: &[PathBuf], cases: &[Case], runs: usize) -
 
         let [at_small, at_large] = ratios.map(|pair| cell(pair.and_then(ratio), 2));
         let cells = [times(&small), times(&large), cell(growth.and_then(ratio), 1), at_small, at_large];
-        println!("| {case} | {size} | {} | {} |", cells.join(" | "), missed(growth, ratios, max_ratio));
+        let lacks_ratio = has_peer && lacks_ratio(&kind(case), ratios);
+        println!("| {case} | {size} | {} | {} |", cells.join(" | "), missed(growth, ratios, max_ratio, lacks_ratio));
 
+        compared += u32::from(!lacks_ratio);
         growths.extend(growth);
         beside_go.extend(ratios.into_iter().flatten());
         for (side, (small, large)) in ["Ours", "Go"].into_iter().zip(small.iter().zip(&large)) {
@@ -51,14 +57,25 @@ pub(crate) async fn measure(binaries: &[PathBuf], cases: &[Case], runs: usize) -
     let (all, completed) = (cases.len() as f64, growths.len() as f64);
     Ok(vec![
         Row { what: "large resources / those completed", ours: all, peer: Some(completed), target: None },
+        Row {
+            what: "large resources / those compared",
+            ours: all,
+            peer: has_peer.then_some(compared.into()),
+            target: None,
+        },
         worst("worst growth, CPU at 10 N / at N (ms)", growths),
         worst("worst large resource, CPU (ms)", ordinary),
         worst("worst of the costly kinds, CPU (ms)", costly),
     ])
 }
 
-fn is_costly(case: Case) -> bool {
-    case.to_string().split_once('/').is_some_and(|(kind, _)| COSTLY_KINDS.contains(&kind))
+fn kind(case: Case) -> String {
+    case.to_string().chars().take_while(|character| *character != '/').collect()
+}
+
+/// A case that the Go provider does not complete would otherwise meet every limit on the ratio.
+fn lacks_ratio(kind: &str, beside_go: [Option<Pair>; 2]) -> bool {
+    kind != NEWER_THAN_GO && beside_go.into_iter().any(|pair| pair.and_then(ratio).is_none())
 }
 
 /// Returns `None` if ours did not complete.
@@ -71,10 +88,11 @@ fn ratio((ours, reference): Pair) -> Option<f64> {
 }
 
 /// Names the targets that a case misses. It has a growth only if ours completed both sizes.
-fn missed(growth: Option<Pair>, beside_go: [Option<Pair>; 2], max_ratio: f64) -> String {
+fn missed(growth: Option<Pair>, beside_go: [Option<Pair>; 2], max_ratio: f64, lacks_ratio: bool) -> String {
     let exceeds = |pair: Option<Pair>, limit: f64| pair.and_then(ratio).is_some_and(|ratio| ratio > limit);
     let targets = [
         ("completion", growth.is_none()),
+        ("comparison", lacks_ratio),
         ("growth", exceeds(growth, MAX_LARGE_GROWTH)),
         ("ratio", beside_go.into_iter().any(|pair| exceeds(pair, max_ratio))),
     ];
@@ -96,4 +114,18 @@ fn times(costs: &[Cost]) -> String {
 
 fn cell(value: Option<f64>, decimals: usize) -> String {
     value.map_or_else(|| "–".to_owned(), |value| format!("{value:.decimals$}"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{NEWER_THAN_GO, kind, lacks_ratio, selected};
+
+    #[test]
+    fn only_the_newer_kind_may_lack_a_ratio() {
+        let (compared, alone) = (Some((1.0, Some(2.0))), Some((1.0, None)));
+        assert!(!lacks_ratio("dashboard", [compared, compared]));
+        assert!(lacks_ratio("dashboard", [compared, alone]));
+        assert!(!lacks_ratio(NEWER_THAN_GO, [alone, alone]));
+        assert!(selected(&[]).into_iter().any(|case| kind(case) == NEWER_THAN_GO));
+    }
 }

@@ -44,6 +44,7 @@ const TARGETS: &[(Part, &str, f64)] = &[
     (Part::Mistakes, "cause shown, worst of the mistakes (s)", 1.5),
     (Part::Mistakes, "run failed, slowest mistake / limit (s)", 1.0),
     (Part::Large, "large resources / those completed", 1.0),
+    (Part::Large, "large resources / those compared", 1.0),
     (Part::Large, "worst growth, CPU at 10 N / at N (ms)", MAX_LARGE_GROWTH),
     (Part::Large, "worst large resource, CPU (ms)", MAX_LARGE_RATIO),
     (Part::Large, "worst of the costly kinds, CPU (ms)", MAX_COSTLY_RATIO),
@@ -68,6 +69,9 @@ pub(crate) const COSTLY_KINDS: [&str; 2] = [
     // docs/decisions/0027-no-aligned-tree.md rejects sharing pairings between passes.
     "ipv6-set",
 ];
+
+/// The kind whose type the Go provider has only if it is generated from newer schemas than its own.
+pub(crate) const NEWER_THAN_GO: &str = "glue-columns";
 
 /// Sets the targets of a part's rows. A target without a row is an error, so that renaming a metric cannot drop it.
 pub(crate) fn apply(part: Part, rows: &mut [Row]) -> Result<()> {
