@@ -98,11 +98,10 @@ impl Arguments {
         }
         if let Some(chart) = &self.chart {
             ensure!(
-                self.only.iter().any(|part| matches!(
-                    part,
-                    Part::Stacks | Part::Realistic | Part::Providers | Part::Chain | Part::RateLimit
-                )),
-                "the chart shows Pulumi commands; add the part stacks, realistic, providers, chain or rate-limit"
+                self.only
+                    .iter()
+                    .any(|part| matches!(part, Part::Stacks | Part::Providers | Part::Chain | Part::RateLimit)),
+                "the chart shows Pulumi commands; add the part stacks, providers, chain or rate-limit"
             );
             let has_folder = std::path::absolute(chart)?.parent().is_some_and(|folder| folder.is_dir());
             ensure!(

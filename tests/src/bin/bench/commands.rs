@@ -42,11 +42,14 @@ impl Commands<'_> {
     }
 
     /// The same commands with handlers that take one to five seconds, and under AWS's rate limits. They mostly wait.
-    pub(crate) fn realistic_stacks(&mut self) -> Result<Vec<Row>> {
+    ///
+    /// Their floor is only the engine's time, so they stay out of the chart, which shows multiples of the floor.
+    pub(crate) fn realistic_stacks(&mut self) -> Result<Vec<Comparison>> {
+        let charted = self.results.len();
         for (size, rounds) in SIZES.into_iter().zip([3, 1]) {
             self.measure(Scenario::Lifecycle(size), &json!({"extends": "realistic"}), rounds)?;
         }
-        Ok(Vec::new())
+        Ok(self.results.split_off(charted))
     }
 
     /// Measures a scenario that has one command.

@@ -84,7 +84,11 @@ async fn run(arguments: Arguments) -> Result<()> {
                     rows
                 }
                 Part::Stacks => commands.stacks()?,
-                Part::Realistic => commands.realistic_stacks()?,
+                Part::Realistic => {
+                    let table = report::table(&commands.realistic_stacks()?);
+                    println!("The floor is the engine's time alone, without handlers or rate limits.\n\n{table}");
+                    Vec::new()
+                }
                 Part::Providers => vec![commands.single("ten providers / floor (s)", Scenario::Providers(100))?],
                 Part::Chain => vec![
                     commands.single("chain / floor (s)", Scenario::Chain(10))?,
