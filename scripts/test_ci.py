@@ -92,7 +92,7 @@ class Stages(InFolder):
 
     def test_pass_counts_only_for_the_files_and_commands_that_were_tested(self) -> None:
         def passes(**variables: str) -> bool:
-            return "The turn sst passed" in self.output("turns", FULL="0", TURN="sst", **variables)
+            return "The turn sst passed" in self.output("turns", 0, FULL="0", TURN="sst", **variables)
 
         git = ["git", "-c", "user.name=test", "-c", "user.email=test@example.com"]
         (self.work / "path/git").unlink()
@@ -131,7 +131,7 @@ class Stages(InFolder):
 
     def test_later_commit_changes_the_samples_of_the_stages_but_of_no_turn(self) -> None:
         def samples(stage: str, **variables: str) -> set[str]:
-            return {step for step in self.steps(stage, **variables) if re.search("SEED=|SAMPLE=|--seed", step)}
+            return {step for step in self.steps(stage, 0, **variables) if re.search("SEED=|SAMPLE=|--seed", step)}
 
         first = samples("turns")
         self.assertEqual(len(first), 3)
