@@ -119,8 +119,8 @@ class Stages(InFolder):
             return sorted(step for step in steps if not step.startswith(("make generate", "make pulumi", "cargo")))
 
         everything = checks(status=1, FAILING="conformance check-discovery")
-        failed = [step for step in everything if step.split()[1] in ("check-discovery", "conformance", "interop-yaml")]
-        self.assertEqual(len(failed), 3)
+        (released,) = re.findall(r"^RELEASED=(.{7})", (self.work / ".ci/run").read_text(), re.MULTILINE)
+        failed = [f"make check-discovery COUNT=4 SEED={int(released, 16)}", "make conformance", "make interop-yaml"]
         self.assertEqual(checks(RESUME="1", COMMIT="89abcde"), failed)
         self.assertEqual(checks(RESUME="1"), [])
 
