@@ -47,7 +47,6 @@ SAM_PYTHON := $(TARGET)/sam/installed.txt
 SDK_PYTHON := $(TARGET)/published-sdk/installed.txt
 # The service models of botocore.
 BOTOCORE := $(TARGET)/service-names/installed.txt
-API_TOOL := --locked --manifest-path tools/public-api/Cargo.toml --target-dir $(TARGET)/public-api
 # Makes rustdoc reject broken links without writing any page.
 DOC_LINKS := -Zunstable-options --check --document-hidden-items -Awarnings -Drustdoc::broken_intra_doc_links
 PLUGIN := pulumi-resource-aws-native
@@ -187,10 +186,8 @@ lint: generate ## Check formatting and run the linters
 	$(CARGO) fmt --all --check || failed=1; \
 	$(WRAPPER) $(CARGO) clippy --workspace --all-targets --keep-going -- -D warnings || failed=1; \
 	$(CARGO) clippy --workspace $(TYPED) --test types --example queue -- -D warnings || failed=1; \
-	RUSTDOC="$(CURDIR)/tools/public-api/rustdoc.sh" RUSTDOCFLAGS="$(DOC_LINKS)" \
+	RUSTDOC="$(CURDIR)/scripts/rustdoc.sh" RUSTDOCFLAGS="$(DOC_LINKS)" \
 		$(WRAPPER) $(CARGO) doc $(QUIET) --workspace --no-deps --document-private-items --keep-going --features generated/typed || failed=1; \
-	$(CARGO) fmt --manifest-path tools/public-api/Cargo.toml --check || failed=1; \
-	$(CARGO) clippy $(API_TOOL) --all-targets -- -D warnings || failed=1; \
 	exit $$failed
 
 .PHONY: generate release-generate provider-generate
@@ -223,10 +220,6 @@ credentials: ## Derive the secret outputs from the schemas and botocore's servic
 check-credentials: ## Fail if that table is out of date
 credentials check-credentials: $(BOTOCORE)
 	@python3 -B scripts/service_names/credentials.py $(dir $<)botocore/data $(if $(filter check-%,$@),--check)
-
-.PHONY: accept-api
-accept-api: generate ## Add new public Rust items to the listing in api/ [RELEASE=1]
-	@scripts/check-api.sh $(if $(RELEASE),release,accept)
 
 .PHONY: dist
 dist: ## Build release archives with static binaries into dist/ [PLUGIN_DOWNLOAD_URL=URL]

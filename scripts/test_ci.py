@@ -41,7 +41,7 @@ class Stages(InFolder):
                 self.assertEqual(steps.count(step), 1, step)
 
     def test_failed_check_fails_its_stage(self) -> None:
-        checks = [("lint", "check-api"), ("test", "check-published"), ("slow", "test-slow"), ("recordings", "replay")]
+        checks = [("lint", "check-changes"), ("test", "check-published"), ("slow", "test-slow"), ("recordings", "replay")]
         for stage, check in [*checks, ("recordings", "drift"), ("turns", "conformance")]:
             for selected in (stage, ""):
                 with self.subTest(check=check, selected=selected):
@@ -65,9 +65,9 @@ class Stages(InFolder):
             self.assertNotIn("make test", self.steps("", status=1, FAILING=build))
 
         self.write("path/cargo", "#!/bin/sh\nexit 101\n")
-        output = self.output("", status=1, FAILING="check-api")
+        output = self.output("", status=1, FAILING="check-credentials")
         self.assertNotIn("==> make test", output)
-        self.assertRegex(output, r"(?s)ended early.*\n  make check-api\n  cargo build --quiet --workspace --bins\n")
+        self.assertRegex(output, r"(?s)ended early.*\n  make check-credentials\n  cargo build --quiet --workspace --bins\n")
 
     def test_step_that_a_signal_ends_is_reported_and_its_job_continues(self) -> None:
         self.write("target/debug/matrix", "#!/bin/sh\nkill -KILL $$\n")
@@ -79,7 +79,7 @@ class Stages(InFolder):
         self.write("path/make", '#!/bin/sh\n[ "$1" != lint ] || kill -TERM "$RUN"\n')
         output = self.execute("sh", "-c", "RUN=$$ exec .ci/run", status=143, STAGE="lint", FACTS="facts")
         self.assertIn("The run was interrupted", output)
-        self.assertNotIn("==> make check-api", output)
+        self.assertNotIn("==> make check-changes", output)
 
     def test_options_of_make_in_the_environment_narrow_no_check(self) -> None:
         self.write("path/make", '#!/bin/sh\n[ -z "$ONLY$UPDATE" ]\n')

@@ -153,10 +153,8 @@ class Notices(InFolder):
 class Advisories(unittest.TestCase):
     def stale(self, settings: str) -> list[str]:
         """Returns the ignored advisories without a comment that names a locked crate and gives a reason."""
-        locks = [SCRIPTS.parent / "Cargo.lock", *SCRIPTS.parent.glob("tools/*/Cargo.lock")]
-        locked = {
-            f"{it['name']} {it['version']}" for lock in locks for it in tomllib.loads(lock.read_text())["package"]
-        }
+        packages = tomllib.loads((SCRIPTS.parent / "Cargo.lock").read_text())["package"]
+        locked = {f"{it['name']} {it['version']}" for it in packages}
         commented = re.findall(r'^ +# (\S+ \S+): \S.*\n(?: +#.*\n)* +"(.*)",$', settings, re.MULTILINE)
         explained = {advisory for crate, advisory in commented if crate in locked}
         return [advisory for advisory in tomllib.loads(settings)["advisories"]["ignore"] if advisory not in explained]

@@ -56,8 +56,7 @@ jobs:
             target/debug/.fingerprint
             target/debug/build
             target/debug/deps
-            target/public-api
-          key: ${{ matrix.stage }}-${{ hashFiles('rust-toolchain.toml', 'Cargo.toml', '*/Cargo.toml', 'Cargo.lock', 'scripts/test-rustc.sh', 'tools/*/Cargo.lock', 'tools/*/go.sum') }}
+          key: ${{ matrix.stage }}-${{ hashFiles('rust-toolchain.toml', 'Cargo.toml', '*/Cargo.toml', 'Cargo.lock', 'scripts/test-rustc.sh', 'tools/*/go.sum') }}
       - if: matrix.has-recordings
         uses: ./.github/actions/facts
         with:

@@ -58,9 +58,6 @@ pub fn samples<D: FnMut(usize) -> usize>(pattern: &str, min: usize, random: impl
     attempts.into_iter().enumerate().map(write).collect()
 }
 
-#[doc(hidden)]
-pub use samples as texts;
-
 struct Writer<D> {
     text: String,
     characters: usize,

@@ -19,18 +19,12 @@
 //! - Overlay `copy` operations, shared descriptions and pattern alternatives have no size limit.
 //! - The metadata omits `taggable: false`, and `explain` does not show the value that an overlay removed.
 
-// Internal. A plain `doc(hidden)` would also turn off the `missing_docs` lint.
-#![cfg_attr(doc, doc(hidden))]
-
 pub mod emit;
 pub mod explain;
 pub mod fetch;
 pub mod json_schemas;
-mod released;
 
 pub use lowering::{
     Availability, Docs, Input, LowerError, NoGetter, Output, Skip, SkipReason, Source, Supported, compat, docs,
     generate, lower, metadata_json, package, source,
 };
-#[doc(hidden)]
-pub use released::*;

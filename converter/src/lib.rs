@@ -22,9 +22,6 @@
 //! | `rpc` | the gRPC service |
 //! | `cli` | the command line |
 
-// Internal. A plain `doc(hidden)` would also turn off the `missing_docs` lint.
-#![cfg_attr(doc, doc(hidden))]
-
 mod adopt;
 pub mod cli;
 mod commands;

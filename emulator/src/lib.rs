@@ -23,7 +23,6 @@
 //! | `wire` | HTTP bodies, responses, callers and signatures |
 //! | `services`, `operations`, `admin` | the companion services, Cloud Control, the admin API |
 //! | `server`, `fuzz` | listeners and routing; fuzz targets |
-//! | `released` | aliases for renamed public items |
 //! | `cli` | the command line, part of the binary only |
 //!
 //! Type-specific Cloud Control behavior is data in `data/`.
@@ -46,11 +45,9 @@ mod engine;
 mod entropy;
 mod error;
 pub mod faults;
-#[cfg_attr(doc, doc(hidden))]
 pub mod fuzz;
 mod model;
 mod operations;
-mod released;
 mod schema;
 mod server;
 mod services;
@@ -78,8 +75,6 @@ pub use self::error::{EmulatorError, SchemaReport};
 pub use self::faults::action::Class;
 pub use self::faults::{Action, Glob, Operations, Per, Rule, RuleId, Selector, Span};
 pub use self::model::synthesize::sample::Size;
-#[doc(hidden)]
-pub use self::released::*;
 pub use self::schema::library::SchemaSource;
 pub use self::schema::report::{TypeReport, check_schemas};
 pub use self::server::{Emulator, EmulatorBuilder};

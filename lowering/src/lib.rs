@@ -14,15 +14,11 @@
 //! | `generate` | conversion of all schemas to a package and a report |
 //! | `standalone` | a package with its own name and only the given types |
 
-// Internal. A plain `doc(hidden)` would also turn off the `missing_docs` lint.
-#![cfg_attr(doc, doc(hidden))]
-
 pub mod compat;
 pub mod docs;
 pub mod generate;
 pub mod lower;
 pub mod package;
-mod released;
 pub mod source;
 pub mod standalone;
 

@@ -21,15 +21,10 @@
 //! | `published_sdk` | the schema and the imported inputs for programs on a published SDK |
 //! | `rpc` | the gRPC service |
 //! | `cli` | the commands that people run |
-//! | `released` | aliases for the public paths of the first release |
-
-// Internal. A plain `doc(hidden)` would also turn off the `missing_docs` lint.
-#![cfg_attr(doc, doc(hidden))]
 
 pub mod adopted;
 pub mod aws;
 pub mod change;
-#[doc(hidden)]
 pub mod cli;
 pub mod compare;
 pub mod config;
@@ -41,13 +36,9 @@ pub mod model;
 mod packages;
 pub mod process;
 mod published_sdk;
-mod released;
 mod resources;
 pub mod rpc;
 mod stack;
 pub mod state;
 pub mod state_keys;
 mod step;
-
-#[doc(hidden)]
-pub use released::*;

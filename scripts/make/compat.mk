@@ -17,11 +17,6 @@ check-changes: ## Fail on breaking API changes [BASE=origin/main]
 	@$(BUILD) --bin pulumi-gen-aws-native
 	@scripts/check-changes.sh "$(or $(BASE),origin/main)"
 
-.PHONY: check-api
-check-api: generate ## Fail if a released Rust item changed, or a new one is not listed
-	@$(CARGO) test $(QUIET) $(API_TOOL) --test changes
-	@scripts/check-api.sh check
-
 .PHONY: check-published
 check-published: pulumi generate ## Compare inputs and imported code with the published Python SDK [PROVIDER=FILE]
 	@$(BUILD) --bin pulumi-resource-aws-native

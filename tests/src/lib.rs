@@ -6,13 +6,6 @@
 //! | `checks` | static checks of sources and traceability tables |
 //! | `scenarios` | demos, benchmarks, fuzz targets and long-running tests, such as the lifecycle matrix |
 
-// Internal. A plain `doc(hidden)` would also turn off the `missing_docs` lint.
-#![cfg_attr(doc, doc(hidden))]
-
 pub mod checks;
 pub mod harness;
-mod released;
 pub mod scenarios;
-
-#[doc(hidden)]
-pub use released::*;

@@ -14,9 +14,6 @@
 //! | `rpc` | the gRPC server and client |
 //! | `cli` | the `ubx-pulumi` command |
 
-// Internal. A plain `doc(hidden)` would also turn off the `missing_docs` lint.
-#![cfg_attr(doc, doc(hidden))]
-
 mod artifact;
 mod backend;
 pub mod cli;

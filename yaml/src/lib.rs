@@ -21,9 +21,6 @@
 //! of schemas, and `pcl.rs` for conversions. A conversion turns some functions of the `std` package into extensions, so
 //! that they need no plugin.
 
-// Internal. A plain `doc(hidden)` would also turn off the `missing_docs` lint.
-#![cfg_attr(doc, doc(hidden))]
-
 mod ast;
 mod check;
 pub mod cli;

@@ -36,7 +36,6 @@ mod profiles;
 mod queue;
 mod references;
 mod released_formats;
-mod released_paths;
 mod rules;
 mod schema_sources;
 mod scopes;

@@ -41,7 +41,7 @@ fn text(location: &str) -> &'static str {
 
 fn table(name: &str) -> Value {
     let path = format!("{}/../cf-schemas/semantics/{name}.yaml", env!("CARGO_MANIFEST_DIR"));
-    codegen::yaml::read(&path, &std::fs::read_to_string(&path).unwrap()).unwrap()
+    codegen::source::yaml::read(&path, &std::fs::read_to_string(&path).unwrap()).unwrap()
 }
 
 /// Returns the description of the top-level input in which a row's path starts.

@@ -59,12 +59,12 @@ impl Lifecycle<'_> {
 }
 
 /// Whether old inputs are those of an existing resource. The converter passes an empty key to prevent a generated name.
-pub(super) fn is_deployed(olds: &Map) -> bool {
+fn is_deployed(olds: &Map) -> bool {
     !olds.is_empty() && !olds.contains_key("")
 }
 
 /// If the resource `exists`, a finding that its old inputs also have is not reported.
-pub(super) fn check_inputs(
+fn check_inputs(
     resource_type: ResourceType,
     request: &mut CheckRequest,
     exists: bool,

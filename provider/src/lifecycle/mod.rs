@@ -15,7 +15,6 @@ mod missing;
 mod new_entries;
 mod order;
 mod read;
-mod released;
 mod second_attempt;
 mod sides;
 mod unreadable;
@@ -40,8 +39,6 @@ pub use crate::model::requests::{
 use call::operation;
 pub(crate) use call::unconvertible;
 pub use check::Absence;
-#[doc(hidden)]
-pub use released::*;
 
 /// Check, Diff, Create, Read, Update and Delete for one resource type.
 #[derive(Clone, Copy)]

@@ -1,6 +1,5 @@
 //! Handles Invoke.
 
-use metadata::view::Resource;
 use protocol::codec::{EncodeOptions, encode};
 use tonic::Status;
 
@@ -26,10 +25,4 @@ impl Provider {
         let result = result.map_err(|failure| status::failure(failure, &None, &[&request.args]))?;
         Ok(pb::InvokeResponse { r#return: Some(encode(&result, EncodeOptions::KEEP)), failures: Vec::new() })
     }
-}
-
-/// Returns advice on using a function, or `None` if there is no such function. Kept for released callers.
-#[doc(hidden)]
-pub fn instead(token: &str, resource: impl Fn(&str) -> Option<Resource>) -> Option<String> {
-    Function::find(token, resource).map(|_| format!("call {token}"))
 }

@@ -9,7 +9,6 @@ mod known_types;
 mod lifecycle;
 mod recorded;
 mod refreshes;
-mod released;
 mod resolution;
 mod rules;
 mod settings;

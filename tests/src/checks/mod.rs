@@ -2,6 +2,5 @@
 
 pub mod architecture;
 pub mod literals;
-pub mod table;
 #[cfg(test)]
 mod tests;

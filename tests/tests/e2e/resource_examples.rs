@@ -60,7 +60,7 @@ impl Example {
     fn read(path: PathBuf) -> Self {
         let text = fs::read_to_string(&path).unwrap();
         let (header, program) = text.split_once("\n---\n").unwrap_or((&text, ""));
-        let mut example: Self = codegen::yaml::read(path.to_str().unwrap(), header).unwrap();
+        let mut example: Self = codegen::source::yaml::read(path.to_str().unwrap(), header).unwrap();
         example.name = path.file_stem().unwrap().to_str().unwrap().to_owned();
         example.program = match &example.project {
             Some(folder) => {
@@ -100,7 +100,7 @@ fn merge(examples: &[Example]) -> Json {
     let config = BTreeMap::from(CONFIG);
     for Example { name: prefix, program, .. } in examples {
         let sections: BTreeMap<String, BTreeMap<String, Json>> =
-            codegen::yaml::read(prefix, &program.replace("${", &format!("${{{prefix}-"))).unwrap();
+            codegen::source::yaml::read(prefix, &program.replace("${", &format!("${{{prefix}-"))).unwrap();
         for (section, entries) in sections {
             for (name, mut entry) in entries {
                 if section == "config" {
@@ -186,7 +186,7 @@ fn assert_rest_api_was_published(cloud: &Cloud) {
 #[test]
 fn examples_have_no_wildcard_grant_plain_password_or_empty_object() {
     for Example { name, program, .. } in examples() {
-        assert_safe(&name, "", &codegen::yaml::read(&name, &program).unwrap());
+        assert_safe(&name, "", &codegen::source::yaml::read(&name, &program).unwrap());
     }
 }
 

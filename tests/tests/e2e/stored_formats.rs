@@ -26,9 +26,9 @@ mod tools;
 
 use std::time::Duration;
 
+use codegen::compat::names::NameLock;
 use codegen::fetch::lock::Lock;
-use codegen::names::NameLock;
-use codegen::overlay::Overlays;
+use codegen::source::overlay::Overlays;
 use provider::aws::journal::{Journal, Place};
 use serde_json::json;
 use tests::harness::binaries::repository;

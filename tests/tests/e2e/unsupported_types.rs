@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use cfn::TypeName;
-use codegen::tokens::Names;
+use codegen::package::tokens::Names;
 use serde_json::Value as Json;
 
 #[test]

@@ -77,7 +77,7 @@ fn agrees_with_json_schema_vectors() {
     /// Pulumi does not distinguish `1.0` from `1`, and inputs are always an object.
     const NOT_APPLICABLE: [&str; 2] = ["a written fraction makes no integer", "a root that is no object"];
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/vectors/everit.yaml");
-    let rows: Vec<Row> = codegen::yaml::read("everit.yaml", &std::fs::read_to_string(path).unwrap()).unwrap();
+    let rows: Vec<Row> = codegen::source::yaml::read("everit.yaml", &std::fs::read_to_string(path).unwrap()).unwrap();
     let resource = generated::resource("aws-native:iam:Role").unwrap();
     let mut wrong = Vec::new();
     let mut count = 0;

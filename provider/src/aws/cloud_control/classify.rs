@@ -5,11 +5,6 @@
 
 use crate::aws::identity::codes::Kind;
 
-#[doc(hidden)]
-pub use released::Blame;
-
-mod released;
-
 /// A class of error codes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum ErrorClass {

@@ -1,6 +1,6 @@
 //! The HTTP client of all AWS calls and credential sources, and the retries of a single call.
 //!
-//! The checks of a response are in [`super::identity::http`], which is a released path.
+//! The checks of a response are in [`super::identity::http`].
 
 use std::time::Duration;
 

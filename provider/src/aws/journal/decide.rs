@@ -6,11 +6,6 @@ use aws_smithy_types::date_time::Format;
 use super::Entry;
 use crate::diagnostics::commands::ProviderFlags;
 
-#[doc(hidden)]
-pub use released::unresumable_warning;
-
-mod released;
-
 /// The way to start a create.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Resume {
@@ -94,7 +89,7 @@ pub fn other_provider_warning(entry: &Entry) -> String {
 }
 
 /// Returns the warning for an interrupted create that cannot be resumed. `exists` is whether a read found it.
-pub(crate) fn unresumable_warning_with(
+pub(crate) fn unresumable_warning(
     provider: &ProviderFlags,
     entry: &Entry,
     identifier: Option<&str>,
@@ -180,13 +175,13 @@ mod tests {
         );
 
         assert_eq!(
-            unresumable_warning(&reported, Some("q-1"), true),
+            unresumable_warning(&ProviderFlags::default(), &reported, Some("q-1"), true),
             "an earlier create of this resource with different inputs was interrupted at 1970-01-12T13:46:40Z: \
              request token r-1, identifier q-1, which exists; if that request created it, run `pulumi import aws-native:sqs:Queue q 'q-1' --stack dev` \
              to keep it, or delete it in AWS"
         );
         assert_eq!(
-            unresumable_warning(&entry(), None, false),
+            unresumable_warning(&ProviderFlags::default(), &entry(), None, false),
             "an earlier create of this resource with different inputs was interrupted at 1970-01-12T13:46:40Z: \
              client token t; its outcome is unknown; check it with `aws cloudcontrol list-resource-requests --region <REGION>`"
         );
@@ -209,7 +204,7 @@ mod tests {
 
         let odd = Entry { urn: "nonsense".to_owned(), began: u64::MAX, ..reported };
         assert_eq!(
-            unresumable_warning(&odd, Some("q"), false),
+            unresumable_warning(&ProviderFlags::default(), &odd, Some("q"), false),
             "an earlier create of this resource with different inputs was interrupted at an unknown time: \
              request token r-1, identifier q, which may exist; if that request created it, run `pulumi import` to keep it, or delete it in \
              AWS"

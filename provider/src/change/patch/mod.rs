@@ -54,7 +54,6 @@ mod live;
 mod merge;
 mod prepare;
 mod prune;
-mod released;
 mod resend;
 mod unlisted;
 pub mod verify;
@@ -81,9 +80,6 @@ pub(crate) use prune::refused::Refusal;
 pub(crate) use resend::restored::Restored;
 pub(crate) use resend::retry::Retry;
 pub(crate) use unlisted::Entries;
-
-#[doc(hidden)]
-pub use released::patch;
 
 /// The inputs of a patch. `Debug` omits the model, whose secrets are unmarked.
 #[derive(Clone, Copy)]

@@ -1,14 +1,10 @@
 //! Outputs that an update cannot change. Reporting them avoids spurious changes in dependent resources.
 
-mod released;
-
 use std::cell::OnceCell;
 
 use metadata::view::Resource;
 use value::Map;
 
-#[doc(hidden)]
-pub use self::released::{BOUND, BY_TYPE};
 use crate::model::marks::Mark;
 use crate::model::place::{Object, present};
 

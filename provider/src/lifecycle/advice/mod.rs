@@ -39,7 +39,6 @@ mod mentions;
 pub(super) mod patch_size;
 pub(super) mod refusal;
 pub(super) mod refused_update;
-mod released;
 pub(super) mod replacement;
 mod service_errors;
 pub(super) mod shared_lists;
@@ -52,8 +51,6 @@ mod unwritten;
 pub(crate) use access_denied::actions as iam_actions;
 use interrupted::{REFRESH_FIRST, RESUME, RETRY};
 use refused_update::Attempt;
-#[doc(hidden)]
-pub use released::no_update;
 use replacement::Order;
 
 /// Returns a failure with this message and the error's gRPC code.

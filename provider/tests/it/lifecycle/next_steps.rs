@@ -4,7 +4,7 @@ use metadata::model::Handler;
 use metadata::model::Type::{Integer, String as Text};
 use metadata::view::Resource;
 use provider::aws::cloud_control::api::Mutation;
-use provider::aws::cloud_control::classify::{Blame, ErrorClass};
+use provider::aws::cloud_control::classify::ErrorClass;
 use provider::aws::cloud_control::retry::{self, Retry};
 use provider::aws::cloud_control::{CloudError, CloudErrorKind, CreateFailure};
 use provider::change::plan::Plan;
@@ -245,11 +245,7 @@ fn every_error_code_is_documented_and_is_no_reason_for_a_next_step() {
     let page = include_str!("../../../../docs/user/errors.md");
     let mut missing = Vec::new();
     for (class, policy, codes) in groups {
-        let blame = match class.blame() {
-            Blame::User => "you",
-            Blame::Service => "AWS",
-            Blame::Provider => "provider",
-        };
+        let blame = blame(class);
         let grpc = format!("{:?}", provider::aws::cloud_control::status::for_class(class));
         let codes: Vec<String> = codes.iter().map(|code| format!("`{code}`")).collect();
         let listed = codes.join(", ").replace("`any other`", "any other");
@@ -269,6 +265,18 @@ fn every_error_code_is_documented_and_is_no_reason_for_a_next_step() {
     }
 
     assert!(missing.is_empty(), "missing rows in docs/user/errors.md:\n{}", missing.join("\n"));
+}
+
+/// Returns the party that is usually responsible, as the manual names it.
+fn blame(class: ErrorClass) -> &'static str {
+    use ErrorClass::*;
+    match class {
+        AccessDenied | AlreadyExists | GeneralService | Hook | InvalidCredentials | InvalidRequest | NotFound
+        | NotUpdatable | RegionDisabled | ServiceLimitExceeded | TypeNotFound | UnsupportedAction | Validation => "you",
+        ConcurrentOperation | HandlerFailure | NotStabilized | PrivateType | RequestUnknown | ResourceConflict
+        | ServiceFailure | Throttling | Other => "AWS",
+        ClientTokenConflict | Unreadable => "provider",
+    }
 }
 
 /// Returns the error message of each operation for a code.

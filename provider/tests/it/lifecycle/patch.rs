@@ -2,7 +2,6 @@
 
 use metadata::model::Type::{Any, Integer, String as Text};
 use metadata::view::Resource;
-use provider::change;
 use serde_json::{Value as Json, json};
 
 use crate::lifecycle::models::*;
@@ -27,14 +26,6 @@ pub fn check(resource: Resource, old: Json, new: Json, live: Json, expected: Jso
     assert_eq!(sorted(&made), sorted(&expected));
     let operations: json_patch::Patch = serde_json::from_value(made).unwrap();
     json_patch::patch(&mut live.clone(), &operations).unwrap();
-}
-
-/// Checks the patch for a change that needs a replacement. Update refuses those, but the released function builds them.
-#[track_caller]
-#[allow(clippy::disallowed_methods, reason = "only the released function builds such a patch")]
-pub fn check_unplanned(resource: Resource, old: Json, new: Json, live: Json, expected: Json) {
-    let update = change::patch::Update { old: Some(&props(old)), new: &props(new), model: &live };
-    assert_eq!(Json::Array(change::patch::patch(resource, update).unwrap().into_operations()), expected);
 }
 
 #[test]
@@ -65,12 +56,14 @@ fn operations_target_the_narrowest_path() {
     );
 
     // Create-only leaves are stripped even if their parent is sent whole.
-    let new = json!({ "name": "c", "version": "1.33", "accessConfig": {
-        "authenticationMode": "API", "bootstrapClusterCreatorAdminPermissions": true } });
-    check_unplanned(
+    let access = |mode: &str| {
+        json!({ "name": "c", "version": "1.33", "accessConfig": {
+            "authenticationMode": mode, "bootstrapClusterCreatorAdminPermissions": true } })
+    };
+    check(
         types::cluster(),
-        json!({ "name": "c", "version": "1.33" }),
-        new,
+        access("CONFIG_MAP"),
+        access("API"),
         live,
         json!([
             { "op": "add", "path": "/AccessConfig", "value": { "AuthenticationMode": "API" } }

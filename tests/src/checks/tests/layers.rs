@@ -77,7 +77,7 @@ fn modules_import_only_from_lower_layers() {
         let layers = layers(&lib);
         let without_tests = lib.replace("#[cfg(test)]\nmod ", "");
         let declared = without_tests.lines().filter_map(|line| line.split_once("mod ")?.1.strip_suffix(';'));
-        let unlisted = declared.filter(|module| *module != "released" && !layers.contains(module));
+        let unlisted = declared.filter(|module| !layers.contains(module));
         violations.extend(unlisted.map(|module| format!("the table in {name}/src/lib.rs lacks `{module}`")));
 
         for (level, layer) in layers.iter().enumerate() {
@@ -105,7 +105,7 @@ fn scanner_finds_grouped_relative_and_inline_imports() {
 /// The keys are constants, so a module that reads or writes one has to name it.
 #[test]
 fn only_the_three_state_parsers_name_reserved_keys() {
-    const PARSERS: [&str; 4] = ["state/stored/", "resources/custom/state/", "resources/object/state.rs", "released.rs"];
+    const PARSERS: [&str; 3] = ["state/stored/", "resources/custom/state/", "resources/object/state.rs"];
     let source = repository().join("provider/src");
     let (mut pending, mut users) = (vec![source.clone()], Vec::new());
     while let Some(path) = pending.pop() {

@@ -176,7 +176,7 @@ impl<A: Api> Client<A> {
             None if has_ended => return,
             None => false,
         };
-        let warning = decide::unresumable_warning_with(&self.journal.flags, entry, identifier.as_deref(), exists);
+        let warning = decide::unresumable_warning(&self.journal.flags, entry, identifier.as_deref(), exists);
         self.warn(operation.urn, &warning).await;
     }
 }

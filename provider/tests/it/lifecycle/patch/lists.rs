@@ -3,7 +3,7 @@
 use metadata::model::Type::{Integer, String as Text};
 use serde_json::json;
 
-use super::{check, check_unplanned};
+use super::check;
 use crate::lifecycle::equivalence::patched;
 use crate::lifecycle::models::*;
 use crate::lifecycle::types;
@@ -16,18 +16,17 @@ fn replaced_lists_preserve_service_added_fields() {
         model.create_only = paths(&["rules/*/fixed"]);
         model.read_only = paths(&["rules/*/made"]);
     });
-    let live =
-        json!({ "Rules": [{ "Id": "a", "Days": 1, "Made": "m", "Fixed": "f", "Extra": 1 }, { "Id": "b", "Days": 2 }] });
-    let new = json!({ "rules": [{ "id": "b", "days": 2 }, { "id": "a", "days": 3, "fixed": "f" }] });
-    check_unplanned(
+    let (first, held) = (json!({ "id": "a", "fixed": "f" }), json!({ "Id": "a", "Fixed": "f" }));
+    check(
         rules,
-        json!({ "rules": [{ "id": "a", "days": 1, "fixed": "f" }, { "id": "b", "days": 2 }] }),
-        new,
-        live,
+        json!({ "rules": [first, { "id": "b", "days": 1 }, { "id": "c", "days": 2 }] }),
+        json!({ "rules": [first, { "id": "c", "days": 2 }, { "id": "b", "days": 3 }] }),
+        json!({ "Rules": [held, { "Id": "b", "Days": 1, "Made": "m", "Extra": 1 }, { "Id": "c", "Days": 2 }] }),
         json!([
             { "op": "replace", "path": "/Rules", "value": [
-                { "Id": "b", "Days": 2 },
-                { "Id": "a", "Days": 3, "Made": "m", "Fixed": "f", "Extra": 1 },
+                held,
+                { "Id": "c", "Days": 2 },
+                { "Id": "b", "Days": 3, "Made": "m", "Extra": 1 },
             ] },
         ]),
     );
@@ -74,35 +73,6 @@ fn set_elements_are_matched_by_create_only_fields() {
         json!({ "Infos": [held("b", "x"), held("a", "x")] }),
         json!([
             { "op": "replace", "path": "/Infos", "value": [held("a", "y"), held("b", "z")] },
-        ]),
-    );
-
-    // Elements with duplicate or changed create-only fields are not matched.
-    check_unplanned(
-        replicator,
-        json!({ "infos": [info("a", "x"), info("a", "w")] }),
-        json!({ "infos": [info("a", "y")] }),
-        json!({ "Infos": [held("a", "w"), held("a", "x")] }),
-        json!([
-            { "op": "replace", "path": "/Infos", "value": [{ "Topics": { "Exclude": ["y"] } }] },
-        ]),
-    );
-}
-
-#[test]
-fn create_only_element_keeps_its_index() {
-    let pool = resource(|model| {
-        let field = object(model, [prop("fixed", Text)]);
-        model.properties = vec![prop("members", list(field))];
-        model.create_only = paths(&["members/*/fixed"]);
-    });
-    check_unplanned(
-        pool,
-        json!({ "members": [{ "fixed": "a" }] }),
-        json!({ "members": [{ "fixed": "a" }, { "fixed": "b" }] }),
-        json!({ "Members": [{ "Fixed": "a" }] }),
-        json!([
-            { "op": "replace", "path": "/Members", "value": [{ "Fixed": "a" }, {}] },
         ]),
     );
 }

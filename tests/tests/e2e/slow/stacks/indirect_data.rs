@@ -28,7 +28,7 @@ fn vectors_of_a_knowledge_base_and_memory_of_a_harness_are_protected() {
     let example =
         include_str!("../../../../../cf-schemas/examples/knowledge-base.yaml").split_once("\n---\n").unwrap().1;
     let example = example.replace("${account.accountId}", "'123456789012'").replace("${current.region}", "eu-west-1");
-    let mut resources = codegen::yaml::read::<Json>("example", &example).unwrap()["resources"].take();
+    let mut resources = codegen::source::yaml::read::<Json>("example", &example).unwrap()["resources"].take();
     resources["agent"] = harness("support");
     resources["manuals"]["properties"]["dataDeletionPolicy"] = json!("RETAIN");
     let stack = Stack::deployed(&resources);

@@ -1,3 +1,0 @@
-#!/usr/bin/env bash
-# Lets a stable rustdoc write JSON. Setting the variable for all of Cargo would rebuild the dependencies that watch it.
-RUSTC_BOOTSTRAP=1 exec rustdoc "$@"
