@@ -14,8 +14,8 @@ use crate::state_keys::{
 };
 
 /// How long a replaced state is kept. No call reports its deletion to the state that replaced it.
-const RETENTION: Duration = Duration::from_hours(30 * 24);
-const MAX_PREVIOUS: usize = 3;
+pub(crate) const RETENTION: Duration = Duration::from_hours(30 * 24);
+pub(crate) const MAX_PREVIOUS: usize = 3;
 
 /// It has no `Debug`, because earlier states contain secrets.
 #[derive(Clone, Default)]

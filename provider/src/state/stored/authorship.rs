@@ -1,10 +1,10 @@
 //! What stored outputs show about the provider that stored them, without a secret being read.
 
-use value::Map;
+use value::{Map, Value};
 
 use crate::model::shared_lists::SharedList;
 use crate::state::shared_lists::Ownership;
-use crate::state_keys::{ACCOUNT, CREATED, PENDING, REGION, SHARED, STACK, UNCLAIMED, WRITTEN};
+use crate::state_keys::{ACCOUNT, CREATED, PENDING, PREVIOUS, REGION, SHARED, STACK, UNCLAIMED, WRITTEN};
 
 /// Whether this provider stored the outputs, even if only in a refresh. Some outputs have no sign of it.
 pub(crate) fn is_stored_by_this_provider(stored: &Map) -> bool {
@@ -19,4 +19,19 @@ pub(crate) fn is_written_by_this_provider(stored: &Map) -> bool {
 /// Whether an update is known to remove only entries that a program has listed. It keeps those of an import.
 pub(crate) fn removes_only_program_entries(stored: &Map, list: &SharedList) -> bool {
     stored.contains_key(UNCLAIMED) || stored.get(SHARED).is_some_and(|notes| Ownership::parse(notes).is_verified(list))
+}
+
+/// Whether the outputs have the state of any resource that they replaced.
+pub(crate) fn has_predecessors(stored: &Map) -> bool {
+    stored.contains_key(PREVIOUS)
+}
+
+/// The recorded region, which may be a secret.
+pub(crate) fn region(stored: &Map) -> Option<&Value> {
+    stored.get(REGION)
+}
+
+/// The recorded account.
+pub(crate) fn account(stored: &Map) -> Option<&Value> {
+    stored.get(ACCOUNT)
 }
