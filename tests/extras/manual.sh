@@ -21,8 +21,22 @@ copy_ci_scripts() { cp -R "$(dirname "${BASH_SOURCE[0]}")/../../examples/ci" .; 
 # Unlike `!`, this ends a script under `set -e`.
 fails() { if "$@"; then echo "succeeded: $*" && return 1; fi; }
 
+# Runs a command that must be refused, and then each consent that it has printed.
+accept_loss() {
+  local output
+  output=$(fails "$@" 2>&1) || { echo "$output" && return 1; }
+  echo "$output"
+  output=$(grep -o 'pulumi config set .*allowDataLossOnce.*' <<<"$output") && eval "$output"
+}
+
 # Succeeds if a resource of the type in $1 matches the pattern in $2, as compact JSON.
 exists() { curl -fsS --noproxy '*' "$CLOUDCONTROL_EMULATOR_URL/_emu/resources?type=$1" | tr -d ' \n' | grep -E -- "$2"; }
+
+# Prints the identifier of each resource in the emulator.
+emulator_ids() {
+  curl -fsS --noproxy '*' "$CLOUDCONTROL_EMULATOR_URL/_emu/resources" |
+    python -c 'import json, sys; print(*(it["identifier"] for it in json.load(sys.stdin)), sep="\n")'
+}
 
 # usage: change_queue NAME /PROPERTY=JSON
 change_queue() { emulator drift set AWS::SQS::Queue "https://sqs.eu-west-1.amazonaws.com/123456789012/$1" --set "${@:2}"; }
