@@ -12,7 +12,7 @@ use tests::harness::ubx::{IR_FILE, Ubx, example};
 /// Runs demos and a benchmark against the emulator.
 #[derive(clap::Parser)]
 enum Arguments {
-    /// Compares the plans of this provider and the Go provider for examples/cognito-user.
+    /// Renames the queue of examples/renamed-queue under this provider and the Go provider.
     DemoPeer {
         /// The folder with the Go provider's `pulumi-resource-aws-native`.
         #[arg(long, value_name = "DIR")]

@@ -1,4 +1,4 @@
-//! `make demo-peer`: deploys and refreshes `examples/cognito-user` under each provider, and prints the next plan.
+//! `make demo-peer`: renames the queue of `examples/renamed-queue` under each provider, and prints the result.
 
 use std::fs;
 use std::io::Write;
@@ -12,36 +12,37 @@ use crate::harness::cloud::Cloud;
 use crate::harness::sandbox::Sandbox;
 
 const PROVIDER: &str = "pulumi-resource-aws-native";
-const PROGRAM: &str = "examples/cognito-user/Pulumi.yaml";
-const COMMANDS: &str = "$ pulumi up --yes; pulumi refresh --yes; pulumi preview";
+const QUEUE: &str = "AWS::SQS::Queue";
+const PROGRAM: &str = "examples/renamed-queue/Pulumi.yaml";
+const COMMAND: &str = "$ pulumi up --yes    # after a change of queueName from orders to orders-v2";
 const NO_PEER: &str = "For the Go provider's half, download its plugin and name the folder:
     pulumi plugin install resource aws-native 1.74.1
     make demo-peer PEER=\"$HOME/.pulumi/plugins/resource-aws-native-v1.74.1\"";
-const SAME_PLANS: &str = "The plans are equal. PEER has a Go provider without this false drift, or this provider, \
-                          which `install --as` puts in its place.";
+const SAME_RESULTS: &str = "The results are equal. PEER probably has this provider, which `install --as` puts in the \
+                            place of the Go provider.";
 
 /// Writes the comparison to `out`, in paragraphs. `peer` is the folder with the Go provider's binary.
 ///
 /// # Errors
 ///
-/// The peer is missing, a command fails, or the emulator does not add the attribute that AWS adds.
+/// The peer is missing, or the first deployment fails.
 pub fn demo(peer: Option<&Path>, out: &mut impl Write) -> Result<()> {
     let peer = peer.map(|folder| folder.join(PROVIDER));
     if let Some(binary) = &peer {
         ensure!(binary.is_file(), "{} is missing. {NO_PEER}", binary.display());
     }
     let program = fs::read_to_string(repository().join(PROGRAM)).with_context(|| format!("reading {PROGRAM}"))?;
-    writeln!(out, "Each provider deploys {PROGRAM} to an emulator of its own:\n\n{program}\n{COMMANDS}")?;
+    writeln!(out, "Each provider deploys {PROGRAM} to an emulator of its own:\n\n{program}\n{COMMAND}")?;
 
-    let theirs = peer.map(|binary| plan_after_refresh(&program, Some(&binary))).transpose()?;
-    if let Some(plan) = &theirs {
-        write!(out, "\nGo provider:\n{plan}")?;
+    let theirs = peer.map(|binary| rename(&program, Some(&binary))).transpose()?;
+    if let Some(result) = &theirs {
+        write!(out, "\nGo provider:\n{result}")?;
     }
-    let ours = plan_after_refresh(&program, None)?;
+    let ours = rename(&program, None)?;
     write!(out, "\nThis provider:\n{ours}")?;
     match theirs {
         None => writeln!(out, "\n{NO_PEER}")?,
-        Some(plan) if plan == ours => writeln!(out, "\n{SAME_PLANS}")?,
+        Some(result) if result == ours => writeln!(out, "\n{SAME_RESULTS}")?,
         Some(_) => {}
     }
     Ok(())
@@ -59,29 +60,25 @@ pub fn readme_block(language: &str) -> Result<String> {
     Ok(code.to_owned())
 }
 
-/// Runs [`COMMANDS`] under `peer`, or else under this provider, and returns the steps and the summary of the preview.
-fn plan_after_refresh(program: &str, peer: Option<&Path>) -> Result<String> {
-    let cloud = Cloud::start_with("realistic", 1)?;
+/// Runs [`COMMAND`] under `peer`, or else under this provider. Returns its error or its summary, and what is left.
+fn rename(program: &str, peer: Option<&Path>) -> Result<String> {
+    let cloud = Cloud::start()?;
     let sandbox = Sandbox::of_text(program, cloud.url())?;
     if let Some(binary) = peer {
         sandbox.use_plugin(GO_VERSION, binary)?;
     }
     sandbox.succeed(&["up", "--yes"])?;
-    ensure_added_attribute(&cloud)?;
-    sandbox.succeed(&["refresh", "--yes"])?;
-    let preview = sandbox.succeed(&["preview"])?.out;
+    let (original, _) = cloud.resources(QUEUE)?.pop().context("the program has created no queue")?;
+    sandbox.edit("queueName: orders", "queueName: orders-v2")?;
+    let output = sandbox.run(&["up", "--yes"])?;
 
-    let (rows, summary) = preview.rsplit_once("Resources:\n").context("the preview has no summary")?;
-    let steps = rows.lines().filter(|row| row.trim_start().starts_with(['+', '-', '~']));
-    let counts = summary.lines().take_while(|line| !line.is_empty());
-    Ok(steps.chain(counts).flat_map(|line| ["    ", line.trim(), "\n"]).collect())
-}
-
-/// AWS adds `sub` to a user's attributes, as the recording `Cognito.UserPoolUser.User` shows. Without that, an empty
-/// plan would prove nothing.
-fn ensure_added_attribute(cloud: &Cloud) -> Result<()> {
-    let users = cloud.resources("AWS::Cognito::UserPoolUser")?;
-    let mut attributes = users.iter().filter_map(|(_, user)| user["UserAttributes"].as_array()).flatten();
-    ensure!(attributes.any(|attribute| attribute["Name"] == "sub"), "no user has the attribute `sub`: {users:?}");
-    Ok(())
+    // The queue's URL would make the line too long for the README.
+    let printed = output.all().replace(&original, ".../orders");
+    let marker = if output.ok { "+-1 replaced" } else { "a change of " };
+    let line = printed.lines().find_map(|line| line.find(marker).map(|start| &line[start..]));
+    let line = line.with_context(|| format!("expected {marker:?} in:\n{printed}"))?;
+    let (level, run) = if output.ok { ("", "succeeds") } else { ("error: ", "stops") };
+    let is_kept = cloud.resources(QUEUE)?.iter().any(|(id, _)| *id == original);
+    let queue = if is_kept { "stays" } else { "is deleted with its messages" };
+    Ok(format!("    {level}{line}\n    (The run {run}, and the queue {queue}.)\n"))
 }

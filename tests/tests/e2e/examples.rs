@@ -67,7 +67,6 @@ fn every_example_has_a_test() {
         [
             "ci",
             "cloudformation",
-            "cognito-user",
             "first-steps",
             "function-from-folder",
             "instance",
@@ -76,6 +75,7 @@ fn every_example_has_a_test() {
             "package",
             "python",
             "python-function",
+            "renamed-queue",
             "serverless-api",
             "static-site",
             "typescript",

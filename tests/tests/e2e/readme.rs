@@ -17,14 +17,14 @@ mod slow {
     use super::*;
 
     #[test]
-    fn readme_shows_the_plan_of_its_program() {
+    fn readme_shows_the_result_of_its_program() {
         let mut out = Vec::new();
         demo(None, &mut out).unwrap();
         let printed = String::from_utf8(out).unwrap();
 
         let shown = readme_block("text").unwrap();
         let paragraphs = Vec::from_iter(shown.trim_end().split("\n\n"));
-        let [commands, theirs, ours] = paragraphs[..] else { panic!("expected the commands and two plans:\n{shown}") };
+        let [commands, theirs, ours] = paragraphs[..] else { panic!("expected the command and two results:\n{shown}") };
         assert!(theirs.starts_with("Go provider:\n"), "{theirs}");
         assert!(printed.contains(&format!("\n\n{commands}\n\n{ours}\n\n")), "{printed}");
         assert!(printed.contains("pulumi plugin install resource aws-native"), "{printed}");
