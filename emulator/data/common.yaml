@@ -2,17 +2,21 @@
 reason: >-
   `values` has the documented formats of references to other services' resources.
   `protection` lists the property values and list elements that prevent deletion.
+  An object matches one that has further properties.
 protection:
   - { property: DeletionProtection, is: true }
   - { property: DeletionProtection, is: ACTIVE }
   - { property: DeletionProtection, is: ENABLED }
   - { property: DeletionProtection, is: { Mode: ENABLED } }
   - { property: DeletionProtection, is: prevent-all-deletion }
-  - { property: DeletionProtection, is: prevent-force-deletion }
   - { property: DeletionProtectionEnabled, is: true }
   - { property: DeleteProtection, is: true }
   - { property: TerminationProtectionEnabled, is: true }
   - { property: DisableApiTermination, is: true }
+  - { property: DeletionProtected, is: true }
+  - { property: EnableTerminationProtection, is: true }
+  - { property: Instances, is: { TerminationProtected: true } }
+  - { property: Replicas, is: { DeletionProtectionEnabled: true } }
   - { property: LoadBalancerAttributes, is: { Key: deletion_protection.enabled, Value: "true" } }
 values:
   CertificateArn: "arn:{partition}:acm:{region}:{account}:certificate/{uuid}"

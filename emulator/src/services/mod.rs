@@ -133,8 +133,10 @@ static SERVICES: &[&dyn Service] = &[
     &listings::Kms,
     &listings::Route53,
     &stamps::DYNAMODB,
+    &stamps::KINESIS,
     &stamps::LOGS,
     &stamps::SQS,
+    &stamps::STEP_FUNCTIONS,
 ];
 
 /// Finds a service by signing name.

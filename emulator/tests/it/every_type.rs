@@ -196,6 +196,8 @@ fn delete(client: &Client, type_name: &str, identifier: &str) -> Result<(), Stri
         let mut ways: Vec<Value> =
             off.iter().map(|value| json!([{"op": "add", "path": path, "value": value}])).collect();
         ways.push(json!([{"op": "remove", "path": path}]));
+        let nested = ["0/DeletionProtectionEnabled", "TerminationProtected"];
+        ways.extend(nested.map(|flag| json!([{"op": "replace", "path": format!("{path}/{flag}"), "value": false}])));
         let response = ways
             .iter()
             .map(|prefix| client.update(type_name, identifier, prefix))

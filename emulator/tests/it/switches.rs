@@ -21,6 +21,8 @@ fn client(switches: Switches) -> Client {
             "Secret": {"type": "string"}, "Tags": {"type": "array", "items": tag},
             "DeletionProtection": {"type": ["boolean", "string"]},
             "LoadBalancerAttributes": {"type": "array", "items": tag},
+            "DeletionProtected": {"type": "boolean"}, "EnableTerminationProtection": {"type": "boolean"},
+            "Instances": {"type": "object"}, "Replicas": {"type": "array"},
         },
         "primaryIdentifier": ["/properties/Name"],
         "readOnlyProperties": ["/properties/Arn"],
@@ -217,7 +219,15 @@ fn protected_resources_cannot_be_deleted() {
     for (property, on, off) in [
         ("DeletionProtection", json!(true), json!(false)),
         ("DeletionProtection", json!("ACTIVE"), json!("INACTIVE")),
-        ("DeletionProtection", json!("prevent-all-deletion"), json!("none")),
+        ("DeletionProtection", json!("prevent-all-deletion"), json!("prevent-force-deletion")),
+        ("DeletionProtected", json!(true), json!(false)),
+        ("EnableTerminationProtection", json!(true), json!(false)),
+        ("Instances", json!({"Ec2KeyName": "k", "TerminationProtected": true}), json!({"Ec2KeyName": "k"})),
+        (
+            "Replicas",
+            json!([{"Region": "a"}, {"Region": "b", "DeletionProtectionEnabled": true}]),
+            json!([{"Region": "a"}, {"Region": "b", "DeletionProtectionEnabled": false}]),
+        ),
         (
             "LoadBalancerAttributes",
             json!([{"Key": "x", "Value": "y"}, {"Key": "deletion_protection.enabled", "Value": "true"}]),

@@ -293,7 +293,7 @@ mod tests {
             service_data.is_globally_unique("AWS::S3::Bucket") && !service_data.is_globally_unique("AWS::SQS::Queue")
         );
         assert!(service_data.is_global("AWS::IAM::Role") && !service_data.is_global("AWS::SQS::Queue"));
-        assert_eq!(service_data.protections("A::B::C").count(), 11);
+        assert_eq!(service_data.protections("A::B::C").count(), 14);
         assert!(service_data.for_type("AWS::None::Such").values.is_empty());
     }
 

@@ -13,10 +13,16 @@ pub(super) fn active<'c>(core: &'c Core, type_name: &str, model: &str) -> Option
     let mut protections = protections.by_ref().filter(|protection| model.contains(&protection.property)).peekable();
     protections.peek()?;
     let model = json::stored(model);
-    // In a list, one matching element is enough.
-    let is_on = |protection: &&Protection| match model.get(&protection.property) {
-        Some(Value::Array(elements)) => elements.contains(&protection.is),
-        value => value == Some(&protection.is),
-    };
-    protections.find(is_on)
+    protections.find(|protection| model.get(&protection.property).is_some_and(|value| matches(value, &protection.is)))
+}
+
+/// In a list, one matching element is enough. An object may have properties that the pattern does not list.
+fn matches(value: &Value, pattern: &Value) -> bool {
+    match (value, pattern) {
+        (Value::Array(elements), _) if !pattern.is_array() => elements.iter().any(|element| matches(element, pattern)),
+        (Value::Object(members), Value::Object(parts)) => {
+            parts.iter().all(|(name, part)| members.get(name).is_some_and(|member| matches(member, part)))
+        }
+        _ => value == pattern,
+    }
 }

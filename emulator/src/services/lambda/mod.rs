@@ -6,6 +6,7 @@ pub(crate) mod execution;
 mod outbound;
 
 use std::sync::Arc;
+use std::time::{Duration, SystemTime};
 
 use axum::http::Method;
 use serde_json::{Map, Value, json};
@@ -150,8 +151,7 @@ struct Function {
     arn: String,
     /// Empty if the function is defined only by a rule.
     model: Map<String, Value>,
-    /// Seconds since 1970.
-    modified: u64,
+    modified: SystemTime,
 }
 
 impl Function {
@@ -164,7 +164,9 @@ impl Function {
 
         let txn = call.txn();
         let table = call.core.table_key(scope, TYPE);
-        let found = txn.resource(&table, name).map(|found| (found.model.clone(), found.changed / 1000));
+        let found = txn
+            .resource(&table, name)
+            .map(|found| (found.model.clone(), SystemTime::UNIX_EPOCH + Duration::from_millis(found.changed)));
         let has_rule = execution::rules(&txn).iter().any(|rule| rule.is_exact() && rule.applies_to(name));
         drop(txn);
 
@@ -174,7 +176,7 @@ impl Function {
                 let model = json::stored(&model).as_object().cloned().unwrap_or_default();
                 Ok(Function { name, arn, model, modified })
             }
-            None if has_rule => Ok(Function { name, arn, model: Map::new(), modified: call.seconds() }),
+            None if has_rule => Ok(Function { name, arn, model: Map::new(), modified: call.core.now() }),
             None => Err(ServiceError::new(404, "ResourceNotFoundException", format!("Function not found: {arn}"))),
         }
     }
@@ -199,7 +201,7 @@ impl Function {
             "Version": "$LATEST",
             "State": "Active",
             "LastUpdateStatus": "Successful",
-            "LastModified": date::iso(self.modified).replace('Z', ".000+0000"),
+            "LastModified": date::iso_millis(self.modified).replace('Z', "+0000"),
         });
         if let Some(configuration) = configuration.as_object_mut() {
             let given = MEMBERS.iter().filter_map(|name| Some(((*name).to_owned(), self.model.get(*name)?.clone())));

@@ -7,6 +7,7 @@ mod lambda;
 mod s3;
 mod ssm;
 mod stacks;
+mod stamps;
 mod sts;
 use crate::support;
 mod unsupported;

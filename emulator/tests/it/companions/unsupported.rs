@@ -18,9 +18,9 @@ fn unsupported_operations_are_reported_and_counted() {
     assert_eq!((s3.status, s3.text.contains("GET ?acl of s3")), (501, true), "{}", s3.text);
     let lambda = client.send("DELETE", "/2015-03-31/functions/f", "", "");
     assert_eq!((lambda.status, lambda.text.contains("of lambda")), (501, true));
-    let other = client.json_call("kinesis", "Kinesis_20131202.GetRecords", &json!({}));
+    let other = client.json_call("firehose", "Firehose_20150804.PutRecord", &json!({}));
     assert_eq!(other.status, 501);
-    assert!(other.text.contains("GetRecords of Kinesis_20131202; it supports Cloud Control, sts ("), "{}", other.text);
+    assert!(other.text.contains("PutRecord of Firehose_20150804; it supports Cloud Control, sts ("), "{}", other.text);
     let metrics = client.send("GET", "/metrics", "", "").text;
     for (service, operation) in
         [("sts", "GetFederationToken"), ("ec2", "RunInstances"), ("ssm", "SendCommand"), ("s3", "GET ?acl")]

@@ -79,7 +79,8 @@ pub(super) fn second_elements(resource: Resource, inputs: &Map) -> Vec<Edit> {
     while let Some(node) = pending.pop() {
         match (node.value.as_array(), node.place.shape(node.value)) {
             (Some([first]), Shape::Items(place)) => {
-                let second = sibling(first, place);
+                let mut second = sibling(first, place);
+                turn_off(&mut second, "deletionProtectionEnabled");
                 if second != *first {
                     edits.push((node.path, vec![first.clone(), second].into()));
                 }
@@ -142,14 +143,32 @@ pub(super) fn allow_deletion(resource: Resource, inputs: &mut Map) {
             inputs.insert(property.name().to_owned(), false.into());
         }
     }
+    for (name, flag) in [("instances", "terminationProtected"), ("replicas", "deletionProtectionEnabled")] {
+        inputs.get_mut(name).into_iter().for_each(|value| turn_off(value, flag));
+    }
+}
+
+/// Sets a flag to false in an object, or in each object of a list, that has it.
+fn turn_off(value: &mut Value, flag: &str) {
+    match value {
+        Value::Array(items) => items.iter_mut().for_each(|item| turn_off(item, flag)),
+        Value::Object(members) => members.get_mut(flag).into_iter().for_each(|it| *it = false.into()),
+        _ => {}
+    }
 }
 
 /// Whether a property turns on deletion protection, with which no lifecycle can finish.
 fn blocks_deletion(name: &str) -> bool {
     let name = name.to_lowercase();
-    ["deletionprotection", "deleteprotection", "terminationprotection", "disableapitermination"]
-        .iter()
-        .any(|prefix| name.starts_with(prefix))
+    [
+        "deletionprotect",
+        "deleteprotection",
+        "enableterminationprotection",
+        "terminationprotect",
+        "disableapitermination",
+    ]
+    .iter()
+    .any(|prefix| name.starts_with(prefix))
 }
 
 /// Returns the place of the field `key` in an object of this shape.

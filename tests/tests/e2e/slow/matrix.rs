@@ -17,6 +17,11 @@ fn list_accepts_nested_sdk_names_a_parent_arn_and_partial_filters() {
     check(&["AWS::Rbin::Rule", "AWS::APS::RuleGroupsNamespace", "AWS::SageMaker::Context"], 100);
 }
 
+#[test]
+fn types_with_unusual_deletion_protections_complete_their_lifecycle() {
+    check(&["AWS::DynamoDB::GlobalTable", "AWS::EMR::Cluster", "AWS::SSMIncidents::ReplicationSet"], 100);
+}
+
 fn check(prefixes: &[&str], percent: usize) -> matrix::Report {
     let [provider, emulator] = ["pulumi-resource-aws-native", "cloudcontrol-emulator"].map(|name| built(name).unwrap());
     let types = matrix::select(prefixes, percent, 1);
