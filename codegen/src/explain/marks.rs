@@ -131,7 +131,7 @@ fn replace_on_changes(lists: &Lists<'_>, holds: bool) -> Mark {
         (true, None) => "set by the resource that defines this shared type".to_owned(),
         (false, Some((text, _))) => format!(
             "{text} is create-only, but the published schema has no such mark here: the path is not found by its SDK \
-             name, or a getter returns the type; the provider still replaces the resource"
+             name, a getter returns the type, or an updatable input shares it; the provider still replaces the resource"
         ),
         (false, None) => "not in createOnlyProperties".to_owned(),
     };

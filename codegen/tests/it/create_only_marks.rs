@@ -34,9 +34,23 @@ fn marks_are_set_at_the_end_of_a_path() {
         // It does rebuild top-level ones, which clears the flag.
         ("/properties/Opts/K", "OptsProperties", &["k string"]),
     ] {
-        let output = run([document(json!([path]))]);
+        // The other inputs of the same type are create-only as a whole.
+        let others = ["/properties/Bar", "/properties/Bars", "/properties/Map"].into_iter();
+        let others = others.filter(|other| !path.starts_with(&format!("{other}/")));
+        let output = run([document(others.chain([path]).collect())]);
         assert_eq!(members(&output, name), expected, "{path}");
     }
+}
+
+#[test]
+fn type_that_an_updatable_input_shares_has_no_mark() {
+    let output = run([document(json!(["/properties/Bar/A", "/properties/Bar/In/B", "/properties/Bars"]))]);
+    assert_eq!(members(&output, "CageBar"), ["a string", "in ref CageBarInProperties"]);
+    assert_eq!(members(&output, "CageBarInProperties"), ["b string"]);
+    assert_eq!(view(&output, "AWS::Zoo::Cage").create_only, ["bar/a", "bar/in/b", "bars"]);
+
+    let output = run([document(json!(["/properties/Bar/A", "/properties/Bars/*/A", "/properties/Map/*/A"]))]);
+    assert_eq!(members(&output, "CageBar"), ["a* string", "in ref CageBarInProperties"]);
 }
 
 #[test]

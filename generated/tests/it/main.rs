@@ -5,6 +5,7 @@ mod accepted;
 mod bundle;
 mod descriptions;
 mod generated_names;
+mod marks;
 mod names;
 mod notes;
 mod records;

@@ -25,6 +25,50 @@ fn mark_path(path: &str, outputs: &mut Properties, types: &mut Types) -> Option<
     Some(())
 }
 
+/// Clears each nested mark that the inputs also reach by a path that is not create-only.
+///
+/// A mark belongs to a type, so SDKs apply it wherever the type occurs, and the engine would replace the resource for a
+/// change that Diff reports as an update. The provider uses its own create-only paths.
+pub(crate) fn unmark_shared(paths: &BTreeSet<String>, inputs: &Properties, types: &mut Types) {
+    if !paths.iter().any(|path| path.contains('/')) {
+        return;
+    }
+    let paths = Vec::from_iter(paths.iter().map(|path| Vec::from_iter(path.split('/').filter(|name| *name != "*"))));
+    // Each entry is an updatable value's type, and the rests of the create-only paths that lead into it.
+    let mut pending = Vec::new();
+    for (name, input) in inputs {
+        pending.extend(element(&input.ty).zip(inside(&paths, name)));
+    }
+
+    let mut seen = BTreeSet::new();
+    while let Some((token, paths)) = pending.pop() {
+        let definition = types.get_mut(&token).map(|registered| &mut registered.definition);
+        let Some(TypeDefinition::Object(object)) = definition else { continue };
+        if paths.is_empty() && !seen.insert(token) {
+            continue;
+        }
+        for (name, property) in &mut object.properties {
+            let Some(rests) = inside(&paths, name) else { continue };
+            property.replace_on_changes = false;
+            pending.extend(element(&property.ty).map(|token| (token, rests)));
+        }
+    }
+}
+
+/// Returns the rests of the paths that start with `name`, or `None` if one of them ends there.
+fn inside<'p>(paths: &[Vec<&'p str>], name: &str) -> Option<Vec<Vec<&'p str>>> {
+    let rests = paths.iter().filter_map(|path| path.split_first().filter(|(first, _)| **first == name));
+    rests.map(|(_, rest)| (!rest.is_empty()).then(|| rest.to_vec())).collect()
+}
+
+/// Returns the named type inside any lists and maps.
+fn element(mut spec: &TypeSpec) -> Option<Token> {
+    while let TypeSpec::Array(inner) | TypeSpec::Map(inner) = spec {
+        spec = inner;
+    }
+    spec.token().cloned()
+}
+
 /// The target of a property path.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Target {

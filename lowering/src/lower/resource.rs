@@ -118,6 +118,7 @@ pub(crate) fn assemble(
     spec.required_inputs.sort_unstable();
 
     let unmarked = create_only::mark(&paths.create_only, &mut spec.properties, &mut types);
+    create_only::unmark_shared(&paths.create_only, &spec.inputs, &mut types);
     let paths_listed = trace.as_ref().map(|_| listed_paths(schema, &spec.properties, &types));
     let is_released_output = |name: &str| baseline.getter_returns(&names.token, name);
     let getter = getter::assemble(schema, &listed, &spec, &properties, &mut types, is_released_output);

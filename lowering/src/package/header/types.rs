@@ -10,8 +10,9 @@ use crate::package::{
 pub(super) fn all(regions: &[Region]) -> Vec<(Token, TypeDefinition)> {
     let mut types = settings();
     types.push(object("aws-native:index:AutoNaming", "Auto-naming settings.", auto_naming_rule()));
-    types.push(tag(TAG, "A tag.", false));
-    types.push(tag(CREATE_ONLY_TAG, "A tag that cannot be changed after creation.", true));
+    types.push(tag(TAG, "A tag."));
+    // Its members have no `replaceOnChanges`: a published input keeps this type after AWS has made it updatable.
+    types.push(tag(CREATE_ONLY_TAG, "A tag. Most resources that use this type accept tags only at creation."));
     types.push((Token::from("aws-native:index:Region"), TypeDefinition::Enum(region_enum(regions))));
     types
 }
@@ -21,9 +22,8 @@ fn object(token: &str, description: &str, properties: Properties) -> (Token, Typ
     (Token::from(token), TypeDefinition::Object(ObjectType { description, properties, ..ObjectType::default() }))
 }
 
-fn tag(token: &str, description: &str, create_only: bool) -> (Token, TypeDefinition) {
-    let mut members = properties(&[("key", TypeSpec::String, "The key."), ("value", TypeSpec::String, "The value.")]);
-    members.iter_mut().for_each(|(_, property)| property.replace_on_changes = create_only);
+fn tag(token: &str, description: &str) -> (Token, TypeDefinition) {
+    let members = properties(&[("key", TypeSpec::String, "The key."), ("value", TypeSpec::String, "The value.")]);
     let required = members.keys().cloned().collect();
     let description = Some(Text::from(description));
     let tag = ObjectType { description, properties: members, required, ..ObjectType::default() };
