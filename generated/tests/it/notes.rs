@@ -108,8 +108,11 @@ fn rows_of_the_semantics_tables_appear() {
     let existence = table("existence");
     for resource in resources() {
         let prose = text(resource.token()).split("{{% examples %}}").next().unwrap().split("## Import").next().unwrap();
-        let is_stateful = items(&existence["stateful"]).contains(&resource.cfn_type().into());
-        assert_eq!(prose.contains("This resource holds data"), is_stateful, "{}", resource.token());
+        let class = existence["stateful"][resource.cfn_type()].as_str();
+        let stated = prose.split_once("Data class: ").and_then(|(_, rest)| rest.split('.').next());
+        assert_eq!(stated, class, "{}", resource.token());
+        let holds_data = matches!(class, Some("store" | "machine"));
+        assert_eq!(prose.contains("This resource holds data"), holds_data, "{}", resource.token());
     }
 }
 

@@ -15,7 +15,7 @@
 //! | What a delete leaves behind | `deletes` in `writes.yaml`; without a row, a delete handler's permission to create a snapshot |
 //! | Upload with `BucketObject` | Top-level inputs with a bucket and a key, except destinations |
 //! | Shared list | `shared-lists.yaml` |
-//! | Holds data | `existence.yaml` |
+//! | Holds data, and the data class | `existence.yaml` |
 //! | **In Pulumi:** the equivalent of a CloudFormation feature | `lowering/data/cloudformation-features.yaml` |
 //!
 //! A generic note describes Pulumi; only a row with evidence states what a handler does. A top-level input also lists
@@ -110,8 +110,12 @@ fn input_notes(facts: &Facts, scope: &Scope<'_>) -> String {
         let more = if rest.is_empty() { String::new() } else { format!(" and {} more", rest.len()) };
         sentences.push(format!("For {}{more}: {}", shown.join(", "), note.text()));
     }
-    if facts.holds_data && own.iter().chain(inner.keys()).any(|note| note.can_replace()) {
-        sentences.push("A replacement does not get the old resource's data.".to_owned());
+    if let Some(class) = facts.class.filter(|_| own.iter().chain(inner.keys()).any(|note| note.can_replace())) {
+        let loss = match class {
+            tables::Class::Store | tables::Class::Machine => "A replacement does not get the old resource's data.",
+            tables::Class::Identity => "A replacement does not get what the old resource holds.",
+        };
+        sentences.push(loss.to_owned());
     }
     sentences.join(" ")
 }

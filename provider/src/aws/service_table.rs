@@ -9,6 +9,7 @@ pub(super) enum Service {
     Ec2,
     Ecr,
     Events,
+    Kinesis,
     Kms,
     Lambda,
     Logs,
@@ -17,6 +18,7 @@ pub(super) enum Service {
     SecretsManager,
     Sqs,
     Ssm,
+    StepFunctions,
 }
 
 /// The endpoint variant that the environment or the profile selects.
@@ -43,12 +45,13 @@ enum Hosts {
 }
 
 impl Service {
-    pub(super) const ALL: [Self; 13] = [
+    pub(super) const ALL: [Self; 15] = [
         Self::CloudFormation,
         Self::DynamoDb,
         Self::Ec2,
         Self::Ecr,
         Self::Events,
+        Self::Kinesis,
         Self::Kms,
         Self::Lambda,
         Self::Logs,
@@ -57,6 +60,7 @@ impl Service {
         Self::SecretsManager,
         Self::Sqs,
         Self::Ssm,
+        Self::StepFunctions,
     ];
 
     /// The signing name, the SDK IDs and the hosts.
@@ -67,6 +71,7 @@ impl Service {
             Self::Ec2 => ("ec2", &["ec2"], Hosts::FipsInGovCloud),
             Self::Ecr => ("ecr", &["ecr"], Hosts::ApiPrefix),
             Self::Events => ("events", &["eventbridge"], Hosts::FipsInGovCloud),
+            Self::Kinesis => ("kinesis", &["kinesis"], Hosts::FipsInGovCloud),
             Self::Kms => ("kms", &["kms"], Hosts::Regular),
             Self::Lambda => ("lambda", &["lambda"], Hosts::Regular),
             Self::Logs => ("logs", &["cloudwatch logs", "logs"], Hosts::FipsInGovCloud),
@@ -75,6 +80,7 @@ impl Service {
             Self::SecretsManager => ("secretsmanager", &["secrets manager"], Hosts::AlwaysDualStack),
             Self::Sqs => ("sqs", &["sqs"], Hosts::FipsInGovCloud),
             Self::Ssm => ("ssm", &["ssm"], Hosts::FipsInGovCloud),
+            Self::StepFunctions => ("states", &["sfn"], Hosts::Regular),
         }
     }
 

@@ -162,8 +162,19 @@ fn closed_pipe_is_not_an_error() {
 #[test]
 fn replacement_distinguishes_nested_conditional_and_rejected_changes() {
     check("glue:Database", &["REPLACEMENT", "- in `databaseInput`: `name`"]);
-    check("ec2:Instance", &["REPLACEMENT", "- `imageId`", "use `replaceOnChanges`:"]);
+    check("ec2:Vpc", &["REPLACEMENT", "- `cidrBlock`", "use `replaceOnChanges`:", "- `instanceTenancy`"]);
+    let table = check("dynamodb:Table", &["REPLACEMENT", "these inputs, declare a second resource", "- `keySchema`"]);
+    assert!(!table.contains("replaceOnChanges"), "{table}");
     check("connect:User", &["REPLACEMENT", "AWS rejects any change", "- `password`"]);
+}
+
+/// Scripts match these words.
+#[test]
+fn page_names_the_data_class() {
+    check("sqs:Queue", &["This resource holds data. Data class: store."]);
+    check("ec2:Instance", &["This resource holds data. Data class: machine."]);
+    assert!(!check("logs:LogGroup", &["Data class: identity."]).contains("This resource holds data"));
+    assert!(!check("iam:Role", &[]).contains("Data class"));
 }
 
 #[test]

@@ -123,7 +123,7 @@ fn report_lists_every_new_type_that_is_not_stateful_and_fails_nothing() {
         "Keeper: may delete a store (zoo:DeleteMemory)",
         "Bench: no sign",
     ];
-    assert_eq!(listed("stateful: [AWS::Zoo::Vault]\nmust-be-empty: [AWS::Zoo::SeedStore]\n"), expected);
+    assert_eq!(listed("stateful: {AWS::Zoo::Vault: store}\nmust-be-empty: [AWS::Zoo::SeedStore]\n"), expected);
     let json: Value = refresh(root, &added, &["report", "--json", "--fail-on", "breaking", "--fail-on", "deployment"])
         .parse()
         .unwrap();
@@ -131,5 +131,5 @@ fn report_lists_every_new_type_that_is_not_stateful_and_fails_nothing() {
     assert_eq!(listed("stateful: [").len(), added.len());
 
     refresh(root, &added, &["accept"]);
-    assert_eq!(listed("stateful: []\n"), [""; 0]);
+    assert_eq!(listed("stateful: {}\n"), [""; 0]);
 }

@@ -2,7 +2,7 @@
 //!
 //! The signs only order the list. They select many functions and gateways and miss some stores, so the maintainer decides.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
 use metadata::model;
 use serde::{Deserialize, Serialize};
@@ -32,14 +32,14 @@ pub(super) struct Unprotected {
 
 #[derive(Default, Deserialize)]
 struct Existence {
-    stateful: BTreeSet<String>,
+    stateful: BTreeMap<String, String>,
 }
 
 /// Returns the `added` types that the file lacks, those with the most signs first. A malformed file lacks them all; the
 /// provider's build reports it.
 pub(super) fn find<'r>(file: &str, text: &str, added: impl Iterator<Item = &'r model::Resource>) -> Vec<Unprotected> {
     let existence: Existence = yaml::read(file, text).unwrap_or_default();
-    let unlisted = added.filter(|resource| !existence.stateful.contains(&resource.cfn_type));
+    let unlisted = added.filter(|resource| !existence.stateful.contains_key(&resource.cfn_type));
     let mut found = Vec::from_iter(unlisted.map(|it| Unprotected { cfn_type: it.cfn_type.clone(), signs: signs(it) }));
     found.sort_by_key(|it| std::cmp::Reverse(it.signs.len()));
     found

@@ -20,8 +20,8 @@ const GAP_ADVICE: &str = "The schema allows these values, but an SDK cannot writ
                           type with an overlay, or list the place with a reason in `cf-schemas/limits.yaml`.";
 
 const DATA_ADVICE: &str = "`protectData` does not cover these types. If deleting one removes content that no program declares, \
-                           add it to `stateful` in `cf-schemas/semantics/existence.yaml`.\nThe signs are only hints: a type \
-                           without any can hold data too.";
+                           add it with its class to `stateful` in `cf-schemas/semantics/existence.yaml`.\nThe signs are only \
+                           hints: a type without any can hold data too.";
 
 impl Changes {
     /// Renders the API changes like [`Review::markdown`].

@@ -3,12 +3,12 @@
 use metadata::model::{Property, Resource, Type};
 
 use super::scope::{Note, Scope};
-use super::tables::{CREDENTIALS, Row, SharedList, TABLES, Tables, Updates, Writes};
+use super::tables::{CREDENTIALS, Class, Row, SharedList, TABLES, Tables, Updates, Writes};
 use super::{capture, deletion, uploads};
 
-const HOLDS_DATA: &str = "**This resource holds data**, which can be lost when it is deleted or replaced. The \
-    resource option `protect` and the provider setting `protectData` prevent both, and `retainOnDelete` keeps the old \
-    resource. Deploy either option with `pulumi up` before the change that deletes or replaces it.";
+const DATA_OPTIONS: &str = "With the provider setting `protectData: true`, every replacement and delete needs consent. \
+    The resource option `protect` prevents both, and `retainOnDelete` keeps the old resource. Deploy either option with \
+    `pulumi up` before the change that deletes or replaces it.";
 
 /// Sentences that point from a type to another one that its users need.
 const SEE_ALSO: [(&str, &str); 2] = [
@@ -30,7 +30,7 @@ pub(crate) enum PackageKind {
 pub(super) struct Facts {
     /// Sentences for the resource's own description.
     pub resource: Vec<String>,
-    pub holds_data: bool,
+    pub class: Option<Class>,
     /// Notes by SDK path. The empty path is the whole resource.
     inputs: Vec<(String, Note)>,
 }
@@ -79,10 +79,8 @@ impl Facts {
     }
 
     fn add_tables(&mut self, resource: &Resource, tables: &Tables, kind: PackageKind) {
-        self.holds_data = tables.existence.stateful.contains(&resource.cfn_type);
-        if self.holds_data {
-            self.resource.push(HOLDS_DATA.to_owned());
-        }
+        self.class = tables.existence.stateful.get(&resource.cfn_type).copied();
+        self.resource.extend(self.class.map(|class| format!("{} {DATA_OPTIONS}", data_note(class))));
         self.resource.extend(deletion::note(resource, &tables.writes.deletes));
         self.resource.extend(capture::note(resource, &tables.writes.captures));
         self.resource.extend(SEE_ALSO.iter().filter(|row| row.0 == resource.cfn_type).map(|row| row.1.to_owned()));
@@ -102,6 +100,10 @@ impl Facts {
         }
         self.add_updates(resource, &tables.updates);
         self.add_writes(resource, &tables.writes, kind);
+        if self.class.is_some() {
+            let conditional = self.inputs.iter_mut().filter(|(_, note)| *note == Note::Conditional);
+            conditional.for_each(|(_, note)| *note = Note::ConditionalWithData);
+        }
     }
 
     fn add_uploads(&mut self, resource: &Resource) {
@@ -175,6 +177,25 @@ impl Facts {
             let text =
                 format!("**Cloud Control cannot read or delete the resource** if this is {value}; {}.", row.advice);
             self.add(resource, &row.property, Note::Other(text));
+        }
+    }
+}
+
+/// Scripts match "This resource holds data" and "Data class: NAME." in the output of `explain`. Both come first, so that
+/// no line break divides them.
+fn data_note(class: Class) -> &'static str {
+    match class {
+        Class::Store => {
+            "**This resource holds data.** Data class: store. By default, `pulumi up` neither replaces nor deletes it \
+             without your consent, and `pulumi destroy` deletes it."
+        }
+        Class::Identity => {
+            "**This resource holds an identity or logs.** Data class: identity. By default, `pulumi up` does not \
+             replace it without your consent, but deletes it if the program no longer declares it."
+        }
+        Class::Machine => {
+            "**This resource holds data.** Data class: machine. By default, `pulumi up` replaces or deletes it, with \
+             its disks, without asking for consent."
         }
     }
 }

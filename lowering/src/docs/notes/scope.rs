@@ -7,6 +7,8 @@ pub(super) enum Note {
     Replaces,
     Unchangeable,
     Conditional,
+    /// [`Self::Conditional`] in a stateful type, where the revert of a forced replacement can delete the old resource.
+    ConditionalWithData,
     WriteOnly,
     Other(String),
 }
@@ -18,13 +20,16 @@ impl Note {
             Self::Replaces => "Changes force replacement.",
             Self::Unchangeable => "AWS rejects changes after creation.",
             Self::Conditional => "Changes may need a replacement: if AWS rejects the update, use `replaceOnChanges`.",
+            Self::ConditionalWithData => {
+                "Changes may need a replacement: if AWS rejects the update, declare a second resource and move to it."
+            }
             Self::WriteOnly => "Write-only: cannot be read back.",
             Self::Other(text) => text,
         }
     }
 
     pub(super) fn can_replace(&self) -> bool {
-        matches!(self, Self::Replaces | Self::Conditional)
+        matches!(self, Self::Replaces | Self::Conditional | Self::ConditionalWithData)
     }
 
     /// Whether the note also applies to everything inside the input.
@@ -34,7 +39,11 @@ impl Note {
 
     /// Whether the note makes `other` redundant or wrong.
     pub(super) fn supersedes(&self, other: &Self) -> bool {
-        self == other || matches!((self, other), (Self::Replaces | Self::Unchangeable, Self::Conditional))
+        self == other
+            || matches!(
+                (self, other),
+                (Self::Replaces | Self::Unchangeable, Self::Conditional | Self::ConditionalWithData)
+            )
     }
 }
 

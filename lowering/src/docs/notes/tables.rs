@@ -38,7 +38,15 @@ pub(super) struct Tables {
 
 #[derive(Deserialize)]
 pub(super) struct Existence {
-    pub stateful: Vec<String>,
+    pub stateful: BTreeMap<String, Class>,
+}
+
+#[derive(Clone, Copy, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub(super) enum Class {
+    Store,
+    Identity,
+    Machine,
 }
 
 #[derive(Deserialize)]

@@ -62,7 +62,14 @@ fn settings() -> Vec<Setting> {
         setting(
             "allowDataLoss",
             strings(),
-            "The names or URNs of resources that may be replaced or deleted in spite of `protectData`.",
+            "The logical names or URNs of resources that may be replaced or deleted with their data, for as long as \
+             they are listed. See `protectData`.",
+        ),
+        setting(
+            "allowDataLossOnce",
+            TypeSpec::map(TypeSpec::String),
+            "Consents to the loss of one resource each. The error that refuses a replacement or a delete prints the key \
+             and the value. A consent never covers a resource that is created later.",
         ),
         setting(
             "allowedAccountIds",
@@ -149,8 +156,10 @@ fn settings() -> Vec<Setting> {
         setting(
             "protectData",
             TypeSpec::Boolean,
-            "Whether to reject the replacement or deletion of a resource that holds data, such as a table or a bucket. \
-             Default: false.",
+            "Which losses need a consent in `allowDataLossOnce` or `allowDataLoss`. If unset, `pulumi up` needs one to \
+             replace or delete a store, such as a table or a bucket, and to replace a log group or an identity, such as \
+             a user or an address; `pulumi destroy` needs none for the stack's own resources. If true, every replacement \
+             and delete of those and of EC2 instances needs one, also in a destroy. If false, none does.",
         ),
         from_environment(
             "region",
@@ -175,7 +184,11 @@ fn settings() -> Vec<Setting> {
             &["AWS_SHARED_CREDENTIALS_FILE"],
             "The shared credentials file. Default: `~/.aws/credentials`.",
         ),
-        default_true("skipCredentialsValidation", "Whether to skip checking the credentials with STS."),
+        default_true(
+            "skipCredentialsValidation",
+            "Whether to skip checking the credentials with STS at the start. The provider still looks up the account once, \
+             at its first call for a resource, and ignores a failure.",
+        ),
         default_true("skipGetEc2Platforms", "Whether to skip requesting the supported EC2 platforms."),
         default_true(
             "skipMetadataApiCheck",

@@ -2,12 +2,13 @@
 
 use std::time::Duration;
 
-use serde_json::{Map as JsonMap, Value as Json};
+use serde_json::Value as Json;
 
 use super::Services;
 use super::client::Request;
+use super::endpoint::escape;
 use crate::aws::service_table::Service;
-use crate::model::existence::StampCall;
+use crate::model::existence::{StampCall, StampRequest};
 
 const TIMEOUT: Duration = Duration::from_secs(5);
 
@@ -19,14 +20,20 @@ impl Services {
         if self.bypasses_custom_endpoint(call.service) {
             return None;
         }
-        let mut fields: JsonMap<String, Json> = serde_json::from_str(call.fields).ok()?;
-        fields.insert(call.identifier.to_owned(), identifier.into());
-        let request = Request {
-            body: Json::Object(fields).to_string().into(),
-            ..self.request(Service::named(call.service)?, call.target.rsplit('.').next()?, &self.region)
-        }
-        .with_header("content-type", format!("application/x-amz-json-{}", call.version))
-        .with_header("x-amz-target", call.target);
+        let service = Service::named(call.service)?;
+        let request = match call.request {
+            StampRequest::Json { target, version, body } => Request {
+                body: body.replace("$ID", &Json::from(identifier).to_string()).into(),
+                ..self.request(service, target.rsplit('.').next()?, &self.region)
+            }
+            .with_header("content-type", format!("application/x-amz-json-{version}"))
+            .with_header("x-amz-target", target),
+            StampRequest::Get { action, path } => Request {
+                method: "GET",
+                path: path.replace("$ID", &escape(identifier)),
+                ..self.request(service, action, &self.region)
+            },
+        };
         let response = tokio::time::timeout(TIMEOUT, self.send(request)).await.ok()?.ok()?;
         let response: Json = serde_json::from_slice(&response).ok()?;
         response.pointer(call.result).filter(|stamp| !stamp.is_null()).map(Json::to_string)

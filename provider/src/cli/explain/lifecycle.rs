@@ -8,9 +8,16 @@ use crate::resources::{custom, extension, object};
 
 /// The notes that `lowering::docs::notes` appends to an input, each with the introduction of its list.
 /// They combine the metadata with several semantics tables, so reading them keeps a page consistent with the SDKs.
-const NOTES: [(&str, &str); 3] = [
+const NOTES: [(&str, &str); 4] = [
     ("Changes force replacement.", "A change to these inputs replaces the resource:"),
-    ("Changes may need a replacement:", "If AWS rejects a change to these inputs, use `replaceOnChanges`:"),
+    (
+        "Changes may need a replacement: if AWS rejects the update, use",
+        "If AWS rejects a change to these inputs, use `replaceOnChanges`:",
+    ),
+    (
+        "Changes may need a replacement: if AWS rejects the update, declare",
+        "If AWS rejects a change to these inputs, declare a second resource and move to it:",
+    ),
     ("AWS rejects changes after creation.", "AWS rejects any change to these inputs:"),
 ];
 
