@@ -41,6 +41,21 @@ unconstrained:
   - AWS::CertificateManager::Certificate
   - AWS::KMS::Key
   - AWS::PaymentCryptography::Key
+  # Triggers, permissions and routes, whose absence is an outage. Those with a row under `exclusive` can coexist only
+  # under different parents or sources. A REST API's Resource is omitted: `{id}` cannot exist beside `{orderId}`.
+  - AWS::ApiGateway::UsagePlanKey
+  - AWS::ApiGatewayV2::ApiMapping
+  - AWS::ApiGatewayV2::Authorizer
+  - AWS::ApiGatewayV2::Integration
+  - AWS::ApiGatewayV2::Route
+  - AWS::ApiGatewayV2::RoutingRule
+  - AWS::Lambda::EventSourceMapping
+  - AWS::Lambda::LayerVersionPermission
+  - AWS::Lambda::Permission
+  # Their names are only labels.
+  - AWS::ApiGateway::VpcLink
+  - AWS::ApiGatewayV2::Api
+  - AWS::ApiGatewayV2::VpcLink
 
 # Named types of which an account, a region or a parent has only one (or one per target), whatever its name.
 singletons:
@@ -87,6 +102,13 @@ exclusive-by-default:
 # The exclusive inputs of single types, in place of the defaults. Paths are CloudFormation names; lists are implied.
 exclusive:
   AWS::ApiGateway::ApiKey: [Value]
+  # A key can be in only one usage plan of a stage.
+  AWS::ApiGateway::UsagePlanKey: [KeyId]
+  AWS::ApiGateway::VpcLink: [TargetArns]
+  AWS::ApiGatewayV2::ApiMapping: [DomainName]
+  AWS::ApiGatewayV2::Authorizer: [ApiId]
+  AWS::ApiGatewayV2::Route: [ApiId]
+  AWS::ApiGatewayV2::RoutingRule: [DomainNameArn]
   AWS::AppConfig::HostedConfigurationVersion: [VersionLabel]
   AWS::Batch::JobQueue: []
   # An account has one configuration for a channel: https://github.com/cloudcomponents/cdk-constructs/issues/92
@@ -112,6 +134,11 @@ exclusive:
   AWS::IAM::RolePolicy: [RoleName]
   AWS::IAM::UserPolicy: [UserName]
   AWS::IAM::VirtualMFADevice: [Users]
+  AWS::Lambda::EventSourceMapping:
+    - AmazonManagedKafkaEventSourceConfig/ConsumerGroupId
+    - EventSourceArn
+    - SelfManagedEventSource/Endpoints/KafkaBootstrapServers
+    - SelfManagedKafkaEventSourceConfig/ConsumerGroupId
   AWS::Lambda::Version: [CodeSha256]
   AWS::Logs::DeliverySource: [ResourceArn]
   AWS::Logs::LogAnomalyDetector: [LogGroupArnList]

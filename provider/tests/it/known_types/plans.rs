@@ -57,6 +57,35 @@ fn a_replacement_that_keeps_an_exclusive_value_deletes_first() {
 }
 
 #[test]
+fn trigger_or_route_stays_until_its_replacement_exists_unless_both_would_collide() {
+    let mapping = "lambda:EventSourceMapping";
+    let source = |arn: &str| json!({ "functionName": "f", "eventSourceArn": arn });
+    let kafka =
+        |server: &str| json!({ "selfManagedEventSource": { "endpoints": { "kafkaBootstrapServers": [server] } } });
+    let in_group = |mut inputs: Json| {
+        inputs["selfManagedKafkaEventSourceConfig"] = json!({ "consumerGroupId": "g" });
+        inputs
+    };
+    let (key, route) = (json!({ "keyId": "k", "usagePlanId": "p" }), json!({ "apiId": "a", "routeKey": "GET /" }));
+    for (token, old, change, expected) in [
+        (mapping, source("arn:a"), source("arn:b"), false),
+        (mapping, source("arn:a"), json!({ "startingPosition": "LATEST" }), true),
+        (mapping, kafka("a:9092"), kafka("b:9092"), false),
+        (mapping, kafka("a:9092"), json!({ "startingPosition": "LATEST" }), true),
+        (mapping, in_group(kafka("a:9092")), kafka("b:9092"), true),
+        ("lambda:Permission", json!({ "functionName": "f", "sourceArn": "a" }), json!({ "sourceArn": "b" }), false),
+        ("apigateway:UsagePlanKey", key.clone(), json!({ "keyId": "l" }), false),
+        ("apigateway:UsagePlanKey", key, json!({ "usagePlanId": "q" }), true),
+        ("apigateway:Resource", json!({ "pathPart": "{id}" }), json!({ "pathPart": "{orderId}" }), true),
+        ("apigatewayv2:Route", route.clone(), json!({ "apiId": "b" }), false),
+        ("apigatewayv2:Route", route, json!({ "operationName": "get" }), true),
+        ("apigatewayv2:VpcLink", json!({ "name": "n", "subnetIds": ["a"] }), json!({ "subnetIds": ["b"] }), false),
+    ] {
+        assert_eq!(deletes_first(token, &old, change.clone()), expected, "{token} {old} {change}");
+    }
+}
+
+#[test]
 fn an_edit_that_the_go_provider_suppressed_does_not_replace_the_resource_later() {
     let key = |id: &str| json!({ "kmsKeyId": id });
     for (last_run, replaces) in [("b", false), ("a", true)] {
