@@ -110,5 +110,5 @@ fn partial_state(resource_type: ResourceType, inputs: &Map, live: Option<Map>, r
         (sent, live) => StoredState::create_failed(resource_type, inputs, live, receipt.creation, receipt.open_request)
             .with_earlier_inputs(sent.clone()),
     };
-    state.with_creation_time(receipt.created_at)
+    state.with_creation_time(receipt.created_at).with_generated_identifier(receipt.is_identifier_generated)
 }

@@ -32,6 +32,8 @@ pub struct Receipt {
     pub(crate) earlier_inputs: Option<Outline>,
     /// The time in Unix milliseconds, if another state may have the same identifier.
     pub(crate) created_at: Option<f64>,
+    /// The provider or the service generated the identifier, so that no one else can take it.
+    pub(crate) is_identifier_generated: bool,
     /// After a failure without a resource, whether one has the name.
     pub(crate) existence: Existence,
 }
@@ -54,6 +56,7 @@ impl Default for Receipt {
             resumed: false,
             earlier_inputs: None,
             created_at: None,
+            is_identifier_generated: false,
             existence: Existence::Unknown,
         }
     }

@@ -44,6 +44,7 @@ pub(crate) use transitions::Write;
 
 /// The fields of [`PENDING`].
 const CREATE: &str = "create";
+const GENERATED: &str = "generated";
 const MISSING: &str = "missing";
 const REQUEST: &str = "request";
 const SENT: &str = "sent";
@@ -97,6 +98,8 @@ enum Origin {
 #[derive(Debug, Clone, Default, PartialEq)]
 struct Pending {
     creation: Creation,
+    /// The create is [`Creation::Open`] and was resumed, and the provider or the service generated its identifier.
+    is_generated: bool,
     /// The create is [`Creation::Unread`], and a refresh did not find the resource either.
     is_missing: bool,
     /// The create is [`Creation::Failed`], and no update completes it.
@@ -233,6 +236,13 @@ impl StoredState {
         stored.get(CREATED)?.unsecret().as_number()
     }
 
+    /// Whether the create never finished, so that the engine has given the resource to no dependent. Unlike
+    /// [`Self::parse`], this does not count a malformed `__pending`, because the result waives the data guard.
+    pub(crate) fn has_unfinished_create(stored: &Map) -> bool {
+        let create = stored.get(PENDING).and_then(|pending| pending.unsecret().get(CREATE)?.as_str());
+        matches!(create, Some("open" | "unread" | "failed" | IRREPARABLE))
+    }
+
     /// Whether the only unfinished write is an update, without parsing the rest.
     pub(crate) fn has_only_pending_update(stored: &Map) -> bool {
         stored.get(PENDING).is_some_and(|pending| Pending::parse(pending.unsecret()).creation == Creation::Complete)
@@ -320,7 +330,7 @@ impl StoredState {
 
     /// Whether the identifier itself does not prove that this stack created the resource.
     pub(crate) fn is_identifier_chosen(&self) -> bool {
-        self.created_at.is_some()
+        self.created_at.is_some() && !self.pending.is_generated
     }
 
     pub(crate) fn open_request(&self) -> Option<&str> {
@@ -367,6 +377,7 @@ impl Pending {
         let is_missing = creation == Creation::Unread && is_set(stored.get(MISSING).cloned());
         Self {
             creation,
+            is_generated: creation == Creation::Open && is_set(stored.get(GENERATED).cloned()),
             is_missing,
             is_irreparable: create == Some(IRREPARABLE),
             request,
@@ -384,6 +395,7 @@ impl Pending {
         };
         let fields = [
             (CREATE, creation.map(Value::from)),
+            (GENERATED, flag(self.is_generated)),
             (MISSING, flag(self.is_missing)),
             (REQUEST, self.request.map(Value::from)),
             (SENT, self.sent.map(Outline::serialize)),

@@ -194,3 +194,29 @@ fn malformed_keys_hide_nothing() {
         }
     }
 }
+
+#[test]
+fn only_a_well_formed_pending_create_is_unfinished() {
+    let is_unfinished = |pending: Json| {
+        StoredState::has_unfinished_create(&Map::from([(PENDING.to_owned(), value::json::from_json(&pending))]))
+    };
+    for create in ["open", "unread", "failed", "irreparable"] {
+        assert!(is_unfinished(json!({"create": create})), "{create}");
+    }
+    for pending in [json!({"sent": {}}), json!({"create": "x"}), json!({"create": true}), json!("failed"), Json::Null] {
+        assert!(!is_unfinished(pending.clone()), "{pending}");
+    }
+    assert!(!StoredState::has_unfinished_create(&Map::new()));
+}
+
+#[test]
+fn generated_identifier_of_a_resumed_create_stays_ours_and_keeps_its_creation_time() {
+    for (creation, is_generated, is_chosen) in
+        [(Creation::Open, true, false), (Creation::Open, false, true), (Creation::Failed, true, true)]
+    {
+        let state = StoredState::create_failed(thing(), &map("size=1"), None, creation, Some("t".to_owned()));
+        let stored = state.with_creation_time(Some(5.0)).with_generated_identifier(is_generated).serialize();
+        assert_eq!(StoredState::creation_time(&stored), Some(5.0));
+        assert_eq!(StoredState::parse(thing(), &stored, None).is_identifier_chosen(), is_chosen, "{creation:?}");
+    }
+}

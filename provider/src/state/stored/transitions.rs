@@ -123,6 +123,13 @@ impl StoredState {
         Self { created_at, ..self }
     }
 
+    /// Records that the identifier of an open create is generated, although it has a creation time because it was resumed.
+    /// The spelling cannot show that later: a program may choose a name that looks generated.
+    pub(crate) fn with_generated_identifier(mut self, is_generated: bool) -> Self {
+        self.pending.is_generated = is_generated && self.created_at.is_some() && self.creation() == Creation::Open;
+        self
+    }
+
     /// Records the inputs that the read after a write shows to be unapplied.
     pub(crate) fn with_unapplied(mut self, paths: &[String]) -> Self {
         self.unapplied.retain(|path| !paths.contains(path));
@@ -367,11 +374,12 @@ impl StoredState {
         rewritten.retain(|name, _| !is_equal(live.get(name), after.get(name)));
 
         let creation = if self.creation() == Creation::Unread { Creation::Complete } else { self.creation() };
+        let is_generated = self.pending.is_generated;
         let state = Self {
             origin: if self.origin == Origin::Engine { Origin::ClaimedImport } else { self.origin },
             last_write: Some(self.last_write(live).with_tentative(self.resource_type, &rewritten, &after)),
             expected: expected::after_write(old, old, &self.returned(live), &after, object),
-            pending: Pending { creation, request, sent: Some(sent), ..Pending::default() },
+            pending: Pending { creation, is_generated, request, sent: Some(sent), ..Pending::default() },
             unsent,
             unapplied: self.still_unapplied(&[live, &after]),
             ownership: self.observed(live).update_failed(self.resource_type, write, &after),

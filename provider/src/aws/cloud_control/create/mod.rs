@@ -79,6 +79,7 @@ impl<'a, A: Api> Creator<'a, A> {
     async fn note_overwriting(&mut self, identifier: &str) {
         // A free name is no exception: the state may still list a resource that was deleted outside Pulumi.
         let claim = self.client.claim(self.operation, &ReportedResource::running(identifier), self.desired, None);
+        self.receipt.is_identifier_generated = claim == Provenance::Ours;
         if self.receipt.resumed || claim != Provenance::Ours {
             self.receipt.created_at = Some((clock::now().as_secs_f64() * 1000.0).round());
         }

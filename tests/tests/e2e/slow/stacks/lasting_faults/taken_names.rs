@@ -80,11 +80,38 @@ fn own_resource_of_a_forgotten_create_returns_with_the_printed_import() {
     assert_returns_with_the_printed_import(&stack, &resources);
 }
 
-/// A known issue: the state does not distinguish a resumed create from one with an explicit name.
 #[test]
+fn generated_name_of_a_resumed_and_forgotten_create_stays_in_the_stack() {
+    let stack = Stack::new();
+    let resources = lose_create_twice(&stack, resource("logs:LogGroup", json!({})));
+    let ids = stack.ids(LOGS);
+    stack.forget_requests(LOGS);
+    let output = stack.run(&resources, &["refresh", "--yes", "--skip-preview"], true);
+    assert!(!output.contains(MAY_BE_FOREIGN) && stack.sandbox.state().unwrap().len() == 1, "{output}");
+
+    stack.cloud.clear_rules().unwrap();
+    stack.up(&resources, &[]);
+    assert_eq!((ids.len(), stack.ids(LOGS)), (1, ids));
+    stack.assert_destroys();
+}
+
+#[test]
+fn chosen_name_of_a_forgotten_create_is_disowned_although_it_looks_generated() {
+    const NAME: &str = "subject-82f987b";
+    let (stack, resources) = (Stack::new(), only(log_group(NAME)));
+    stack.cloud.complete(&stack.abandon_create(LOGS, &resources)).unwrap();
+    assert_returns_with_the_printed_import(&stack, &resources);
+
+    let resumed = Stack::new();
+    let resources = lose_create_twice(&resumed, log_group(NAME));
+    resumed.forget_requests(LOGS);
+    resumed.run(&resources, &DESTROY, true);
+    assert_eq!((resumed.ids(LOGS), resumed.requests("DELETE", NAME)), (vec![NAME.to_owned()], 0));
+}
+
+/// Kills a run during the create. The next run resumes it and loses sight of it, and then AWS finishes it.
 #[allow(clippy::disallowed_methods, reason = "polls other processes")]
-fn generated_name_of_a_resumed_and_forgotten_create_is_disowned_and_returns_with_the_printed_import() {
-    let (stack, subject) = (Stack::new(), resource("logs:LogGroup", json!({})));
+fn lose_create_twice(stack: &Stack, subject: Json) -> Json {
     stack.sandbox.write_program(&program(&json!({"subject": subject}))).unwrap();
     stack.always("create", LOGS, json!({"stuck": {}}));
     let engine = Engine::start(&stack.sandbox, &UP).unwrap();
@@ -98,7 +125,7 @@ fn generated_name_of_a_resumed_and_forgotten_create_is_disowned_and_returns_with
 
     let resources = only(subject);
     stack.cloud.complete(&stack.abandon_create(LOGS, &resources)).unwrap();
-    assert_returns_with_the_printed_import(&stack, &resources);
+    resources
 }
 
 fn assert_returns_with_the_printed_import(stack: &Stack, resources: &Json) {
