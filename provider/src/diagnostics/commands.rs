@@ -95,6 +95,11 @@ impl<'a> Pulumi<'a> {
         self.command("up", "--replace <URN>")
     }
 
+    /// Deploys one resource, and creates no other.
+    pub(crate) fn update(self, urn: &Urn) -> Result<String, Wildcard> {
+        self.selecting("up", "--target", urn)
+    }
+
     /// Refreshes one resource and deploys it.
     pub(crate) fn refresh_and_update(self, urn: &Urn) -> Result<String, Wildcard> {
         self.selecting("up --refresh", "--target", urn)

@@ -136,12 +136,15 @@ fn ambiguous(names: &BTreeSet<String>, step: &str) -> Option<String> {
 fn alternatives_to_update(resource: Resource, sides: &Sides<'_>, plan: &Plan) -> Vec<String> {
     let cfn_type = resource.cfn_type();
     let mut warnings = Vec::new();
+    // See `Order::HoldsData` for why a change that AWS may accept gets no advice to force a replacement.
+    let holds_data = order::holds_data(resource, sides);
+    let step = |replace: &str| if holds_data { advice::data::second_resource(cfn_type) } else { replace.to_owned() };
     if let Some(tags) = plan.tags.as_ref().filter(|tags| !plan.replaces.contains(*tags))
         && resource.tags().is_some_and(|tags| !tags.updatable)
     {
         warnings.push(format!(
-            "changing {tags} may fail: the schema of {cfn_type} does not allow tag updates; if it fails, replace the \
-             resource with `pulumi up --replace`"
+            "changing {tags} may fail: the schema of {cfn_type} does not allow tag updates; if it fails, {}",
+            step("replace the resource with `pulumi up --replace`")
         ));
     }
     if !plan.replaces.is_empty() {
@@ -151,10 +154,13 @@ fn alternatives_to_update(resource: Resource, sides: &Sides<'_>, plan: &Plan) ->
     if !plan.conditional.is_empty() {
         let paths = plan.conditional.iter().map(String::as_str).collect::<Vec<_>>().join(", ");
         warnings.push(format!(
-            "AWS may reject the change of {paths}: {cfn_type} can only sometimes update it in place; if so, list that \
-             path in the resource option `replaceOnChanges` for one run, and remove the option afterward"
+            "AWS may reject the change of {paths}: {cfn_type} can only sometimes update it in place; if so, {}",
+            step(
+                "list that path in the resource option `replaceOnChanges` for one run, and remove the option afterward"
+            )
         ));
     }
+    let without_cost = if holds_data { warnings.len() } else { 0 };
     if !plan.detailed.is_empty() {
         let nested = obstacles::nested_unpatchable(resource, &sides.news);
         let mut unpatchable: Vec<&str> = advice::unpatchable_properties(resource);
@@ -180,7 +186,7 @@ fn alternatives_to_update(resource: Resource, sides: &Sides<'_>, plan: &Plan) ->
     }
 
     warnings.extend(ambiguous(&sides.ambiguous.immutable, "replace the resource with `pulumi up --replace`"));
-    if let Some(warning) = warnings.last_mut() {
+    if let Some(warning) = warnings.iter_mut().skip(without_cost).last() {
         warning.push_str(&advice::data::cost_clause(cfn_type));
     }
     warnings.extend(ambiguous(&sides.ambiguous.updatable, "write the value in full, such as an ARN with its revision"));

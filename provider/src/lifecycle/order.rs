@@ -21,22 +21,29 @@ pub(super) fn deletes_first(resource: Resource, urn: &Urn, origin: Option<NameOr
 }
 
 pub(super) fn of(resource: Resource, urn: &Urn, origin: Option<NameOrigin>, sides: &Sides<'_>) -> Order {
+    if holds_data(resource, sides) {
+        return Order::HoldsData;
+    }
     if !deletes_first(resource, urn, origin, sides) {
         return Order::CreatesFirst;
     }
 
-    // The engine has given no dependent a resource whose create failed.
-    let was_usable = sides.state.creation() != Creation::Failed;
-    let holds_data = was_usable && existence::holds_data(resource.cfn_type(), sides.state.outputs());
     let is_automatic =
         resource.auto_name().is_some_and(|spec| NameOrigin::is_automatic(origin, spec, urn, &sides.news));
     if keeps_given_name(resource, is_automatic, sides) {
-        Order::SameName { holds_data }
-    } else if holds_data || is_automatic {
+        Order::SameName
+    } else if is_automatic {
         Order::DeletesFirst
     } else {
         Order::MayCollide
     }
+}
+
+/// Whether a replacement would lose something. The engine has given no dependent a resource whose create is unfinished.
+pub(super) fn holds_data(resource: Resource, sides: &Sides<'_>) -> bool {
+    let state = &sides.state;
+    state.creation() == Creation::Complete
+        && existence::holds_data(resource.cfn_type(), state.inputs().unwrap_or(state.outputs()))
 }
 
 /// Whether the program gives the resource's present name, or its whole identifier.

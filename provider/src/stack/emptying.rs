@@ -21,7 +21,7 @@ use crate::aws::cloud_control::failure::{self, HOOKS};
 use crate::aws::cloud_control::notices::NoticeKind;
 use crate::aws::identity::Session;
 use crate::aws::services::{Item, Listing, OwnedBucket, ServiceError};
-use crate::lifecycle::Lifecycle;
+use crate::lifecycle::{Lifecycle, advice};
 use crate::model::containers::Container;
 use crate::model::requests::{Code, DeleteRequest, Failure};
 use crate::resources::Kind;
@@ -150,9 +150,10 @@ impl Emptying<'_> {
                 Container::Repository => "",
             };
             format!(
-                "with `{input}: true`, a delete also removes {contents}.\n  \
-                 That applies only after a successful `pulumi up` has recorded it for this resource. A resource that \
-                 is already replaced must be emptied by hand.{package}"
+                "with `{input}: true`, a delete also removes {contents}. A resource that is already replaced must be \
+                 emptied by hand.{package}\n  \
+                 The input applies only after you {}",
+                advice::deploy_alone(Some(&self.entry.urn))
             )
         }
     }

@@ -19,6 +19,7 @@ fn command_names_the_stack_of_a_step_and_no_other() {
     for (pulumi, stack) in [(Pulumi::for_step(&urn), "prod"), (Pulumi::UNKNOWN_STACK, "<STACK>")] {
         let commands = [
             (pulumi.replace(&urn).unwrap(), "up --replace"),
+            (pulumi.update(&urn).unwrap(), "up --target"),
             (pulumi.refresh_and_update(&urn).unwrap(), "up --refresh --target"),
             (pulumi.destroy(&urn).unwrap(), "destroy --target"),
             (pulumi.state_delete(Some(&urn)), "state delete"),
@@ -40,6 +41,7 @@ fn no_flag_gets_a_urn_that_the_engine_reads_as_a_pattern() {
     for urn in [urn(QUEUE, "*.example.com"), urn(QUEUE, "GET /**"), urn(&format!("my:*:Site${QUEUE}"), "jobs")] {
         let pulumi = Pulumi::for_step(&urn);
         assert_eq!(pulumi.replace(&urn), Err(Wildcard { flag: "--replace" }));
+        assert_eq!(pulumi.update(&urn), Err(Wildcard { flag: "--target" }));
         assert_eq!(pulumi.refresh_and_update(&urn), Err(Wildcard { flag: "--target" }));
         assert_eq!(pulumi.destroy(&urn), Err(Wildcard { flag: "--target" }));
     }

@@ -24,10 +24,10 @@ pub(in crate::lifecycle) fn after_create(
     // `--replace` calls no Diff, so the engine creates first unless the option is set.
     let how = match (order, Pulumi::for_step(urn).replace(urn)) {
         (Order::CreatesFirst | Order::DeletesFirst, Ok(command)) => format!("run:\n    {command}"),
-        (Order::MayCollide, Ok(command)) => {
+        (Order::MayCollide | Order::HoldsData, Ok(command)) => {
             format!("run this. Set `deleteBeforeReplace` if both cannot exist at once:\n    {command}")
         }
-        (Order::SameName { .. }, Ok(command)) => {
+        (Order::SameName, Ok(command)) => {
             format!("set `deleteBeforeReplace` for one run, then run:\n    {command}")
         }
         (_, Err(wildcard)) => format!("set `replaceOnChanges: [\"*\"]` for one run.\n  {wildcard}"),

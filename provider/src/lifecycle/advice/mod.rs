@@ -92,10 +92,8 @@ fn general(resource: Resource, operation: Operation, pulumi: Pulumi<'_>, error: 
         }
         CloudErrorKind::Credentials { next } => Topic::CREDENTIALS.step(next),
         CloudErrorKind::Unreachable => Topic::UNEXPECTED_RESPONSE.step(CHECK_NETWORK),
-        // The engine takes the timeout of a delete from the state.
-        CloudErrorKind::TimedOut if operation == Operation::Delete => Topic::INTERRUPTED.step(format!(
-            "{retry}.\n  A larger `customTimeouts` applies to a delete only after a `pulumi up` has recorded it."
-        )),
+        // `failed_delete` adds how to extend the timeout.
+        CloudErrorKind::TimedOut if operation == Operation::Delete => Topic::INTERRUPTED.step(retry),
         CloudErrorKind::TimedOut => Topic::INTERRUPTED.step(format!("{EXTEND_TIMEOUT}{retry}")),
         CloudErrorKind::Canceled => Topic::INTERRUPTED.step(retry),
         CloudErrorKind::NotStarted => Topic::INTERRUPTED.step(RETRY),
@@ -231,7 +229,7 @@ fn wrong_id(resource: Resource, id: &str, error: &CloudError) -> Option<Advice> 
 
 /// Formats the error message of a failed Update, for a caller without the inputs.
 pub fn update(resource: Resource, plan: &Plan, urn: &Urn, error: &CloudError) -> String {
-    failed_update(Attempt { resource, urn, plan, order: Order::default(), write: None }, error)
+    failed_update(Attempt { resource, urn, plan, order: Order::of_type(resource), write: None }, error)
 }
 
 /// Formats the error message of a failed Update.
@@ -290,7 +288,12 @@ pub(super) fn failed_delete(
     error: &CloudError,
 ) -> String {
     let pulumi = Pulumi::UNKNOWN_STACK;
-    let cause = wrong_id(resource, id, error).unwrap_or_else(|| general(resource, Operation::Delete, pulumi, error));
+    let mut cause =
+        wrong_id(resource, id, error).unwrap_or_else(|| general(resource, Operation::Delete, pulumi, error));
+    // The engine takes the timeout of a delete from the state.
+    if let (CloudErrorKind::TimedOut, false, Some(step)) = (&error.kind, is_replaced, &mut cause.step) {
+        *step += &format!(".\n  A larger `customTimeouts` applies to a delete only after you {}", deploy_alone(urn));
+    }
     if class(error).is_none() || cause.topic == Topic::INTERRUPTED {
         return advised(error, &cause);
     }
@@ -313,7 +316,7 @@ pub(super) fn failed_delete(
     let mut way_out = format!("delete the resource directly in AWS, then run `{}`.", pulumi.refresh());
     if !is_replaced {
         way_out += &format!(
-            "\n  To leave it in AWS, deploy the resource option `deletedWith` first, or run:\n    {}",
+            "\n  To leave it in AWS, deploy the option `deletedWith` with `--target`, or run:\n    {}",
             pulumi.state_delete(urn)
         );
     }
@@ -322,6 +325,17 @@ pub(super) fn failed_delete(
         None => Topic::FAILED_DELETE.step(format!("if the delete keeps failing, {way_out}")),
     };
     advised(error, &advice)
+}
+
+/// The end of a sentence that says how to record an edit for a failed Delete. After a partial destroy, a plain `up`
+/// would create the rest of the stack again.
+pub(crate) fn deploy_alone(urn: Option<&Urn>) -> String {
+    const WITHOUT_COMMAND: &str = "deploy it. A plain `pulumi up` also creates again whatever a destroy has deleted.";
+    match urn.map(|urn| Pulumi::UNKNOWN_STACK.update(urn)) {
+        Some(Ok(command)) => format!("deploy it:\n    {command}"),
+        Some(Err(wildcard)) => format!("{WITHOUT_COMMAND} {wildcard}"),
+        None => WITHOUT_COMMAND.to_owned(),
+    }
 }
 
 /// The step that lifts the safeguard which AWS's message names.
@@ -345,7 +359,7 @@ pub(super) fn no_update_handler(resource: Resource, urn: &Urn, order: Order) -> 
         (Order::CreatesFirst | Order::DeletesFirst, Ok(command)) => {
             format!(":\n    {command}{}", data::loss(resource.cfn_type()))
         }
-        (Order::MayCollide | Order::SameName { .. }, _) | (_, Err(_)) => {
+        (Order::MayCollide | Order::SameName | Order::HoldsData, _) | (_, Err(_)) => {
             format!(".\n  {}", replacement::step(resource, urn, order))
         }
     };

@@ -7,19 +7,29 @@ use value::Urn;
 
 use super::data;
 use crate::diagnostics::commands::Pulumi;
+use crate::model::existence;
 
 /// The order in which a planned replacement would run, and whether the other one could work.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(in crate::lifecycle) enum Order {
-    #[default]
     CreatesFirst,
     /// It deletes first only because nothing shows that both resources can coexist. A policy would lapse meanwhile, so
     /// `--replace` is the safer way.
     DeletesFirst,
-    /// The same, for a resource without data or a generated name. It may have a name that the provider does not recognize.
+    /// The same, for a resource without a generated name. It may have a name that the provider does not recognize.
     MayCollide,
     /// The new resource needs the name that the program has given to the old one.
-    SameName { holds_data: bool },
+    SameName,
+    /// No order is advised. If the run of a forced replacement fails later, its revert is another rejected update, and
+    /// the same advice would then delete the old resource with its data.
+    HoldsData,
+}
+
+impl Order {
+    /// For a caller that has neither the state nor the inputs.
+    pub(super) fn of_type(resource: Resource) -> Self {
+        if existence::is_stateful(resource.cfn_type()) { Self::HoldsData } else { Self::CreatesFirst }
+    }
 }
 
 /// Returns the sentences that follow the reason for a replacement.
@@ -48,16 +58,12 @@ pub(super) fn step(resource: Resource, urn: &Urn, order: Order) -> String {
         (Order::DeletesFirst | Order::MayCollide, Err(wildcard)) => {
             format!("To replace it, set `replaceOnChanges` and `deleteBeforeReplace: false`.\n  {wildcard}{loss}")
         }
-        (Order::SameName { holds_data: false }, Ok(command)) => {
+        (Order::SameName, Ok(command)) => {
             format!("To replace it, set `deleteBeforeReplace` for one run, then run:\n    {command}{DELETES_FIRST}")
         }
-        (Order::SameName { holds_data: false }, Err(wildcard)) => {
+        (Order::SameName, Err(wildcard)) => {
             format!("To replace it, set `replaceOnChanges` for one run.{DELETES_FIRST}\n  {wildcard}")
         }
-        (Order::SameName { holds_data: true }, _) => format!(
-            "To replace it, revert the change, declare a second resource with another name, and copy the data.\n  \
-             caution: under the same name, a replacement first deletes the existing {} with its data.",
-            resource.cfn_type()
-        ),
+        (Order::HoldsData, _) => format!("To replace it, {}.{loss}", data::second_resource(resource.cfn_type())),
     }
 }

@@ -52,12 +52,7 @@ fn check(resource: Resource, error: &CloudError) {
     let format = id_format(resource);
     let unpatchable = unpatchable_properties(resource).join(", ");
     if unpatchable.is_empty() {
-        let orders = [
-            Order::DeletesFirst,
-            Order::MayCollide,
-            Order::SameName { holds_data: false },
-            Order::SameName { holds_data: true },
-        ];
+        let orders = [Order::DeletesFirst, Order::MayCollide, Order::SameName, Order::HoldsData, Order::CreatesFirst];
         messages.extend(
             orders.map(|order| failed_update(Attempt { resource, urn: &urn, plan: &plan, order, write: None }, error)),
         );
@@ -148,6 +143,30 @@ fn change_that_the_service_never_makes_gets_the_advice_of_its_row() {
     plan.detailed.insert("logGroupClass".to_owned(), crate::model::requests::ChangeKind::Update);
     let message = update(group, &plan, &urn(group), &error("NotUpdatable", ""));
     assert!(message.contains("declare a new log group") && !message.contains("--replace"), "{message}");
+}
+
+#[test]
+fn no_type_that_holds_data_is_advised_a_forced_replacement_after_a_refused_update() {
+    let plan = Plan { conditional: ["engine".to_owned()].into_iter().collect(), ..Plan::default() };
+    for resource in generated::resources() {
+        let message = update(resource, &plan, &urn(resource), &error("NotUpdatable", "m"));
+        let is_forced = message.contains("--replace") || message.contains("replaceOnChanges");
+        let holds_data = existence::is_stateful(resource.cfn_type());
+        assert_eq!((is_forced, message.contains("declare a second resource")), (!holds_data, holds_data), "{message}");
+    }
+}
+
+#[test]
+fn delete_that_timed_out_advises_deploying_only_its_resource() {
+    let bucket = generated::resource("aws-native:s3:Bucket").unwrap();
+    let timed_out = CloudError::new(CloudErrorKind::TimedOut, "m");
+    let message = |urn: &Urn, is_replaced| failed_delete(bucket, Some(urn), ID, is_replaced, &timed_out);
+    let (plain, pattern) = (urn(bucket), Urn::new("dev", "test", None, bucket.token(), "*").unwrap());
+    assert!(message(&plain, false).contains(&format!("\n    pulumi up --target '{plain}' --stack <STACK>\n")));
+    // No edit of the program reaches a replaced resource.
+    assert!(!message(&plain, true).contains("customTimeouts"));
+    let message = message(&pattern, false);
+    assert!(message.contains("Avoid `--target`") && !message.contains(pattern.as_str()), "{message}");
 }
 
 #[test]

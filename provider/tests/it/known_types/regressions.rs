@@ -101,8 +101,9 @@ fn conditional_properties_of_known_types_may_replace() {
             response.detailed
         );
         let warning = format!("AWS may reject the change of {name}");
+        let step = if token == "rds:DbInstance" { "declare a second resource" } else { "`replaceOnChanges`" };
         assert!(
-            response.warnings.iter().any(|text| text.starts_with(&warning) && text.contains("`replaceOnChanges`")),
+            response.warnings.iter().any(|text| text.starts_with(&warning) && text.contains(step)),
             "{token}: {:?}",
             response.warnings
         );

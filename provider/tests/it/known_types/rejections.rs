@@ -60,16 +60,44 @@ fn change_that_needs_a_replacement_warns_even_if_the_schema_allows_it() {
         ("connect:User", "username", json!("a"), json!("b"), json!({"Username": "a"})),
         ("iot:ThingGroup", "queryString", Json::Null, json!("b"), json!({})),
     ] {
+        let step = match token {
+            "rds:DbInstance" | "rds:DbCluster" | "kms:Key" => {
+                "revert the change, declare a second resource with another name, and copy the data"
+            }
+            "connect:User" => "revert the change, declare a second resource with another name, and move to it",
+            _ => {
+                "list that path in the resource option `replaceOnChanges` for one run, and remove the option afterward"
+            }
+        };
         let expected = format!(
-            "AWS may reject the change of {name}: {} can only sometimes update it in place; if so, list that path in \
-             the resource option `replaceOnChanges` for one run, and remove the option afterward",
+            "AWS may reject the change of {name}: {} can only sometimes update it in place; if so, {step}",
             resource(token).cfn_type()
         );
-        let found = warnings(token, json!({name: old}), json!({name: new}), live);
-        let (advice, cost) = found.split_once("\n  caution: a replacement deletes").unwrap_or((&found, ""));
-        assert_eq!(advice, expected);
-        assert_eq!(cost.contains("with its data"), token.starts_with("rds:") || token == "kms:Key", "{found}");
+        assert_eq!(warnings(token, json!({name: old}), json!({name: new}), live), expected);
     }
+}
+
+#[tokio::test]
+async fn changed_key_of_a_table_is_never_advised_a_forced_replacement() {
+    let keys = |name: &str| json!({"keySchema": [{"attributeName": name, "keyType": "HASH"}]});
+    let live = json!({"KeySchema": [{"AttributeName": "id", "KeyType": "HASH"}]});
+    let mut table = Deployment::new(History::Created, "dynamodb:Table", &keys("id"), &live).await;
+    let diff = table.diff(&keys("order"));
+    assert!(diff.replaces.is_empty() && diff.warnings.concat().contains("AWS may reject the change of keySchema"));
+
+    table.refuse("NotUpdatable", "KeySchema cannot be updated");
+    let error = format!("{:?}", table.update(&keys("order")).await.unwrap_err());
+    for message in [diff.warnings.concat(), error] {
+        assert!(message.contains("declare a second resource with another name, and copy the data"), "{message}");
+        assert!(!message.contains("--replace") && !message.contains("replaceOnChanges"), "{message}");
+    }
+}
+
+#[test]
+fn instance_whose_data_is_in_its_cluster_is_still_advised_a_replacement() {
+    let zone = |zone: &str| json!({"dbClusterIdentifier": "c", "availabilityZone": zone});
+    let found = warnings("rds:DbInstance", zone("a"), zone("b"), json!({"AvailabilityZone": "a"}));
+    assert!(found.contains("`replaceOnChanges`"), "{found}");
 }
 
 #[test]

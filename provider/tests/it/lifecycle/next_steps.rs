@@ -183,7 +183,8 @@ fn other_operations() {
             Some(
                 "run `pulumi refresh --stack <STACK>`, then retry; the provider will wait for the request if it is \
                  still running.\n  \
-                 A larger `customTimeouts` applies to a delete only after a `pulumi up` has recorded it.",
+                 A larger `customTimeouts` applies to a delete only after you deploy it. A plain `pulumi up` also \
+                 creates again whatever a destroy has deleted.",
             ),
         ),
         (advice::read(thing(), "a|7", &kind(CloudErrorKind::Canceled)), Some("run the command again")),

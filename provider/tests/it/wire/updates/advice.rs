@@ -41,7 +41,7 @@ async fn advice_to_replace_names_the_input_and_the_loss() {
             "NotUpdatable" => format!("AWS cannot change {input} in place"),
             _ => format!("only if AWS means that {input} can never change"),
         };
-        for part in [&reason, "--replace", "deletes the existing AWS::"] {
+        for part in [&reason, "declare a second resource", "deletes the existing AWS::"] {
             assert!(next.contains(part), "{message}: {next}");
         }
     }
