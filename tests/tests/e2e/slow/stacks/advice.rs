@@ -269,7 +269,8 @@ fn drift_job_fails_on_a_create_only_value_until_a_refresh_has_stored_it() {
 
 #[test]
 fn bucket_with_objects_is_deleted_once_the_advised_input_is_deployed() {
-    let mut resources = json!({"files": bucket("files")});
+    let logs = with_options(log_group("app"), json!({"dependsOn": ["${files}"]}));
+    let mut resources = json!({"files": bucket("files"), "logs": logs});
     let stack = Stack::deployed(&resources);
     ureq::put(format!("{}/files/report", stack.cloud.url())).send("data").unwrap();
     let error = stack.run(&resources, &DESTROY, false);
@@ -278,8 +279,27 @@ fn bucket_with_objects_is_deleted_once_the_advised_input_is_deployed() {
         setting(&error, "forceDestroy", Json::Null)["forceDestroy"].take();
     // As the message says, the program alone is not enough.
     stack.run(&resources, &DESTROY, false);
-    stack.follow(&error, "up");
+    stack.follow(&error, "up --target");
+    assert_eq!((stack.requests("CREATE", "app"), stack.ids(LOGS).len()), (1, 0));
     stack.assert_destroys();
+}
+
+#[test]
+fn longer_timeout_of_a_delete_is_recorded_without_creating_the_destroyed_resources_again() {
+    let program = |timeout: &str| {
+        json!({
+            "files": with_options(bucket("files"), json!({"customTimeouts": {"delete": timeout}})),
+            "logs": with_options(log_group("app"), json!({"dependsOn": ["${files}"]})),
+        })
+    };
+    let stack = Stack::deployed(&program("1s"));
+    let when = json!({"operation": "delete", "type": BUCKET, "times": 1});
+    stack.cloud.rule(&json!({"when": when, "then": {"stuck": {}}})).unwrap();
+    let error = stack.run(&program("1s"), &DESTROY, false);
+    stack.sandbox.write_program(&super::program(&program("10m"))).unwrap();
+    stack.follow(&error, "up --target");
+    assert_eq!((stack.requests("CREATE", "app"), stack.ids(LOGS).len()), (1, 0));
+    assert_contains(&stack.sandbox.succeed(&["stack", "export"]).unwrap().all(), &["\"delete\": 600"]);
 }
 
 #[test]

@@ -22,6 +22,7 @@ mod regions;
 mod reverts;
 mod severity;
 mod skipped;
+mod stamps;
 mod stored_protection;
 
 const UP: [&str; 3] = ["up", "--yes", "--skip-preview"];
