@@ -11,6 +11,10 @@ from edits.documents import Json
 
 Step = Literal["same", "update", "replace"]
 PLUGIN = "pulumi-resource-aws-native"
+# The provider recognizes a deployment by the UUID that the engine assigns to it.
+PROVIDER_ID = "6f1e1c1e-0000-4000-8000-000000000000"
+# The journal would take a trial's create for a repetition of the one before it.
+ENV = {"PULUMI_AWS_NATIVE_JOURNAL": "off"}
 
 
 class State(NamedTuple):
@@ -97,10 +101,16 @@ class Driver:
         return self.update(imported, news)
 
 
-def start(binary: Path) -> contextlib.closing[Any]:
-    # The journal would take a trial's create for a repetition of the one before it.
-    env = {"PULUMI_AWS_NATIVE_JOURNAL": "off"}
-    return contextlib.closing(wire.Session(str(binary.resolve()), wire.Cloud(), wire.Engine(), env=env))
+def start(binary: Path, provider_id: str | None = None) -> contextlib.closing[Any]:
+    session = wire.Session(str(binary.resolve()), wire.Cloud(), wire.Engine(), env=ENV, provider_id=provider_id)
+    return contextlib.closing(session)
+
+
+def restart(session: Any, config: Json) -> contextlib.closing[Any]:
+    """Starts the provider of a session for a later run, which has more settings and the same Cloud Control."""
+    other = wire.Session(session.binary, session.cloud, wire.Engine(), config, ENV, provider_id=session.provider_id)
+    other.parent_type = session.parent_type
+    return contextlib.closing(other)
 
 
 def plan(session: Any, token: str, identifier: str, state: State, news: Json) -> Step:

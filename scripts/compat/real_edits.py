@@ -4,13 +4,16 @@ A line of FACTS/reference/real-edits.jsonl.gz has `id`, `type`, `old` and `new` 
 type's schema `sets`, `defaults`, `writeOnly` and `createOnly`.
 
 Each edit is made in both directions, against a Cloud Control that returns what it gets, apart from write-only values.
-The handler must get the model that a fresh create sends, and the next plan must be empty. A replacement passes only if
-a create-only value changed, and a stop or a warning only if it names the property. There are no exceptions.
+The provider gets the calls of a deployment, and has its default settings. The handler must get the model that a fresh
+create sends, and the next plan must be empty. A replacement passes only if a create-only value changed, and a warning
+only if it names the property. Only a replacement may stop, and the consent that its error prints must let it pass.
+The exceptions, in provider/compat/real-edits.tsv, would delete a resource for a successor that violates its schema.
 """
 
 import argparse
 import copy
 import gzip
+import itertools
 import json
 import random
 import re
@@ -29,9 +32,16 @@ from engine import State
 import yaml
 
 SAMPLE_PAIRS = 350
-PASSING = ("updated", "updated with a warning", "equivalent", "replaced", "stopped", "lost with a warning")
+CONSENTED = "replaced with a consent"
+INVALID = "stopped for an invalid successor"
+PASSING = ("updated", "updated with a warning", "equivalent", "replaced", CONSENTED, "lost with a warning")
+CONSENT = re.compile(r"pulumi config set --path 'aws-native:allowDataLossOnce\.(\w+)' '(.+)' --stack ")
+RUNS = itertools.count()
 
-SETS = yaml.safe_load((Path(__file__).resolve().parents[2] / "cf-schemas/semantics/sets.yaml").read_text())
+ROOT = Path(__file__).resolve().parents[2]
+EXCEPTIONS = (ROOT / "provider/compat/real-edits.tsv").read_text().splitlines()
+EXPECTED_STOPS = {tuple(line.split("\t")[:2]) for line in EXCEPTIONS if not line.startswith("#")}
+SETS = yaml.safe_load((ROOT / "cf-schemas/semantics/sets.yaml").read_text())
 # Not sets, whatever the schema states.
 ORDERED = {(row["type"], row["path"]) for row in SETS["exceptions"]}
 POLICY_LIST = re.compile(r"/Statement(/\*/((Not)?(Action|Resource)|(Not)?Principal/\w+|Condition/[^/]+/[^*]+))?$")
@@ -131,6 +141,7 @@ class Trial:
             return dict.fromkeys(("forward", "back"), Verdict("error", str(error)))
 
     def create(self, program: Json) -> Created:
+        self.begin_run()
         inputs = self.check(program)
         self.reset("|".join(str(wire.plain(inputs).get(name, "id-1")) for name in self.facts["primaryIdentifier"]))
         identifier, outputs = self.session.create(self.token, inputs)
@@ -143,15 +154,23 @@ class Trial:
         wanted = fresh.model | {name: old.model[name] for name in generated}
         edits = self.differences(wanted, old.model)
 
+        create_only = self.pair["createOnly"]
+        causes = changed(old.model, wanted, create_only)
+        self.begin_run()
         try:
             step, state = self.deploy(old, fresh.program)
-        except (wire.Failure, Rejected) as error:
-            is_stop = not self.cloud.of("UpdateResource") and any(mentions(str(error), edit) for edit in edits)
-            return Verdict("stopped" if is_stop else "error", str(error))
+        except Rejected as error:
+            return Verdict("stopped", str(error))
+        except wire.Failure as error:
+            if causes and "AWS is likely to reject the new resource" in error.text:
+                return Verdict(INVALID, error.text)
+            consent = CONSENT.search(error.text)
+            if not (consent and causes):
+                return Verdict("stopped", error.text)
+            problem = self.replace_with_consent(old, fresh.program, {consent[1]: consent[2]})
+            return Verdict("stopped despite its consent", problem) if problem else Verdict(CONSENTED, causes)
 
-        create_only = self.pair["createOnly"]
         if step == "replace":
-            causes = changed(old.model, wanted, create_only)
             return Verdict("replaced", causes) if causes else Verdict("needless replacement", edits)
         if causes := changed(canonical(old.model, self.pair), canonical(wanted, self.pair), create_only):
             return Verdict("not replaced", causes)
@@ -163,6 +182,7 @@ class Trial:
         if faults:
             return Verdict("lost with a warning", faults + warnings)
 
+        self.begin_run()
         repeated = self.check(fresh.program, state.inputs)
         if engine.plan(self.session, self.token, old.identifier, state, repeated) != "same":
             return Verdict("not settled")
@@ -180,7 +200,25 @@ class Trial:
         step, outputs = engine.plan(self.session, self.token, old.identifier, old.state, news), old.state.outputs
         if step == "update":
             outputs = self.session.update(self.token, old.identifier, outputs, old.state.inputs, news)
+        elif step == "replace":
+            news = self.check(program)
         return step, State(news, outputs)
+
+    def replace_with_consent(self, old: Created, program: Json, consent: Json) -> str:
+        """Repeats a refused deployment up to its Delete, in a provider that has the consent. Returns what went wrong."""
+        with engine.restart(self.session, {"allowDataLossOnce": json.dumps(consent)}) as session:
+            try:
+                step, _ = Trial(session, self.pair).deploy(old, program)
+                if step != "replace":
+                    return f"the plan is {step}"
+                session.delete(self.token, old.identifier, old.state.outputs, old.state.inputs)
+            except (wire.Failure, Rejected) as error:
+                return str(error)
+            return "" if session.cloud.of("DeleteResource") else "nothing was deleted"
+
+    def begin_run(self) -> None:
+        """Gives the resource a new parent. A provider remembers each URN's calls, and a process per run would be slow."""
+        self.session.parent_type = f"edits:index:Run{next(RUNS)}$"
 
     def faults(self, old: Json, wanted: Json) -> list[str]:
         """The differences between `wanted` and the model that the last deployment has left."""
@@ -209,16 +247,21 @@ class Trial:
 
 def measure(label: str, binary: Path, pairs: list[Json], verbose: bool) -> set[str]:
     """Prints the failures and the number of each verdict, and returns the ids of the pairs that fail."""
-    counts, failed = Counter[str](), set()
-    with engine.start(binary) as session:
+    counts, stops, failed = Counter[str](), Counter[tuple[str, str]](), set()
+    with engine.start(binary, engine.PROVIDER_ID) as session:
         for pair in pairs:
             for direction, (kind, detail) in Trial(session, pair).run().items():
                 counts[kind] += 1
-                if kind not in PASSING:
+                if kind in (CONSENTED, INVALID):
+                    stops[kind, pair["type"]] += 1
+                passes = kind == INVALID if (pair["id"], direction) in EXPECTED_STOPS else kind in PASSING
+                if not passes:
                     failed.add(pair["id"])
-                if kind not in PASSING or (verbose and detail):
+                if not passes or (verbose and detail):
                     print(label, kind, pair["type"], pair["id"], direction, json.dumps(detail)[:800], sep="\t")
 
+    for (kind, type_name), count in sorted(stops.items()):
+        print(label, kind, type_name, count, sep="\t")
     summary = ", ".join(f"{counts[kind]} {kind}" for kind in dict.fromkeys([*PASSING, *counts]))
     print(f"{label}, {counts.total()} edits: {summary}")
     return failed

@@ -130,6 +130,15 @@ class Replacements(unittest.TestCase):
         old, new = sent('{"a":1}', content_length="7"), sent('{"a":10}', content_length="8")
         self.assertEqual(found(old, new), ["changed aws[0].Put.body.a"])
 
+    def test_a_consents_digest_is_replaced_but_not_its_id(self) -> None:
+        def refusal(identifier: str, digest: str) -> Call:
+            return failed(f"'{identifier}@{digest}' --stack dev")
+
+        old = refusal("orders", "a" * 16)
+        self.assertEqual(found(old, refusal("orders", "b" * 16)), [])
+        for other in (refusal("users", "a" * 16), refusal("orders", "a" * 15)):
+            self.assertEqual(found(old, other), ["changed error.text"])
+
     def test_only_the_binarys_own_version_is_replaced(self) -> None:
         own = "not found in version {} of the aws-native plugin".format
         self.assertEqual(found(failed(own("1.0.1")), failed(own("1.0.2"))), [])

@@ -466,7 +466,10 @@ class Session:
         region="us-east-1",
         keys=True,
         start_timeout=20,
+        provider_id=None,
     ):
+        self.provider_id = provider_id
+        self.parent_type = ""  # In URNs, with its "$".
         self.binary, self.cloud, self.engine = binary, cloud, engine
         self.home = tempfile.mkdtemp(prefix="hold-")
         e = {k: v for k, v in os.environ.items() if not k.startswith(("AWS_", "PULUMI_"))}
@@ -531,6 +534,7 @@ class Session:
                 sends_old_inputs_to_delete=True,
                 variables={f"aws-native:config:{k}": v for k, v in self.config.items()},
                 args=struct(self.config),
+                id=self.provider_id,
             ),
             timeout,
         )
@@ -568,7 +572,7 @@ class Session:
         return f"urn:pulumi:dev::proj::{tok}::{name}"
 
     def head(self, tok, name):
-        return dict(urn=self.urn(tok, name), name=name, type=tok)
+        return dict(urn=self.urn(self.parent_type + tok, name), name=name, type=tok)
 
     def check(self, tok, news, olds=None, name="res", seed=b"0123456789abcdef0123456789abcdef"):
         r = self.rpc(

@@ -9,6 +9,7 @@ Only these values may differ, each with what still counts as a difference:
 - A request's `ClientToken`: a reused token in place of a new one, or the reverse.
 - The date, signature, invocation id and length in the HTTP headers: the access key, region, service and attempt number.
 - A continuation token of List: a token in another format.
+- The digest in a printed consent, which depends on `__created`: its key, its id and the digest's format.
 - The time at which a create was interrupted: a time outside the sweep.
 - The number of retries within a time limit, and their countdown: the limit, any retry that differs from the others,
   and fewer than three retries.
@@ -39,6 +40,7 @@ HEADERS = {
 }
 CREATED = "__created"
 INTERRUPTED_AT = re.compile(r"(?<=was interrupted at )\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ")
+CONSENT_DIGEST = re.compile(r"(?<=@)[0-9a-f]{16}(?=' --stack )")
 CONTINUATION_TOKEN = re.compile("[0-9a-f]{32}")
 # The provider retries for a time, with random pauses. So the number of retries varies, but is above `MAX_REPEATS`.
 COUNTDOWN = re.compile(r"(?<=; retrying for up to )\d+(?= s$)")
@@ -85,6 +87,7 @@ class Normalizer:
             return "{earlier in the sweep}" if math.floor(self.context.began) <= seconds <= call.ended else match[0]
 
         text = INTERRUPTED_AT.sub(time, text.replace(self.context.binary, "{binary}"))
+        text = CONSENT_DIGEST.sub("{digest}", text)
         return self.version.sub("{version}", self.address.sub("{aws}", text))
 
     def error(self, status: Status, call: Call) -> Json:
