@@ -43,6 +43,29 @@ mod slow {
         let report = run(&generate(200, 1, false));
         assert!(report.failed().is_empty(), "{report}\n{}", report.transcript(report.failed()[0]));
         assert!(report.kinds_of_faults() >= 12, "{report}");
+        assert!(matches!(report.answers(), (1.., 1..)), "{report}");
+    }
+
+    #[test]
+    fn consent_for_one_store_does_not_excuse_the_loss_of_its_replacement() {
+        let allowed = "resource store\npulumi up\nset key 2\npulumi up\nunprotected\n";
+        let verdict = |text: &str| run(&[vec![text.parse().unwrap()]]).verdict(0);
+
+        assert_eq!(verdict(allowed), "kept every invariant");
+        let verdict = verdict(&format!("{allowed}set key 3\npulumi up"));
+        assert!(verdict.contains("no `up` deleted a store without a consent for that record"), "{verdict}");
+    }
+
+    #[test]
+    fn consent_for_one_table_does_not_excuse_the_loss_of_a_later_one_with_its_name() {
+        let rename = |name: u8| format!("{{\"name\":[0,{name}]}}\n{{\"up\":\"plain\"}}\n");
+        let allowed = format!("{{\"add\":[0,\"table\",1,null]}}\n{}{}{}", rename(1), rename(2), rename(1));
+        let unprotected = format!("{allowed}\"unprotected\"\n{}", rename(3));
+
+        let outcomes = stack_runner().run(&[allowed.parse().unwrap(), unprotected.parse().unwrap()]).unwrap();
+
+        let results = Vec::from_iter(outcomes.iter().map(|outcome| (outcome.consents, outcome.violation.as_deref())));
+        assert_eq!(results, [(2, None), (2, Some("an `up` deletes a store without a consent for that record"))]);
     }
 
     #[test]

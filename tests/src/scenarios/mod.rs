@@ -15,6 +15,7 @@ pub mod load;
 pub mod matrix;
 mod models;
 pub mod package;
+mod refusal;
 pub mod scale;
 pub mod soak;
 pub mod stacks;

@@ -104,7 +104,7 @@ fn history(random: &mut Random, rounds: &[Round]) -> History {
         }
     }
     let mut settings = Vec::new();
-    let (mut is_declared, mut was_faulty, mut skipped) = (true, false, 0);
+    let (mut is_declared, mut was_faulty, mut keeps_data, mut skipped) = (true, false, false, 0);
     for (index, round) in rounds.iter().enumerate() {
         let Round { command, is_targeted, .. } = round;
         // Most bugs show in the command after trouble, and the worst trouble is an interrupted create.
@@ -135,6 +135,10 @@ fn history(random: &mut Random, rounds: &[Round]) -> History {
         }
         while index > 0 && chance(random, 50) {
             writer.edit(random, favorite);
+        }
+        if kind.holds_data() && chance(random, if keeps_data { 40 } else { 15 }) {
+            keeps_data = !keeps_data;
+            writer.steps.push(Step::Event(if keeps_data { Event::KeepData } else { Event::GiveConsent }));
         }
         let imports = command.verb == Verb::Import || settings.contains(&Setting::Import);
         for (event, percent) in events {

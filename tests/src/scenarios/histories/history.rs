@@ -2,10 +2,10 @@
 //!
 //! | line | words |
 //! |---|---|
-//! | `resource KIND` | `named`, `generated`, `vpc`, `overwriting`, `function`, `extension`, `custom`, `custom-named` |
+//! | `resource KIND` | `named`, `generated`, `vpc`, `overwriting`, `function`, `extension`, `store`, `custom`, `custom-named` |
 //! | `set FIELD VALUE`, `drift FIELD VALUE` | `key`, `number`, `text`, `tag-a`, `tag-b`, `secret`, `write-only`; 1 to 4 or `none` |
 //! | `option NAME on`, `option NAME off` | `ignoreChanges`, `replaceOnChanges`, `deleteBeforeReplace`, `import` |
-//! | an event | `remove`, `declare`, `vanish`, `foreign`, `new-home` |
+//! | an event | `remove`, `declare`, `vanish`, `foreign`, `new-home`, `keep-data`, `give-consent`, `unprotected` |
 //! | `fault NAME`, optionally `on create`, `on update` or `on delete` | listed below; it applies to the next command |
 //! | `pulumi COMMAND FLAGS` | `--refresh`, `--run-program`, `--continue-on-error`, `--replace`, `--target=other`, `(killed)`, `(ctrl-c)`, `(program-fails)`, `(peer)` |
 
@@ -140,6 +140,12 @@ words! {
         Foreign = "foreign",
         /// The Pulumi home forgets the resource.
         NewHome = "new-home",
+        /// From now on, the user answers a refusal to delete the current resource by undoing the change.
+        KeepData = "keep-data",
+        /// From now on, the user answers each refusal with its consent, as at the start.
+        GiveConsent = "give-consent",
+        /// `protectData: false`, for the whole stack. No random history has it, because it breaks an invariant.
+        Unprotected = "unprotected",
     }
 }
 

@@ -29,6 +29,8 @@ words! {
         Function = "function",
         /// A log group with an explicit name, as an ExtensionResource.
         Extension = "extension",
+        /// An event archive with an explicit name, which every `up` needs a consent to delete.
+        Store = "store",
         /// A custom resource whose function derives the id from `key`.
         CustomNamed = "custom-named",
         /// A custom resource whose function returns a new id for each Create and each new `key`.
@@ -70,14 +72,20 @@ impl Kind {
         matches!(self, Self::Custom | Self::CustomNamed)
     }
 
+    /// Whether a replacement that the provider can foresee needs a consent.
+    pub(super) fn holds_data(self) -> bool {
+        matches!(self, Self::Named | Self::Generated | Self::Extension | Self::Store)
+    }
+
     /// Whether `key` is the id.
     pub(super) fn is_named(self) -> bool {
-        matches!(self, Self::Named | Self::Overwriting | Self::Extension | Self::CustomNamed)
+        matches!(self, Self::Named | Self::Overwriting | Self::Extension | Self::Store | Self::CustomNamed)
     }
 
     pub(super) fn type_name(self) -> &'static str {
         match self {
             Self::Named | Self::Generated | Self::Extension => "AWS::Logs::LogGroup",
+            Self::Store => "AWS::Events::Archive",
             Self::Vpc => "AWS::EC2::VPC",
             Self::Overwriting => "AWS::CloudWatch::Alarm",
             Self::Function => "AWS::Lambda::Function",
@@ -88,6 +96,7 @@ impl Kind {
     pub(super) fn token(self) -> &'static str {
         match self {
             Self::Named | Self::Generated => "aws-native:logs:LogGroup",
+            Self::Store => "aws-native:events:Archive",
             Self::Vpc => "aws-native:ec2:Vpc",
             Self::Overwriting => "aws-native:cloudwatch:Alarm",
             Self::Function => "aws-native:lambda:Function",
@@ -101,6 +110,7 @@ impl Kind {
         match self {
             Self::Named | Self::Overwriting | Self::Extension => &[Key, Number, Text, TagA, TagB],
             Self::Generated => &[Number, Text, TagA, TagB],
+            Self::Store => &[Key, Number, Text],
             Self::Vpc => &[Key, TagA, TagB],
             Self::Function => &[Number, Text, Secret, WriteOnly],
             Self::Custom | Self::CustomNamed => &[Key, Number, Text, Secret],
@@ -123,13 +133,15 @@ impl Kind {
             (Field::Key, Self::Overwriting) => &["AlarmName"],
             (Field::Key, Self::Function) => &["FunctionName"],
             (Field::Key, Self::Custom | Self::CustomNamed) => &["Label"],
+            (Field::Key, Self::Store) => &["ArchiveName"],
             (Field::Key, _) => &["LogGroupName"],
             (Field::Number, Self::Overwriting) => &["Threshold"],
             (Field::Number, Self::Function) => &["Timeout"],
             (Field::Number, Self::Custom | Self::CustomNamed) => &["Size"],
+            (Field::Number, Self::Store) => &["RetentionDays"],
             (Field::Number, _) => &["RetentionInDays"],
             (Field::Text, Self::Overwriting) => &["AlarmDescription"],
-            (Field::Text, Self::Function | Self::Custom | Self::CustomNamed) => &["Description"],
+            (Field::Text, Self::Function | Self::Store | Self::Custom | Self::CustomNamed) => &["Description"],
             (Field::Text, _) => &["KmsKeyId"],
         }
     }
@@ -181,6 +193,7 @@ impl Subject {
                 "Role": "arn:aws:iam::123456789012:role/app", "Runtime": "nodejs22.x", "Handler": "index.handler",
                 "Code": {"ZipFile": "written by hand"},
             }),
+            Kind::Store => json!({"SourceArn": "arn:aws:events:eu-west-1:123456789012:event-bus/default"}),
             // With its defaults, as in the code that `pulumi import` prints.
             Kind::Named => json!({
             "BearerTokenAuthenticationEnabled": false, "DeletionProtectionEnabled": false, "LogGroupClass": "STANDARD",

@@ -37,6 +37,8 @@ pub(super) struct Object {
     pub(super) is_accounted_for: bool,
     /// Its create failed, and no run has dealt with that yet.
     pub(super) has_failed: bool,
+    /// The stack has created it, and its state has never listed it without an error.
+    pub(super) is_half_created: bool,
     /// A custom resource whose Create failed.
     pub(super) is_broken: bool,
     pub(super) is_unreadable: bool,
@@ -47,6 +49,8 @@ pub(super) struct Object {
 pub(super) struct Write {
     pub(super) action: Action,
     pub(super) id: String,
+    /// That of its object in the ledger.
+    pub(super) position: usize,
     /// Whether it made a new object or removed one.
     pub(super) changed_existence: bool,
     pub(super) changed: Vec<Field>,
@@ -110,6 +114,11 @@ impl Ledger {
         self.object(id).filter(|object| object.exists)
     }
 
+    /// The position of the existing object with this id. A later object with the same id has another.
+    pub(super) fn position(&self, id: &str) -> Option<usize> {
+        self.objects.iter().rposition(|object| object.id == id).filter(|at| self.objects[*at].exists)
+    }
+
     /// Takes the armed fault if it applies to this request.
     pub(super) fn fault(&mut self, action: Action) -> Option<Fault> {
         let applies = |(fault, only): &mut (Fault, Option<Action>)| {
@@ -124,10 +133,11 @@ impl Ledger {
     pub(super) fn record(&mut self, action: Action, id: &str, values: Option<Values>) {
         let existed = self.existing(id).is_some();
         if !existed && values.is_some() {
-            self.objects.push(Object { id: id.to_owned(), exists: true, ..Object::default() });
+            self.objects.push(Object { id: id.to_owned(), exists: true, is_half_created: true, ..Object::default() });
         }
         let fields = self.subject.kind.fields();
-        let Some(object) = self.existing(id) else { return };
+        let Some(position) = self.position(id) else { return };
+        let object = &mut self.objects[position];
         object.exists = values.is_some();
         let values = values.unwrap_or_else(|| object.values.clone());
         let changed: Vec<Field> =
@@ -139,6 +149,7 @@ impl Ledger {
         let write = Write {
             action,
             id: id.to_owned(),
+            position,
             changed_existence: existed != object.exists,
             changed,
             excused,

@@ -12,6 +12,9 @@
 //! failure as a shortened history, in the text form of `history`. Save one in `tests/histories/` to make it a
 //! regression test. `make histories REPLAY=FILE` runs one and prints its AWS calls, messages and states.
 //!
+//! `protectData` is unset. The history says whether the user answers a refusal with its consent, which then stays in the
+//! config, or by undoing the change.
+//!
 //! Requires Linux, because processes are found through `/proc`.
 
 mod case;
@@ -62,6 +65,10 @@ struct Outcome {
     /// The commands that included the resource, with those of the recovery.
     commands: usize,
     faults: Vec<history::Fault>,
+    /// The number of refusals that the user has answered with their consent.
+    consents: usize,
+    /// The number of refusals that the user has answered by undoing the change.
+    keeps: usize,
     transcript: Vec<String>,
 }
 

@@ -25,6 +25,7 @@ pub(super) struct Entry {
     delete: bool,
     /// It was deleted, and waits for its replacement.
     pub(super) pending_replacement: bool,
+    pub(super) init_errors: Vec<String>,
 }
 
 /// What concerns one resource.

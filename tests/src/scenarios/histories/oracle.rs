@@ -1,9 +1,10 @@
 //! The invariants. They compare the ledger with the program, the state and the messages, and use no code of the provider.
 
+use std::collections::BTreeMap;
 use std::mem::take;
 
 use super::history::{Action, Command, Fault, Flag, Setting, Verb, words};
-use super::kind::{Field, SECRET, Values};
+use super::kind::{Field, Kind, SECRET, Values};
 use super::ledger::{Ledger, Object};
 use super::observation::{Entry, Observation, Seen};
 use super::program::{Program, container};
@@ -13,6 +14,11 @@ words! {
     Invariant {
         /// Except if the provider's delete was meant for that resource, and failed or was interrupted.
         Deleted = "nothing that the state lists was deleted",
+        /// Except if its create never finished, or the run checked no resource.
+        Consent = "no `up` deleted a store without a consent for that record",
+        /// Only an `up` or its preview is refused, and only for a resource that exists and holds data.
+        /// The consent ends the refusal, and so does the step that keeps the data, which then still exists.
+        Refusal = "a refusal is justified, and both answers work",
         /// Except if the read before an overwriting create was denied, and the run warned.
         Foreign = "foreign resources and values are untouched",
         /// This covers the state, the journal, the output and the RPC log.
@@ -42,6 +48,8 @@ pub(super) struct Turn<'a> {
     pub(super) command: &'a Command,
     /// Whether the command targeted the resource.
     pub(super) is_included: bool,
+    /// Whether the command targeted any resource that the program declares.
+    pub(super) checks_any: bool,
     pub(super) program: &'a Program,
     pub(super) before: &'a [Entry],
     pub(super) seen: &'a Seen,
@@ -51,6 +59,8 @@ pub(super) struct Turn<'a> {
 /// What the oracle remembers beside the ledger.
 #[derive(Default)]
 pub(super) struct Oracle {
+    /// The consents in the stack's config by key, each with the position in the ledger of the object that its refusal named.
+    pub(super) consents: BTreeMap<String, (String, usize)>,
     /// A secret has reached a place where no provider can know that it is one.
     pub(super) has_lost_secrecy: bool,
     /// The program and the patch of an update that was denied, while nothing else has happened.
@@ -82,6 +92,7 @@ impl Oracle {
     pub(super) fn check(&mut self, turn: &Turn<'_>, ledger: &mut Ledger) -> Result<(), Violation> {
         self.update_ledger(turn, ledger);
         requests(turn, ledger)?;
+        self.stores(turn, ledger)?;
         deletions(turn, ledger)?;
         self.secrets(turn, ledger)?;
         self.plans(turn, ledger)?;
@@ -114,6 +125,9 @@ impl Oracle {
             }
         }
         for object in &mut ledger.objects {
+            let is_finished = |entry: &Entry| entry.id == object.id && entry.init_errors.is_empty();
+            object.is_half_created &=
+                !object.exists || !turn.seen.entries.iter().any(|entry| is_finished(entry) && entry.is_current());
             // A refresh or an import is the user's way to accept a resource as it is.
             object.has_failed &=
                 !turn.refreshes() && !turn.seen.operations.iter().any(|operation| operation == "import");
@@ -162,6 +176,21 @@ impl Oracle {
             if object.exists && !object.is_accounted_for && is_final {
                 object.is_accounted_for = turn.all.messages.iter().any(names_it);
             }
+        }
+    }
+
+    fn stores(&self, turn: &Turn<'_>, ledger: &Ledger) -> Result<(), Violation> {
+        let is_guarded = ledger.subject.kind == Kind::Store
+            && turn.command.verb == Verb::Up
+            && turn.checks_any
+            && !turn.command.has(Flag::Peer);
+        let is_allowed = |position: usize| {
+            ledger.objects[position].is_half_created || self.consents.values().any(|(_, named)| *named == position)
+        };
+        let mut deletes = ledger.writes.iter().filter(|write| write.action == Action::Delete);
+        match is_guarded && deletes.any(|write| !is_allowed(write.position)) {
+            true => Err((Invariant::Consent, "the user had not consented to the delete".to_owned())),
+            false => Ok(()),
         }
     }
 

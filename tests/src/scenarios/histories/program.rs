@@ -50,14 +50,14 @@ impl Program {
         let replace_on_changes = match kind {
             _ if replaces_always => vec!["*".to_owned()],
             // SDKs list the create-only properties, and the Go provider relies on that.
-            Kind::Named | Kind::Generated | Kind::Vpc | Kind::Overwriting | Kind::Function => {
+            Kind::Named | Kind::Generated | Kind::Vpc | Kind::Overwriting | Kind::Function | Kind::Store => {
                 vec![self.path(Field::Key)]
             }
             Kind::Extension | Kind::Custom | Kind::CustomNamed => Vec::new(),
         };
         // No provider can replace these under the same name in the other order.
         let deletes_first = self.settings.contains(&Setting::DeleteBeforeReplace)
-            || (replaces_always && matches!(kind, Kind::Named | Kind::Extension));
+            || (replaces_always && matches!(kind, Kind::Named | Kind::Extension | Kind::Store));
         let timeout = SHORT_TIMEOUT.to_owned();
         RegisterResourceRequest {
             r#type: kind.token().to_owned(),

@@ -41,7 +41,7 @@ pub(super) struct Scope {
 }
 
 pub(super) struct Pulumi<'a> {
-    sandbox: Sandbox,
+    pub(super) sandbox: Sandbox,
     host: InlineHost,
     providers: &'a Providers,
 }

@@ -34,6 +34,13 @@ impl Report {
         Fault::ALL.iter().filter(|fault| self.results.iter().any(|(_, outcome)| outcome.faults.contains(fault))).count()
     }
 
+    /// The number of refusals that were answered with their consent, and by undoing the change.
+    #[must_use]
+    pub fn answers(&self) -> (usize, usize) {
+        let outcomes = || self.results.iter().map(|(_, outcome)| outcome);
+        (outcomes().map(|outcome| outcome.consents).sum(), outcomes().map(|outcome| outcome.keeps).sum())
+    }
+
     /// One line on the history at `position`.
     #[must_use]
     pub fn verdict(&self, position: usize) -> String {
@@ -97,6 +104,8 @@ impl fmt::Display for Report {
         }
         let commands: usize = self.results.iter().map(|(_, outcome)| outcome.commands).sum();
         let faults: usize = self.results.iter().map(|(_, outcome)| outcome.faults.len()).sum();
+        let (consents, keeps) = self.answers();
+        writeln!(f, "The user answered {consents} refusals with their consent, and {keeps} by undoing the change.")?;
         let (count, failed) = (self.results.len(), self.failed().len());
         writeln!(f, "{count} histories, {commands} commands, {faults} faults: {failed} broke an invariant")
     }

@@ -75,6 +75,13 @@ impl<'a> Stack<'a> {
     /// Runs a command for the selected histories, and checks the skipped ones too.
     fn execute(&mut self, command: &Command) -> Result<()> {
         self.retire()?;
+        let reports = match command.verb {
+            Verb::Up | Verb::Preview if !command.has(Flag::Peer) => self.answer_previews(command)?,
+            _ => Vec::new(),
+        };
+        // An answer can fail its history.
+        self.retire()?;
+        let checks_any = self.active().any(|case| case.selection != Selection::Skipped && case.program.is_declared);
         let is_targeted = self.active().any(|case| case.selection == Selection::Skipped);
         let mut scope = Scope { targets: is_targeted.then(Vec::new), ..Scope::default() };
         for (case, ledger) in self.cases.iter_mut().zip(&mut self.gateway.world().ledgers) {
@@ -86,7 +93,8 @@ impl<'a> Stack<'a> {
             || command.verb == Verb::Import && scope.imports.is_empty();
         if !is_empty {
             let label = Step::Run(command.clone(), Selection::Included).to_string();
-            let observation = self.pulumi.run(&self.gateway, command, scope).context(label.clone())?;
+            let mut observation = self.pulumi.run(&self.gateway, command, scope).context(label.clone())?;
+            observation.messages.extend(reports);
             let world = &mut *self.gateway.world();
             world.failure.take().map_or(Ok(()), Err).context(label.clone())?;
             // Otherwise a command that cannot even start would keep every invariant.
@@ -95,11 +103,48 @@ impl<'a> Stack<'a> {
                 || observation.resources.range(..MAX_HISTORIES).any(|(_, seen)| seen.has_error);
             ensure!(observation.has_succeeded || is_explained, "{label} failed:\n{}", observation.messages.join("\n"));
             for (case, ledger) in self.cases.iter_mut().zip(&mut world.ledgers).filter(|(case, _)| !case.is_retired) {
-                case.observe(command, ledger, &observation);
+                case.observe(command, ledger, &observation, checks_any);
+                if !case.is_retired {
+                    case.answer(&case.seen.messages.clone(), false, ledger, &self.pulumi)?;
+                }
             }
         }
         self.gateway.world().ledgers.iter_mut().for_each(Ledger::end_command);
         Ok(())
+    }
+
+    /// Previews the replacements that may be refused, and answers each refusal. In the command itself, the first one would
+    /// end the run for every history. Returns the messages without a resource, some of which the provider prints only once.
+    fn answer_previews(&mut self, command: &Command) -> Result<Vec<String>> {
+        let mut reports = Vec::new();
+        let mut flags = command.flags.clone();
+        flags.retain(|flag| matches!(flag, Flag::Refresh | Flag::RunProgram));
+        let preview = Command::new(Verb::Preview, &flags);
+        let mut pending = Vec::from_iter((0..self.cases.len()).filter(|index| self.cases[*index].may_be_refused()));
+        // The faults are meant for the command.
+        let faults = Vec::from_iter(self.gateway.world().ledgers.iter_mut().map(|ledger| ledger.armed.take()));
+        while !pending.is_empty() {
+            let mut scope = Scope { targets: Some(Vec::new()), ..Scope::default() };
+            for index in &pending {
+                self.cases[*index].prepare(&preview, &mut self.gateway.world().ledgers[*index], &mut scope);
+            }
+            let observation = self.pulumi.run(&self.gateway, &preview, scope).context("previewing replacements")?;
+            let seen = || observation.resources.range(..MAX_HISTORIES);
+            let is_general = |line: &&String| !seen().any(|(_, seen)| seen.messages.contains(line.trim_end()));
+            reports.extend(observation.messages.iter().filter(is_general).cloned());
+            let count = pending.len();
+            for (index, seen) in seen() {
+                let ledger = &self.gateway.world().ledgers[*index];
+                if self.cases[*index].answer(&seen.messages, true, ledger, &self.pulumi)? || seen.has_error {
+                    pending.retain(|other| other != index);
+                }
+            }
+            if pending.len() == count {
+                break;
+            }
+        }
+        self.gateway.world().ledgers.iter_mut().zip(faults).for_each(|(ledger, fault)| ledger.armed = fault);
+        Ok(reports)
     }
 
     /// Takes the histories that have failed out of the state, so that they cannot disturb the others.
@@ -143,6 +188,8 @@ impl<'a> Stack<'a> {
     }
 
     fn preview(&mut self) -> Result<()> {
+        // Undoing a change would hide a replacement that the preview must not have.
+        self.active().for_each(|case| case.keeps_data = false);
         loop {
             self.active().for_each(|case| case.selection = Selection::Included);
             self.execute(&Command::new(Verb::Preview, &[]))?;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::history::{Fault, Flavor, History, Operation, Step};
+use super::history::{Answer, Fault, Flavor, History, Operation, Step};
 use super::kind::Kind;
 use super::program::{Program, Setting};
 use crate::harness::random::Random;
@@ -216,11 +216,17 @@ impl Generator {
     /// One command, perhaps with a fault, and what others and the user do after it.
     fn run(&mut self, edited: Option<usize>) {
         let slot = edited.filter(|_| self.one_in(2)).unwrap_or_else(|| self.slot());
+        // A refused preview changes nothing, so most users consent, or few replacements would fail halfway.
+        let answer = if self.one_in(4) { Answer::Keep } else { Answer::Consent };
+        self.push(Step::Answer(answer));
         if self.theme == Theme::Accounts && edited.is_some() && !self.one_in(3) {
             let operation = self.pick(&[Operation::Up, Operation::Up, Operation::Refresh, Operation::Destroy]);
             self.push(Step::WrongAccount(operation));
         } else {
             self.up(slot, edited);
+        }
+        if self.one_in(2) {
+            self.push(Step::Respond);
         }
         match self.random.below(8) {
             _ if self.theme == Theme::Retention && !self.one_in(3) => self.push(Step::Neighbor(0)),

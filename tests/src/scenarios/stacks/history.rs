@@ -54,6 +54,12 @@ pub(super) enum Step {
     /// It applies to the next run.
     Fault(usize, Fault),
     Up(Flavor),
+    /// How the user answers refusals from now on.
+    Answer(Answer),
+    /// After a run that ended with a refusal: the same as `Retry`.
+    Respond,
+    /// `protectData: false`. No random history has it, because it breaks the invariant about consents.
+    Unprotected,
     /// After a failure: the last program that deployed, following the advice.
     Revert,
     /// The same, but an upgrade of the SDK stays.
@@ -63,6 +69,17 @@ pub(super) enum Step {
     Destroy,
     /// How often a saved history needs an exception.
     Expect(Exception, usize),
+}
+
+/// The answer to a refusal to delete a resource of the last program that deployed. Any other resource has no data yet,
+/// so the user consents to its loss.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub(super) enum Answer {
+    /// Pastes the printed consent, and leaves it in the config. A history starts with this answer.
+    Consent,
+    /// Undoes the change, and follows the step that keeps the data. Every revert has this answer.
+    Keep,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]

@@ -136,13 +136,19 @@ impl Kind {
         Self::ALL.into_iter().find(|kind| kind.token() == token)
     }
 
-    pub(super) fn holds_data(self) -> bool {
-        self.has_creation_time() || matches!(self, Self::Airflow | Self::Bucket | Self::Repository)
+    /// Whether every `up` needs a consent to delete it.
+    pub(super) fn is_store(self) -> bool {
+        matches!(self, Self::Table | Self::Queue | Self::Airflow | Self::Bucket | Self::Repository)
     }
 
-    /// Whether its service shows when it was created, which distinguishes it from a later resource with its name.
-    pub(super) fn has_creation_time(self) -> bool {
-        matches!(self, Self::Table | Self::Queue | Self::Logs)
+    /// Whether a replacement that the provider can foresee needs a consent.
+    pub(super) fn holds_data(self) -> bool {
+        self.is_store() || matches!(self, Self::Logs | Self::Zone)
+    }
+
+    /// Whether a unique id or a time distinguishes it from a later resource with its name.
+    pub(super) fn has_stamp(self) -> bool {
+        matches!(self, Self::Table | Self::Queue | Self::Logs | Self::Role | Self::Function | Self::Group | Self::Zone)
     }
 
     /// Whether each region can have one with the same identifier.

@@ -5,7 +5,7 @@
 //! | `kind`, `program`, `history`, `generate` | resource types, programs, histories, and how they are drawn |
 //! | `engine`, `pulumi`, `world`, `snapshot` | runs commands; what exists in the emulator and in the state |
 //! | `session`, `user` | runs one history; follows the advice in error messages |
-//! | `oracle`, `session::recovery` | the invariants of a run, and of a revert |
+//! | `oracle`, `session::{recovery, refusals}` | the invariants of a run, of a revert, and of a refusal |
 //! | `exception`, `report` | the exceptions to the invariants, and their totals and caps |
 //!
 //! Each history has a stack of its own, because one failure postpones every deletion of a run.
@@ -13,6 +13,10 @@
 //! A history has edits, faults, changes of region or account, and reverts. After a failure, a simulated user reverts
 //! the program or runs it again, and literally follows the advice in the errors and in the manual's sections that they
 //! point to. A change to such advice can therefore fail this check.
+//!
+//! `protectData` is unset. The history says whether the user answers a refusal with its consent, which then stays in the
+//! config, or with the step that keeps the data. A consent counts for the resource in the emulator that the refusal
+//! named, whatever its digest.
 //!
 //! Some outcomes are accepted exceptions, such as a resource that `retainOnDelete` leaves outside the state. Each has a
 //! cap, as a percentage of the histories. The run prints how many needed each exception, and fails if that exceeds the
@@ -91,6 +95,10 @@ pub struct Outcome {
     /// The number of steps that have started. The final revert and destroy count too.
     steps: usize,
     commands: usize,
+    /// The number of consents that the user has pasted.
+    pub consents: usize,
+    /// The number of reverts with which the user has answered a refusal.
+    pub keeps: usize,
     /// Each with the number of its step.
     exceptions: Vec<(usize, Exception)>,
     /// The engine has written a state that it refuses to read.

@@ -1,5 +1,7 @@
 //! The invariants of one run. A check returns the broken one, and adds each exception that it needed to a list.
 
+use std::collections::BTreeMap;
+
 use serde_json::Value as Json;
 
 use super::exception::Exception;
@@ -20,6 +22,10 @@ pub(super) type Verdict = Result<(), &'static str>;
 /// What happened before the run.
 #[derive(Default)]
 pub(super) struct Past {
+    /// The consents in the stack's config, by key.
+    pub(super) consents: BTreeMap<String, Consent>,
+    /// Resources that the stack has created, and that its state has never listed without an error.
+    pub(super) half_created: Vec<Identity>,
     /// Resources that others created or took over, and that the program never imported.
     pub(super) foreign: Vec<Identity>,
     /// Resources that may exist outside the state.
@@ -42,6 +48,13 @@ pub(super) struct Past {
     pub(super) is_journal_off: bool,
 }
 
+/// A consent that the user has pasted.
+pub(super) struct Consent {
+    pub(super) value: String,
+    /// The resource that the refusal named. A later one with the same identifier is another.
+    pub(super) resource: Identity,
+}
+
 pub(super) struct Run<'a> {
     /// `None` for a refresh or a destroy.
     pub(super) program: Option<&'a Program>,
@@ -53,6 +66,12 @@ pub(super) struct Run<'a> {
     pub(super) output: &'a Output,
     pub(super) before: &'a Snapshot,
     pub(super) after: &'a Snapshot,
+}
+
+impl Past {
+    pub(super) fn has_consent_for(&self, resource: &Identity) -> bool {
+        self.consents.values().any(|consent| consent.resource == *resource)
+    }
 }
 
 impl Run<'_> {
@@ -70,6 +89,23 @@ impl Run<'_> {
         self.nodes().filter(|_| is_deployed).try_for_each(|(_, slot, node)| self.result(slot, node, past, exceptions))
     }
 
+    /// No `up` deletes a store without a consent for it.
+    pub(super) fn check_consents(&self, past: &Past, exceptions: &mut Vec<Exception>) -> Verdict {
+        let is_targeted =
+            |slot| self.flags.contains(&Flavor::Target(slot)) || !self.flags.iter().any(Flavor::is_target);
+        let deleted = self.deleted().map(|old| &old.identity).filter(|_| self.program.is_some());
+        for store in deleted.filter(|old| old.kind.is_store() && !past.has_consent_for(old)) {
+            if past.half_created.contains(store) {
+                exceptions.push(Exception::UnfinishedStore);
+            } else if !self.nodes().any(|(_, slot, _)| is_targeted(slot)) {
+                exceptions.push(Exception::UncheckedRun);
+            } else {
+                return Err("an `up` deletes a store without a consent for that record");
+            }
+        }
+        Ok(())
+    }
+
     fn nodes(&self) -> impl Iterator<Item = (&Program, usize, &Node)> {
         self.program
             .into_iter()
@@ -78,6 +114,10 @@ impl Run<'_> {
 
     pub(super) fn created(&self) -> impl Iterator<Item = &Identity> {
         self.after.cloud.iter().map(|found| &found.identity).filter(|identity| self.before.find(identity).is_none())
+    }
+
+    fn deleted(&self) -> impl Iterator<Item = &Physical> {
+        self.before.cloud.iter().filter(|old| self.after.find(&old.identity).is_none())
     }
 
     /// Whether the engine replaces the node without a Diff.
@@ -127,8 +167,7 @@ impl Run<'_> {
     }
 
     fn deletions(&self, past: &Past) -> Verdict {
-        let deleted = self.before.cloud.iter().filter(|old| self.after.find(&old.identity).is_none());
-        for Physical { identity, model } in deleted {
+        for Physical { identity, model } in self.deleted() {
             let is_shown = |entry: &Entry| entry.slot().is_some_and(|slot| self.plan.has_step(slot, &DELETIONS));
             // A policy that the stack has released goes with its role.
             let goes_with_role = |entry: &Entry| past.released.contains(identity) && model["RoleName"] == entry.id;

@@ -15,9 +15,10 @@ use crate::harness::sandbox::{Sandbox, keys};
 
 /// The stack under test.
 pub(super) const STACK: &str = "dev";
+const REGION_KEY: &str = "  aws-native:region:";
 
 pub(super) struct Pulumi {
-    sandbox: Sandbox,
+    pub(super) sandbox: Sandbox,
     host: InlineHost<Program>,
 }
 
@@ -117,9 +118,11 @@ impl Pulumi {
     fn configure(&self, stack: &str, region: Option<&str>) -> Result<()> {
         let path = self.sandbox.program().join(format!("Pulumi.{stack}.yaml"));
         let old = std::fs::read_to_string(&path)?;
-        let others = old.split("config:\n").next().unwrap_or_default();
-        let config = region.map(|region| format!("config:\n  aws-native:region: {region}\n")).unwrap_or_default();
-        Ok(std::fs::write(&path, format!("{others}{config}"))?)
+        let (others, config) = old.split_once("config:\n").unwrap_or((&old, ""));
+        let mut config: String = config.split_inclusive('\n').filter(|line| !line.starts_with(REGION_KEY)).collect();
+        config.extend(region.map(|region| format!("{REGION_KEY} {region}\n")));
+        let heading = if config.is_empty() { "" } else { "config:\n" };
+        Ok(std::fs::write(&path, format!("{others}{heading}{config}"))?)
     }
 
     pub(super) fn state(&self) -> Result<Vec<Entry>> {

@@ -141,6 +141,8 @@ impl fmt::Display for Summary<'_> {
         let complete = self.count(|outcome| !outcome.has_ended_early);
         let commands: usize = self.0.iter().map(|outcome| outcome.commands).sum();
         let failed = self.count(|outcome| outcome.violation.is_some());
+        let [consenting, keeping] = [self.count(|it| it.consents > 0), self.count(|it| it.keeps > 0)];
+        writeln!(f, "The user answered a refusal with its consent in {consenting}, and kept the data in {keeping}.")?;
         writeln!(f, "{complete} stack histories, {commands} commands: {failed} broke an invariant")
     }
 }

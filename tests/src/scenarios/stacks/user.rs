@@ -7,6 +7,8 @@ use super::kind::Kind;
 use super::program::{Program, Setting, slot_of};
 use super::pulumi::Output;
 use super::snapshot::{Entry, Snapshot};
+use super::world::Identity;
+use crate::scenarios::refusal::Refusal;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Advice {
@@ -20,14 +22,18 @@ pub(super) enum Advice {
     Replace,
     EmptyBucket,
     Rerun,
+    RestoreDeclaration,
+    DropReplaceWith,
 }
 
 /// Earlier releases print no `--stack` after it.
 const REFRESH: &str = "run `pulumi refresh";
+const UP_WITH_REFRESH: &str = "pulumi up --refresh";
 const RESTORE_REGION: &str = "set the provider's region to ";
 
 /// The words by which each advice is recognized.
-const WORDS: [(&str, Advice); 6] = [
+const WORDS: [(&str, Advice); 7] = [
+    (UP_WITH_REFRESH, Advice::Refresh),
     (REFRESH, Advice::Refresh),
     ("`import: ", Advice::Import),
     ("choose another name", Advice::AnotherName),
@@ -64,18 +70,31 @@ pub(super) struct User {
     may_rename: bool,
     /// Each advice that the user has followed, with its slot.
     pub(super) followed: BTreeSet<(usize, Advice)>,
+    /// The resources for which the user has taken the step that keeps the data.
+    pub(super) kept: Vec<Identity>,
+}
+
+/// A refusal, and the resource that it protects.
+#[derive(Clone)]
+pub(super) struct Refused {
+    pub(super) refusal: Refusal,
+    pub(super) message: String,
+    pub(super) entry: Entry,
+    pub(super) resource: Identity,
 }
 
 /// What the user knows about a failed run.
 pub(super) struct Failure<'a> {
     pub(super) plan: &'a Output,
     pub(super) run: &'a Output,
+    /// The refusals to which the user does not consent.
+    pub(super) kept: &'a [Refused],
     pub(super) snapshot: &'a Snapshot,
 }
 
 impl User {
     pub(super) fn new(may_rename: bool) -> Self {
-        Self { may_rename, followed: BTreeSet::new() }
+        Self { may_rename, followed: BTreeSet::new(), kept: Vec::new() }
     }
 
     pub(super) fn has_followed(&self, advice: Advice) -> bool {
@@ -86,7 +105,13 @@ impl User {
     pub(super) fn follow(&mut self, failure: &Failure<'_>, program: &mut Program, flags: &mut Vec<Flavor>) -> bool {
         let declared = program.clone();
         let mut has_acted = false;
-        for (urn, message) in &failure.run.errors {
+        for Refused { message, entry, resource, .. } in failure.kept {
+            self.kept.push(resource.clone());
+            let Some(slot) = entry.slot() else { continue };
+            has_acted |=
+                self.keep(&Error { failure, declared: &declared, slot, message }, entry, program, flags).is_some();
+        }
+        for (urn, message) in failure.run.errors.iter().filter(|(_, message)| Refusal::parse(message).is_none()) {
             // The engine rejects `--replace` for a resource that its refresh has dropped.
             if message.contains("could not be found in the stack") {
                 has_acted |= flags.extract_if(.., |flag| flag.is_replace()).count() > 0;
@@ -110,6 +135,22 @@ impl User {
             has_acted |= self.follow_advice(&error, program, flags).is_some();
         }
         has_acted
+    }
+
+    /// Takes the step that keeps a resource which the reverted program still would delete.
+    fn keep(&mut self, error: &Error<'_>, entry: &Entry, program: &mut Program, flags: &mut Vec<Flavor>) -> Option<()> {
+        let node = program.nodes.get_mut(&error.slot)?;
+        let label = entry.urn.rsplit("::").next()?;
+        if node.label != label && node.alias.as_deref() != Some(label) {
+            (node.label, node.alias) = (label.to_owned(), None);
+            self.followed.insert((error.slot, Advice::RestoreDeclaration)).then_some(())
+        } else if !entry.is_replaced && flags.extract_if(.., |flag| *flag == Flavor::Replace(error.slot)).count() > 0 {
+            Some(())
+        } else if !entry.is_replaced && node.settings.remove(&Setting::ReplaceWith) {
+            self.followed.insert((error.slot, Advice::DropReplaceWith)).then_some(())
+        } else {
+            self.follow_advice(error, program, flags)
+        }
     }
 
     fn follow_advice(&mut self, error: &Error<'_>, program: &mut Program, flags: &mut Vec<Flavor>) -> Option<()> {
@@ -136,13 +177,14 @@ impl User {
         let fits = |advice: &Advice| match advice {
             Advice::Alias => former_label.is_some() && node.alias.as_deref() != former_label,
             Advice::HolderFirst => leaving.is_some(),
-            Advice::Refresh => is_replacement || message.contains(REFRESH),
+            Advice::Refresh => is_replacement || message.contains(REFRESH) || message.contains(UP_WITH_REFRESH),
             // A replacement that the error knows of has another name than the resource that it replaces.
             Advice::DeleteFirst => is_replacement && !message.contains("`import: "),
             Advice::Import => holder.is_none(),
             Advice::AnotherName => self.may_rename,
             Advice::RestoreRegion => !undoes_move,
             Advice::Replace | Advice::EmptyBucket | Advice::Rerun => true,
+            Advice::RestoreDeclaration | Advice::DropReplaceWith => false,
         };
         let fitting = Vec::from_iter(offered(message).into_iter().filter(fits));
         let advice = fitting.into_iter().find(|advice| self.followed.insert((slot, *advice)))?;
@@ -173,7 +215,7 @@ impl User {
                 program.advised_regions.insert(node.has(Setting::SecondProvider), region.to_owned());
             }
             Advice::Replace => flags.push(Flavor::Replace(slot)),
-            Advice::EmptyBucket | Advice::Rerun => {}
+            Advice::EmptyBucket | Advice::Rerun | Advice::RestoreDeclaration | Advice::DropReplaceWith => {}
         }
         Some(())
     }
@@ -182,7 +224,8 @@ impl User {
 /// The advice in an error, or in the entry that it points to.
 fn offered(message: &str) -> Vec<Advice> {
     if let Some((_, rows)) = ENTRIES.iter().find(|(pointer, _)| message.contains(pointer)) {
-        return rows.iter().map(|(_, advice)| *advice).collect();
+        let first = message.contains(UP_WITH_REFRESH).then_some(Advice::Refresh);
+        return first.into_iter().chain(rows.iter().map(|(_, advice)| *advice)).collect();
     }
     let mut found = Vec::from_iter(WORDS.iter().filter_map(|(words, advice)| Some((message.find(words)?, *advice))));
     found.extend(message.find("pulumi import ").map(|at| (at, Advice::Import)));

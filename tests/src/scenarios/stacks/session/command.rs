@@ -2,6 +2,7 @@
 
 use anyhow::Result;
 
+use super::recovery::MAX_ATTEMPTS;
 use super::{Deployment, FailedRun, Session, Subject};
 use crate::harness::cloud::ACCOUNT;
 use crate::scenarios::stacks::engine::Interruption;
@@ -9,9 +10,10 @@ use crate::scenarios::stacks::exception::Exception;
 use crate::scenarios::stacks::history::{Fault, Flavor, Operation};
 use crate::scenarios::stacks::kind::Kind;
 use crate::scenarios::stacks::oracle::{IMPORTS, Run};
-use crate::scenarios::stacks::program::{Node, Program, REGIONS};
+use crate::scenarios::stacks::program::{Node, Program, REGIONS, slot_of};
 use crate::scenarios::stacks::pulumi::{Output, Shell};
 use crate::scenarios::stacks::snapshot::Snapshot;
+use crate::scenarios::stacks::user::Refused;
 use crate::scenarios::stacks::world::{Identity, Physical};
 
 /// What a kill leaves for the user to do.
@@ -31,11 +33,12 @@ impl Session<'_> {
         let program = self.program_for(operation, flags);
         let selection = self.selection(operation, flags, &before);
         let selection = Vec::from_iter(selection.iter().map(String::as_str));
-        let plan = self.plan(operation, &program, &selection, &before)?;
+        let (plan, mut refusals) = self.plan_with_consents(operation, &program, &selection, &before)?;
         // With this flag, the engine never answers a registration whose delete before the replacement has failed.
         let continues = flags.contains(&Flavor::ContinueOnError)
             && matches!(fault, None | Some((_, Fault::Denied | Fault::Halfway)))
-            && !before.state.iter().any(|entry| entry.kind == Kind::Bucket);
+            && !before.state.iter().any(|entry| entry.kind == Kind::Bucket)
+            && !plan.as_ref().is_some_and(|plan| self.deletes_store_first_without_consent(plan, &before));
         let mut arguments = match operation {
             Operation::Up => vec!["up"],
             Operation::Refresh => vec!["refresh", "--clear-pending-creates"],
@@ -49,8 +52,15 @@ impl Session<'_> {
             Some(plan) if !plan.has_succeeded => (Output { errors: plan.errors.clone(), ..Output::default() }, None),
             _ => self.run_with_fault(&running, &arguments, fault)?,
         };
-        let plan = plan.unwrap_or_else(|| Output { steps: output.steps.clone(), ..Output::default() });
         let after = self.snapshot()?;
+        if plan.as_ref().is_none_or(|plan| plan.has_succeeded) {
+            refusals = self.refusals(&output, false, &after);
+        }
+        self.just_allowed.clear();
+        if operation != Operation::Up && !refusals.is_empty() {
+            self.fail("a destroy or a refresh needs a consent");
+        }
+        let plan = plan.unwrap_or_else(|| Output { steps: output.steps.clone(), ..Output::default() });
         let run = Run {
             program: (operation == Operation::Up).then_some(&program),
             flags,
@@ -66,7 +76,11 @@ impl Session<'_> {
             self.check_resumption(&run);
         }
         let mut exceptions = Vec::new();
-        if let Err(violation) = run.check(&mut self.past, &mut exceptions) {
+        let consents = match self.subject {
+            Subject::Tested { .. } => run.check_consents(&self.past, &mut exceptions),
+            Subject::Peer { .. } => Ok(()),
+        };
+        if let Err(violation) = consents.and_then(|()| run.check(&mut self.past, &mut exceptions)) {
             self.fail(violation);
         }
         if !output.has_succeeded && self.must_succeed(&run) {
@@ -87,7 +101,7 @@ impl Session<'_> {
             Operation::Up if has_succeeded => self.deployed = Some(deployment(program, &after)),
             Operation::Up | Operation::Destroy => {}
         }
-        self.failed = (!has_succeeded).then(|| FailedRun { flags: flags.to_vec(), plan, output });
+        self.failed = (!has_succeeded).then(|| FailedRun { flags: flags.to_vec(), plan, output, refusals });
         // This is the manual's step after a kill.
         if kill == Some(Kill::NeedsRefresh)
             && !self.is_over()
@@ -125,6 +139,38 @@ impl Session<'_> {
             Flavor::Plain | Flavor::ContinueOnError | Flavor::Throws => None,
         };
         flags.iter().filter(|_| operation == Operation::Up).filter_map(argument).collect()
+    }
+
+    /// Repeats the preview until it has no refusal, or one that the user answers by keeping the data.
+    fn plan_with_consents(
+        &mut self,
+        operation: Operation,
+        program: &Program,
+        selection: &[&str],
+        before: &Snapshot,
+    ) -> Result<(Option<Output>, Vec<Refused>)> {
+        let mut attempts = 1..MAX_ATTEMPTS;
+        loop {
+            let Some(plan) = self.plan(operation, program, selection, before)? else { return Ok((None, Vec::new())) };
+            let refusals = self.refusals(&plan, true, before);
+            let consents = !refusals.is_empty() && !refusals.iter().any(|refused| self.keeps(refused));
+            if !consents || self.is_over() || attempts.next().is_none() {
+                return Ok((Some(plan), refusals));
+            }
+            self.note(&plan);
+            refusals.iter().try_for_each(|refused| self.paste(refused))?;
+        }
+    }
+
+    /// Whether the plan has a Delete before a replacement that only the run itself can refuse.
+    fn deletes_store_first_without_consent(&self, plan: &Output, before: &Snapshot) -> bool {
+        let stores = before.state.iter().filter(|entry| entry.kind.is_store() && !entry.is_replaced);
+        let mut unconsented =
+            stores.filter(|entry| before.resource(entry).is_some_and(|it| !self.past.has_consent_for(&it.identity)));
+        unconsented.any(|entry| {
+            let first = plan.steps.iter().find(|(_, urn)| slot_of(urn) == entry.slot());
+            first.is_some_and(|(operation, _)| operation == "delete-replaced")
+        })
     }
 
     /// Returns `None` if the run's own steps stand for its plan.
@@ -226,6 +272,8 @@ impl Session<'_> {
         self.past.has_failure |= !has_succeeded;
         self.past.released.retain(|identity| !after.lists(identity));
         self.past.unfinished.extend(run.created().filter(|_| !has_succeeded).cloned());
+        self.past.half_created.extend(run.created().cloned());
+        self.past.half_created.retain(|it| !after.state.iter().any(|entry| entry.lists(it) && !entry.has_errors));
         let is_forgotten = |original: &&Identity| {
             let expected = format!("the provider forgets that it replaced {}.\n", original.id);
             output.warnings.iter().any(|(_, warning)| warning.contains(&expected))
@@ -278,9 +326,8 @@ impl Session<'_> {
 
 fn deployment(mut program: Program, after: &Snapshot) -> Deployment {
     program.nodes.values_mut().for_each(|node| node.import = None);
-    // A policy's create-only reference can force its replacement, and zones may share a name.
-    let is_kept =
-        |node: &Node| node.kind.holds_data() || (node.name > 0 && !matches!(node.kind, Kind::Policy | Kind::Zone));
+    // A policy's create-only reference can force its replacement.
+    let is_kept = |node: &Node| node.kind.holds_data() || (node.name > 0 && node.kind != Kind::Policy);
     let kept = program.nodes.iter().filter(|(_, node)| is_kept(node));
     let originals = kept.filter_map(|(slot, _)| Some((*slot, after.of_node(*slot, &program)?.identity.clone())));
     Deployment { originals: originals.collect(), program }

@@ -3,6 +3,7 @@
 mod command;
 mod others;
 mod recovery;
+mod refusals;
 
 use std::path::Path;
 
@@ -10,14 +11,16 @@ use anyhow::Result;
 
 use super::Outcome;
 use super::exception::Exception;
-use super::history::{Fault, Flavor, History, Operation, Step};
+use super::history::{Answer, Fault, Flavor, History, Operation, Step};
 use super::kind::Kind;
 use super::oracle::Past;
 use super::program::{Program, Setting};
 use super::pulumi::{Output, Pulumi, STACK, Shell};
 use super::snapshot::Snapshot;
+use super::user::Refused;
 use super::world::{Identity, SECOND_ACCOUNT, World};
 use crate::harness::cloud::{ACCOUNT, Cloud};
+use crate::scenarios::refusal;
 
 pub(super) const CRASH: &str = "a command hangs or crashes, or the harness fails";
 
@@ -27,6 +30,7 @@ pub(super) enum Subject<'a> {
     /// With a peer, which previews the last program that deployed.
     Tested { provider: &'a Path, peer: Option<&'a Path> },
     /// The Go provider is slow, so it runs without previews, and only the steps that the comparison needs.
+    /// It knows no consents, so it may delete a store without one.
     Peer { provider: &'a Path, steps: usize },
 }
 
@@ -43,6 +47,9 @@ struct Session<'a> {
     /// The program and the `--replace` flags with which the next run must resume a killed create.
     resumable: Option<(Program, Vec<Flavor>)>,
     fault: Option<(Kind, Fault)>,
+    answer: Answer,
+    /// The resources whose consent was pasted for the next `up`.
+    just_allowed: Vec<Identity>,
     /// Whether the state lacks regions and accounts. No provider can then tell that either has changed.
     is_unlocated: bool,
     other_stacks: usize,
@@ -62,6 +69,7 @@ struct FailedRun {
     flags: Vec<Flavor>,
     plan: Output,
     output: Output,
+    refusals: Vec<Refused>,
 }
 
 pub(super) fn run(history: &History, cloud: &Cloud, subject: Subject<'_>) -> Result<Outcome> {
@@ -78,6 +86,8 @@ pub(super) fn run(history: &History, cloud: &Cloud, subject: Subject<'_>) -> Res
         failed: None,
         resumable: None,
         fault: None,
+        answer: Answer::Consent,
+        just_allowed: Vec::new(),
         is_unlocated: false,
         other_stacks: 0,
         past: Past::default(),
@@ -139,7 +149,10 @@ impl Session<'_> {
             Step::Revert | Step::RevertKeepingVersion if self.failed.is_some() => {
                 self.revert(step == Step::RevertKeepingVersion)?;
             }
-            Step::Retry if self.failed.is_some() => _ = self.recover(true)?,
+            Step::Retry if self.failed.is_some() => self.retry()?,
+            Step::Respond if self.failed.as_ref().is_some_and(|failed| !failed.refusals.is_empty()) => self.retry()?,
+            Step::Answer(answer) => self.answer = answer,
+            Step::Unprotected => refusal::turn_off(&self.pulumi.sandbox)?,
             _ => {}
         }
         Ok(())

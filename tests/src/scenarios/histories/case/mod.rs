@@ -1,5 +1,7 @@
 //! One history while it runs.
 
+mod refusals;
+
 use anyhow::Result;
 use serde_json::json;
 
@@ -12,6 +14,7 @@ use super::program::Program;
 use super::pulumi::{Pulumi, Scope};
 use super::{Failure, Outcome};
 use crate::harness::cloud::Cloud;
+use crate::scenarios::refusal;
 
 pub(super) struct Case<'a> {
     history: &'a History,
@@ -26,6 +29,10 @@ pub(super) struct Case<'a> {
     /// The id that the current command imports, and whether that resource was foreign.
     importing: Option<(String, bool)>,
     oracle: Oracle,
+    /// Whether the user answers a refusal by undoing the change.
+    pub(super) keeps_data: bool,
+    /// The position in the ledger of the object whose refusal the user has answered for the current command.
+    answered: Option<usize>,
     /// It has left the stack, because it broke an invariant with either provider.
     pub(super) is_retired: bool,
     pub(super) outcome: Outcome,
@@ -42,6 +49,8 @@ impl<'a> Case<'a> {
             seen: Seen::default(),
             importing: None,
             oracle: Oracle::default(),
+            keeps_data: false,
+            answered: None,
             is_retired: false,
             outcome: Outcome::default(),
         }
@@ -87,6 +96,8 @@ impl<'a> Case<'a> {
                     object.is_accounted_for |= object.is_unconfirmed;
                 }
             }
+            Step::Event(event @ (Event::KeepData | Event::GiveConsent)) => self.keeps_data = event == Event::KeepData,
+            Step::Event(Event::Unprotected) => refusal::turn_off(&pulumi.sandbox)?,
             Step::Fault(fault, action) => ledger.armed = Some((fault, action)),
             Step::Run(..) => {}
         }
@@ -126,7 +137,7 @@ impl<'a> Case<'a> {
     }
 
     /// Checks the result of a command.
-    pub(super) fn observe(&mut self, command: &Command, ledger: &mut Ledger, all: &Observation) {
+    pub(super) fn observe(&mut self, command: &Command, ledger: &mut Ledger, all: &Observation, checks_any: bool) {
         let seen = all.resources.get(&self.subject.index).cloned().unwrap_or_default();
         let before = std::mem::replace(&mut self.seen, seen).entries;
         ledger.listed = self.seen.entries.iter().map(|entry| entry.id.clone()).collect();
@@ -140,8 +151,10 @@ impl<'a> Case<'a> {
         let ignored = Vec::from_iter(self.subject.kind.fields().iter().filter(|field| self.program.ignores(**field)));
         self.program.written.extend(ignored);
         let is_included = self.selection != Selection::Skipped;
-        let turn = Turn { command, is_included, program: &self.program, before: &before, seen: &self.seen, all };
-        let verdict = self.oracle.check(&turn, ledger);
+        let (program, seen) = (&self.program, &self.seen);
+        let turn = Turn { command, is_included, checks_any, program, before: &before, seen, all };
+        let verdict = self.oracle.check(&turn, ledger).and_then(|()| self.check_answer(command, ledger));
+        self.answered = None;
         self.outcome.commands += usize::from(is_included);
         self.outcome.faults.extend(ledger.fired);
         if is_included || verdict.is_err() {
