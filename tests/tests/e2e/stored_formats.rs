@@ -19,6 +19,7 @@ mod release_1_85_1005;
 mod release_1_85_1006;
 mod release_1_85_1007;
 mod release_1_85_1008;
+mod release_1_85_1009;
 mod run;
 mod stack;
 mod state;

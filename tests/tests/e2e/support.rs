@@ -247,3 +247,31 @@ pub fn assert_destroys(sandbox: &Sandbox, cloud: &Cloud) {
     sandbox.succeed(&["destroy", "--yes", "--skip-preview"]).unwrap();
     assert_eq!(cloud.all_resources().unwrap(), []);
 }
+
+/// Runs the commands that set the consents in a run's output, and returns them.
+pub fn paste_consents(sandbox: &Sandbox, printed: &str) -> Vec<String> {
+    let mut commands =
+        Vec::from_iter(printed.lines().map(str::trim).filter(|it| it.starts_with("pulumi config set --path")));
+    commands.sort_unstable();
+    commands.dedup();
+    for command in &commands {
+        sandbox.succeed(&Vec::from_iter(command.split(' ').skip(1).map(|word| word.trim_matches('\'')))).unwrap();
+    }
+    commands.into_iter().map(str::to_owned).collect()
+}
+
+/// Runs `pulumi` until it succeeds, with the consents that each failure prints. Returns their commands.
+#[track_caller]
+pub fn run_with_consents(sandbox: &Sandbox, arguments: &[&str]) -> Vec<String> {
+    let mut pasted = Vec::new();
+    loop {
+        let output = sandbox.run(arguments).unwrap();
+        if output.ok {
+            return pasted;
+        }
+        let commands = paste_consents(sandbox, &output.all());
+        assert!(commands.iter().any(|command| !pasted.contains(command)), "no new consent in:\n{}", output.all());
+        pasted.extend(commands);
+        assert!(pasted.len() < 10, "each run asks for another consent: {pasted:#?}");
+    }
+}

@@ -5,23 +5,23 @@ use crate::support::{assert_destroys, assert_settled};
 
 const RELEASE: Release = Release("release-1.85.1008");
 
-#[test]
-fn stack_with_documents_plans_nothing_and_keeps_its_digest() {
-    let cloud = RELEASE.cloud("stack");
-    let sandbox = RELEASE.open_project("stack", &cloud);
-    assert_eq!(steps(&sandbox), [""; 0]);
-    assert_settled(&sandbox);
-
-    // A resource in another region is updated only if the stored digest is that of this stack.
-    sandbox.configure("aws-native:region", "eu-west-2", false).unwrap();
-    sandbox.edit("visibilityTimeout: 60", "visibilityTimeout: 90").unwrap();
-    sandbox.up().unwrap();
-    let calls = cloud.mutations().unwrap();
-    assert!(matches!(&calls[..], [call] if call.operation == "UpdateResource"), "{calls:?}");
-}
-
 mod slow {
     use super::*;
+
+    #[test]
+    fn stack_with_documents_plans_nothing_and_keeps_its_digest() {
+        let cloud = RELEASE.cloud("stack");
+        let sandbox = RELEASE.open_project("stack", &cloud);
+        assert_eq!(steps(&sandbox), [""; 0]);
+        assert_settled(&sandbox);
+
+        // A resource in another region is updated only if the stored digest is that of this stack.
+        sandbox.configure("aws-native:region", "eu-west-2", false).unwrap();
+        sandbox.edit("visibilityTimeout: 60", "visibilityTimeout: 90").unwrap();
+        sandbox.up().unwrap();
+        let calls = cloud.mutations().unwrap();
+        assert!(matches!(&calls[..], [call] if call.operation == "UpdateResource"), "{calls:?}");
+    }
 
     #[test]
     fn renamed_stack_in_another_region_leaves_the_resources_alone() {
