@@ -5,7 +5,7 @@ use tests::harness::cloud::Cloud;
 use tests::harness::sandbox::Sandbox;
 
 use super::release::{Release, assert_contains, steps};
-use crate::support::{assert_destroys, assert_settled};
+use crate::support::{assert_destroys, assert_settled, paste_consents};
 
 const RELEASE: Release = Release("release-1.85.1007");
 
@@ -91,7 +91,9 @@ mod slow {
         assert_eq!(with_stack(&sandbox), [""; 0]);
 
         let queue = "urn:pulumi:dev::shop::aws-native:sqs:Queue::queue";
-        sandbox.succeed(&["up", "--yes", "--replace", queue]).unwrap();
+        let refused = sandbox.run(&["up", "--yes", "--replace", queue]).unwrap();
+        assert_eq!(paste_consents(&sandbox, &refused.all()).len(), 1);
+        sandbox.up().unwrap();
         assert_eq!(regions(&cloud), ["", "eu-west-1", "eu-west-2"]);
         assert_eq!(with_stack(&sandbox), ["queue"]);
         assert_destroys(&sandbox, &cloud);

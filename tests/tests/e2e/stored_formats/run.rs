@@ -54,6 +54,15 @@ impl Run {
         Self::start_with(cloud, provider, &settings).await
     }
 
+    /// Like [`Self::start`], with the consent that a refusal has printed.
+    pub(super) async fn start_with_consent(cloud: &Cloud, provider: &Entry, refusal: &Status) -> Self {
+        let (_, command) = refusal.message().split_once("'aws-native:allowDataLossOnce.").unwrap();
+        let words = Vec::from_iter(command.split('\''));
+        let mut settings = provider.program();
+        settings["allowDataLossOnce"] = serde_json::json!({words[0]: words[2]});
+        Self::start_with(cloud, provider, &settings).await
+    }
+
     pub(super) fn folder(&self) -> &Path {
         self.folder.path()
     }

@@ -97,6 +97,8 @@ pub(in crate::stored_formats) async fn reverted_rename_takes_the_table_back(rele
     let (cloud, state, run) = load(release).await;
     let table = state.entry("renamed-table");
     let program = table.program_with(&[("/tableName", json!("orders"))]);
+    let refusal = assert_error(run.diff(&table, &program).await, "orders-v2 and lose its data");
+    let run = Run::start_with_consent(&cloud, &state.entry("default"), &refusal).await;
     assert_eq!(run.diff(&table, &program).await.unwrap().replaces, ["tableName"]);
     assert_eq!(run.create(&table.urn, &program).await.unwrap(), "orders");
     run.delete(&state.replaced("renamed-table")).await.unwrap();
@@ -111,7 +113,8 @@ pub(in crate::stored_formats) async fn bucket_is_emptied_when_it_is_deleted(rele
         let url = format!("{}/{name}/file.txt", cloud.url());
         ureq::put(url).header("authorization", Bucket::AUTHORIZATION).send("content").unwrap();
         assert_eq!(run.changed_paths(&bucket, &bucket.program()).await, [""; 0]);
-        run.delete(&bucket).await.unwrap();
+        let refusal = assert_error(run.delete(&bucket).await, "and lose its data");
+        Run::start_with_consent(&cloud, &state.entry("default"), &refusal).await.delete(&bucket).await.unwrap();
         assert_eq!(model(&cloud, name), None::<Json>);
     }
 }

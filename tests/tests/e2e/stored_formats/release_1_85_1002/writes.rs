@@ -8,7 +8,7 @@ use super::super::release::{complete_requests, model};
 use super::super::run::Run;
 use super::super::state::State;
 use super::RELEASE;
-use crate::support::secret;
+use crate::support::{run_with_consents, secret};
 
 /// The operations of all patches, as sorted `OP PATH`.
 fn patches(cloud: &Cloud) -> Vec<String> {
@@ -26,7 +26,8 @@ mod slow {
     fn up_finishes_what_was_left_and_changes_nothing_else() {
         let cloud = RELEASE.recent_cloud("stack");
         complete_requests(&cloud);
-        RELEASE.load_stack("stack", &cloud).up().unwrap();
+        let consents = run_with_consents(&RELEASE.load_stack("stack", &cloud), &["up", "--yes", "--skip-preview"]);
+        assert!(matches!(&consents[..], [only] if only.contains("'orders@")), "{consents:?}");
         let describe = |call: LoggedCall| {
             let paths = Vec::from_iter(call.patch.iter().map(|it| it["path"].as_str().unwrap()));
             format!("{} {} {}", call.operation, call.type_name, paths.join(" ")).trim_end().to_owned()
