@@ -37,7 +37,7 @@ pub(super) fn install(mut versions: Vec<Version>, out: &mut impl Write) -> Resul
         };
         writeln!(
             out,
-            "An SDK upgrade ends this switch: the Go provider then runs again, and ignores `protectData`. {step}"
+            "An SDK upgrade ends this switch: the Go provider then runs again, and deletes data without consent. {step}"
         )?;
     }
     warn(&versions, true, out)

@@ -96,11 +96,12 @@ enum Command {
     /// the environment. A role or an endpoint that was set without `--path` is a failure.
     ///
     /// A line `step` names every resource that needs a step from you, and never changes the exit status. These show
-    /// until they are repaired: a secret or a credential that the state has in clear, an interrupted create, and the item
-    /// of a separate resource that a refresh has recorded as inline. A stack output with a credential shows until the
-    /// refresh, although only the `up` after it encrypts that output. The others show until this provider has deployed
-    /// the stack: a failed run, `emptyOnDelete`, and `replaceWith` with an explicit name. They are found without reading
-    /// any secret. The state does not show lookups, the items that AWS services add, or separate resources in other stacks.
+    /// until they are repaired: a secret or a credential that the state has in clear, an interrupted create, an old
+    /// resource that awaits deletion, with the step that returns to it, and the item of a separate resource that a
+    /// refresh has recorded as inline. A stack output with a credential shows until the refresh, although only the `up`
+    /// after it encrypts that output. The others show until this provider has deployed the stack: a failed run,
+    /// `emptyOnDelete`, and `replaceWith` with an explicit name. They are found without reading any secret. The state
+    /// does not show lookups, the items that AWS services add, or separate resources in other stacks.
     ///
     /// It warns if Pulumi would use the Go provider for a resource in the state, or if this provider lacks its type.
     /// A check that cannot run prints `not checked` and the reason. In a project, it is no failure if reading the state

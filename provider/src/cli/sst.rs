@@ -1,7 +1,7 @@
 //! Projects of SST, which writes a new `Pulumi.yaml` for each run and loads plugins only from its own cache.
 //!
-//! The recipe sets `protectData` only for lasting stages, because `sst remove` would otherwise fail halfway on the stage
-//! of a pull request.
+//! The recipe leaves `protectData` unset, because `sst remove` would otherwise fail halfway on the stage of a pull
+//! request.
 
 use std::env::consts::OS;
 use std::fs;
@@ -69,8 +69,9 @@ impl Sst {
             "SST loads plugins only from its own cache. Run this on each machine and in CI, also after an SDK upgrade:\n  \
              {install}\n\
              Add these settings to `providers` in {CONFIG_FILE}, as strings, and run `sst deploy` for each stage:\n  \
-             \"{PACKAGE}\": {{ version: \"{version}\", region: \"<REGION>\", protectData: \"true\"{lock} }}\n\
-             Set `protectData` only for lasting stages, because it also stops `sst remove`.{placeholder}"
+             \"{PACKAGE}\": {{ version: \"{version}\", region: \"<REGION>\"{lock} }}\n\
+             `sst deploy` then asks for consent before it deletes data. To stop `sst remove` too, add \
+             `protectData: \"true\"`, only for lasting stages.{placeholder}"
         )
     }
 }

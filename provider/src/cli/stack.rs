@@ -96,8 +96,8 @@ impl Stack {
         }
     }
 
-    /// Whether `protectData` is on, and whether `allowDataLoss` makes exceptions to it. `None` if that is unknown.
-    pub(super) fn protection(&self) -> Option<(bool, bool)> {
+    /// The value of `protectData`, and whether `allowDataLoss` makes exceptions. `None` if that is unknown.
+    pub(super) fn protection(&self) -> Option<(Option<bool>, bool)> {
         Some(StackSettings::read(&self.settings()?.own, &BTreeMap::new(), None, "").ok()?.protection())
     }
 

@@ -205,9 +205,9 @@ fn next_steps(stacks: &[Stack], outcome: &doctor::Outcome) -> Vec<String> {
     let line = |command: String| format!("\n     {command}");
     let deployments: String =
         stacks.iter().flat_map(|stack| ["preview", "up"].map(|name| stack.commands().plain(name))).map(line).collect();
-    let unprotected = stacks.iter().filter(|stack| stack.protection().is_some_and(|(is_on, _)| !is_on));
+    let unset = stacks.iter().filter(|stack| stack.protection().is_some_and(|(flag, _)| flag.is_none()));
     let protect = |stack: &Stack| stack.commands().set_config(&[], "aws-native:protectData", Argument::Known("true"));
-    let protections: String = unprotected.map(protect).map(line).collect();
+    let protections: String = unset.map(protect).map(line).collect();
 
     let pending = stacks.iter().filter(|stack| stack.lock() == Some(Lock::Pending));
     let refreshes: String = pending.map(|stack| line(stack.commands().refresh())).collect();
@@ -225,7 +225,10 @@ fn next_steps(stacks: &[Stack], outcome: &doctor::Outcome) -> Vec<String> {
         steps.push("Read each `step` above. Some are due before the first `pulumi up`, or in it.".to_owned());
     }
     if !protections.is_empty() {
-        steps.push(format!("Block the deletion of buckets, tables and other data.{protections}"));
+        steps.push(format!(
+            "`pulumi up` now needs consent to delete data. If a stack's data must also survive `pulumi destroy`, block \
+             that too.{protections}"
+        ));
     }
     steps.push(format!("Read a preview and run `pulumi up`.{reason}{deployments}"));
     if has_pending {

@@ -23,6 +23,7 @@ use super::{PROGRAM, ResourceByToken, findings, home, plugin_report, variable};
 use crate::config::lock::{self, Setting};
 use crate::config::redaction;
 use crate::diagnostics::newer;
+use crate::process::clock;
 use crate::process::engine::{self, OLDEST_VERSION};
 
 const GO_PROVIDER: &str = "the Go provider would run";
@@ -186,8 +187,10 @@ fn check_resources(stack: &Stack, types: ResourceByToken, has_unknown_types: boo
         let context = findings::Context {
             resource_by_token: types.ok_or("this build has no resource metadata")?,
             has_own_providers: state.has_own_providers(),
-            is_protected: stack.protection() == Some((true, false)),
+            is_protected: stack.protection() == Some((Some(true), false)),
             has_unknown_types,
+            pulumi: stack.commands(),
+            now: clock::now(),
         };
         Ok(findings::find(state.records.as_ref().ok_or("a record of the state has an unexpected format")?, context))
     });
@@ -213,9 +216,7 @@ fn check_settings(stack: &Stack, report: &mut Report<impl Write>) {
     report.line("settings", source);
 
     match (stack.protection(), stack.settings()) {
-        (Some((true, false)), _) => report.line("protectData", "on"),
-        (Some((true, true)), _) => report.line("protectData", "on, except for the resources in `allowDataLoss`"),
-        (Some((false, _)), _) => report.line("protectData", "off"),
+        (Some((flag, has_exceptions)), _) => report.line("protectData", explain_protection(flag, has_exceptions)),
         (None, Some(_)) => report.omit(&["protectData"], INVALID_SETTINGS),
         (None, None) => report.omit(&["protectData"], "only a project has the stack's settings"),
     }
@@ -225,6 +226,19 @@ fn check_settings(stack: &Stack, report: &mut Report<impl Write>) {
         report.doubt("the lock is pending");
     }
     report.line("lock", &format!("{}{}", lock.name(), explain_lock(stack, lock)));
+}
+
+fn explain_protection(flag: Option<bool>, has_exceptions: bool) -> &'static str {
+    match (flag, has_exceptions) {
+        (None, false) => "default: `pulumi up` needs consent to delete data, and `pulumi destroy` does not",
+        (None, true) => {
+            "default: `pulumi up` needs consent to delete data, except for the resources in `allowDataLoss`, and \
+             `pulumi destroy` does not"
+        }
+        (Some(true), false) => "on",
+        (Some(true), true) => "on, except for the resources in `allowDataLoss`",
+        (Some(false), _) => "off: every run deletes data without consent",
+    }
 }
 
 fn explain_lock(stack: &Stack, lock: Lock) -> String {

@@ -63,3 +63,21 @@ fn resources_that_were_not_checked_say_so_and_fail_nothing() {
         assert!(report.starts_with(&format!("resources    {expected}")), "{report}");
     }
 }
+
+#[test]
+fn protection_has_three_states() {
+    for (flag, losses, expected) in [
+        (None, "[]", "default: `pulumi up` needs consent to delete data, and `pulumi destroy` does not\n"),
+        (None, r#"["orders"]"#, "default: `pulumi up` needs consent to delete data, except for the resources in"),
+        (Some("true"), "[]", "on\n"),
+        (Some("true"), r#"["orders"]"#, "on, except for the resources in `allowDataLoss`\n"),
+        (Some("false"), r#"["orders"]"#, "off: every run"),
+    ] {
+        let (mut settings, mut out) = (Settings::default(), Vec::new());
+        settings.own.extend(flag.map(|flag| ("protectData".to_owned(), flag.into())));
+        settings.own.insert("allowDataLoss".to_owned(), losses.into());
+        check_settings(&stack(Ok(settings), EMPTY), &mut Report::new(&mut out));
+        let report = String::from_utf8(out).unwrap();
+        assert!(report.contains(&format!("protectData  {expected}")), "{report}");
+    }
+}

@@ -128,11 +128,8 @@ fn is_part_of(part: &Value, whole: &Value) -> bool {
     }
 }
 
-/// The state has an id in clear even if the program passed a secret for it.
 fn import(owner: &Record, resource: Resource) -> String {
-    let is_secret = |name: &str| owner.inputs.get(name).is_some_and(Value::is_secret);
-    let mut sources = resource.primary_identifier().iter().chain(resource.auto_name().map(|spec| spec.property));
-    match sources.any(is_secret) {
+    match owner.has_secret_id(resource) {
         true => commands::import_option("<ID AS JSON>"),
         false => collision::import(Some(resource), &owner.id, &owner.id),
     }

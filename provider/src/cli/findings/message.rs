@@ -39,6 +39,7 @@ impl Kind {
     fn problem(self) -> &'static str {
         match self {
             Self::FailedRun => "the last run failed, and left these resources unfinished",
+            Self::OldResource => "a run has replaced these resources, and the next `up` can delete the old ones",
             Self::PendingCreate => "a create of these resources was interrupted, so they may exist outside the state",
             Self::EmptyOnDelete => {
                 "a delete of these repositories will remove their images, because this provider honors `emptyOnDelete`"
@@ -64,6 +65,13 @@ impl Kind {
                  Correct the cause, and run `{}` until it succeeds.",
                 pulumi.plain("up")
             ),
+            Self::OldResource => format!(
+                "Take all the steps that you want in one run, and never with the Go provider, which deletes the old \
+                 resources.\n\
+                 That run deletes the newer resources, so first copy what was written to them.\n\
+                 To keep the newer ones instead, correct the cause of the failure, and run `{}`.",
+                pulumi.plain("up")
+            ),
             Self::PendingCreate => {
                 "Before the next `up`, which can create a duplicate, follow \"After a kill\" in the manual's \
                  troubleshooting.md.\n\
@@ -71,7 +79,7 @@ impl Kind {
                     .to_owned()
             }
             Self::EmptyOnDelete => format!(
-                "If the images must survive, remove that input, or block the delete:\n  {}",
+                "If the images must survive even `pulumi destroy`, remove that input, or block every delete:\n  {}",
                 pulumi.set_config(&[], "aws-native:protectData", Argument::Known("true"))
             ),
             Self::ReplaceWith => "Remove `replaceWith`, or make sure that the resource has the option \

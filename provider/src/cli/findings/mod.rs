@@ -1,10 +1,12 @@
-//! Finds the resources of a stack that need a step from the user around a switch, in the exported state alone.
+//! Finds the resources of a stack that need a step from the user around a switch or after a failed run, in the
+//! exported state alone.
 //!
 //! A finding has names and ids, and never the value of a property. Secrets are not read, so a list that they hide counts as
 //! not checked.
 
 mod copied_entries;
 mod message;
+mod old_resources;
 mod records;
 mod secrets;
 mod separate_entries;
@@ -12,12 +14,15 @@ mod separate_entries;
 #[cfg(feature = "embedded")]
 mod tests;
 
+use std::time::Duration;
+
 use metadata::view::Resource;
 use value::Value;
 
 pub(super) use self::message::{messages, summary};
 use self::records::Record;
 pub(super) use self::records::Records;
+use crate::diagnostics::commands::Pulumi;
 use crate::inputs::autoname::has_generated_name;
 use crate::model::containers::Container;
 
@@ -25,6 +30,7 @@ use crate::model::containers::Container;
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Kind {
     FailedRun,
+    OldResource,
     PendingCreate,
     EmptyOnDelete,
     ReplaceWith,
@@ -49,16 +55,19 @@ pub(super) struct Findings {
 
 /// What is known about a stack besides its resources.
 #[derive(Clone, Copy)]
-pub(super) struct Context {
+pub(super) struct Context<'a> {
     pub(super) resource_by_token: fn(&str) -> Option<Resource>,
     /// The providers in the state have settings or versions that the Go provider rejects.
     pub(super) has_own_providers: bool,
     /// `protectData` is on, without an exception.
     pub(super) is_protected: bool,
     pub(super) has_unknown_types: bool,
+    pub(super) pulumi: Pulumi<'a>,
+    /// Since the Unix epoch.
+    pub(super) now: Duration,
 }
 
-pub(super) fn find(records: &Records, context: Context) -> Findings {
+pub(super) fn find(records: &Records, context: Context<'_>) -> Findings {
     let typed = || records.managed().filter_map(|record| Some((record, (context.resource_by_token)(record.token())?)));
 
     let Findings { mut steps, mut gaps } = copied_entries::find(records, typed());
@@ -71,6 +80,7 @@ pub(super) fn find(records: &Records, context: Context) -> Findings {
 
     steps.extend(records.managed().filter_map(secrets::in_clear));
     steps.extend(secrets::exported_credentials(records));
+    steps.extend(old_resources::find(records, context));
     steps.extend(records.pending_creates().map(|record| Finding::about(Kind::PendingCreate, record, "")));
 
     // The other findings announce a difference from the Go provider, which is no news after the first deployment.

@@ -1,5 +1,11 @@
 //! The records in the output of `pulumi stack export`, with an empty secret in place of each encrypted value.
 
+use std::collections::HashSet;
+use std::time::Duration;
+
+use aws_smithy_types::DateTime;
+use aws_smithy_types::date_time::Format;
+use metadata::view::Resource;
 use protocol::codec::SECRET_SIGNATURE;
 use serde::Deserialize;
 use serde_json::value::RawValue;
@@ -36,6 +42,7 @@ struct Operation<'a> {
 struct Exported<'a> {
     urn: String,
     id: String,
+    provider: Option<String>,
     custom: bool,
     external: bool,
     delete: bool,
@@ -60,11 +67,14 @@ pub(in crate::cli) struct Records {
 pub(super) struct Record {
     pub(super) urn: Urn,
     pub(super) id: String,
+    /// The URN and the id of its provider.
+    pub(super) provider: Option<String>,
     pub(super) inputs: Map,
     pub(super) outputs: Map,
     pub(super) dependencies: Vec<String>,
     pub(super) has_replace_with: bool,
     status: Status,
+    created: Option<String>,
     /// False for a component, and for a resource that the program only reads.
     is_managed: bool,
     /// No refresh or update has changed the record since its create.
@@ -107,6 +117,18 @@ impl Records {
         self.current().filter(|record| record.is_native())
     }
 
+    /// The old resources that await their deletion by this plugin, also as the provider of a parameterized package.
+    pub(super) fn replaced(&self) -> impl Iterator<Item = &Record> {
+        let plugin = |record: &Record| record.inputs.get("__internal")?.get("name")?.as_str().map(|it| it == PACKAGE);
+        let packages = self.all.iter().filter(|record| plugin(record) == Some(true));
+        let packages: HashSet<_> = packages.map(|provider| provider.urn.as_str()).collect();
+        let is_served = move |record: &&Record| {
+            let provider = record.provider.as_ref().and_then(|reference| reference.rsplit_once("::"));
+            record.is_native() || provider.is_some_and(|(urn, _)| packages.contains(urn))
+        };
+        self.all.iter().filter(|record| record.is_managed && record.status == Status::Replaced).filter(is_served)
+    }
+
     /// The records of `aws-native` resources that a failed run has left, each with the sign of it.
     pub(super) fn unfinished(&self) -> impl Iterator<Item = (&Record, &'static str)> {
         self.all.iter().filter(|record| record.is_managed && record.is_native()).filter_map(|record| {
@@ -145,6 +167,7 @@ impl Record {
         Some(Self {
             urn: Urn::parse(&exported.urn).ok()?,
             id: exported.id,
+            provider: exported.provider,
             inputs: properties(exported.inputs)?,
             outputs: properties(exported.outputs)?,
             dependencies: exported.dependencies.unwrap_or_default(),
@@ -152,11 +175,24 @@ impl Record {
             status,
             is_managed: exported.custom && !exported.external,
             is_as_created: exported.created == exported.modified,
+            created: exported.created,
         })
     }
 
     pub(super) fn token(&self) -> &str {
         self.urn.type_token()
+    }
+
+    /// The time of its create, since the Unix epoch.
+    pub(super) fn created(&self) -> Option<Duration> {
+        let time = DateTime::from_str(self.created.as_ref()?, Format::DateTimeWithOffset).ok()?;
+        Duration::try_from_secs_f64(time.as_secs_f64()).ok()
+    }
+
+    /// The state has an id in clear even if the program passed a secret for it.
+    pub(super) fn has_secret_id(&self, resource: Resource) -> bool {
+        let mut sources = resource.primary_identifier().iter().chain(resource.auto_name().map(|spec| spec.property));
+        sources.any(|name| self.inputs.get(name).is_some_and(Value::is_secret))
     }
 
     /// The record as a line of the report.

@@ -1,5 +1,7 @@
 //! The states are those of `tests/states/go-1.84.0-findings`, which the Go provider wrote.
 
+mod old_resources;
+
 use std::collections::BTreeSet;
 
 use serde_json::{Value as Json, json};
@@ -8,11 +10,13 @@ use super::*;
 use crate::diagnostics::commands::Pulumi;
 use crate::model::shared_lists;
 
-const GO: Context = Context {
+const GO: Context<'static> = Context {
     resource_by_token: generated::resource,
     has_own_providers: false,
     is_protected: false,
     has_unknown_types: false,
+    pulumi: Pulumi::UNKNOWN_STACK,
+    now: Duration::ZERO,
 };
 
 struct State(Json);
@@ -47,15 +51,15 @@ impl State {
         self.set(name, "/custom", json!(false))
     }
 
-    fn check(&self, context: Context) -> Findings {
+    fn check(&self, context: Context<'_>) -> Findings {
         find(&Records::parse(self.0.to_string().as_bytes()).unwrap(), context)
     }
 
-    fn findings(&self, context: Context) -> Vec<Finding> {
+    fn findings(&self, context: Context<'_>) -> Vec<Finding> {
         self.check(context).steps
     }
 
-    fn names_in(&self, context: Context, kind: Kind) -> Vec<String> {
+    fn names_in(&self, context: Context<'_>, kind: Kind) -> Vec<String> {
         let findings = self.findings(context).into_iter().filter(|it| it.kind == kind);
         let mut names = Vec::from_iter(findings.map(|it| it.line.split('"').nth(1).unwrap().to_owned()));
         names.sort();
@@ -79,7 +83,7 @@ const NONE: [&str; 0] = [];
 /// The resources of `deployed.json` with a credential or a nested secret in clear.
 const IN_CLEAR: [&str; 5] = ["client", "handler", "hidden", "stream", "tagged"];
 const CREDENTIALS: [&str; 2] = ["client", "stream"];
-const DEPLOYED: Context = Context { has_own_providers: true, ..GO };
+const DEPLOYED: Context<'static> = Context { has_own_providers: true, ..GO };
 
 fn empty() -> State {
     State(json!({"deployment": {"resources": []}}))
@@ -273,7 +277,7 @@ fn first_deployment_ends_only_the_findings_that_need_no_repair() {
     let lasting = [Kind::ExportedCredential, Kind::ClearSecret, Kind::CopiedEntry];
     assert_eq!(Vec::from_iter(kinds(&State::read("deployed"), DEPLOYED)), lasting[..2]);
     assert_eq!(kinds(&State::read("state"), DEPLOYED), lasting.into());
-    assert_eq!(kinds(&State::read("failed"), DEPLOYED), [Kind::PendingCreate].into());
+    assert_eq!(kinds(&State::read("failed"), DEPLOYED), [Kind::OldResource, Kind::PendingCreate].into());
 
     let stored = |key: &str, modified: Json| {
         let state = State::read("state").set("audit", "/created", json!("2027-01-01T00:00:00Z"));

@@ -17,11 +17,11 @@ fn doctor_checks_the_cache_of_sst_and_the_other_commands_name_the_recipe() {
     assert_contains(&project.run(&["doctor"], 0), &["requests 1.84.0, for which SST would run the Go provider"]);
     assert_contains(&project.run(&["doctor", "--strict"], 1), &["--strict: the Go provider would run"]);
 
-    let settings =
-        [r#"version: "1.84.0","#, r#"region: ""#, "protectData: ", r#"maxRetryRateTokens: "rust-provider-only""#];
+    let settings = [r#"version: "1.84.0","#, r#"region: ""#, r#"maxRetryRateTokens: "rust-provider-only""#];
     let recipe = project.run(&["switch"], 1);
     assert_contains(&recipe, &["nothing was changed", r#"protectData: "true""#, "only for lasting stages"]);
     assert_contains(&recipe, &settings);
+    assert!(!recipe.lines().any(|line| line.contains("version: ") && line.contains("protectData")), "{recipe}");
     // The guide has the version of the SDK for Node.js.
     let guide = fs::read_to_string(repository().join("docs/user/beside-classic.md")).unwrap();
     assert_contains(&guide.replace("1.79.0", "1.84.0"), &settings);

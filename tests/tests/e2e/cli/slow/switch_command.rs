@@ -57,7 +57,10 @@ fn switch_leaves_the_stack_pending_until_an_up_and_can_be_repeated() {
     let printed = project.run(&["switch"], 0);
     assert_contains(&printed, &["Added the `plugins` block", "every stack", "  organization/pinned/dev: pending"]);
     assert_contains(&printed, &["stack        organization/pinned/dev"]);
-    assert_contains(&printed, &["protectData  off", "1. Block the deletion", "2. Read a preview and run `pulumi up`"]);
+    assert_contains(
+        &printed,
+        &["protectData  default: ", "1. `pulumi up` now needs consent", "2. Read a preview and run `pulumi up`"],
+    );
     assert_eq!((project.read("Pulumi.yaml"), project.sandbox.export().unwrap()), (switched.clone(), state));
     assert_eq!(project.cloud.mutations().unwrap().len(), 0);
     assert_contains(&project.run(&["doctor", "--strict"], 1), &["failed under --strict: the lock is pending\n"]);
