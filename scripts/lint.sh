@@ -31,7 +31,7 @@ scripts/reference.sh types
 
 unformatted=$(files '*.go' | xargs "$(go env GOROOT)/bin/gofmt" -l)
 [ -z "$unformatted" ] || { echo "lint: run \`gofmt -w ${unformatted//$'\n'/ }\`" >&2; failed=1; }
-scripts/go.sh run github.com/rhysd/actionlint/cmd/actionlint@v1.7.12 .github/workflows/*.yml examples/ci/deploy.yml
+scripts/go.sh run github.com/rhysd/actionlint/cmd/actionlint@v1.7.12 .github/workflows/*.yml examples/ci/*.yml
 # gen-java needs a second version of Pulumi, so the turn `java` of .ci/run, which compiles that anyway, vets it.
 for tool in check-clients gen-sdk pulumi-cli; do scripts/go.sh -C "tools/$tool" vet ./...; done
 exit "$failed"

@@ -156,6 +156,8 @@ mod slow {
     #[cfg(unix)]
     mod advice;
     #[cfg(unix)]
+    mod check_plan;
+    #[cfg(unix)]
     mod doctor;
     #[cfg(unix)]
     mod earlier_versions;
@@ -163,6 +165,8 @@ mod slow {
     mod findings;
     #[cfg(unix)]
     mod lookup;
+    #[cfg(unix)]
+    mod old_resources;
     #[cfg(unix)]
     mod sst;
     #[cfg(unix)]
