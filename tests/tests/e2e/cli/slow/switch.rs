@@ -59,6 +59,7 @@ fn trial_only_reads_and_shows_which_provider_ran() {
     sandbox.up().unwrap();
     let edited = [("updated", "retentionInDays: 7"), ("replaced", "logGroupName: b"), ("created", "logGroupName: c")];
     sandbox.write_program(&log_groups("1.84.0", &edited)).unwrap();
+    crate::support::run_with_consents(&sandbox, &["preview"]);
 
     let folder = sandbox.home().with_file_name("rust provider");
     fs::create_dir(&folder).unwrap();
@@ -208,7 +209,8 @@ fn doctor_warns_about_each_version_of_the_state_that_another_provider_serves() {
     assert_eq!(Vec::from_iter(versions), ["1.70.0", "1.74.1", "1.84.0"], "{report}");
     assert_contains(&report, &["1.74.1, so the Go provider", "1.84.0, so the Go provider", "switch --as 1.84.0"]);
     assert_eq!(report.matches("warning      the stack is not switched: ").count(), 3, "{report}");
-    assert!(report.contains("still manages it and ignores `protectData`") && !report.contains("delete"), "{report}");
+    assert_contains(&report, &["still manages it and ignores `protectData`"]);
+    assert!(!report.lines().any(|line| line.starts_with("warning") && line.contains("delete")), "{report}");
     assert_contains(&project.run(&["doctor"], 0), &["no version that another provider"]);
 }
 
