@@ -5,13 +5,14 @@ use super::endpoints::{Endpoints, url_problem};
 use super::parse::Reader;
 
 /// The names in `endpoints` of all services that the provider calls.
-pub(crate) const CALLED_SERVICES: [&str; 17] = [
+pub(crate) const CALLED_SERVICES: [&str; 19] = [
     "cloudcontrol",
     "cloudformation",
     "dynamodb",
     "ec2",
     "ecr",
     "events",
+    "kinesis",
     "kms",
     "lambda",
     "logs",
@@ -22,17 +23,20 @@ pub(crate) const CALLED_SERVICES: [&str; 17] = [
     "ssm",
     "sso",
     "ssooidc",
+    "states",
     "sts",
 ];
 
 /// The names that other tools have for these services.
-const SYNONYMS: [(&str, &str); 6] = [
+const SYNONYMS: [(&str, &str); 8] = [
     ("cloudcontrolapi", "cloudcontrol"),
     ("cloudwatchevents", "events"),
     ("cloudwatchlog", "logs"),
     ("cloudwatchlogs", "logs"),
     ("eventbridge", "events"),
     ("s3api", "s3"),
+    ("sfn", "states"),
+    ("stepfunctions", "states"),
 ];
 
 /// The other services of AWS whose names are within [`max_distance`] of those above.

@@ -69,7 +69,7 @@ mod tests {
 
     #[test]
     fn endpoint_variables_can_be_ignored() {
-        for (ignore, count) in [("false", 17), ("TRUE", 0)] {
+        for (ignore, count) in [("false", 19), ("TRUE", 0)] {
             let environment = |name: &str| match name {
                 "AWS_ENDPOINT_URL" | "AWS_ENDPOINT_URL_STS" => Some("http://localhost".to_owned()),
                 "AWS_IGNORE_CONFIGURED_ENDPOINT_URLS" => Some(ignore.to_owned()),
