@@ -54,6 +54,9 @@ pub(crate) const ACCOUNT: &str = "__account";
 /// The states that this one replaced, while a revert may need them.
 pub(crate) const PREVIOUS: &str = "__previous";
 
+/// The consents that were meant for an earlier record with the same inputs.
+pub(crate) const SPENT: &str = "__spent";
+
 /// The `forceDestroy` of a bucket, if a successful write has recorded it as true.
 pub(crate) const FORCE_DESTROY: &str = "__forceDestroy";
 

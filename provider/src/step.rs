@@ -10,7 +10,9 @@ use value::{Map, Urn};
 
 use crate::diagnostics::commands::Pulumi;
 use crate::inputs::autoname::origin::CheckedName;
+use crate::model::existence::Class;
 use crate::model::place::lookup;
+use crate::model::requests::CheckFailure;
 use crate::state::stored::annotations::Predecessor;
 
 /// Why the engine sends a Diff.
@@ -48,11 +50,47 @@ pub(crate) struct Step {
     /// Between a refresh's Read of a failed create and the Create of a forced replacement, which has no Diff: the resources
     /// that the failed one has replaced.
     pub(crate) originals: Vec<Predecessor>,
+    /// What the latest Check or Diff has shown of the current entry, for the Check that announces its replacement.
+    pub(crate) seen: Option<Seen>,
+    /// Between a Check and its Diff: the new findings in the inputs.
+    pub(crate) findings: Vec<CheckFailure>,
+    /// Whether this run has imported the resource. A preview does not store that record, so no consent can name it.
+    pub(crate) is_imported: bool,
     /// Between a Check and its Diff: whether an input is unknown as a whole.
     check: Option<bool>,
     /// Whether the latest Create, Update or import has not succeeded, or was a dry run.
     is_incomplete: bool,
     phase: Phase,
+}
+
+/// A resource option can replace a resource although no Diff has reported that. The only sign is a second Check.
+pub(crate) enum Seen {
+    /// A Check has carried these old inputs. If no Diff follows, `replaceWith` or a similar option applies.
+    Inputs(Map),
+    /// Diff has planned an update, of which `replaceOnChanges` can make a replacement.
+    Update(Box<Replacement>),
+}
+
+/// The replacement of a record, as a Diff has seen it.
+pub(crate) struct Replacement {
+    pub(crate) record: Record,
+    /// The top-level inputs that cause it.
+    pub(crate) causes: Vec<String>,
+    /// Whether values that a preview does not know may be its only cause.
+    pub(crate) is_uncertain: bool,
+    /// If it deletes first: the reasons to expect that AWS rejects its create.
+    pub(crate) findings: Vec<String>,
+}
+
+/// The facts about a Cloud Control resource in the state that decide whether it may be lost.
+pub(crate) struct Record {
+    pub(crate) type_name: String,
+    pub(crate) id: String,
+    pub(crate) region: String,
+    pub(crate) created_at: Option<f64>,
+    pub(crate) class: Option<Class>,
+    /// Whether its create never finished, so that the engine has given it to no dependent.
+    pub(crate) is_unfinished: bool,
 }
 
 #[derive(Default)]
@@ -104,6 +142,7 @@ impl Step {
     pub(crate) fn diffed(&mut self, news: &Map) -> DiffKind {
         let kind = self.classify(news);
         self.check = None;
+        self.seen = None;
         // A replacement that deletes first may follow, and the engine hangs if that Delete fails.
         if kind == DiffKind::Probe {
             self.is_incomplete = false;
@@ -117,6 +156,7 @@ impl Step {
 
     /// Records the start of a Create, an Update or an import's Read, so that any early return counts as a failure.
     pub(crate) fn started(&mut self) {
+        self.seen = None;
         self.is_incomplete = true;
     }
 
@@ -158,6 +198,11 @@ impl Step {
         }
     }
 
+    /// Whether a Delete of the entry `id` precedes the Create of a replacement that this process has checked.
+    pub(crate) fn is_deleted_first(&self, id: &str) -> bool {
+        matches!(self.seen, Some(Seen::Inputs(_))) && !self.is_replaced(id)
+    }
+
     pub(crate) fn is_failed_or_skipped(&self) -> bool {
         self.is_incomplete
     }
@@ -180,13 +225,15 @@ pub(crate) struct Namesake {
 #[derive(Default)]
 pub(crate) struct Steps(Mutex<Table>);
 
-/// Two facts are not found by URN: an alias changes that, and a name passes from one resource to another.
+/// Some facts are not found by URN: an alias changes that, and a name passes from one resource to another.
 #[derive(Default)]
 struct Table {
     steps: HashMap<String, Step>,
     /// The token and id of each resource whose replacement has failed but is in the state.
     half_replaced: HashSet<(String, String)>,
     namesakes: HashMap<(&'static str, String), Namesake>,
+    /// The ids and ARNs of the originals that this run takes back.
+    taken_back: HashSet<String>,
 }
 
 impl Steps {
@@ -205,6 +252,14 @@ impl Steps {
 
     pub(crate) fn is_half_replaced(&self, urn: &Urn, id: &str) -> bool {
         self.table().half_replaced.contains(&(urn.type_token().to_owned(), id.to_owned()))
+    }
+
+    pub(crate) fn add_taken_back<'a>(&self, references: impl IntoIterator<Item = &'a str>) {
+        self.table().taken_back.extend(references.into_iter().map(str::to_owned));
+    }
+
+    pub(crate) fn is_taken_back(&self, reference: &str) -> bool {
+        self.table().taken_back.contains(reference)
     }
 
     pub(crate) fn add_namesake(&self, resource: Resource, inputs: &Map, namesake: Namesake) {

@@ -7,7 +7,7 @@ use value::{Map, Value};
 use super::parse::Reader;
 use super::{
     AccountGuard, AssumeRole, ConfigError, Endpoints, WebIdentity, attempts, auto_naming, credentials, exclusive_lists,
-    formats, keys, lock, tags,
+    formats, keys, lock, protection, tags,
 };
 use crate::model::requests::CheckFailure;
 
@@ -33,10 +33,9 @@ pub fn failures(news: &Map) -> Vec<CheckFailure> {
 }
 
 /// Whether an unknown key is an error. The Go provider ignores such keys, so they only cause a warning, unless validation
-/// is strict or the key is a misspelled account list that would protect nothing.
+/// is strict or the key is meant to select the account.
 pub(super) fn rejects_unknown(news: &Map, key: &str) -> bool {
-    matches!(keys::closest(key), Some("allowedAccountIds" | "forbiddenAccountIds"))
-        || Reader::new(news).boolean("strictValidation") == Ok(Some(true))
+    keys::selects_account(key) || Reader::new(news).boolean("strictValidation") == Ok(Some(true))
 }
 
 /// Parses one known key on its own and returns the error, if any. Unknown values pass.
@@ -46,6 +45,7 @@ fn value_error(key: &str, value: &Value) -> Option<String> {
     let result = match key {
         "accessKey" | "secretKey" | "token" => credentials::key(&reader, key).map(drop),
         "allowDataLoss" => reader.string_groups(key).map(drop),
+        "allowDataLossOnce" => protection::consents(&values).map(drop),
         "allowedAccountIds" | "forbiddenAccountIds" => AccountGuard::read(&reader).map(drop),
         "assumeRole" | "assumeRoles" => AssumeRole::read(&reader).map(drop),
         "assumeRoleWithWebIdentity" => WebIdentity::read(&reader, &str::to_owned).map(drop),
@@ -72,6 +72,26 @@ fn value_error(key: &str, value: &Value) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn ignored_key_is_an_error_only_if_it_would_select_the_account() {
+        for (key, is_error) in [
+            ("assumeRole.roleArn", true),
+            ("assume_role.role_arn", true),
+            ("assumeRoles[0].roleArn", true),
+            ("asumeRole", true),
+            ("profil", true),
+            ("awsProfile", true),
+            ("access_key", true),
+            ("allowedAccountIds[0]", true),
+            ("defaultTags.tags.profile", false),
+            ("roleName", false),
+            ("project", false),
+            ("regoin", false),
+        ] {
+            assert_eq!(!failures(&Map::from([(key.to_owned(), "x".into())])).is_empty(), is_error, "{key}");
+        }
+    }
 
     #[test]
     fn check_config() {

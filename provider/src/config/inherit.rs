@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 
 use value::{Map, Urn, Value};
 
+use super::consent;
 use super::keys::KEYS;
 
 /// The variable in which the engine passes a plugin the stack's settings in the plugin's namespace, as a JSON object.
@@ -29,7 +30,7 @@ pub(crate) fn default_provider_package(urn: &Urn) -> Option<&str> {
     urn.type_token().strip_prefix("pulumi:providers:").filter(|_| is_default)
 }
 
-/// Adds the settings in `stack_json` that `inputs` do not override.
+/// Adds the settings in `stack_json` that `inputs` do not override, except the consents, which are never stored.
 ///
 /// The engine passes them decrypted and unmarked, so all but the region are treated as secrets. A diff therefore hides
 /// inherited default tags, unless the stack sets the package's own `defaultTags`.
@@ -38,7 +39,7 @@ pub(crate) fn apply(inputs: &mut Map, stack_json: &str) {
         return;
     }
     let mut settings: BTreeMap<String, String> = serde_json::from_str(stack_json).unwrap_or_default();
-    settings.retain(|key, _| KEYS.contains(&key.as_str()) && !is_overridden(key, inputs));
+    settings.retain(|key, _| KEYS.contains(&key.as_str()) && key != consent::SETTING && !is_overridden(key, inputs));
     for (key, setting) in settings {
         let setting = Value::String(setting);
         let setting = if key == "region" { setting } else { Value::secret(setting) };

@@ -16,7 +16,7 @@
 //!
 //! It ignores these without a message:
 //!
-//! - `protectData`, `allowDataLoss`, `strictValidation`, `ignoreRules` and `verifyDeletes`.
+//! - `protectData`, `allowDataLoss`, `allowDataLossOnce`, `strictValidation`, `ignoreRules` and `verifyDeletes`.
 //! - `exclusiveLists`, because it treats every list that a program sets as exclusive.
 //! - `assumeRoles` and `assumeRoleWithWebIdentity`. It does use a profile's roles, and `AWS_ROLE_ARN` with
 //!   `AWS_WEB_IDENTITY_TOKEN_FILE`.
@@ -34,6 +34,7 @@ use crate::diagnostics::suggest;
 pub const KEYS: &[&str] = &[
     "accessKey",
     "allowDataLoss",
+    "allowDataLossOnce",
     "allowedAccountIds",
     "assumeRole",
     "assumeRoleWithWebIdentity",
@@ -63,6 +64,19 @@ pub const KEYS: &[&str] = &[
     "strictValidation",
     "token",
     "verifyDeletes",
+];
+
+const ACCOUNT_KEYS: &[&str] = &[
+    "accessKey",
+    "allowedAccountIds",
+    "assumeRole",
+    "assumeRoleWithWebIdentity",
+    "assumeRoles",
+    "forbiddenAccountIds",
+    "profile",
+    "roleArn",
+    "secretKey",
+    "sharedCredentialsFile",
 ];
 
 /// The properties of the compound settings in which an unknown property is ignored with a warning.
@@ -145,14 +159,24 @@ pub(super) fn unknown(key: &str) -> Option<String> {
         return None;
     }
 
-    let parent = key.split(['.', '[']).next().filter(|parent| KEYS.contains(parent));
-    Some(match (parent, closest(key)) {
+    let parent = first_segment(key);
+    Some(match (KEYS.contains(&parent).then_some(parent), closest(key).or_else(|| closest(parent))) {
         (Some(parent), _) => set_without_path(key, parent),
         (None, Some(known)) => format!("unknown configuration key {key:?}; did you mean {known:?}?"),
         (None, None) => {
             format!("unknown configuration key {key:?}; correct or remove it (configuration.md lists the keys)")
         }
     })
+}
+
+/// Whether an unknown key seems meant to select the credentials or to restrict the account. If it were ignored, the run
+/// could act on another account.
+pub(super) fn selects_account(key: &str) -> bool {
+    [key, first_segment(key)].into_iter().filter_map(closest).any(|known| ACCOUNT_KEYS.contains(&known))
+}
+
+fn first_segment(key: &str) -> &str {
+    key.split(['.', '[']).next().unwrap_or(key)
 }
 
 /// Without `--path`, the CLI stores `assumeRole.roleArn` as one key instead of as a property of `parent`.

@@ -19,6 +19,7 @@ pub(crate) use credentials::{expand_home, home_directory};
 pub use diff::{ConfigDiff, diff};
 pub use endpoints::{Endpoints, SERVICES, shown_url};
 pub use error::{ConfigError, REGION_DESCRIPTION};
+pub(crate) use frontend::Frontend;
 pub(crate) use ignored_rules::IgnoredRules;
 pub use secret::{NOT_SENDABLE, Secret, sendable};
 pub(crate) use service_names::CALLED_SERVICES;
@@ -31,12 +32,14 @@ mod attempts;
 mod auto_naming;
 pub mod check;
 mod connection;
+pub(crate) mod consent;
 mod credentials;
 mod diff;
 mod endpoints;
 mod error;
 mod exclusive_lists;
 mod formats;
+mod frontend;
 mod ignored_rules;
 pub(crate) mod inherit;
 pub mod keys;
@@ -78,6 +81,8 @@ pub struct Configuration {
     pub guard: AccountGuard,
     /// Skips the STS call in Configure, unless account restrictions need it.
     pub skip_credentials_validation: bool,
+    /// Also skips the later STS call, whose failure is harmless.
+    pub skip_requesting_account_id: bool,
     /// The settings that affect the lifecycle.
     pub settings: Settings,
 }
@@ -135,6 +140,7 @@ pub fn read(
                     || environment("AWS_SKIP_CREDENTIALS_VALIDATION").as_deref() == Some("true")
             }
         },
+        skip_requesting_account_id: reader.lenient_boolean("skipRequestingAccountId")? == Some(true),
         settings: Settings {
             auto_naming: auto_naming::read(&reader)?,
             default_tags: tags::defaults(&reader)?,

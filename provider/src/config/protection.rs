@@ -12,13 +12,16 @@
 //! The stored `protectData` applies unless the run sets `protectData` itself. The stored `allowDataLoss` is ignored if
 //! the run sets either setting, even to an empty list. A provider to which the program passes `protectData` ignores the
 //! key, as do the Go provider and releases up to 1.85.1006.
+//!
+//! The stack's [consents](super::consent) apply to every provider, and none stores them: a changed input of a provider
+//! would invalidate a saved plan.
 
 use std::collections::BTreeMap;
 
 use value::{Map, Urn, Value};
 
 use super::parse::Reader;
-use super::{ConfigError, inherit};
+use super::{ConfigError, consent, inherit};
 
 /// The key of the copy in an explicit provider's inputs.
 pub(crate) const KEY: &str = "__stackProtection";
@@ -30,21 +33,20 @@ const LOSSES: &str = "allowDataLoss";
 #[derive(Default)]
 pub(super) struct Protection {
     pub(super) flag: Option<bool>,
-    /// The names in each element of `allowDataLoss`. An empty list counts as set.
-    pub(super) losses: Option<Vec<Vec<String>>>,
+    /// The names in `allowDataLoss`. An empty list counts as set.
+    losses: Option<Vec<String>>,
 }
 
 impl Protection {
     pub(super) fn read(values: &Map) -> Result<Self, ConfigError> {
         let reader = Reader::new(values);
         let (flag, losses) = (reader.boolean(FLAG)?, reader.string_groups(LOSSES)?);
-        Ok(Self { flag, losses: reader.get(LOSSES).map(|_| losses) })
+        Ok(Self { flag, losses: reader.get(LOSSES).map(|_| losses.concat()) })
     }
 
     /// Reads this run's config. `stack_json` is [`inherit::VARIABLE`].
     pub(super) fn of_run(stack_json: &str) -> Result<Self, ConfigError> {
-        let config: BTreeMap<String, String> = serde_json::from_str(stack_json).unwrap_or_default();
-        Self::read(&config.into_iter().map(|(key, text)| (key, Value::from(text))).collect())
+        Self::read(&stack_config(stack_json))
     }
 
     /// Reads the copy in a provider's inputs.
@@ -62,8 +64,31 @@ impl Protection {
 
     /// The exempt URNs and logical names.
     pub(super) fn into_exemptions(self) -> impl Iterator<Item = String> {
-        self.losses.into_iter().flatten().flatten()
+        self.losses.into_iter().flatten()
     }
+}
+
+/// This run's config. `stack_json` is [`inherit::VARIABLE`].
+pub(super) fn stack_config(stack_json: &str) -> Map {
+    let config: BTreeMap<String, String> = serde_json::from_str(stack_json).unwrap_or_default();
+    config.into_iter().map(|(key, text)| (key, Value::from(text))).collect()
+}
+
+/// The digests of the consents in one source.
+pub(super) fn consents(values: &Map) -> Result<Vec<String>, ConfigError> {
+    let consents = Reader::new(values).object(consent::SETTING)?.unwrap_or_default();
+    let consents = Reader::nested(&consents, consent::SETTING).string_map()?;
+    Ok(consents.values().flat_map(|value| consent::parse(value)).map(str::to_owned).collect())
+}
+
+/// The keys that CheckConfig removes from the inputs of the provider `urn`.
+///
+/// `ignoreChanges` can carry the old copy over. An attached provider gets no `stack_json`, so it needs the consents in
+/// its inputs.
+pub(crate) fn unstored(urn: Option<&Urn>, stack_json: &str) -> impl Iterator<Item = &'static str> {
+    let has_consents = urn.and_then(inherit::default_provider_package) == Some("aws-native")
+        && stack_config(stack_json).contains_key(consent::SETTING);
+    std::iter::once(KEY).chain(has_consents.then_some(consent::SETTING))
 }
 
 /// The value of [`KEY`] that CheckConfig gives the provider `urn`. A default provider has the settings themselves.

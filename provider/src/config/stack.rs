@@ -3,12 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Mutex, PoisonError};
 
-use sha2::{Digest as _, Sha256};
 use value::{Map, Urn};
 
-use super::protection::Protection;
+use super::protection::{self, Protection};
 use super::{ConfigError, IgnoredRules, inherit, parse, region};
-use crate::diagnostics::commands::{Argument, ProviderFlags, Pulumi};
+use crate::diagnostics::commands::{Argument, ProviderFlags};
 
 /// The region that a provider had before a move by release 1.85.1001. A final `?` marks a guess.
 pub(crate) const FORMER_REGION: &str = "__formerRegion";
@@ -19,10 +18,10 @@ pub(crate) struct StackSettings {
     pub(crate) is_region_secret: bool,
     is_profile_secret: bool,
     pub(crate) ignored_rules: IgnoredRules,
-    protects_data: bool,
+    pub(crate) protects_data: Option<bool>,
     allowed_losses: Vec<String>,
-    /// The number of elements of `allowDataLoss` in the stack's config, or `None` if the program sets the protection.
-    configured_losses: Option<usize>,
+    /// The digests in `allowDataLossOnce`.
+    pub(crate) consents: BTreeSet<String>,
 }
 
 impl StackSettings {
@@ -41,20 +40,20 @@ impl StackSettings {
         let (in_code, deployed) =
             if is_default { (Protection::default(), own) } else { (own, Protection::stored_in(&values)?) };
         let follows_stack = in_code.flag.is_none();
-        let configured_losses = follows_stack.then(|| run.losses.as_ref().map_or(0, Vec::len));
+        let consents = [protection::consents(&values)?, protection::consents(&protection::stack_config(stack_json))?];
         let of_stack = if follows_stack { run.or_deployed(deployed) } else { Protection::default() };
         Ok(Self {
             is_region_secret: parse::Reader::new(&values).is_secret("region"),
             is_profile_secret: parse::Reader::new(&values).is_secret("profile"),
             ignored_rules: IgnoredRules::read(args, variables)?,
-            protects_data: in_code.flag.or(of_stack.flag).unwrap_or(false),
-            configured_losses,
+            protects_data: in_code.flag.or(of_stack.flag),
+            consents: consents.into_iter().flatten().collect(),
             allowed_losses: in_code.into_exemptions().chain(of_stack.into_exemptions()).collect(),
         })
     }
 
-    /// Whether `protectData` is on, and whether `allowDataLoss` makes exceptions to it.
-    pub(crate) fn protection(&self) -> (bool, bool) {
+    /// The value of `protectData`, and whether `allowDataLoss` makes exceptions.
+    pub(crate) fn protection(&self) -> (Option<bool>, bool) {
         (self.protects_data, !self.allowed_losses.is_empty())
     }
 
@@ -69,28 +68,9 @@ impl StackSettings {
         )
     }
 
-    /// Whether `protectData` applies to this resource.
-    pub(crate) fn protects_data_of(&self, urn: &Urn) -> bool {
-        self.protects_data && !self.allowed_losses.iter().any(|name| name == urn.name() || name == urn.as_str())
-    }
-
-    /// The step that exempts this resource. Other resources may have its logical name.
-    ///
-    /// The CLI cannot append to a list, and all errors of a run have the same index. So each command sets its own key of
-    /// an object there, and the commands work in any order.
-    pub(crate) fn how_to_allow_loss(&self, urn: &Urn, pulumi: Pulumi<'_>) -> String {
-        let key = hex::encode(&Sha256::digest(urn.as_str())[..4]);
-        let urn = Argument::Known(urn.as_str());
-        match self.configured_losses {
-            Some(index) => {
-                let path = format!("aws-native:allowDataLoss[{index}].urn{key}");
-                format!("run:\n    {}", pulumi.set_config(&["--path"], &path, urn))
-            }
-            None => format!(
-                "add {urn} to `allowDataLoss` of its provider in the program.\n  \
-                 `pulumi destroy` sees that change only with `--run-program`."
-            ),
-        }
+    /// Whether `allowDataLoss` lists this resource.
+    pub(crate) fn exempts(&self, urn: &Urn) -> bool {
+        self.allowed_losses.iter().any(|name| name == urn.name() || name == urn.as_str())
     }
 }
 
@@ -154,7 +134,9 @@ mod tests {
             let args = value::json::from_json(own).as_object().cloned().unwrap();
             let provider_urn = urn("pulumi:providers:aws-native", provider);
             let settings = StackSettings::read(&args, &BTreeMap::new(), Some(&provider_urn), &config.to_string());
-            let is_protected = settings.unwrap().protects_data_of(&urn("aws-native:dynamodb:Table", "orders"));
+            let settings = settings.unwrap();
+            let is_protected =
+                settings.protects_data == Some(true) && !settings.exempts(&urn("aws-native:dynamodb:Table", "orders"));
             assert_eq!(is_protected, expected, "{provider} {own} {config}");
         }
     }

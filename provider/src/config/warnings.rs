@@ -88,7 +88,7 @@ mod tests {
     }
 
     #[test]
-    fn nested_key_without_path_gets_the_command_and_no_failure() {
+    fn nested_key_without_path_gets_the_command_and_fails_only_for_a_role() {
         for (key, is_nested, is_role) in [
             ("assumeRole.roleArn", true, true),
             ("assumeRoles[0].roleArn", true, true),
@@ -96,7 +96,9 @@ mod tests {
             ("team.name", false, false),
         ] {
             let settings = Map::from([(key.to_owned(), "canary".into())]);
-            let warning = warnings(&settings).concat();
+            let failure = String::from_iter(check::failures(&settings).into_iter().map(|failure| failure.reason));
+            assert_eq!([failure.is_empty(), warnings(&settings).is_empty()], [!is_role, is_role], "{key}");
+            let warning = failure + &warnings(&settings).concat();
             assert!(warning.contains(key) && !warning.contains("canary"), "{warning}");
             assert_eq!(
                 warning.contains(&format!("config set --stack <STACK> --path 'aws-native:{key}' <VALUE>")),
@@ -104,7 +106,6 @@ mod tests {
                 "{warning}"
             );
             assert_eq!(warning.contains("can change the AWS account"), is_role, "{warning}");
-            assert!(check::failures(&settings).is_empty(), "{key}");
         }
     }
 

@@ -48,6 +48,7 @@ topics! {
     HELD_STACK = 229,
     FAILED_STATUS = 230,
     COPIED_STACK = 231,
+    INVALID_SUCCESSOR = 232,
 }
 
 impl fmt::Display for Topic {

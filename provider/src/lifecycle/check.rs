@@ -147,11 +147,11 @@ fn check_inputs(
     warnings.extend(schema.is_some_and(Schema::is_retired).then(|| {
         format!("{} has left Cloud Control's schemas, so AWS may reject requests for it", resource_type.cfn_type())
     }));
+    let mut findings = doubts;
     if settings.strict {
-        failures.extend(doubts);
-    } else {
-        warnings.extend(doubts.into_iter().map(|violation| violation.reason));
+        failures.append(&mut findings);
     }
+    warnings.extend(findings.iter().map(|finding| finding.reason.clone()));
     if let Some(Absence { region, offered_in }) = absent
         && !exists
     {
@@ -159,7 +159,7 @@ fn check_inputs(
     }
 
     failures.sort_by(|one, other| (&one.property, &one.reason).cmp(&(&other.property, &other.reason)));
-    Ok(CheckResult { inputs: news, failures, warnings })
+    Ok(CheckResult { inputs: news, failures, warnings, findings })
 }
 
 /// Returns 244 random bits, for engines that send no seed.

@@ -133,7 +133,7 @@ pub struct CheckRequest {
 }
 
 /// The response to a [`CheckRequest`].
-#[derive(Debug, Clone, PartialEq)]
+#[derive(Debug, Clone, Default, PartialEq)]
 pub struct CheckResult {
     /// Checked inputs. The gRPC response omits them if there are failures.
     pub inputs: Map,
@@ -141,6 +141,8 @@ pub struct CheckResult {
     pub failures: Vec<CheckFailure>,
     /// Warnings for the engine to display.
     pub warnings: Vec<String>,
+    /// Those of the warnings that `strictValidation` would make failures.
+    pub findings: Vec<CheckFailure>,
 }
 
 /// An invalid input.

@@ -28,4 +28,12 @@ impl Kind {
             Self::Custom | Self::Object => None,
         }
     }
+
+    /// The same from a resource's inputs.
+    pub(crate) fn declared_type(self, inputs: &Map) -> Option<&str> {
+        match self {
+            Self::Extension(_) => inputs.get(extension::TYPE)?.unsecret().as_str(),
+            _ => self.type_name(inputs),
+        }
+    }
 }

@@ -64,7 +64,10 @@ impl Provider {
         let stack = configured.zip(clients.as_ref()).map(|(configured, clients)| configured.stack(&run, clients));
 
         let failed = |failure| status::failure(failure, &None, &[&request.news, &request.olds]);
-        let replaced = stack.map(|stack| stack.check(&check)).transpose().map_err(failed)?.flatten();
+        let replaced = match stack {
+            Some(stack) => stack.check(kind, &check).await.map_err(failed)?,
+            None => None,
+        };
         let urn = check.urn.clone();
 
         // A replacement's first Check has judged its changes, and a dependent may already be deleted.
@@ -74,7 +77,7 @@ impl Provider {
 
         let is_new = check.olds.is_empty();
         let checked = match kind {
-            _ if !failures.is_empty() => Ok(CheckResult { inputs: check.news, failures, warnings: Vec::new() }),
+            _ if !failures.is_empty() => Ok(CheckResult { inputs: check.news, failures, ..CheckResult::default() }),
             Kind::Standard(resource_type) => {
                 let region = configured.map(|configured| configured.session.region.as_str());
                 let offered_in = self.knowledge.alternative_regions(*resource_type, region);
@@ -93,7 +96,7 @@ impl Provider {
                 extension.check(&mut check, settings, configured.map(|configured| &*configured.journal))
             }
             // The converter's import lacks the bucket, which the first program supplies.
-            Kind::Custom if is_import => Ok(CheckResult { inputs: check.news, failures, warnings: Vec::new() }),
+            Kind::Custom if is_import => Ok(CheckResult { inputs: check.news, failures, ..CheckResult::default() }),
             Kind::Custom => Ok(custom::check(&mut check)),
             Kind::Object => Box::pin(self.cancelable(object::check(&mut check))).await,
         };
@@ -104,11 +107,11 @@ impl Provider {
             checked.warnings.retain(|warning| run.once.is_new(warning));
         }
 
+        // A new resource may have gained old inputs above, but only for its name.
+        let olds = if is_new { Map::new() } else { check.olds };
         // AWS has returned the inputs of an import, so it accepts them.
         if !is_import {
             let ignored = configured.map(|configured| &configured.stack_settings.ignored_rules);
-            // A new resource may have gained old inputs above, but only for its name.
-            let olds = if is_new { Map::new() } else { check.olds };
             self.check_rules(kind, &urn, &olds, settings, ignored, &mut checked);
             if let Kind::Standard(resource_type) = kind
                 && !ignored.is_some_and(|ignored| ignored.ignores(composite_ids::RULE, &urn))
@@ -119,6 +122,10 @@ impl Provider {
         force_destroy.into_iter().for_each(|force_destroy| force_destroy.check(kind, &mut checked));
         if matches!(kind, Kind::Standard(_)) && urn.type_token().starts_with("aws-native:") {
             newer::advise_on_input(checked.failures.iter_mut().map(|failure| &mut failure.reason));
+        }
+
+        if let Some(stack) = stack {
+            stack.after_check(&urn, olds, checked.findings);
         }
 
         self.warn(&request.urn, &checked.warnings).await;

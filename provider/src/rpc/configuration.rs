@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use protocol::codec::{DecodeOptions, EncodeOptions, encode};
+use tokio::sync::OnceCell;
 use tonic::Status;
 use value::{Map, Urn};
 
@@ -10,10 +11,11 @@ use super::configured::Configured;
 use super::run::Run;
 use super::{Provider, decode, diff, pb, status};
 use crate::aws::identity::{self, IdentityError};
-use crate::aws::journal::claims::Caller;
+use crate::aws::journal::claims::{Caller, Claims};
 use crate::aws::journal::{self, Journal, Place};
 use crate::config::{
-    self, ConfigError, Configuration, Connection, Credentials, StackSettings, lock, protection, redaction, region,
+    self, ConfigError, Configuration, Connection, Credentials, Frontend, StackSettings, lock, protection, redaction,
+    region,
 };
 use crate::diagnostics::commands::Pulumi;
 use crate::diagnostics::redact::Secrets;
@@ -35,16 +37,20 @@ impl Provider {
         self.warn(&request.urn, &warnings).await;
         // Return the raw inputs, not the parsed ones, to preserve settings that this version does not know.
         let mut inputs = inputs.unwrap_or_default();
-        // `ignoreChanges` can carry the old copy over.
-        if news.contains_key(protection::KEY) {
+        let stack_json = (self.variables)(config::inherit::VARIABLE).unwrap_or_default();
+        let unstored = Vec::from_iter(protection::unstored(urn.as_ref(), &stack_json));
+        if unstored.iter().any(|key| news.contains_key(*key)) {
             let mut others = decode::field(&Some(inputs), DecodeOptions::KEEP, "malformed provider configuration")?;
-            others.remove(protection::KEY);
+            others.retain(|key, _| !unstored.contains(&key.as_str()));
             inputs = encode(&others, EncodeOptions::KEEP);
         }
         let olds = decode::field(&request.olds, decode::RECORDED, "malformed old inputs").unwrap_or_default();
+        if let Some(engine) = self.engine.address() {
+            let folder = journal::location::folder(&self.variables);
+            self.run().refreshed.get_or_init(|| Claims::refreshed_so_far(folder.as_deref(), &engine));
+        }
         let mut added = Map::new();
         added.extend(olds.get(config::FORMER_REGION).map(|former| (config::FORMER_REGION.to_owned(), former.clone())));
-        let stack_json = (self.variables)(config::inherit::VARIABLE).unwrap_or_default();
         let copy = urn.as_ref().and_then(|urn| protection::to_store(urn, &olds, &stack_json));
         added.extend(copy.map(|copy| (protection::KEY.to_owned(), copy)));
         if lock::is_missing(&request.urn, &news, &stack_json) {
@@ -168,6 +174,9 @@ impl Provider {
         if let Some(configured) = run.configured.get() {
             let engine = self.engine.address();
             configured.journal.claims.begin_run(provider_id.as_deref(), engine.as_deref(), self.caller(&configured));
+            for fact in run.refreshed.get().into_iter().flatten() {
+                configured.journal.claims.announce(fact.clone());
+            }
             configured.journal.infer_stack(request.urn.as_deref().unwrap_or_default());
         }
         Ok(pb::ConfigureResponse {
@@ -221,7 +230,8 @@ impl Provider {
             configuration,
             connection,
             stack_settings,
-            account: session.known_account().map(str::to_owned),
+            frontend: Frontend::detect(&self.variables),
+            account: OnceCell::new_with(session.known_account().map(|account| Some(account.to_owned()))),
             session,
             home,
             other_regions: Default::default(),

@@ -3,11 +3,13 @@
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, PoisonError, RwLock};
 
+use tokio::sync::OnceCell;
+
 use super::run::Run;
 use crate::aws::Clients;
 use crate::aws::identity::Session;
 use crate::aws::journal::Journal;
-use crate::config::{Configuration, Connection, StackSettings};
+use crate::config::{Configuration, Connection, Frontend, StackSettings};
 use crate::diagnostics::redact::Secrets;
 use crate::model::tags::TagRules;
 use crate::stack::{RegionalClients, Stack};
@@ -17,8 +19,9 @@ pub(super) struct Configured {
     pub(super) configuration: Configuration,
     pub(super) connection: Connection,
     pub(super) stack_settings: StackSettings,
-    /// The account, unless Configure has skipped the lookup.
-    pub(super) account: Option<String>,
+    pub(super) frontend: Frontend,
+    /// The account, once it has been looked up. The value is `None` if that has failed, or a setting forbids it.
+    pub(super) account: OnceCell<Option<String>>,
     /// The region, account and credentials.
     pub(super) session: Arc<Session>,
     /// The clients of the provider's region.
@@ -31,11 +34,29 @@ pub(super) struct Configured {
 }
 
 impl Configured {
+    /// Looks up the account if Configure has skipped that, as it does by default for an explicit provider of an SDK.
+    /// Without the account, other credentials would reach a resource of the same name in their own.
+    pub(super) async fn identify(&self, run: &Run) {
+        let look_up = async || {
+            let is_wanted = self.journal.claims.is_engine()
+                && !self.configuration.skip_requesting_account_id
+                && !self.home.services.bypasses_custom_endpoint("sts");
+            if !is_wanted {
+                return None;
+            }
+            let account = run.operations.run_until_cancelled(Box::pin(self.session.try_account())).await??;
+            self.journal.claims.set_account(account);
+            Some(account.to_owned())
+        };
+        self.account.get_or_init(look_up).await;
+    }
+
     pub(super) fn stack<'a>(&'a self, run: &'a Run, clients: RegionalClients<'a>) -> Stack<'a> {
         Stack {
             settings: &self.stack_settings,
             region: &self.session.region,
-            account: self.account.as_deref(),
+            frontend: self.frontend,
+            account: self.account.get().and_then(Option::as_deref),
             former_regions: &run.former_regions,
             journal: &self.journal,
             clients,

@@ -52,6 +52,7 @@ impl Provider {
             {
                 result.warnings.extend(tags::defaults::replacement_warning(*resource, &result.replaces));
             }
+            configured.identify(&run).await;
             let clients = |region: &str| self.clients(configured, region);
             let stack = configured.stack(&run, &clients);
             let pulumi = stack.classify(&diff).pulumi(&diff.urn);
@@ -93,8 +94,12 @@ impl Provider {
             clients: &configured.home,
             region: &configured.session.region,
         };
+        if !request.preview {
+            configured.identify(&run).await;
+        }
         let clients = |region: &str| self.clients(&configured, region);
         let stack = configured.stack(&run, &clients);
+        stack.note_deployment(&urn);
 
         let mut previous = Vec::new();
         let mut result = match kind {
@@ -148,6 +153,7 @@ impl Provider {
             configured.journal.steps.with(&request.urn, Step::started);
         }
 
+        configured.identify(&run).await;
         let clients = |region: &str| self.clients(&configured, region);
         let stack = configured.stack(&run, &clients);
         let force_destroy = read.inputs.as_mut().map(|inputs| ForceDestroy::take(kind, inputs));
@@ -155,7 +161,7 @@ impl Provider {
         if reads_entry && let Some(outputs) = &mut read.properties {
             let annotations = imports::take_annotations(kind, outputs, read.inputs.as_mut());
             let located = stack.entry(kind, &urn, &request.id, outputs, annotations, Pulumi::UNKNOWN_STACK).await;
-            entry = Some(located.map_err(failed)?);
+            stack.note_refresh(entry.insert(located.map_err(failed)?), created_at);
         }
 
         let region = entry.as_ref().map_or(stack.region, stack::Entry::region);
@@ -196,6 +202,7 @@ impl Provider {
         if matches!(result, Ok(None))
             && let Some(dropped) = entry.take()
         {
+            stack.check_absence(&dropped).map_err(failed)?;
             self.warn(&request.urn, &stack.dropped(dropped)).await;
         } else if entry.is_some() || is_import {
             stack.after_read(kind, &urn, entry, &mut result);
@@ -246,8 +253,10 @@ impl Provider {
         };
 
         configured.journal.settle(&request.urn, &request.id);
+        configured.identify(&run).await;
         let clients = |region: &str| self.clients(&configured, region);
         let stack = configured.stack(&run, &clients);
+        stack.note_deployment(&urn);
         let is_toggled = force_destroy.change(&annotations).is_some();
         let pulumi = Pulumi::for_step(&urn);
         let entry = stack.entry(kind, &urn, &request.id, &olds, annotations, pulumi).await.map_err(failed)?;
@@ -318,11 +327,14 @@ impl Provider {
         let mut supplied = if imports::needs_engine_inputs(&state) { inputs().ok() } else { None };
         let annotations = imports::take_annotations(kind, &mut state, supplied.as_mut());
 
+        configured.identify(&run).await;
         let clients = |region: &str| self.clients(&configured, region);
         let stack = configured.stack(&run, &clients);
         let pulumi = Pulumi::UNKNOWN_STACK;
         let entry = stack.entry(kind, &urn, &request.id, &state, annotations, pulumi).await.map_err(failed)?;
-        if let DeleteAction::Skip { warning } = stack.decide_delete(&entry, &state).map_err(failed)? {
+        let old_inputs = || inputs().unwrap_or_default();
+        let action = Box::pin(stack.decide_delete(&entry, &state, &old_inputs)).await;
+        if let DeleteAction::Skip { warning } = action.map_err(failed)? {
             self.warn(&request.urn, &[warning]).await;
             configured.journal.settle(&request.urn, &request.id);
             return Ok(());

@@ -1,7 +1,7 @@
 //! The in-memory state of one engine run. A provider that engines attach to serves one run after another.
 
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Arc, PoisonError, RwLock};
+use std::sync::{Arc, OnceLock, PoisonError, RwLock};
 use std::time::Duration;
 
 use tokio::net::TcpStream;
@@ -10,6 +10,7 @@ use value::Urn;
 
 use super::{Provider, configured};
 use crate::aws::cloud_control::notices::Once;
+use crate::aws::journal::claims::Fact;
 use crate::aws::journal::{location, warned};
 use crate::config::FormerRegions;
 use crate::inputs::composite_ids::KnownIds;
@@ -30,6 +31,8 @@ pub(super) struct Run {
     pub(super) configured: configured::Slot,
     pub(super) packages: Packages,
     pub(super) former_regions: FormerRegions,
+    /// What CheckConfig has read of the refresh by an earlier process.
+    pub(super) refreshed: OnceLock<Vec<Fact>>,
     pub(super) once: Arc<Once>,
     pub(super) known_ids: KnownIds,
     pub(super) list_sessions: Sessions,

@@ -1,14 +1,16 @@
-//! Keeps a copy of a stack in another region from updating or deleting the source's resources.
+//! Keeps a copy of a stack from updating or deleting the source's resources.
+//!
+//! In the same region, only the Delete of a resource that holds data is refused, until the user consents.
 //!
 //! A resource stays in its region when the provider's changes. For the provider, the state of `prod` that was imported
 //! into a stack in another region therefore looks like `prod` after a change of region, except for the name in its URNs.
 //! The Go provider would look for the resources in the new region, and leave those of `prod` alone.
 //!
-//! A stack that was renamed cannot be distinguished from a copy, so the rule applies only while the regions differ. Either
+//! A stack that was renamed cannot be distinguished from a copy, so the stricter rule applies only while the regions differ. Either
 //! can move a resource with `--replace`, which leaves the old one in AWS. A destroy still fails, because nothing else keeps
 //! it from going on to the source's global resources.
 //!
-//! It does not cover global resources, such as roles, nor a copy whose URNs have the source's names. Nor does it cover
+//! It does not cover global resources without data, such as roles, nor a copy whose URNs have the source's names. Nor does it cover
 //! a resource that the source has neither refreshed nor updated since the Go provider or a release before 1.85.1008
 //! wrote its state.
 
@@ -19,24 +21,27 @@ use super::{DeleteAction, Entry, Stack, refused};
 use crate::config::region::is_same;
 use crate::diagnostics::commands::Pulumi;
 use crate::diagnostics::manual::Topic;
+use crate::model::existence::is_stateful;
 use crate::model::requests::Failure;
 
 impl Stack<'_> {
-    /// Records the stack of an entry that is in the provider's region.
+    /// Records the stack of an entry that is in the provider's region, or that is global and holds data.
     ///
     /// The digest is never replaced. A refresh uses the provider's settings from the state, so the first one of a copy
     /// still runs in the source's region.
     pub(super) fn record_owner(self, entry: &mut Entry) {
-        let annotations = &mut entry.annotations;
-        if annotations.stack.is_none() && annotations.region.as_deref().is_some_and(|it| is_same(it, self.region)) {
-            annotations.stack = Some(digest(&entry.urn));
+        let is_here = match &entry.annotations.region {
+            Some(region) => is_same(region, self.region),
+            None => self.is_deployment() && entry.is_global() && entry.type_name.as_deref().is_some_and(is_stateful),
+        };
+        if entry.annotations.stack.is_none() && is_here {
+            entry.annotations.stack = Some(digest(&entry.urn));
         }
     }
 
     /// Whether the entry is in another region, and another stack has recorded it.
-    fn is_foreign(self, entry: &Entry) -> bool {
-        let is_other = |owner: &str| owner != digest(&entry.urn);
-        !is_same(&entry.region, self.region) && entry.annotations.stack.as_deref().is_some_and(is_other)
+    pub(super) fn is_foreign(self, entry: &Entry) -> bool {
+        !is_same(&entry.region, self.region) && entry.has_other_owner()
     }
 
     /// Decides on a Delete that its table allows. `has_successor` is true if the program's resource is now another entry.
@@ -72,6 +77,12 @@ impl Stack<'_> {
             Pulumi::empty_state(),
             Topic::COPIED_STACK
         )))
+    }
+}
+
+impl Entry {
+    pub(super) fn has_other_owner(&self) -> bool {
+        self.annotations.stack.as_deref().is_some_and(|owner| owner != digest(&self.urn))
     }
 }
 

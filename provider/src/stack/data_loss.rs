@@ -1,83 +1,128 @@
-//! The warnings of a Diff whose replacement loses data or cannot finish, and the error of `protectData`.
+//! Decides whether the user has consented to the loss of a resource, and formats the error that asks for that.
 
-use value::Map;
+use value::{Map, Urn};
 
-use super::{Entry, Stack, refused};
-use crate::diagnostics::commands::Pulumi;
+use super::tables::{self, Loss};
+use super::{Entry, Stack, location, refused};
+use crate::aws::journal::claims::Fact;
+use crate::config::{Frontend, consent};
+use crate::diagnostics::commands::{Argument, Pulumi};
 use crate::diagnostics::manual::Topic;
-use crate::lifecycle::advice::data;
-use crate::model::existence;
-use crate::model::requests::{DiffResult, Failure};
-use crate::step::{DiffKind, Planned};
+use crate::model::existence::{self, Class};
+use crate::model::requests::Failure;
+use crate::state::checkpoint;
+use crate::state::stored::StoredState;
+use crate::step::Record;
 
-impl Stack<'_> {
-    /// Warns about a planned replacement that loses data. With `protectData` it fails if the engine would act on the plan.
-    pub(super) fn check_data_loss(
-        self,
-        entry: &Entry,
-        outputs: &Map,
-        kind: DiffKind,
-        plan: &Planned,
-        result: &mut DiffResult,
-    ) -> Result<(), Failure> {
-        if result.replaces.is_empty() || !entry.holds_data(outputs) || entry.is_missing(outputs) {
-            return Ok(());
-        }
-        let action = match &plan.take_back {
-            Some(original) => format!("the revert to {} would delete", original.id),
-            None => format!("a change of {} would replace", result.replaces.join(", ")),
-        };
-        if kind != DiffKind::Refresh && self.settings.protects_data_of(&entry.urn) {
-            return Err(self.protected(entry, &action, "undo the change", kind.pulumi(&entry.urn)));
-        }
-        result.warnings.extend(entry.emptying_warning(outputs));
-        if plan.take_back.is_some() {
-            result.warnings.push(format!(
-                "this revert deletes {} with whatever was written to it.\n  \
-                 The program returns to the old resource that it had replaced.\n  \
-                 next step: first copy any data that you still need.",
-                entry.id
-            ));
-        } else {
-            let cost = entry.type_name.as_deref().and_then(data::cost);
-            result.warnings.extend(cost.map(|cost| format!("{action} this resource.{cost}")));
-        }
-        Ok(())
-    }
-
-    /// The error for an `action` that `protectData` forbids. `keep` is the step that avoids it.
-    pub(super) fn protected(self, entry: &Entry, action: &str, keep: &str, pulumi: Pulumi<'_>) -> Failure {
-        refused(format!(
-            "{action} {} {} and lose its data, which `protectData` forbids.\n  \
-             next step: to keep the data, {keep}.\n  \
-             If you accept the loss, {}\n  \
-             Afterward, remove that exemption and deploy, or a new resource of this name stays unprotected.{}",
-            entry.type_name.as_deref().unwrap_or_default(),
-            entry.id,
-            self.settings.how_to_allow_loss(&entry.urn, pulumi),
-            Topic::PROTECTED_DATA
-        ))
-    }
+/// The parts of the error about a loss without consent.
+pub(super) struct Refusal<'a> {
+    pub(super) urn: &'a Urn,
+    pub(super) class: Class,
+    /// Whether the call only plans the loss. The resource option `retainOnDelete`, which no call shows, then prevents it.
+    pub(super) is_planned: bool,
+    /// What would happen, as in "this run would delete AWS::SQS::Queue orders".
+    pub(super) action: String,
+    /// Further lines about the situation, each with its line break.
+    pub(super) context: &'a str,
+    /// The step that avoids the loss, as sentences that follow "to keep it,".
+    pub(super) keep: String,
+    /// The value for `allowDataLossOnce`, unless the record is not stored yet.
+    pub(super) consent: Option<String>,
+    /// The stack that the run deploys. The URNs in a destroy may name another.
+    pub(super) stack: Option<String>,
 }
 
 impl Entry {
-    /// Announces that AWS rejects the delete at the end of a replacement that creates first.
-    ///
-    /// This needs a replacement that a changed input causes, not `--replace` or a resource option. It relies on the
-    /// state, which has neither the resource's contents nor a protection that was turned on since the last read.
-    pub(super) fn late_rejection(&self, outputs: &Map) -> Option<String> {
-        let (condition, step) = match existence::deletion_protection(outputs) {
-            Some(name) => (format!("because of the deletion protection in `{name}`"), "turn that off directly in AWS"),
-            None if existence::must_be_empty(self.type_name.as_deref()?) && !self.is_to_be_emptied(outputs) => {
-                ("unless it is empty".to_owned(), "empty it")
-            }
-            None => return None,
-        };
-        Some(format!(
-            "AWS will refuse to delete {} {condition}.\n  \
-             This run replaces it, and would fail only after its dependents have moved to the new resource.\n  \
-             next step: if you no longer need the old resource or its data, first {step}.",
-            self.id
+    pub(super) fn record(&self, outputs: &Map) -> Option<Record> {
+        let type_name = self.type_name.clone()?;
+        Some(Record {
+            class: existence::class(&type_name, checkpoint::inputs_or_all(outputs)),
+            type_name,
+            id: self.id.clone(),
+            region: self.region.clone(),
+            created_at: StoredState::creation_time(outputs),
+            is_unfinished: StoredState::has_unfinished_create(outputs),
+        })
+    }
+}
+
+impl Stack<'_> {
+    /// Whether the settings forbid this loss of a resource, unless a consent names its record.
+    pub(super) fn needs_consent(self, urn: &Urn, class: Class, loss: Loss) -> bool {
+        // Other callers than the engine have no stack whose config could hold a consent.
+        let setting = self.settings.protects_data.or((!self.journal.claims.is_engine()).then_some(false));
+        tables::needs_consent(setting, class, loss) && !self.settings.exempts(urn)
+    }
+
+    pub(super) fn has_consent(self, digest: &str) -> bool {
+        self.settings.consents.contains(digest) || self.journal.claims.holds(&Fact::Consents(digest.to_owned()))
+    }
+
+    /// Keeps the consents that name inputs from covering a resource that the stack gets only now.
+    pub(super) fn record_spent(self, entry: &mut Entry) {
+        if entry.type_name.as_deref().is_some_and(existence::is_stateful) {
+            let consents = self.settings.consents.iter();
+            entry.annotations.spent = consents.filter(|digest| consent::is_of_inputs(digest)).cloned().collect();
+        }
+    }
+
+    /// Whether a read finds that nothing is left to lose. It runs only before a refusal.
+    pub(super) async fn is_gone(self, urn: &Urn, record: &Record) -> Result<bool, Failure> {
+        let clients = (self.clients)(&record.region);
+        let found = self.cancelable(location::read(&clients, urn, &record.type_name, &record.id)).await?;
+        Ok(matches!(found, Ok(None)))
+    }
+
+    pub(super) fn refuse_loss(self, refusal: &Refusal<'_>) -> Failure {
+        let Refusal { action, context, keep, .. } = refusal;
+        let lost = if refusal.class == Class::Identity { "and lose what it holds" } else { "and lose its data" };
+        let forbidden = if self.settings.protects_data == Some(true) { ", which `protectData` forbids" } else { "" };
+        let accept = refusal.consent.as_ref().map(|consent| self.how_to_accept(refusal, consent)).unwrap_or_default();
+        refused(format!(
+            "{action} {lost}{forbidden}.{context}\n  next step: to keep it, {keep}.{accept}{}",
+            Topic::PROTECTED_DATA
         ))
+    }
+
+    /// The lines that give the consent, in the place where the user's frontend reads settings.
+    fn how_to_accept(self, refusal: &Refusal<'_>, consent: &str) -> String {
+        let (key, quoted) = (consent::key(refusal.urn), serde_json::Value::from(consent));
+        let step = match (self.frontend, &refusal.stack) {
+            (Frontend::Sst, Some(_)) => format!(
+                "add this to \"aws-native\" under `providers` in sst.config.ts:\n    \
+                 allowDataLossOnce: {{ {key}: {quoted} }}"
+            ),
+            (Frontend::Ubx, Some(_)) => format!(
+                "add this to the `config` of the provider `aws` in the IR:\n    \
+                 \"allow_data_loss_once\": {{\"{key}\": {quoted}}}"
+            ),
+            // The destroy of these two has only the settings that the state has.
+            (Frontend::Sst, None) => {
+                return "\n  To remove the whole stage, set `protectData: \"false\"` for it in sst.config.ts, and run \
+                        `sst refresh` first."
+                    .to_owned();
+            }
+            (Frontend::Ubx, None) => {
+                return "\n  To destroy the whole stack, set `protect_data` to false in its provider's `config`, and \
+                        run Apply first."
+                    .to_owned();
+            }
+            (Frontend::Cli | Frontend::AutomationApi, stack) => {
+                let path = format!("aws-native:{}.{key}", consent::SETTING);
+                let command =
+                    Pulumi::for_stack(stack.as_deref()).set_config(&["--path"], &path, Argument::Known(consent));
+                let is_api = self.frontend == Frontend::AutomationApi;
+                let verb = if is_api { "set this key, as `setConfig` does with `path` on" } else { "run" };
+                format!("{verb}:\n    {command}")
+            }
+        };
+
+        let retained = if refusal.is_planned { ", or an earlier run deployed `retainOnDelete`" } else { "" };
+        let disposable = match self.frontend {
+            _ if self.settings.protects_data.is_some() => "",
+            Frontend::Sst => "\n  A disposable stage can set `protectData: \"false\"`.",
+            _ => "\n  A disposable stack can set `protectData: false`.",
+        };
+        format!("\n  If you accept the loss{retained}, {step}{disposable}")
     }
 }

@@ -9,17 +9,20 @@
 //! Do not allow that Delete to end the hang: the group would be deleted and not created again. That is what happens
 //! with the Go provider, and with this one if the Update succeeds.
 
-use value::Map;
+use value::{Map, Urn};
 
-use super::tables::{self, DeleteFacts, Deletion};
-use super::{Entry, Stack, refused};
-use crate::aws::journal::claims::{Claim, Instance};
+use super::data_loss::Refusal;
+use super::tables::{self, DeleteFacts, Deletion, Loss};
+use super::{Entry, ForceDestroy, Stack, refused};
+use crate::aws::journal::claims::{Claim, Fact, Instance};
+use crate::config::consent;
 use crate::config::region::is_same;
 use crate::diagnostics::commands::Pulumi;
 use crate::diagnostics::manual::Topic;
 use crate::lifecycle::advice::collision;
 use crate::model::requests::Failure;
 use crate::resources::Kind;
+use crate::step::Record;
 
 /// The effect of a Delete that the table does not reject.
 pub(crate) enum DeleteAction {
@@ -36,16 +39,22 @@ impl Stack<'_> {
     /// # Errors
     ///
     /// The table rejects the deletion.
-    pub(crate) fn decide_delete(self, entry: &Entry, outputs: &Map) -> Result<DeleteAction, Failure> {
+    pub(crate) async fn decide_delete(
+        self,
+        entry: &Entry,
+        outputs: &Map,
+        inputs: &(dyn Fn() -> Map + Sync),
+    ) -> Result<DeleteAction, Failure> {
         let Entry { urn, id, .. } = entry;
+        self.check_presence(entry).await?;
         let is_here = is_same(&entry.region, self.region);
         // The client has its own message for a create that it has resumed.
         let is_resumed = is_here && self.journal.was_resumed(urn.as_str(), id);
         let claim = match &entry.identity(outputs) {
             Some((key, time @ Instance::Time(_))) if !is_resumed => {
-                // Outside a deployment a look-up uses a claim up, so both are always made.
-                let other = self.other_key(entry, outputs).and_then(|key| self.journal.claims.outranking(&key, time));
-                self.journal.claims.outranking(key, time).or(other)
+                // Outside a deployment a look-up uses a claim up, so all are always made.
+                let keys = std::iter::once(key.clone()).chain(self.other_keys(entry, outputs));
+                keys.map(|key| self.journal.claims.outranking(&key, time)).fold(None, Option::or)
             }
             _ => None,
         };
@@ -57,20 +66,30 @@ impl Stack<'_> {
             self.step(urn, |step| step.is_replaced(id)) || plan.as_ref().is_some_and(|plan| !plan.is_elsewhere);
         let plan = plan.unwrap_or_default();
         // A run looks like a revert if the program has this entry's create-only values, or the provider has its region.
-        let reverts_inputs =
-            plan.wanted.contains(id) || self.journal.claims.is_wanted_by_another_process(urn.as_str(), id);
+        let reverts_inputs = entry.holds_data(outputs)
+            && (plan.wanted.contains(id) || self.journal.claims.is_wanted_by_another_process(urn.as_str(), id));
         let reverts_region = is_here && plan.is_elsewhere;
+        let record = entry.record(outputs);
+        let refusal = record.as_ref().and_then(|record| self.missing_consent(entry, record, inputs, &plan.id));
         let facts = DeleteFacts {
             is_claimed: claim.is_some(),
             is_failed_or_skipped: is_failed_or_skipped && self.is_deployment(),
             is_half_replaced: self.journal.steps.is_half_replaced(urn, id),
-            holds_data: entry.holds_data(outputs),
             is_wanted_again: reverts_inputs || reverts_region,
-            is_protected: self.settings.protects_data_of(urn),
+            is_protected: refusal.is_some(),
         };
 
         let kept = |reason: &str| format!("{id} was not deleted: {reason}");
-        let reason = match tables::deletion(facts) {
+        let verdict = tables::deletion(facts);
+        if matches!(verdict, Deletion::WantedAgain | Deletion::Protected)
+            && let Some(record) = &record
+            && self.is_gone(urn, record).await?
+        {
+            // No delete is sent, because it would lose the resource if the read was wrong.
+            return Ok(DeleteAction::Skip { warning: format!("{id} no longer exists, so it only leaves the state.") });
+        }
+
+        let reason = match verdict {
             Deletion::Delete => return self.delete_if_owned(entry, has_successor),
             Deletion::Spare => {
                 let owner = if claim == Some(Claim::Created) {
@@ -84,8 +103,7 @@ impl Stack<'_> {
                 return Ok(DeleteAction::Skip { warning });
             }
             Deletion::Protected => {
-                let keep = "keep the resource in the program, and import it again if it has been replaced";
-                return Err(self.protected(entry, "this run would delete", keep, Pulumi::UNKNOWN_STACK));
+                return refusal.map_or(Ok(DeleteAction::Proceed), |refusal| Err(self.refuse_loss(&refusal)));
             }
             Deletion::FailedOrSkipped => kept(
                 "the create, update or import of this resource failed or was skipped.\n  \
@@ -96,17 +114,16 @@ impl Stack<'_> {
                  next step: fix that error and run `pulumi up` again.",
             ),
             Deletion::WantedAgain => {
-                let resource = if let Kind::Standard(it) = entry.kind { Some(it.resource) } else { None };
                 let keep = if is_here {
-                    format!("{}, which deletes its replacement", collision::import(resource, id, &plan.id))
+                    format!("{}, which deletes its replacement", entry.import_step(&plan.id))
                 } else {
                     format!("set the provider's region to {}", self.regions(entry).0)
                 };
                 kept(&format!(
-                    "it holds data, and this run looks like a revert to it.\n  \
+                    "this run looks like a revert to it.\n  \
                      An earlier run replaced it, but did not get as far as deleting it.\n  \
                      next step: to keep it, {keep}.\n  \
-                     To delete it with its data, deploy once with the {} of its replacement.",
+                     To delete it with any data, deploy once with the {} of its replacement.",
                     if reverts_inputs { "inputs" } else { "region" }
                 ))
             }
@@ -114,8 +131,101 @@ impl Stack<'_> {
         Err(refused(format!("{reason}{}", Topic::NOT_DELETED)))
     }
 
+    /// The refusal of a Delete that needs a consent and has none. `current` is the id of the URN's current entry.
+    fn missing_consent<'a>(
+        self,
+        entry: &'a Entry,
+        record: &Record,
+        inputs: &dyn Fn() -> Map,
+        current: &str,
+    ) -> Option<Refusal<'a>> {
+        let urn = &entry.urn;
+        // The rule for a copy in another region deletes nothing.
+        let class = record.class.filter(|_| !record.is_unfinished && !self.is_foreign(entry))?;
+        if !self.needs_consent(urn, class, Loss::Replacement) {
+            return None;
+        }
+
+        let own = consent::of_record(urn, &record.id, record.created_at);
+        let mut inputs = inputs();
+        ForceDestroy::take(entry.kind, &mut inputs);
+        let of_inputs = consent::of_inputs(urn, &inputs);
+        let stack = self.journal.claims.deployed_stack();
+        let has_inputs = stack.is_some() && self.has_consent(&of_inputs);
+        let loss = match &stack {
+            _ if entry.has_other_owner() => Loss::Foreign,
+            // Check cannot see that this consent is spent, so it may have passed a replacement.
+            Some(_) if has_inputs => Loss::Replacement,
+            Some(_) => Loss::Removal,
+            None => Loss::Destroy,
+        };
+        if !self.needs_consent(urn, class, loss)
+            || (has_inputs && !entry.annotations.spent.contains(&of_inputs))
+            || self.has_consent(&own)
+        {
+            return None;
+        }
+
+        // The new consent takes the place of that one, which the next Check may need again.
+        let digests = Vec::from_iter(std::iter::once(own.as_str()).chain(has_inputs.then_some(of_inputs.as_str())));
+        let place = if self.is_elsewhere(entry) { format!(" in {}", self.regions(entry).0) } else { String::new() };
+        let context = match loss {
+            Loss::Foreign => "\n  A stack or project of another name deployed it, and may still use it.",
+            _ if self.is_replaced(entry) => {
+                "\n  The run's other removals may not have happened. Its successor exists, so omit any `--replace` now."
+            }
+            _ => "\n  The run's other removals may not have happened.",
+        };
+        Some(Refusal {
+            urn,
+            class,
+            is_planned: false,
+            action: format!("this run would delete {} {}{place}", record.type_name, record.id),
+            context,
+            keep: self.how_to_keep(entry, loss, current),
+            consent: Some(consent::format(&record.id, &digests)),
+            stack,
+        })
+    }
+
+    fn is_declared(self, urn: &Urn) -> bool {
+        self.journal.claims.holds(&Fact::declares(urn.as_str()))
+    }
+
+    /// Whether the program declares the entry's URN, and the state has a later entry for it.
+    fn is_replaced(self, entry: &Entry) -> bool {
+        self.is_declared(&entry.urn) && !self.step(&entry.urn, |step| step.is_deleted_first(&entry.id))
+    }
+
+    fn how_to_keep(self, entry: &Entry, loss: Loss, current: &str) -> String {
+        match loss {
+            Loss::Foreign => format!(
+                "remove it from this stack's state. If the stack is a copy, empty its state:\n    {}\n  \
+                 That changes nothing in AWS",
+                Pulumi::empty_state()
+            ),
+            Loss::Destroy => "deploy the resource option `retainOnDelete` first".to_owned(),
+            _ if !self.is_declared(&entry.urn) => {
+                "restore its declaration and deploy. Then add `aliases` if you meant to rename it".to_owned()
+            }
+            _ if !self.is_replaced(entry) => "deploy without the flag or option that replaces it".to_owned(),
+            _ if self.is_elsewhere(entry) => {
+                format!("set the provider's region to {}, and {}", self.regions(entry).0, entry.import_step(current))
+            }
+            _ => entry.import_step(current),
+        }
+    }
+
     pub(crate) fn deleted(self, entry: &Entry) {
         self.journal.claims.forget(entry.urn.as_str(), &entry.id);
         self.step(&entry.urn, |step| step.deleted(&entry.id));
+    }
+}
+
+impl Entry {
+    /// The step that returns to this entry's resource. `current` is the id of the URN's current entry.
+    fn import_step(&self, current: &str) -> String {
+        let resource = if let Kind::Standard(it) = self.kind { Some(it.resource) } else { None };
+        collision::import(resource, &self.id, current)
     }
 }

@@ -86,6 +86,8 @@ impl Stack<'_> {
             }
         }
         self.record_location(&mut entry);
+        self.record_spent(&mut entry);
+        self.step(urn, |step| step.is_imported = true);
         entry
     }
 }

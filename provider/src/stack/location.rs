@@ -1,13 +1,14 @@
 //! Finds the region and the account of a resource. Neither is an input, so no setting moves it.
 //!
-//! The state records the account of each resource, except S3 objects, custom resources and organization-wide types.
-//! With another account's credentials, a call fails even if the resource would not change. The check needs the caller's
-//! account, so `skipCredentialsValidation` turns it off. It also needs a call for a stored resource: with
+//! The state records the account of each resource, except S3 objects and custom resources. With another account's
+//! credentials, a call fails even if the resource would not change. Several accounts can manage an organization-wide
+//! type, so there it fails only before the resource would leave the state unseen. The check needs the caller's
+//! account, so `skipRequestingAccountId` turns it off. It also needs a call for a stored resource: with
 //! `--skip-preview` or `--target` a new one can be created in the wrong account, and the preview of a destroy passes.
 //! `allowedAccountIds` has none of these gaps.
 //!
 //! The Go provider's state has neither a region nor an account, so they come from the ARN or from a generated id. A
-//! bucket's ARN has neither, a route has no ARN, and a VPC shows no account until its first refresh. With the wrong
+//! bucket shows only its region, a route has no ARN, and a VPC shows no account until its first refresh. With the wrong
 //! settings, such a resource is not found, or one of the same name is. A refresh records the location only for a
 //! generated id, so for a bucket or a route that risk stays.
 //!
@@ -36,7 +37,8 @@ impl Stack<'_> {
         let arn = entry.type_name.as_deref().and_then(|type_name| own_arn(type_name, &id, outputs));
         let part = |index| arn.and_then(|arn| arn.split(':').nth(index));
         let recorded = entry.annotations.region.as_deref().filter(|region| is_host_label(region));
-        let region = recorded.or(part(3).filter(|region| has_region_format(region))).map(str::to_owned);
+        let shown = part(3).into_iter().chain(bucket_region(outputs)).find(|region| has_region_format(region));
+        let region = recorded.or(shown).map(str::to_owned);
         if !entry.is_global() {
             if let Some(region) = region {
                 self.record_region(entry, region);
@@ -69,8 +71,7 @@ impl Stack<'_> {
         [owner, caller]: [&str; 2],
         pulumi: Pulumi<'_>,
     ) -> Result<(), Failure> {
-        let mismatch = format!("{} belongs to account {owner}, but the credentials are for account {caller}", entry.id);
-        let step = format!("if the stack is meant for {owner}, use credentials of that account");
+        let (mismatch, step) = mismatch(entry, [owner, caller]);
         let found = self.cancelable(self.look(entry, &entry.region)).await?.map_err(|error| {
             let advice = Topic::OTHER_LOCATION.step(format!("{step}. Otherwise fix the AWS error above."));
             advice::to_failure(
@@ -83,17 +84,29 @@ impl Stack<'_> {
             Some(arn) => model.values().any(|value| value == arn),
             None => has_generated_id(&entry.id, outputs, &entry.region),
         });
-        if is_found {
-            return Ok(());
+        if is_found { Ok(()) } else { Err(other_account(entry, [owner, caller], pulumi)) }
+    }
+
+    /// Fails if a read has missed an organization-wide resource with other credentials than those that recorded it. They
+    /// may belong to another organization.
+    pub(crate) fn check_absence(self, entry: &Entry) -> Result<(), Failure> {
+        self.other_manager(entry).map_or(Ok(()), |accounts| Err(other_account(entry, accounts, Pulumi::UNKNOWN_STACK)))
+    }
+
+    /// The same before a Delete, which would succeed without finding the resource.
+    pub(super) async fn check_presence(self, entry: &Entry) -> Result<(), Failure> {
+        if self.other_manager(entry).is_some()
+            && matches!(self.cancelable(self.look(entry, &entry.region)).await?, Ok(None))
+        {
+            return self.check_absence(entry);
         }
-        Err(refused(format!(
-            "{mismatch}.\n  \
-             next step: {step}.\n  \
-             If it is meant for {caller}, remove the resource from the state, which leaves it in AWS:\n    \
-             {}{}",
-            pulumi.state_delete(Some(&entry.urn)),
-            Topic::OTHER_LOCATION
-        )))
+        Ok(())
+    }
+
+    /// The recorded account of an organization-wide resource and that of the caller, if they differ.
+    fn other_manager<'a>(&'a self, entry: &'a Entry) -> Option<[&'a str; 2]> {
+        let (owner, caller) = entry.annotations.account.as_deref().zip(self.account)?;
+        (!entry.is_pinned() && owner != caller).then_some([owner, caller])
     }
 
     /// Searches the provider's former regions for a resource whose state has no region.
@@ -141,7 +154,7 @@ impl Stack<'_> {
     }
 
     fn record_account(self, entry: &mut Entry) {
-        if self.is_deployment() && entry.is_pinned() && entry.annotations.account.is_none() {
+        if self.is_deployment() && entry.type_name.is_some() && entry.annotations.account.is_none() {
             entry.annotations.account = self.account.map(str::to_owned);
         }
     }
@@ -218,6 +231,32 @@ impl Entry {
     fn is_pinned(&self) -> bool {
         self.type_name.as_deref().is_some_and(|type_name| !existence::is_organization_wide(type_name))
     }
+}
+
+/// The statement that two accounts differ, and the step that fits if the first is right.
+fn mismatch(entry: &Entry, [owner, caller]: [&str; 2]) -> (String, String) {
+    (
+        format!("{} belongs to account {owner}, but the credentials are for account {caller}", entry.id),
+        format!("if the stack is meant for {owner}, use credentials of that account"),
+    )
+}
+
+fn other_account(entry: &Entry, [owner, caller]: [&str; 2], pulumi: Pulumi<'_>) -> Failure {
+    let (mismatch, step) = mismatch(entry, [owner, caller]);
+    refused(format!(
+        "{mismatch}.\n  \
+         next step: {step}.\n  \
+         If it is meant for {caller}, remove the resource from the state, which leaves it in AWS:\n    \
+         {}{}",
+        pulumi.state_delete(Some(&entry.urn)),
+        Topic::OTHER_LOCATION
+    ))
+}
+
+/// The label after the last `s3` in a bucket's regional domain name, as in `logs.s3.eu-west-1.amazonaws.com`.
+fn bucket_region(outputs: &Map) -> Option<&str> {
+    let (_, rest) = outputs.get("regionalDomainName")?.unsecret().as_str()?.rsplit_once(".s3.")?;
+    rest.split('.').next()
 }
 
 pub(super) async fn read(clients: &Clients, urn: &Urn, type_name: &str, id: &str) -> Result<Option<Model>, CloudError> {

@@ -4,11 +4,12 @@
 //! |---|---|
 //! | `location` | a resource is managed in the region and the account where it exists |
 //! | `copies` | a copy of a stack in another region neither updates nor deletes the source's resources |
-//! | `tables` | whether a Delete runs, and whether a Create takes a replaced resource back |
+//! | `tables` | whether a loss needs consent, whether a Delete runs, and whether a Create takes a replaced resource back |
 //! | `deletion` | the facts and the errors of the Delete table |
 //! | `spelling` | two entries are one resource if their ids differ only as a name and its ARN |
 //! | `original`, `reverts` | the facts of the take-back table; its effects |
-//! | `data_loss` | a Diff warns about a replacement that loses data, or fails under `protectData` |
+//! | `replacement` | a Diff or a Check stops a replacement that loses data, or that deletes first and cannot finish |
+//! | `data_loss` | whether the user has consented to a loss, and the error that asks for that |
 //! | `imports` | an imported resource takes the program's inputs once a program has run |
 //! | `emptying`, `force_destroy` | a Delete empties a bucket or a repository if the state requests it |
 //!
@@ -22,6 +23,7 @@ mod force_destroy;
 pub(crate) mod imports;
 mod location;
 mod original;
+mod replacement;
 mod reverts;
 mod spelling;
 mod tables;
@@ -33,18 +35,19 @@ use value::{Map, Urn};
 
 use crate::aws::Clients;
 use crate::aws::journal::Journal;
-use crate::aws::journal::claims::{Claim, Instance, Key};
+use crate::aws::journal::claims::{Claim, Fact, Instance, Key};
 use crate::config::region::is_same;
-use crate::config::{FormerRegions, StackSettings};
+use crate::config::{FormerRegions, Frontend, StackSettings};
 use crate::diagnostics::commands::Pulumi;
 use crate::model::existence;
 use crate::model::requests::{
-    CheckRequest, Code, CreateResult, DiffRequest, DiffResult, Failure, ReadFound, ReadResult,
+    CheckFailure, CheckRequest, Code, CreateResult, DiffRequest, DiffResult, Failure, ReadFound, ReadResult,
 };
 use crate::resources::{Kind, custom, object};
+use crate::state::checkpoint;
 use crate::state::stored::StoredState;
 use crate::state::stored::annotations::{self, Annotations, Predecessor};
-use crate::step::{DiffKind, Planned, Step};
+use crate::step::{DiffKind, Planned, Seen, Step};
 
 pub(crate) use deletion::DeleteAction;
 pub(crate) use emptying::Emptying;
@@ -58,7 +61,8 @@ pub(crate) struct Stack<'a> {
     pub(crate) settings: &'a StackSettings,
     /// The provider's region.
     pub(crate) region: &'a str,
-    /// The caller's account, if Configure has looked it up.
+    pub(crate) frontend: Frontend,
+    /// The caller's account, if a lookup has found it.
     pub(crate) account: Option<&'a str>,
     pub(crate) former_regions: &'a FormerRegions,
     pub(crate) journal: &'a Journal,
@@ -86,12 +90,9 @@ impl Entry {
     }
 
     fn holds_data(&self, outputs: &Map) -> bool {
-        self.type_name.as_deref().is_some_and(|type_name| existence::holds_data(type_name, outputs))
-    }
-
-    /// Whether no read has ever found the resource.
-    fn is_missing(&self, outputs: &Map) -> bool {
-        matches!(self.kind, Kind::Standard(resource_type) if StoredState::parse(resource_type, outputs, None).is_missing())
+        self.type_name
+            .as_deref()
+            .is_some_and(|type_name| existence::holds_data(type_name, checkpoint::inputs_or_all(outputs)))
     }
 
     /// The key that the entry claims, and the value that distinguishes it from other entries with that key.
@@ -145,14 +146,40 @@ impl Stack<'_> {
     }
 
     /// Records a Check. Returns the plan of a replacement that may take an original back.
-    pub(crate) fn check(self, request: &CheckRequest) -> Result<Option<Planned>, Failure> {
-        let plan = self.step(&request.urn, |step| {
+    pub(crate) async fn check(self, kind: Kind, request: &CheckRequest) -> Result<Option<Planned>, Failure> {
+        let urn = &request.urn;
+        self.note_deployment(urn);
+        if self.journal.claims.is_engine() && kind.declared_type(&request.news).is_some_and(existence::is_stateful) {
+            self.journal.claims.announce(Fact::declares(urn.as_str()));
+        }
+
+        let (plan, seen) = self.step(urn, |step| {
             step.checked(&request.news);
-            if request.olds.is_empty() { step.plan() } else { None }
+            if request.olds.is_empty() { (step.plan(), step.seen.take()) } else { (None, None) }
         });
-        match plan {
-            Some(Planned { refusal: Some(message), .. }) => Err(refused(message)),
-            plan => Ok(plan.filter(|plan| plan.may_revert && !plan.earlier.is_empty())),
+        if let Some(Planned { refusal: Some(message), .. }) = plan {
+            return Err(refused(message));
+        }
+        if let Some(seen) = seen {
+            Box::pin(self.judge_second_check(kind, urn, seen)).await?;
+        }
+        Ok(plan.filter(|plan| plan.may_revert && !plan.earlier.is_empty()))
+    }
+
+    /// Keeps what the next call of the step may need from a Check. Other callers than the engine repeat Check freely.
+    pub(crate) fn after_check(self, urn: &Urn, olds: Map, findings: Vec<CheckFailure>) {
+        if self.journal.claims.is_engine() {
+            self.step(urn, |step| (step.seen, step.findings) = (Some(Seen::Inputs(olds)), findings));
+        }
+    }
+
+    /// Records a call that no destroy sends.
+    pub(crate) fn note_deployment(self, urn: &Urn) {
+        let claims = &self.journal.claims;
+        if claims.is_engine() && claims.announce(Fact::Deploys(urn.stack().to_owned())) {
+            for digest in &self.settings.consents {
+                claims.announce(Fact::Consents(digest.clone()));
+            }
         }
     }
 
@@ -174,6 +201,9 @@ impl Stack<'_> {
         result: &mut DiffResult,
     ) -> Result<(), Failure> {
         let kind = self.step(&entry.urn, |step| step.diffed(&request.news));
+        if kind == DiffKind::Probe {
+            self.note_deployment(&entry.urn);
+        }
         let has_changes = |result: &DiffResult| !(result.detailed.is_empty() && result.replaces.is_empty());
         self.journal.claims.expect_create(entry.urn.as_str(), &entry.id);
         self.claim(&entry, &request.olds, kind == DiffKind::Program);
@@ -208,7 +238,9 @@ impl Stack<'_> {
             plan.is_elsewhere = true;
         }
 
-        self.check_data_loss(&entry, &request.olds, kind, &plan, result)?;
+        if has_changes(result) {
+            Box::pin(self.judge_diff(&entry, request, kind, &plan, result)).await?;
+        }
         let creates_first = !result.replaces.is_empty() && !result.delete_before_replace;
         if creates_first && kind == DiffKind::Program {
             result.warnings.extend(entry.late_rejection(&request.olds));
@@ -230,7 +262,7 @@ impl Stack<'_> {
             Some((key, Instance::Time(Some(time)))) => (key, Claim::Listed(time)),
             _ => return,
         };
-        if let Some(other) = self.other_key(entry, outputs) {
+        for other in self.other_keys(entry, outputs) {
             self.journal.claims.add(other, claim.clone());
         }
         self.journal.claims.add(key, claim);
@@ -256,8 +288,9 @@ impl Stack<'_> {
             entry.annotations.force_destroy = force_destroy.recorded();
         }
         self.record_location(&mut entry);
+        self.record_spent(&mut entry);
         if let Some(key) = self.written(&entry, properties, has_failed) {
-            let keys = std::iter::once(key).chain(self.other_key(&entry, properties));
+            let keys = std::iter::once(key).chain(self.other_keys(&entry, properties));
             self.journal.claims.created(urn.as_str(), id, keys);
         }
         self.annotate(entry, properties);

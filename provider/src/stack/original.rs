@@ -5,9 +5,10 @@
 
 use value::{Map, Urn, Value};
 
-use super::location;
 use super::tables::{Original, RevertFacts};
+use super::{Stack, location};
 use crate::aws::Clients;
+use crate::aws::journal::claims::{Fact, Key};
 use crate::change::plan::{ignore, replacement};
 use crate::compare::is_equivalent;
 use crate::inputs::autoname::has_generated_name;
@@ -19,6 +20,7 @@ use crate::model::{convert, existence, shared_lists};
 use crate::state::checkpoint;
 use crate::state::stored::StoredState;
 use crate::state::stored::annotations::Predecessor;
+use crate::step::Steps;
 
 /// The lower-case names of outputs that hold the time of the create.
 const CREATION_TIMES: &str = "createdat createdate createddate createdtime createdtimestamp createtime creationdate \
@@ -35,10 +37,12 @@ pub(super) struct Candidate<'a> {
     pub(super) ignore_changes: &'a [String],
 }
 
-pub(super) async fn facts(candidate: Candidate<'_>, clients: &Clients, can_claim: bool) -> RevertFacts {
+pub(super) async fn facts(candidate: Candidate<'_>, stack: Stack<'_>) -> RevertFacts {
+    let (clients, journal) = (&*(stack.clients)(stack.region), stack.journal);
     let Candidate { resource_type, urn, old, .. } = candidate;
     let type_name = resource_type.cfn_type();
-    let holds_data = existence::holds_data(type_name, &old.state);
+    let can_claim = journal.claims.can_publish();
+    let holds_data = existence::holds_data(type_name, checkpoint::inputs_or_all(&old.state));
     let not_read = |original| RevertFacts { original, holds_data, is_unchanged: false, can_claim };
     let live = match location::read(clients, urn, type_name, &old.id).await {
         Ok(Some(model)) => convert::from_cfn(&model, resource_type.properties()),
@@ -46,7 +50,15 @@ pub(super) async fn facts(candidate: Candidate<'_>, clients: &Clients, can_claim
         Err(_) => return not_read(Original::Unreadable),
     };
     let Ok(live) = live else { return not_read(Original::Unreadable) };
-    let original = candidate.identity(&live, clients).await;
+    let key = Key::new(type_name, &old.region, &old.id);
+    let refreshed = Fact::refreshed(&key, stack.account, StoredState::creation_time(&old.state));
+    let original = match candidate.identity(&live, clients).await {
+        // A refresh also reads a namesake that someone has created in its place. Any update changes a function's stamp.
+        Original::Unproven if holds_data => Original::Unproven,
+        _ if journal.claims.holds(&refreshed) => Original::Listed,
+        Original::Unprovable if candidate.has_parent_taken_back(&journal.steps) => Original::Proven,
+        original => original,
+    };
     let is_unchanged = candidate.is_unchanged(live);
     RevertFacts { original, holds_data, is_unchanged, can_claim }
 }
@@ -71,7 +83,7 @@ impl Candidate<'_> {
             diff.news.extend(inputs.get(spec.property).map(|name| (spec.property.to_owned(), name.clone())));
         }
         Lifecycle::new(resource_type, &None, None).diff(&diff).replaces.is_empty()
-            && (existence::holds_data(resource_type.cfn_type(), &old.state)
+            && (existence::holds_data(resource_type.cfn_type(), checkpoint::inputs_or_all(&old.state))
                 || replacement::deletes_first(resource_type.resource, urn, inputs, news))
     }
 
@@ -89,6 +101,16 @@ impl Candidate<'_> {
         let Some(spec) = self.resource_type.auto_name() else { return false };
         let Some(inputs) = checkpoint::inputs(&self.old.state) else { return false };
         self.omits_name && has_generated_name(spec, self.urn, inputs)
+    }
+
+    /// Whether a create-only input names a resource that this run takes back, as a role's policy names its role.
+    fn has_parent_taken_back(self, steps: &Steps) -> bool {
+        let resource = self.resource_type.resource;
+        let own_name = resource.auto_name().map(|spec| spec.property);
+        let inputs = checkpoint::inputs(&self.old.state).into_iter().flatten();
+        inputs
+            .filter(|(name, _)| resource.create_only().contains(name) && own_name != Some(name))
+            .any(|(_, input)| input.unsecret().as_str().is_some_and(|reference| steps.is_taken_back(reference)))
     }
 
     pub(super) fn has_generated_id(self) -> bool {

@@ -8,9 +8,9 @@ use value::{Map, Urn};
 
 use super::original::{self, Candidate};
 use super::tables::{self, Obstacle, Revert};
-use super::{Entry, Stack, refused};
+use super::{Entry, Stack, location, refused};
 use crate::aws::cloud_control::CloudControl as _;
-use crate::aws::journal::claims::{Claim, Key};
+use crate::aws::journal::claims::{Claim, Fact, Key};
 use crate::change::plan::replacement::deletes_first;
 use crate::config::region::is_same;
 use crate::diagnostics::commands::Pulumi;
@@ -89,7 +89,7 @@ impl Stack<'_> {
         let Kind::Standard(resource_type) = entry.kind else { return self.step(&entry.urn, |step| step.planned(plan)) };
         let resource = resource_type.resource;
         let is_needed = |outputs: &&Map| {
-            existence::holds_data(resource.cfn_type(), outputs)
+            existence::holds_data(resource.cfn_type(), checkpoint::inputs_or_all(outputs))
                 || checkpoint::inputs(outputs).is_some_and(|inputs| deletes_first(resource, &entry.urn, inputs, inputs))
         };
         plan.current = outputs.filter(is_needed).map(|outputs| Predecessor {
@@ -128,6 +128,8 @@ impl Stack<'_> {
         let take_back = plan.take_back.clone();
         self.step(urn, |step| step.planned(plan));
         let Some(old) = take_back else { return Ok(None) };
+        let arn = location::own_arn(resource_type.cfn_type(), &old.id, &old.state);
+        self.journal.steps.add_taken_back(arn.into_iter().chain([old.id.as_str()]));
         // The engine replaces a `deletedWith` dependent without a Diff and skips its Delete, so the provider never sees it.
         let warning = format!(
             "{} is taken back with its data: the stack uses it again instead of creating a new resource.\n  \
@@ -219,40 +221,52 @@ impl Stack<'_> {
     async fn find_original(self, fitting: &[Candidate<'_>], current: &str) -> Result<Option<Predecessor>, Failure> {
         for candidate in fitting.iter().filter(|it| self.is_here(it.resource_type, it.old)) {
             let Candidate { resource_type, urn, old, .. } = *candidate;
-            let can_claim = self.journal.claims.can_publish();
-            let facts = original::facts(*candidate, &(self.clients)(self.region), can_claim).await;
+            let facts = original::facts(*candidate, self).await;
             let obstacle = match tables::revert(facts) {
                 Revert::Create => continue,
                 Revert::TakeBack => return Ok(Some(old.clone())),
                 Revert::Refuse(obstacle) => obstacle,
             };
+            let import = collision::import(Some(resource_type.resource), &old.id, current);
+            let step = if matches!(obstacle, Obstacle::Unproven | Obstacle::Changed) {
+                format!(
+                    "run:\n    {}\n  If that fails too and it is yours, {import}",
+                    Pulumi::for_step(urn).plain("up --refresh")
+                )
+            } else {
+                format!("if it is yours, {import}")
+            };
             let alternative = if candidate.omits_name || candidate.has_generated_id() {
                 match Pulumi::for_step(urn).replace(urn) {
-                    Ok(command) => format!(
-                        "Or create a new resource, which deletes the old one with its data if the state still lists \
-                         it:\n    {command}"
-                    ),
+                    Ok(command) => format!("Or create a new resource, which gives up the old one:\n    {command}"),
                     Err(wildcard) => format!("{wildcard} To create a new resource, first rename it with `aliases`."),
                 }
             } else {
-                "Otherwise choose another name.\n  \
-                 caution: that deletes the old resource with its data if `pulumi stack export` still lists it."
-                    .to_owned()
+                "Otherwise choose another name, which gives up the old resource.".to_owned()
             };
             let message = format!(
                 "{} already exists, but cannot be taken back into the stack, because {}.\n  \
                  An earlier run replaced a resource with this id, and the program now asks for that old resource \
                  again.\n  \
-                 next step: if it is yours, {}, which keeps it with its data. The newer resource is then deleted.\n  \
+                 next step: {step}. That keeps its data, and deletes the newer resource.\n  \
                  {alternative}{}",
                 old.id,
                 reason(obstacle),
-                collision::import(Some(resource_type.resource), &old.id, current),
                 Topic::ORIGINAL
             );
             return Err(Failure::Refused { code: Code::AlreadyExists, message });
         }
         Ok(None)
+    }
+
+    /// Records that the state has this entry, which proves that it may be taken back.
+    pub(crate) fn note_refresh(self, entry: &Entry, created_at: Option<f64>) {
+        if let Kind::Standard(resource_type) = entry.kind
+            && self.is_deployment()
+        {
+            let key = Key::new(resource_type.cfn_type(), &entry.region, &entry.id);
+            self.journal.claims.announce(Fact::refreshed(&key, self.account, created_at));
+        }
     }
 
     /// Handles an entry that a refresh drops. Its originals stay available to a Create later in this run. Returns a warning

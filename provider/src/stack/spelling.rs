@@ -9,8 +9,10 @@
 //! processes of earlier releases see these claims whichever identifier they have, and theirs count here.
 //!
 //! Only an ECS cluster or a Lambda function in an identifier has a second spelling. Without the caller's account, the
-//! resource's own ARN must supply one, so only clusters, services and functions have it then. In any other case, the
-//! Delete of an old entry deletes the resource that the new entry manages under the other spelling.
+//! resource's own ARN must supply one, so only clusters, services and functions have it then.
+//!
+//! An entry that holds data also claims its own ARN, which any spelling and even another type of the same resource share.
+//! In any other case, the Delete of an old entry deletes the resource that the new entry manages under the other spelling.
 
 use metadata::view::Resource;
 use value::Map;
@@ -33,8 +35,17 @@ enum Account<'a> {
 }
 
 impl Stack<'_> {
+    /// The keys under which another entry may have the same resource.
+    pub(super) fn other_keys(self, entry: &Entry, outputs: &Map) -> impl Iterator<Item = Key> + use<> {
+        let stateful = entry.type_name.as_deref().filter(|type_name| existence::is_stateful(type_name));
+        // In a composite identifier, the ARN may be that of a parent.
+        let arn =
+            stateful.and_then(|type_name| own_arn(type_name, &entry.id, outputs)).filter(|arn| !arn.contains('|'));
+        self.other_key(entry, outputs).into_iter().chain(arn.map(|arn| Key::new("", "", arn)))
+    }
+
     /// The key of the entry's identifier in its other spelling, if it has one.
-    pub(super) fn other_key(self, entry: &Entry, outputs: &Map) -> Option<Key> {
+    fn other_key(self, entry: &Entry, outputs: &Map) -> Option<Key> {
         let Kind::Standard(resource_type) = entry.kind else { return None };
         let type_name = resource_type.resource.cfn_type();
         let part = existence::name_or_arn_part(type_name)?;

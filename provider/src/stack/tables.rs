@@ -1,5 +1,31 @@
-//! The two decisions that can lose a resource, as pure functions. `docs/dev/engine-steps.md` prints both tables, and the
+//! The decisions that can lose a resource, as pure functions. `docs/dev/engine-steps.md` prints their tables, and the
 //! tests compare every combination of facts with that page.
+
+use crate::model::existence::Class;
+
+/// How a run would lose a resource.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Loss {
+    /// One that a Diff or a Check announces.
+    Replacement,
+    /// Any Delete in an `up`.
+    Removal,
+    Destroy,
+    /// The Delete of a resource that another stack has recorded.
+    Foreign,
+}
+
+/// `setting` is `protectData`.
+///
+/// The engine stops deleting at the first refusal, so a refused log group would keep roles and open ports in place. Most
+/// replacements of a machine only give it a new image.
+pub(super) fn needs_consent(setting: Option<bool>, class: Class, loss: Loss) -> bool {
+    setting.unwrap_or(match class {
+        Class::Store => loss != Loss::Destroy,
+        Class::Identity => matches!(loss, Loss::Replacement | Loss::Foreign),
+        Class::Machine => false,
+    })
+}
 
 /// The facts about an entry that the engine deletes. `deletion` gathers them.
 #[derive(Debug, Clone, Copy)]
@@ -7,7 +33,6 @@ pub(super) struct DeleteFacts {
     pub(super) is_claimed: bool,
     pub(super) is_failed_or_skipped: bool,
     pub(super) is_half_replaced: bool,
-    pub(super) holds_data: bool,
     pub(super) is_wanted_again: bool,
     pub(super) is_protected: bool,
 }
@@ -27,8 +52,8 @@ pub(super) fn deletion(facts: DeleteFacts) -> Deletion {
         DeleteFacts { is_claimed: true, .. } => Deletion::Spare,
         DeleteFacts { is_failed_or_skipped: true, .. } => Deletion::FailedOrSkipped,
         DeleteFacts { is_half_replaced: true, .. } => Deletion::HalfReplaced,
-        DeleteFacts { holds_data: true, is_wanted_again: true, .. } => Deletion::WantedAgain,
-        DeleteFacts { holds_data: true, is_protected: true, .. } => Deletion::Protected,
+        DeleteFacts { is_wanted_again: true, .. } => Deletion::WantedAgain,
+        DeleteFacts { is_protected: true, .. } => Deletion::Protected,
         DeleteFacts { .. } => Deletion::Delete,
     }
 }
@@ -47,6 +72,8 @@ pub(super) struct RevertFacts {
 pub(super) enum Original {
     Gone,
     Unreadable,
+    /// This run has refreshed the original's own record, so the state still has it.
+    Listed,
     /// The resource that has the identifier is the original.
     Proven,
     /// The type offers a proof of identity, which is missing or differs.
@@ -74,11 +101,10 @@ pub(super) fn revert(facts: RevertFacts) -> Revert {
     let obstacle = match facts.original {
         Original::Gone => return Revert::Create,
         Original::Unreadable => Obstacle::Unreadable,
-        Original::Unproven => Obstacle::Unproven,
-        Original::Unprovable if facts.holds_data => Obstacle::Unproven,
-        _ if !facts.is_unchanged => Obstacle::Changed,
+        Original::Unproven | Original::Unprovable => Obstacle::Unproven,
+        Original::Proven if !facts.is_unchanged => Obstacle::Changed,
         _ if !facts.can_claim => Obstacle::Unclaimed,
-        Original::Proven | Original::Unprovable => return Revert::TakeBack,
+        Original::Proven | Original::Listed => return Revert::TakeBack,
     };
     if facts.holds_data { Revert::Refuse(obstacle) } else { Revert::Create }
 }
@@ -107,28 +133,35 @@ mod tests {
     }
 
     #[test]
+    fn every_loss_follows_the_page() {
+        for (setting, name) in [(None, "unset"), (Some(true), "true"), (Some(false), "false")] {
+            for class in [Class::Store, Class::Identity, Class::Machine] {
+                for loss in [Loss::Replacement, Loss::Removal, Loss::Destroy, Loss::Foreign] {
+                    let cells =
+                        [name.to_owned(), format!("{class:?}"), format!("{loss:?}")].map(|it| it.to_lowercase());
+                    let expected = documented("## The consent table", &cells);
+                    assert_eq!(cell(needs_consent(setting, class, loss)), expected, "{cells:?}");
+                }
+            }
+        }
+    }
+
+    #[test]
     fn every_delete_follows_the_page_and_only_one_without_an_objection_runs() {
         for flags in combinations() {
-            let [is_claimed, is_failed_or_skipped, is_half_replaced, holds_data, wanted, protected] = flags;
-            let facts = DeleteFacts {
-                is_claimed,
-                is_failed_or_skipped,
-                is_half_replaced,
-                holds_data,
-                is_wanted_again: wanted,
-                is_protected: protected,
-            };
+            let [is_claimed, is_failed_or_skipped, is_half_replaced, is_wanted_again, is_protected] = flags;
+            let facts =
+                DeleteFacts { is_claimed, is_failed_or_skipped, is_half_replaced, is_wanted_again, is_protected };
             let verdict = deletion(facts);
             assert_eq!(format!("{verdict:?}"), documented("## The Delete table", &flags.map(cell)), "{facts:?}");
-            let has_objection = flags[..3].contains(&true) || (holds_data && (wanted || protected));
-            assert_eq!(verdict == Deletion::Delete, !has_objection, "{facts:?}");
+            assert_eq!(verdict == Deletion::Delete, !flags.contains(&true), "{facts:?}");
         }
     }
 
     #[test]
     fn every_revert_follows_the_page_and_none_abandons_data() {
-        use Original::{Gone, Proven, Unprovable, Unproven, Unreadable};
-        for original in [Gone, Unreadable, Proven, Unproven, Unprovable] {
+        use Original::{Gone, Listed, Proven, Unprovable, Unproven, Unreadable};
+        for original in [Gone, Unreadable, Listed, Proven, Unproven, Unprovable] {
             for flags in combinations() {
                 let [holds_data, is_unchanged, can_claim] = flags;
                 let facts = RevertFacts { original, holds_data, is_unchanged, can_claim };
@@ -136,7 +169,8 @@ mod tests {
                 let cells = [&[format!("{original:?}").to_lowercase()], &flags.map(cell)[..]].concat();
                 assert_eq!(format!("{verdict:?}"), documented("## The take-back table", &cells), "{facts:?}");
                 assert!(verdict != Revert::Create || original == Gone || !holds_data, "{facts:?}");
-                assert!(verdict != Revert::TakeBack || (can_claim && is_unchanged), "{facts:?}");
+                let has_proof = original == Listed || (original == Proven && is_unchanged);
+                assert_eq!(verdict == Revert::TakeBack, can_claim && has_proof, "{facts:?}");
             }
         }
     }

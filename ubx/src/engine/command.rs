@@ -124,6 +124,8 @@ impl Engine<'_> {
             .env("PULUMI_SKIP_UPDATE_CHECK", "true")
             .env("PULUMI_HIDE_NOTIFICATIONS", "true")
             .env("PULUMI_ENABLE_STREAMING_JSON_PREVIEW", "true")
+            // The provider then advises a change of the IR, instead of a command of the CLI.
+            .env("UBX_ENGINE", "true")
             // A stack that was created from another store has no settings file in this one.
             .env("PULUMI_FALLBACK_TO_STATE_SECRETS_MANAGER", "true");
         Ok(command)

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use aws_sdk_sts::config::http::HttpResponse;
+use aws_sdk_sts::config::retry::RetryConfig;
 use aws_sdk_sts::config::timeout::TimeoutConfig;
 use aws_sdk_sts::error::ProvideErrorMetadata;
 
@@ -16,6 +17,9 @@ use crate::diagnostics::hints::CHECK_NETWORK;
 
 /// The time limit for one response, which excludes fetching credentials and connecting. STS runs no resource handler.
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(20);
+
+/// The same for a lookup whose failure is harmless, as on a network without STS.
+const OPTIONAL_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// A failure to establish the AWS identity.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -47,6 +51,7 @@ pub(super) struct Caller {
 enum Purpose {
     Validation,
     Operation,
+    Optional,
 }
 
 impl Session {
@@ -62,6 +67,11 @@ impl Session {
     /// [`Self::account`] for the check in Configure, which settings can turn off.
     pub(crate) async fn validate_account(&self) -> Result<&str, IdentityError> {
         self.account_for(Purpose::Validation).await
+    }
+
+    /// [`Self::account`] with one short attempt, for a provider that skips the validation.
+    pub(crate) async fn try_account(&self) -> Option<&str> {
+        self.account_for(Purpose::Optional).await.ok()
     }
 
     async fn account_for(&self, purpose: Purpose) -> Result<&str, IdentityError> {
@@ -80,7 +90,12 @@ impl Session {
 
     async fn fetch_caller(&self, purpose: Purpose) -> Result<Caller, IdentityError> {
         let timeouts = self.sts.config().timeout_config().map(TimeoutConfig::to_builder).unwrap_or_default();
-        let config = aws_sdk_sts::Config::builder().timeout_config(timeouts.read_timeout(RESPONSE_TIMEOUT).build());
+        let mut config = aws_sdk_sts::Config::builder();
+        let mut timeout = RESPONSE_TIMEOUT;
+        if purpose == Purpose::Optional {
+            (config, timeout) = (config.retry_config(RetryConfig::disabled()), OPTIONAL_TIMEOUT);
+        }
+        let config = config.timeout_config(timeouts.read_timeout(timeout).build());
         match self.sts.get_caller_identity().customize().config_override(config).send().await {
             Ok(identity) => identity
                 .account

@@ -92,6 +92,15 @@ pub(super) fn advice(resource: Resource, urn: &Urn, error: &CloudError, facts: &
             "{ANOTHER_NAME}\n  \
              The provider found no such resource in this account and region, so the name is probably taken elsewhere."
         ),
+        (_, Some(holder), _) if holder.urn == *urn && holder.replaced_by.is_some() => format!(
+            "if an earlier run failed after replacing this resource, run:\n    {}\n  \
+             If that fails too, and \"{}\" is still the old resource of `{}`, {}.\n  \
+             Otherwise choose another name.",
+            Pulumi::for_step(urn).plain("up --refresh"),
+            holder.id,
+            urn.name(),
+            import(Some(resource), &holder.id, holder.replaced_by.as_deref().unwrap_or_default())
+        ),
         (_, Some(holder), _) => format!(
             "if \"{1}\" is still the old resource of `{0}`, {2}, which keeps it with its data.\n  \
              `{0}` had the name before it was replaced, and its old resource is deleted only when a run succeeds.",

@@ -73,7 +73,7 @@ pub(crate) fn check(request: &mut CheckRequest) -> CheckResult {
     if field(&inputs, "stackId").is_none() {
         inputs.insert("stackId".to_owned(), request.urn.stack().into());
     }
-    CheckResult { failures: Inputs::parse(&inputs).err().into_iter().collect(), inputs, warnings: Vec::new() }
+    CheckResult { failures: Inputs::parse(&inputs).err().into_iter().collect(), inputs, ..CheckResult::default() }
 }
 
 pub(crate) fn diff(request: &DiffRequest) -> Result<DiffResult, Failure> {

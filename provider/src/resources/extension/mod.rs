@@ -66,7 +66,11 @@ impl Extension {
         let mut definition = match Definition::parse(&inputs) {
             Ok(definition) if !is_incomplete => definition,
             result => {
-                return Ok(CheckResult { inputs, failures: result.err().into_iter().collect(), warnings: Vec::new() });
+                return Ok(CheckResult {
+                    inputs,
+                    failures: result.err().into_iter().collect(),
+                    ..CheckResult::default()
+                });
             }
         };
 

@@ -72,7 +72,7 @@ pub(crate) async fn check(request: &mut CheckRequest) -> Result<CheckResult, Fai
         Ok(digest) => request.news.extend(digest.map(|digest| (DIGEST.to_owned(), digest))),
         Err(failure) => failures.push(failure),
     }
-    Ok(CheckResult { inputs: std::mem::take(&mut request.news), failures, warnings })
+    Ok(CheckResult { inputs: std::mem::take(&mut request.news), failures, warnings, findings: Vec::new() })
 }
 
 async fn digest(request: &CheckRequest, warnings: &mut Vec<String>) -> Result<Option<Value>, CheckFailure> {

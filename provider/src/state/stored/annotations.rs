@@ -10,7 +10,7 @@ use super::{Earlier, StoredState, checkpoint, is_set};
 use crate::model::place::items;
 use crate::model::resource_type::ResourceType;
 use crate::state_keys::{
-    ACCOUNT, ASSUMED, CREATED, FORCE_DESTROY, MARKED, PREVIOUS, REGION, STACK, UNCLAIMED, is_envelope,
+    ACCOUNT, ASSUMED, CREATED, FORCE_DESTROY, MARKED, PREVIOUS, REGION, SPENT, STACK, UNCLAIMED, is_envelope,
 };
 
 /// How long a replaced state is kept. No call reports its deletion to the state that replaced it.
@@ -26,6 +26,8 @@ pub(crate) struct Annotations {
     pub(crate) stack: Option<String>,
     /// The latest first.
     pub(crate) previous: Vec<Predecessor>,
+    /// The digests of inputs that `allowDataLossOnce` had when the stack got this resource, so that they do not cover it.
+    pub(crate) spent: Vec<String>,
     /// Set until a program has repeated the inputs.
     pub(crate) takeover: Option<Takeover>,
     /// True, possibly as a secret.
@@ -63,12 +65,14 @@ impl Annotations {
         let is_recent = |predecessor: &Predecessor| now.saturating_sub(predecessor.replaced_at) < RETENTION;
         let mut text = |key| Some(outputs.remove(key)?.unsecret().as_str()?.to_owned());
         let [region, account, stack] = [REGION, ACCOUNT, STACK].map(&mut text);
+        let spent = outputs.remove(SPENT);
         let import = is_set(outputs.remove(MARKED)).then_some(Takeover::Import);
         Self {
             region,
             account,
             stack,
             previous: previous.iter().filter_map(Predecessor::parse).filter(is_recent).collect(),
+            spent: items(spent.as_ref()).iter().filter_map(|it| it.unsecret().as_str()).map(str::to_owned).collect(),
             takeover: outputs.remove(ASSUMED).map(|paths| Takeover::Converted(AssumedPaths::parse(&paths))).or(import),
             force_destroy: outputs.remove(FORCE_DESTROY).filter(|flag| flag.unsecret().as_bool() == Some(true)),
         }
@@ -84,6 +88,9 @@ impl Annotations {
             outputs.insert(ASSUMED.to_owned(), paths.serialize());
         }
         outputs.extend(self.force_destroy.map(|flag| (FORCE_DESTROY.to_owned(), flag)));
+        if !self.spent.is_empty() {
+            outputs.insert(SPENT.to_owned(), self.spent.into_iter().map(Value::from).collect());
+        }
         if !self.previous.is_empty() {
             let previous = self.previous.into_iter().take(MAX_PREVIOUS).map(Predecessor::serialize);
             outputs.insert(PREVIOUS.to_owned(), Value::secret(previous.collect::<Value>()));

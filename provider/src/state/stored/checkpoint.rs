@@ -18,6 +18,11 @@ pub fn inputs(state: &Map) -> Option<&Map> {
     state.get(INPUTS)?.unsecret().as_object()
 }
 
+/// Returns the checkpoint of stored outputs, or the properties themselves if they have none.
+pub(crate) fn inputs_or_all(properties: &Map) -> &Map {
+    inputs(properties).unwrap_or(properties)
+}
+
 /// Whether the state is marked as an import whose write-only values are unknown. A successful update removes the mark.
 pub fn is_imported(state: &Map) -> bool {
     state.get(IMPORTED).is_some_and(|flag| flag.unsecret().as_bool() == Some(true))

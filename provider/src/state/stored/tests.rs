@@ -220,3 +220,11 @@ fn generated_identifier_of_a_resumed_create_stays_ours_and_keeps_its_creation_ti
         assert_eq!(StoredState::parse(thing(), &stored, None).is_identifier_chosen(), is_chosen, "{creation:?}");
     }
 }
+
+#[test]
+fn checkpoint_hides_a_value_that_only_the_outputs_have() {
+    let mut stored = map("key=k");
+    assert_eq!(checkpoint::inputs_or_all(&stored), &map("key=k"));
+    checkpoint::put(&mut stored, map("size=1"));
+    assert_eq!(checkpoint::inputs_or_all(&stored), &map("size=1"));
+}

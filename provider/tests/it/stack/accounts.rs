@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use super::driver::{ACCOUNT, OTHER_ACCOUNT, Stack, bucket, function, resource, vpc};
+use super::driver::{ACCOUNT, OTHER_ACCOUNT, Stack, bucket, function, resource, role, table, vpc};
 
 const MISMATCH: &str = "belongs to account 123456789012, but the credentials are for account 210987654321";
 
@@ -57,10 +57,12 @@ fn delegated_administrator_manages_what_the_management_account_has_created() {
     let attributes = resource("sso:InstanceAccessControlAttributeConfiguration", json!({"instanceArn": instance}));
     for program in [resource("sso:Assignment", assignment), attributes] {
         let mut stack = Stack::deployed(&program);
-        // Release 1.85.1002 has recorded the account.
-        assert!(stack.current().outputs.insert("__account".to_owned(), ACCOUNT.into()).is_none());
-        stack.cloud.create_namesake(instance, OTHER_ACCOUNT);
         stack.settings.account = OTHER_ACCOUNT;
+        // An account of another organization finds nothing.
+        stack.refresh().fails_with(&[MISMATCH, "pulumi state delete"]);
+        stack.destroy().fails_with(&[MISMATCH]).writes(&[]);
+
+        stack.cloud.create_namesake(instance, OTHER_ACCOUNT);
         stack.run().refresh().register(&program).finish().changes_nothing();
         stack.destroy().succeeds().writes(&[&format!("delete {instance} in {OTHER_ACCOUNT}")]);
     }
@@ -130,10 +132,56 @@ fn resource_that_a_read_finds_is_managed_from_any_account() {
 #[test]
 fn guard_is_off_without_the_lookup_of_the_account() {
     let mut stack = Stack::deployed(&function("worker"));
-    stack.cloud.create_namesake("worker", OTHER_ACCOUNT);
     stack.settings.account = OTHER_ACCOUNT;
+    for config in [json!({"skipRequestingAccountId": true}), json!({"endpoints": {"sts": null}})] {
+        stack.settings.config = config;
+        stack.settings.config["skipCredentialsValidation"] = json!(true);
+        let lookups = stack.cloud.count("getcalleridentity");
+        stack.preview(&function("worker")).changes_nothing();
+        assert_eq!(stack.cloud.count("getcalleridentity"), lookups);
+    }
+}
+
+#[test]
+fn provider_that_skips_the_validation_still_knows_its_account() {
+    let mut stack = Stack::new();
     stack.settings.config = json!({"skipCredentialsValidation": true});
-    stack.destroy().succeeds().writes(&["delete worker in 210987654321"]);
+    stack.preview(&table("orders")).succeeds();
+    assert_eq!(stack.cloud.count("getcalleridentity"), 0);
+    stack.run().register(&table("orders")).register(&vpc().named("network")).finish().succeeds();
+    assert_eq!(stack.cloud.count("getcalleridentity"), 1);
+
+    stack.settings.account = OTHER_ACCOUNT;
+    stack.refresh().fails_with(&[MISMATCH]);
+    stack.cloud.create_namesake("orders", OTHER_ACCOUNT);
+    stack.destroy().fails_with(&["orders", MISMATCH]).writes(&[]);
+    assert_eq!(stack.ids().len(), 2);
+}
+
+#[test]
+fn failed_optional_lookup_is_not_repeated_and_stops_nothing() {
+    let mut stack = Stack::new();
+    stack.settings.config = json!({"skipCredentialsValidation": true});
+    stack.cloud.make_unavailable("getcalleridentity");
+    stack.run().register(&function("worker")).register(&vpc().named("network")).finish().succeeds();
+    assert_eq!(stack.cloud.count("getcalleridentity"), 1);
+}
+
+#[test]
+fn import_with_other_credentials_spares_the_resource_only_in_its_own_account() {
+    for (account, writes) in [(ACCOUNT, &[][..]), (OTHER_ACCOUNT, &["delete deploy"])] {
+        let mut stack = Stack::deployed(&role("deploy"));
+        stack.cloud.create_namesake("deploy", OTHER_ACCOUNT);
+        stack.upgrade_sdk();
+        stack.settings.account = account;
+        stack.settings.config = json!({"skipCredentialsValidation": true, "sharedCredentialsFile": "other"});
+        let run = stack.run().register(&role("deploy").named("moved").importing("deploy"));
+        let run = run.with_settings(|settings| {
+            settings.account = ACCOUNT;
+            settings.config = json!({"skipCredentialsValidation": true});
+        });
+        run.finish().succeeds().writes(writes);
+    }
 }
 
 #[test]

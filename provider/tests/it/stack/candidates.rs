@@ -25,7 +25,7 @@ fn revert_of_a_failed_revert_takes_the_replacement_back() {
 
 #[test]
 fn entry_keeps_its_last_three_originals() {
-    let mut stack = Stack::deployed(&table("table1"));
+    let mut stack = Stack::disposable(&table("table1"));
     for name in ["table2", "table3", "table4", "table5"] {
         stack.up_until_deletions(&table(name)).succeeds();
     }
@@ -78,7 +78,7 @@ fn rollback_of_a_task_definition_creates_a_new_one() {
 
 #[test]
 fn name_that_is_omitted_after_a_finished_replacement_replaces_nothing() {
-    let mut stack = Stack::deployed(&bucket(None));
+    let mut stack = Stack::disposable(&bucket(None));
     stack.up(&bucket("files")).succeeds();
     stack.up(&bucket(None)).changes_nothing();
 }
@@ -95,7 +95,7 @@ fn revert_to_a_value_that_the_replacement_has_by_default_takes_the_original_back
 #[test]
 fn original_that_fitted_the_inputs_of_its_replacement_is_no_sign_of_a_revert() {
     let group = log_group(None).retained();
-    let mut stack = Stack::deployed(&group);
+    let mut stack = Stack::disposable(&group);
     stack.run().probe(&group, "logGroupName").register(&group).finish().succeeds();
     assert_eq!(stack.cloud.resources().len(), 2);
     stack.up(&group).changes_nothing();

@@ -104,7 +104,7 @@ fn claim_reaches_the_process_of_an_older_provider() {
     for (journal, is_temporary_folder_writable) in
         [(Journal::On, false), (Journal::Off, true), (Journal::Unwritable, true)]
     {
-        let mut stack = Stack::new();
+        let mut stack = Stack::unguarded();
         stack.settings.journal = journal;
         stack.settings.is_temporary_folder_writable = is_temporary_folder_writable;
         stack.up(&table("orders")).succeeds();

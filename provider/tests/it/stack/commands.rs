@@ -29,7 +29,7 @@ fn command_of_the_programs_step_names_its_stack() {
     let named = format!("'{}' --stack dev\n", table("orders").urn());
 
     stack.settings.config = json!({"protectData": true});
-    stack.preview(&table("orders-v2")).fails_with(&["pulumi config set --path ", &named]);
+    stack.preview(&table("orders-v2")).fails_with(&["pulumi config set --path ", "' --stack dev\n"]);
 
     stack.settings.region = OTHER_REGION;
     stack.preview(&table("orders-v2")).fails_with(&["pulumi up --replace ", &named]);
@@ -41,7 +41,7 @@ fn command_of_the_programs_step_names_its_stack() {
 /// After `pulumi stack import --force`, the URNs in the state name the source of the copy.
 #[test]
 fn command_takes_no_stack_from_the_state() {
-    let mut stack = Stack::deployed(&table("orders"));
+    let mut stack = Stack::disposable(&table("orders"));
     stack.state[0].urn = table("orders").urn().replace(":dev::", ":prod::");
     let unnamed = format!("'{}' --stack <STACK>\n", stack.state[0].urn);
 
@@ -50,7 +50,7 @@ fn command_takes_no_stack_from_the_state() {
     stack.destroy().fails_with(&[refresh, "pulumi state delete ", &unnamed]).never_mentions("--stack prod");
 
     stack.settings.config = json!({"protectData": true});
-    stack.destroy().fails_with(&["pulumi config set --path ", &unnamed]).never_mentions("--stack prod");
+    stack.destroy().fails_with(&["pulumi config set --path ", "' --stack <STACK>\n"]).never_mentions("--stack prod");
 
     stack.settings.account = OTHER_ACCOUNT;
     for outcome in [stack.refresh(), stack.destroy()] {
@@ -73,21 +73,22 @@ fn protected_data_has_the_step_that_keeps_it_first() {
     let mut stack = Stack::deployed(&table("orders"));
     stack.settings.config = json!({"protectData": true});
     for (outcome, step) in [
-        (stack.preview(&table("orders-v2")), "undo the change"),
-        (stack.destroy(), "keep the resource in the program, and import it again if it has been replaced"),
+        (
+            stack.preview(&table("orders-v2")),
+            "undo the change. If AWS already has the new value, deploy with `--refresh`",
+        ),
+        (stack.destroy(), "deploy the resource option `retainOnDelete` first"),
     ] {
-        outcome.fails_with(&[&format!("next step: to keep the data, {step}.\n  If you accept the loss, run:\n")]);
-        outcome.fails_with(&["\n  Afterward, remove that exemption and deploy"]).never_mentions("config rm");
+        outcome.fails_with(&[&format!("next step: to keep it, {step}.\n  If you accept the loss")]);
+        outcome.never_mentions("disposable").never_mentions("urn:pulumi");
     }
 }
 
 #[test]
 fn urn_with_a_wildcard_gets_no_command() {
     const WILDCARD: &str = "Avoid `--replace`: this URN's `*` would also match other names.";
-    let logs = log_group(None).named("*.example.com");
-    let edited = logs.clone().with("retentionInDays", json!(7));
     for outcome in [
-        rejected(&logs, &edited, "RetentionInDays cannot be changed"),
+        rejected_timeout(&unnamed_function().named("*.example.com")),
         rejected_timeout(&function("worker").named("GET /*")),
     ] {
         outcome.fails_with(&["set `replaceOnChanges`", WILDCARD]).never_mentions("pulumi up --replace");
@@ -142,7 +143,7 @@ fn named_resource_with_data_is_copied_instead_of_deleted_first() {
         (changed(database("orders"), "engine", json!("mysql")), "The engine cannot be changed"),
     ] {
         let outcome = rejected(&old, &new, message);
-        outcome.fails_with(&["revert the change, declare a second resource with another name, and copy the data"]);
+        outcome.fails_with(&["revert the change, declare a second resource with another name, and "]);
         outcome.never_mentions("deleteBeforeReplace").never_mentions("pulumi up --replace");
     }
 }
@@ -152,7 +153,7 @@ fn import_option_is_quoted_and_for_one_stack() {
     let domain: fn(&str) -> Resource = |name| resource("apigatewayv2:DomainName", json!({"domainName": name}));
     let logs: fn(&str) -> Resource = |name| log_group(name);
     for (named, taken) in [(domain, "*.example.com"), (logs, "2024")] {
-        let mut stack = Stack::new();
+        let mut stack = Stack::unguarded();
         stack.run().register(&named(taken).named("other")).register(&named("www.example.com")).finish().succeeds();
         stack.state.remove(0);
 

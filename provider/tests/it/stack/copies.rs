@@ -1,8 +1,8 @@
-//! An entry in another region that a stack of another name has recorded, as after a copy, a rename or a `state move`.
+//! An entry that a stack of another name has recorded, as after a copy, a rename or a `state move`.
 
 use serde_json::json;
 
-use super::driver::{Fault, OTHER_REGION, Resource, Stack, log_group, role, table};
+use super::driver::{Fault, OTHER_REGION, Resource, Stack, log_group, resource, role, table, vpc};
 
 const REFUSED: &str = "was not deleted, because a stack or project of another name deployed it in eu-west-1";
 const LEFT: &str = "leaves the state but stays in eu-west-1";
@@ -63,7 +63,22 @@ fn old_entry_stays_while_its_replacement_is_unfinished() {
 #[test]
 fn move_of_an_own_resource_still_deletes_the_old_one() {
     let tagged = table("orders").with("tags", json!([{"key": "team", "value": "shop"}]));
-    let mut stack = Stack::deployed(&tagged);
+    let mut stack = Stack::disposable(&tagged);
     stack.settings.region = OTHER_REGION;
     stack.up(&tagged.forced()).succeeds().never_mentions(LEFT).writes(&["create orders in eu-west-2", "delete orders"]);
+}
+
+#[test]
+fn destroy_of_a_copy_in_the_same_region_needs_consent_for_data() {
+    let user = resource("iam:User", json!({"userName": "ann"}));
+    for (original, holds_data) in [(table("orders"), true), (log_group("app"), true), (user, true), (vpc(), false)] {
+        let mut stack = Stack::deployed(&original);
+        stack.state[0].urn = original.urn().replace(":dev::", ":copy::");
+        let outcome = stack.destroy();
+        if holds_data {
+            outcome.fails_with(&["A stack or project of another name deployed it", "state delete --all"]).writes(&[]);
+            stack.consent(&outcome);
+        }
+        stack.assert_destroys();
+    }
 }

@@ -88,7 +88,7 @@ fn claim_outranks_a_failed_replacement_and_the_protection() {
     let outcome = stack.up(&log_group("app").named("new").importing("app"));
     outcome.succeeds().warns(&["app was not deleted"]).writes(&[]);
 
-    let mut stack = Stack::deployed(&log_group("app"));
+    let mut stack = Stack::disposable(&log_group("app"));
     stack.cloud.fail_next("create", Fault::Halfway);
     let run = stack.run().continue_on_error().register(&log_group("app-v2"));
     let outcome = run.register(&log_group("app").named("new").importing("app")).finish();
@@ -116,7 +116,7 @@ fn original_of_a_replacement_that_failed_halfway_stays_until_the_next_run() {
 
 #[test]
 fn original_is_deleted_once_an_update_has_finished_its_replacement() {
-    let mut stack = Stack::deployed(&log_group("first"));
+    let mut stack = Stack::disposable(&log_group("first"));
     stack.cloud.fail_next("create", Fault::Halfway);
     let second = log_group("second");
     stack.run().register(&second).retry(&second).finish().succeeds();
@@ -198,7 +198,7 @@ fn instance_of_a_cluster_holds_no_data() {
 
 #[test]
 fn entry_without_an_objection_is_deleted() {
-    let mut stack = Stack::deployed(&table("orders"));
+    let mut stack = Stack::disposable(&table("orders"));
     let outcome = stack.up(&table("orders-v2"));
     outcome.succeeds().warns(&["a replacement deletes the existing AWS::DynamoDB::Table with its data"]);
     outcome.writes(&["create orders-v2", "delete orders"]);

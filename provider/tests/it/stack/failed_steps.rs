@@ -62,7 +62,7 @@ fn skipped_create_keeps_an_original_whose_replacement_is_gone() {
 #[test]
 fn original_stays_until_the_repair_of_its_replacement_succeeds() {
     for (named, fault) in TYPES.into_iter().zip([Fault::Denied, Fault::Halfway]) {
-        let mut stack = Stack::deployed(&named("first"));
+        let mut stack = Stack::disposable(&named("first"));
         let second = tagged(named("second"));
         stack.cloud.fail_next("create", Fault::Halfway);
         stack.up(&second).fails_with(&["a later call is denied"]);

@@ -23,7 +23,7 @@ fn preview_announces_the_protection_that_the_state_shows() {
         (&balancer, "loadBalancerAttributes", attributes("true"), attributes("false")),
     ];
     for (named, input, on, off) in cases {
-        let mut stack = Stack::deployed(&named("first").with(input, on));
+        let mut stack = Stack::disposable(&named("first").with(input, on));
         let renamed = named("second").with(input, off.clone());
         stack.preview(&renamed).succeeds().warns(&[ANNOUNCED, &format!("deletion protection in `{input}`")]);
         stack.up(&named("first").with(input, off)).succeeds().never_mentions(ANNOUNCED);
@@ -37,7 +37,7 @@ fn preview_announces_contents_unless_the_delete_removes_them() {
     let repository = |name: &str| resource("ecr:Repository", json!({"repositoryName": name}));
     let cases: [(Named, _); 2] = [(&bucket, "forceDestroy"), (&repository, "emptyOnDelete")];
     for (named, input) in cases {
-        let mut stack = Stack::deployed(&named("first"));
+        let mut stack = Stack::disposable(&named("first"));
         let renamed = named("second").with(input, json!(true));
         stack.preview(&renamed).succeeds().warns(&["AWS will refuse to delete first unless it is empty"]);
         stack.up(&named("first").with(input, json!(true))).succeeds();
@@ -48,7 +48,7 @@ fn preview_announces_contents_unless_the_delete_removes_them() {
 #[test]
 fn replacement_that_deletes_first_moves_nothing_before_the_refusal() {
     let protected = database("first").with("deletionProtection", json!(true));
-    let mut stack = Stack::deployed(&protected);
+    let mut stack = Stack::disposable(&protected);
     stack.cloud.fail_next("delete", Fault::Rejected(PROTECTED));
     let outcome = stack.up(&protected.with("storageEncrypted", json!(true)));
     outcome.fails_with(&["turn off its deletion protection"]).writes(&["delete first"]);
@@ -68,7 +68,7 @@ fn error_of_a_replaced_entry_names_no_edit_of_that_entry() {
         (&role, "Cannot delete entity", ["delete the resource directly in AWS", "`pulumi refresh --stack <STACK>`"]),
     ];
     for (named, message, steps) in cases {
-        let mut stack = Stack::deployed(&named("first"));
+        let mut stack = Stack::disposable(&named("first"));
         // The first run replaces the entry, and the second finds it replaced.
         for _ in 0..2 {
             stack.cloud.fail_next("delete", Fault::Rejected(message));
@@ -80,7 +80,7 @@ fn error_of_a_replaced_entry_names_no_edit_of_that_entry() {
 #[test]
 fn protection_is_not_retried_like_a_dependent_that_has_just_moved() {
     let user = |id: &str| role("user").named("user").with("description", json!(id));
-    let mut stack = Stack::new();
+    let mut stack = Stack::unguarded();
     stack.run().register(&table("first")).register(&user("first")).finish().succeeds();
     stack.cloud.fail_next("delete", Fault::Rejected("first cannot be deleted while DeletionProtection is true"));
     let outcome = stack.run().register(&table("second")).register(&user("second")).finish();

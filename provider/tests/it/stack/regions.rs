@@ -77,10 +77,25 @@ fn caller_other_than_the_engine_gets_no_location_and_no_originals() {
         stack.up_until_deletions(&table("orders-v2")).succeeds();
         ["__region", "__account", "__previous"].map(|key| stack.current().outputs.contains_key(key))
     };
-    assert_eq!(stored_keys(&mut Stack::new()), [true; 3]);
+    assert_eq!(stored_keys(&mut Stack::unguarded()), [true; 3]);
 
-    let mut stack = Stack::new();
+    let mut stack = Stack::unguarded();
     stack.settings.provider = "not-a-uuid".to_owned();
     assert_eq!(stored_keys(&mut stack), [false; 3]);
     stack.up(&table("orders")).fails_with(&["already exists"]).writes(&["create orders"]);
+}
+
+#[test]
+fn bucket_without_a_recorded_region_has_that_of_its_domain_name() {
+    let mut stack = Stack::deployed(&bucket("a.s3.us-east-2.b"));
+    stack.forget_locations();
+    stack.settings.region = OTHER_REGION;
+    stack.refresh().succeeds();
+    assert_eq!(stack.ids().len(), 1);
+
+    // A label that is no region would end up in a host name.
+    stack.forget_locations();
+    stack.settings.region = REGION;
+    stack.current().outputs.insert("regionalDomainName".to_owned(), "files.s3.amazonaws.com".into());
+    stack.assert_destroys();
 }

@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use super::driver::{ACCOUNT, OTHER_ACCOUNT, REGION, Resource, Stack, function, resource, role, vpc};
+use super::driver::{ACCOUNT, OTHER_ACCOUNT, REGION, Resource, Stack, function, resource, role, table, vpc};
 
 const SPARED: &str = "was not deleted: its replacement in the state has the same identifier";
 
@@ -19,10 +19,11 @@ fn service_id(name: &str, cluster: &str) -> String {
     format!("arn:aws:ecs:{REGION}:{ACCOUNT}:service/{name}|{cluster}")
 }
 
-/// A stack whose provider looks up its account or, like an explicit one, does not.
+/// A stack whose provider looks up its account or not.
 fn new_stack(knows_account: bool) -> Stack {
     let mut stack = Stack::new();
-    stack.settings.config = json!({"skipCredentialsValidation": !knows_account});
+    stack.settings.config =
+        json!({"skipCredentialsValidation": !knows_account, "skipRequestingAccountId": !knows_account});
     stack.cloud.repeat_identifiers();
     stack
 }
@@ -89,4 +90,14 @@ fn import_by_a_json_id_keeps_the_resource_whichever_identifier_aws_returns() {
             assert_eq!(stack.ids(), [id.as_str()]);
         }
     }
+}
+
+#[test]
+fn import_of_a_store_by_its_arn_keeps_it_and_spares_no_other() {
+    let mut stack = new_stack(true);
+    stack.run().register(&table("orders")).register(&table("carts").named("carts")).finish().succeeds();
+    let arn = format!("arn:aws:dynamodb:{REGION}:{ACCOUNT}:table/orders");
+    let outcome = stack.up(&table("orders").importing(&arn));
+    outcome.warns(&["orders", SPARED]).fails_with(&["would delete AWS::DynamoDB::Table carts"]).writes(&[]);
+    assert_eq!(stack.ids(), ["carts", &arn]);
 }

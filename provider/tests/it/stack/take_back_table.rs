@@ -63,7 +63,7 @@ fn original_with_the_same_unique_id_or_creation_time_is_taken_back() {
 
 #[test]
 fn full_bucket_with_a_generated_name_is_taken_back() {
-    let mut stack = Stack::deployed(&bucket(None));
+    let mut stack = Stack::disposable(&bucket(None));
     let name = stack.first_id();
     stack.cloud.fail_next("delete", Fault::Denied);
     stack.up(&bucket("files")).fails_with(&["the request is denied"]);
@@ -106,7 +106,7 @@ fn original_whose_update_fails_still_becomes_the_current_entry() {
 }
 
 #[test]
-fn unprovable_original_without_data_is_taken_back() {
+fn function_is_taken_back_by_the_time_of_its_last_change() {
     let mut stack = failed_rename(function);
     assert_taken_back(&mut stack, &function("first"));
     stack.assert_destroys();
@@ -171,7 +171,7 @@ fn original_with_an_added_changed_or_removed_property_is_refused() {
 
 #[test]
 fn retained_table_that_another_stack_has_changed_is_refused() {
-    let mut stack = Stack::deployed(&table("first").retained());
+    let mut stack = Stack::disposable(&table("first").retained());
     stack.up(&table("second").retained()).succeeds();
     stack.cloud.change("first", json!({"DeletionProtectionEnabled": true}));
     assert_refused(&mut stack, &table("first").retained().with("deletionProtectionEnabled", json!(false)), CHANGED);
@@ -196,7 +196,7 @@ fn tags_shared_lists_ignored_inputs_and_outputs_are_no_change() {
 #[test]
 fn original_is_refused_if_no_folder_can_hold_the_claim() {
     for journal in [Journal::Off, Journal::Unwritable] {
-        let mut stack = Stack::deployed(&table("first"));
+        let mut stack = Stack::disposable(&table("first"));
         stack.upgrade_sdk();
         stack.up_until_deletions(&table("second")).succeeds();
         stack.settings.journal = journal;
@@ -223,7 +223,7 @@ fn generated_name_does_not_outweigh_another_creation_time() {
 
 #[test]
 fn original_whose_unique_id_was_not_recorded_or_cannot_be_read_is_refused() {
-    let mut stack = Stack::deployed(&table("first"));
+    let mut stack = Stack::disposable(&table("first"));
     stack.cloud.deny("describetable");
     stack.up_until_deletions(&table("second")).succeeds();
     stack.cloud.allow("describetable");

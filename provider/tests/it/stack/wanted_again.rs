@@ -2,14 +2,14 @@
 
 use serde_json::json;
 
-use super::driver::{OTHER_REGION, REGION, Resource, Stack, function, log_group, table};
+use super::driver::{OTHER_REGION, REGION, Resource, Stack, function, log_group, table, vpc};
 
 const NOT_DELETED: &str = "was not deleted";
 const GIVE_UP: &str = "deploy once with the inputs of its replacement";
 
 #[test]
 fn program_that_had_dropped_the_name_keeps_the_original_with_the_advised_import() {
-    let mut stack = Stack::deployed(&log_group("app"));
+    let mut stack = Stack::disposable(&log_group("app"));
     stack.up(&log_group(None)).changes_nothing();
     stack.up_until_deletions(&log_group("app-v2")).succeeds();
     stack
@@ -34,7 +34,7 @@ fn omitted_name_returns_to_no_explicit_one_and_the_advised_run_gives_it_up() {
 
 #[test]
 fn process_of_an_older_provider_learns_that_the_original_is_wanted() {
-    let mut stack = Stack::deployed(&log_group("app"));
+    let mut stack = Stack::disposable(&log_group("app"));
     stack.upgrade_sdk();
     stack.up_until_deletions(&log_group("app-v2")).succeeds();
     stack.up(&log_group(None)).fails_with(&["app was not deleted", GIVE_UP]).writes(&[]);
@@ -45,9 +45,35 @@ fn process_of_an_older_provider_learns_that_the_original_is_wanted() {
 fn original_without_data_is_deleted_although_it_is_wanted() {
     let mut stack = Stack::after_failed_replacement(&function("worker"), &function("worker-v2"));
     stack.up(&function("worker").with("functionName", json!(null))).succeeds().writes(&["delete worker"]);
+}
+
+#[test]
+fn revert_of_a_failed_move_keeps_an_original_without_data_until_either_step() {
+    let mut stack = half_a_move(&vpc());
+    let original = stack.first_id();
+    let import = format!("`import: {original}`");
+    stack.up(&vpc()).fails_with(&[NOT_DELETED, &import, "deploy once with the region of its replacement"]).writes(&[]);
+    stack.up(&vpc().importing(&original)).succeeds();
+    assert_eq!(stack.cloud.resources(), [original]);
 
     let mut stack = half_a_move(&function("worker"));
+    stack.up(&function("worker")).fails_with(&[NOT_DELETED]).writes(&[]);
+    stack.settings.region = OTHER_REGION;
     stack.up(&function("worker")).succeeds().writes(&["delete worker"]);
+
+    let mut stack = half_a_move(&function("worker"));
+    stack.cloud.deny("worker");
+    stack.up(&function("worker")).fails_with(&[NOT_DELETED]).writes(&[]);
+}
+
+#[test]
+fn refused_delete_of_a_moved_store_names_its_region() {
+    let mut stack = half_a_move(&table("orders"));
+    stack.settings.region = OTHER_REGION;
+    stack.settings.config = json!({});
+    stack
+        .up(&table("orders"))
+        .fails_with(&["orders in eu-west-1 and lose", "set the provider's region to eu-west-1, and"]);
 }
 
 #[test]
@@ -113,7 +139,7 @@ fn original_outside_the_providers_region_is_not_wanted_for_its_region() {
 
 /// Moves a resource to the other region in a run that fails before it deletes the original, and restores the region.
 fn half_a_move(resource: &Resource) -> Stack {
-    let mut stack = Stack::deployed(resource);
+    let mut stack = Stack::disposable(resource);
     stack.settings.region = OTHER_REGION;
     stack.up_until_deletions(&resource.clone().forced()).succeeds();
     stack.settings.region = REGION;

@@ -15,6 +15,7 @@
 //! A deployment never means to delete what it has just created. Other callers may, so for them a Diff must have carried the
 //! identifier before the create, and the claim holds for one Delete.
 
+mod facts;
 mod shared;
 
 use std::collections::{HashMap, HashSet};
@@ -25,6 +26,8 @@ use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
 
 use crate::model::existence;
+pub(crate) use facts::Fact;
+use facts::Facts;
 pub(crate) use shared::Caller;
 use shared::Shared;
 
@@ -46,7 +49,7 @@ pub(crate) enum Claim {
     Created,
     Current(Instance),
     Listed(f64),
-    /// Earlier releases skip this line.
+    /// A process that does not know a kind of claim skips its line.
     Wanted,
 }
 
@@ -70,6 +73,8 @@ pub(crate) struct Claims {
 #[derive(Debug, Default)]
 struct Register {
     is_deployment: bool,
+    is_engine: bool,
+    facts: Facts,
     holders: HashMap<Key, Holders>,
     /// Outside a deployment, URN and identifier of the resources that a Diff carried.
     compared: HashSet<(String, String)>,
@@ -108,7 +113,7 @@ impl Holders {
 
 impl Register {
     fn receive(&mut self) {
-        for (key, claim) in self.shared.iter_mut().flat_map(Shared::receive) {
+        for (key, claim) in self.shared.iter_mut().flat_map(Shared::receive::<(Key, Claim)>) {
             self.holders.entry(key).or_default().add(claim);
         }
     }
@@ -120,26 +125,64 @@ impl Claims {
     }
 
     /// Starts a run. A deployment is recognized by the UUID that the engine assigns to the provider resource, and its
-    /// processes by the engine's address.
+    /// processes by the engine's address. The id is empty in the preview of a new provider resource.
     pub(crate) fn begin_run(&self, provider_id: Option<&str>, engine: Option<&str>, caller: Caller) {
         let is_deployment = provider_id.is_some_and(|id| uuid::Uuid::parse_str(id).is_ok());
-        let shared = engine.filter(|_| is_deployment).map(|engine| Shared::new(self.folder.clone(), engine, caller));
-        *self.run() = Register { is_deployment, shared, ..Register::default() };
+        let is_engine = is_deployment || provider_id == Some("");
+        let share = |caller| Some(Shared::new(self.folder.clone(), engine.filter(|_| is_deployment)?, caller));
+        let mut run = Register { is_deployment, is_engine, shared: share(caller), ..Register::default() };
+        run.facts.shared = share(Caller::any());
+        *self.run() = run;
     }
 
-    /// Removes this process's file.
+    /// Records the account that a lookup after Configure has found.
+    pub(crate) fn set_account(&self, account: &str) {
+        self.run().shared.iter_mut().for_each(|shared| shared.set_account(account));
+    }
+
+    /// Removes this process's files.
     pub(super) fn end_run(&self) {
-        self.run().shared = None;
+        let mut run = self.run();
+        run.shared = None;
+        run.facts.shared = None;
     }
 
     pub(crate) fn is_deployment(&self) -> bool {
         self.run().is_deployment
     }
 
+    /// Like [`Self::is_deployment`], but also true in the preview of a new provider resource.
+    pub(crate) fn is_engine(&self) -> bool {
+        self.run().is_engine
+    }
+
+    /// Passes a fact to the run's processes, and returns whether it is new to this one.
+    pub(crate) fn announce(&self, fact: Fact) -> bool {
+        self.run().facts.announce(fact)
+    }
+
+    pub(crate) fn holds(&self, fact: &Fact) -> bool {
+        self.run().facts.holds(fact)
+    }
+
+    /// The stack of [`Fact::Deploys`]. It is `None` in a destroy.
+    pub(crate) fn deployed_stack(&self) -> Option<String> {
+        self.run().facts.deployed_stack()
+    }
+
+    /// The [`Fact::Refreshed`] of the run's processes, for one that is not configured yet.
+    ///
+    /// If a provider's settings change, the engine ends the process that did the refresh while it configures the new one.
+    pub(crate) fn refreshed_so_far(journal: Option<&std::path::Path>, engine: &str) -> Vec<Fact> {
+        let mut facts = Shared::new(Self::new(journal).folder, engine, Caller::any()).receive();
+        facts.retain(|fact| matches!(fact, Fact::Refreshed(_)));
+        facts
+    }
+
     /// Returns whether the other processes of the run can see the claim.
     pub(crate) fn add(&self, key: Key, claim: Claim) -> bool {
         let mut run = self.run();
-        let is_published = run.shared.as_mut().is_none_or(|shared| shared.publish(&key, &claim));
+        let is_published = run.shared.as_mut().is_none_or(|shared| shared.publish(&(&key, &claim)));
         run.holders.entry(key).or_default().add(claim);
         is_published
     }
@@ -183,7 +226,7 @@ impl Claims {
     /// Tells the other processes that the program may ask for this original again. This process has the plan for that.
     pub(crate) fn publish_wanted(&self, urn: &str, identifier: &str) {
         if let Some(shared) = &mut self.run().shared {
-            shared.publish(&Key(digest(&[urn, identifier])), &Claim::Wanted);
+            shared.publish(&(Key(digest(&[urn, identifier])), Claim::Wanted));
         }
     }
 

@@ -9,11 +9,12 @@ use std::fs::{self, File};
 use std::io::{self, Read as _, Seek as _, SeekFrom, Write as _};
 use std::path::{Path, PathBuf};
 
+use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 use super::super::files;
 use super::super::lock::{Locked, Target};
-use super::{Claim, Key, digest};
+use super::digest;
 
 const EXTENSION: &str = "claims";
 
@@ -30,6 +31,11 @@ impl Caller {
     pub(crate) fn new(endpoint: &str, account: Option<&str>, credentials: &str) -> Self {
         let hash = |text: &str| digest(&[text]);
         Self { endpoint: hash(endpoint), account: account.map(hash), credentials: Some(hash(credentials)) }
+    }
+
+    /// The caller of the lines that are meant for every process. No provider has it.
+    pub(super) fn any() -> Self {
+        Self { endpoint: String::new(), account: Some(String::new()), credentials: None }
     }
 
     fn is_same(&self, other: &Self) -> bool {
@@ -61,9 +67,14 @@ impl Shared {
         Self { journal, temporary, run, caller, own: None, offsets: HashMap::new() }
     }
 
+    /// Records the result of a late lookup, which must precede the first claim.
+    pub(super) fn set_account(&mut self, account: &str) {
+        self.caller.account = Some(digest(&[account]));
+    }
+
     /// Appends a line, and returns whether that succeeded.
-    pub(super) fn publish(&mut self, key: &Key, claim: &Claim) -> bool {
-        let line = serde_json::to_string(&(key, claim)).ok();
+    pub(super) fn publish(&mut self, line: &impl Serialize) -> bool {
+        let line = serde_json::to_string(line).ok();
         self.file().zip(line).is_some_and(|(file, line)| file.write_all((line + "\n").as_bytes()).is_ok())
     }
 
@@ -78,15 +89,15 @@ impl Shared {
         self.own.iter_mut().flatten().next().map(|(file, _)| file)
     }
 
-    /// Returns the claims that other processes have published since the last call.
-    pub(super) fn receive(&mut self) -> Vec<(Key, Claim)> {
+    /// Returns the lines that other processes have published since the last call.
+    pub(super) fn receive<T: DeserializeOwned>(&mut self) -> Vec<T> {
         let of_run =
             |path: &PathBuf| path.file_name().is_some_and(|name| name.to_string_lossy().starts_with(&self.run));
         let paths: Vec<_> = self.running().into_iter().filter(of_run).collect();
         paths.into_iter().filter_map(|path| self.read(path)).flatten().collect()
     }
 
-    fn read(&mut self, path: PathBuf) -> Option<Vec<(Key, Claim)>> {
+    fn read<T: DeserializeOwned>(&mut self, path: PathBuf) -> Option<Vec<T>> {
         let (mut file, mut text) = (File::open(&path).ok()?, String::new());
         let offset = self.offsets.get(&path).copied().unwrap_or_default();
         file.seek(SeekFrom::Start(offset)).ok()?;

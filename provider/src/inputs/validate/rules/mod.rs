@@ -123,10 +123,10 @@ impl RuleSet {
             let mut is_new = which_are_new(&rules, subject, &checked.inputs).into_iter();
             found.retain(|finding| is_new.next() != Some(false) || finding.is_dated);
         }
-        let (failures, warnings): (Vec<_>, Vec<_>) =
-            found.into_iter().partition(|finding| subject.strict && !finding.is_dated);
-        checked.warnings.extend(reported(&warnings).into_iter().map(|warning| warning.reason));
-        checked.failures.extend(reported(&failures));
+        let warnings = reported(found.iter().filter(|finding| !subject.strict || finding.is_dated));
+        checked.warnings.extend(warnings.into_iter().map(|warning| warning.reason));
+        let undated = reported(found.iter().filter(|finding| !finding.is_dated));
+        if subject.strict { &mut checked.failures } else { &mut checked.findings }.extend(undated);
     }
 
     fn of_type(&self, cfn_type: &str) -> Arc<[Rule]> {
@@ -236,7 +236,7 @@ fn apply(context: &Context<'_>, instance: &Instance<'_>, root: Node<'_>, positio
 }
 
 /// Returns the first distinct messages. The last one counts the rest.
-fn reported(findings: &[Finding]) -> Vec<CheckFailure> {
+fn reported<'a>(findings: impl Iterator<Item = &'a Finding>) -> Vec<CheckFailure> {
     let mut shown: Vec<CheckFailure> = Vec::new();
     let mut omitted = 0;
     for Finding { message, .. } in findings {

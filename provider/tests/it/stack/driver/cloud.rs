@@ -52,6 +52,11 @@ impl Cloud {
         self.world().denied.insert(name.to_owned());
     }
 
+    /// Lets an operation fail with an error that clients retry.
+    pub fn make_unavailable(&self, operation: &'static str) {
+        self.world().unavailable = Some(operation);
+    }
+
     pub fn allow(&self, name: &str) {
         assert!(self.world().denied.remove(name));
     }
@@ -91,6 +96,11 @@ impl Cloud {
         let mut world = self.world();
         let key = Key { account: account.to_owned(), ..world.key(id) };
         world.insert(key, model);
+    }
+
+    /// The number of requests for an operation such as `getcalleridentity`.
+    pub fn count(&self, operation: &str) -> usize {
+        self.server.count(operation)
     }
 
     pub(super) fn url(&self) -> &str {

@@ -19,6 +19,7 @@ mod program;
 mod run;
 mod world;
 
+use std::collections::HashMap;
 use std::rc::Rc;
 
 use serde_json::{Value as Json, json};
@@ -28,7 +29,7 @@ use value::Map;
 use crate::support::engine::RecordingEngine;
 pub use cloud::{ACCOUNT, Cloud, Fault, OTHER_ACCOUNT, OTHER_REGION, REGION};
 pub use outcome::Outcome;
-pub use program::{Resource, bucket, database, function, log_group, resource, role, table, vpc};
+pub use program::{Resource, alarm, bucket, database, file_system, function, log_group, resource, role, table, vpc};
 pub use run::Run;
 
 /// One record in the state.
@@ -71,6 +72,7 @@ pub struct Settings {
     pub account: &'static str,
     /// Further provider settings, such as `protectData`.
     pub config: Json,
+    pub environment: HashMap<&'static str, String>,
     pub journal: Journal,
     pub is_temporary_folder_writable: bool,
     /// The id of the program's provider resource. The engine assigns a UUID.
@@ -96,6 +98,7 @@ impl Stack {
                 region: REGION,
                 account: ACCOUNT,
                 config: json!({}),
+                environment: HashMap::new(),
                 journal: Journal::On,
                 is_temporary_folder_writable: true,
                 provider: uuid::Uuid::new_v4().to_string(),
@@ -116,10 +119,37 @@ impl Stack {
         stack
     }
 
-    /// Deploys `old`, and replaces it with `new` in a run that fails, so that the entry of `old` awaits deletion.
+    /// A stack with `protectData: false`, for the rules that hold without the guard.
+    pub fn unguarded() -> Self {
+        let mut stack = Self::new();
+        stack.settings.config = json!({"protectData": false});
+        stack
+    }
+
+    /// Deploys `resource` to an unguarded stack.
+    #[track_caller]
+    pub fn disposable(resource: &Resource) -> Self {
+        let mut stack = Self::unguarded();
+        stack.up(resource).succeeds();
+        stack
+    }
+
+    /// Runs the commands that the errors of `refused` print for a consent.
+    #[track_caller]
+    pub fn consent(&mut self, refused: &Outcome) {
+        let commands = refused.errors.iter().filter_map(|error| error.split_once("'aws-native:allowDataLossOnce."));
+        let words = Vec::from_iter(commands.map(|(_, rest)| Vec::from_iter(rest.split('\''))));
+        assert!(!words.is_empty(), "expected a consent: {refused:#?}");
+        for words in words {
+            self.settings.config["allowDataLossOnce"][words[0]] = json!(words[2]);
+        }
+    }
+
+    /// In an unguarded stack, deploys `old` and replaces it with `new` in a run that fails, so that the entry of `old`
+    /// awaits deletion.
     #[track_caller]
     pub fn after_failed_replacement(old: &Resource, new: &Resource) -> Self {
-        let mut stack = Self::deployed(old);
+        let mut stack = Self::disposable(old);
         stack.up_until_deletions(new).succeeds().plans(&["replace"]);
         stack
     }
@@ -140,8 +170,12 @@ impl Stack {
     }
 
     pub fn preview(&mut self, resource: &Resource) -> Outcome {
+        self.preview_with(|run| run.register(resource))
+    }
+
+    pub fn preview_with(&mut self, steps: impl FnOnce(Run<'_>) -> Run<'_>) -> Outcome {
         let state = self.state.clone();
-        let outcome = Run::start(self, true).register(resource).stop();
+        let outcome = steps(Run::start(self, true)).stop();
         self.state = state;
         outcome
     }

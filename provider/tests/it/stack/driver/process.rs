@@ -49,11 +49,14 @@ impl Process {
                 file.join("journal")
             }
         };
-        VARIABLES.set(HashMap::from([("PULUMI_AWS_NATIVE_JOURNAL", journal.to_str().unwrap().to_owned())]));
+        let mut variables = settings.environment.clone();
+        variables.insert("PULUMI_AWS_NATIVE_JOURNAL", journal.to_str().unwrap().to_owned());
+        VARIABLES.set(variables);
         let variable = |name: &str| VARIABLES.with_borrow(|variables| variables.get(name).cloned());
         let catalog = Catalog { resource: generated::resource, package_schema: b"" };
         let provider = Provider::new(catalog, EngineClient::attached(engine), &CancellationToken::new(), variable)
             .with_knowledge(Knowledge { schema: embedded_schema, ..Knowledge::NONE })
+            .with_rules(generated::RULES)
             .with_cfn_type_index(generated::resource_by_cfn);
 
         let url = stack.cloud.url();
@@ -62,7 +65,7 @@ impl Process {
             "accessKey": format!("key{}", settings.account),
             "secretKey": "secret-of-the-test",
             "skipCredentialsValidation": false,
-            "endpoints": {"cloudcontrol": url, "sts": url, "dynamodb": url, "logs": url, "s3": url},
+            "endpoints": {"cloudcontrol": url, "sts": url, "dynamodb": url, "lambda": url, "logs": url, "s3": url},
         });
         json_patch::merge(&mut args, &settings.config);
         let request = pb::ConfigureRequest {

@@ -13,6 +13,8 @@ pub struct Resource {
     pub(super) is_retained: bool,
     pub(super) is_forced: bool,
     pub(super) replaces_on_changes: bool,
+    pub(super) is_triggered: bool,
+    pub(super) deletes_first: bool,
 }
 
 impl Resource {
@@ -65,6 +67,16 @@ impl Resource {
         Self { is_forced: true, ..self }
     }
 
+    /// The option `replaceWith`, in a run that replaces the other resource.
+    pub fn triggered(self) -> Self {
+        Self { is_triggered: true, ..self }
+    }
+
+    /// The option `deleteBeforeReplace`, for a replacement without a Diff.
+    pub fn deleted_first(self) -> Self {
+        Self { deletes_first: true, ..self }
+    }
+
     /// The option `replaceOnChanges: ["*"]`.
     pub fn replaced_on_changes(self) -> Self {
         Self { replaces_on_changes: true, ..self }
@@ -102,7 +114,17 @@ pub fn database(name: &str) -> Resource {
     resource("rds:DbInstance", inputs)
 }
 
+/// Holds data, and has a generated id.
+pub fn file_system(is_encrypted: bool) -> Resource {
+    resource("efs:FileSystem", json!({"encrypted": is_encrypted}))
+}
+
 /// Holds no data, and has neither a unique id nor a creation time.
+pub fn alarm(name: &str) -> Resource {
+    resource("cloudwatch:CompositeAlarm", json!({"alarmName": name, "alarmRule": "TRUE"}))
+}
+
+/// Holds no data. Its service reports the time of its last change.
 pub fn function(name: &str) -> Resource {
     let inputs = json!({
         "functionName": name,

@@ -12,7 +12,7 @@ use tokio_util::sync::CancellationToken;
 use value::Map;
 
 use super::process::{Process, decode};
-use super::{Entry, Outcome, Resource, Stack, Status};
+use super::{Entry, Outcome, Resource, Settings, Stack, Status};
 use crate::support::values::props;
 
 type Called<T = ()> = Result<T, tonic::Status>;
@@ -57,6 +57,12 @@ impl<'a> Run<'a> {
     /// The flag `--continue-on-error`.
     pub fn continue_on_error(self) -> Self {
         Self { continues_on_error: true, ..self }
+    }
+
+    /// Changes the settings of the processes that start later in this run.
+    pub fn with_settings(self, change: impl FnOnce(&mut Settings)) -> Self {
+        change(&mut self.stack.settings);
+        self
     }
 
     /// The flag `--refresh`.
@@ -177,9 +183,15 @@ impl<'a> Run<'a> {
             let imported = self.entry(resource, found.id, decode(&found.inputs), decode(&found.properties));
             old = Some(self.add(imported, old));
         }
-        let has_no_diff = resource.is_forced || self.probed.contains(&urn);
+        if let Some(index) = old.filter(|_| resource.is_triggered) {
+            process.check(&urn, &self.stack.state[index].inputs, &program)?;
+        }
+        let has_no_diff = resource.is_forced || resource.is_triggered || self.probed.contains(&urn);
         let (Some(index), false) = (old, has_no_diff) else {
             let inputs = process.check(&urn, &Map::new(), &program)?;
+            if let Some(index) = old.filter(|_| resource.deletes_first) {
+                self.delete_first(index)?;
+            }
             self.create(resource, old, inputs);
             return Ok(());
         };

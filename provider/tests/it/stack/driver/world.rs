@@ -39,6 +39,7 @@ pub(super) struct World {
     pub(super) faults: HashMap<&'static str, Fault>,
     /// Identifiers, and operations in lower case.
     pub(super) denied: HashSet<String>,
+    pub(super) unavailable: Option<&'static str>,
     /// Whether a read returns the identifier as it was requested, instead of the primary one.
     pub(super) repeats_identifiers: bool,
     /// The response to each client token.
@@ -70,6 +71,7 @@ impl World {
 
         match request.target.as_str() {
             operation if self.denied.contains(operation) => error("AccessDeniedException"),
+            operation if self.unavailable == Some(operation) => Reply::json(503, String::new()),
             "getcalleridentity" => Reply::json(
                 200,
                 format!(
@@ -84,6 +86,10 @@ impl World {
             "describeloggroups" => {
                 let time = serial(key("AWS::Logs::LogGroup", text("logGroupNamePrefix")));
                 ok(json!({"logGroups": [{"creationTime": time}]}))
+            }
+            "" if let Some((_, path)) = request.head.split_once("/functions/") => {
+                let time = serial(key("AWS::Lambda::Function", path.split(' ').next().unwrap()));
+                ok(json!({"Configuration": {"LastModified": time}}))
             }
             "cancelresourcerequest" | "getresourcerequeststatus" if text("RequestToken") == INTERRUPTED => {
                 ok(json!({"ProgressEvent": {"OperationStatus": "CANCEL_COMPLETE", "RequestToken": INTERRUPTED}}))
@@ -186,7 +192,7 @@ impl World {
             "AWS::Logs::LogGroup" => json!({"Arn": arn("logs", "log-group:")}),
             "AWS::RDS::DBInstance" => json!({"DbiResourceId": format!("db-{serial:026}")}),
             "AWS::S3::Bucket" => {
-                json!({"Arn": format!("arn:aws:s3:::{id}"), "DomainName": format!("{id}.s3.amazonaws.com")})
+                json!({"Arn": format!("arn:aws:s3:::{id}"), "DomainName": format!("{id}.s3.amazonaws.com"), "RegionalDomainName": format!("{id}.s3.{region}.amazonaws.com")})
             }
             _ => json!({}),
         };
@@ -205,6 +211,7 @@ impl Key {
             "AWS::ECS::Service" => {
                 format!("arn:aws:ecs:{region}:{account}:service/{}|{}", text("ServiceName")?, text("Cluster")?)
             }
+            "AWS::IAM::RolePolicy" => format!("{}|{}", text("PolicyName")?, text("RoleName")?),
             "AWS::EKS::AccessEntry" => format!("{}|{}", text("PrincipalArn")?, text("ClusterName")?),
             _ => text(self.id_property())?.to_owned(),
         })
@@ -236,10 +243,11 @@ fn identifier(spelled: &str) -> String {
     }
 }
 
-/// The ARN of a cluster or a function means the same as its name.
+/// The ARN of a cluster, a function or a table means the same as its name.
 fn with_names(id: &str, region: &str, account: &str) -> String {
     id.replace(&format!("arn:aws:ecs:{region}:{account}:cluster/"), "")
         .replace(&format!("arn:aws:lambda:{region}:{account}:function:"), "")
+        .replace(&format!("arn:aws:dynamodb:{region}:{account}:table/"), "")
 }
 
 fn ok(body: Json) -> Reply {

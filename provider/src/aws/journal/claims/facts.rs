@@ -1,0 +1,82 @@
+//! Facts about a whole run. Unlike claims, they reach each of its processes, whatever its credentials.
+
+use std::collections::HashSet;
+
+use serde::{Deserialize, Serialize};
+
+use super::shared::Shared;
+use super::{Key, digest};
+
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub(crate) enum Fact {
+    /// The run deploys the program of this stack. A destroy sends no Check, probe, Create or Update, even with `--refresh`
+    /// or `--run-program`.
+    Deploys(String),
+    /// The program declares the URN with this digest.
+    Declares(String),
+    /// A provider of the program has the consent with this digest. An old entry may be deleted by another provider.
+    Consents(String),
+    /// A refresh has read the record with this digest, so the state has it.
+    Refreshed(String),
+    /// The run is a preview in which a replacement depends on unknown values.
+    Speculates,
+}
+
+impl Fact {
+    pub(crate) fn declares(urn: &str) -> Self {
+        Self::Declares(digest(&[urn]))
+    }
+
+    /// `created_at` distinguishes the records that have had one identifier.
+    pub(crate) fn refreshed(key: &Key, account: Option<&str>, created_at: Option<f64>) -> Self {
+        Self::Refreshed(digest(&[&key.0, account.unwrap_or_default(), &created_at.unwrap_or_default().to_string()]))
+    }
+}
+
+#[derive(Debug, Default)]
+pub(super) struct Facts {
+    known: HashSet<Fact>,
+    stack: Option<String>,
+    pub(super) shared: Option<Shared>,
+}
+
+impl Facts {
+    /// Returns whether the fact is new to this process.
+    pub(super) fn announce(&mut self, fact: Fact) -> bool {
+        if self.known.contains(&fact) {
+            return false;
+        }
+        if let Some(shared) = &mut self.shared {
+            shared.publish(&fact);
+        }
+        self.add(fact);
+        true
+    }
+
+    pub(super) fn holds(&mut self, fact: &Fact) -> bool {
+        if !self.known.contains(fact) {
+            self.receive();
+        }
+        self.known.contains(fact)
+    }
+
+    pub(super) fn deployed_stack(&mut self) -> Option<String> {
+        if self.stack.is_none() {
+            self.receive();
+        }
+        self.stack.clone()
+    }
+
+    fn receive(&mut self) {
+        for fact in self.shared.as_mut().map(Shared::receive).unwrap_or_default() {
+            self.add(fact);
+        }
+    }
+
+    fn add(&mut self, fact: Fact) {
+        if let Fact::Deploys(stack) = &fact {
+            self.stack.get_or_insert_with(|| stack.clone());
+        }
+        self.known.insert(fact);
+    }
+}

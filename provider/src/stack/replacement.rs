@@ -1,0 +1,224 @@
+//! Stops a replacement that loses data without consent, or that deletes first although its create is likely to fail.
+//!
+//! The engine announces a replacement before it deletes anything, and also in a preview:
+//!
+//! | cause | last call before the replacement | the record is known by |
+//! |---|---|---|
+//! | a changed input | the program's Diff | its id |
+//! | a resource that is deleted first | a probe | its id |
+//! | `replaceOnChanges` | a second Check, after a Diff | its id |
+//! | `replaceWith`, `deletedWith`, `replacementTrigger` | a second Check, without a Diff | its old inputs |
+//!
+//! `--replace` looks like a create, so only its Delete can be refused.
+
+use std::collections::BTreeSet;
+
+use value::{Map, Urn, Value};
+
+use super::data_loss::Refusal;
+use super::tables::Loss;
+use super::{Entry, Stack, refused};
+use crate::aws::journal::claims::Fact;
+use crate::config::consent;
+use crate::diagnostics::commands::Pulumi;
+use crate::diagnostics::manual::Topic;
+use crate::inputs::autoname::origin::NameOrigin;
+use crate::lifecycle::advice::data;
+use crate::model::existence;
+use crate::model::requests::{DiffRequest, DiffResult, Failure};
+use crate::resources::Kind;
+use crate::state::checkpoint;
+use crate::step::{DiffKind, Planned, Replacement, Seen, Step};
+
+impl Stack<'_> {
+    /// Judges the replacement that a Diff with changes has planned, or records the update for a second Check.
+    pub(super) async fn judge_diff(
+        self,
+        entry: &Entry,
+        request: &DiffRequest,
+        kind: DiffKind,
+        plan: &Planned,
+        result: &mut DiffResult,
+    ) -> Result<(), Failure> {
+        let urn = &entry.urn;
+        let Some(record) = entry.record(&request.olds) else { return Ok(()) };
+        let is_unknown = |name: &String| request.news.get(name).is_some_and(Value::contains_unknown);
+        let is_program = kind == DiffKind::Program;
+        let findings = if is_program && result.delete_before_replace { self.step(urn, findings) } else { Vec::new() };
+
+        if result.replaces.is_empty() {
+            if is_program && self.journal.claims.is_engine() {
+                let names =
+                    BTreeSet::from_iter(result.detailed.keys().filter_map(|path| path.split(['.', '[']).next()));
+                let causes = Vec::from_iter(names.into_iter().map(str::to_owned));
+                // No call shows which of the changes the option lists.
+                let is_uncertain = causes.iter().any(is_unknown);
+                let update = Replacement { record, causes, is_uncertain, findings };
+                self.step(urn, |step| step.seen = Some(Seen::Update(Box::new(update))));
+            }
+            return Ok(());
+        }
+
+        let causes = result.replaces.join(", ");
+        let is_uncertain = match kind {
+            DiffKind::Program => result.replaces.iter().all(is_unknown),
+            DiffKind::Probe => self.journal.claims.holds(&Fact::Speculates),
+            DiffKind::Refresh => false,
+        };
+        let (action, keep) = match &plan.take_back {
+            Some(original) => (format!("the revert to {} would delete", original.id), "undo the change"),
+            None if is_program => (
+                format!("a change of {causes} would replace"),
+                "undo the change. If AWS already has the new value, deploy with `--refresh`",
+            ),
+            None => (
+                format!("a change of {causes} would replace"),
+                "undo the change that replaces the resource it refers to. If only unknown values cause that, deploy \
+                 with `--skip-preview`",
+            ),
+        };
+        let replacement = Replacement { record, causes: result.replaces.clone(), is_uncertain, findings };
+        if kind != DiffKind::Refresh {
+            self.judge(urn, &replacement, &action, keep).await?;
+        }
+
+        let Replacement { record, .. } = replacement;
+        if record.class.is_none() || record.is_unfinished {
+            return Ok(());
+        }
+        result.warnings.extend(entry.emptying_warning(&request.olds));
+        let is_guarded = record.class.is_some_and(|class| self.needs_consent(urn, class, Loss::Replacement));
+        if is_uncertain && is_guarded {
+            result.warnings.push(format!(
+                "this resource is replaced only if {causes} changes, which the preview cannot know.\n  \
+                 Without your consent, the deployment then stops before that replacement."
+            ));
+        } else if plan.take_back.is_some() {
+            result.warnings.push(format!(
+                "this revert deletes {} with whatever was written to it.\n  \
+                 The program returns to the old resource that it had replaced.\n  \
+                 next step: first copy any data that you still need.",
+                entry.id
+            ));
+        } else {
+            result.warnings.extend(data::cost(&record.type_name).map(|cost| format!("{action} this resource.{cost}")));
+        }
+        Ok(())
+    }
+
+    /// Judges the replacement that a resource option causes.
+    pub(super) async fn judge_second_check(self, kind: Kind, urn: &Urn, seen: Seen) -> Result<(), Failure> {
+        match seen {
+            Seen::Inputs(olds) => self.judge_without_diff(kind, urn, &olds),
+            Seen::Update(update) => {
+                let causes = update.causes.join(", ");
+                let action = format!("after a change of {causes}, the option `replaceOnChanges` would replace");
+                let keep = match update.causes.iter().any(|name| name == "tags") {
+                    true => "remove that option. If the SDK sets it, list `tags` in `ignoreChanges`",
+                    false => "remove that option. If the SDK sets it, undo the change",
+                };
+                self.judge(urn, &update, &action, keep).await
+            }
+        }
+    }
+
+    async fn judge(self, urn: &Urn, replacement: &Replacement, action: &str, keep: &str) -> Result<(), Failure> {
+        let Replacement { record, findings, .. } = replacement;
+        // The deployment has the values, and repeats this call before it deletes anything.
+        if replacement.is_uncertain {
+            self.journal.claims.announce(Fact::Speculates);
+            return Ok(());
+        }
+
+        let digest = consent::of_record(urn, &record.id, record.created_at);
+        let guarded = record
+            .class
+            .filter(|class| self.needs_consent(urn, *class, Loss::Replacement) && !self.has_consent(&digest));
+        if (guarded.is_none() && findings.is_empty()) || record.is_unfinished || self.is_gone(urn, record).await? {
+            return Ok(());
+        }
+
+        let action = format!("{action} {} {}", record.type_name, record.id);
+        let Some(class) = guarded.filter(|_| findings.is_empty()) else {
+            return Err(invalid_successor(urn, &action, findings));
+        };
+        let is_imported = self.step(urn, |step| step.is_imported);
+        Err(self.refuse_loss(&Refusal {
+            urn,
+            class,
+            is_planned: true,
+            action,
+            context: "",
+            keep: if is_imported { "import it with the values that it has in AWS" } else { keep }.to_owned(),
+            consent: (!is_imported).then(|| consent::format(&record.id, &[&digest])),
+            stack: self.journal.claims.deployed_stack(),
+        }))
+    }
+
+    fn judge_without_diff(self, kind: Kind, urn: &Urn, olds: &Map) -> Result<(), Failure> {
+        let Some(type_name) = kind.declared_type(olds) else { return Ok(()) };
+        let class = existence::class(type_name, checkpoint::inputs_or_all(olds));
+        let Some(class) = class.filter(|class| self.needs_consent(urn, *class, Loss::Replacement)) else {
+            return Ok(());
+        };
+        let digest = consent::of_inputs(urn, olds);
+        if self.has_consent(&digest) || self.journal.claims.holds(&Fact::Speculates) {
+            return Ok(());
+        }
+        Err(self.refuse_loss(&Refusal {
+            urn,
+            class,
+            is_planned: true,
+            action: format!("a resource option would replace {type_name} `{}`", urn.name()),
+            context: "\n  That is `replaceWith`, `deletedWith` or `replacementTrigger`.",
+            keep: "undo the change to which that option reacts. If only unknown values cause it, deploy with \
+                   `--skip-preview`"
+                .to_owned(),
+            consent: Some(consent::format("inputs", &[&digest])),
+            stack: self.journal.claims.deployed_stack(),
+        }))
+    }
+}
+
+/// The findings of the step's Check that also apply to a replacement, which gets a new generated name.
+fn findings(step: &mut Step) -> Vec<String> {
+    let generated = step.name.as_ref().filter(|name| name.origin != NameOrigin::Program);
+    let findings = std::mem::take(&mut step.findings).into_iter();
+    findings.filter(|it| generated.is_none_or(|name| name.property != it.property)).map(|it| it.reason).collect()
+}
+
+fn invalid_successor(urn: &Urn, action: &str, findings: &[String]) -> Failure {
+    // A forced replacement has no Diff.
+    let force = Pulumi::for_step(urn).replace(urn).map_or_else(
+        |wildcard| format!(".\n  {wildcard}"),
+        |command| format!(", or else set the resource option `deleteBeforeReplace` and run:\n    {command}"),
+    );
+    refused(format!(
+        "{action} by deleting it first, but AWS is likely to reject the new resource:\n    {}\n  \
+         next step: correct the input. If AWS does accept it, list its rule in `ignoreRules`{force}{}",
+        findings.join("\n    "),
+        Topic::INVALID_SUCCESSOR
+    ))
+}
+
+impl Entry {
+    /// Announces that AWS rejects the delete at the end of a replacement that creates first.
+    ///
+    /// This needs a replacement that a changed input causes, not `--replace` or a resource option. It relies on the
+    /// state, which has neither the resource's contents nor a protection that was turned on since the last read.
+    pub(super) fn late_rejection(&self, outputs: &Map) -> Option<String> {
+        let (condition, step) = match existence::deletion_protection(outputs) {
+            Some(name) => (format!("because of the deletion protection in `{name}`"), "turn that off directly in AWS"),
+            None if existence::must_be_empty(self.type_name.as_deref()?) && !self.is_to_be_emptied(outputs) => {
+                ("unless it is empty".to_owned(), "empty it")
+            }
+            None => return None,
+        };
+        Some(format!(
+            "AWS will refuse to delete {} {condition}.\n  \
+             This run replaces it, and would fail only after its dependents have moved to the new resource.\n  \
+             next step: if you no longer need the old resource or its data, first {step}.",
+            self.id
+        ))
+    }
+}
