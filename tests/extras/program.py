@@ -140,6 +140,12 @@ def explicit() -> None:
     extras.Bucket("uploads", ResourceOptions(parent=parent), force_destroy=True)
 
 
+def queues(suffix: str) -> None:
+    west = aws.Provider("west", region=aws.Region.US_WEST2)
+    near = aws.sqs.Queue("near", queue_name=f"near-{suffix}")
+    aws.sqs.Queue("far", queue_name=f"far-{suffix}", opts=ResourceOptions(provider=west, depends_on=[near]))
+
+
 PROGRAMS: dict[str, Callable[[], object]] = {
     "recipes": recipes,
     "switched": switched,
@@ -152,6 +158,8 @@ PROGRAMS: dict[str, Callable[[], object]] = {
     "output": lambda: pulumi.export("id", aws.s3.Bucket("named", bucket_name=extras.get_default_vpc_output().id).id),
     "explicit": explicit,
     "portable": lambda: [extras.Bucket("uploads"), table()],
+    "queues": lambda: queues("old"),
+    "renamed": lambda: queues("new"),
 }
 
 
@@ -161,6 +169,9 @@ def run(command: str, name: str) -> bool:
 
     workspace = automation.LocalWorkspaceOptions(work_dir=".")
     stack = automation.create_or_select_stack("dev", project_name="extras", program=program, opts=workspace)
+    if consent := os.environ.get("CONSENT"):
+        key, value = consent.split()
+        stack.set_config(key, automation.ConfigValue(value), path=True)
     try:
         print(f"== {name}: succeeded\n{getattr(stack, command)(target=os.environ.get('TARGETS', '').split()).stdout}")
     except automation.CommandError as error:

@@ -118,6 +118,12 @@ function explicit(): void {
     new extras.Bucket("uploads", { forceDestroy: true }, { parent: new pulumi.ComponentResource("test:index:App", "app", {}, { providers }) });
 }
 
+function queues(suffix: string): void {
+    const west = new aws.Provider("west", { region: "us-west-2" });
+    const near = new aws.sqs.Queue("near", { queueName: `near-${suffix}` });
+    new aws.sqs.Queue("far", { queueName: `far-${suffix}` }, { provider: west, dependsOn: [near] });
+}
+
 const programs: Record<string, () => Outputs | void | Promise<Outputs | void>> = {
     recipes,
     switched,
@@ -130,12 +136,18 @@ const programs: Record<string, () => Outputs | void | Promise<Outputs | void>> =
     output: () => ({ id: new aws.s3.Bucket("named", { bucketName: extras.getDefaultVpcOutput().id }).id }),
     explicit,
     portable: () => void [new extras.Bucket("uploads"), table()],
+    queues: () => queues("old"),
+    renamed: () => queues("new"),
 };
 
 async function main(command: "up" | "preview" | "destroy", names: string[]): Promise<void> {
     for (const name of names) {
         const program = async () => programs[name]();
         const stack = await LocalWorkspace.createOrSelectStack({ stackName: "dev", projectName: "extras", program }, { workDir: "." });
+        if (process.env.CONSENT) {
+            const [key, value] = process.env.CONSENT.split(" ");
+            await stack.setConfig(key, { value }, true);
+        }
         try {
             console.log(`== ${name}: succeeded\n${(await stack[command]({ target: process.env.TARGETS?.split(" ") })).stdout}`);
         } catch (error) {

@@ -191,6 +191,28 @@ class Lifecycle(unittest.TestCase):
                 self.update_log.index(f" {function} updated"), self.update_log.index(f" {code} deleting original")
             )
 
+    def test_rename_needs_the_printed_consent_and_a_destroy_needs_none(self) -> None:
+        project = Project(self.addCleanup)
+        project.install(BINARIES / PLUGIN)
+
+        def queues() -> set[str]:
+            found = json.loads(project.request("GET", "_emu/resources?type=AWS::SQS::Queue"))
+            return {each["model"]["QueueName"] for each in found}
+
+        project.run("up", "queues")
+        # The first has the default provider, and the second an explicit one.
+        for name in ["near-old", "far-old"]:
+            log = project.run("up", "renamed", status=1)
+            self.assertIn(f"/{name} and lose its data", log)
+            self.assertIn(name, queues())
+            step = re.search(r"as `setConfig` does with `path` on:\s+pulumi config set --path '(\S+)' '(\S+)'", log)
+            assert step, log
+            project.env["CONSENT"] = " ".join(step.groups())
+        project.run("up", "renamed")
+        self.assertEqual(queues(), {"near-new", "far-new"})
+        project.run("destroy", "renamed")
+        self.assertEqual(queues(), set())
+
 
 class Releases(unittest.TestCase):
     """A function below a protected component gets two releases and a rollback."""
