@@ -153,6 +153,10 @@ class App:
         with opener.open(request, timeout=TIMEOUT_SECONDS) as response:
             return json.loads(response.read() or "null")
 
+    def identifiers(self) -> str:
+        """The identifiers of all resources in the emulator."""
+        return " ".join(resource["identifier"] for resource in self.admin("resources"))
+
     def count(self, *type_names: str) -> list[int]:
         return [len(self.admin(f"resources?type={name}")) for name in type_names]
 

@@ -12,6 +12,7 @@ REFUSAL = "which `protectData` forbids"
 LOCK_ERROR = "invalid config value for 'maxRetryRateTokens'"
 
 CHAT = 'new awsnative.bedrockagentcore.Memory("Chat", { name: "chat", eventExpiryDuration: 30 });'
+NETWORK = 'new awsnative.ec2.Vpc("Network", { cidrBlock: "10.0.0.0/16" });'
 EAST = 'const east = new awsnative.Provider("East", { region: "us-east-1" });'
 AUDIT = EAST + 'new awsnative.sqs.Queue("Audit", { queueName: "audit" }, { provider: east });'
 
@@ -39,6 +40,46 @@ class Sst(unittest.TestCase):
         self.app.write(program, settings)
         return self.app.run("sst deploy")
 
+    def refused_consent(self, program: str) -> str:
+        """Returns the line for `sst.config.ts` that a refused deployment prints."""
+        self.app.write(program, SETTINGS)
+        output = self.app.run("sst deploy", status=1)
+        self.assertNotIn("pulumi config", output)
+        consents = set(re.findall(r"allowDataLossOnce: \{.*\}", output))
+        self.assertEqual(len(consents), 1, output)
+        return str(consents.pop())
+
+    def test_deploy_loses_data_only_with_the_printed_consent(self) -> None:
+        app = self.app
+        # The recipe leaves `protectData` unset in this stage.
+        app.environment["SST_STAGE"] = "dev"
+        app.run(INSTALL)
+        self.deploy(CHAT + AUDIT)
+        talk, trail = CHAT.replace('"chat"', '"talk"'), AUDIT.replace('"audit"', '"trail"')
+        # Each provider gets a rename and a removal.
+        for program, name in [(talk + AUDIT, "chat"), (talk + trail, "audit"), (trail, "talk"), (NETWORK, "trail")]:
+            consent = self.refused_consent(program)
+            self.assertIn(name, app.identifiers())
+            self.deploy(program, settings_with(consent))
+            self.assertNotIn(name, app.identifiers())
+
+        self.deploy(CHAT + AUDIT)
+        app.run("sst remove")
+        self.assertEqual(app.count(MEMORY, QUEUE), [0, 0])
+
+    def test_refused_remove_prints_the_step_that_lifts_the_protection(self) -> None:
+        app = self.app
+        app.run(INSTALL)
+        self.deploy(CHAT + AUDIT)
+        output = app.run("sst remove", status=1)
+        self.assertEqual(app.count(MEMORY, QUEUE), [1, 1])
+        step = re.search(r"set `(protectData: .*?)` for it in sst.config.ts, and run `(.*?)` first", output)
+        assert step, output
+        app.write(CHAT + AUDIT, settings_with(step[1]))
+        app.run(step[2])
+        app.run("sst remove")
+        self.assertEqual(app.count(MEMORY, QUEUE), [0, 0])
+
     def test_remove_loses_only_data_with_a_deployed_exemption(self) -> None:
         app = self.app
         app.run(INSTALL)
@@ -64,7 +105,7 @@ class Sst(unittest.TestCase):
         output = self.deploy(CHAT + AUDIT, settings_with('protectDta: "true"'))
         self.assertEqual(len(re.findall("warning: .*protectDta", output)), 1, output)
 
-        app.write(CHAT.replace('"chat"', '"talk"') + AUDIT, SETTINGS)
+        app.write(CHAT.replace('"chat"', '"talk"') + AUDIT, settings_with('protectData: "false"'))
         output = app.run("sst diff")
         self.assertEqual(output.count('warning: resource "Chat": a change of name would replace'), 1, output)
 
@@ -76,8 +117,7 @@ class Sst(unittest.TestCase):
     def test_killed_creates_are_resumed(self) -> None:
         app = self.app
         app.run(INSTALL)
-        network = 'new awsnative.ec2.Vpc("Network", { cidrBlock: "10.0.0.0/16" });'
-        app.write(network + EAST + 'new awsnative.sqs.Queue("Jobs", {}, { provider: east });', SETTINGS)
+        app.write(NETWORK + EAST + 'new awsnative.sqs.Queue("Jobs", {}, { provider: east });', SETTINGS)
         app.admin("rules", "POST", {"when": {"operation": "create", "times": 2}, "then": {"stuck": {}}})
 
         def is_creating() -> bool:
