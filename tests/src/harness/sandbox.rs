@@ -186,6 +186,11 @@ impl Sandbox {
         self.succeed(&["config", "set", marker, key, value]).map(|_| ())
     }
 
+    /// Lets the stack's runs delete data without a consent, for a test of something else.
+    pub fn allow_losses(&self) -> Result<()> {
+        self.configure("aws-native:protectData", "false", false)
+    }
+
     /// `pulumi preview`, as data.
     pub fn preview(&self) -> Result<Plan> {
         Plan::parse(&self.succeed(&["preview", "--json", "--diff"])?.out)

@@ -58,6 +58,8 @@ pub fn run(types: usize, profile: &str, seed: u64, listener: &mut dyn FnMut(Phas
     // The engine is never killed here, so one checkpoint at the end of each command is enough.
     sandbox.set_env("PULUMI_EXPERIMENTAL", "true");
     sandbox.set_env("PULUMI_SKIP_CHECKPOINTS", "true");
+    // The second version replaces resources of random types.
+    sandbox.allow_losses()?;
     let mut deployment = Deployment { cloud, sandbox, half_created: BTreeSet::new() };
     for (version, name) in ["create", "update and replace"].into_iter().enumerate() {
         deployment.sandbox.write_program(&stack::source(&stack, version)?)?;

@@ -4,6 +4,7 @@ use anyhow::{Context, Result, ensure};
 use serde_json::json;
 
 use super::{API_KEY, DB_PASSWORD, Demo, resources};
+use crate::scenarios::refusal::Refusal;
 
 /// A title and the function that runs the step.
 pub(super) type Step = (&'static str, fn(&mut Demo<'_>) -> Result<()>);
@@ -16,9 +17,10 @@ pub(super) const STEPS: [Step; 7] = [
     ("Detect and repair an out-of-band change to log retention (pulumi refresh; pulumi up)", |demo| {
         demo.drift_and_repair()
     }),
-    ("Rename a table, which forces a replacement (pulumi config set ordersTable ...; pulumi up)", |demo| {
-        demo.replacement()
-    }),
+    (
+        "Rename a table, which replaces it only with your consent (pulumi config set ordersTable ...; pulumi up)",
+        |demo| demo.replacement(),
+    ),
     ("Delete the stack (pulumi destroy)", |demo| demo.destroy()),
 ];
 
@@ -97,6 +99,7 @@ impl Demo<'_> {
 
     fn replacement(&mut self) -> Result<()> {
         self.sandbox.configure("ordersTable", "first-steps-orders-v2", false)?;
+        self.consent()?;
         let plan = self.preview("replace")?;
         let step = plan.step("replace", "orders").or_else(|| plan.step("create-replacement", "orders"));
         let step = step.context("the preview does not replace the table")?;
@@ -112,6 +115,16 @@ impl Demo<'_> {
         self.print_mutations("replace");
         self.print("   note: lists are replaced whole, and the function's code is not deployed again");
         Ok(())
+    }
+
+    /// Shows the error that keeps the table, and runs the command in it.
+    fn consent(&mut self) -> Result<()> {
+        let error = self.sandbox.run(&["preview"])?.all();
+        let refusal = Refusal::parse(&error).with_context(|| format!("the preview asks for no consent:\n{error}"))?;
+        let reason = error.lines().find_map(|line| line.find("a change of ").map(|start| &line[start..]));
+        self.print(&format!("   refused: {}", reason.context("the error names no change")?));
+        self.print("   consent: pulumi config set --path 'aws-native:allowDataLossOnce...', as the error prints it");
+        refusal.paste(&self.sandbox)
     }
 
     fn destroy(&mut self) -> Result<()> {
