@@ -61,12 +61,29 @@ fn copy_neither_updates_nor_deletes_and_gets_its_own_resources_after_the_advised
 }
 
 #[test]
+fn destroy_of_a_copy_in_the_same_region_keeps_the_data_of_the_source() {
+    let stack = Stack::deployed(&resources(7));
+    stack.copy();
+    let error = stack.run(&resources(7), &[&DESTROY[..], &["--continue-on-error"]].concat(), false);
+    assert_contains(&error, &["orders and lose its data", "and lose what it holds", "of another name deployed it"]);
+
+    let command = code_spans(&error).find(|it| it.starts_with("pulumi state ")).expect(&error);
+    let command = command.replace("<STACK>", "copy");
+    stack.sandbox.succeed(&Vec::from_iter(arguments(&command).skip(1).chain(["--yes"]))).unwrap();
+    stack.run(&resources(7), &DESTROY, true);
+    assert_eq!(stack.regions(), [["eu-west-1"]; 2]);
+}
+
+#[test]
 fn renamed_stack_updates_and_destroys_its_resources() {
     let stack = Stack::deployed(&resources(7));
     stack.rename("prod");
     stack.up(&resources(7), &["--refresh", "--expect-no-changes"]);
     stack.up(&resources(14), &[]);
     assert_eq!(stack.model(LOGS)["RetentionInDays"], 14);
+    // The table has had no update, so it may still be another stack's.
+    let error = stack.run(&resources(14), &[&DESTROY[..], &["--continue-on-error"]].concat(), false);
+    stack.consent(&error.replace("<STACK>", "prod"));
     stack.assert_destroys();
 }
 

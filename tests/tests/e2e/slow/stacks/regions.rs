@@ -1,11 +1,14 @@
 //! A change of region moves nothing.
 
 use serde_json::{Value as Json, json};
+use tests::harness::cloud::Cloud;
+use tests::harness::sandbox::Sandbox;
 
 use super::{
-    BUCKET, FUNCTION, LOGS, Stack, TABLE, VPC, advised, assert_contains, function, log_group, resource, role, table,
-    urn, vpc, with_options,
+    BUCKET, FUNCTION, LOGS, REFRESH, Stack, TABLE, VPC, advised, assert_contains, code_spans, function, log_group,
+    resource, role, table, urn, vpc, with_options,
 };
+use crate::support::load_recorded_stack;
 
 const STAYS: &str = "existing resources stay in eu-west-1";
 
@@ -16,7 +19,7 @@ impl Stack {
 
     /// Moves `moved` to eu-west-2 in a run that fails before it deletes the original, and restores the region.
     fn half_a_move(token: &str, moved: &Json) -> Self {
-        let stack = Self::deployed(&json!({"moved": moved}));
+        let stack = Self::disposable(&json!({"moved": moved}));
         stack.set_region("eu-west-2");
         stack.deny("create", LOGS);
         let later = with_options(log_group("later"), json!({"dependsOn": ["${moved}"]}));
@@ -131,6 +134,30 @@ fn original_of_half_a_move_is_kept_or_given_up_as_the_error_says() {
 }
 
 #[test]
+fn original_without_data_survives_the_revert_of_half_a_move() {
+    let stack = Stack::half_a_move("ec2:Vpc", &vpc());
+    let error = stack.fail(&json!({"moved": vpc()}), &[]);
+    assert_contains(&error, &["this run looks like a revert to it"]);
+    assert_eq!(stack.places(VPC, "region"), ["eu-west-1", "eu-west-2"]);
+
+    let id = code_spans(&error).find_map(|span| span.strip_prefix("import: ")).expect(&error);
+    stack.up(&json!({"moved": with_options(vpc(), json!({"import": id}))}), &[]);
+    assert_eq!((stack.ids(VPC), stack.places(VPC, "region")), (vec![id.to_owned()], vec!["eu-west-1".to_owned()]));
+}
+
+#[test]
+fn bucket_of_the_go_provider_survives_a_refresh_in_another_region() {
+    let cloud = Cloud::start().unwrap();
+    let mut sandbox = Sandbox::of_program("interop", cloud.url()).unwrap();
+    load_recorded_stack("go-1.84.0", &cloud, &sandbox);
+    sandbox.set_env("AWS_REGION", "eu-west-2");
+    let bucket = "urn:pulumi:dev::interop::aws-native:s3:Bucket::uploads";
+    sandbox.succeed(&[&REFRESH[..], &["--target", bucket]].concat()).unwrap();
+    let entry = sandbox.state().unwrap().into_iter().find(|entry| entry["urn"] == bucket).unwrap();
+    assert_eq!(entry["outputs"]["__region"], "eu-west-1");
+}
+
+#[test]
 fn revert_of_a_move_by_an_earlier_release_takes_the_original_back() {
     let worker = function(json!({"functionName": "worker"}));
     let stack = Stack::half_a_move("lambda:Function", &worker);
@@ -141,7 +168,8 @@ fn revert_of_a_move_by_an_earlier_release_takes_the_original_back() {
         let at = current["outputs"]["__created"].as_f64().unwrap() / 1000.0;
         current["outputs"]["__previous"] = json!([{"id": "worker", "region": "eu-west-1", "state": state, "at": at}]);
     });
-    assert_contains(&stack.up(&json!({"moved": worker}), &[]), &["worker is taken back"]);
+    // That release stored no proof of a function's identity.
+    assert_contains(&stack.up(&json!({"moved": worker}), &["--refresh"]), &["worker is taken back"]);
     assert_eq!(
         (stack.places(FUNCTION, "region"), stack.requests("CREATE", "worker")),
         (vec!["eu-west-1".to_owned()], 2)
