@@ -1,5 +1,6 @@
 //! The slow tier, which `make test-slow` runs.
 
+mod data;
 mod interruption;
 mod python_client;
 
