@@ -22,6 +22,7 @@ mod harness {
 #[allow(dead_code, reason = "the tests use the rest")]
 mod scenarios {
     pub mod demo;
+    pub mod refusal;
 }
 
 /// Deploys, updates and destroys an example stack on the Cloud Control emulator.

@@ -7,6 +7,9 @@ use super::super::{
 };
 use super::LOSES;
 
+/// The program for a name.
+type Program<'a> = &'a dyn Fn(&str) -> Json;
+
 /// Deploys the program for `first`, and fails after its replacement by that for `second`. Also returns the old ids.
 fn failed_rename(type_name: &str, holds_data: bool, program: impl Fn(&str) -> Json) -> (Stack, Vec<String>) {
     let stack = Stack::deployed(&program("first"));
@@ -41,7 +44,7 @@ fn plain_revert_of_a_resource_without_data_deploys() {
         program["user"]["options"] = json!({"dependsOn": ["${policy}"]});
         program
     };
-    let cases: [(&str, &dyn Fn(&str) -> Json); 3] = [
+    let cases: [(&str, Program<'_>); 3] = [
         (FUNCTION, &|name| used(worker(name))),
         ("AWS::IAM::RolePolicy", &with_policy),
         ("AWS::ElasticLoadBalancingV2::TargetGroup", &|name| {
@@ -58,7 +61,7 @@ fn plain_revert_of_a_resource_without_data_deploys() {
 /// The consent for the original is still set when the revert starts.
 #[test]
 fn plain_revert_of_a_store_needs_only_the_consent_for_the_new_one() {
-    let cases: [(&str, &dyn Fn(&str) -> Json); 2] = [
+    let cases: [(&str, Program<'_>); 2] = [
         (TABLE, &|name| used(table(name))),
         ("AWS::EFS::FileSystem", &|name| used(resource("efs:FileSystem", json!({"encrypted": name == "second"})))),
     ];
