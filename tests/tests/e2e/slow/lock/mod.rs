@@ -221,7 +221,8 @@ fn recipe_for_sst_blocks_a_destroy_by_either_provider() {
     };
 
     let recipe = run(&built(PLUGIN).unwrap(), &["switch"]);
-    assert!(recipe.contains(&format!("protectData: \"true\", maxRetryRateTokens: \"{LOCK}\"")), "{recipe}");
+    assert!(recipe.contains(&format!("maxRetryRateTokens: \"{LOCK}\"")), "{recipe}");
+    assert!(recipe.contains("To stop `sst remove` too, add `protectData: \"true\"`"), "{recipe}");
     let install = recipe.lines().find(|line| line.contains("PULUMI_HOME=")).unwrap();
     assert!(run("sh".as_ref(), &["-c", install]).contains("Installed"));
 

@@ -303,7 +303,7 @@ fn config_and_state_commands_reach_one_stack() {
     let output = project.fail(&remaining);
     assert_eq!(project.paste(&output, "<VALUE>", &[("<VALUE>", "web")]), config_change());
     assert_eq!(project.paste(&output, "config rm", &[]), config_change());
-    assert_eq!(project.paste(&output, "allowDataLoss", &stack), config_change());
+    assert_eq!(project.paste(&output, "allowDataLossOnce", &[]), config_change());
 
     project.fail_once("delete", LOGS, json!({"code": "InvalidRequest", "message": "It is kept"}));
     let error = project.fail(&remaining);

@@ -105,7 +105,7 @@ fn provider_that_leaves_the_program_protects_until_the_advised_command() {
     deploy(&stack, &[(FLAG, "true"), (LOSSES, r#"["trace"]"#)]);
     configure(&stack, &[]);
     let error = stack.fail(&json!({}), &["--continue-on-error"]);
-    assert_contains(&error, &[REFUSAL, "Afterward, remove that exemption"]);
+    assert_contains(&error, &[REFUSAL]);
     stack.sandbox.succeed(&advised(&error, "config set")).unwrap();
     stack.up(&json!({}), &[]);
     assert!(stack.ids(LOGS).is_empty());
