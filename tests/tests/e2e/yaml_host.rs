@@ -19,6 +19,7 @@ resources:
 fn failed_program_deletes_nothing_that_it_skipped() {
     let cloud = Cloud::start().unwrap();
     let sandbox = Sandbox::of_text(PROGRAM, cloud.url()).unwrap();
+    sandbox.allow_losses().unwrap();
     sandbox.up().unwrap();
     for (name, cause) in [("{fn::fromBase64: '%'}", "invalid base64"), ("taken", "already exists")] {
         sandbox.write_program(&PROGRAM.replace("first", name)).unwrap();
@@ -176,6 +177,7 @@ resources:
         let plan = sandbox.preview().unwrap();
         assert!(plan.is_empty(), "{plan:?}");
 
+        sandbox.allow_losses().unwrap();
         let repeated = manual_examples(files[0]).remove(0);
         fs::write(sandbox.program().join("0.yaml"), repeated.replace("[orders, mail, reports]", "[orders, reports]"))
             .unwrap();

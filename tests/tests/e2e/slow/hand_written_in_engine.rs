@@ -34,6 +34,7 @@ fn set_function(cloud: &Cloud, behavior: &Json) {
 }
 
 fn update_replace_and_destroy(cloud: &Cloud, sandbox: &Sandbox, events: &Receiver<String>) {
+    sandbox.allow_losses().unwrap();
     let received = || events.try_iter().collect::<Vec<_>>();
     let log_group = stack_outputs(sandbox)["logGroup"].as_str().unwrap().to_owned();
     assert_eq!(sandbox.preview().unwrap().steps, []);

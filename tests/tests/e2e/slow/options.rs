@@ -102,6 +102,7 @@ fn replace_on_changes_forces_a_replacement() {
     options: { replaceOnChanges: [visibilityTimeout] }
 ",
     );
+    sandbox.allow_losses().unwrap();
     // Another property is updated in place.
     sandbox.edit("delaySeconds: 1", "delaySeconds: 2").unwrap();
     assert_eq!(
@@ -135,12 +136,14 @@ fn delete_before_replace_controls_the_order() {
     };
     // The renamed table could coexist with the old one, so the option decides.
     let (cloud, sandbox) = stack(&table("orders", "    options: { deleteBeforeReplace: true }\n"));
+    sandbox.allow_losses().unwrap();
     sandbox.edit("orders-one", "orders-two").unwrap();
     sandbox.up().unwrap();
     assert_eq!(order(&cloud), ["DeleteResource AWS::DynamoDB::Table", "CreateResource AWS::DynamoDB::Table"]);
 
     // Without it the new one comes first.
     let (cloud, sandbox) = stack(&table("orders", ""));
+    sandbox.allow_losses().unwrap();
     sandbox.edit("orders-one", "orders-two").unwrap();
     sandbox.up().unwrap();
     assert_eq!(order(&cloud), ["CreateResource AWS::DynamoDB::Table", "DeleteResource AWS::DynamoDB::Table"]);

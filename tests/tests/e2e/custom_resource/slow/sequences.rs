@@ -21,8 +21,8 @@ struct Stack {
 impl Stack {
     fn new() -> Self {
         let (endpoint, aws) = serve([]);
-        let mut sandbox = Sandbox::of_text("name: custom\nruntime: yaml\n", endpoint.url()).unwrap();
-        sandbox.set_env("AWS_SKIP_CREDENTIALS_VALIDATION", "true");
+        let sandbox = Sandbox::of_text("name: custom\nruntime: yaml\n", endpoint.url()).unwrap();
+        sandbox.configure("aws-native:skipRequestingAccountId", "true", false).unwrap();
         let stack = Self { sandbox, aws };
         stack.write("A", None, "{}");
         stack

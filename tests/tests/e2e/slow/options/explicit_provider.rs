@@ -35,6 +35,7 @@ fn an_explicit_provider_uses_web_identity_role_chains_and_strict_validation() {
     let strict = sandbox.run(&["preview"]).unwrap();
     assert!(!strict.ok && strict.all().contains("logGroupName"), "{}", strict.all());
     sandbox.edit("strictValidation: true", "strictValidation: false").unwrap();
+    sandbox.allow_losses().unwrap();
     sandbox.preview().unwrap();
     sandbox.succeed(&["destroy", "--yes"]).unwrap();
 }

@@ -131,6 +131,7 @@ fn each_way_out_of_a_delete_that_never_succeeds_unblocks_destroy() {
 #[test]
 fn resource_that_a_read_has_found_is_imported_by_the_advised_command_or_option() {
     let stack = Stack::new();
+    stack.allow_losses();
     for name in ["first", "second"] {
         stack.cloud.create_resource("eu-west-1", LOGS, &json!({"LogGroupName": name})).unwrap();
     }
@@ -147,7 +148,7 @@ fn resource_that_a_read_has_found_is_imported_by_the_advised_command_or_option()
 
 #[test]
 fn name_that_the_stack_has_is_kept_or_freed_as_the_entry_says() {
-    let stack = Stack::deployed(&json!({"old": log_group("app")}));
+    let stack = Stack::disposable(&json!({"old": log_group("app")}));
     let error = stack.fail(&json!({"new": log_group("app")}), &[]);
     assert_contains(&error, &["add its old name to `aliases`", "a new name in AWS deletes the resource and its data"]);
     let alias = setting(&row(&error, "This resource, before"), "aliases", json!([urn("logs:LogGroup", "old")]));

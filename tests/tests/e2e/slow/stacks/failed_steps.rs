@@ -41,6 +41,7 @@ fn failed_repair_keeps_the_table_in_use() {
 fn deployed() -> Stack {
     let cloud = Cloud::start().unwrap();
     let stack = Stack { sandbox: installed_as_published("name: python\nruntime: python\n", &cloud), cloud };
+    stack.allow_losses();
     up(&stack, &["orders"], true);
     stack
 }

@@ -15,7 +15,7 @@ fn harness(name: &str) -> Json {
 
 /// Fails a run after it has replaced `old` with `new`. Also returns the old resource's id.
 fn failed_replacement(type_name: &str, old: Json, new: Json) -> (Stack, String) {
-    let stack = Stack::deployed(&used(old));
+    let stack = Stack::disposable(&used(old));
     let original = stack.ids(type_name).remove(0);
     stack.deny("update", FUNCTION);
     stack.fail(&used(new), &[]);

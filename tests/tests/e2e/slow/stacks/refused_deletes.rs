@@ -33,7 +33,7 @@ fn return_to(stack: &Stack, old: &Json, error: &str) {
 
 #[test]
 fn full_bucket_is_kept_or_given_up_as_the_error_says() {
-    let stack = Stack::deployed(&used(bucket("uploads")));
+    let stack = Stack::disposable(&used(bucket("uploads")));
     let object = format!("{}/uploads/report", stack.cloud.url());
     ureq::put(&object).send("data").unwrap();
     let error = rename(&stack, bucket("files"), "AWS will refuse to delete uploads unless it is empty");
@@ -49,7 +49,7 @@ fn full_bucket_is_kept_or_given_up_as_the_error_says() {
 
 #[test]
 fn protected_table_is_kept_or_given_up_as_the_error_says() {
-    let stack = Stack::deployed(&used(protected_table("orders")));
+    let stack = Stack::disposable(&used(protected_table("orders")));
     // Lifting the protection in the same edit applies only to the new table.
     let error =
         rename(&stack, table("sales"), "orders because of the deletion protection in `deletionProtectionEnabled`");

@@ -9,7 +9,7 @@ use super::{
 
 /// Deploys `old`, and fails after it has been replaced by `new`.
 fn failed_rename(old: &Json, new: &Json) -> Stack {
-    let stack = Stack::deployed(old);
+    let stack = Stack::disposable(old);
     stack.deny("update", FUNCTION);
     stack.fail(new, &[]);
     stack
@@ -32,7 +32,7 @@ fn reverted_rename_takes_the_table_back_even_if_the_run_fails_again() {
 #[test]
 fn refresh_that_drops_a_replacement_names_the_import_that_keeps_the_original() {
     let unnamed = |options| used(with_options(resource("logs:LogGroup", json!({})), options));
-    let stack = Stack::deployed(&unnamed(json!({})));
+    let stack = Stack::disposable(&unnamed(json!({})));
     let ids = stack.ids(LOGS);
     stack.deny("update", FUNCTION);
     stack.fail(&used(log_group("app")), &[]);
@@ -51,7 +51,7 @@ fn retained_dependent_with_the_same_inputs_is_no_original() {
         let stream = resource("logs:LogStream", json!({"logGroupName": "${logs.id}"}));
         json!({"logs": with_options(logs, options), "stream": with_options(stream, json!({"retainOnDelete": true}))})
     };
-    let stack = Stack::deployed(&program("STANDARD"));
+    let stack = Stack::disposable(&program("STANDARD"));
     stack.up(&program("INFREQUENT_ACCESS"), &[]);
     assert_eq!(stack.ids("AWS::Logs::LogStream").len(), 2);
     stack.up(&program("INFREQUENT_ACCESS"), &["--expect-no-changes"]);
@@ -74,7 +74,7 @@ fn changed_original_with_a_generated_name_is_kept_or_given_up_as_the_error_says(
     const QUEUE: &str = "AWS::SQS::Queue";
     let queue = |properties| resource("sqs:Queue", properties);
     for keeps in [true, false] {
-        let stack = Stack::deployed(&used(queue(json!({}))));
+        let stack = Stack::disposable(&used(queue(json!({}))));
         let original = stack.ids(QUEUE).remove(0);
         stack.deny("update", FUNCTION);
         stack.fail(&used(queue(json!({"fifoQueue": true}))), &[]);
@@ -97,7 +97,7 @@ fn generated_name_returns_with_its_exclusive_value() {
             resource("iam:RolePolicy", json!({"roleName": "${owner.id}", "policyDocument": {"Statement": []}}));
         json!({"owner": role(json!({"roleName": name})), "policy": policy})
     };
-    let stack = Stack::deployed(&program("first"));
+    let stack = Stack::disposable(&program("first"));
     let original = stack.ids(POLICY);
     stack.cloud.create_resource("eu-west-1", "AWS::Logs::LogGroup", &json!({"LogGroupName": "taken"})).unwrap();
     let mut failing = program("second");
@@ -112,7 +112,7 @@ fn generated_name_returns_with_its_exclusive_value() {
 
 #[test]
 fn name_that_someone_has_created_again_is_not_taken_back() {
-    let stack = Stack::deployed(&json!({"logs": log_group("app")}));
+    let stack = Stack::disposable(&json!({"logs": log_group("app")}));
     stack.up(&json!({"logs": log_group("app-v2")}), &[]);
     stack.cloud.create_resource("eu-west-1", "AWS::Logs::LogGroup", &json!({"LogGroupName": "app"})).unwrap();
     assert_contains(
@@ -142,7 +142,7 @@ fn follower_that_collides_is_replaced_after_the_advice() {
         })
     };
     let follows = json!({"replaceWith": ["${jobs}"]});
-    let stack = Stack::deployed(&program(false, follows.clone()));
+    let stack = Stack::disposable(&program(false, follows.clone()));
     let error = stack.fail(&program(true, follows), &[]);
     assert_contains(
         &super::advice::explained(&error, "E"),
@@ -158,7 +158,7 @@ fn follower_that_collides_is_replaced_after_the_advice() {
 
 #[test]
 fn name_that_passes_to_another_resource_is_explained() {
-    let stack = Stack::deployed(&json!({"a": log_group("app")}));
+    let stack = Stack::disposable(&json!({"a": log_group("app")}));
     let passed = |options: Json| json!({"a": log_group("app-old"), "b": with_options(log_group("app"), options)});
     let program = passed(json!({"dependsOn": ["${a}"]}));
     assert_contains(

@@ -6,7 +6,7 @@ use super::{Stack, program, table};
 
 #[test]
 fn warning_appears_once_and_changes_its_severity_only_under_sst() {
-    let mut stack = Stack::deployed(&json!({"orders": table("orders")}));
+    let mut stack = Stack::disposable(&json!({"orders": table("orders")}));
     stack.sandbox.write_program(&program(&json!({"orders": table("orders-v2")}))).unwrap();
     stack.sandbox.configure("aws-native:protectDta", "true", false).unwrap();
 

@@ -57,6 +57,7 @@ fn up(stack: &Stack, middle: (&'static str, Json), failing: Option<&str>) -> Str
 #[test]
 fn old_entry_spares_the_table_of_a_skipped_dependent() {
     let stack = Stack::new();
+    stack.allow_losses();
     up(&stack, ("orders", table("orders")), None);
     up(&stack, ("orders", table("orders-v2")), Some(FUNCTION));
     assert_contains(&up(&stack, ("orders", table("orders")), Some(FUNCTION)), &["orders is taken back"]);

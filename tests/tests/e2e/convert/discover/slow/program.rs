@@ -32,6 +32,7 @@ impl Templates {
         self.edit_main(&format!("logGroupName: {from}"), &format!("logGroupName: {to}"));
         self.edit_main("protect: true", "protect: false");
         self.sandbox.succeed(&["state", "unprotect", "--all", "--yes"]).unwrap();
+        self.sandbox.allow_losses().unwrap();
         self.sandbox.succeed(&UP).unwrap();
     }
 }

@@ -74,6 +74,7 @@ fn queue_that_the_excluded_function_still_uses_stays_until_a_full_run() {
     use Layout::{BothInOneComponent, EachInItsOwnComponent, Flat, FunctionInComponent};
     for layout in [Flat, FunctionInComponent, BothInOneComponent, EachInItsOwnComponent] {
         let stack = Stack::new();
+        stack.allow_losses();
         stack.deploy_whole(&worker(layout, "old", 7));
         stack.always("update", FUNCTION, failing("AccessDenied"));
         let error = stack.exclude_after_two_failures(&worker(layout, "new", 14));

@@ -162,7 +162,7 @@ fn create_that_succeeded_or_has_a_generated_name_is_still_deleted() {
 
 #[test]
 fn revert_of_a_replacement_returns_to_the_old_resource_and_spares_the_new_name() {
-    let stack = Stack::deployed(&only(table("orders")));
+    let stack = Stack::disposable(&only(table("orders")));
     stack.lose_create(TABLE, &only(table("orders-v2")), Ending::Canceled);
     let mut theirs = stack.model(TABLE);
     theirs
