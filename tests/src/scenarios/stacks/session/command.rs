@@ -76,9 +76,9 @@ impl Session<'_> {
             self.check_resumption(&run);
         }
         let mut exceptions = Vec::new();
-        let consents = match self.subject {
-            Subject::Tested { .. } => run.check_consents(&self.past, &mut exceptions),
-            Subject::Peer { .. } => Ok(()),
+        let consents = match (run.check_consents(&self.past, &mut exceptions), self.subject) {
+            (verdict, Subject::Tested { .. }) => verdict,
+            (_, Subject::Peer { .. }) => Ok(()),
         };
         if let Err(violation) = consents.and_then(|()| run.check(&mut self.past, &mut exceptions)) {
             self.fail(violation);
