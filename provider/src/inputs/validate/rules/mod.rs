@@ -3,6 +3,15 @@
 //!
 //! The first Check of a type searches the embedded text for its rules, and a rule is parsed when it first applies.
 //! Rules are evaluated on the checked inputs. A message is derived from the failed keyword and the conditions above it.
+//!
+//! The rules miss these:
+//!
+//! - In a state machine, a string with a placeholder from `definitionSubstitutions`, such as `${functionArn}`.
+//! - The size of a Fargate task that has a unit, such as `0.5 vCPU`.
+//! - A value that has no effect, but that AWS accepts.
+//! - The inputs of a create that failed after the resource existed. The state has them, so they count as deployed.
+//!
+//! The runtimes' dates are those of the release, so a warning starts on the old date if AWS postpones a deprecation.
 
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use std::time::Duration;
