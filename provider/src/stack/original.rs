@@ -59,6 +59,14 @@ pub(super) async fn facts(candidate: Candidate<'_>, stack: Stack<'_>) -> RevertF
         Original::Unprovable if candidate.has_parent_taken_back(&journal.steps) => Original::Proven,
         original => original,
     };
+    // A killed run has found the name free, and has created what the read finds. Create resumes that request.
+    let is_resumed = || {
+        let create = journal.unfinished(urn.as_str());
+        create.is_some_and(|create| create.identifier.is_none_or(|identifier| identifier == old.id))
+    };
+    if matches!(original, Original::Unproven | Original::Unprovable) && is_resumed() {
+        return not_read(Original::Gone);
+    }
     let is_unchanged = candidate.is_unchanged(live);
     RevertFacts { original, holds_data, is_unchanged, can_claim }
 }

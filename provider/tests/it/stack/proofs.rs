@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use super::driver::{ACCOUNT, Resource, Stack, alarm, bucket, function, resource, role, table};
+use super::driver::{ACCOUNT, Fault, Resource, Stack, alarm, bucket, function, resource, role, table};
 
 const REFRESH: &str = "run:\n    pulumi up --refresh --stack dev\n";
 
@@ -84,4 +84,24 @@ fn child_is_taken_back_with_its_parent_only() {
 
     stack.run().register(&role("first")).register(&policy("shared", "write")).stop().succeeds();
     stack.run().register(&role("first")).register(&policy("first", "read")).finish().fails_with(&["already exists"]);
+}
+
+#[test]
+fn killed_create_of_a_former_name_is_resumed() {
+    for named in [table, |name: &str| bucket(name)] {
+        let mut stack = Stack::disposable(&named("first"));
+        stack.up(&named("second")).succeeds();
+        stack.cloud.fail_next("create", Fault::Killed);
+        stack.up(&named("first")).fails_with(&["was killed"]);
+        stack.up(&named("first")).succeeds().writes(&["delete second"]);
+    }
+}
+
+#[test]
+fn killed_create_of_another_name_gives_up_no_original() {
+    let mut stack = Stack::after_failed_replacement(&bucket("first"), &bucket("second"));
+    stack.cloud.fail_next("create", Fault::Killed);
+    stack.up(&bucket("third")).fails_with(&["was killed"]);
+    stack.up(&bucket("first")).fails_with(&["creating resource"]).writes(&["create first"]);
+    assert!(stack.cloud.resources().contains(&"first".to_owned()));
 }
