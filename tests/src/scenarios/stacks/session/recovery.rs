@@ -106,7 +106,7 @@ impl Session<'_> {
                 let (kept, allowed): (Vec<_>, Vec<_>) = failed.refusals.iter().cloned().partition(|it| self.keeps(it));
                 if !allowed.is_empty() {
                     // Another forced replacement would need a consent for the resource that this one has created.
-                    let is_done = |slot| failed.output.has_step(slot, &["create-replacement"]);
+                    let is_done = |slot| failed.output.has_step(slot, &["create", "create-replacement"]);
                     flags.retain(|flag| !matches!(flag, Flavor::Replace(slot) if is_done(*slot)));
                 }
                 let failure = Failure { plan: &failed.plan, run: &failed.output, kept: &kept, snapshot: &snapshot };

@@ -25,9 +25,8 @@ impl Session<'_> {
                 Some(id) => entry.id == id && message.contains(entry.kind.facts().cfn_type),
                 None => entry.slot() == slot_of(urn) && !entry.is_replaced,
             };
-            // After a move, two regions have the id. A preview calls no Delete, so it means the current resource.
             let named = snapshot.state.iter().filter(is_named).filter(|entry| entry.kind.holds_data());
-            let entry = named.max_by_key(|entry| (entry.is_replaced != is_preview, entry.urn == *urn));
+            let entry = named.max_by_key(|entry| (self.likelihood(entry, message, is_preview), entry.urn == *urn));
             let Some((entry, resource)) = entry.and_then(|entry| Some((entry, snapshot.resource(entry)?))) else {
                 self.fail("a refusal protects no data");
                 continue;
@@ -40,6 +39,21 @@ impl Session<'_> {
             found.push(Refused { refusal, message: message.clone(), entry, resource });
         }
         found
+    }
+
+    /// Ranks the entries that have a refusal's id, as two regions do after a move. A preview calls no Delete, so it means
+    /// the current one. A Delete names the region unless it is the provider's.
+    fn likelihood(&self, entry: &Entry, message: &str, is_preview: bool) -> [bool; 3] {
+        if is_preview {
+            return [!entry.is_replaced; 3];
+        }
+        let node = entry.slot().and_then(|slot| self.program.nodes.get(&slot));
+        let region = entry.region.as_deref().unwrap_or_default();
+        [
+            message.contains(&format!("{} in {region} ", entry.id)),
+            node.is_some_and(|node| self.program.region_of(node) == region),
+            entry.is_replaced,
+        ]
     }
 
     /// Whether the user takes the step that keeps the data.
