@@ -41,7 +41,12 @@ class Stages(InFolder):
                 self.assertEqual(steps.count(step), 1, step)
 
     def test_failed_check_fails_its_stage(self) -> None:
-        checks = [("lint", "check-changes"), ("test", "check-published"), ("slow", "test-slow"), ("recordings", "replay")]
+        checks = [
+            ("lint", "check-changes"),
+            ("test", "check-published"),
+            ("slow", "test-slow"),
+            ("recordings", "replay"),
+        ]
         for stage, check in [*checks, ("recordings", "drift"), ("turns", "conformance")]:
             for selected in (stage, ""):
                 with self.subTest(check=check, selected=selected):
@@ -67,7 +72,9 @@ class Stages(InFolder):
         self.write("path/cargo", "#!/bin/sh\nexit 101\n")
         output = self.output("", status=1, FAILING="check-credentials")
         self.assertNotIn("==> make test", output)
-        self.assertRegex(output, r"(?s)ended early.*\n  make check-credentials\n  cargo build --quiet --workspace --bins\n")
+        self.assertRegex(
+            output, r"(?s)ended early.*\n  make check-credentials\n  cargo build --quiet --workspace --bins\n"
+        )
 
     def test_step_that_a_signal_ends_is_reported_and_its_job_continues(self) -> None:
         self.write("target/debug/matrix", "#!/bin/sh\nkill -KILL $$\n")

@@ -83,7 +83,7 @@ class Settings:
         if follows_stack:
             exemptions |= strings(of_stack.get("allowDataLoss"))
         values = strings(inputs.get("allowDataLossOnce")) | strings(config.get("allowDataLossOnce"))
-        consents = {part for value in values for part in value.rpartition("@")[2].strip().split(".")}
+        consents = {part for value in values for part in value.rpartition("@")[2].strip().strip("'\"").split(".")}
         return Settings(flag, exemptions, consents, follows_stack)
 
 
@@ -257,6 +257,8 @@ def main() -> int:
     parser.add_argument("stack")
     parser.add_argument("--strict", action="store_true", help="also fail on a warning")
     arguments = parser.parse_args()
+    if not os.environ.get("RUST_PROVIDER"):
+        parser.error("set RUST_PROVIDER to the folder that has pulumi-resource-aws-native, as for preview.sh")
 
     plan = Plan(arguments.stack)
     missing, risks = plan.judge()

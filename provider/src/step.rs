@@ -56,6 +56,8 @@ pub(crate) struct Step {
     pub(crate) findings: Vec<CheckFailure>,
     /// Whether this run has imported the resource. A preview does not store that record, so no consent can name it.
     pub(crate) is_imported: bool,
+    /// The consent that the first refused Delete has printed.
+    pub(crate) printed_consent: Option<String>,
     /// Between a Check and its Diff: whether an input is unknown as a whole.
     check: Option<bool>,
     /// Whether the latest Create, Update or import has not succeeded, or was a dry run.

@@ -98,7 +98,11 @@ impl Stack {
 
     /// The value of `protectData`, and whether `allowDataLoss` makes exceptions. `None` if that is unknown.
     pub(super) fn protection(&self) -> Option<(Option<bool>, bool)> {
-        Some(StackSettings::read(&self.settings()?.own, &BTreeMap::new(), None, "").ok()?.protection())
+        Some(self.guard_settings()?.protection())
+    }
+
+    pub(super) fn guard_settings(&self) -> Option<StackSettings> {
+        StackSettings::read(&self.settings()?.own, &BTreeMap::new(), None, "").ok()
     }
 
     /// Formats the commands that a message prints for this stack.

@@ -6,6 +6,8 @@
 //! Each URN has one key in the map, so a new consent withdraws the earlier one. A user who reverts a failed replacement and
 //! accepts the loss of the new resource has thereby protected the old one again.
 
+use std::collections::BTreeSet;
+
 use sha2::{Digest as _, Sha256};
 use value::{Map, Urn, Value};
 
@@ -16,6 +18,24 @@ pub(crate) const SETTING: &str = "allowDataLossOnce";
 
 /// Starts a digest of inputs. It is not a hexadecimal digit.
 const OF_INPUTS: char = 'i';
+
+/// The consents that are set.
+#[derive(Debug, Clone, Default, PartialEq)]
+pub(crate) struct Consents {
+    pub(crate) keys: BTreeSet<String>,
+    pub(crate) digests: BTreeSet<String>,
+}
+
+impl FromIterator<(String, String)> for Consents {
+    fn from_iter<T: IntoIterator<Item = (String, String)>>(entries: T) -> Self {
+        let mut consents = Self::default();
+        for (key, value) in entries {
+            consents.digests.extend(parse(&value).map(str::to_owned));
+            consents.keys.insert(key);
+        }
+        consents
+    }
+}
 
 /// The digest of one record. `created_at` distinguishes the records that have had one id.
 ///
@@ -50,9 +70,9 @@ pub(crate) fn format(label: &str, digests: &[&str]) -> String {
     format!("{}@{}", label.trim_start_matches('-'), digests.join("."))
 }
 
-/// The digests in the value of a consent.
-pub(super) fn parse(consent: &str) -> impl Iterator<Item = &str> {
-    consent.rsplit('@').take(1).flat_map(|digests| digests.trim().split('.'))
+/// The digests in the value of a consent. Windows' `cmd` leaves the printed quotes in it.
+fn parse(consent: &str) -> impl Iterator<Item = &str> {
+    consent.rsplit('@').take(1).flat_map(|digests| digests.trim().trim_matches(['\'', '"']).split('.'))
 }
 
 fn digest(parts: &[&str]) -> String {
@@ -102,6 +122,6 @@ mod tests {
     fn label_may_have_any_character() {
         let consent = format("-pool|ann@example.com", &["0a", "i1b"]);
         assert_eq!(consent, "pool|ann@example.com@0a.i1b");
-        assert_eq!(Vec::from_iter(parse(&format!("{consent} "))), ["0a", "i1b"]);
+        assert_eq!(Vec::from_iter(parse(&format!("'{consent}' "))), ["0a", "i1b"]);
     }
 }

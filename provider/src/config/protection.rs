@@ -74,11 +74,17 @@ pub(super) fn stack_config(stack_json: &str) -> Map {
     config.into_iter().map(|(key, text)| (key, Value::from(text))).collect()
 }
 
-/// The digests of the consents in one source.
-pub(super) fn consents(values: &Map) -> Result<Vec<String>, ConfigError> {
-    let consents = Reader::new(values).object(consent::SETTING)?.unwrap_or_default();
-    let consents = Reader::nested(&consents, consent::SETTING).string_map()?;
-    Ok(consents.values().flat_map(|value| consent::parse(value)).map(str::to_owned).collect())
+/// The keys and values of the consents in one source.
+pub(super) fn consents(values: &Map) -> Result<BTreeMap<String, String>, ConfigError> {
+    let consents = Reader::new(values).object(consent::SETTING);
+    let consents = consents.and_then(|it| Reader::nested(&it.unwrap_or_default(), consent::SETTING).string_map());
+    consents.map_err(|error| match error {
+        ConfigError::Shape { key, reason } => ConfigError::Shape {
+            key,
+            reason: format!("{reason}; remove the setting, and the next run prints each consent that it needs"),
+        },
+        other => other,
+    })
 }
 
 /// The keys that CheckConfig removes from the inputs of the provider `urn`.

@@ -5,6 +5,7 @@ use std::sync::{Mutex, PoisonError};
 
 use value::{Map, Urn};
 
+use super::consent::Consents;
 use super::protection::{self, Protection};
 use super::{ConfigError, IgnoredRules, inherit, parse, region};
 use crate::diagnostics::commands::{Argument, ProviderFlags};
@@ -12,7 +13,6 @@ use crate::diagnostics::commands::{Argument, ProviderFlags};
 /// The region that a provider had before a move by release 1.85.1001. A final `?` marks a guess.
 pub(crate) const FORMER_REGION: &str = "__formerRegion";
 
-/// They are apart from [`super::Configuration`], which is released and cannot gain a field.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub(crate) struct StackSettings {
     pub(crate) is_region_secret: bool,
@@ -20,8 +20,7 @@ pub(crate) struct StackSettings {
     pub(crate) ignored_rules: IgnoredRules,
     pub(crate) protects_data: Option<bool>,
     allowed_losses: Vec<String>,
-    /// The digests in `allowDataLossOnce`.
-    pub(crate) consents: BTreeSet<String>,
+    pub(crate) consents: Consents,
 }
 
 impl StackSettings {

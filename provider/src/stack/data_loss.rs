@@ -26,7 +26,7 @@ pub(super) struct Refusal<'a> {
     pub(super) context: &'a str,
     /// The step that avoids the loss, as sentences that follow "to keep it,".
     pub(super) keep: String,
-    /// The value for `allowDataLossOnce`, unless the record is not stored yet.
+    /// The value for `allowDataLossOnce`, unless no consent can name the record in this run.
     pub(super) consent: Option<String>,
     /// The stack that the run deploys. The URNs in a destroy may name another.
     pub(super) stack: Option<String>,
@@ -55,13 +55,13 @@ impl Stack<'_> {
     }
 
     pub(super) fn has_consent(self, digest: &str) -> bool {
-        self.settings.consents.contains(digest) || self.journal.claims.holds(&Fact::Consents(digest.to_owned()))
+        self.settings.consents.digests.contains(digest) || self.journal.claims.holds(&Fact::Consents(digest.to_owned()))
     }
 
     /// Keeps the consents that name inputs from covering a resource that the stack gets only now.
     pub(super) fn record_spent(self, entry: &mut Entry) {
         if entry.type_name.as_deref().is_some_and(existence::is_stateful) {
-            let consents = self.settings.consents.iter();
+            let consents = self.settings.consents.digests.iter();
             entry.annotations.spent = consents.filter(|digest| consent::is_of_inputs(digest)).cloned().collect();
         }
     }
@@ -118,11 +118,14 @@ impl Stack<'_> {
         };
 
         let retained = if refusal.is_planned { ", or an earlier run deployed `retainOnDelete`" } else { "" };
-        let disposable = match self.frontend {
+        let remark = match self.frontend {
+            _ if self.settings.consents.keys.contains(&key) => {
+                "\n  That withdraws the earlier consent, which does not name it."
+            }
             _ if self.settings.protects_data.is_some() => "",
             Frontend::Sst => "\n  A disposable stage can set `protectData: \"false\"`.",
             _ => "\n  A disposable stack can set `protectData: false`.",
         };
-        format!("\n  If you accept the loss{retained}, {step}{disposable}")
+        format!("\n  If you accept the loss{retained}, {step}{remark}")
     }
 }

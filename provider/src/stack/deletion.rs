@@ -103,7 +103,7 @@ impl Stack<'_> {
                 return Ok(DeleteAction::Skip { warning });
             }
             Deletion::Protected => {
-                return refusal.map_or(Ok(DeleteAction::Proceed), |refusal| Err(self.refuse_loss(&refusal)));
+                return refusal.map_or(Ok(DeleteAction::Proceed), |refusal| Err(self.refuse_delete(refusal)));
             }
             Deletion::FailedOrSkipped => kept(
                 "the create, update or import of this resource failed or was skipped.\n  \
@@ -188,6 +188,17 @@ impl Stack<'_> {
         })
     }
 
+    /// A URN has one key for its consent, so a second one that the same run printed would withdraw the first.
+    fn refuse_delete(self, refusal: Refusal<'_>) -> Failure {
+        let Some(consent) = &refusal.consent else { return self.refuse_loss(&refusal) };
+        if self.step(refusal.urn, |step| step.printed_consent.get_or_insert_with(|| consent.clone()) == consent) {
+            return self.refuse_loss(&refusal);
+        }
+        let context = "\n  Another error asks about a resource of the same logical name. Answer that first, and the \
+                       next run prints the consent for this one.";
+        self.refuse_loss(&Refusal { consent: None, context, ..refusal })
+    }
+
     fn is_declared(self, urn: &Urn) -> bool {
         self.journal.claims.holds(&Fact::declares(urn.as_str()))
     }
@@ -206,7 +217,9 @@ impl Stack<'_> {
             ),
             Loss::Destroy => "deploy the resource option `retainOnDelete` first".to_owned(),
             _ if !self.is_declared(&entry.urn) => {
-                "restore its declaration and deploy. Then add `aliases` if you meant to rename it".to_owned()
+                "restore its declaration and deploy. After a rename, consent there to delete the new resource, and \
+                 then rename with `aliases`"
+                    .to_owned()
             }
             _ if !self.is_replaced(entry) => "deploy without the flag or option that replaces it".to_owned(),
             _ if self.is_elsewhere(entry) => {

@@ -177,7 +177,7 @@ impl Stack<'_> {
     pub(crate) fn note_deployment(self, urn: &Urn) {
         let claims = &self.journal.claims;
         if claims.is_engine() && claims.announce(Fact::Deploys(urn.stack().to_owned())) {
-            for digest in &self.settings.consents {
+            for digest in &self.settings.consents.digests {
                 claims.announce(Fact::Consents(digest.clone()));
             }
         }

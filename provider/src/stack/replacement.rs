@@ -66,7 +66,7 @@ impl Stack<'_> {
             DiffKind::Refresh => false,
         };
         let (action, keep) = match &plan.take_back {
-            Some(original) => (format!("the revert to {} would delete", original.id), "undo the change"),
+            Some(original) => (format!("the revert to {} would delete", original.id), "deploy the newer program again"),
             None if is_program => (
                 format!("a change of {causes} would replace"),
                 "undo the change. If AWS already has the new value, deploy with `--refresh`",

@@ -183,11 +183,13 @@ fn check_types(stack: &Stack, types: ResourceByToken, report: &mut Report<impl W
 
 /// Never affects the exit status, on which the CI scripts of earlier releases rely.
 fn check_resources(stack: &Stack, types: ResourceByToken, has_unknown_types: bool, report: &mut Report<impl Write>) {
+    let settings = stack.guard_settings();
     let found = stack.state.as_ref().ok().ok_or("the state was not read").and_then(|state| {
         let context = findings::Context {
             resource_by_token: types.ok_or("this build has no resource metadata")?,
             has_own_providers: state.has_own_providers(),
             is_protected: stack.protection() == Some((Some(true), false)),
+            consents: settings.as_ref().map(|settings| &settings.consents),
             has_unknown_types,
             pulumi: stack.commands(),
             now: clock::now(),

@@ -40,6 +40,7 @@ impl Kind {
         match self {
             Self::FailedRun => "the last run failed, and left these resources unfinished",
             Self::OldResource => "a run has replaced these resources, and the next `up` can delete the old ones",
+            Self::UnusedConsent => "`allowDataLossOnce` allows any run to delete these resources with their data",
             Self::PendingCreate => "a create of these resources was interrupted, so they may exist outside the state",
             Self::EmptyOnDelete => {
                 "a delete of these repositories will remove their images, because this provider honors `emptyOnDelete`"
@@ -71,6 +72,10 @@ impl Kind {
                  That run deletes the newer resources, so first copy what was written to them.\n\
                  To keep the newer ones instead, correct the cause of the failure, and run `{}`.",
                 pulumi.plain("up")
+            ),
+            Self::UnusedConsent => format!(
+                "If you no longer mean to lose them, withdraw the consents:\n  {}",
+                pulumi.remove_config("aws-native:allowDataLossOnce")
             ),
             Self::PendingCreate => {
                 "Before the next `up`, which can create a duplicate, follow \"After a kill\" in the manual's \

@@ -4,6 +4,7 @@
 //! A finding has names and ids, and never the value of a property. Secrets are not read, so a list that they hide counts as
 //! not checked.
 
+mod consents;
 mod copied_entries;
 mod message;
 mod old_resources;
@@ -22,6 +23,7 @@ use value::Value;
 pub(super) use self::message::{messages, summary};
 use self::records::Record;
 pub(super) use self::records::Records;
+use crate::config::consent::Consents;
 use crate::diagnostics::commands::Pulumi;
 use crate::inputs::autoname::has_generated_name;
 use crate::model::containers::Container;
@@ -31,6 +33,7 @@ use crate::model::containers::Container;
 enum Kind {
     FailedRun,
     OldResource,
+    UnusedConsent,
     PendingCreate,
     EmptyOnDelete,
     ReplaceWith,
@@ -61,6 +64,7 @@ pub(super) struct Context<'a> {
     pub(super) has_own_providers: bool,
     /// `protectData` is on, without an exception.
     pub(super) is_protected: bool,
+    pub(super) consents: Option<&'a Consents>,
     pub(super) has_unknown_types: bool,
     pub(super) pulumi: Pulumi<'a>,
     /// Since the Unix epoch.
@@ -81,6 +85,7 @@ pub(super) fn find(records: &Records, context: Context<'_>) -> Findings {
     steps.extend(records.managed().filter_map(secrets::in_clear));
     steps.extend(secrets::exported_credentials(records));
     steps.extend(old_resources::find(records, context));
+    steps.extend(context.consents.into_iter().flat_map(|consents| consents::find(records, consents)));
     steps.extend(records.pending_creates().map(|record| Finding::about(Kind::PendingCreate, record, "")));
 
     // The other findings announce a difference from the Go provider, which is no news after the first deployment.

@@ -14,6 +14,7 @@ const GO: Context<'static> = Context {
     resource_by_token: generated::resource,
     has_own_providers: false,
     is_protected: false,
+    consents: None,
     has_unknown_types: false,
     pulumi: Pulumi::UNKNOWN_STACK,
     now: Duration::ZERO,

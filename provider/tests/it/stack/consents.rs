@@ -63,6 +63,22 @@ fn consent_for_the_new_store_withdraws_the_one_for_the_original() {
 }
 
 #[test]
+fn run_prints_one_consent_for_the_old_records_of_a_urn() {
+    let mut stack = Stack::deployed(&file_system(false));
+    for _ in 0..2 {
+        stack.up_until_deletions(&file_system(false).forced()).succeeds();
+    }
+
+    for is_first in [true, false] {
+        let refused = stack.run().continue_on_error().register(&file_system(false)).finish();
+        refused.fails_with(&[if is_first { "Answer that first" } else { "withdraws the earlier consent" }]);
+        stack.consent(&refused);
+    }
+    stack.up(&file_system(false)).succeeds();
+    assert_eq!(stack.cloud.resources(), stack.ids());
+}
+
+#[test]
 fn consent_for_inputs_does_not_cover_the_successor_that_has_the_same() {
     let named = [table("orders"), log_group("audit")].map(|resource| resource.deleted_first());
     for resource in named.into_iter().chain([file_system(false), file_system(false).with("encrypted", json!(null))]) {

@@ -29,6 +29,8 @@ pub(super) enum Advice {
 /// Earlier releases print no `--stack` after it.
 const REFRESH: &str = "run `pulumi refresh";
 const UP_WITH_REFRESH: &str = "pulumi up --refresh";
+/// A refusal that waits for the answer to another one.
+const POSTPONED: &str = "Answer that first";
 const RESTORE_REGION: &str = "set the provider's region to ";
 
 /// The words by which each advice is recognized.
@@ -111,7 +113,8 @@ impl User {
             has_acted |=
                 self.keep(&Error { failure, declared: &declared, slot, message }, entry, program, flags).is_some();
         }
-        for (urn, message) in failure.run.errors.iter().filter(|(_, message)| Refusal::parse(message).is_none()) {
+        let is_refusal = |message: &str| Refusal::parse(message).is_some() || message.contains(POSTPONED);
+        for (urn, message) in failure.run.errors.iter().filter(|(_, message)| !is_refusal(message)) {
             // The engine rejects `--replace` for a resource that its refresh has dropped.
             if message.contains("could not be found in the stack") {
                 has_acted |= flags.extract_if(.., |flag| flag.is_replace()).count() > 0;

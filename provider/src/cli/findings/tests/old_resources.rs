@@ -97,3 +97,19 @@ fn every_old_record_is_listed() {
     }));
     assert_eq!(steps(&state, 0).iter().filter(|step| step.contains("`import: orders")).count(), 2001);
 }
+
+#[test]
+fn consent_is_reported_while_its_record_is_in_the_state() {
+    use crate::config::consent::{self, Consents};
+
+    let mut state = renamed();
+    let old = old_table(&mut state).clone();
+    let urn = value::Urn::parse(old["urn"].as_str().unwrap()).unwrap();
+    let digest = consent::of_record(&urn, "orders", old["outputs"]["__created"].as_f64());
+    let consents = Consents::from_iter([(consent::key(&urn), consent::format("orders", &[&digest]))]);
+    let context = Context { consents: Some(&consents), ..DEPLOYED };
+    assert_eq!(state.names_in(context, Kind::UnusedConsent), ["table"]);
+
+    state.resources().retain(|it| *it != old);
+    assert_eq!(state.names_in(context, Kind::UnusedConsent), NONE);
+}

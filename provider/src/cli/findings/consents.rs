@@ -1,0 +1,32 @@
+//! The resources whose loss a consent still allows. Nothing else shows a consent that was set and then not used.
+
+use value::Value;
+
+use super::records::{Record, Records};
+use super::{Finding, Kind};
+use crate::config::consent::{self, Consents};
+use crate::model::containers::Container;
+use crate::state::stored::StoredState;
+use crate::state_keys::SPENT;
+
+pub(super) fn find(records: &Records, consents: &Consents) -> Vec<Finding> {
+    if consents.digests.is_empty() {
+        return Vec::new();
+    }
+    let current = records.current().map(|record| (record, ""));
+    let all = current.chain(records.replaced().map(|record| (record, "its old resource")));
+    let covered = all.filter(|(record, _)| is_covered(record, consents));
+    covered.map(|(record, detail)| Finding::about(Kind::UnusedConsent, record, detail)).collect()
+}
+
+fn is_covered(record: &Record, consents: &Consents) -> bool {
+    let own = consent::of_record(&record.urn, &record.id, StoredState::creation_time(&record.outputs));
+    let mut inputs = record.inputs.clone();
+    if record.token() == "aws-native:s3:Bucket" {
+        inputs.remove(Container::Bucket.input());
+    }
+    let of_inputs = consent::of_inputs(&record.urn, &inputs);
+    let spent = record.outputs.get(SPENT).and_then(Value::as_array);
+    let is_spent = spent.is_some_and(|spent| spent.iter().any(|digest| digest.as_str() == Some(&of_inputs)));
+    consents.digests.contains(&own) || (consents.digests.contains(&of_inputs) && !is_spent)
+}
