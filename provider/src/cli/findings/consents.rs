@@ -1,13 +1,10 @@
 //! The resources whose loss a consent still allows. Nothing else shows a consent that was set and then not used.
 
-use value::Value;
-
 use super::records::{Record, Records};
 use super::{Finding, Kind};
 use crate::config::consent::{self, Consents};
 use crate::model::containers::Container;
-use crate::state::stored::StoredState;
-use crate::state_keys::SPENT;
+use crate::state::stored::{StoredState, authorship};
 
 pub(super) fn find(records: &Records, consents: &Consents) -> Vec<Finding> {
     if consents.digests.is_empty() {
@@ -26,7 +23,6 @@ fn is_covered(record: &Record, consents: &Consents) -> bool {
         inputs.remove(Container::Bucket.input());
     }
     let of_inputs = consent::of_inputs(&record.urn, &inputs);
-    let spent = record.outputs.get(SPENT).and_then(Value::as_array);
-    let is_spent = spent.is_some_and(|spent| spent.iter().any(|digest| digest.as_str() == Some(&of_inputs)));
+    let is_spent = authorship::has_spent(&record.outputs, &of_inputs);
     consents.digests.contains(&own) || (consents.digests.contains(&of_inputs) && !is_spent)
 }

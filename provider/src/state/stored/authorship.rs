@@ -4,7 +4,7 @@ use value::{Map, Value};
 
 use crate::model::shared_lists::SharedList;
 use crate::state::shared_lists::Ownership;
-use crate::state_keys::{ACCOUNT, CREATED, PENDING, PREVIOUS, REGION, SHARED, STACK, UNCLAIMED, WRITTEN};
+use crate::state_keys::{ACCOUNT, CREATED, PENDING, PREVIOUS, REGION, SHARED, SPENT, STACK, UNCLAIMED, WRITTEN};
 
 /// Whether this provider stored the outputs, even if only in a refresh. Some outputs have no sign of it.
 pub(crate) fn is_stored_by_this_provider(stored: &Map) -> bool {
@@ -24,6 +24,11 @@ pub(crate) fn removes_only_program_entries(stored: &Map, list: &SharedList) -> b
 /// Whether the outputs have the state of any resource that they replaced.
 pub(crate) fn has_predecessors(stored: &Map) -> bool {
     stored.contains_key(PREVIOUS)
+}
+
+/// Whether the consent with this digest of inputs was meant for an earlier record.
+pub(crate) fn has_spent(stored: &Map, digest: &str) -> bool {
+    stored.get(SPENT).and_then(Value::as_array).is_some_and(|spent| spent.iter().any(|it| it.as_str() == Some(digest)))
 }
 
 /// The recorded region, which may be a secret.
